@@ -2,6 +2,7 @@
 
 #include <array>
 
+#include "slack/domain/alert/incident_facts.h"
 #include "slack/domain/alert/wording.h"
 #include "slack/domain/incident/change/apply.h"
 #include "slack/domain/incident/change/channel_request.h"
@@ -18,26 +19,26 @@ crdt::Result<ChannelId> declare_for_alert(const AlertRequest& request, const Ale
                                           const std::string& severity) {
   const AlertDetails& details = record.details.value();
   const std::string& installation = request.tenant.installation();
-  const ChannelId id = ChannelId::placeholder(
-      installation.empty() ? std::string(kDefaultWorkspace) : installation,
-      crdt::request_id_of({"declared", record.key, pack(record.end.at),
-                           pack(record.revival.value_or(Revival()).closed_at)}));
+  const ChannelId id =
+      ChannelId::placeholder(installation.empty() ? std::string(kDefaultWorkspace) : installation,
+                             crdt::request_id_of({"declared", record.key, pack(record.end.at),
+                                                  pack(record.closure.value_or(Closure()).at)}));
   if (closures_of(request.context)(id.name()).is_readable) return id;
   Declare declare{group_title(details.group_labels, std::array{&details.alert})};
   if (!severity.empty()) declare.severity = severity;
+  Situation situation = situation_of(request.context, id, request.settings);
+  situation.is_for_alert = true;
   const auto refusal =
-      commit_draft(request.context, situation_of(request.context, id, request.settings),
-                   request.origin(), [&](Draft& draft) {
-                     declare_incident(draft, declare);
-                     request_channel(draft, false, request.tenant);
-                   });
+      commit_draft(request.context, situation, request.origin(), [&](Draft& draft) {
+        declare_incident(draft, declare);
+        request_channel(draft, false, request.tenant);
+      });
   if (refusal) return crdt::Error(refusal->message);
   return id;
 }
 
 crdt::Result<void> attach_alert(const AlertRequest& request, const AlertRecord& record,
-                                const ChannelId& incident,
-                                const std::optional<RecordedAnswer>& answer) {
+                                const ChannelId& incident) {
   FeatureContext& context = request.context;
   const IncidentLookup incidents = closures_of(context);
   const IncidentFacts& facts = incidents(incident.name());
@@ -46,15 +47,14 @@ crdt::Result<void> attach_alert(const AlertRequest& request, const AlertRecord& 
   Listing listing = record.current();
   listing.incident = facts.id.name();
   listing.triggered = record.reported();
+  listing.pattern = record.pattern();
   const bool stored =
       context.update(facts.id.incident_key(), context.slack_time(),
                      [&](crdt::Edit& edit) { listing.mark = add_seen_mark(edit); }) &&
       note_attached(context, request.settings, record.details.value(), listing,
                     EventType::kAlertFired) &&
-      context.update(record.key, context.cluster_time(), [&](crdt::Edit& edit) {
-        write_listing(edit, record, listing);
-        if (answer) write_answer(edit, *answer);
-      });
+      context.update(record.key, context.cluster_time(),
+                     [&](crdt::Edit& edit) { write_listing(edit, record, listing); });
   if (!stored) return crdt::Error(std::string(kAlertNotStored));
   return {};
 }

@@ -1,7 +1,6 @@
 // Puts an alert of a service on an incident that a person has chosen or declared.
 #pragma once
 
-#include <optional>
 #include <string>
 #include <string_view>
 
@@ -32,10 +31,8 @@ struct AlertRequest {
 [[nodiscard]] crdt::Result<ChannelId> declare_for_alert(const AlertRequest& request,
                                                         const AlertRecord& record,
                                                         const std::string& severity);
-// `answer` is the alert's, which stays valid whatever becomes of the service's pages.
 [[nodiscard]] crdt::Result<void> attach_alert(const AlertRequest& request,
-                                              const AlertRecord& record, const ChannelId& incident,
-                                              const std::optional<RecordedAnswer>& answer);
+                                              const AlertRecord& record, const ChannelId& incident);
 
 // Notes the start or the end of an attached firing on its incident's timeline, once. Returns false
 // if the store failed.

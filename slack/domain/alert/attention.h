@@ -1,6 +1,6 @@
 // Decides what is being done about an alert, and what must be done now.
 //
-// The result depends only on stored facts, the present configuration and the time. However a page
+// The result depends only on the record, the present configuration and the time. However a page
 // has ended, an alert that still fires therefore gets the next one. The dispatcher, the API,
 // `doctor` and the metrics all use assess(). docs/design/paging.md states the rules.
 #pragma once
@@ -13,7 +13,9 @@
 #include <string_view>
 #include <vector>
 
-#include "slack/domain/alert/standing.h"
+#include <memory>
+#include "slack/domain/alert/record.h"
+#include "slack/domain/alert/routing.h"
 #include "slack/domain/oncall/maintenance.h"
 #include "slack/domain/oncall/policy.h"
 
@@ -33,8 +35,8 @@ enum class Attention {
 
 // Whom a policy would notify now.
 struct Reach {
-  std::optional<oncall::Policy> policy{};  // Absent if there is no such policy.
-  std::vector<bool> staffed{};             // For each step: whether it has someone.
+  std::optional<oncall::Policy> policy{};       // Absent if there is no such policy.
+  std::vector<std::set<std::string>> people{};  // For each step, its candidates.
   std::optional<crdt::WallTime> next_handoff{};
 
   [[nodiscard]] bool has_anyone() const;
@@ -45,7 +47,6 @@ struct Surroundings {
   crdt::WallTime now;
   const AlertConfig& config;
   const oncall::Maintenance& maintenance;
-  IncidentLookup incidents;
   std::function<const std::optional<oncall::Policy>&(const std::string& name)> policy;
   // It evaluates schedules, and so costs much more.
   std::function<const Reach&(const std::string& policy)> reach;
@@ -53,7 +54,12 @@ struct Surroundings {
   std::function<crdt::WallTime(crdt::WallTime)> past;
   std::function<crdt::WallTime(const oncall::Hours&)> next_opening{};
   std::function<bool(const std::string& user)> has_left{};
-  std::function<bool(const std::string& user, bool for_quiet_page)> has_contact_besides_slack{};
+  // Returns the time from which the user is deactivated.
+  std::function<std::optional<crdt::WallTime>(const std::string& user)> leaves_at{};
+  // Returns when the user last worked on the incident, or `since` if that is later.
+  std::function<crdt::WallTime(const std::string& incident, const std::string& user,
+                               crdt::WallTime since)>
+      worked_at{};
 };
 
 // How long a doubtful PageNeed waits.
@@ -69,28 +75,55 @@ struct PageNeed {
   std::optional<std::chrono::seconds> wait_left{};
   std::optional<PageHold> hold{};         // The page begins in maintenance.
   std::set<std::string> ended_windows{};  // See Page::ended_windows.
-  bool voids_answers = false;
+  std::optional<EarlierPages> earlier{};
+  bool is_requested = false;  // A person has asked for it, so it waits for nothing.
   // Something that may make the page needless has not reached this peer, or is about to happen.
   bool is_doubtful = false;
   bool is_quiet = false;
   // These are as in PageEntry. The target of a handover is not the alert's own policy.
-  crdt::WallTime answered_at{};
+  bool begins_again = false;
+  crdt::WallTime follows{};
   bool is_handover = false;
   std::uint32_t next_step = 0;
 };
 
 // A page that must not be stopped.
 struct KeptPage {
+  // An alert that needs more of a page than another prevails.
+  enum class Use {
+    kUnsentMessages,  // A later round has begun.
+    kAnswers,         // A page in the alert's new incident has the further steps.
+    kSteps,
+  };
+
   std::string id;
+  std::string incident;
+  Use use = Use::kSteps;
   std::optional<PageHold> hold{};  // Set if maintenance keeps the alert from paging.
+  std::shared_ptr<const Progress> progress{};
 };
 
+// Half of an acknowledgement's time has passed.
+struct Reminder {
+  std::string person;
+  crdt::WallTime at;
+  crdt::WallTime ends_at;
+  // A page whose link renews it. Both are empty if the alert has had none.
+  std::string incident{};
+  std::string page{};
+};
+
+// A firing alert is escalating, is unattended, or has a silence.
 struct Assessment {
   AlertState state = AlertState::kResolved;
   Attention attention = Attention::kNone;
   // Who has acknowledged or muted the alert, and when its attention ends if nothing else happens.
   std::string by{};
   std::optional<crdt::WallTime> until{};
+  std::optional<Silence> silence{};
+  std::set<std::string> owners{};  // Of a stale alert: those who are on call for it.
+  std::vector<Reminder> reminders{};
+  bool is_heard_of = false;  // Someone has been reached about it as it is now, or has answered.
 
   std::vector<KeptPage> kept{};
   std::vector<PageNeed> needs{};
@@ -99,13 +132,23 @@ struct Assessment {
 };
 
 [[nodiscard]] Routing routing_of(const AlertDetails& details, const AlertConfig& config);
-// REQUIRES the record's details.
+// These REQUIRE the record's details.
+[[nodiscard]] Routing routing_of(const AlertRecord& record, const AlertConfig& config);
+[[nodiscard]] AlertVersion version_of(const AlertRecord& record, const Routing& routing);
 [[nodiscard]] Assessment assess(const AlertRecord& record, const Routing& routing,
                                 const Surroundings& around);
 
+// Whether what was done at the severity and urgency of `earlier` also holds at those of `routing`.
+[[nodiscard]] bool covers_severity(const AlertVersion& earlier, const Routing& routing,
+                                   const Settings& settings);
+
+// Returns the time until which a closure mutes the firing alert, or nothing if none does. The time
+// can be past, and is WallTime::max() if release 0.3.0 closed the alert.
+[[nodiscard]] std::optional<crdt::WallTime> muted_by_closure(const AlertRecord& record,
+                                                             const Routing& routing,
+                                                             const AlertConfig& config);
+
 // Returns the people whom the alert's unanswered pages have gone to.
-[[nodiscard]] std::set<std::string> people_paged(const AlertRecord& record,
-                                                 const Assessment& assessment,
-                                                 const Surroundings& around);
+[[nodiscard]] std::set<std::string> people_paged(const Assessment& assessment);
 
 }  // namespace slack::alerts

@@ -3,10 +3,12 @@
 #include <algorithm>
 #include <utility>
 
+#include "crdt/base/injected_bugs.h"
 #include "slack/base/text/ascii.h"
-#include "slack/domain/alert/runs.h"
+#include "slack/base/text/comma_list.h"
 #include "slack/domain/incident/change/answer_changes.h"
 #include "slack/domain/incident/change/apply.h"
+#include "slack/domain/incident/model/audience.h"
 #include "slack/domain/incident/on_call_command.h"
 #include "slack/domain/incident/render/phrases.h"
 
@@ -20,7 +22,7 @@ constexpr std::string_view kAlertVerbs =
     "a service. Check its spelling, and write a person as @ and their id.";
 
 struct FiringAlert {
-  const AlertRecord& record;
+  AlertRecord record;
   Routing routing;
   Assessment assessment;
 };
@@ -29,16 +31,29 @@ AlertReply refuse_alert_command(std::string_view text) {
   return {.text = std::string(text), .is_refused = true};
 }
 
+std::string who_else_is_paged(const std::vector<Page>& answered) {
+  std::set<std::string> others;
+  for (const Page& page : answered) others.merge(split_names(page.alerts.other_policies));
+  for (const Page& page : answered) {
+    if (!page.alerts.other_policies.empty() && !page.alerts.is_fallback && !page.alerts.is_handover)
+      others.erase(page.start.target);
+  }
+  if (others.empty() || crdt::injected(crdt::Bug::kReplyHidesOtherPolicies))
+    return "Nobody else will be paged for this.";
+  return "This also pages " + comma_list(others) + ", which goes on until they answer.";
+}
+
 class AlertCommand {
  public:
   AlertCommand(const AlertRequest& request, const Moment& moment,
                const std::vector<AlertRecord>& records)
-      : request_(request), context_(request.context), around_(moment.around()) {
-    for (const AlertRecord& record : records) {
-      Routing routing = routing_of(record.details.value(), around_.config);
-      Assessment assessment = assess(record, routing, around_);
+      : request_(request), context_(request.context), moment_(moment), around_(moment.around()) {
+    for (AlertRecord record : records) {
+      moment.collect(record);
+      Routing routing = routing_of(record, around_.config);
+      Assessment assessment = moment.assess_collected(record, routing);
       if (assessment.state == AlertState::kFiring)
-        alerts_.push_back({record, std::move(routing), std::move(assessment)});
+        alerts_.push_back({std::move(record), std::move(routing), std::move(assessment)});
     }
   }
 
@@ -62,7 +77,7 @@ class AlertCommand {
                           ? "The alert is in an incident. Resolve that, or acknowledge the alert."
                           : "The alert is in an incident already.",
               .is_refused = verb != "declare",
-              .incident = around_.incidents(alerts_.front().record.current().incident).id};
+              .incident = moment_.incident(alerts_.front().record.current().incident).id};
     }
     if (closes) return close(free);
     if (rest.empty()) return declare(free);
@@ -98,35 +113,42 @@ class AlertCommand {
     const AlertRecord& record = alert.record;
     if (!around_.config.safeguards.fallback.empty() || record.pages.empty()) return true;
     const PageEntry& entry = record.pages.back();
-    const Page* page = around_.incidents(entry.incident).find_page(entry.page);
+    const Page* page = moment_.incident(entry.incident).find_page(entry.page);
     return page == nullptr || entry.version.reported <= record.end.at || has_further_step(*page);
   }
 
-  // A slow clock must not date it before an answer that it replaces.
-  [[nodiscard]] crdt::WallTime time_for(const AlertRecord& record) const {
-    crdt::WallTime latest = last_answered_at(record);
-    for (const PageEntry& entry : record.pages) {
-      const Page* page = around_.incidents(entry.incident).find_page(entry.page);
-      const auto answer = page == nullptr ? std::nullopt : page->latest_answer();
-      if (answer) latest = std::max(latest, answer->at);
-    }
-    return std::max(around_.now, latest + kTick);
+  // Returns whether the actor has an acknowledgement, and it now counts from the present.
+  bool renew(const FiringAlert& alert) {
+    std::vector<RecordedAnswer> own = alert.record.answers;
+    std::erase_if(own, [&](const RecordedAnswer& one) {
+      return !one.acknowledges() || one.given.by != request_.actor ||
+             !around_.config.safeguards.is_renewable(around_.now - one.given.at) ||
+             std::ranges::any_of(alert.record.answers, [&](const RecordedAnswer& other) {
+               return other.given.at > one.given.at && other.policy == one.policy;
+             });
+    });
+    return !own.empty() && context_.update(alert.record.key, around_.now, [&](crdt::Edit& edit) {
+      for (RecordedAnswer& one : own) {
+        one.renewed_at = around_.now;
+        write_answer(edit, one);
+      }
+    });
   }
 
   bool store(const FiringAlert& alert, Answer given, bool closes) {
     const AlertRecord& record = alert.record;
-    given.at = time_for(record);
+    given.at = std::max(around_.now, record.last_answered_at() + kTick);
     auto edit = context_.edit(record.key, request_.origin());
     if (!edit) return false;
     const crdt::Leaf* earlier = edit->document().winner(kAnswerPath);
     if (earlier != nullptr && earlier->origin.request == request_.id) return true;
     write_answer(*edit, {version_of(record, alert.routing), record.next_number(), given});
-    if (closes) write_closure(*edit, record, request_.actor, around_.now);
+    if (closes) write_end(*edit, record, request_.actor, around_.now);
     return context_.commit({{{record.key, edit->finish()}}, {}});
   }
 
   void note_on_timeline(const FiringAlert& alert, const Answer& given) {
-    const IncidentFacts& home = around_.incidents(alert.record.current().incident);
+    const IncidentFacts& home = moment_.incident(alert.record.current().incident);
     if (home.id.is_service() || !home.is_readable || home.is_purged) return;
     const std::set<std::string>& policies = alert.routing.policies;
     const Event event = answer_event(
@@ -144,6 +166,12 @@ class AlertCommand {
     if (!given) return refuse_alert_command(given.error().message);
     AlertReply reply;
     for (const FiringAlert& alert : alerts_) {
+      if (given->kind == Answer::Kind::kAcknowledge &&
+          alert.assessment.attention == Attention::kAcknowledged && renew(alert)) {
+        reply = {.text = "You have already acknowledged it, and it stays with you.",
+                 .changed = true};
+        continue;
+      }
       if (std::string why = why_needless(alert, *given); !why.empty()) {
         if (!reply.changed) reply = {.text = why, .is_refused = why == kNoFurtherStep};
         continue;
@@ -188,9 +216,7 @@ class AlertCommand {
 
   AlertReply attach(const std::vector<const FiringAlert*>& alerts, const ChannelId& incident) {
     for (const FiringAlert* alert : alerts) {
-      const auto attached =
-          attach_alert(request_, alert->record, incident,
-                       movable_answer(alert->record, alert->routing, alert->assessment.answer));
+      const auto attached = attach_alert(request_, alert->record, incident);
       if (!attached) return refuse_alert_command(attached.error().message);
     }
     return {.text = "Attached it to the incident.", .changed = true, .incident = incident};
@@ -198,17 +224,18 @@ class AlertCommand {
 
   const AlertRequest& request_;
   FeatureContext& context_;
+  const Moment& moment_;
   const Surroundings& around_;
   std::vector<FiringAlert> alerts_;
 };
 
 }  // namespace
 
-std::string confirmation_of(const Answer& answer) {
+std::string confirmation_of(const Answer& answer, const std::vector<Page>& pages) {
   const std::string length = duration_text(answer.duration);
   switch (answer.kind) {
     case Answer::Kind::kAcknowledge:
-      return "Acknowledged. Nobody else will be paged for this.";
+      return "Acknowledged. " + who_else_is_paged(pages);
     case Answer::Kind::kSnooze:
       return "Snoozed for " + length + ". It pages again then, unless it is resolved.";
     case Answer::Kind::kCancel:

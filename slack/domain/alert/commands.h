@@ -29,8 +29,9 @@ using IncidentFinder = std::function<std::optional<ChannelId>(std::string_view n
                                            const std::vector<AlertRecord>& records,
                                            std::string_view text, const IncidentFinder& find);
 
-// Says what follows from the answer, in markup.
-[[nodiscard]] std::string confirmation_of(const Answer& answer);
+// Says what follows from the answer, in markup. `pages` are those that it was given to, if any.
+[[nodiscard]] std::string confirmation_of(const Answer& answer,
+                                          const std::vector<Page>& pages = {});
 
 // Parses a command that is not meant for one incident.
 [[nodiscard]] Command parse_answer(const AlertRequest& request, std::string_view text);

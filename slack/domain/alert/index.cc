@@ -9,6 +9,8 @@ constexpr std::string_view kIndexCompleteRow = "complete";
 
 std::string row_prefix(const std::string& incident) { return "i " + incident + ' '; }
 
+std::string group_row_prefix(std::uint64_t source) { return "g " + std::to_string(source) + ' '; }
+
 }  // namespace
 
 void AlertIndex::add(const Row& row) const {
@@ -36,6 +38,21 @@ std::vector<AlertIndex::Row> AlertIndex::rows_of(const ChannelId& incident) cons
     });
   }
   return rows;
+}
+
+void AlertIndex::set_in_group(std::uint64_t source, const std::string& key, bool is_member) const {
+  const std::string row = group_row_prefix(source) + key;
+  is_member ? context_.local_rows().put(row, "") : context_.local_rows().erase(row);
+}
+
+std::vector<std::string> AlertIndex::keys_in_group(std::uint64_t source) const {
+  const std::string prefix = group_row_prefix(source);
+  std::vector<std::string> keys;
+  context_.local_rows().scan(prefix, {}, [&](crdt::BytesView row, const auto&) {
+    keys.emplace_back(row.substr(prefix.size()));
+    return true;
+  });
+  return keys;
 }
 
 std::vector<std::string> AlertIndex::next_unindexed() {

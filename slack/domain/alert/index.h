@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include <cstdint>
 #include "slack/domain/alert/scope.h"
 #include "slack/domain/incident/vocabulary/channel_key.h"
 #include "slack/runtime/work/key_scan.h"
@@ -23,6 +24,10 @@ class AlertIndex {
   void remove(const Row& row) const;
   // Includes the rows of the incidents that were merged into this one.
   [[nodiscard]] std::vector<Row> rows_of(const ChannelId& incident) const;
+
+  // These keep the firing alerts by their ReportPattern::group_source.
+  void set_in_group(std::uint64_t source, const std::string& key, bool is_member) const;
+  [[nodiscard]] std::vector<std::string> keys_in_group(std::uint64_t source) const;
 
   // A store has no index after an upgrade or a restore. Until is_complete(), this returns the next
   // few of the documents below alert/, which the caller must treat as changed.

@@ -2,7 +2,9 @@
 
 #include <algorithm>
 
+#include "slack/base/ids/person_id.h"
 #include "slack/domain/incident/grammar/command.h"
+#include "slack/domain/incident/model/history.h"
 #include "slack/domain/oncall/provider.h"
 
 namespace slack::alerts {
@@ -13,12 +15,13 @@ constexpr std::chrono::minutes kHandoffLookAhead{2};  // Each alert is assessed 
 }  // namespace
 
 Moment::Moment(FeatureContext& context, const AlertConfig& config, FutureTimes& future_times)
-    : setup_(context),
+    : context_(context),
+      incidents_(incidents_of(context)),
+      setup_(context),
       maintenance_(setup_.peer(), config.maintenance),
       around_{setup_.peer().now,
               config,
               maintenance_,
-              incidents_of(context),
               [this](const std::string& target) -> const std::optional<oncall::Policy>& {
                 return policy_of(target);
               },
@@ -30,19 +33,82 @@ Moment::Moment(FeatureContext& context, const AlertConfig& config, FutureTimes& 
               },
               [this](const oncall::Hours& hours) { return opening_of(hours); },
               [this](const std::string& user) { return setup_.has_left(user); },
-              [this](const std::string& user, bool for_quiet_page) {
-                return std::ranges::any_of(setup_.contacts_for_page(user, for_quiet_page),
-                                           [](const oncall::Contact& contact) {
-                                             return contact.provider->name !=
-                                                    oncall::kDirectMessages;
-                                           });
+              [this](const std::string& user) { return leaves_at(user); },
+              [this](const std::string& incident, const std::string& user, crdt::WallTime since) {
+                return worked_at(incident, user, since);
               }} {
   // No wait that begins with such a time is longer than a snooze.
   future_times.erase(future_times.begin(), future_times.lower_bound(around_.now - kSnoozeMax));
 }
 
 Assessment Moment::assess(const AlertRecord& record) const {
-  return alerts::assess(record, routing_of(record.details.value(), around_.config), around_);
+  return assess(record, routing_of(record, around_.config));
+}
+
+Assessment Moment::assess(AlertRecord record, const Routing& routing) const {
+  collect(record);
+  return assess_collected(record, routing);
+}
+
+Assessment Moment::assess_collected(const AlertRecord& record, const Routing& routing) const {
+  Assessment result = alerts::assess(record, routing, around_);
+  std::erase_if(result.kept, [&](const KeptPage& kept) {
+    if (kept.use != KeptPage::Use::kUnsentMessages) return false;
+    const Page* page = incident(kept.incident).find_page(kept.id);
+    return page == nullptr || !has_unsent_message(*page);
+  });
+  // A page belongs in the incident that is about to show the alert.
+  for (PageNeed& need : result.needs) {
+    need.is_doubtful |=
+        is_unlisted(record, incidents_) || !incident(record.current().incident).is_readable;
+  }
+  return result;
+}
+
+// Whether a message has not been tried yet, or is still being retried. A direct message does not
+// stand in for another contact, which may be waiting behind requests that hang.
+bool Moment::has_unsent_message(const Page& page) const {
+  const auto is_retried = [&](const auto& failed) {
+    return !failed.second.final && page.failure_of(failed.first) != nullptr;
+  };
+  const auto is_untried = [&](const std::string& user) {
+    const bool needs_other = std::ranges::any_of(
+        setup_.contacts_for_page(user, page.alerts.is_quiet),
+        [](const oncall::Contact& one) { return one.provider->name != oncall::kDirectMessages; });
+    const std::string direct = crdt::concat(user, " ", oncall::kDirectMessages, " ");
+    const auto is_theirs = [&](const auto& outcome) {
+      return outcome.first.starts_with(user + ' ') &&
+             !(needs_other && outcome.first.starts_with(direct));
+    };
+    return std::ranges::none_of(page.sent, is_theirs) &&
+           std::ranges::none_of(page.failed, is_theirs);
+  };
+  return std::ranges::any_of(page.failed, is_retried) ||
+         std::ranges::any_of(page.people(), is_untried);
+}
+
+crdt::WallTime Moment::worked_at(const std::string& incident, const std::string& user,
+                                 crdt::WallTime since) {
+  const ChannelId& id = incidents_(incident).id;
+  if (id.is_service()) return since;
+  Work& work = work_[id];
+  if (since < work.read_from) {
+    work.read_from = std::chrono::floor<std::chrono::hours>(since);
+    const auto document = context_.copy_of(id.incident_key());
+    const auto history =
+        document ? load_history(context_, id, *document, work.read_from) : document.error();
+    if (!history) return since;
+    for (const Activity& one : *history) {
+      if (is_work(one)) work.latest[one.actor] = std::max(work.latest[one.actor], one.time);
+    }
+  }
+  return std::max(since, work.latest[user]);
+}
+
+std::optional<crdt::WallTime> Moment::leaves_at(const std::string& user) {
+  const auto [found, added] = departures_.try_emplace(user);
+  if (added && PersonId(user).is_person()) found->second = setup_.person(user).deactivated;
+  return found->second;
 }
 
 const std::optional<oncall::Policy>& Moment::policy_of(const std::string& target) {
@@ -58,8 +124,7 @@ const Reach& Moment::reach_of(const std::string& target) {
   if (!added || !reach.policy) return reach;
   const crdt::WallTime now = around_.now;
   for (const oncall::PolicyStep& step : reach.policy->steps) {
-    reach.staffed.push_back(!setup_.people_to_notify(step, now).empty());
-    if (reach.staffed.back()) continue;
+    if (!reach.people.emplace_back(setup_.candidates_of(step, now)).empty()) continue;
     for (const std::string& name : step.schedules) {
       const auto schedule = setup_.schedule(name);
       if (!schedule) continue;

@@ -17,14 +17,6 @@ namespace {
 constexpr std::size_t kAnsweredNamesMax = 5;
 constexpr std::chrono::milliseconds kOneAnswerSpans{100};  // It is dated apart for each page.
 
-bool has_firing_alert(FeatureContext& context, const Page& page) {
-  return page.alerts.count > page.alerts.first.size() ||
-         std::ranges::any_of(page.alerts.first, [&](const PagedAlert& alert) {
-           const auto record = load_record(context, record_key(alert.id));
-           return !record || (record->firing() && record->end.at < alert.reported);
-         });
-}
-
 class OwnPageAnswers {
  public:
   OwnPageAnswers(const AlertRequest& request, const PageFilter& is_chosen, const Command& command)
@@ -65,11 +57,10 @@ class OwnPageAnswers {
       for (const Page& page : found.pages) latest = std::max(latest, answered_at(page));
     }
     for (auto& [home, found] : found_) {
-      if (!takes_all) {
-        std::erase_if(found.pages, [&](const Page& page) {
-          return latest - answered_at(page) > kOneAnswerSpans;
-        });
-      }
+      std::erase_if(found.pages, [&](const Page& page) {
+        return latest - answered_at(page) > kOneAnswerSpans &&
+               !(takes_all && page.is_snoozed(context_.cluster_time()));
+      });
       if (!is_repeated_ && !found.pages.empty()) answer_in(home, found);
     }
   }
@@ -81,7 +72,7 @@ class OwnPageAnswers {
       return is_repeated_ ? std::optional(AlertReply{"I have already done that."}) : std::nullopt;
     std::vector<std::string> names(names_.begin(), names_.end());
     names.resize(std::min(names.size(), kAnsweredNamesMax));
-    std::string text = confirmation_of(answer_) + "\nThis covers " +
+    std::string text = confirmation_of(answer_, answered_) + "\nThis covers " +
                        listed_some(names, names_.size() + unnamed_) + '.';
     if (!caveat_.empty()) text.append("\n").append(caveat_);
     if (!refusal_.empty()) text += "\nSome of your pages go on as before. " + refusal_;
@@ -103,6 +94,7 @@ class OwnPageAnswers {
                      [&](Draft& draft) { changed = write(draft, pages); });
     if (refusal) refusal_ = std::move(refusal->message);
     if (refusal || !changed) return;
+    answered_.insert(answered_.end(), pages.begin(), pages.end());
     for (const Page& page : pages) {
       for (const PagedAlert& alert : page.alerts.first) names_.insert(alert.name);
       if (const std::string_view caveat = caveat_of(answer_, page.alerts.is_quiet, page.held());
@@ -131,6 +123,7 @@ class OwnPageAnswers {
   const Command& command_;
   std::map<ChannelId, Found> found_;
   Answer answer_;
+  std::vector<Page> answered_;
   std::string_view caveat_;
   std::set<std::string> names_;  // Of what has been answered, in markup.
   std::size_t unnamed_ = 0;
@@ -139,6 +132,17 @@ class OwnPageAnswers {
 };
 
 }  // namespace
+
+bool has_firing_alert(FeatureContext& context, const Page& page) {
+  return page.alerts.count > page.alerts.first.size() ||
+         std::ranges::any_of(page.alerts.first, [&](const PagedAlert& alert) {
+           const auto record = load_record(context, record_key(alert.id));
+           return !record ||
+                  (record->firing() && (record->end.at < alert.reported ||
+                                        (record->pattern().is_flapping() &&
+                                         record->pattern().flapped_from <= alert.reported)));
+         });
+}
 
 PageFilter pages_of(FeatureContext& context, const std::string& person) {
   return [ids = users::PeopleList(context).ids_of(person)](const ChannelId&, const Page& page) {

@@ -6,7 +6,9 @@
 #include <utility>
 
 #include "crdt/base/hash64.h"
+#include "crdt/base/injected_bugs.h"
 #include "crdt/document/path.h"
+#include "slack/domain/incident/vocabulary/alert_source.h"
 #include "slack/runtime/feature/packed.h"
 
 namespace slack::alerts {
@@ -15,6 +17,8 @@ namespace {
 constexpr std::size_t kPageEntriesKept = 6;  // For each policy, with those of its fallback.
 // Any page of the present firing may have been answered on the other side of a partition.
 constexpr std::size_t kFiringPageEntriesKept = 16;
+constexpr std::string_view kClosurePath = "closed";
+constexpr std::string_view kReleasedClosurePath = "again";
 constexpr std::size_t kRecordHashChars = 32;
 constexpr std::size_t kFirstDetailPart = 10;  // So that the paths sort by number.
 
@@ -47,15 +51,25 @@ std::optional<AlertDetails> read_details(const crdt::Document& document) {
   return best;
 }
 
-// Of concurrent values, returns the one with the greatest `order`.
-template <class T>
-std::optional<T> read_greatest(const crdt::Document& document, std::string_view path, auto order) {
-  std::optional<T> greatest;
-  for (const crdt::Leaf& leaf : document.at(path)) {
-    T value = unpack<T>(leaf.value);
-    if (!greatest || order(*greatest) < order(value)) greatest = std::move(value);
+// A report after the closure counts on all peers, and from the earliest such report.
+std::optional<Closure> read_closure(const crdt::Document& document) {
+  const auto order = [](const Closure& one) {
+    return std::tuple(one.at, one.is_reported_again, -one.version.reported.time_since_epoch(),
+                      one.is_void);
+  };
+  std::optional<Closure> latest;
+  for (const std::string_view path : {kClosurePath, kReleasedClosurePath}) {
+    for (const crdt::Leaf& leaf : document.at(path)) {
+      auto closure = unpack<Closure>(leaf.value);
+      closure.is_reported_again |= path == kReleasedClosurePath;
+      if (!latest || order(*latest) < order(closure)) latest = std::move(closure);
+    }
   }
-  return greatest;
+  return latest;
+}
+
+void remove_if_present(crdt::Edit& edit, std::string_view path) {
+  if (edit.document().winner(path) != nullptr) edit.remove(path);
 }
 
 // A peer that lacks a new firing can get the resolution of the previous one later. By the sender's
@@ -109,7 +123,61 @@ const Listing& AlertRecord::current() const {
 }
 
 std::uint32_t AlertRecord::next_number() const {
-  return std::max(pages.empty() ? 0 : pages.back().number, answer ? answer->number : 0) + 1;
+  std::uint32_t highest = pages.empty() ? 0 : pages.back().number;
+  for (const RecordedAnswer& answer : answers) highest = std::max(highest, answer.number);
+  return highest + 1;
+}
+
+std::string RecordedAnswer::path() const {
+  if (!policy) return std::string(kAnswerPath);
+  const std::string slot =
+      pack(*policy) + pack(acknowledges()) + pack(version.is_quiet) + version.severity;
+  return "answer/" + crdt::to_hex(crdt::big_endian(crdt::hash64(slot)));
+}
+
+AlertState AlertRecord::state() const {
+  if (!firing()) return end.closed_by.empty() ? AlertState::kResolved : AlertState::kClosed;
+  if (has_ended(current())) {
+    return crdt::injected(crdt::Bug::kRepeatLostToResolution) ? AlertState::kResolved
+                                                              : AlertState::kFiring;
+  }
+  const bool is_closed = closure && !closure->is_void && !closure->is_reported_again &&
+                         closure->version.reported > end.at && closure->listing == current().name();
+  return is_closed ? AlertState::kClosed : AlertState::kFiring;
+}
+
+const Closure* AlertRecord::overruled_closure() const {
+  if (!closure || closure->is_void || !closure->is_reported_again) return nullptr;
+  return closure->version.reported > end.at ? &*closure : nullptr;
+}
+
+// The present version always passes. Otherwise no page would ever count for the alert.
+bool AlertRecord::is_this_firing(const AlertVersion& version) const {
+  crdt::WallTime since = pattern().failed_anew;
+  if (const Closure* closed = overruled_closure())
+    since = std::max(since, closed->version.reported);
+  return version.reported > end.at && version.reported >= std::min(since, reported()) &&
+         current().sent_start <= version.sent_start + kStartsDifferMax;
+}
+
+const RecordedAnswer* AlertRecord::latest_answer() const {
+  const RecordedAnswer* latest = nullptr;
+  for (const RecordedAnswer& answer : answers) {
+    if (is_this_firing(answer.version) && (latest == nullptr || latest->given.at < answer.given.at))
+      latest = &answer;
+  }
+  return latest;
+}
+
+crdt::WallTime AlertRecord::last_answered_at() const {
+  crdt::WallTime latest;
+  for (const RecordedAnswer& answer : answers) latest = std::max(latest, answer.given.at);
+  for (const PageEntry& entry : pages) latest = std::max(latest, entry.follows);
+  return latest;
+}
+
+bool AlertRecord::is_heartbeat() const {
+  return current().actor == crdt::concat(kAlertActorPrefix, "heartbeat");
 }
 
 crdt::Result<AlertRecord> load_record(FeatureContext& context, const std::string& key) {
@@ -119,7 +187,9 @@ crdt::Result<AlertRecord> load_record(FeatureContext& context, const std::string
   crdt::for_each_below(*document, "l", [&](auto&, auto leaves, auto) {
     for (const crdt::Leaf& leaf : leaves) record.listings.push_back(unpack<Listing>(leaf.value));
   });
-  std::ranges::stable_sort(record.listings, {}, &Listing::triggered);
+  std::ranges::stable_sort(record.listings, {}, [](const Listing& one) {
+    return std::pair(one.triggered, one.pattern.arrived);
+  });
   if (!record.listings.empty()) record.details = read_details(*document);
   if (const crdt::Leaf* trial = document->winner("trial"))
     record.trial = unpack<TrialResult>(trial->value);
@@ -129,12 +199,17 @@ crdt::Result<AlertRecord> load_record(FeatureContext& context, const std::string
   });
   std::ranges::stable_sort(record.pages, {}, &PageEntry::number);
   record.end = read_resolution(*document, record.listings);
-  record.answer = read_greatest<RecordedAnswer>(
-      *document, kAnswerPath,
-      [](const RecordedAnswer& one) { return std::pair(one.version.reported, one.given.at); });
-  record.revival = read_greatest<Revival>(*document, "again", [](const Revival& one) {
-    return std::pair(one.closed_at, -one.version.reported.time_since_epoch());
-  });
+  const auto add_answers = [&](const auto&, auto leaves, auto) {
+    for (const crdt::Leaf& leaf : leaves)
+      record.answers.push_back(unpack<RecordedAnswer>(leaf.value));
+  };
+  add_answers(kAnswerPath, document->at(kAnswerPath), "");
+  crdt::for_each_below(*document, "answer", add_answers);
+  record.closure = read_closure(*document);
+  for (const crdt::Leaf& leaf : document->at("omitted")) {
+    if (const auto one = unpack<Omission>(leaf.value); one.reported >= record.reported())
+      record.omission = one;
+  }
   return record;
 }
 
@@ -173,11 +248,8 @@ void write_resolution(crdt::Edit& edit, const AlertRecord& record, Resolution en
 
 void write_page_entry(crdt::Edit& edit, const AlertRecord& record, const PageEntry& entry) {
   std::map<std::string_view, std::size_t> counts{{entry.policy, 1}};
-  std::map<std::string_view, bool> has_voider{{entry.policy, entry.voids_answers}};
+
   for (auto other = record.pages.rbegin(); other != record.pages.rend(); ++other) {
-    // Without the last page that has made it void, the record's answer would count again.
-    if (record.answer && other->voids_answers && !std::exchange(has_voider[other->policy], true))
-      continue;
     const bool is_firing = other->version.reported > record.end.at;
     if (++counts[other->policy] > (is_firing ? kFiringPageEntriesKept : kPageEntriesKept))
       edit.remove("p/" + other->page);
@@ -186,18 +258,31 @@ void write_page_entry(crdt::Edit& edit, const AlertRecord& record, const PageEnt
 }
 
 void write_answer(crdt::Edit& edit, const RecordedAnswer& answer) {
-  edit.write(kAnswerPath, pack(answer));
+  edit.write(answer.path(), pack(answer));
 }
 
-void write_revival(crdt::Edit& edit, const Revival& revival) { edit.write("again", pack(revival)); }
+void write_closure(crdt::Edit& edit, const Closure& closure, bool has_older_peer) {
+  edit.write(kClosurePath, pack(closure));
+  if (has_older_peer && closure.is_reported_again)
+    return edit.write(kReleasedClosurePath, pack(closure));
+  // A fast clock may have dated an earlier closure, which must not hide this one.
+  const auto is_other = [&](const crdt::Leaf& leaf) {
+    return !closure.is_reported_again || unpack<Closure>(leaf.value).at != closure.at;
+  };
+  if (std::ranges::any_of(edit.document().at(kReleasedClosurePath), is_other))
+    edit.remove(kReleasedClosurePath);
+}
+
+void write_omission(crdt::Edit& edit, const std::optional<Omission>& omission) {
+  omission ? edit.write("omitted", pack(*omission)) : remove_if_present(edit, "omitted");
+}
 
 void write_trial(crdt::Edit& edit, const std::optional<TrialResult>& trial) {
   if (trial) return edit.write("trial", pack(*trial));
-  if (edit.document().winner("trial") != nullptr) edit.remove("trial");
+  remove_if_present(edit, "trial");
 }
 
-void write_closure(crdt::Edit& edit, const AlertRecord& record, std::string by,
-                   crdt::WallTime now) {
+void write_end(crdt::Edit& edit, const AlertRecord& record, std::string by, crdt::WallTime now) {
   write_resolution(edit, record, {record.reported(), record.end.sent_end, now, std::move(by)});
 }
 

@@ -7,8 +7,10 @@
 //   l/<name>      a Listing, for each of the latest firings
 //   end           the Resolution
 //   p/<page>      a PageEntry, for each of the latest pages that were started for the alert
-//   ack           a RecordedAnswer
-//   again         a Revival
+//   ack           a RecordedAnswer to the alert itself, and so to all of its policies
+//   answer/<slot> a RecordedAnswer to a page. See RecordedAnswer::path().
+//   closed        a Closure. Release 0.4.0 has its first fields at `again`, once it is reported.
+//   omitted       an Omission
 //   trial         a TrialResult
 //
 // Release 0.3.0 writes only `l` and `end`, and only for keys. Times are in whole milliseconds, and
@@ -22,7 +24,10 @@
 #include <tuple>
 #include <vector>
 
+#include <memory>
 #include "slack/domain/alert/alert.h"
+#include "slack/domain/alert/progress.h"
+#include "slack/domain/alert/report_pattern.h"
 #include "slack/domain/alert/scope.h"
 #include "slack/domain/incident/model/pages.h"
 #include "slack/domain/incident/vocabulary/channel_key.h"
@@ -50,14 +55,14 @@ inline constexpr std::size_t kListingsKept = 8;
 // The packed AlertDetails are cut at this size, which is more than the largest event.
 inline constexpr std::size_t kDetailBytesMax = 90 * crdt::kValueBytesMax;
 
-// The latest report with the firing's highest severity.
+// The latest report.
 struct AlertDetails {
   Alert alert{};
   std::string group_key{};
   Labels group_labels{};
   std::string token{};  // The name of the sender's.
   bool is_private = false;
-  std::string severity{};  // As the rules found it then, with its position among the severities.
+  std::string severity{};  // The firing's highest, with its position among the severities.
   std::uint32_t rank = 0;
   Labels scope{};  // What the labels of the firing's reports have in common, if they differ.
   // The labels of those of the firing's other reports that page another policy.
@@ -93,14 +98,16 @@ struct Listing {
   std::string mark{};       // Stands for a seen flag, if the incident has none for the firing.
   bool is_private = false;  // The incident is.
   std::chrono::seconds pause{0};  // From the end of the previous firing to its first report.
+  ReportPattern pattern{};
 
   static auto fields(auto& self) {
     return std::tie(self.start, self.fingerprint, self.group, self.incident, self.actor,
                     self.triggered, self.severity, self.began, self.sent_start, self.mark,
-                    self.is_private, self.pause);
+                    self.is_private, self.pause, self.pattern);
   }
 
   [[nodiscard]] FiringId id() const { return {start, fingerprint}; }
+  [[nodiscard]] std::string name() const { return incident + ' ' + id().text(); }
   [[nodiscard]] ChannelId home() const {
     return ChannelId::from_name(incident).value_or(ChannelId());
   }
@@ -143,40 +150,85 @@ struct PageEntry {
   AlertVersion version{};
   std::uint32_t number = 0;  // Above all that the starting peer had for the alert.
   bool is_fallback = false;
-  bool voids_answers = false;    // Those with a lower number no longer count.
-  bool had_ended = false;        // Release 0.3.0 ended the page unanswered. It is not repeated.
-  crdt::WallTime answered_at{};  // An answer that is later than this is not void.
+  bool begins_again = false;  // It is the first page after an answer or a closure.
+  bool had_ended = false;     // Release 0.3.0 ended the page unanswered. It is not repeated.
+  crdt::WallTime follows{};   // The time of the answer after whose end it was started.
   // If a person has passed the alert on: to whom, and the step with which its policy goes on if
   // they do not answer.
   std::string handed_to{};
   std::uint32_t next_step = 0;
+  bool continues_move = false;        // The alert's previous page is in another incident.
+  std::optional<Progress> outcome{};  // Once the page has no further step.
+
+  // collect() sets these, and they are not stored.
+  std::shared_ptr<const Progress> live{};  // Null if this peer does not have the page.
+  bool is_elsewhere = false;  // The page is not in the incident that shows the alert now.
 
   static auto fields(auto& self) {
     return std::tie(self.incident, self.policy, self.version, self.number, self.is_fallback,
-                    self.voids_answers, self.had_ended, self.answered_at, self.handed_to,
-                    self.next_step);
+                    self.begins_again, self.had_ended, self.follows, self.handed_to, self.next_step,
+                    self.continues_move, self.outcome);
+  }
+
+  // Returns nullptr if this peer knows nothing of the page.
+  [[nodiscard]] const Progress* progress() const {
+    return live || !outcome ? live.get() : &*outcome;
   }
 };
 
-// An answer to this alert alone, from a person or through the sender's own protocol.
+// An answer from a person, or through the sender's own protocol.
 struct RecordedAnswer {
   AlertVersion version{};
-  std::uint32_t number = 0;  // As for pages.
+  std::uint32_t number = 0;  // As for pages. Release 0.4.0 orders answers by it.
   Answer given{};
-
-  static auto fields(auto& self) { return std::tie(self.version, self.number, self.given); }
-};
-
-// The first report after a person had closed the alert's incident.
-struct Revival {
-  AlertVersion version{};
-  std::string incident{};
-  crdt::WallTime closed_at{};
-  bool had_ended = false;  // Release 0.3.0 had closed the alert for good.
+  crdt::WallTime renewed_at{};  // Of an acknowledgement.
+  // These are set for an answer to a page: PageEntry::policy, whom the page was for, and the
+  // `ack_timeout` that it had.
+  std::optional<std::string> policy{};
+  std::string target{};
+  std::optional<std::chrono::seconds> timeout{};
 
   static auto fields(auto& self) {
-    return std::tie(self.version, self.incident, self.closed_at, self.had_ended);
+    return std::tie(self.version, self.number, self.given, self.renewed_at, self.policy,
+                    self.target, self.timeout);
   }
+
+  [[nodiscard]] bool acknowledges() const { return given.kind == Answer::Kind::kAcknowledge; }
+  // Each policy and severity keeps one acknowledgement and one other answer. A late answer to a
+  // warning then cannot replace that to the critical alert, and a snooze outlasts its firing.
+  [[nodiscard]] std::string path() const;
+};
+
+// A person has closed the alert's incident, and had the alert before them.
+struct Closure {
+  AlertVersion version{};  // The one that was closed, or the first that was reported afterwards.
+  std::string incident{};
+  crdt::WallTime at{};
+  bool had_ended = false;  // Release 0.3.0 had closed the alert for good.
+  bool is_reported_again = false;
+  bool is_void = false;  // The incident has been reopened, or the alert has moved on.
+  std::string by{};
+  std::string listing{};  // The Listing::name() of what was closed.
+  crdt::Dot dot{};        // Of the closing write, to tell a reopened incident from one that lags.
+
+  static auto fields(auto& self) {
+    return std::tie(self.version, self.incident, self.at, self.had_ended, self.is_reported_again,
+                    self.is_void, self.by, self.listing, self.dot.replica.value, self.dot.counter);
+  }
+};
+
+// The sender has listed the alert's whole group without it.
+struct Omission {
+  crdt::WallTime reported{};  // A later report ends the omission.
+  crdt::WallTime at{};
+
+  static auto fields(auto& self) { return std::tie(self.reported, self.at); }
+};
+
+enum class AlertState {
+  kFiring,
+  kResolved,  // By its sender.
+  kClosed,    // By a person or after a silence, and not reported since.
 };
 
 // Whom the latest firing would have paged, had its service not been on trial.
@@ -200,8 +252,9 @@ struct AlertRecord {
   std::vector<Listing> listings{};        // By their latest report.
   Resolution end{};
   std::vector<PageEntry> pages{};  // By number.
-  std::optional<RecordedAnswer> answer{};
-  std::optional<Revival> revival{};
+  std::vector<RecordedAnswer> answers{};
+  std::optional<Closure> closure{};
+  std::optional<Omission> omission{};  // Only while it holds.
   std::optional<TrialResult> trial{};
 
   [[nodiscard]] crdt::WallTime reported() const {
@@ -219,6 +272,20 @@ struct AlertRecord {
     return details && details->is_private && !current().is_private;
   }
   [[nodiscard]] std::uint32_t next_number() const;
+  // Returns that of the latest report. REQUIRES a listing.
+  [[nodiscard]] const ReportPattern& pattern() const { return listings.back().pattern; }
+
+  [[nodiscard]] AlertState state() const;
+  // Returns the closure after which the firing alert has been reported again, or nullptr.
+  [[nodiscard]] const Closure* overruled_closure() const;
+  // Whether no resolution, closure or new failure has followed `version`. REQUIRES a listing.
+  [[nodiscard]] bool is_this_firing(const AlertVersion& version) const;
+  // Returns the latest answer to this firing for any policy, or nullptr.
+  [[nodiscard]] const RecordedAnswer* latest_answer() const;
+  // A new answer counts only if it is dated later than this, even on a peer with a slow clock.
+  [[nodiscard]] crdt::WallTime last_answered_at() const;
+  // Muster itself reports a missing heartbeat, only once, and knows that it is still missing.
+  [[nodiscard]] bool is_heartbeat() const;
 };
 
 // Fails while the document is corrupt. Leaves document pointers valid.
@@ -234,9 +301,10 @@ void write_listing(crdt::Edit& edit, const AlertRecord& record, const Listing& l
 void write_resolution(crdt::Edit& edit, const AlertRecord& record, Resolution end);
 void write_page_entry(crdt::Edit& edit, const AlertRecord& record, const PageEntry& entry);
 void write_answer(crdt::Edit& edit, const RecordedAnswer& answer);
-void write_revival(crdt::Edit& edit, const Revival& revival);
+void write_closure(crdt::Edit& edit, const Closure& closure, bool has_older_peer = false);
+void write_omission(crdt::Edit& edit, const std::optional<Omission>& omission);
 void write_trial(crdt::Edit& edit, const std::optional<TrialResult>& trial);
 // Ends the reports that the record has, and none that arrives later or elsewhere.
-void write_closure(crdt::Edit& edit, const AlertRecord& record, std::string by, crdt::WallTime now);
+void write_end(crdt::Edit& edit, const AlertRecord& record, std::string by, crdt::WallTime now);
 
 }  // namespace slack::alerts

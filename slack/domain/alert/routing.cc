@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "crdt/base/injected_bugs.h"
 #include "slack/base/text/ascii.h"
 #include "slack/domain/incident/change/lifecycle.h"
 #include "slack/domain/incident/settings/store.h"
@@ -31,6 +32,32 @@ std::string service_name_for(const AlertConfig& config, const Rule& rule, const 
     if (config.service(name) != nullptr) return name;
   }
   return "";
+}
+
+void silence_by(Routing& routing, Silence::Reason reason, std::string entry) {
+  routing.policies.clear();
+  routing.silence = {.reason = reason, .entry = std::move(entry)};
+}
+
+// The entry means the alert to be silent at any severity.
+void silence_on_purpose(Routing& routing, std::string entry) {
+  silence_by(routing, Silence::Reason::kConfigured, std::move(entry));
+  routing.has_first_severity = false;
+}
+
+// For an alert without a policy. `service` is "", or a name that does not exist.
+void route_by_default(Routing& routing, const AlertConfig& config, const Severity* severity,
+                      const std::string& service) {
+  routing.is_urgent = config.is_urgent({}, severity);
+  if (crdt::injected(crdt::Bug::kOnlyCriticalFallsBack))
+    routing.is_urgent = routing.has_first_severity;
+  if (!service.empty()) {
+    routing.policies.insert(service);  // Its page reaches nobody, which makes the alert unattended.
+  } else if (!routing.is_urgent) {
+    silence_by(routing, Silence::Reason::kNotUrgent, "settings/severities");
+  } else if (!config.pages_for_any_alert()) {
+    silence_by(routing, Silence::Reason::kConfigured, "alerts");
+  }
 }
 
 }  // namespace
@@ -62,7 +89,7 @@ std::vector<const Playbook*> AlertConfig::playbooks_for(const Rule& rule,
 }
 
 std::set<std::string> AlertConfig::policies_for(const Rule& rule, const Severity* severity) const {
-  if (rule.ignore) return {};
+  if (rule.ignore || !rule.notifies) return {};
   std::set<std::string> policies{rule.page, severity == nullptr ? "" : severity->page};
   for (const Playbook* playbook : playbooks_for(rule, severity)) policies.insert(playbook->page);
   policies.erase("");
@@ -77,12 +104,12 @@ Routing AlertConfig::route(const Labels& labels, const std::string& token_servic
                   .is_ignored = rule.ignore,
                   .has_first_severity = !rule.ignore && severity == &settings.severities.front()};
   std::string name = token_service.empty() ? service_name_for(*this, rule, labels) : token_service;
-  if (rule.ignore || name.empty()) return routing;
-  const oncall::Service* owner = service(name);
-  // The page for a service that does not exist reaches nobody, which makes the alert unattended.
-  if (owner == nullptr && routing.policies.empty()) routing.policies.insert(name);
+  const oncall::Service* owner = rule.ignore ? nullptr : service(name);
+  if (rule.ignore || !rule.notifies) silence_on_purpose(routing, "alerts/rules");
+  if (owner == nullptr && routing.policies.empty() && !routing.silence)
+    route_by_default(routing, *this, severity, name);
   if (owner == nullptr) return routing;
-  if (const std::string& policy = owner->policy_for(labels); !policy.empty())
+  if (const std::string& policy = owner->policy_for(labels); !policy.empty() && rule.notifies)
     routing.policies.insert(policy);
   routing.service = std::move(name);
   routing.is_urgent = is_urgent(*owner, severity);
@@ -92,10 +119,22 @@ Routing AlertConfig::route(const Labels& labels, const std::string& token_servic
       (severity != nullptr && is_among(owner->incident, kOpeningByDefault, *severity, settings));
   if (owner->is_trial) routing.on_trial = std::exchange(routing.policies, {});
   if (!routing.policies.empty()) return routing;
-  // A trial, or a route that notifies nobody, is meant to be silent at any severity.
-  routing.has_first_severity = false;
+  if (!routing.silence) silence_on_purpose(routing, "services/" + routing.service);
   routing.opens_incident = rule.is_private;
   return routing;
+}
+
+bool AlertConfig::pages_for_any_alert() const {
+  const auto has_page = [&](const Rule& rule) { return !policies_for(rule, nullptr).empty(); };
+  return !safeguards.fallback.empty() ||
+         std::ranges::any_of(services, [](const auto& one) { return !one.second.is_trial; }) ||
+         std::ranges::any_of(rules.rules, has_page) ||
+         std::ranges::any_of(settings.severities,
+                             [&](const Severity& one) { return !policies_for({}, &one).empty(); });
+}
+
+std::size_t urgency_rank(const Settings& settings, const std::string& severity) {
+  return severity.empty() ? 2 * kUrgentByDefault - 1 : 2 * settings.severity_position(severity);
 }
 
 crdt::Result<AlertConfig> load_alert_config(FeatureContext& context, Settings settings) {

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "slack/domain/alert/rules.h"
+#include "slack/domain/alert/silence.h"
 #include "slack/domain/oncall/maintenance.h"
 #include "slack/domain/oncall/safeguards.h"
 #include "slack/domain/oncall/service.h"
@@ -16,6 +17,7 @@
 
 namespace slack::alerts {
 
+// An alert pages its policies, or without any the fallback, unless it has a silence.
 struct Routing {
   std::string severity{};  // A name, or "" for none.
   std::set<std::string> policies{};
@@ -26,6 +28,9 @@ struct Routing {
   bool opens_incident = true;
   // Set if the service is on trial. It has the policies that `policies` would have.
   std::optional<std::set<std::string>> on_trial{};
+  std::optional<Silence> silence{};  // If set, it has no policy.
+
+  [[nodiscard]] bool rings() const { return is_urgent && !silence; }
 
   // Whether the alert is critical, and nothing pages for it or silences it on purpose.
   [[nodiscard]] bool lacks_route() const { return policies.empty() && has_first_severity; }
@@ -52,12 +57,15 @@ struct AlertConfig {
                                                    const Severity* severity) const;
   [[nodiscard]] std::vector<const Playbook*> playbooks_for(const Rule& rule,
                                                            const Severity* severity) const;
-  // Whether the alert pages a policy, or else the fallback.
-  [[nodiscard]] bool pages(const Routing& routing) const {
-    return !routing.policies.empty() ||
-           (routing.has_first_severity && !safeguards.fallback.empty());
-  }
+  // Whether the alert pages a policy or the fallback, or is unattended for lack of both.
+  [[nodiscard]] bool pages(const Routing& routing) const { return !routing.silence; }
+  // False for a cluster that only records alerts.
+  [[nodiscard]] bool pages_for_any_alert() const;
 };
+
+// Orders severities by name, the highest first. A missing one is the last of those that are urgent
+// by default.
+[[nodiscard]] std::size_t urgency_rank(const Settings& settings, const std::string& severity);
 
 // An invalid value counts as absent, so that it keeps no alert out. Fails while the rules are
 // corrupt, because a private alert could then become public. Leaves document pointers valid.

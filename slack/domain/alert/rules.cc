@@ -39,7 +39,8 @@ std::optional<std::size_t> position_of_word(std::string_view word) {
 // alerts may have meant fewer.
 Rule::Understood understanding_of(const ValueReader& item, bool lacks_condition) {
   if (!item.has_skipped_part()) return Rule::Understood::kFully;
-  const bool ignores = item["ignore"].json() == true || item["ignore"].has_skipped_part();
+  const bool ignores = item["ignore"].json() == true || item["ignore"].has_skipped_part() ||
+                       item["notify"].json() == false;
   return !item.present() || lacks_condition || ignores ? Rule::Understood::kTooLittle
                                                        : Rule::Understood::kItsConditions;
 }
@@ -69,8 +70,8 @@ void read_people(const ValueReader& item, Rule& rule) {
 
 Rule read_rule(const ValueReader& item) {
   if (!item.present() && !item.has_skipped_part()) item.fail("expected an object");
-  item.expect_keys({"ignore", "lead", "match", "page", "playbook", "private", "roles", "service",
-                    "severity", "workspace"});
+  item.expect_keys({"ignore", "lead", "match", "notify", "page", "playbook", "private", "roles",
+                    "service", "severity", "workspace"});
   Rule rule;
   rule.match = oncall::read_matcher(item["match"]);
   rule.ignore = item["ignore"].present() && item["ignore"].boolean();
@@ -96,6 +97,9 @@ Rule read_rule(const ValueReader& item) {
   }
   if (rule.ignore && item["service"].present())
     item["service"].fail("a rule that ignores alerts cannot have a service");
+  rule.notifies = !item["notify"].present() || item["notify"].boolean();
+  if (!rule.notifies && !rule.page.empty())
+    item["page"].fail("a rule with `notify: false` cannot page");
   read_people(item, rule);
   const bool has_user = PersonId(rule.lead).is_person() || !rule.lead_schedule.empty() ||
                         std::ranges::any_of(rule.roles, [](const auto& role) {
@@ -126,12 +130,14 @@ bool matches_another_value(const Rule& first, const Rule& later, const Labels& l
 
 // The part that is not understood may be a condition, or say whom to page.
 bool can_be_overruled(const Rule& rule) {
-  return rule.ignore || (rule.understood != Rule::Understood::kFully && !rule.routes());
+  return rule.ignore || !rule.notifies ||
+         (rule.understood != Rule::Understood::kFully && !rule.routes());
 }
 
 // Whether `later` takes an alert that both rules match. REQUIRES can_be_overruled(first).
 bool overrules(const Rule& later, const Rule& first, const Labels& labels) {
-  if (first.ignore) return !later.ignore && matches_another_value(first, later, labels);
+  if (first.ignore || !first.notifies)
+    return !later.ignore && matches_another_value(first, later, labels);
   return later.routes();
 }
 

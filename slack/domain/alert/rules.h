@@ -32,6 +32,7 @@ struct Rule {
   std::string lead_schedule{};  // In place of `lead`: whoever is on call.
   std::string service{};
   std::string service_label{};  // In place of `service`: the label whose value names it.
+  bool notifies = true;         // Otherwise its alerts are shown, and page nobody.
   // For a stored rule with a part that this release does not understand.
   enum class Understood { kFully, kItsConditions, kTooLittle };
   Understood understood = Understood::kFully;

@@ -12,6 +12,7 @@ namespace {
 
 constexpr std::int64_t kAlertsPerHourMax = 10'000'000;
 constexpr std::chrono::days kKeepEndedMax{3650};
+constexpr std::chrono::days kAckTimeoutMax{30};
 
 // A name in capitals, such as WEB, is also a possible id, but Slack's ids have digits.
 bool is_person(const ValueReader& value) {
@@ -24,8 +25,8 @@ bool is_person(const ValueReader& value) {
 
 Safeguards read_safeguards(const ValueReader& root) {
   constexpr std::chrono::seconds kShortest{1};
-  root.expect_keys(
-      {"alerts_per_hour", "fallback", "keep_ended", "mute_after_resolve", "repeat_after"});
+  root.expect_keys({"ack_timeout", "alerts_per_hour", "fallback", "keep_ended",
+                    "mute_after_resolve", "repeat_after"});
   Safeguards safeguards;
   if (const ValueReader name = root["fallback"]; name.present()) {
     safeguards.fallback = read_name(name);
@@ -35,6 +36,11 @@ Safeguards read_safeguards(const ValueReader& root) {
     safeguards.repeat_after.reset();
   } else if (delay.present()) {
     safeguards.repeat_after = read_delay(delay, kShortest);
+  }
+  if (const ValueReader delay = root["ack_timeout"]; is_never(delay)) {
+    safeguards.ack_timeout.reset();
+  } else if (delay.present()) {
+    safeguards.ack_timeout = read_delay(delay, kShortest, kAckTimeoutMax);
   }
   if (const ValueReader delay = root["mute_after_resolve"]; delay.present()) {
     safeguards.mute_after_resolve = read_delay(delay, kShortest);

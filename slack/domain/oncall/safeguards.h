@@ -20,6 +20,13 @@ struct Safeguards {
   std::chrono::seconds mute_after_resolve = std::chrono::minutes(10);
   std::size_t alerts_per_hour = 50'000;                     // New ones, for each token and peer.
   std::chrono::seconds keep_ended = std::chrono::days(30);  // Alerts, and the pages of services.
+  // How long an acknowledgement holds if its policy does not say. Absent for "never".
+  std::optional<std::chrono::seconds> ack_timeout = std::chrono::hours(24);
+
+  // Whether a second acknowledgement renews one of this age, and is not just a double tap.
+  [[nodiscard]] bool is_renewable(std::chrono::microseconds age) const {
+    return ack_timeout && (age >= std::chrono::minutes(1) || age * 4 >= *ack_timeout);
+  }
 };
 
 [[nodiscard]] Safeguards read_safeguards(const ValueReader& root);

@@ -83,6 +83,11 @@ class OnCallSetup {
   // schedules get a policy of one step.
   [[nodiscard]] std::optional<Policy> policy_for(const std::string& target);
   [[nodiscard]] std::set<std::string> people_to_notify(const PolicyStep& step, crdt::WallTime time);
+  // The same, but with everyone among whom the step takes turns.
+  [[nodiscard]] std::set<std::string> candidates_of(PolicyStep step, crdt::WallTime time) {
+    step.takes_turns = false;
+    return people_to_notify(step, time);
+  }
   // Returns whom each step of one round would notify, and how long after `start`.
   [[nodiscard]] std::vector<std::pair<std::chrono::seconds, std::set<std::string>>> forecast(
       const Policy& policy, crdt::WallTime start);

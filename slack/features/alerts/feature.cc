@@ -51,7 +51,7 @@ class AlertFeature final : public Feature {
   [[nodiscard]] Manifest manifest() const override {
     return {
         .name = "alerts",
-        .version = oncall::kServicesVersion,
+        .version = kReportPatternsVersion,
         .routes = alert_routes(),
         .key_prefixes = {kGroupKeyPrefix, kChannelKeyPrefix, kEventRecordPrefix,
                          kGroupedRecordPrefix, kBeatKeyPrefix, kHeartbeatConfigPrefix,
@@ -149,6 +149,8 @@ class AlertFeature final : public Feature {
     if (!record) return true;
     if (record->details && !record->current().home().is_service())
       index_->add({record->current().incident, key});
+    if (record->details && record->pattern().group_source != 0)
+      index_->set_in_group(record->pattern().group_source, key, record->firing());
     return may_need_repair(*record, closures_of(*context_));
   }
 

@@ -43,7 +43,7 @@ class Planner {
 
   void add_alert(const PublicAlert& alert) {
     const alerts::AlertRecord& record = alert.record;
-    AssessedAlert one{&alert, alerts::assess(record, alert.routing, moment_.around())};
+    AssessedAlert one{&alert, moment_.assess(record, alert.routing)};
     plan_.homes.insert(moment_.incident(record.current().incident).id);
     if (one.assessment.changes_at) changes_at(*one.assessment.changes_at);
     if (one.assessment.state == alerts::AlertState::kFiring) {

@@ -16,7 +16,7 @@ constexpr std::string_view kScannedRow = "scanned";     // Has the routes of the
 std::optional<PublicAlert> public_alert_of(alerts::AlertRecord record,
                                            const alerts::AlertConfig& config) {
   if (!record.details || record.details->is_private || record.listings.empty()) return std::nullopt;
-  alerts::Routing routing = alerts::routing_of(*record.details, config);
+  alerts::Routing routing = alerts::routing_of(record, config);
   const oncall::Service* service = config.service(routing.service);
   alerts::Alert& alert = record.details->alert;
   std::string text = alerts::alert_text(alert);

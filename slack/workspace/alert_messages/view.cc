@@ -45,7 +45,7 @@ std::string headline_of(const AssessedAlerts& all, const Settings& settings) {
 }
 
 // Returns "" for an alert that pages nobody.
-std::string state_of(const AssessedAlert& one, const alerts::Surroundings& around) {
+std::string state_of(const AssessedAlert& one) {
   const alerts::Assessment& now = one.assessment;
   if (now.attention == Attention::kNone) return "";
   if (now.attention == Attention::kAcknowledged) return "Acknowledged by " + mention(now.by);
@@ -54,7 +54,7 @@ std::string state_of(const AssessedAlert& one, const alerts::Surroundings& aroun
     return (now.answer ? "Muted by " + mention(now.answer->by) : "Muted") +
            (ends ? " until " + local_time(*now.until) : "");
   }
-  const std::set<std::string> paged = people_paged(one.alert->record, now, around);
+  const std::set<std::string> paged = people_paged(now);
   std::vector<std::string> names;
   for (const std::string& user : paged) {
     if (names.size() < kStatesListedMax) names.push_back(mention(user));
@@ -65,11 +65,10 @@ std::string state_of(const AssessedAlert& one, const alerts::Surroundings& aroun
   return people.empty() ? "Nobody has answered" : "No answer from " + people;
 }
 
-void write_states(ReplyBuilder& out, const AssessedAlerts& firing,
-                  const alerts::Surroundings& around) {
+void write_states(ReplyBuilder& out, const AssessedAlerts& firing) {
   std::map<std::string, std::size_t> counts;
   for (const AssessedAlert& one : firing) {
-    std::string state = state_of(one, around);
+    std::string state = state_of(one);
     if (!state.empty() && (counts.size() < kStatesListedMax || counts.contains(state)))
       ++counts[std::move(state)];
   }
@@ -168,7 +167,7 @@ MessageText draw_firing(FeatureContext& context, const alerts::Moment& moment,
   if (!is_summary && total > 1)
     out.line(std::to_string(firing.size()) + " of " + count_of(total, "alert") + " firing");
   write_alerts(out, firing, settings);
-  write_states(out, firing, moment.around());
+  write_states(out, firing);
   write_incidents(out, context, moment, firing);
   if (firing.size() > kMembersMax)
     out.footer("The buttons take " + count_of(kMembersMax, "alert") + " at a time.");

@@ -47,18 +47,22 @@ bool has_gone_to(const Page& page, const std::string& person) {
 
 // Someone who was paged answers for their own team. Nobody acknowledges or snoozes their own call
 // for help, or answers for an alert that they cannot see, unless the page went to them too. A token
-// answers everything.
-PageList pages_for_actor(const std::vector<Page>& pages, const std::string& actor,
-                         AnswerKind kind) {
+// answers everything. A storm's summary has unrelated alerts, so there everyone needs a team.
+PageList pages_for_actor(const Draft& draft, const std::vector<Page>& pages, AnswerKind kind) {
+  const std::string& actor = draft.actor();
+  const bool is_summary = is_storm_summary(draft.document());
   std::set<std::string> own_targets;
   for (const Page& page : pages) {
-    if (has_gone_to(page, actor)) own_targets.insert(page.start.target);
+    if (has_gone_to(page, actor) ||
+        (is_summary && page.waiting() && draft.situation().would_page(page.start.target, actor)))
+      own_targets.insert(page.start.target);
   }
   const bool silences = kind == AnswerKind::kAcknowledge || kind == AnswerKind::kSnooze;
   PageList chosen;
   for (const Page& page : pages) {
     const bool is_starter = page.start.by == actor;
-    const bool is_for_others = !own_targets.empty() && !own_targets.contains(page.start.target);
+    const bool is_for_others =
+        (is_summary || !own_targets.empty()) && !own_targets.contains(page.start.target);
     const bool needs_name = is_starter || page.alerts.has_hidden;
     if (!PersonId(actor).is_person() || (is_starter && !silences) ||
         (!is_for_others && (!needs_name || has_gone_to(page, actor)))) {
@@ -73,7 +77,7 @@ PageList pages_to_answer_in(const Draft& draft, const std::vector<Page>& pages,
   const AnswerKind kind = answer_kind_of(command);
   const bool is_firing = read_firing_alerts(draft.document()).count > 0;
   PageList chosen =
-      pages_to_answer(pages_for_actor(pages, draft.actor(), kind), command,
+      pages_to_answer(pages_for_actor(draft, pages, kind), command,
                       draft.situation().now.cluster_time, [&](const Page&) { return is_firing; });
   if (is_closed_in(draft))
     std::erase_if(chosen, [](const Page* page) { return !page->has_alerts; });
@@ -124,6 +128,15 @@ std::string advice_on_snoozing(const Draft& draft, const std::vector<Page>& page
   }
   if (draft.situation().channel) return lead + "use `" + to_text(Command(snooze)) + "`.";
   return lead + (has_alerts ? "open its alert on the Alerts page." : "ask whoever was paged.");
+}
+
+void renew_acknowledgement(Draft& draft, const Page& page) {
+  const std::optional<Answer> latest = page.latest_answer();
+  if (!latest || latest->kind != AnswerKind::kAcknowledge) return;
+  if (!page.has_alerts && !page.start.target.empty()) return;
+  const crdt::WallTime now = draft.situation().now.cluster_time;
+  if (draft.situation().safeguards().is_renewable(now - latest->at))
+    draft.edit().write(page_path(page.id, "renewed", draft.actor()), pack(now));
 }
 
 // Returns false if the page goes on.
@@ -223,13 +236,16 @@ PageList pages_to_answer(PageList pages, const Command& command, crdt::WallTime 
       answered.push_back(page);
     } else if (page->awaits_answer()) {
       running.push_back(page);
-    } else if (is_acknowledged && !std::holds_alternative<Snooze>(command) && !is_replaced(page) &&
+    } else if (is_acknowledged && !is_replaced(page) &&
+               (!std::holds_alternative<Snooze>(command) ||
+                (kind == AnswerKind::kSnooze && page->has_alerts)) &&
                (!page->has_alerts || is_firing(*page))) {
       answered.push_back(page);
     }
   }
-  const bool passes_on = kind == AnswerKind::kEscalate || kind == AnswerKind::kReassign;
-  return kind == AnswerKind::kUnacknowledge || (passes_on && running.empty()) ? answered : running;
+  const bool replaces_answer = kind != AnswerKind::kAcknowledge && kind != AnswerKind::kCancel;
+  return kind == AnswerKind::kUnacknowledge || (replaces_answer && running.empty()) ? answered
+                                                                                    : running;
 }
 
 void answer_page(Draft& draft, const Page& page, Answer answer) {
@@ -266,7 +282,7 @@ void acknowledge_page(Draft& draft, const Page& page, crdt::WallTime replaces) {
   const std::string path = page_path(page.id, "ack", draft.actor());
   if (draft.edit().written(path) != nullptr) return;
   if (draft.document().winner(path) != nullptr && !is_answer_outdated(draft.document(), page))
-    return;
+    return renew_acknowledgement(draft, page);
   draft.edit().write(path, pack(time_of_answer(draft, page, replaces)));
   draft.record(answer_event({}, page.start.target, page.id));
 }
@@ -298,10 +314,10 @@ void answer_pages(Draft& draft, const Command& command) {
     const std::string& target = page.start.target;
     others.insert(PersonId(target).is_person() ? PersonId(target).mention() : target);
   }
-  const PageList own = pages_for_actor(pages, draft.actor(), answer->kind);
+  const PageList own = pages_for_actor(draft, pages, answer->kind);
   if (!others.empty()) {
-    draft.tell("The page for " + comma_list(others) +
-               " goes on until they answer it, or the incident is resolved.");
+    draft.tell("The page for " + comma_list(others) + " goes on until they answer it" +
+               (is_storm_summary(draft.document()) ? "." : ", or the incident is resolved."));
   } else if (!own.empty() && chosen.empty()) {
     explain_nothing_to_answer(draft, own, answer->kind);
   }

@@ -50,7 +50,7 @@ void answer_page(Draft& draft, const Page& page, Answer answer);
 // Whether a snooze has followed the page's acknowledgement, or its alerts may be paging again. The
 // same person can then acknowledge it once more.
 [[nodiscard]] bool is_answer_outdated(const crdt::Document& document, const Page& page);
-// Does nothing if that is the actor's latest answer to it. `replaces` is the time of an answer that
+// Only renews it if that is the actor's latest answer. `replaces` is the time of an answer that
 // is stored elsewhere, and that this one follows.
 void acknowledge_page(Draft& draft, const Page& page, crdt::WallTime replaces = {});
 

@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include <algorithm>
 #include "crdt/base/injected_bugs.h"
 #include "crdt/types/entity.h"
 #include "crdt/types/idempotency.h"
@@ -40,6 +41,15 @@ Situation situation_of(FeatureContext& context, ChannelId id, const Settings& se
       .reaches_anyone =
           [&context](const std::string& name) {
             return oncall::OnCallSetup(context).reaches_anyone(name);
+          },
+      .would_page =
+          [&context](const std::string& name, const std::string& user) {
+            oncall::OnCallSetup setup(context);
+            return std::ranges::any_of(
+                setup.policy_for(name).value_or(oncall::Policy()).steps,
+                [&](const oncall::PolicyStep& step) {
+                  return setup.candidates_of(step, setup.peer().now).contains(user);
+                });
           },
       .safeguards = [&context] { return oncall::OnCallSetup(context).safeguards(); }};
 }

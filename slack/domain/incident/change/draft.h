@@ -45,6 +45,9 @@ struct Situation {
   std::function<std::string(std::string_view)> nearest_person = [](std::string_view) { return ""; };
   // Whether any step of the policy or schedule has someone to notify now.
   std::function<bool(const std::string& name)> reaches_anyone = [](const auto&) { return true; };
+  // Whether one of them could notify this user now.
+  std::function<bool(const std::string& name, const std::string& user)> would_page =
+      [](const auto&, const auto&) { return false; };
   std::function<oncall::Safeguards()> safeguards = [] { return oncall::Safeguards(); };
   OffsetAt sender_offset{};  // Empty if the sender's time zone is unknown.
   // Takes SetMark::original. Returns nothing for an incident that the sender may not see.
@@ -52,7 +55,8 @@ struct Situation {
     return std::nullopt;
   };
   std::optional<ChannelId> channel{};  // Where a request from Slack was made.
-  bool superseded = false;  // For a request from Slack: the channel has a later incident.
+  bool superseded = false;    // For a request from Slack: the channel has a later incident.
+  bool is_for_alert = false;  // An alert pages the policies of the severity and the playbooks.
   // Whether a peer of a release that has one incident per channel is a member.
   std::function<bool()> has_older_peer = [] { return false; };
 };

@@ -59,8 +59,8 @@ void start_page(Draft& draft, PageStart start, const std::function<bool(const Pa
 }
 
 void page_for_setting(Draft& draft, const std::string& target) {
-  if (target.empty() || draft.refusal() || !is_open_in(draft) || is_alert_source(draft.actor()))
-    return;
+  if (target.empty() || draft.refusal() || !is_open_in(draft)) return;
+  if (is_alert_source(draft.actor()) || draft.situation().is_for_alert) return;
   start_page(draft, {target});
 }
 

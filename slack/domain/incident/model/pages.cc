@@ -31,6 +31,12 @@ class PageReader {
       page_.receipts.push_back(unpack<PageReceipt>(leaf.value));
     } else if (part == "ack") {
       page_.acknowledgements.push_back({unpack<crdt::WallTime>(leaf.value), name});
+    } else if (part == "renewed") {
+      page_.renewals[name] = std::max(page_.renewals[name], unpack<crdt::WallTime>(leaf.value));
+    } else if (part == "earlier") {
+      page_.earlier = unpack<EarlierPages>(leaf.value);
+    } else if (part == "moved") {
+      page_.has_moved = true;
     } else if (part == "answer") {
       auto answer = unpack<Answer>(leaf.value);
       if (!page_.other_answer || page_.other_answer->at < answer.at)
@@ -111,7 +117,8 @@ std::string_view take_part(std::string_view& path) {
 void share_acknowledgements(std::vector<Page>& pages) {
   for (Page& page : pages) {
     for (const Page& twin : pages) {
-      if (page.start.answers_alone || !page.acknowledgements.empty()) break;
+      if (page.start.answers_alone || page.start.target.empty() || !page.acknowledgements.empty())
+        break;
       if (twin.start.answers_alone || twin.start.target != page.start.target ||
           twin.start.generation != page.start.generation)
         continue;
@@ -144,14 +151,37 @@ bool PageStep::is_deserted(const std::function<bool(const std::string&)>& has_le
   return !people.empty() && std::ranges::all_of(responders(), has_left);
 }
 
-bool Page::has_told_someone(const std::function<bool(const std::string&)>& has_left) const {
-  const auto counts = [&](const auto& accepted) {
-    const std::string user = accepted.first.substr(0, accepted.first.find(' '));
+std::set<std::string> Page::reached() const {
+  std::set<std::string> users;
+  for (const auto& [route, accepted] : sent) {
+    const std::string user = route.substr(0, route.find(' '));
     const auto is_its_own = [&](const PageStep& step) { return step.responders().contains(user); };
-    return failure_of(accepted.first) == nullptr && !has_left(user) &&
-           (!PersonId(user).is_room() || std::ranges::any_of(steps, is_its_own));
-  };
-  return alerts.is_quiet && std::ranges::any_of(sent, counts);
+    if (failure_of(route) == nullptr &&
+        (!PersonId(user).is_room() || std::ranges::any_of(steps, is_its_own))) {
+      users.insert(user);
+    }
+  }
+  return users;
+}
+
+bool Page::has_told_someone(const std::function<bool(const std::string&)>& has_left) const {
+  return alerts.is_quiet && !std::ranges::all_of(reached(), has_left);
+}
+
+bool has_tried(const std::vector<Tried>& tried, std::string_view user) {
+  return std::ranges::any_of(tried, [&](const Tried& some) {
+    return some.people == kEveryone || has_name(some.people, user);
+  });
+}
+
+std::vector<Tried> Page::tried() const {
+  std::vector<Tried> all = earlier ? earlier->tried : std::vector<Tried>();
+  for (const PageStep& step : steps) {
+    std::set<std::string> added = split_names(step.people);
+    std::erase_if(added, [&](const std::string& user) { return has_tried(all, user); });
+    if (!added.empty()) all.push_back({join_names(added), step.at});
+  }
+  return all;
 }
 
 std::optional<Answer> Page::latest_answer() const {
@@ -193,6 +223,12 @@ bool has_listed_alerts(const crdt::Document& document) {
 }
 
 std::vector<Page> read_pages(const crdt::Document& document) {
+  std::vector<Page> pages = read_pages_and_fragments(document);
+  std::erase_if(pages, [](const Page& page) { return page.start.target.empty(); });
+  return pages;
+}
+
+std::vector<Page> read_pages_and_fragments(const crdt::Document& document) {
   std::map<std::string, PageReader> readers;
   const auto read = [&](const auto&, auto leaves, std::string_view rest) {
     PageReader& reader = readers[std::string(take_part(rest))];
@@ -205,10 +241,8 @@ std::vector<Page> read_pages(const crdt::Document& document) {
       read_field(document, FieldId{FieldKind::kDeclared}.path()).value() != kOn ||
       read_field(document, FieldId{FieldKind::kPhase}.path()).value() == kResolved;
   std::vector<Page> pages;
-  for (auto& [id, reader] : readers) {
-    Page page = reader.finish(id, is_closed);
-    if (!page.start.target.empty()) pages.push_back(std::move(page));
-  }
+  pages.reserve(readers.size());
+  for (auto& [id, reader] : readers) pages.push_back(reader.finish(id, is_closed));
   std::ranges::stable_sort(pages, {}, [](const Page& page) { return page.start.at; });
   share_acknowledgements(pages);
   return pages;

@@ -13,9 +13,12 @@
 //   receipt/<id>    a PageReceipt, for each message that repeats on a phone until it is withdrawn
 //   arrived/<route> present once a provider has reported a delivery. It has the number of steps.
 //   ack/<actor>     the time of an acknowledgement
+//   renewed/<actor> the time at which the actor last repeated it
 //   answer          an Answer other than an acknowledgement. It comes with `stopped`.
 //   alerts          PageAlerts. Each alert's own document names the page.
 //   alert/records   the labels that its alerts share, for peers of release 0.3.0
+//   earlier         EarlierPages, if it continues an escalation
+//   moved           present once a page in another incident runs its further steps
 //   held            a PageHold, after which the page sends nothing more
 //   after/<window>  present if that window had ended when the page began
 //   exhausted       the time at which the last step ended
@@ -138,10 +141,35 @@ struct PageAlerts {
   bool is_quiet = false;     // They are not urgent, so the page ends once it has reached someone.
   bool is_handover = false;  // A person has passed them on, so the policy is not repeated.
   std::string rooms{};       // Those of their service. See join_names().
+  std::string other_policies{};  // That they page too, and that an answer does not stop.
 
   static auto fields(auto& self) {
     return std::tie(self.count, self.first, self.has_hidden, self.is_fallback, self.is_quiet,
-                    self.is_handover, self.rooms);
+                    self.is_handover, self.rooms, self.other_policies);
+  }
+};
+
+// People whom one step of an escalation was the first to notify.
+struct Tried {
+  std::string people;  // See join_names(). kEveryone stands for a list that is too long to store.
+  crdt::WallTime since{};  // Their contacts' delays count from here. Zero if none is owed.
+
+  static auto fields(auto& self) { return std::tie(self.people, self.since); }
+};
+
+inline constexpr std::string_view kEveryone = "*";
+
+[[nodiscard]] bool has_tried(const std::vector<Tried>& tried, std::string_view user);
+
+// What an escalation had done before this page took it over.
+struct EarlierPages {
+  std::vector<Tried> tried{};
+  crdt::WallTime until{};     // This page owes the messages that were due later.
+  std::string step_people{};  // Of the step that this page resumes.
+  bool sends_step = false;    // The earlier page still sends that step's messages.
+
+  static auto fields(auto& self) {
+    return std::tie(self.tried, self.until, self.step_people, self.sends_step);
   }
 };
 
@@ -200,6 +228,9 @@ struct Page {
   std::set<std::string> ended_windows{};  // They do not hold it, even if this peer has no end yet.
   std::optional<Answer> other_answer{};
   std::vector<PageReceipt> receipts{};
+  std::map<std::string, crdt::WallTime> renewals{};  // By actor.
+  std::optional<EarlierPages> earlier{};
+  bool has_moved = false;
 
   // Returns nullptr unless the route's latest message has failed, before or after it was accepted.
   [[nodiscard]] const PageOutcome* failure_of(const std::string& route) const;
@@ -209,7 +240,7 @@ struct Page {
   // Whether it has neither been acknowledged nor stopped.
   [[nodiscard]] bool waiting() const { return acknowledgements.empty() && !stopped; }
   // Whether further steps follow.
-  [[nodiscard]] bool escalating() const { return waiting() && !exhausted && !hold; }
+  [[nodiscard]] bool escalating() const { return waiting() && !exhausted && !hold && !has_moved; }
   // Whether maintenance holds it.
   [[nodiscard]] bool held() const { return waiting() && hold; }
   // A page that has been held from its start has asked nobody.
@@ -219,6 +250,10 @@ struct Page {
       const std::function<bool(const std::string&)>& has_left) const;
   // Everyone whom its steps have named.
   [[nodiscard]] std::vector<std::string> people() const;
+  // The same with their times, after those of the earlier pages.
+  [[nodiscard]] std::vector<Tried> tried() const;
+  // The responders for whom a provider has accepted a message that has not failed since.
+  [[nodiscard]] std::set<std::string> reached() const;
 };
 
 // Returns the path below which the page is stored.
@@ -238,5 +273,8 @@ struct Page {
 // Returns the pages in the order of their start. Pages that release 0.3.0 began for one target, on
 // two sides of a partition, share the acknowledgements that came after both starts.
 [[nodiscard]] std::vector<Page> read_pages(const crdt::Document& document);
+// Also returns what is stored of pages without a start. A link can answer a page that has not
+// reached this peer, or that has been removed.
+[[nodiscard]] std::vector<Page> read_pages_and_fragments(const crdt::Document& document);
 
 }  // namespace slack::incident

@@ -133,6 +133,8 @@ crdt::Result<Payload> parse_payload(std::string_view body) {
   if (payload.group_key.empty()) payload.group_key = json_text(joined_labels(payload.group_labels));
   payload.truncated = static_cast<std::size_t>(std::clamp<std::int64_t>(
       number_at(*parsed, "truncatedAlerts").value_or(0), 0, kTruncatedMax));
+  if (number_at(*parsed, "truncatedAlerts") == 0)
+    payload.complete_from = string_at(*parsed, "externalURL");
   std::ranges::stable_sort(payload.alerts, {}, &Alert::id);
   const auto same = [](const Alert& a, const Alert& b) { return a.id == b.id; };
   payload.alerts.erase(std::unique(payload.alerts.begin(), payload.alerts.end(), same),

@@ -19,6 +19,8 @@ struct Payload {
   std::vector<Alert> alerts;  // Sorted by id, without duplicates.
   std::size_t truncated = 0;  // How many more the sender left out.
   bool repeats = true;        // Whether the sender delivers a firing alert again.
+  // Set if the body says that it lists the whole group: the address of its server, or "".
+  std::optional<std::string> complete_from{};
 };
 
 // Ignores unknown keys. An error starts with the JSON path or the line of its cause.

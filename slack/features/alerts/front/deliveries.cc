@@ -16,7 +16,7 @@
 #include "slack/features/alerts/front/opsgenie.h"
 #include "slack/features/alerts/hooks.h"
 #include "slack/features/alerts/store/events.h"
-#include "slack/features/alerts/store/report_writer.h"
+#include "slack/features/alerts/store/groups.h"
 #include "slack/runtime/feature/shared_config.h"
 
 namespace slack::alerts {

@@ -5,6 +5,7 @@
 #include "crdt/base/duration.h"
 #include "crdt/base/injected_bugs.h"
 #include "slack/domain/alert/attention.h"
+#include "slack/domain/alert/collect.h"
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/domain/oncall/values.h"
 #include "slack/features/alerts/show/demands.h"
@@ -61,10 +62,14 @@ bool HeartbeatMonitor::is_due_again(const AlertEvent& event, const std::string& 
   const AlertConfig* config = *loaded;
   const Routing declared = config->route(alert_of(event, "heartbeat").labels, service);
   const Routing stored = routing_of(*alert.details, *config);
-  if (!config->pages(declared)) return false;
-  const IncidentLookup incidents = closures_of(context_);
-  const auto& closure = incidents(alert.current().incident).closure;
-  if (!closure || standing_of(alert, incidents).state != AlertState::kClosed) {
+  // The second case is an alert that was silent before an upgrade.
+  if (declared.silence ||
+      (declared.policies.empty() && routing_of(alert, *config).silence && !stored.silence))
+    return false;
+  AlertRecord collected = alert;
+  collect(collected, closures_of(context_), *config, context_.cluster_time());
+  const std::optional<Closure>& closure = collected.closure;
+  if (!closure || collected.state() != AlertState::kClosed) {
     return !std::ranges::includes(stored.policies, declared.policies) ||
            is_more_severe(config->settings, declared.severity, alert.details->severity);
   }

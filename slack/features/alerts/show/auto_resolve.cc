@@ -2,25 +2,16 @@
 
 #include <algorithm>
 
-#include "slack/domain/alert/record.h"
+#include "slack/domain/alert/incident_facts.h"
 #include "slack/domain/incident/change/apply.h"
 #include "slack/domain/incident/change/lifecycle.h"
 #include "slack/domain/incident/model/click.h"
-#include "slack/domain/incident/vocabulary/alert_source.h"
 #include "slack/features/alerts/show/episodes.h"
 
 namespace slack::alerts {
 namespace {
 
 constexpr std::chrono::minutes kReopensWithin{30};
-
-// Answering a page is no work on the incident, but calling for help is.
-bool is_work(const Activity& activity) {
-  return activity.actor != kPagerActor && !is_alert_source(activity.actor) &&
-         std::ranges::any_of(activity.events, [](const Event& event) {
-           return event.type <= EventType::kPageStarted;
-         });
-}
 
 bool has_recovered(FeatureContext& context, const AlertIndex& index, const Episode& episode) {
   const auto has_ended = [](const auto& firing) { return firing.second.end.has_value(); };

@@ -72,6 +72,9 @@ struct Intake {
 
 // The version of the feature from which groups are kept apart by token.
 inline constexpr std::uint16_t kTokenGroupsVersion = 2;
+// The version from which reports store a ReportPattern. An older peer would restart each page that
+// a pattern stops, so none is stored while one runs.
+inline constexpr std::uint16_t kReportPatternsVersion = 5;
 
 // Returns "" for none.
 [[nodiscard]] std::string service_of_token(FeatureContext& context, std::string_view token);

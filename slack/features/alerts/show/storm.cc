@@ -97,6 +97,7 @@ const Episode& add_to_summary(Recorder& summary, const StormLimit& limit, const 
   for (const FiringId& id : firings) flags.push_back(id_in_summary(entry.id, id));
   Episode* open = current_summary(summary.group(), entry.id, limit, now);
   Episode& episode = open != nullptr ? *open : summary.open(entry, summary_title(limit), flags);
+  summary.mark_as_summary(episode);
   summary.escalate(episode, entry.demand);
   if (summary.list(episode, {entry}, kSummaryGroupsMax).empty()) {
     summary.add_seen_flags(episode, flags);

@@ -4,6 +4,7 @@
 
 #include "crdt/base/injected_bugs.h"
 #include "slack/domain/incident/change/apply.h"
+#include "slack/domain/incident/model/firing_alerts.h"
 #include "slack/domain/incident/settings/store.h"
 #include "slack/domain/incident/vocabulary/alert_source.h"
 #include "slack/features/alerts/show/demands.h"
@@ -131,6 +132,13 @@ void Recorder::add_seen_flags(Episode& episode, const std::vector<FiringId>& fir
   if (added.empty() || !episode.declared) return;
   update(episode.incident.incident_key(), [&](crdt::Edit& edit) {
     for (const std::string& name : added) add_seen_flag(edit, name);
+  });
+}
+
+void Recorder::mark_as_summary(const Episode& episode) {
+  if (episode.closed_at) return;
+  update(episode.incident.incident_key(), [](crdt::Edit& edit) {
+    if (edit.document().at(kSummaryPath).empty()) edit.write(kSummaryPath, "");
   });
 }
 

@@ -60,6 +60,8 @@ class Recorder {
                              std::size_t listed_max);
   // Adds flags to the incident, which closing it will set.
   void add_seen_flags(Episode& episode, const std::vector<FiringId>& firings);
+  // See kSummaryPath.
+  void mark_as_summary(const Episode& episode);
   // Raises an open incident to the demanded severity. Runs the rule if the alert is more severe
   // than those that the episode lists.
   void escalate(const Episode& episode, const Demand& demand);

@@ -2,8 +2,11 @@
 
 #include <algorithm>
 
+#include <set>
+#include "crdt/base/hash64.h"
+#include "crdt/base/injected_bugs.h"
 #include "slack/base/text/utf8.h"
-#include "slack/domain/alert/standing.h"
+#include "slack/domain/alert/attention.h"
 #include "slack/domain/incident/vocabulary/alert_source.h"
 #include "slack/features/alerts/show/demands.h"
 #include "slack/features/alerts/store/report_writer.h"
@@ -13,6 +16,7 @@ namespace slack::alerts {
 namespace {
 
 constexpr std::size_t kAmendedTextBytesMax = 4096;
+constexpr std::size_t kStoredMembersMax = 2000;  // Their hashes must fit into one value.
 
 crdt::WallTime in_whole_ticks(crdt::WallTime time) {
   return std::chrono::floor<std::chrono::milliseconds>(time);
@@ -67,6 +71,18 @@ crdt::Result<TriggeredFiring> firing_for_trigger(const Recording& recording,
   return TriggeredFiring{start, severity};
 }
 
+ReportFacts facts_of(const AlertEvent& event, crdt::WallTime time) {
+  std::set<std::uint32_t> members;
+  for (const std::string& member : event.members) {
+    if (members.size() < kStoredMembersMax)
+      members.insert(static_cast<std::uint32_t>(crdt::hash64(member)));
+  }
+  return {.time = time,
+          .is_dated = event.time.has_value(),
+          .failing_since = event.failing_since,
+          .members = {members.begin(), members.end()}};
+}
+
 crdt::Result<Receipt> receive_trigger(const Intake& intake, const AlertEvent& event,
                                       const AlertRecord& record) {
   const Recording& recording = intake.recording;
@@ -88,7 +104,7 @@ crdt::Result<Receipt> receive_trigger(const Intake& intake, const AlertEvent& ev
   if (!intake.admits(record, alert.labels, false)) return Receipt{};
   Payload payload{.group_key = record.key, .group_labels = {}, .alerts = {alert}, .repeats = false};
   if (const auto placement = place_without_group(intake, record, alert)) {
-    if (!ReportWriter(intake, payload).store(record, alert, *placement, time))
+    if (!ReportWriter(intake, payload).store(record, alert, *placement, facts_of(event, time)))
       return alerts_not_stored();
     const bool rises = firing->is_new && record.firing();
     return rises ? Receipt{IntakeAction::kUpdated, placement->incident} : receipt_of(*placement);
@@ -96,7 +112,7 @@ crdt::Result<Receipt> receive_trigger(const Intake& intake, const AlertEvent& ev
   const auto placed = place_alerts(intake, payload);
   if (!placed) return placed.error();
   for (const auto& [index, placement] : placed->placements) {
-    if (!ReportWriter(intake, payload).store(record, alert, placement, time))
+    if (!ReportWriter(intake, payload).store(record, alert, placement, facts_of(event, time)))
       return alerts_not_stored();
   }
   return placed->receipt;
@@ -119,13 +135,12 @@ crdt::Result<Receipt> receive_resolution(const Intake& intake, const AlertEvent&
   return stored ? receipt : alerts_not_stored();
 }
 
-// Whether a person has acknowledged or snoozed the latest page of the present firing.
-bool has_answered_page(FeatureContext& context, const AlertRecord& record) {
-  if (record.pages.empty() || record.pages.back().version.reported <= record.end.at) return false;
-  const IncidentLookup incidents = incidents_of(context);
-  const Page* page = incidents(record.pages.back().incident).find_page(record.pages.back().page);
-  const std::optional<Answer> answer = page == nullptr ? std::nullopt : page->latest_answer();
-  return answer && (answer->kind == Answer::Kind::kAcknowledge || answer->mutes());
+bool has_answer_to_last_page(const AlertRecord& record) {
+  return !record.pages.empty() &&
+         std::ranges::any_of(record.answers, [&](const RecordedAnswer& one) {
+           return one.policy && one.number == record.pages.back().number &&
+                  record.is_this_firing(one.version) && (one.acknowledges() || one.given.mutes());
+         });
 }
 
 crdt::Result<Receipt> receive_answer(const Intake& intake, const AlertRecord& own,
@@ -134,24 +149,27 @@ crdt::Result<Receipt> receive_answer(const Intake& intake, const AlertRecord& ow
   const auto& [context, settings, actor, dry_run] = intake.recording;
   const Listing& listing = own.current();
   Receipt receipt{IntakeAction::kRepeated, ChannelId::from_name(listing.incident)};
-  const auto record =
+  auto record =
       own.details
           ? own
           : load_record(context, inherited_record_key(listing.incident, listing.id().text()));
   if (!record) return record.error();
   if (!record->firing()) return receipt;
-  const RecordedAnswer answer{version_of(*record, Routing{listing.severity}),
-                              record->next_number(),
-                              {.kind = kind, .at = intake.arrival(), .by = actor}};
-  const std::optional<RecordedAnswer>& earlier = record->answer;
+  collect(*record, incidents_of(context), intake.config, intake.arrival());
+  const Routing routing{listing.severity};
+  const crdt::WallTime time = std::max(intake.arrival(), record->last_answered_at() + kTick);
+  const RecordedAnswer answer{
+      version_of(*record, routing), record->next_number(), {.kind = kind, .at = time, .by = actor}};
+  const RecordedAnswer* earlier = record->latest_answer();
   // A sender takes back only its own answer, and not that of a person in Muster.
   if (kind == Answer::Kind::kUnacknowledge &&
-      (!earlier || earlier->given.by != actor || earlier->given.kind == kind ||
-       has_answered_page(context, *record))) {
+      (earlier == nullptr || earlier->given.by != actor || earlier->given.kind == kind ||
+       has_answer_to_last_page(*record))) {
     return receipt;
   }
-  if (earlier && earlier->given.kind == kind && earlier->number + 1 == answer.number &&
-      covers(earlier->version, *record, listing.severity, settings)) {
+  if (earlier != nullptr && !earlier->policy && earlier->given.kind == kind &&
+      earlier->number + 1 == answer.number &&
+      covers_severity(earlier->version, routing, settings)) {
     return receipt;
   }
   if (!dry_run && !context.update(record->key, answer.given.at,
@@ -189,6 +207,7 @@ crdt::Result<Receipt> receive_amendment(const Intake& intake, const AlertEvent& 
 }  // namespace
 
 std::string key_state_key(std::string_view actor, std::string_view token, std::string_view key) {
+  if (crdt::injected(crdt::Bug::kSendersShareAlerts)) token = "";
   return std::string(kEventRecordPrefix) +
          to_string(crdt::request_id_of({actor, sender_of(token), key}));
 }

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "slack/domain/alert/standing.h"
+#include "slack/domain/alert/collect.h"
 
 namespace slack::alerts {
 namespace {
@@ -11,16 +11,15 @@ constexpr std::chrono::seconds kExpiryRestMax = std::chrono::hours(12);
 constexpr std::chrono::milliseconds kExpirySlicePause{20};
 
 // Returns nothing if the alert has not ended, or if release 0.3.0 has stored its end.
-std::optional<crdt::WallTime> ended_at(FeatureContext& context, const AlertRecord& record) {
+std::optional<crdt::WallTime> ended_at(const AlertRecord& record) {
   crdt::WallTime time = std::max(record.end.stored_at, record.reported());
-  if (record.answer) time = std::max(time, record.answer->given.at + record.answer->given.duration);
+  for (const RecordedAnswer& answer : record.answers)
+    time = std::max(time, answer.given.at + answer.given.duration);
   if (!record.firing())
     return record.end.stored_at == crdt::WallTime() ? std::nullopt : std::optional(time);
   if (!record.details || !record.details->fixed_policies.empty()) return std::nullopt;
-  const IncidentLookup incidents = closures_of(context);
-  const std::optional<Closure>& closure = incidents(record.current().incident).closure;
-  if (!closure || standing_of(record, incidents).state != AlertState::kClosed) return std::nullopt;
-  return std::max(time, closure->at);
+  if (!record.closure || record.state() != AlertState::kClosed) return std::nullopt;
+  return std::max(time, record.closure->at);
 }
 
 }  // namespace
@@ -39,7 +38,7 @@ std::optional<crdt::Instant> AlertExpiry::tick() {
     scan_.emplace("alert/");
   }
   for (const std::string& key : scan_->next(context)) {
-    if (is_record_key(key)) examine(key, context.cluster_time() - keep);
+    if (is_record_key(key)) examine(key, **config);
   }
   if (scan_->done()) {
     scan_.reset();
@@ -49,12 +48,15 @@ std::optional<crdt::Instant> AlertExpiry::tick() {
 }
 
 // A concurrent report writes its listing and its details, which this removal does not cover.
-void AlertExpiry::examine(const std::string& key, crdt::WallTime before) {
+void AlertExpiry::examine(const std::string& key, const AlertConfig& config) {
   FeatureContext& context = setup_.context();
   if (!context.owns(key)) return;
-  const auto record = load_record(context, key);
-  const auto ended = record ? ended_at(context, *record) : std::nullopt;
-  if (!ended || *ended >= before) return;
+  auto record = load_record(context, key);
+  if (!record) return;
+  collect(*record, closures_of(context), config, context.cluster_time());
+  const auto ended = ended_at(*record);
+  if (!ended || *ended + config.safeguards.keep_ended >= context.cluster_time()) return;
+  if (record->details) index_.set_in_group(record->pattern().group_source, key, false);
   for (const Listing& listing : record->listings) index_.remove({listing.incident, key});
   context.update(key, context.cluster_time(), [](crdt::Edit& edit) {
     for (const auto& [name, leaves] : edit.document().groups()) {

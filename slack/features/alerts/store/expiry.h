@@ -19,7 +19,7 @@ class AlertExpiry {
   [[nodiscard]] std::optional<crdt::Instant> tick();
 
  private:
-  void examine(const std::string& key, crdt::WallTime before);
+  void examine(const std::string& key, const AlertConfig& config);
 
   IntakeSetup& setup_;
   const AlertIndex& index_;

@@ -18,8 +18,8 @@ bool is_closed_elsewhere(const AlertRecord& record, const IncidentFacts& other,
            incidents(one.incident).id == other.id;
   };
   return other.id != incidents(current.incident).id && other.has_closed(record) &&
-         std::ranges::any_of(record.listings, is_there) &&
-         !standing_of(record, incidents).revived_after;
+         std::ranges::any_of(record.listings, is_there) && record.overruled_closure() == nullptr &&
+         !other.is_summary;
 }
 
 // Delivers the alert again from its record. If a closed incident accounts for it, it gets a start
@@ -74,20 +74,21 @@ crdt::Result<std::optional<crdt::WallTime>> repair_alert(FeatureContext& context
                                                          const std::string& key,
                                                          const IncidentLookup& incidents) {
   const std::optional<crdt::WallTime> done;
-  const auto record = load_record(context, key);
+  auto record = load_record(context, key);
   if (!record) return record.error();
   if (record->listings.empty()) return done;
   if (const auto noted = note_ended_listings({context, config.settings, {}}, *record); !noted)
     return noted.error();
   if (!record->details) return done;
   const IncidentFacts& shown_in = incidents(record->current().incident);
-  const Standing standing = standing_of(*record, incidents);
-  if (shown_in.is_purged && standing.state != AlertState::kFiring)
+  collect(*record, incidents, config, context.cluster_time());
+  if (shown_in.is_purged && record->state() != AlertState::kFiring)
     context.update(key, context.cluster_time(), remove_details);
-  if (!standing.is_unlisted || !record->details->fixed_policies.empty()) return done;
+  if (!is_unlisted(*record, incidents) || !record->details.value().fixed_policies.empty())
+    return done;
   // What a person has closed gets another incident only when it pages.
-  const Routing routing = routing_of(*record->details, config);
-  if (const auto until = muted_by_closure(*record, standing, routing.severity, config)) {
+  const Routing routing = routing_of(*record, config);
+  if (const auto until = muted_by_closure(*record, routing, config)) {
     if (!config.pages(routing) || *until == crdt::WallTime::max()) return done;
     if (*until > context.cluster_time()) return until;
   }

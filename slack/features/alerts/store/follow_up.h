@@ -4,7 +4,7 @@
 #include <optional>
 #include <string>
 
-#include "slack/domain/alert/standing.h"
+#include "slack/domain/alert/collect.h"
 
 namespace slack::alerts {
 

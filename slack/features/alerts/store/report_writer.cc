@@ -14,34 +14,7 @@
 namespace slack::alerts {
 namespace {
 
-std::string grouped_record_key(const Intake& intake, const Payload& payload, const Alert& alert) {
-  return std::string(kGroupedRecordPrefix) +
-         to_string(crdt::request_id_of({intake.recording.actor, sender_of(intake.token),
-                                        payload.group_key, std::to_string(alert.id.fingerprint)}));
-}
-
-// Returns the listing that a report with the sender's `start` repeats, or nullptr.
-const Listing* repeated_listing(const AlertRecord& record, crdt::WallTime start) {
-  const Listing* found = nullptr;
-  for (const Listing& listing : record.listings) {
-    if (listing.sent_start != start || record.has_ended(listing)) continue;
-    if (found == nullptr || found->start < listing.start) found = &listing;
-  }
-  return found;
-}
-
-// Whether a resolution is that of an earlier firing. One that repeats the latest is not: a lagging
-// replica of the sender reports the firing and its end once more.
-bool is_outdated(const Alert& resolved, const AlertRecord& record) {
-  if (!record.firing()) return false;
-  const crdt::WallTime end = resolved.end.value_or(resolved.id.start);
-  const crdt::WallTime start = record.current().sent_start;
-  if (start != resolved.id.start) return start >= end;
-  // The previous resolution says nothing about this firing if it was that of a later start.
-  return end > start && end < record.end.sent_end && record.end.known_start <= start;
-}
-
-// A report of a key can add a policy or make it urgent, but never takes that away.
+// A report of a key can add a policy or make it urgent. Only a fall in severity takes that away.
 void keep_route(AlertDetails& details, const Labels& labels, const AlertConfig& config) {
   const Routing paged = routing_of(details, config);
   const Routing other = config.route(labels, details.token_service);
@@ -51,9 +24,22 @@ void keep_route(AlertDetails& details, const Labels& labels, const AlertConfig& 
   }
 }
 
-bool is_in_group(const AlertRecord& record) {
-  return std::ranges::any_of(record.listings,
-                             [](const Listing& one) { return !one.group.empty(); });
+// The urgency_rank() of the latest report.
+std::size_t rank_of(const AlertDetails& details, const AlertConfig& config) {
+  return urgency_rank(config.settings, routing_of(details, config).severity);
+}
+
+ReportedChange::Kind kind_of_report(const AlertRecord& record, const Listing& listing,
+                                    const AlertDetails& details, const AlertConfig& config) {
+  using Kind = ReportedChange::Kind;
+  if (!record.firing()) return Kind::kFirst;
+  if (!record.details) return Kind::kIncidental;
+  if (listing.sent_start > record.current().sent_start + kStartsDifferMax) return Kind::kFirst;
+  if (details.alert.labels == record.details->alert.labels) return Kind::kRepeat;
+  const std::size_t before = rank_of(*record.details, config);
+  const std::size_t now = rank_of(details, config);
+  if (now == before) return Kind::kRepeat;
+  return now < before ? Kind::kRise : Kind::kFall;
 }
 
 // Only the texts at the end may be cut. If the labels do not fit either, their route is stored.
@@ -72,30 +58,14 @@ AlertDetails within_limit(AlertDetails details, const AlertConfig& config) {
   return details;
 }
 
-// A resolution that finds no firing is kept, because the firing may be with another peer.
-bool store_resolution(const Intake& intake, const AlertRecord& record, const Alert& resolved,
-                      Receipt& receipt) {
-  const crdt::WallTime sent_end = resolved.end.value_or(resolved.id.start);
-  if (is_outdated(resolved, record) || (!record.firing() && sent_end <= record.end.sent_end))
-    return true;
-  if (record.listings.empty() && crdt::injected(crdt::Bug::kEarlyResolutionDropped)) return true;
-  if (record.firing())
-    receipt = {IntakeAction::kUpdated, ChannelId::from_name(record.current().incident)};
-  FeatureContext& context = intake.recording.context;
-  const Resolution end{std::max({intake.arrival(), record.reported() + kTick, record.end.at}),
-                       sent_end, intake.arrival()};
-  return intake.recording.dry_run ||
-         context.update(record.key, context.cluster_time(),
-                        [&](crdt::Edit& edit) { write_resolution(edit, record, end); });
-}
-
 }  // namespace
 
 ReportWriter::ReportWriter(const Intake& intake, const Payload& payload)
     : intake_(intake),
       context_(intake.recording.context),
       payload_(payload),
-      incidents_(closures_of(context_)) {}
+      incidents_(closures_of(context_)),
+      has_older_peer_(context_.has_older_peer(kReportPatternsVersion)) {}
 
 Listing ReportWriter::listing_for(const AlertRecord& record, const Placement& placement,
                                   crdt::WallTime time) {
@@ -142,7 +112,7 @@ Listing ReportWriter::listing_for(const AlertRecord& record, const Placement& pl
 }
 
 AlertDetails ReportWriter::details_for(const AlertRecord& record, const Alert& alert,
-                                       const Placement& placement) const {
+                                       const Placement& placement, const ReportFacts& facts) const {
   const AlertConfig& config = intake_.config;
   AlertDetails details{alert,         payload_.group_key,   payload_.group_labels,
                        intake_.token, placement.is_private, placement.severity};
@@ -156,11 +126,19 @@ AlertDetails ReportWriter::details_for(const AlertRecord& record, const Alert& a
     return within_limit(std::move(details), config);
   const AlertDetails& stored = *record.details;
   const bool is_new = placement.id.start != record.current().start;
+  const Routing own = intake_.route(alert.labels);
   // A new firing drops the earlier routes, unless it would then wake nobody.
-  if (const Routing own = intake_.route(alert.labels);
-      is_new && own.is_urgent && !own.policies.empty())
-    return details;
-  if (!is_new && is_more_severe(config.settings, stored.severity, details.severity)) {
+  if (is_new && own.is_urgent && !own.policies.empty()) return details;
+  const bool keeps_highest = has_older_peer_ ||
+                             (facts.is_dated && facts.time < record.reported()) ||
+                             crdt::injected(crdt::Bug::kHighestSeverityStays);
+  const bool is_below_highest =
+      !is_new && is_more_severe(config.settings, stored.severity, details.severity);
+  if (is_below_highest) {
+    details.severity = stored.severity;
+    details.rank = stored.rank;
+  }
+  if (is_below_highest && keeps_highest) {
     details = stored;
   } else if (!is_new) {
     // A key can come to be about more, such as a second host. A window must then cover both.
@@ -170,44 +148,72 @@ AlertDetails ReportWriter::details_for(const AlertRecord& record, const Alert& a
       details.scope = common_labels(stored.window_labels(), alert.labels);
   }
   details.other_labels.clear();
+  if (!keeps_highest && !own.rings() && rank_of(details, config) > rank_of(stored, config))
+    return within_limit(std::move(details), config);
   for (const Labels& labels : stored.other_labels) keep_route(details, labels, config);
   keep_route(details, stored.alert.labels, config);
   keep_route(details, alert.labels, config);
   return within_limit(std::move(details), config);
 }
 
-std::optional<Revival> ReportWriter::revival_for(const AlertRecord& record, const Listing& listing,
-                                                 const Placement& placement) const {
-  const IncidentFacts* closed = placement.is_closed ? &incidents_(listing.incident) : nullptr;
-  if (record.firing() && !record.has_ended(record.current())) {
-    const Listing& earlier = record.current();
-    const bool is_same =
-        listing.sent_start <= earlier.sent_start + kStartsDifferMax &&
-        !is_more_severe(intake_.recording.settings, listing.severity, earlier.severity);
-    if (is_same && earlier.incident != listing.incident &&
-        incidents_(earlier.incident).has_closed(record)) {
-      closed = &incidents_(earlier.incident);
-    }
-  }
-  if (closed == nullptr || !closed->closure) return std::nullopt;
-  const std::optional<Revival>& stored = record.revival;
-  if (stored && stored->closed_at == closed->closure->at &&
-      stored->version.reported > record.end.at && incidents_(stored->incident).id == closed->id) {
-    return std::nullopt;
-  }
-  return Revival{{listing.triggered, listing.sent_start, listing.severity},
-                 closed->id.name(),
-                 closed->closure->at};
+bool ReportWriter::add_pattern(Listing& listing, const AlertRecord& record,
+                               const AlertDetails& details, const ReportFacts& facts) const {
+  if (has_older_peer_) return false;
+  ReportedChange change{.kind = kind_of_report(record, listing, details, intake_.config),
+                        .reported = std::max(listing.triggered, record.reported() + kTick),
+                        .arrived = intake_.arrival(),
+                        .is_grouped = payload_.repeats,
+                        .failing_since = facts.failing_since,
+                        .members = facts.members};
+  if (change.kind == ReportedChange::Kind::kRepeat && facts.has_group_changed)
+    change.kind = ReportedChange::Kind::kIncidental;
+  if (!record.firing() && !record.listings.empty() && record.end.closed_by.empty())
+    change.resolved_at = record.end.at;
+  ReportPattern& pattern = listing.pattern;
+  pattern = (record.listings.empty() ? ReportPattern() : record.pattern()).after(change);
+  pattern.group_source = facts.group_source;
+  if (record.omission) pattern.relisted = change.reported;
+  // Its pages must not get the ids of those from before the record expired.
+  if (record.listings.empty() && record.end.at == crdt::WallTime() &&
+      context_.is_stored(record.key))
+    pattern.failed_anew = change.reported;
+  // The pages for earlier reports must not seem to be for this one.
+  listing.triggered = std::max({listing.triggered, pattern.failed_anew, pattern.relisted});
+  return record.firing() && pattern.failed_anew == change.reported;
 }
 
-bool ReportWriter::store(const AlertRecord& record, const Alert& alert, const Placement& placement,
-                         crdt::WallTime time) {
+std::optional<Closure> ReportWriter::closure_overruled_by(const Listing& listing,
+                                                          const AlertRecord& record,
+                                                          const Placement& placement,
+                                                          bool fails_anew) const {
+  const bool is_closed = record.firing() && record.state() == AlertState::kClosed;
+  if (is_closed) {
+    const Listing& earlier = record.current();
+    const bool is_same =
+        !fails_anew && listing.sent_start <= earlier.sent_start + kStartsDifferMax &&
+        !is_more_severe(intake_.recording.settings, listing.severity, earlier.severity);
+    if (is_same || listing.name() == earlier.name()) return record.closure;
+  }
+  if (!placement.is_closed) return std::nullopt;
+  // The incident accounts for the firing, although the record does not say so.
+  const IncidentFacts& incident = incidents_(listing.incident);
+  const Closure* known = record.overruled_closure();
+  if (!incident.closure || (known != nullptr && incidents_(known->incident).id == incident.id) ||
+      (incident.is_summary && record.firing() && !is_closed))
+    return std::nullopt;
+  return closure_by(incident, listing, listing.triggered);
+}
+
+bool ReportWriter::store(AlertRecord record, const Alert& alert, const Placement& placement,
+                         const ReportFacts& facts) {
   if (intake_.recording.dry_run) return true;
   if (!placement.has_flag && crdt::injected(crdt::Bug::kStormDropsAlerts)) return true;
-  Listing listing = listing_for(record, placement, time);
+  collect(record, incidents_, intake_.config, intake_.arrival());
+  Listing listing = listing_for(record, placement, facts.time);
   if (payload_.repeats) listing.sent_start = alert.id.start;
-  const AlertDetails details = details_for(record, alert, placement);
-  auto revival = revival_for(record, listing, placement);
+  const AlertDetails details = details_for(record, alert, placement, facts);
+  const bool fails_anew = add_pattern(listing, record, details, facts);
+  auto closure = closure_overruled_by(listing, record, placement, fails_anew);
   std::optional<std::vector<PageEntry>> inherited;
   if (!record.details && !placement.group.empty())
     inherited = take_inherited_pages(context_, placement);
@@ -217,11 +223,14 @@ bool ReportWriter::store(const AlertRecord& record, const Alert& alert, const Pl
                      EventType::kAlertFired)) {
     return false;
   }
-  if (revival) {
-    revival->had_ended = record.listings.empty() && record.end.at == crdt::WallTime() && !inherited;
-    // The pages for earlier reports must not seem to be for this one.
-    revival->version.reported = listing.triggered =
-        std::max(listing.triggered, record.reported() + kTick);
+  if (inherited) listing.pattern.is_from_start = false;
+  if (closure) {
+    listing.triggered = std::max(listing.triggered, record.reported() + kTick);
+    closure->version = {listing.triggered, listing.sent_start, listing.severity};
+    closure->is_reported_again = true;
+    closure->had_ended = record.listings.empty() && record.end.at == crdt::WallTime() && !inherited;
+    // A key's report after a closure is a new firing.
+    listing.pattern.is_from_start |= !payload_.repeats && !has_older_peer_;
   }
   const bool is_tried =
       !record.firing() || (record.trial && record.trial->severity != details.severity);
@@ -232,9 +241,10 @@ bool ReportWriter::store(const AlertRecord& record, const Alert& alert, const Pl
           : std::nullopt;
   return context_.update(record.key, context_.cluster_time(), [&](crdt::Edit& edit) {
     if (is_tried) write_trial(edit, trial);
-    write_details(edit, details, !record.firing() || revival);
+    write_details(edit, details, !record.firing() || closure);
+    write_omission(edit, std::nullopt);
     write_listing(edit, record, listing);
-    if (revival) return write_revival(edit, *revival);
+    if (closure) return write_closure(edit, *closure, has_older_peer_);
     for (PageEntry& entry : inherited.value_or(std::vector<PageEntry>())) {
       entry.version = {listing.triggered, listing.sent_start, listing.severity};
       write_page_entry(edit, record, entry);
@@ -245,6 +255,7 @@ bool ReportWriter::store(const AlertRecord& record, const Alert& alert, const Pl
 bool ReportWriter::move(const AlertRecord& record, const Placement& placement) {
   Listing listing = listing_for(record, placement, {});
   listing.sent_start = record.current().sent_start;
+  listing.pattern = record.pattern();
   // This is no report, so it must not outdate a resolution that is still on its way to this peer.
   if (listing.triggered > record.reported()) listing.began = listing.triggered = record.reported();
   return context_.update(record.key, context_.cluster_time(),
@@ -273,47 +284,6 @@ std::optional<Placement> place_without_group(const Intake& intake, const AlertRe
     }
   }
   return routing.opens_incident ? std::nullopt : std::optional(placement);
-}
-
-crdt::Result<Receipt> receive_group(const Intake& intake, Payload payload) {
-  FeatureContext& context = intake.recording.context;
-  ReportWriter writer(intake, payload);
-  Receipt apart;  // Of what does not go to the group's incident.
-  std::vector<Alert> reported;
-  std::vector<AlertRecord> records;
-  std::stable_partition(payload.alerts.begin(), payload.alerts.end(),
-                        [](const Alert& one) { return one.end.has_value(); });
-  for (Alert& alert : std::exchange(payload.alerts, {})) {
-    auto record = load_record(context, grouped_record_key(intake, payload, alert));
-    if (!record) return record.error();
-    if (!intake.admits(*record, alert.labels, alert.end.has_value())) continue;
-    Alert shown = alert;
-    if (alert.end) {
-      if (!store_resolution(intake, *record, alert, apart)) return alerts_not_stored();
-      if (!is_in_group(*record) && !intake.route(alert.labels).opens_incident) {
-        apart.action = std::max(apart.action, IntakeAction::kUnmatched);
-        continue;
-      }
-    } else {
-      if (const Listing* listing = repeated_listing(*record, alert.id.start))
-        shown.id = listing->id();
-      if (const auto placement = place_without_group(intake, *record, shown)) {
-        if (!writer.store(*record, alert, *placement, intake.arrival())) return alerts_not_stored();
-        if (receipt_of(*placement).action > apart.action) apart = receipt_of(*placement);
-        continue;
-      }
-    }
-    payload.alerts.push_back(std::move(shown));
-    reported.push_back(std::move(alert));
-    records.push_back(*std::move(record));
-  }
-  const auto placed = place_alerts(intake, payload);
-  if (!placed) return placed.error();
-  for (const auto& [index, placement] : placed->placements) {
-    if (!writer.store(records[index], reported[index], placement, intake.arrival()))
-      return alerts_not_stored();
-  }
-  return apart.action > placed->receipt.action ? apart : placed->receipt;
 }
 
 crdt::Result<Receipt> note_ended_listings(Recording recording, const AlertRecord& record) {

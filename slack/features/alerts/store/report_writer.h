@@ -4,19 +4,30 @@
 #include <map>
 #include <string>
 
-#include "slack/domain/alert/standing.h"
+#include "slack/domain/alert/collect.h"
 #include "slack/features/alerts/show/placement.h"
 
 namespace slack::alerts {
+
+// What a delivery says about an alert besides its text.
+struct ReportFacts {
+  crdt::WallTime time;
+  bool is_dated = false;  // The sender has given that time.
+  // These are as in ReportPattern.
+  std::optional<crdt::WallTime> failing_since{};
+  std::vector<std::uint32_t> members{};
+  std::uint64_t group_source = 0;
+  bool has_group_changed = false;
+};
 
 // Writes the records of one delivery's firing alerts.
 class ReportWriter {
  public:
   ReportWriter(const Intake& intake, const Payload& payload);
 
-  // `alert` is as the sender reported it at `time`. These return false if the store failed.
-  [[nodiscard]] bool store(const AlertRecord& record, const Alert& alert,
-                           const Placement& placement, crdt::WallTime time);
+  // `alert` is as the sender reported it. These return false if the store failed.
+  [[nodiscard]] bool store(AlertRecord record, const Alert& alert, const Placement& placement,
+                           const ReportFacts& facts);
   // Records that another incident shows the alert, which has not been reported again.
   [[nodiscard]] bool move(const AlertRecord& record, const Placement& placement);
 
@@ -24,15 +35,22 @@ class ReportWriter {
   [[nodiscard]] Listing listing_for(const AlertRecord& record, const Placement& placement,
                                     crdt::WallTime time);
   [[nodiscard]] AlertDetails details_for(const AlertRecord& record, const Alert& alert,
-                                         const Placement& placement) const;
-  [[nodiscard]] std::optional<Revival> revival_for(const AlertRecord& record,
-                                                   const Listing& listing,
-                                                   const Placement& placement) const;
+                                         const Placement& placement,
+                                         const ReportFacts& facts) const;
+  // Sets the listing's pattern. Returns whether the report shows a new failure.
+  bool add_pattern(Listing& listing, const AlertRecord& record, const AlertDetails& details,
+                   const ReportFacts& facts) const;
+  // Returns the closure that this is the first report after, if any.
+  [[nodiscard]] std::optional<Closure> closure_overruled_by(const Listing& listing,
+                                                            const AlertRecord& record,
+                                                            const Placement& placement,
+                                                            bool fails_anew) const;
 
   const Intake& intake_;
   FeatureContext& context_;
   const Payload& payload_;
   IncidentLookup incidents_;
+  bool has_older_peer_;                     // See kReportPatternsVersion.
   std::map<ChannelId, std::string> marks_;  // One serves all alerts of the delivery.
 };
 
@@ -45,10 +63,6 @@ class ReportWriter {
 [[nodiscard]] inline Receipt receipt_of(const Placement& placement) {
   return {placement.is_new ? IntakeAction::kOpened : IntakeAction::kRepeated, placement.incident};
 }
-
-// Takes a delivery of Alertmanager or Grafana. After an error, part of it may be stored. Repeating
-// it completes the rest.
-[[nodiscard]] crdt::Result<Receipt> receive_group(const Intake& intake, Payload payload);
 
 // Notes the end of the record's ended firings on their timelines. The action is kUpdated if that
 // changed one.

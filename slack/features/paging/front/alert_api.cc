@@ -187,10 +187,9 @@ class AlertLister {
   }
 
   // The people whom its unanswered pages have gone to.
-  nlohmann::json paged_for(const alerts::AlertRecord& record,
-                           const alerts::Assessment& assessment) {
+  nlohmann::json paged_for(const alerts::Assessment& assessment) {
     nlohmann::json people = nlohmann::json::array();
-    for (const std::string& user : alerts::people_paged(record, assessment, moment_.around()))
+    for (const std::string& user : alerts::people_paged(assessment))
       people.push_back(users::person_json(user, names_));
     return people;
   }
@@ -207,6 +206,14 @@ class AlertLister {
       return out;
     }
     return nullptr;
+  }
+
+  nlohmann::json silence_json(const alerts::Silence& silence) {
+    return {
+        {"reason", name_of(silence.reason)},
+        {"by", silence.by.empty() ? nlohmann::json{{"id", silence.entry}, {"name", silence.entry}}
+                                  : users::person_json(silence.by, names_)},
+        {"until", or_null(silence.until ? timestamp_text(*silence.until) : "")}};
   }
 
   nlohmann::json would_page(const alerts::TrialResult& trial) {
@@ -242,12 +249,13 @@ class AlertLister {
         {"attention", or_null(name_of(assessment.attention))},
         {"attention_by", users::person_json(assessment.by, names_)},
         {"attention_until", time(assessment.until)},
+        {"silence", assessment.silence ? silence_json(*assessment.silence) : nlohmann::json()},
         {"incident", or_null(incident.is_service() ? "" : incident.name())},
         {"service",
          or_null(incident.is_service() ? incident.channel : alert.routing.value().service)},
         {"teams", teams_of(alert.routing.value())},
         {"urgent", alert.routing.value().is_urgent},
-        {"paged", paged_for(record, assessment)},
+        {"paged", paged_for(assessment)},
         {"severity", or_null(alert.routing.value().severity)},
         {"started_at", time(sent.since.value_or(sent.id.start))},
         {"reported_at", time(record.reported())},

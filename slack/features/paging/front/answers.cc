@@ -34,19 +34,15 @@ struct TicketState {
   std::string heading = "This page has ended";
   std::string titles{};
   std::optional<FoundPage> shown{};  // The first that waits, or else the first.
+  std::vector<Page> pages{};
+  bool is_renewable = false;  // The holder has acknowledged alerts that still fire.
 };
 
-// Whether the page has stopped only because its alert has gone on in an incident.
-bool has_moved(FeatureContext& context, const Page& page) {
-  return !page.latest_answer() &&
-         std::ranges::any_of(page.alerts.first, [&](const PagedAlert& alert) {
-           const auto record = alerts::load_record(context, alerts::record_key(alert.id));
-           if (!record || !record->firing()) return false;
-           const auto own = std::ranges::find(record->pages, page.id, &alerts::PageEntry::page);
-           return own != record->pages.end() && own->version.reported > record->end.at &&
-                  own->incident != record->pages.back().incident &&
-                  own->version.severity == record->pages.back().version.severity;
-         });
+bool is_renewable_by(FeatureContext& context, const Page& page, const std::string& user) {
+  const auto own = std::ranges::find(page.acknowledgements, user, &Acknowledgement::by);
+  return own != page.acknowledgements.end() &&
+         OnCallSetup(context).safeguards().is_renewable(context.cluster_time() - own->at) &&
+         alerts::has_firing_alert(context, page);
 }
 
 TicketState state_of(PageStore& store, const Ticket& ticket) {
@@ -57,9 +53,11 @@ TicketState state_of(PageStore& store, const Ticket& ticket) {
   for (const PageRef& ref : ticket.pages) {
     const auto found = store.find(ref);
     state.waiting |= !found || !found->page || found->waiting() ||
-                     found->page->is_snoozed(store.context().cluster_time()) ||
-                     (found->incident.is_service() && has_moved(store.context(), *found->page));
+                     found->page->is_snoozed(store.context().cluster_time());
     if (!found || !found->page) continue;
+    state.pages.push_back(*found->page);
+    state.is_renewable |=
+        !found->is_closed && is_renewable_by(store.context(), *found->page, ticket.user);
     const std::string title = to_named_text(found->title, name_of) + '\n';
     const bool is_hidden =
         PersonId(ticket.user).is_room() && is_hidden_from_rooms(store.context(), *found);
@@ -84,10 +82,9 @@ std::optional<std::string> answer_ticket(PageStore& store, const Ticket& ticket)
   const TicketState before = state_of(store, ticket);
   if (!acknowledge_all(store, ticket)) return std::nullopt;
   if (ticket.pages.empty()) return std::string(kTestWorked);
-  if (!before.waiting) return before.heading + '.';
-  return store.context().cluster().partitioned()
-             ? "Acknowledged. " + std::string(kPeerOutOfReach)
-             : "Acknowledged. Nobody else will be paged for this.";
+  if (!before.waiting) return before.heading + (before.is_renewable ? ". It stays with you." : ".");
+  return store.context().cluster().partitioned() ? "Acknowledged. " + std::string(kPeerOutOfReach)
+                                                 : alerts::confirmation_of({}, before.pages);
 }
 
 // Runs a command such as `snooze 30m` on the ticket's pages. Returns the reply in markup.
@@ -131,6 +128,8 @@ RouteResponse serve_link(PageStore& store, const RouteRequest& request) {
   };
   if (request.route.method == "GET") {
     if (state.waiting) buttons.push_back(acknowledge);
+    if (!state.waiting && state.is_renewable)
+      buttons.push_back({"I am still on it", acknowledge.action});
     if (state.waiting && can_steer)
       buttons.push_back({"Snooze 30 min", "ack" + query + "&do=snooze", true});
     if (can_steer && briefing.can_escalate)

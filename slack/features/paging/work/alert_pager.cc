@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "crdt/base/deadline.h"
+#include "crdt/base/injected_bugs.h"
 #include "slack/domain/incident/change/page_changes.h"
 #include "slack/domain/incident/model/audience.h"
 #include "slack/domain/incident/model/seen_flags.h"
@@ -25,6 +26,8 @@ constexpr int kSummaryTurns = 20;  // It is not urgent, and a standby's view may
 // In place of kPageRecheckEvery, once a recheck has found that no alert depends on who is on call.
 constexpr std::chrono::minutes kCalmRecheckEvery{15};
 constexpr std::chrono::seconds kClockJumpMin{1};
+constexpr std::chrono::seconds kReportsReplicateIn{10};  // After a partition has healed.
+constexpr std::size_t kRecordsSavedAtOnce = 1000;  // Another service's page must not wait long.
 
 // Returns who has acknowledged one of the page's alerts in some other way, or "".
 std::string acknowledger_of(const Page& page, const PageUses& uses) {
@@ -51,11 +54,16 @@ std::optional<Answer> shared_mute(const Page& page, const PageUses& uses) {
 
 // Alerts whose needs have the same key can share a page.
 std::string batch_key(const alerts::PageNeed& need) {
-  return pack(std::vector<std::string>{need.target, need.policy, need.hold ? need.hold->window : "",
+  const EarlierPages earlier = need.earlier.value_or(EarlierPages());
+  std::string tried;
+  for (const Tried& some : earlier.tried) tried += some.people;
+  return pack(std::vector<std::string>{tried, earlier.step_people, need.target, need.policy,
+                                       need.hold ? need.hold->window : "",
                                        join_names(need.ended_windows), std::to_string(need.step),
                                        std::to_string(need.next_step)}) +
-         pack(std::vector<bool>{need.is_fallback, need.voids_answers, need.is_doubtful,
-                                need.wait_left.has_value(), need.is_quiet, need.is_handover});
+         pack(std::vector<bool>{need.earlier.has_value(), earlier.sends_step, need.is_fallback,
+                                need.begins_again, need.is_doubtful, need.wait_left.has_value(),
+                                need.is_quiet, need.is_handover});
 }
 
 }  // namespace
@@ -142,16 +150,17 @@ void AlertPager::examine(const ChannelId& id) {
   if (id.is_service()) memory.rests_until += kServiceRest;
   if (found.is_complete && watch_.index().is_complete()) {
     settle_pages(incident, found);
-    tidy_up(incident, found, moment.around().config);
+    tidy_up(incident, found, moment);
   } else {
     queue_.wait_until(id, now + work::kPollEvery);
   }
   start_pages(incident, found, moment.setup());
+  if (on_survey) on_survey(id, found.assessed);
   const bool is_paging = found.firing.count > 0 || !found.kept.empty();
   const bool stays_calm = found.is_calm && now >= memory.scheduled_at + kPageRecheckEvery;
   if (is_paging) queue_.wait_until(id, now + (stays_calm ? kCalmRecheckEvery : kPageRecheckEvery));
   watch_.set_active(id, is_paging || !found.is_complete || memory.has_needless_page_since ||
-                            memory.has_stale_summary_since);
+                            memory.has_stale_summary_since || memory.has_unsaved_alert_since);
   // An answer or a closure in one incident also counts in the others.
   if (!std::exchange(memory.has_changed, false)) return;
   for (const std::string& name : found.related) {
@@ -161,7 +170,9 @@ void AlertPager::examine(const ChannelId& id) {
 
 // A page goes on while any of its alerts is outside maintenance.
 void AlertPager::Survey::keep(const alerts::KeptPage& page) {
-  std::optional<PageHold>& hold = kept.try_emplace(page.id, page.hold).first->second;
+  alerts::KeptPage& all = kept.try_emplace(page.id, page).first->second;
+  all.use = std::max(all.use, page.use);
+  std::optional<PageHold>& hold = all.hold;
   if (hold && (!page.hold || page.hold->until < hold->until)) hold = page.hold;
 }
 
@@ -175,7 +186,8 @@ AlertPager::Survey AlertPager::survey(const ChannelId& id, const alerts::Moment&
   found.is_complete = members.is_complete;
   found.is_calm = members.moved.empty();
   for (WatchedAlert* alert : members.shown) {
-    const alerts::Assessment assessment = alert->assess(moment);
+    alerts::Assessment assessment = alert->assess(moment);
+    if (alert->is_unsaved) found.unsaved.push_back(alert);
     for (const alerts::PageEntry& entry : alert->record.pages) {
       found.uses[entry.page].push_back({alert, assessment.answer});
     }
@@ -193,25 +205,30 @@ AlertPager::Survey AlertPager::survey(const ChannelId& id, const alerts::Moment&
     }
     ++found.firing.count;
     found.is_calm &= assessment.attention < alerts::Attention::kEscalating;
-    found.firing.unattended += assessment.attention == alerts::Attention::kUnattended ? 1 : 0;
+    const bool is_urgent =
+        alert->routing.value().is_urgent || crdt::injected(crdt::Bug::kQuietAlertRaisesAlarm);
+    if (is_urgent && assessment.attention == alerts::Attention::kUnattended)
+      ++found.firing.unattended;
     if (found.firing.names.size() < kFiringNamesMax)
       found.firing.names.push_back(public_name_of(*alert));
+    found.assessed.push_back({alert, std::move(assessment)});
   }
   for (WatchedAlert* alert : members.moved) add_moved(found, id, *alert, moment);
   if (found.changes_at) queue_.wait_until(id, turns_.steady_time_of(*found.changes_at));
   return found;
 }
 
-// The pages that an alert has left behind hold its answers, and may have messages to send.
+// The pages that an alert has left behind can be answered, and may have messages to send.
 void AlertPager::add_moved(Survey& survey, const ChannelId& id, WatchedAlert& alert,
                            const alerts::Moment& moment) {
   const alerts::Assessment assessment = alert.assess(moment);
+  if (alert.is_unsaved) survey.unsaved.push_back(&alert);
   for (const alerts::PageEntry& entry : alert.record.pages) {
     survey.uses[entry.page].push_back({&alert, assessment.answer});
   }
   survey.related.insert(alert.record.current().incident);
   for (const alerts::KeptPage& page : assessment.kept) {
-    if (moment.around().incidents(id.name()).find_page(page.id) == nullptr) continue;
+    if (moment.incident(id.name()).find_page(page.id) == nullptr) continue;
     survey.keep(page);
     if (assessment.changes_at) survey.look_again_at(*assessment.changes_at);
   }
@@ -230,7 +247,7 @@ void AlertPager::add_needs(Survey& survey, WatchedAlert& alert,
         survey.batches.try_emplace(batch_key(need) + rooms, Batch{need, rooms}).first->second;
     if (batch.alerts.size() == kPageAlertsMax) continue;
     batch.alerts.push_back(&alert);
-    batch.need.answered_at = std::max(batch.need.answered_at, need.answered_at);
+    batch.follows.push_back(need.follows);
     batch.need.wait_left = std::min(batch.need.wait_left, need.wait_left);
     batch.since = std::min(batch.since, std::max(since, turns_.trusts_at(alert.record.reported())));
   }
@@ -251,13 +268,29 @@ bool AlertPager::has_been_due(const ChannelId& id, bool is_due, std::optional<cr
   return true;
 }
 
+bool AlertPager::save_records(const ChannelId& id, const Survey& survey,
+                              const alerts::Moment& moment) {
+  auto& since = queue_.at(id).has_unsaved_alert_since;
+  const Turns::Wait turn = turns_.wait(2 * kRestPerAlert * survey.unsaved.size());
+  if (has_been_due(id, !survey.unsaved.empty(), since, turn)) {
+    for (std::size_t i = 0; i < std::min(survey.unsaved.size(), kRecordsSavedAtOnce); ++i) {
+      WatchedAlert& alert = *survey.unsaved[i];
+      alert.is_unsaved =
+          !store_collected(context_, alert.record.key, moment.incidents(), moment.around().config);
+    }
+  }
+  return std::ranges::none_of(survey.unsaved, &WatchedAlert::is_unsaved);
+}
+
 void AlertPager::settle_pages(const alerts::IncidentFacts& incident, const Survey& survey) {
   std::vector<const Page*> needless;
   for (const Page& page : incident.pages) {
     if (!page.has_alerts || !page.waiting()) continue;
     const auto kept = survey.kept.find(page.id);
-    if (kept == survey.kept.end() ? unknown_alerts(context_, incident.id, page).empty()
-                                  : kept->second && !page.hold) {
+    if (kept == survey.kept.end()
+            ? unknown_alerts(context_, incident.id, page).empty()
+            : (kept->second.hold && !page.hold) ||
+                  (kept->second.use == alerts::KeptPage::Use::kAnswers && page.escalating())) {
       needless.push_back(&page);
     }
   }
@@ -265,8 +298,11 @@ void AlertPager::settle_pages(const alerts::IncidentFacts& incident, const Surve
   if (!has_been_due(incident.id, !needless.empty(), since, turns_.wait())) return;
   for (const Page* page : needless) {
     if (const auto kept = survey.kept.find(page->id); kept != survey.kept.end()) {
-      store_.change(incident.id, page_path(page->id, "held"), kPagerActor,
-                    [&](Draft& draft) { hold_page(draft, *page, kept->second.value()); });
+      const std::optional<PageHold>& hold = kept->second.hold;
+      const std::string path = page_path(page->id, hold ? "held" : "moved");
+      store_.change(incident.id, path, kPagerActor, [&](Draft& draft) {
+        hold ? hold_page(draft, *page, *hold) : draft.edit().write(path, "");
+      });
       continue;
     }
     const std::string by = acknowledger_of(*page, survey.uses);
@@ -306,16 +342,42 @@ void AlertPager::start_pages(const alerts::IncidentFacts& incident, const Survey
 }
 
 // The alerts name the page before it exists. A peer that had only the page would stop it.
+bool AlertPager::name_page_in_records(const PageRef& ref, const Batch& batch) {
+  const alerts::PageNeed& need = batch.need;
+  for (std::size_t i = 0; i < batch.alerts.size(); ++i) {
+    alerts::AlertRecord& record = batch.alerts[i]->record;
+    const alerts::PageEntry entry{.page = ref.page,
+                                  .incident = ref.incident.name(),
+                                  .policy = need.policy,
+                                  .version = version_of(record, batch.alerts[i]->routing.value()),
+                                  .number = record.next_number(),
+                                  .is_fallback = need.is_fallback,
+                                  .begins_again = need.begins_again,
+                                  .follows = batch.follows[i],
+                                  .handed_to = need.is_handover ? need.target : "",
+                                  .next_step = need.next_step,
+                                  .continues_move = need.earlier && need.earlier->sends_step};
+    if (!context_.update(record.key, context_.cluster_time(),
+                         [&](crdt::Edit& edit) { write_page_entry(edit, record, entry); })) {
+      return false;
+    }
+    record.pages.push_back(entry);
+  }
+  return true;
+}
+
 void AlertPager::start_page_for(const ChannelId& id, const Batch& batch, const Survey& survey,
                                 OnCallSetup& setup) {
   const alerts::PageNeed& need = batch.need;
   std::string cause = "page " + need.target + ' ' + need.policy;
   for (const WatchedAlert* alert : batch.alerts) {
     const alerts::AlertRecord& record = alert->record;
-    // The start tells the firings of a key apart whose record has expired in between.
+    // The starts tell the firings apart whose record has expired in between.
     cause += record.key + pack(record.end.at) + pack(record.current().sent_start) +
              pack(record.current().start) + pack(record.next_number()) +
              alert->routing.value().severity;
+    if (const crdt::WallTime anew = record.pattern().failed_anew; anew != crdt::WallTime())
+      cause += pack(anew);
   }
   const PageRef ref{id, page_id(id, PageStore::request_of(id, cause), need.target)};
   const alerts::AlertRecord& first = batch.alerts.front()->record;
@@ -325,29 +387,19 @@ void AlertPager::start_page_for(const ChannelId& id, const Batch& batch, const S
                    .is_handover = need.is_handover,
                    .rooms = batch.rooms};
   Labels common = first.details.value().window_labels();
-  for (WatchedAlert* alert : batch.alerts) {
-    alerts::AlertRecord& record = alert->record;
-    const alerts::PageEntry entry{.page = ref.page,
-                                  .incident = id.name(),
-                                  .policy = need.policy,
-                                  .version = version_of(record, alert->routing.value()),
-                                  .number = record.next_number(),
-                                  .is_fallback = need.is_fallback,
-                                  .voids_answers = need.voids_answers,
-                                  .answered_at = need.answered_at,
-                                  .handed_to = need.is_handover ? need.target : "",
-                                  .next_step = need.next_step};
-    if (!context_.update(record.key, context_.cluster_time(),
-                         [&](crdt::Edit& edit) { write_page_entry(edit, record, entry); })) {
-      return;
-    }
-    record.pages.push_back(entry);
+  if (!name_page_in_records(ref, batch)) return;
+  std::set<std::string> policies;
+  for (const WatchedAlert* alert : batch.alerts) {
+    const alerts::AlertRecord& record = alert->record;
+    policies.merge(std::set(alert->routing.value().policies));
     named.has_hidden |= record.is_hidden();
     if (named.first.size() < kAlertsNamedInPage)
       named.first.push_back(
           {alerts::alert_id(record.key), public_name_of(*alert), record.reported()});
     common = common_labels(common, record.details.value().window_labels());
   }
+  policies.erase(need.policy);
+  named.other_policies = join_names(policies);
   const PageStart start{.target = need.target,
                         .text = text_of_alerts(context_, batch.alerts, batch.alerts.size(), true),
                         .first_step = need.step,
@@ -367,11 +419,21 @@ void AlertPager::start_page_for(const ChannelId& id, const Batch& batch, const S
 }
 
 void AlertPager::tidy_up(const alerts::IncidentFacts& home, const Survey& survey,
-                         const alerts::AlertConfig& config) {
+                         const alerts::Moment& moment) {
+  const bool is_saved = save_records(home.id, survey, moment);
+  const std::chrono::seconds keep = moment.around().config.safeguards.keep_ended;
   auto& since = queue_.at(home.id).has_silent_alert_since;
-  if (has_been_due(home.id, !survey.silent.empty(), since, kSummaryTurns * turns_.wait()))
+  // A peer that is out of reach may be getting the reports.
+  const bool is_informed = !context_.cluster().partitioned();
+  if (!is_informed && !survey.silent.empty())
+    queue_.wait_until(home.id, context_.now().steady + kReportsReplicateIn);
+  if (!is_informed) cut_off_at_ = context_.now().steady;
+  const bool closes =
+      !survey.silent.empty() && queue_.reached(home.id, cut_off_at_ + 2 * kReportsReplicateIn);
+  if (has_been_due(home.id, closes, since, kSummaryTurns * turns_.wait()))
     close_silent_alerts(context_, survey.silent, context_.now().steady - started_at_.value());
-  if (const auto next = remove_old_pages(context_, home, survey.uses, config.safeguards.keep_ended))
+  if (const auto next =
+          is_saved ? remove_old_pages(context_, home, survey.uses, keep) : std::nullopt)
     queue_.wait_until(home.id, turns_.steady_time_of(*next));
   if (!home.id.is_service() && home.is_readable && !home.is_purged)
     store_summary(home.id, survey.firing);

@@ -11,6 +11,7 @@
 #include <string>
 #include <vector>
 
+#include <functional>
 #include "slack/domain/incident/model/firing_alerts.h"
 #include "slack/features/paging/work/alert_watch.h"
 #include "slack/features/paging/work/turns.h"
@@ -32,6 +33,9 @@ class AlertPager {
   // The sums over all incidents. They have no names.
   [[nodiscard]] FiringAlerts totals() const;
 
+  // Called after each examination of an incident or a service, with its firing alerts.
+  std::function<void(const ChannelId& home, const std::vector<AssessedAlert>& firing)> on_survey;
+
  private:
   struct Memory {
     FiringAlerts firing;
@@ -43,6 +47,7 @@ class AlertPager {
     std::optional<crdt::Instant> has_needless_page_since;
     std::optional<crdt::Instant> has_stale_summary_since;
     std::optional<crdt::Instant> has_silent_alert_since;
+    std::optional<crdt::Instant> has_unsaved_alert_since;
   };
 
   // The alerts that get one page.
@@ -50,6 +55,7 @@ class AlertPager {
     alerts::PageNeed need;
     std::string rooms;  // See PageAlerts.
     std::vector<WatchedAlert*> alerts{};
+    std::vector<crdt::WallTime> follows{};  // For each alert. See PageEntry.
     crdt::Instant since = crdt::Instant::max();
   };
 
@@ -57,7 +63,9 @@ class AlertPager {
   struct Survey {
     FiringAlerts firing;
     std::map<std::string, Batch> batches;
-    std::map<std::string, std::optional<PageHold>> kept;  // By page.
+    std::map<std::string, alerts::KeptPage> kept;  // By page.
+    std::vector<AssessedAlert> assessed;
+    std::vector<WatchedAlert*> unsaved;
     PageUses uses;
     std::vector<WatchedAlert*> silent;  // For longer than their service allows.
     // The other incidents that have pages of these alerts, or that alerts have moved to.
@@ -76,12 +84,17 @@ class AlertPager {
   static void add_moved(Survey& survey, const ChannelId& id, WatchedAlert& alert,
                         const alerts::Moment& moment);
   void add_needs(Survey& survey, WatchedAlert& alert, const alerts::Assessment& assessment) const;
+  // Returns whether the records have all that the pages know.
+  [[nodiscard]] bool save_records(const ChannelId& id, const Survey& survey,
+                                  const alerts::Moment& moment);
   void settle_pages(const alerts::IncidentFacts& incident, const Survey& survey);
   void start_pages(const alerts::IncidentFacts& incident, const Survey& survey, OnCallSetup& setup);
   void start_page_for(const ChannelId& id, const Batch& batch, const Survey& survey,
                       OnCallSetup& setup);
+  // Returns false if the store failed.
+  [[nodiscard]] bool name_page_in_records(const PageRef& ref, const Batch& batch);
   void tidy_up(const alerts::IncidentFacts& home, const Survey& survey,
-               const alerts::AlertConfig& config);
+               const alerts::Moment& moment);
   void store_summary(const ChannelId& id, const FiringAlerts& firing);
   // Returns true once `is_due` has held for `wait`. `since` is kept for that purpose.
   [[nodiscard]] bool has_been_due(const ChannelId& id, bool is_due,
@@ -93,7 +106,8 @@ class AlertPager {
   const Turns& turns_;
   work::Queue<ChannelId, Memory> queue_;
   std::optional<crdt::Instant> started_at_;
-  crdt::Instant::duration clock_offset_{0};  // Of the cluster's time, at the last tick.
+  crdt::Instant cut_off_at_ = crdt::Instant::min();  // When a peer was last out of reach.
+  crdt::Instant::duration clock_offset_{0};          // Of the cluster's time, at the last tick.
 };
 
 }  // namespace slack::paging

@@ -35,12 +35,13 @@ std::set<std::string> former_incidents(const alerts::AlertRecord& record) {
 }
 
 const alerts::Routing& WatchedAlert::route(const alerts::AlertConfig& config) {
-  if (!routing) routing = alerts::routing_of(record.details.value(), config);
+  if (!routing) routing = alerts::routing_of(record, config);
   return *routing;
 }
 
 alerts::Assessment WatchedAlert::assess(const alerts::Moment& moment) {
-  return alerts::assess(record, route(moment.around().config), moment.around());
+  is_unsaved |= !moment.collect(record).empty();
+  return moment.assess_collected(record, route(moment.around().config));
 }
 
 const alerts::AlertConfig* AlertWatch::config() {
@@ -184,6 +185,9 @@ bool AlertWatch::describe(FoundPage& found) {
     firing.push_back(alert);
     found.alerts.push_back({alerts::alert_id(alert->record.key), alert->name});
     found.began = std::min(found.began, alert->record.current().first_report());
+    if (!alert->record.is_heartbeat())
+      found.reported =
+          std::max({found.reported, alert->record.reported(), alert->record.pattern().arrived});
   }
   const std::vector<PagedAlert> unknown = unknown_alerts(context_, found.incident, page);
   found.alerts.insert(found.alerts.end(), unknown.begin(), unknown.end());

@@ -19,10 +19,16 @@ struct WatchedAlert {
   std::string name;            // Markup.
   std::optional<alerts::Routing> routing{};
   std::optional<crdt::Instant> needs_page_since{};
+  bool is_unsaved = false;  // The record has collected something that its document lacks.
 
   // Both set `routing`.
   const alerts::Routing& route(const alerts::AlertConfig& config);
   [[nodiscard]] alerts::Assessment assess(const alerts::Moment& moment);
+};
+
+struct AssessedAlert {
+  WatchedAlert* alert = nullptr;
+  alerts::Assessment assessment{};
 };
 
 // The alerts of one incident that fire according to their senders.

@@ -6,6 +6,7 @@
 
 #include "crdt/base/injected_bugs.h"
 #include "slack/domain/oncall/setup.h"
+#include "slack/runtime/feature/packed.h"
 #include "slack/runtime/work/queue.h"
 
 namespace slack::paging {
@@ -56,10 +57,12 @@ void Dispatcher::queue(const ChannelId& incident, const Page& page, const Recipi
                        std::uint32_t steps) {
   const std::string route = recipient.route();
   const bool repeats = attempt_owed(page, route, steps).repeats > 0;
+  const crdt::WallTime due = message_due(page, recipient, steps - 1).value();
+  // An early message can become needless, and its receipt must not settle the one at the usual time.
+  const bool is_early = due < page.steps.at(steps - 1).at + recipient.contact.after;
   const crdt::RequestId id =
       crdt::request_id_of({repeats ? "repeated page message" : "page message", incident.name(),
-                           page.id, route, std::to_string(steps)});
-  const crdt::WallTime due = page.steps.at(steps - 1).at + recipient.contact.after;
+                           page.id, route, std::to_string(steps) + (is_early ? pack(due) : "")});
   const std::string lane = lane_of(recipient, incident, page);
   outboxes_.add(*recipient.contact.provider, lane, due, id,
                 std::make_unique<PageMessage>(

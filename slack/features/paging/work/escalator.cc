@@ -4,7 +4,6 @@
 
 #include "crdt/base/deadline.h"
 #include "slack/domain/incident/change/page_changes.h"
-#include "slack/domain/incident/model/audience.h"
 #include "slack/features/paging/work/steps.h"
 
 namespace slack::paging {
@@ -146,11 +145,9 @@ void Escalator::queue_messages(const Turn& turn) {
                       page.steps.back().ends_at() + kOtherPeersWait < time;
   if (behind && !queue_.reached(turn.incident, caught_up)) return;
   for (const Recipient& recipient : recipients_of(page, turn.setup)) {
-    for (const PageStep& step : page.steps) {
-      const crdt::WallTime due = step.at + recipient.contact.after;
-      if (due > now && has_name(step.people, recipient.user)) {
-        queue_.wait_until(turn.incident, context_.now().steady + (due - now));
-      }
+    for (std::size_t step = 0; step < page.steps.size(); ++step) {
+      if (const auto due = message_due(page, recipient, step); due && *due > now)
+        queue_.wait_until(turn.incident, context_.now().steady + (*due - now));
     }
     const std::uint32_t steps = steps_owed(page, recipient, time, now);
     if (steps == 0) continue;
@@ -168,7 +165,7 @@ void Escalator::queue_messages(const Turn& turn) {
 
 void Escalator::report_missing_provider(const Turn& turn, const Recipient& recipient,
                                         std::uint32_t steps) {
-  const crdt::WallTime due = turn.page.steps.at(steps - 1).at + recipient.contact.after;
+  const crdt::WallTime due = message_due(turn.page, recipient, steps - 1).value();
   if (!queue_.reached(
           turn.incident,
           turns_.steady_time_of(due + kOtherPeersWait +

@@ -38,7 +38,8 @@ void Outcomes::record(const Sending& sending, const SendResult& result) {
 }
 
 void Outcomes::record_acceptance(const Sending& sending, const SendResult& result) {
-  const auto& [user, contact] = sending.recipient;
+  const std::string& user = sending.recipient.user;
+  const Contact& contact = sending.recipient.contact;
   const MessageContent& content = sending.content;
   const std::string route = sending.recipient.route();
   const crdt::WallTime now = context_.cluster_time();
@@ -62,7 +63,8 @@ void Outcomes::record_acceptance(const Sending& sending, const SendResult& resul
 }
 
 void Outcomes::record_test(const Sending& sending, const SendResult& result) {
-  const auto& [user, contact] = sending.recipient;
+  const std::string& user = sending.recipient.user;
+  const Contact& contact = sending.recipient.contact;
   const auto before = read_contact_status(view_of(context_), user, contact);
   if (result.error.empty() ? result.awaits_report && before : !result.permanent) return;
   store_contact_status(context_, user, contact, status_after(sending, result));

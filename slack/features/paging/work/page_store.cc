@@ -4,7 +4,7 @@
 
 #include "crdt/base/injected_bugs.h"
 #include "slack/base/markup/mrkdwn.h"
-#include "slack/domain/alert/runs.h"
+#include "slack/domain/alert/record.h"
 #include "slack/domain/incident/change/answer_changes.h"
 #include "slack/domain/incident/change/apply.h"
 #include "slack/domain/incident/model/audience.h"
@@ -27,6 +27,13 @@ PageOutcome outcome_at(const std::map<std::string, PageOutcome>& outcomes,
 std::string cause_of(const PageOutcome& outcome) {
   return std::to_string(outcome.steps) + (outcome.repeats > 0 ? " again" : "") +
          (outcome.final ? " final" : "");
+}
+
+// Returns when all of the person's earlier contacts count as failed in this step, if they do.
+std::optional<crdt::WallTime> earlier_routes_failed_at(const Page& page, const Recipient& recipient,
+                                                       std::size_t step) {
+  if (crdt::injected(crdt::Bug::kRefusalWaits)) return std::nullopt;
+  return routes_failed_at(page, recipient.earlier_routes, step + 1);
 }
 
 std::string page_title(const Incident& incident, const Settings& settings) {
@@ -69,6 +76,40 @@ std::vector<PagedAlert> unknown_alerts(FeatureContext& context, const ChannelId&
   return unknown;
 }
 
+std::optional<crdt::WallTime> routes_failed_at(const Page& page,
+                                               const std::vector<std::string>& routes,
+                                               std::size_t steps) {
+  std::optional<crdt::WallTime> latest;
+  for (const std::string& route : routes) {
+    const PageOutcome* failure = page.failure_of(route);
+    if (failure == nullptr || failure->steps < steps) return std::nullopt;
+    latest = std::max(latest.value_or(failure->at), failure->at);
+  }
+  return latest;
+}
+
+// A contact's delay counts from the first page that tried the person, and ends early if nothing
+// else can wake them.
+std::optional<crdt::WallTime> message_due(const Page& page, const Recipient& recipient,
+                                          std::size_t step) {
+  const crdt::WallTime began = page.steps.at(step).at;
+  const std::chrono::seconds after = recipient.contact.after;
+  std::optional<crdt::WallTime> due;
+  if (has_name(page.steps[step].people, recipient.user)) due = began + after;
+  if (page.earlier && step == page.start.first_step) {
+    if (page.earlier->sends_step) return std::nullopt;
+    for (const Tried& some : page.earlier->tried) {
+      const bool is_owed = some.since != crdt::WallTime() && after.count() > 0 &&
+                           some.since + after > page.earlier->until;
+      if (is_owed && has_name(some.people, recipient.user))
+        due = std::min(some.since, began) + after;
+    }
+  }
+  if (!due) return std::nullopt;
+  return std::max(began,
+                  std::min(*due, earlier_routes_failed_at(page, recipient, step).value_or(*due)));
+}
+
 std::uint32_t steps_owed(const Page& page, const Recipient& recipient, crdt::WallTime now,
                          crdt::WallTime delays_at) {
   if (page.hold) return 0;
@@ -79,13 +120,11 @@ std::uint32_t steps_owed(const Page& page, const Recipient& recipient, crdt::Wal
   if (crdt::injected(crdt::Bug::kFailedPageCountsAsSent)) done = std::max(done, failed.steps);
   if (failed.repeats > 0 && !failed.final && page.failure_of(route) != nullptr)
     done = std::min(done, failed.steps - 1);
-  const std::chrono::seconds after = recipient.contact.after;
   for (auto count = static_cast<std::uint32_t>(page.steps.size()); count > done; --count) {
-    const PageStep& step = page.steps[count - 1];
+    const std::optional<crdt::WallTime> due = message_due(page, recipient, count - 1);
+    if (!due || *due + kMessageLifetime < now) continue;
     // A step that has begun is due, even if the peer that began it has a faster clock.
-    const bool due = after.count() == 0 || step.at + after <= delays_at;
-    const bool expired = step.at + after + kMessageLifetime < now;
-    if (due && !expired && has_name(step.people, recipient.user)) return count;
+    if (*due <= std::max(delays_at, page.steps[count - 1].at)) return count;
   }
   return 0;
 }
@@ -209,13 +248,14 @@ bool PageStore::acknowledge(const PageRef& ref, const std::string& user) {
   const Page page = found->page.value_or(Page{.id = ref.page});
   const bool is_over = !page.has_alerts && !page.is_snoozed(context_.cluster_time());
   if (page.stopped && (found->is_closed || is_over)) return true;
-  // The person's earlier acknowledgement may be outdated.
+  // The person's earlier acknowledgement may be outdated, or due for renewal.
   const std::optional<Answer> latest = page.latest_answer();
-  const std::string cause = page_path(ref.page, "ack", user) + (latest ? pack(latest->at) : "");
+  const std::string cause =
+      page_path(ref.page, "ack", user) + (latest ? pack(context_.cluster_time()) : "");
   crdt::WallTime replaces;
   for (const PagedAlert& alert : page.alerts.first) {
     if (const auto record = alerts::load_record(context_, alerts::record_key(alert.id)))
-      replaces = std::max(replaces, alerts::last_answered_at(*record));
+      replaces = std::max(replaces, record->last_answered_at());
   }
   return change(found->incident, cause, user, [&](Draft& draft) {
     acknowledge_page(draft, page, replaces);

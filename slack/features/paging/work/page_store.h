@@ -29,6 +29,8 @@ struct PageRef {
 struct Recipient {
   std::string user;
   Contact contact;
+  // Those of the person's contacts that can wake them, and have a shorter delay.
+  std::vector<std::string> earlier_routes{};
 
   // The name under which a page stores the outcomes: "<user> <provider> <hash of the contact>".
   [[nodiscard]] std::string route() const;
@@ -53,7 +55,8 @@ struct FoundPage {
   std::string text{};
   crdt::WallTime began{};
   std::vector<PagedAlert> alerts{};
-  std::string call{};  // The address of the incident's call, if it has one.
+  std::string call{};         // The address of the incident's call, if it has one.
+  crdt::WallTime reported{};  // The latest report of its alerts, or zero.
 
   [[nodiscard]] bool waiting() const { return page && page->waiting(); }
 };
@@ -66,6 +69,14 @@ struct FoundPage {
 [[nodiscard]] std::vector<PagedAlert> unknown_alerts(FeatureContext& context,
                                                      const ChannelId& incident, const Page& page);
 
+// Returns when the last of the routes counts as failed, if all have failed for that many steps.
+[[nodiscard]] std::optional<crdt::WallTime> routes_failed_at(const Page& page,
+                                                             const std::vector<std::string>& routes,
+                                                             std::size_t steps);
+// Returns when the step with this index owes the recipient a message, if it does.
+[[nodiscard]] std::optional<crdt::WallTime> message_due(const Page& page,
+                                                        const Recipient& recipient,
+                                                        std::size_t step);
 // Returns how many of the page's steps a message to the recipient would account for, or 0 if none
 // is owed. A message that is owed for several steps is sent once. Delays are measured against
 // `delays_at`, which is later than `now` if a step was dated in the future.

@@ -146,8 +146,9 @@ class Reviser::Revision final : public work::Message {
       const ChannelId& home = moment.incident(record->current().incident).id;
       if (home != found.incident && !home.is_service()) follow_to(home, found);
       std::optional<Answer> answer = now.answer;
-      if (!answer && record->answer && record->answer->given.at >= page.start.at)
-        answer = record->answer->given;
+      const alerts::RecordedAnswer* latest = record->latest_answer();
+      if (!answer && latest != nullptr && !latest->policy && latest->given.at >= page.start.at)
+        answer = latest->given;
       // The page's end can arrive before the answer in the alert's record.
       const bool is_latest = !record->pages.empty() && record->pages.back().page == page.id;
       if (!answer && is_latest && !page.acknowledgements.empty())

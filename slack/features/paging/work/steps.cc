@@ -7,36 +7,11 @@
 #include "slack/base/text/calendar.h"
 #include "slack/domain/incident/model/audience.h"
 #include "slack/domain/incident/render/phrases.h"
-#include "slack/domain/oncall/provider.h"
+#include "slack/features/paging/work/step_people.h"
 #include "slack/runtime/feature/packed.h"
 
 namespace slack::paging {
 namespace {
-
-// Returns the routes that can wake the step's responders. A direct message counts only for a person
-// with no other contact.
-std::vector<std::string> waking_routes(const Page& page, OnCallSetup& setup) {
-  std::vector<std::string> routes;
-  for (const std::string& user : page.steps.back().responders()) {
-    const std::vector<Contact> contacts = setup.contacts_for_page(user, page.alerts.is_quiet);
-    for (const Contact& contact : contacts) {
-      if (contact.provider->name != kDirectMessages || contacts.size() == 1)
-        routes.push_back(Recipient{user, contact}.route());
-    }
-  }
-  return routes;
-}
-
-// Returns when the last of those routes counts as failed, if all have failed.
-std::optional<crdt::WallTime> all_routes_failed_at(const Page& page, OnCallSetup& setup) {
-  std::optional<crdt::WallTime> latest;
-  for (const std::string& route : waking_routes(page, setup)) {
-    const PageOutcome* failure = page.failure_of(route);
-    if (failure == nullptr || failure->steps < page.steps.size()) return std::nullopt;
-    latest = std::max(latest.value_or(failure->at), failure->at);
-  }
-  return latest;
-}
 
 // Whether the next step is the last of a round in which nobody could be notified so far.
 bool ends_empty_round(const Page& page, const Policy& policy) {
@@ -65,12 +40,14 @@ std::set<std::string> write_next_step(Draft& draft, const Page& page, const Poli
     record_for_page(draft, page, EventType::kPageStepSkipped, "there is no such policy");
   const bool runs_once = page.alerts.is_quiet || page.alerts.is_handover;
   const bool is_done = has_told && !crdt::injected(crdt::Bug::kQuietPageEscalates);
-  if (number >= (runs_once ? policy.steps.size() : policy.total_steps()) || is_done) {
+  const bool is_past_end = number >= (runs_once ? policy.steps.size() : policy.total_steps());
+  std::set<std::string> people = is_past_end ? untried_people(page, policy, setup, time)
+                                             : people_of_next_step(page, policy, setup, time);
+  if (is_done || (is_past_end && people.empty())) {
     run_out();
     return {};
   }
   const PolicyStep& step = policy.step(number);
-  std::set<std::string> people = setup.people_to_notify(step, time);
   if (setup.incomplete() && people.empty()) return {};
   if (!people.empty() && page.people().empty()) people.merge(split_names(page.alerts.rooms));
   // After an empty round, a page waits so that a repetition can find someone. One with alerts runs
@@ -97,9 +74,20 @@ std::set<std::string> write_next_step(Draft& draft, const Page& page, const Poli
 
 std::vector<Recipient> recipients_of(const Page& page, OnCallSetup& setup) {
   std::vector<Recipient> recipients;
-  for (const std::string& user : page.people()) {
-    for (Contact& contact : setup.contacts_for_page(user, page.alerts.is_quiet))
-      recipients.push_back({user, std::move(contact)});
+  std::set<std::string> people;
+  for (const PageStep& step : page.steps) people.merge(split_names(step.people));
+  for (const Tried& some : page.earlier ? page.earlier->tried : std::vector<Tried>()) {
+    if (some.since != crdt::WallTime()) people.merge(split_names(some.people));
+  }
+  for (const std::string& user : people) {
+    for (Contact& contact : setup.contacts_for_page(user, page.alerts.is_quiet)) {
+      Recipient& added = recipients.emplace_back(Recipient{user, std::move(contact)});
+      if (page.failed.empty()) continue;
+      for (const Recipient& other : waking_contacts(page, user, setup)) {
+        if (other.contact.after < added.contact.after)
+          added.earlier_routes.push_back(other.route());
+      }
+    }
   }
   return recipients;
 }
@@ -113,8 +101,12 @@ crdt::WallTime next_step_due(const Page& page, const Policy& policy, OnCallSetup
   const crdt::WallTime due = page.steps.back().ends_at();
   if (page.steps.back().is_deserted([&](const std::string& user) { return setup.has_left(user); }))
     return std::min(due, setup.peer().now);
-  if (page.failed.empty() || page.steps.size() >= policy.steps.size()) return due;
-  return std::min(due, all_routes_failed_at(page, setup).value_or(due));
+  const auto failed =
+      people_failed_at(page, page.steps.back().responders(), page.steps.size(), setup);
+  if (!failed || (page.steps.size() >= policy.steps.size() &&
+                  untried_people(page, policy, setup, setup.peer().now).empty()))
+    return due;
+  return std::min(due, *failed);
 }
 
 std::optional<NextTurn> next_turn(const Page& page, OnCallSetup& setup) {
@@ -152,6 +144,7 @@ void prepare_alert_page(Draft& draft, const std::string& page, const PageAlerts&
   crdt::Edit& edit = draft.edit();
   edit.write(page_path(page, "alerts"), pack(alerts));
   edit.write(page_path(page, "alert", kRecordedAlerts), encode_labels(labels));
+  if (need.earlier) edit.write(page_path(page, "earlier"), pack(*need.earlier));
   for (const std::string& window : need.ended_windows)
     edit.write(page_path(page, "after", window), "");
 }

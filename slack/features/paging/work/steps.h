@@ -11,7 +11,7 @@
 
 namespace slack::paging {
 
-// Returns the contacts of the people whom the page's steps have named.
+// Returns the contacts of the people whom the page, or one that it continues, has named.
 [[nodiscard]] std::vector<Recipient> recipients_of(const Page& page, OnCallSetup& setup);
 
 // Returns the policy that the page names, or else its copy. It has no steps if there is neither.

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "crdt/base/injected_bugs.h"
 #include "slack/domain/incident/change/page_changes.h"
 #include "slack/domain/incident/vocabulary/alert_source.h"
 #include "slack/features/paging/work/outboxes.h"
@@ -14,15 +15,6 @@ constexpr std::chrono::minutes kReportsAwaitedMax{15};
 constexpr std::chrono::minutes kAnsweredTestLasts{1};
 constexpr std::size_t kPagesRemovedAtOnce = 100;
 
-bool move_answers(FeatureContext& context, const std::vector<PageUse>& uses) {
-  return std::ranges::all_of(uses, [&](const PageUse& use) {
-    const alerts::AlertRecord& record = use.alert->record;
-    const auto moved = movable_answer(record, use.alert->routing.value(), use.answer);
-    return !moved || context.update(record.key, context.cluster_time(),
-                                    [&](crdt::Edit& edit) { write_answer(edit, *moved); });
-  });
-}
-
 }  // namespace
 
 std::optional<crdt::WallTime> closes_at(const WatchedAlert& alert,
@@ -34,16 +26,15 @@ std::optional<crdt::WallTime> closes_at(const WatchedAlert& alert,
     return assessment.answer->at + kAnsweredTestLasts;
   const Service* service = around.config.service(alert.routing.value().service);
   if (service == nullptr || !service->close_after) return std::nullopt;
-  // Muster itself reports a missing heartbeat, and only once.
-  if (alert.record.current().actor == crdt::concat(kAlertActorPrefix, "heartbeat"))
-    return std::nullopt;
+  const bool is_unheard = alert.routing.value().rings() && !assessment.is_heard_of &&
+                          !alert.record.omission && !crdt::injected(crdt::Bug::kUnheardAlertClosed);
+  if (is_unheard || alert.record.is_heartbeat()) return std::nullopt;
   crdt::WallTime since = alert.record.reported();
-  bool is_held_back = assessment.attention == alerts::Attention::kMuted;
+  const bool is_held_back = assessment.attention == alerts::Attention::kMuted &&
+                            assessment.silence && assessment.silence->until;
   for (const alerts::KeptPage& kept : assessment.kept) {
-    const Page* page = around.incidents(alert.record.current().incident).find_page(kept.id);
-    if (page == nullptr) continue;
-    is_held_back &= !page->has_told_someone(around.has_left);
-    if (page->escalating()) since = std::max(since, page->start.at);
+    if (kept.progress && kept.progress->is_running())
+      since = std::max(since, kept.progress->started_at);
   }
   if (is_held_back || !assessment.needs.empty()) return std::nullopt;
   return since + *service->close_after;
@@ -55,7 +46,7 @@ void close_silent_alerts(FeatureContext& context, const std::vector<WatchedAlert
   for (const WatchedAlert* alert : silent) {
     if (running_for < kReportsAwaitedMax && alert->record.reported() + running_for < now) continue;
     context.update(alert->record.key, now, [&](crdt::Edit& edit) {
-      write_closure(edit, alert->record, std::string(kPagerActor), now);
+      write_end(edit, alert->record, std::string(kPagerActor), now);
     });
   }
 }
@@ -72,7 +63,7 @@ std::optional<crdt::WallTime> remove_old_pages(FeatureContext& context,
     const auto used = uses.find(page.id);
     if (is_crowded && removed.size() < kPagesRemovedAtOnce && page.has_alerts &&
         !page.escalating()) {
-      if (used == uses.end() || move_answers(context, used->second)) removed.push_back(page.id);
+      removed.push_back(page.id);
     } else if (home.id.is_service() && !page.waiting() && used == uses.end() &&
                !page.is_snoozed(now)) {
       const crdt::WallTime expires = page.stopped_at.value_or(page.start.at) + keep;

@@ -24,7 +24,7 @@ using PageUses = std::map<std::string, std::vector<PageUse>>;  // By page.
 // All of these REQUIRE alerts that have been assessed. The last two invalidate document pointers.
 
 // Returns when the alert's service closes it, unless it is reported before. Returns nothing while
-// Muster holds its page back.
+// Muster holds its page back, and for an urgent alert of which nobody has heard.
 [[nodiscard]] std::optional<crdt::WallTime> closes_at(const WatchedAlert& alert,
                                                       const alerts::Assessment& assessment,
                                                       const alerts::Surroundings& around);
@@ -33,8 +33,8 @@ void close_silent_alerts(FeatureContext& context, const std::vector<WatchedAlert
                          crdt::Instant::duration running_for);
 
 // Removes a service's pages that ended more than `keep` ago. If there are too many pages, it also
-// removes the oldest that have no further step. Their answers move to their alerts, and the alerts
-// without one share a new page. Returns when to call it again.
+// removes the oldest that have no further step. Returns when to call it again. REQUIRES that the
+// records have stored what they have collected.
 [[nodiscard]] std::optional<crdt::WallTime> remove_old_pages(FeatureContext& context,
                                                              const alerts::IncidentFacts& home,
                                                              const PageUses& uses,

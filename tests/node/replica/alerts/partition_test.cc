@@ -2,7 +2,7 @@
 #include "crdt/document/path.h"
 #include "node/state/records.h"
 #include "slack/base/text/calendar.h"
-#include "slack/domain/alert/standing.h"
+#include "slack/domain/alert/incident_facts.h"
 #include "slack/runtime/feature/packed.h"
 #include "tests/node/replica/alerts/desk.h"
 
@@ -200,7 +200,7 @@ TEST(AlertPartition, ASummaryClosesAnAlertThatAnotherPeerHasAlsoListed) {
   const auto summary = slack::incident::ChannelId::from_name(desk.incidents(2).back().name).value();
   const slack::alerts::IncidentFacts resolved{
       .id = summary,
-      .closure = slack::alerts::Closure{},
+      .closure = slack::alerts::IncidentClosure{},
       .seen_flags = slack::incident::read_seen_flags(
           documents_of(desk, 2, summary.incident_key()).at(summary.incident_key()))};
   int closed = 0;

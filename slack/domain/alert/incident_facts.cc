@@ -1,24 +1,33 @@
-#include "slack/domain/alert/standing.h"
+#include "slack/domain/alert/incident_facts.h"
 
 #include <algorithm>
 #include <memory>
 #include <utility>
 
-#include "crdt/base/injected_bugs.h"
+#include "slack/domain/incident/model/firing_alerts.h"
 #include "slack/domain/incident/model/incident.h"
+#include "slack/domain/incident/vocabulary/alert_source.h"
 
 namespace slack::alerts {
 namespace {
 
 constexpr int kAlertMergesFollowedMax = 8;  // Two sides of a partition can make a cycle.
 
-std::optional<Closure> closure_of(const crdt::Document& document, const Incident& incident) {
+std::optional<IncidentClosure> closure_of(const crdt::Document& document,
+                                          const Incident& incident) {
   if (incident.declared && !incident.resolved()) return std::nullopt;
   const Field field = incident.declared
                           ? incident.phase
                           : read_field(document, FieldId{FieldKind::kDeclared}.path());
   if (field.shown == nullptr) return std::nullopt;
-  return Closure{field.time(), field.shown->origin.author, !incident.declared};
+  return IncidentClosure{field.time(), field.shown->origin.author, !incident.declared,
+                         field.shown->dot};
+}
+
+IncidentFacts with_pages_of(const crdt::Document& document, IncidentFacts facts) {
+  for (Page& page : read_pages_and_fragments(document))
+    (page.start.target.empty() ? facts.fragments : facts.pages).push_back(std::move(page));
+  return facts;
 }
 
 IncidentFacts read_incident_facts(FeatureContext& context, ChannelId id, bool with_pages) {
@@ -26,7 +35,7 @@ IncidentFacts read_incident_facts(FeatureContext& context, ChannelId id, bool wi
   for (int merges = 0;; ++merges) {
     const auto document = context.copy_of(id.pages_key());
     if (!document) return {id};
-    if (id.is_service()) return {.id = id, .is_readable = true, .pages = read_pages(*document)};
+    if (id.is_service()) return with_pages_of(*document, {.id = id, .is_readable = true});
     const Incident incident = read_incident(*document, id);
     if (incident.merged_into && merges < kAlertMergesFollowedMax) {
       id = *incident.merged_into;
@@ -39,7 +48,10 @@ IncidentFacts read_incident_facts(FeatureContext& context, ChannelId id, bool wi
     if (facts.is_purged) facts.closure = {purge->second, ""};
     facts.is_readable = incident.declared || facts.closure;
     if (facts.closure) facts.seen_flags = read_seen_flags(*document);
-    if (with_pages) facts.pages = read_pages(*document);
+    facts.is_summary = is_storm_summary(*document);
+    facts.version = document->version();
+    if (with_pages || (facts.closure && facts.is_summary))
+      return with_pages_of(*document, std::move(facts));
     return facts;
   }
 }
@@ -86,63 +98,11 @@ IncidentLookup incidents_of(FeatureContext& context) { return lookup_in(context,
 
 IncidentLookup closures_of(FeatureContext& context) { return lookup_in(context, false); }
 
-// A severity that has since been renamed or removed counts as the same.
-bool covers_severity(const std::string& earlier, const std::string& severity,
-                     const Settings& settings) {
-  if (crdt::injected(crdt::Bug::kAnswerCoversHigherSeverity)) return true;
-  const std::size_t position = settings.severity_position(earlier);
-  return position <= settings.severity_position(severity) ||
-         (!earlier.empty() && position == settings.severities.size());
-}
-
-bool covers(const AlertVersion& earlier, const AlertRecord& record, const std::string& severity,
-            const Settings& settings) {
-  if (earlier.reported <= record.end.at) return false;
-  if (earlier.sent_start + kStartsDifferMax < record.current().sent_start) return false;
-  return covers_severity(earlier.severity, severity, settings);
-}
-
-AlertVersion version_of(const AlertRecord& record, const Routing& routing) {
-  return {record.reported(), record.current().sent_start, routing.severity, !routing.is_urgent};
-}
-
-std::optional<RecordedAnswer> movable_answer(const AlertRecord& record, const Routing& routing,
-                                             const std::optional<Answer>& answer) {
-  if (!answer || routing.policies.size() > 1) return std::nullopt;
-  return RecordedAnswer{version_of(record, routing), record.next_number(), *answer};
-}
-
-Standing standing_of(const AlertRecord& record, const IncidentLookup& incidents) {
-  if (!record.firing())
-    return {record.end.closed_by.empty() ? AlertState::kResolved : AlertState::kClosed};
-  const Listing& listing = record.current();
-  if (record.has_ended(listing) && crdt::injected(crdt::Bug::kRepeatLostToResolution)) return {};
-  const IncidentFacts& shown_in = incidents(listing.incident);
-  Standing standing{AlertState::kFiring, record.has_ended(listing) || shown_in.closure};
-  bool is_closed = !record.has_ended(listing) && shown_in.has_closed(record);
-  if (record.revival && record.revival->version.reported > record.end.at) {
-    const IncidentFacts& closed = incidents(record.revival->incident);
-    if (closed.closure && closed.closure->at == record.revival->closed_at) {
-      standing.revived_after = closed.closure;
-      is_closed &= closed.id != shown_in.id;
-    }
-  }
-  return is_closed ? Standing{AlertState::kClosed} : standing;
-}
-
-std::optional<crdt::WallTime> muted_by_closure(const AlertRecord& record, const Standing& standing,
-                                               const std::string& severity,
-                                               const AlertConfig& config) {
-  if (!standing.revived_after || !record.revival) return std::nullopt;
-  const Revival& revival = *record.revival;
-  if (!covers(revival.version, record, severity, config.settings)) return std::nullopt;
-  if ((revival.had_ended && record.pages.empty()) ||
-      crdt::injected(crdt::Bug::kResolvedAlertStaysClosed)) {
-    return crdt::WallTime::max();
-  }
-  // A fast clock may have dated the closure.
-  return std::min(revival.closed_at, revival.version.reported) +
-         config.safeguards.mute_after_resolve;
+bool is_work(const Activity& activity) {
+  return activity.actor != kPagerActor && !is_alert_source(activity.actor) &&
+         std::ranges::any_of(activity.events, [](const Event& event) {
+           return event.type <= EventType::kPageStarted;
+         });
 }
 
 }  // namespace slack::alerts

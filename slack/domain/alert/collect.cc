@@ -1,0 +1,178 @@
+#include "slack/domain/alert/collect.h"
+
+#include <algorithm>
+#include <tuple>
+#include <utility>
+
+#include "crdt/base/injected_bugs.h"
+#include "slack/domain/alert/attention.h"
+
+namespace slack::alerts {
+namespace {
+
+class Collector {
+ public:
+  Collector(AlertRecord& record, const IncidentLookup& incidents)
+      : record_(record), incidents_(incidents), home_(incidents(record.current().incident)) {}
+
+  Collected run(const AlertConfig& config, crdt::WallTime now) {
+    review_closure();
+    for (PageEntry& entry : record_.pages) add_page(entry);
+    if (crdt::injected(crdt::Bug::kAnswerCoversLaterAlerts) && !record_.pages.empty()) {
+      for (const Page& page : home_.pages) add_answers(record_.pages.back(), page);
+    }
+    if (!record_.pattern().is_from_start) date_released_acknowledgements(now);
+    add_closure(config);
+    return std::move(collected_);
+  }
+
+ private:
+  void add_page(PageEntry& entry) {
+    const IncidentFacts& incident = incidents_(entry.incident);
+    entry.is_elsewhere = incident.id != home_.id;
+    entry.live.reset();
+    const auto fragment = std::ranges::find(incident.fragments, entry.page, &Page::id);
+    if (fragment != incident.fragments.end()) add_answers(entry, *fragment);
+    const Page* page = incident.find_page(entry.page);
+    if (page == nullptr) return;
+    add_answers(entry, *page);
+    std::shared_ptr<const Progress>& progress = incident.progresses[page];
+    if (!progress) progress = std::make_shared<const Progress>(progress_of(*page));
+    entry.live = progress;
+    // A running page is never removed, so its steps need no write to each of its alerts.
+    if (progress->is_running() || !record_.is_this_firing(entry.version)) return;
+    if (entry.outcome && (!entry.outcome->reached.empty() || progress->reached.empty())) return;
+    entry.outcome = *progress;
+    collected_.pages.insert(entry.page);
+  }
+
+  void add_answers(const PageEntry& entry, const Page& page) {
+    for (const std::optional<Answer>& given : {page.other_answer, page.latest_answer()}) {
+      if (!given) continue;
+      RecordedAnswer answer{.version = entry.version,
+                            .number = entry.number,
+                            .given = *given,
+                            .policy = entry.policy,
+                            .target = page.start.target};
+      // Whatever the clocks say, it came after the answer that its page follows.
+      answer.given.at = std::max(given->at, entry.follows + std::chrono::microseconds(1));
+      if (page.policy) answer.timeout = page.policy->ack_timeout;
+      for (const auto& [actor, at] : page.renewals)
+        answer.renewed_at = std::max(answer.renewed_at, at);
+      add_answer(std::move(answer));
+    }
+  }
+
+  void add_answer(RecordedAnswer answer) {
+    const auto order = [&](const RecordedAnswer& one) {
+      return std::tuple(record_.is_this_firing(one.version), one.given.at,
+                        std::string_view(one.given.by), one.renewed_at);
+    };
+    const std::string path = answer.path();
+    const auto is_rival = [&](const RecordedAnswer& one) { return one.path() == path; };
+    for (const RecordedAnswer& stored : record_.answers) {
+      if (order(stored) >= order(answer) && is_rival(stored)) return;
+    }
+    std::erase_if(record_.answers, is_rival);
+    record_.answers.push_back(std::move(answer));
+    collected_.answers.insert(path);
+  }
+
+  // They had no end, so they count from the upgrade.
+  void date_released_acknowledgements(crdt::WallTime now) {
+    for (RecordedAnswer answer : std::vector(record_.answers)) {
+      if (!answer.acknowledges() || answer.renewed_at != crdt::WallTime()) continue;
+      answer.renewed_at = now;
+      add_answer(std::move(answer));
+    }
+  }
+
+  void review_closure() {
+    if (!record_.closure || record_.closure->version.reported <= record_.end.at) return;
+    Closure& stored = *record_.closure;
+    const IncidentFacts& incident = incidents_(stored.incident);
+    const bool lags = !incident.is_readable || (incident.id.name() == stored.incident &&
+                                                !incident.version.covers(stored.dot));
+    is_closure_ahead_ = lags && incident.id == home_.id;
+    if (lags) return;
+    bool holds = false;
+    if (incident.closure && incident.closure->at == stored.at) {
+      stored.by = incident.closure->by;
+      holds = stored.is_reported_again || (incident.id == home_.id && home_.has_closed(record_));
+    }
+    collected_.closure |= std::exchange(stored.is_void, !holds) == holds;
+  }
+
+  // Whoever resolves a storm's summary speaks only for the alerts that have paged them.
+  [[nodiscard]] bool awaits_someone_else(const std::string& person,
+                                         const AlertConfig& config) const {
+    if (!record_.details || !routing_of(record_, config).rings()) return false;
+    const RecordedAnswer* answer = record_.latest_answer();
+    if (answer != nullptr && !answer->version.is_quiet &&
+        (answer->acknowledges() || answer->given.mutes()))
+      return false;
+    return std::ranges::none_of(record_.pages, [&](const PageEntry& entry) {
+      return entry.progress() != nullptr && has_tried(entry.progress()->tried, person) &&
+             record_.is_this_firing(entry.version);
+    });
+  }
+
+  void add_closure(const AlertConfig& config) {
+    if (is_closure_ahead_ || record_.has_ended(record_.current()) || !home_.has_closed(record_))
+      return;
+    const Closure* overruled = record_.overruled_closure();
+    if (record_.state() == AlertState::kClosed ||
+        (overruled != nullptr && incidents_(overruled->incident).id == home_.id))
+      return;
+    Closure closure = closure_by(home_, record_.current(), record_.reported());
+    if (home_.is_summary && awaits_someone_else(closure.by, config)) return;
+    record_.closure = std::move(closure);
+    collected_.closure = true;
+  }
+
+  AlertRecord& record_;
+  const IncidentLookup& incidents_;
+  const IncidentFacts& home_;
+  bool is_closure_ahead_ = false;  // Of this peer's copy of the incident.
+  Collected collected_;
+};
+
+}  // namespace
+
+Collected collect(AlertRecord& record, const IncidentLookup& incidents, const AlertConfig& config,
+                  crdt::WallTime now) {
+  return record.firing() ? Collector(record, incidents).run(config, now) : Collected();
+}
+
+bool store_collected(FeatureContext& context, const std::string& key,
+                     const IncidentLookup& incidents, const AlertConfig& config) {
+  auto record = load_record(context, key);
+  if (!record) return false;
+  const Collected collected = collect(*record, incidents, config, context.cluster_time());
+  return collected.empty() || context.update(key, context.cluster_time(), [&](crdt::Edit& edit) {
+    for (const RecordedAnswer& answer : record->answers) {
+      if (collected.answers.contains(answer.path())) write_answer(edit, answer);
+    }
+    for (const PageEntry& entry : record->pages) {
+      if (collected.pages.contains(entry.page)) write_page_entry(edit, {}, entry);
+    }
+    if (collected.closure) write_closure(edit, record->closure.value());
+  });
+}
+
+Closure closure_by(const IncidentFacts& incident, const Listing& listing, crdt::WallTime reported) {
+  const IncidentClosure& closed = incident.closure.value();
+  return {.version = {reported, listing.sent_start, listing.severity},
+          .incident = incident.id.name(),
+          .at = closed.at,
+          .by = closed.by,
+          .listing = listing.name(),
+          .dot = closed.dot};
+}
+
+bool is_unlisted(const AlertRecord& record, const IncidentLookup& incidents) {
+  return record.state() == AlertState::kFiring &&
+         (record.has_ended(record.current()) || incidents(record.current().incident).closure);
+}
+
+}  // namespace slack::alerts

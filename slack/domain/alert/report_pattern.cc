@@ -1,0 +1,92 @@
+#include "slack/domain/alert/report_pattern.h"
+
+#include <algorithm>
+
+#include "crdt/base/injected_bugs.h"
+#include "slack/domain/alert/alert.h"
+
+namespace slack::alerts {
+namespace {
+
+using ChangeKind = ReportedChange::Kind;
+using Millis = std::chrono::milliseconds;
+
+constexpr std::chrono::minutes kFlapPauseMax{5};
+constexpr std::uint32_t kFlapsToBeFlapping = 3;
+constexpr int kRepeatsMissedMax = 3;
+constexpr Millis kRepeatGapMin{800};  // A shorter gap is a second copy of the same report.
+// A script's retries are regular too, but quick and few.
+constexpr std::chrono::seconds kRetryGapMax{30};
+constexpr std::uint32_t kRetriesMax = 5;
+constexpr std::chrono::hours kGroupIntervalByDefault{4};  // Of Alertmanager and of Grafana.
+constexpr std::chrono::days kLongSilence{2};  // Longer than between two runs of a daily job.
+
+void learn_interval(ReportPattern& pattern, Millis gap, bool is_grouped) {
+  if (gap < kRepeatGapMin) return;
+  const auto [shorter, longer] = std::minmax({pattern.gap_ms, std::int64_t{gap.count()}});
+  pattern.equal_gaps = 2 * longer <= 3 * shorter ? pattern.equal_gaps + 1 : 1;
+  pattern.gap_ms = gap.count();
+  if (pattern.equal_gaps > (is_grouped || gap > kRetryGapMax ? 1 : kRetriesMax))
+    pattern.interval_ms = longer;
+}
+
+// Whether a key's report is about another failure, although no resolution has arrived.
+bool has_lost_resolution(const ReportPattern& before, const ReportedChange& change) {
+  if (change.is_grouped || before.arrived == crdt::WallTime()) return false;
+  if (change.failing_since && before.failing_since != crdt::WallTime())
+    return *change.failing_since > before.failing_since + kStartsDifferMax;
+  return change.arrived > std::max<crdt::WallTime>(before.arrived + kLongSilence,
+                                                   before.stops_at().value_or(before.arrived));
+}
+
+void begin_failure(ReportPattern& pattern, const ReportedChange& change,
+                   std::optional<crdt::WallTime> paused_at) {
+  const bool is_flap = paused_at && change.reported <= *paused_at + kFlapPauseMax;
+  pattern.flaps = is_flap ? pattern.flaps + 1 : 0;
+  if (pattern.flaps < kFlapsToBeFlapping) pattern.flapped_from = change.reported;
+  pattern.fell_at = {};
+  pattern.is_from_start = true;
+}
+
+}  // namespace
+
+ReportPattern ReportPattern::after(const ReportedChange& change) const {
+  ReportPattern next = *this;
+  next.arrived = std::max(arrived, change.arrived);
+  next.members = change.members;
+  next.failing_since = std::max(failing_since, change.failing_since.value_or(failing_since));
+  const bool widens = !members.empty() && !std::ranges::includes(members, change.members);
+  if (change.kind == ChangeKind::kFirst) {
+    begin_failure(next, change, widens ? std::nullopt : change.resolved_at);
+  } else if (crdt::injected(crdt::Bug::kNewFailureIsRepeat)) {
+    return next;
+  } else if (widens || has_lost_resolution(*this, change)) {
+    begin_failure(next, change, std::nullopt);
+    next.failed_anew = change.reported;
+  } else if (change.kind == ChangeKind::kRise) {
+    // No answer covers a severity that the alert has not had, so only a return needs the mark.
+    if (fell_at != crdt::WallTime()) next.failed_anew = change.reported;
+    begin_failure(next, change, fell_at);
+  } else if (change.kind == ChangeKind::kFall) {
+    next.fell_at = change.reported;
+  } else if (change.kind == ChangeKind::kRepeat && members == change.members &&
+             arrived != crdt::WallTime()) {
+    learn_interval(next, std::chrono::floor<Millis>(change.arrived - arrived), change.is_grouped);
+  }
+  if (widens) next.widened = change.reported;
+  if (change.is_grouped && next.interval_ms == 0)
+    next.interval_ms = Millis(kGroupIntervalByDefault).count();
+  return next;
+}
+
+bool ReportPattern::is_flapping() const {
+  return flaps >= kFlapsToBeFlapping && !crdt::injected(crdt::Bug::kFlapEndsAcknowledgement);
+}
+
+// One longer gap may mean that the sender's interval has been changed.
+std::optional<crdt::WallTime> ReportPattern::stops_at() const {
+  if (interval_ms == 0 || crdt::injected(crdt::Bug::kSenderNeverStops)) return std::nullopt;
+  return arrived + kRepeatsMissedMax * Millis(std::max(interval_ms, gap_ms));
+}
+
+}  // namespace slack::alerts

@@ -1,0 +1,67 @@
+// What the sequence of an alert's reports shows: a new failure, flapping, and regular repeats.
+#pragma once
+
+#include <chrono>
+#include <cstdint>
+#include <optional>
+#include <tuple>
+#include <vector>
+
+#include "crdt/base/instant.h"
+
+namespace slack::alerts {
+
+// One report, compared with the alert's record.
+struct ReportedChange {
+  enum class Kind {
+    kFirst,       // The alert did not fire, or its sender has dated a later start.
+    kRepeat,      // The sender had nothing new to say.
+    kIncidental,  // It was sent because another alert of its group has changed.
+    kRise,        // In severity.
+    kFall,
+  };
+
+  Kind kind = Kind::kFirst;
+  crdt::WallTime reported{};  // Later than the record's reports.
+  crdt::WallTime arrived{};
+  bool is_grouped = false;
+  std::optional<crdt::WallTime> resolved_at{};  // By its sender, if the alert did not fire.
+  std::optional<crdt::WallTime> failing_since{};
+  std::vector<std::uint32_t> members{};  // Hashes, in order.
+};
+
+// Each report stores one. Releases up to 0.4.0 store none, which reads as the default.
+struct ReportPattern {
+  // False if the firing began while such a release ran. An upgrade must not make it page.
+  bool is_from_start = false;
+  crdt::WallTime arrived{};  // The latest report did.
+
+  // The latest report that showed a new failure without a resolution before it.
+  crdt::WallTime failed_anew{};
+  crdt::WallTime widened{};   // The latest one that added a member. No snooze outlasts it.
+  crdt::WallTime relisted{};  // The latest one after its group had left the alert out.
+  crdt::WallTime fell_at{};   // In severity, if it has not risen since.
+  crdt::WallTime failing_since{};
+  std::vector<std::uint32_t> members{};
+
+  std::uint32_t flaps = 0;        // How often in a row it has returned after a short pause.
+  crdt::WallTime flapped_from{};  // An acknowledgement from this report on outlasts flaps.
+
+  std::int64_t gap_ms = 0;         // Before the latest repeat.
+  std::uint32_t equal_gaps = 0;    // How many in a row have had about that length.
+  std::int64_t interval_ms = 0;    // Of the sender's repeats, once they have been regular.
+  std::uint64_t group_source = 0;  // Identifies the group and the server that lists all of it.
+
+  static auto fields(auto& self) {
+    return std::tie(self.is_from_start, self.arrived, self.failed_anew, self.widened, self.relisted,
+                    self.fell_at, self.failing_since, self.members, self.flaps, self.flapped_from,
+                    self.gap_ms, self.equal_gaps, self.interval_ms, self.group_source);
+  }
+
+  [[nodiscard]] ReportPattern after(const ReportedChange& change) const;
+  [[nodiscard]] bool is_flapping() const;
+  // Returns the time from which the sender counts as having stopped, if it is known to repeat.
+  [[nodiscard]] std::optional<crdt::WallTime> stops_at() const;
+};
+
+}  // namespace slack::alerts

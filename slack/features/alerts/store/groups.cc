@@ -1,0 +1,177 @@
+#include "slack/features/alerts/store/groups.h"
+
+#include <algorithm>
+#include <set>
+#include <utility>
+
+#include "crdt/base/injected_bugs.h"
+#include "slack/domain/alert/index.h"
+#include "slack/features/alerts/store/report_writer.h"
+
+namespace slack::alerts {
+namespace {
+
+std::string grouped_record_key(const Intake& intake, const Payload& payload, const Alert& alert) {
+  return std::string(kGroupedRecordPrefix) +
+         to_string(crdt::request_id_of({intake.recording.actor, sender_of(intake.token),
+                                        payload.group_key, std::to_string(alert.id.fingerprint)}));
+}
+
+// Returns the listing that a report with the sender's `start` repeats, or nullptr.
+const Listing* repeated_listing(const AlertRecord& record, crdt::WallTime start) {
+  const Listing* found = nullptr;
+  for (const Listing& listing : record.listings) {
+    if (listing.sent_start != start || record.has_ended(listing)) continue;
+    if (found == nullptr || found->start < listing.start) found = &listing;
+  }
+  return found;
+}
+
+// Whether a resolution is that of an earlier firing. One that repeats the latest is not: a lagging
+// replica of the sender reports the firing and its end once more.
+bool is_outdated(const Alert& resolved, const AlertRecord& record) {
+  if (!record.firing()) return false;
+  const crdt::WallTime end = resolved.end.value_or(resolved.id.start);
+  const crdt::WallTime start = record.current().sent_start;
+  if (start != resolved.id.start) return start >= end;
+  // The previous resolution says nothing about this firing if it was that of a later start.
+  return end > start && end < record.end.sent_end && record.end.known_start <= start;
+}
+
+bool is_in_group(const AlertRecord& record) {
+  return std::ranges::any_of(record.listings,
+                             [](const Listing& one) { return !one.group.empty(); });
+}
+
+// A resolution that finds no firing is kept, because the firing may be with another peer.
+bool store_resolution(const Intake& intake, const AlertRecord& record, const Alert& resolved,
+                      Receipt& receipt) {
+  const crdt::WallTime sent_end = resolved.end.value_or(resolved.id.start);
+  if (is_outdated(resolved, record) || (!record.firing() && sent_end <= record.end.sent_end))
+    return true;
+  if (record.listings.empty() && crdt::injected(crdt::Bug::kEarlyResolutionDropped)) return true;
+  if (record.firing())
+    receipt = {IntakeAction::kUpdated, ChannelId::from_name(record.current().incident)};
+  FeatureContext& context = intake.recording.context;
+  const Resolution end{std::max({intake.arrival(), record.reported() + kTick, record.end.at}),
+                       sent_end, intake.arrival()};
+  return intake.recording.dry_run ||
+         context.update(record.key, context.cluster_time(),
+                        [&](crdt::Edit& edit) { write_resolution(edit, record, end); });
+}
+
+// Two servers can share a token and a group's key, and know nothing of each other's alerts.
+std::uint64_t group_source_of(const Intake& intake, const Payload& payload) {
+  if (!payload.complete_from || payload.alerts.empty() ||
+      crdt::injected(crdt::Bug::kSenderNeverStops))
+    return 0;
+  return crdt::request_id_of({intake.recording.actor, sender_of(intake.token), payload.group_key,
+                              *payload.complete_from})
+      .high;
+}
+
+// Returns the group's firing alerts that a complete delivery does not list.
+std::vector<AlertRecord> omitted_alerts(const Intake& intake, const Payload& payload,
+                                        std::uint64_t source) {
+  FeatureContext& context = intake.recording.context;
+  if (source == 0 || intake.recording.dry_run || context.has_older_peer(kReportPatternsVersion))
+    return {};
+  std::set<std::string> listed;
+  for (const Alert& alert : payload.alerts)
+    listed.insert(grouped_record_key(intake, payload, alert));
+  const AlertIndex index(context);
+  std::vector<AlertRecord> omitted;
+  for (const std::string& key : index.keys_in_group(source)) {
+    if (listed.contains(key)) continue;
+    auto record = load_record(context, key);
+    if (!record) continue;
+    if (record->firing() && record->details && record->pattern().group_source == source) {
+      omitted.push_back(*std::move(record));
+    } else {
+      index.set_in_group(source, key, false);
+    }
+  }
+  return omitted;
+}
+
+// Alertmanager leaves out what is silenced or inhibited, and never resolves it. Such an alert ends
+// with its group, as one more resolution in `payload`. Returns false if the store failed.
+bool store_omissions(const Intake& intake, Payload& payload, ReportFacts& facts) {
+  crdt::WallTime group_end;
+  for (const Alert& alert : payload.alerts)
+    group_end = std::max(group_end, alert.end.value_or(crdt::WallTime::max()));
+  for (const AlertRecord& record : omitted_alerts(intake, payload, facts.group_source)) {
+    if (group_end != crdt::WallTime::max()) {
+      // The delivery may be a late one, from before this alert began.
+      if (record.current().sent_start <= group_end)
+        payload.alerts.emplace_back(record.details.value().alert).end = group_end;
+    } else if (!record.omission) {
+      facts.has_group_changed = true;
+      const auto write = [&](crdt::Edit& edit) {
+        write_omission(edit, Omission{record.reported(), facts.time});
+      };
+      if (!intake.recording.context.update(record.key, facts.time, write)) return false;
+    }
+  }
+  return true;
+}
+
+// Only a delivery without news shows the interval at which the sender repeats.
+bool has_news(const Intake& intake, const Payload& payload) {
+  return payload.alerts.size() > 1 && std::ranges::any_of(payload.alerts, [&](const Alert& alert) {
+           if (alert.end) return true;
+           const auto record =
+               load_record(intake.recording.context, grouped_record_key(intake, payload, alert));
+           return !record || record->omission ||
+                  (!record->firing() && !intake.config.rules.rule_for(alert.labels).ignore);
+         });
+}
+
+}  // namespace
+
+crdt::Result<Receipt> receive_group(const Intake& intake, Payload payload) {
+  FeatureContext& context = intake.recording.context;
+  ReportWriter writer(intake, payload);
+  ReportFacts facts{.time = intake.arrival(),
+                    .group_source = group_source_of(intake, payload),
+                    .has_group_changed = payload.truncated > 0 || has_news(intake, payload)};
+  if (!store_omissions(intake, payload, facts)) return alerts_not_stored();
+  Receipt apart;  // Of what does not go to the group's incident.
+  std::vector<Alert> reported;
+  std::vector<AlertRecord> records;
+  std::stable_partition(payload.alerts.begin(), payload.alerts.end(),
+                        [](const Alert& one) { return one.end.has_value(); });
+  for (Alert& alert : std::exchange(payload.alerts, {})) {
+    auto record = load_record(context, grouped_record_key(intake, payload, alert));
+    if (!record) return record.error();
+    if (!intake.admits(*record, alert.labels, alert.end.has_value())) continue;
+    Alert shown = alert;
+    if (alert.end) {
+      if (!store_resolution(intake, *record, alert, apart)) return alerts_not_stored();
+      if (!is_in_group(*record) && !intake.route(alert.labels).opens_incident) {
+        apart.action = std::max(apart.action, IntakeAction::kUnmatched);
+        continue;
+      }
+    } else {
+      if (const Listing* listing = repeated_listing(*record, alert.id.start))
+        shown.id = listing->id();
+      if (const auto placement = place_without_group(intake, *record, shown)) {
+        if (!writer.store(*std::move(record), alert, *placement, facts)) return alerts_not_stored();
+        if (receipt_of(*placement).action > apart.action) apart = receipt_of(*placement);
+        continue;
+      }
+    }
+    payload.alerts.push_back(std::move(shown));
+    reported.push_back(std::move(alert));
+    records.push_back(*std::move(record));
+  }
+  const auto placed = place_alerts(intake, payload);
+  if (!placed) return placed.error();
+  for (const auto& [index, placement] : placed->placements) {
+    if (!writer.store(std::move(records[index]), reported[index], placement, facts))
+      return alerts_not_stored();
+  }
+  return apart.action > placed->receipt.action ? apart : placed->receipt;
+}
+
+}  // namespace slack::alerts
