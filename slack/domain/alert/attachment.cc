@@ -16,7 +16,7 @@ RequestOrigin AlertRequest::origin() const {
 }
 
 crdt::Result<ChannelId> declare_for_alert(const AlertRequest& request, const AlertRecord& record,
-                                          const std::string& severity) {
+                                          const Routing& routing) {
   const AlertDetails& details = record.details.value();
   const std::string& installation = request.tenant.installation();
   const ChannelId id =
@@ -25,9 +25,9 @@ crdt::Result<ChannelId> declare_for_alert(const AlertRequest& request, const Ale
                                                   pack(record.closure.value_or(Closure()).at)}));
   if (closures_of(request.context)(id.name()).is_readable) return id;
   Declare declare{group_title(details.group_labels, std::array{&details.alert})};
-  if (!severity.empty()) declare.severity = severity;
+  if (!routing.severity.empty()) declare.severity = routing.severity;
   Situation situation = situation_of(request.context, id, request.settings);
-  situation.is_for_alert = true;
+  situation.is_for_alert = routing.rings();
   const auto refusal =
       commit_draft(request.context, situation, request.origin(), [&](Draft& draft) {
         declare_incident(draft, declare);

@@ -30,7 +30,7 @@ struct AlertRequest {
 // Returns the new incident. Two people who declare one from the same firing get the same one.
 [[nodiscard]] crdt::Result<ChannelId> declare_for_alert(const AlertRequest& request,
                                                         const AlertRecord& record,
-                                                        const std::string& severity);
+                                                        const Routing& routing);
 [[nodiscard]] crdt::Result<void> attach_alert(const AlertRequest& request,
                                               const AlertRecord& record, const ChannelId& incident);
 

@@ -207,7 +207,7 @@ class AlertCommand {
       return std::pair(around_.config.settings.severity_position(one->routing.severity),
                        std::string_view(one->record.key));
     });
-    const auto incident = declare_for_alert(request_, first.record, first.routing.severity);
+    const auto incident = declare_for_alert(request_, first.record, first.routing);
     if (!incident) return refuse_alert_command(incident.error().message);
     AlertReply reply = attach(alerts, *incident);
     if (reply.changed) reply.text = "Declared an incident for it.";

@@ -15,8 +15,6 @@ namespace slack::alerts {
 namespace {
 
 constexpr std::size_t kPageEntriesKept = 6;  // For each policy, with those of its fallback.
-// Any page of the present firing may have been answered on the other side of a partition.
-constexpr std::size_t kFiringPageEntriesKept = 16;
 constexpr std::string_view kClosurePath = "closed";
 constexpr std::string_view kReleasedClosurePath = "again";
 constexpr std::size_t kRecordHashChars = 32;
@@ -246,12 +244,13 @@ void write_resolution(crdt::Edit& edit, const AlertRecord& record, Resolution en
   edit.write("end", pack(end));
 }
 
-void write_page_entry(crdt::Edit& edit, const AlertRecord& record, const PageEntry& entry) {
+void write_page_entry(crdt::Edit& edit, const AlertRecord& record, const PageEntry& entry,
+                      const PageLimits& limits) {
   std::map<std::string_view, std::size_t> counts{{entry.policy, 1}};
 
   for (auto other = record.pages.rbegin(); other != record.pages.rend(); ++other) {
     const bool is_firing = other->version.reported > record.end.at;
-    if (++counts[other->policy] > (is_firing ? kFiringPageEntriesKept : kPageEntriesKept))
+    if (++counts[other->policy] > (is_firing ? limits.per_alert : kPageEntriesKept))
       edit.remove("p/" + other->page);
   }
   edit.write("p/" + entry.page, pack(entry));

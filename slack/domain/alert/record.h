@@ -41,6 +41,14 @@ inline constexpr std::chrono::milliseconds kTick{1};
 inline constexpr std::string_view kAnswerPath = "ack";
 inline constexpr std::size_t kListingsKept = 8;
 
+// A part of AppSettings. Only the simulator and the tests change it, so that short runs reach it.
+struct PageLimits {
+  // For each policy of a firing alert. The links in its older pages no longer answer it.
+  std::size_t per_alert = 16;
+  // A document is never too full for a new page, however many of its alerts keep firing.
+  std::size_t per_document = 300;
+};
+
 [[nodiscard]] inline bool is_record_key(std::string_view key) {
   return key.starts_with(kEventRecordPrefix) || key.starts_with(kGroupedRecordPrefix);
 }
@@ -170,9 +178,11 @@ struct PageEntry {
                     self.continues_move, self.outcome);
   }
 
-  // Returns nullptr if this peer knows nothing of the page.
+  // Returns nullptr if the page must be replaced: this peer lacks it, and its job may not be done.
   [[nodiscard]] const Progress* progress() const {
-    return live || !outcome ? live.get() : &*outcome;
+    if (live || !outcome) return live.get();
+    return outcome->is_waiting && outcome->ran_out_at && outcome->reached.empty() ? nullptr
+                                                                                  : &*outcome;
   }
 };
 
@@ -299,7 +309,8 @@ void write_details(crdt::Edit& edit, const AlertDetails& details, bool renews = 
 void remove_details(crdt::Edit& edit);
 void write_listing(crdt::Edit& edit, const AlertRecord& record, const Listing& listing);
 void write_resolution(crdt::Edit& edit, const AlertRecord& record, Resolution end);
-void write_page_entry(crdt::Edit& edit, const AlertRecord& record, const PageEntry& entry);
+void write_page_entry(crdt::Edit& edit, const AlertRecord& record, const PageEntry& entry,
+                      const PageLimits& limits = {});
 void write_answer(crdt::Edit& edit, const RecordedAnswer& answer);
 void write_closure(crdt::Edit& edit, const Closure& closure, bool has_older_peer = false);
 void write_omission(crdt::Edit& edit, const std::optional<Omission>& omission);

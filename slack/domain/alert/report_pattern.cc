@@ -17,7 +17,8 @@ constexpr int kRepeatsMissedMax = 3;
 constexpr Millis kRepeatGapMin{800};  // A shorter gap is a second copy of the same report.
 // A script's retries are regular too, but quick and few.
 constexpr std::chrono::seconds kRetryGapMax{30};
-constexpr std::uint32_t kRetriesMax = 5;
+constexpr std::uint32_t kRetriesMax = 4;
+constexpr std::uint32_t kGroupCopiesMax = 2;  // From the other replicas of Alertmanager.
 constexpr std::chrono::hours kGroupIntervalByDefault{4};  // Of Alertmanager and of Grafana.
 constexpr std::chrono::days kLongSilence{2};  // Longer than between two runs of a daily job.
 
@@ -26,8 +27,8 @@ void learn_interval(ReportPattern& pattern, Millis gap, bool is_grouped) {
   const auto [shorter, longer] = std::minmax({pattern.gap_ms, std::int64_t{gap.count()}});
   pattern.equal_gaps = 2 * longer <= 3 * shorter ? pattern.equal_gaps + 1 : 1;
   pattern.gap_ms = gap.count();
-  if (pattern.equal_gaps > (is_grouped || gap > kRetryGapMax ? 1 : kRetriesMax))
-    pattern.interval_ms = longer;
+  const std::uint32_t quick_max = is_grouped ? kGroupCopiesMax : kRetriesMax;
+  if (pattern.equal_gaps > (gap > kRetryGapMax ? 1 : quick_max)) pattern.interval_ms = longer;
 }
 
 // Whether a key's report is about another failure, although no resolution has arrived.

@@ -357,8 +357,9 @@ bool AlertPager::name_page_in_records(const PageRef& ref, const Batch& batch) {
                                   .handed_to = need.is_handover ? need.target : "",
                                   .next_step = need.next_step,
                                   .continues_move = need.earlier && need.earlier->sends_step};
-    if (!context_.update(record.key, context_.cluster_time(),
-                         [&](crdt::Edit& edit) { write_page_entry(edit, record, entry); })) {
+    if (!context_.update(record.key, context_.cluster_time(), [&](crdt::Edit& edit) {
+          write_page_entry(edit, record, entry, context_.settings().of<alerts::PageLimits>());
+        })) {
       return false;
     }
     record.pages.push_back(entry);

@@ -13,7 +13,24 @@ namespace {
 // Senders could not report while the cluster was down, so they get this long after a start.
 constexpr std::chrono::minutes kReportsAwaitedMax{15};
 constexpr std::chrono::minutes kAnsweredTestLasts{1};
-constexpr std::size_t kPagesRemovedAtOnce = 100;
+
+// Returns the oldest pages beyond the limit, and a third of it more. Those that can still be answered
+// go last, and only beyond the default limit.
+std::vector<std::string> surplus_pages(const std::vector<Page>& pages, std::size_t limit,
+                                       crdt::WallTime now) {
+  std::vector<std::string> surplus;
+  for (const bool takes_open : {false, true}) {
+    if (takes_open) limit = alerts::PageLimits().per_document;
+    if (pages.size() - surplus.size() <= limit) break;
+    for (const Page& page : pages) {
+      const bool is_open = page.waiting() || page.is_snoozed(now);
+      if (page.has_alerts && !page.escalating() && is_open == takes_open &&
+          pages.size() - surplus.size() > limit - limit / 3)
+        surplus.push_back(page.id);
+    }
+  }
+  return surplus;
+}
 
 }  // namespace
 
@@ -56,16 +73,14 @@ std::optional<crdt::WallTime> remove_old_pages(FeatureContext& context,
                                                const PageUses& uses, std::chrono::seconds keep) {
   const crdt::WallTime now = context.cluster_time();
   const bool is_owner = context.owns(kPagingOwnerKey);
-  const bool is_crowded = is_owner && home.pages.size() > kPagesPerDocumentMax;
   std::vector<std::string> removed;
+  if (is_owner)
+    removed =
+        surplus_pages(home.pages, context.settings().of<alerts::PageLimits>().per_document, now);
   std::optional<crdt::WallTime> next;
   for (const Page& page : home.pages) {
-    const auto used = uses.find(page.id);
-    if (is_crowded && removed.size() < kPagesRemovedAtOnce && page.has_alerts &&
-        !page.escalating()) {
-      removed.push_back(page.id);
-    } else if (home.id.is_service() && !page.waiting() && used == uses.end() &&
-               !page.is_snoozed(now)) {
+    if (home.id.is_service() && !page.waiting() && !uses.contains(page.id) &&
+        std::ranges::count(removed, page.id) == 0 && !page.is_snoozed(now)) {
       const crdt::WallTime expires = page.stopped_at.value_or(page.start.at) + keep;
       if (expires <= now && is_owner) removed.push_back(page.id);
       if (expires > now) next = std::min(next.value_or(expires), expires);

@@ -10,9 +10,6 @@
 
 namespace slack::paging {
 
-// A document is never too full for a new page, however many of its alerts keep firing.
-inline constexpr std::size_t kPagesPerDocumentMax = 300;
-
 // An alert that names a page, with the acknowledgement or the mute that holds for it.
 struct PageUse {
   const WatchedAlert* alert = nullptr;

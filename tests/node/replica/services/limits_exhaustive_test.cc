@@ -1,6 +1,6 @@
 // Alerts keep working past the limits of stored documents. Reaching a limit takes hundreds of
 // alerts, which is too slow under the sanitizers.
-#include "slack/features/paging/work/upkeep.h"
+#include "slack/domain/alert/record.h"
 #include "tests/node/replica/alerts/events.h"
 #include "tests/node/replica/services/shop.h"
 
@@ -13,12 +13,12 @@ TEST(AlertLimits, AlertsThatNeverEndDoNotFillTheDocumentOfPages) {
   team.trigger("Answered");
   const std::string link = team.last("ntfy").link();
   team.open("POST", link);
-  for (std::size_t i = 0; i < slack::paging::kPagesPerDocumentMax; ++i)
+  for (std::size_t i = 0; i < slack::alerts::PageLimits().per_document; ++i)
     team.trigger("Stale" + std::to_string(i), "warning");
   team.wait(20s);
   EXPECT_THAT(team.open("GET", link).body, Not(HasSubstr("Answered")));
   EXPECT_EQ(team.listed("Answered")["attention"], "acknowledged");
-  EXPECT_THAT(team.attentions(), Contains("muted").Times(slack::paging::kPagesPerDocumentMax));
+  EXPECT_THAT(team.attentions(), Contains("muted").Times(slack::alerts::PageLimits().per_document));
   static_cast<void>(team.news());
   team.trigger("New");
   EXPECT_THAT(team.news(), ElementsAre("ntfy ann"));
