@@ -42,6 +42,18 @@ ReportedChange::Kind kind_of_report(const AlertRecord& record, const Listing& li
   return now < before ? Kind::kRise : Kind::kFall;
 }
 
+bool is_being_paged(AlertRecord record, const Intake& intake) {
+  collect(record, incidents_of(intake.recording.context), intake.config, intake.arrival());
+  if (record.pages.empty()) return false;
+  const PageEntry& last = record.pages.back();
+  const auto covers_highest = [&](const RecordedAnswer& answer) {
+    return answer.version.severity == record.details.value().severity &&
+           record.is_this_firing(answer.version);
+  };
+  return last.live && last.live->is_running() && !last.is_fallback && !last.version.is_quiet &&
+         std::ranges::none_of(record.answers, covers_highest);
+}
+
 // Only the texts at the end may be cut. If the labels do not fit either, their route is stored.
 AlertDetails within_limit(AlertDetails details, const AlertConfig& config) {
   Labels annotations = std::exchange(details.alert.annotations, {});
@@ -169,8 +181,12 @@ bool ReportWriter::add_pattern(Listing& listing, const AlertRecord& record,
     change.kind = ReportedChange::Kind::kIncidental;
   if (!record.firing() && !record.listings.empty() && record.end.closed_by.empty())
     change.resolved_at = record.end.at;
+  ReportPattern before = record.listings.empty() ? ReportPattern() : record.pattern();
+  // A severity that returns while its page is still running needs no second one.
+  if (change.kind == ReportedChange::Kind::kRise && is_being_paged(record, intake_))
+    before.fell_at = {};
   ReportPattern& pattern = listing.pattern;
-  pattern = (record.listings.empty() ? ReportPattern() : record.pattern()).after(change);
+  pattern = before.after(change);
   pattern.group_source = facts.group_source;
   if (record.omission) pattern.relisted = change.reported;
   // Its pages must not get the ids of those from before the record expired.

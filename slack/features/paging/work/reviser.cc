@@ -25,9 +25,10 @@ constexpr std::chrono::minutes kRevisedWithin{15};
 constexpr std::chrono::minutes kNewChannelAwaited{2};
 constexpr std::size_t kShownRevisionsMax = 1000;
 
-// Returns nothing while the page waits, or would go on if its incident were reopened.
+// Returns nothing while the page waits in its place, or would go on if its incident were reopened.
 std::optional<crdt::WallTime> last_ending_of(const Page& page) {
   std::optional<crdt::WallTime> time = page.stopped_at;
+  if (!time && page.has_moved) time = page.start.at;
   if (page.other_answer) time = std::max(time, std::optional(page.other_answer->at));
   if (!page.acknowledgements.empty())
     time = std::max(time, std::optional(page.acknowledgements.back().at));
@@ -183,7 +184,8 @@ void Reviser::queue(Outboxes& outboxes, const ChannelId& incident, const Page& p
   for (const auto& [route, outcome] : page.sent) {
     const crdt::WallTime time = std::max(outcome.at, ended.value_or(outcome.at));
     if (outcome.external_id.empty() ||
-        time + (ended ? kRevisedWithin : kMessageLifetime) < context_.cluster_time()) {
+        time + (ended && !page.waiting() ? kRevisedWithin : kMessageLifetime) <
+            context_.cluster_time()) {
       continue;
     }
     const Provider* provider = find_provider(provider_name_in(route));

@@ -13,6 +13,14 @@
 namespace slack::paging {
 namespace {
 
+// Whether an edit or a failure has cut the page short. One more step then does not keep the fallback
+// waiting for longer than planned.
+bool has_time_left(const Page& page, OnCallSetup& setup) {
+  return !page.steps.empty() &&
+         ((page.policy && page.steps.size() < page.policy->total_steps()) ||
+          people_failed_at(page, page.steps.back().responders(), page.steps.size(), setup));
+}
+
 // Whether the next step is the last of a round in which nobody could be notified so far.
 bool ends_empty_round(const Page& page, const Policy& policy) {
   const std::size_t earlier = page.steps.size() % policy.steps.size();
@@ -41,8 +49,9 @@ std::set<std::string> write_next_step(Draft& draft, const Page& page, const Poli
   const bool runs_once = page.alerts.is_quiet || page.alerts.is_handover;
   const bool is_done = has_told && !crdt::injected(crdt::Bug::kQuietPageEscalates);
   const bool is_past_end = number >= (runs_once ? policy.steps.size() : policy.total_steps());
-  std::set<std::string> people = is_past_end ? untried_people(page, policy, setup, time)
-                                             : people_of_next_step(page, policy, setup, time);
+  std::set<std::string> people;
+  if (!is_past_end) people = people_of_next_step(page, policy, setup, time);
+  if (is_past_end && has_time_left(page, setup)) people = untried_people(page, policy, setup, time);
   if (is_done || (is_past_end && people.empty())) {
     run_out();
     return {};

@@ -146,7 +146,7 @@ TEST(Answers, OfOutsidersLeaveAPrivateAlertInAPublicSummary) {
   EXPECT_THAT(team.ir("ack", "U3", 0, channel), HasSubstr("goes on"));
   team.command("resolve");
   team.wait(15s);
-  EXPECT_THAT(team.attentions(), UnorderedElementsAre("", "escalating"));
+  EXPECT_THAT(team.attentions(), UnorderedElementsAre("unattended", "escalating"));
   EXPECT_THAT(team.incidents(), SizeIs(3));
 }
 

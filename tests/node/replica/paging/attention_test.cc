@@ -160,7 +160,7 @@ TEST(Attention, AnUnattendedAlertSurvivesARestartAndCanBeLeftUnrepeated) {
   Pager team(json::parse(R"({"safeguards": {"repeat_after": "Never"}})"));
   team.fire();
   team.wait(125s);
-  team.stop_until(team.now() + 48h);
+  team.stop_until(team.now() + 10h);
   team.wait(5s);
   EXPECT_THAT(team.received(), SizeIs(2));
   EXPECT_THAT(team.metrics(), HasSubstr("muster_alerts_unattended 1"));
@@ -385,7 +385,7 @@ TEST(RouteToNobody, TheFirstSeverityPagesForEverySource) {
   for (const char* word : {"critical", "P1", "Disaster", "error"}) trigger_key(team, word, 0, word);
   team.wait(2s);
   EXPECT_THAT(team.attentions(),
-              UnorderedElementsAre("escalating", "escalating", "escalating", ""));
+              UnorderedElementsAre("escalating", "escalating", "escalating", "unattended"));
 }
 
 TEST(Safeguards, MistakesAreRefusedWithTheirCause) {
