@@ -2,6 +2,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <filesystem>
 #include "tests/support/webhook_phone.h"
 #include "tests/upgrade/fixture.h"
 
@@ -65,6 +66,14 @@ struct UpgradeServices : Upgrade, testing::WithParamInterface<std::string> {
     await_convergence(cluster);
   }
 
+  void answer_three_alerts() {
+    for (const auto& [title, text] :
+         {std::pair("acknowledged", "ack"), {"snoozed", "snooze 1h"}, {"closed", "resolve"}}) {
+      fire(title);
+      say(title, text);
+    }
+  }
+
   // What must be the same before and after the upgrade.
   [[nodiscard]] json stored_on(std::size_t peer) const {
     json all;
@@ -76,6 +85,7 @@ struct UpgradeServices : Upgrade, testing::WithParamInterface<std::string> {
       for (const char* key : {"id", "service", "incident", "state", "attention", "attention_until"})
         all[title][key] = found.at(key);
     }
+    all["acknowledged"].erase("attention_until");  // The upgrade gives it an end.
     node::HttpClient reader("127.0.0.1", status_ports[peer], Process::kPatience);
     all["public"] = json::parse(reader.call({"GET", "/api/v2/summary.json"}).value().body);
     return all;
@@ -94,11 +104,7 @@ struct UpgradeServices : Upgrade, testing::WithParamInterface<std::string> {
 };
 
 TEST_P(UpgradeServices, AnswersHoldEscalationsGoOnAndTheStatusPageStays) {
-  for (const auto& [title, text] :
-       {std::pair("acknowledged", "ack"), {"snoozed", "snooze 1h"}, {"closed", "resolve"}}) {
-    fire(title);
-    say(title, text);
-  }
+  answer_three_alerts();
   const json unanswered = fire("escalating");
   fire("next step", "search");
   const std::size_t pages_before = pages_about_answered();
@@ -120,6 +126,30 @@ TEST_P(UpgradeServices, AnswersHoldEscalationsGoOnAndTheStatusPageStays) {
   EXPECT_EQ(alert("escalating", 2)["attention"], "acknowledged");
   say("snoozed", "snooze 1s");
   EXPECT_TRUE(poll_until([&] { return pages_about_answered() > pages_before; }));
+}
+
+TEST_P(UpgradeServices, ABackupKeepsAnswersClosuresAndTheNextStep) {
+  answer_three_alerts();
+  fire("escalating");
+  call(0, WebhookPhone::acknowledgement_of(fire("by link")));
+  api(0, "POST", "/alerts/generic", {{"title", "unrouted"}, {"severity", "error"}});
+  fire("next step", "search");
+  const std::string backup = cluster.dir(0) + "/backup";
+  checked_output({cluster.binary(0), "backup", "--config", cluster.config(0), "--to", backup});
+  const json before = stored_on(0);
+  for (const std::size_t peer : Deployment::kPeers) cluster.kill(peer);
+  const std::size_t pages_before = pages_about_answered();
+  for (const std::size_t peer : Deployment::kPeers) {
+    std::filesystem::remove_all(cluster.dir(peer) + "/store");
+    checked_output({muster_binary(), "restore", backup, "--config", cluster.config(peer)});
+    start_upgraded(peer);
+  }
+  phone.await("P-bob", "next step");
+  expect_only_new_keys(before, stored_on(0));
+  EXPECT_EQ(pages_about_answered(), pages_before);
+  EXPECT_EQ(alert("by link")["silence"]["reason"], "acknowledged");
+  EXPECT_TRUE(alert("by link")["silence"]["until"].is_string());
+  EXPECT_EQ(alert("unrouted")["silence"]["reason"], "stale");
 }
 
 INSTANTIATE_TEST_SUITE_P(Severities, UpgradeServices, testing::Values("error", "critical"));

@@ -15,7 +15,8 @@ json shop_file(const std::string& more) {
 
 }  // namespace
 
-Shop::Shop(const std::string& more) : Pager(shop_file(more)) {
+Shop::Shop(const std::string& more, const std::function<void(slack::AppSettings&)>& configure)
+    : Pager(shop_file(more), configure) {
   token = token_for("monitor", "shop");
 }
 

@@ -11,7 +11,8 @@ namespace tests::paging {
 // The service pages the policy "checkout": Ann, and after a minute Bob. Cy (U3) is in "managers".
 class Shop : public Pager {
  public:
-  explicit Shop(const std::string& more = "{}");
+  explicit Shop(const std::string& more = "{}",
+                const std::function<void(slack::AppSettings&)>& configure = {});
 
   // Grants a token for a service, and returns its Authorization header.
   std::string token_for(const std::string& name, const std::string& service);

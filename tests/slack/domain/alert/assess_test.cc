@@ -1,0 +1,146 @@
+// Laws of collect() and assess(), on records and pages that are built in memory.
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <random>
+
+#include "slack/domain/alert/attention.h"
+#include "slack/domain/alert/collect.h"
+#include "slack/runtime/feature/packed.h"
+
+namespace slack::alerts {
+namespace {
+
+using namespace std::chrono_literals;
+
+constexpr crdt::WallTime kFiredAt{1'000'000h};
+
+// A SEV1 of the service "shop", which pages the policies "web" and "data".
+struct AssessedRecord {
+  AssessedRecord() {
+    record.details = AlertDetails{.severity = routing.severity};
+    record.listings = {{.start = kFiredAt,
+                        .group = "",
+                        .incident = home.id.name(),
+                        .actor = "@alerts/generic",
+                        .triggered = kFiredAt,
+                        .severity = routing.severity,
+                        .pattern = {.is_from_start = true}}};
+  }
+
+  // Names a running page in the record. The caller decides when the page arrives.
+  Page name_page(const std::string& policy, std::size_t severity = 0) {
+    const std::uint32_t number = record.next_number();
+    record.pages.push_back({.page = std::to_string(number),
+                            .incident = home.id.name(),
+                            .policy = policy,
+                            .version = {kFiredAt, {}, config.settings.severities.at(severity).name},
+                            .number = number});
+    Page page;
+    page.id = record.pages.back().page;
+    page.start = {policy, "", "", kFiredAt};
+    page.steps = {{kFiredAt, 300, "U1 "}};
+    return page;
+  }
+
+  Collected receive(std::vector<Page> pages) {
+    home = {.id = home.id, .is_readable = true, .pages = std::move(pages)};
+    return collect(
+        record, [&](const std::string&) -> const IncidentFacts& { return home; }, config, kFiredAt);
+  }
+
+  [[nodiscard]] Assessment result() const {
+    const AppSettings settings;
+    const PeerView peer{
+        kFiredAt + 2min, settings, {}, [](const std::string&) { return crdt::Document(); }, {}};
+    const oncall::Maintenance maintenance(peer, {});
+    const Reach reach{oncall::Policy{{{{"U1"}}, {{"U2"}}}}, {{"U1"}, {"U2"}}};
+    return assess(record, routing, {.now = peer.now, .config = config, .maintenance = maintenance,
+        .policy = [&](const auto&) -> const auto& { return reach.policy;
+  }
+  , .reach = [&](const auto&) -> const Reach& { return reach; },
+    .past = [](crdt::WallTime time) { return time; },
+    .leaves_at = [](const auto&) { return std::nullopt; }});
+}  // namespace
+
+AlertConfig config;
+Routing routing{config.settings.severities.front().name, {"data", "web"}};
+IncidentFacts home{ChannelId::of_service("shop")};
+AlertRecord record{"alert/k/1"};
+};  // namespace slack::alerts
+
+auto decision_of(const Assessment& result) {
+  std::string needs;
+  for (const PageNeed& need : result.needs)
+    needs += need.target + pack(need.step) + pack(need.follows);
+  return std::tuple(result.attention, result.silence, needs);
+}
+
+// Each page has an answer. Some are about a lower severity, and some have the same time.
+std::vector<Page> draw_answered_pages(AssessedRecord& alert, std::mt19937& random) {
+  std::vector<Page> pages;
+  for (int i = 0; i < 6; ++i) {
+    Page& page = pages.emplace_back(alert.name_page(i % 2 == 0 ? "web" : "data", random() % 4 / 3));
+    const Answer answer{static_cast<Answer::Kind>(random() % 6), kFiredAt + 1s * (1 + random() % 5),
+                        "U" + std::to_string(i), 1min * (random() % 10)};
+    page.stopped = random() % 2 == 0;
+    if (page.stopped) {
+      page.other_answer = answer;
+    } else {
+      page.acknowledgements = {{answer.at, answer.by}};
+    }
+  }
+  return pages;
+}
+
+TEST(AssessLaws, NeitherTheOrderOfPagesNorTheirRemovalChangesTheResult) {
+  std::set<Attention> seen;
+  for (unsigned seed = 1; seed <= 300; ++seed) {
+    std::mt19937 random(seed);
+    AssessedRecord together;
+    std::vector<Page> pages = draw_answered_pages(together, random);
+    AssessedRecord one_by_one = together;
+    together.receive(pages);
+    ASSERT_TRUE(together.receive(pages).empty()) << seed;
+    std::shuffle(pages.begin(), pages.end(), random);
+    for (const Page& page : pages) one_by_one.receive({page});
+    one_by_one.receive({});
+    const Assessment result = together.result();
+    ASSERT_TRUE(decision_of(one_by_one.result()) == decision_of(result)) << seed;
+    ASSERT_EQ(result.silence.has_value(), result.attention < Attention::kEscalating) << seed;
+    seen.insert(result.attention);
+  }
+  EXPECT_EQ(seen, (std::set{Attention::kAcknowledged, Attention::kMuted, Attention::kEscalating}));
+}
+
+TEST(AssessLaws, APageThatThePeerLacksReplacesOnlyOneThatHasStoppedOrWasAnswered) {
+  AssessedRecord alert;
+  alert.routing.policies = {"web"};
+  Page first = alert.name_page("web");
+  const Page second = alert.name_page("web");
+  alert.receive({first});
+  EXPECT_EQ(alert.result().kept.at(0).id, first.id);
+  alert.receive({first, second});
+  EXPECT_EQ(alert.result().kept.at(0).id, second.id);
+
+  for (const bool is_stopped : {false, true}) {
+    alert.record.pages.back().begins_again = !is_stopped;
+    first.stopped = is_stopped;
+    alert.receive({first});
+    EXPECT_TRUE(alert.result().kept.empty());
+    EXPECT_TRUE(alert.result().needs.at(0).is_doubtful);
+  }
+}
+
+TEST(AssessLaws, AnAcknowledgementOfAnEarlierReleaseCountsFromItsConversion) {
+  AssessedRecord alert;
+  alert.record.listings.back().pattern = {};
+  alert.record.answers = {
+      {version_of(alert.record, alert.routing), 1, {.at = kFiredAt - 900h, .by = "U1"}}};
+  EXPECT_FALSE(alert.receive({}).empty());
+  EXPECT_TRUE(alert.receive({}).empty());
+  EXPECT_EQ(alert.result().until, kFiredAt + 24h);
+}
+
+}  // namespace
+}  // namespace slack::alerts
