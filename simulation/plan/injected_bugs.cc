@@ -436,8 +436,11 @@ std::string BugScenario::flags() const {
 std::span<const InjectedBug> injected_bugs() { return kBugs; }
 
 const InjectedBug* find_injected_bug(std::string_view name) {
-  const auto found = std::ranges::find(kBugs, name, &InjectedBug::name);
-  return found == kBugs.end() ? nullptr : &*found;
+  for (const auto bugs : {injected_bugs(), long_run_bugs()}) {
+    const auto found = std::ranges::find(bugs, name, &InjectedBug::name);
+    if (found != bugs.end()) return &*found;
+  }
+  return nullptr;
 }
 
 crdt::Result<void> inject(std::string_view name) {

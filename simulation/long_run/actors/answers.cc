@@ -192,9 +192,6 @@ void Answers::record(const Event& event, const Effect& effect) {
     for (Answer& earlier : alert.answers) {
       if (earlier.who == event.who) earlier.worked_at = now;
     }
-    // The new incident's severity starts a page of its own, which names the alert.
-    if (verb == "declare" && alert.route.severity_pages)
-      alert.first_suspect = Promise::kStepRingsOnce;
     answer.version = target.version;
     answer.is_sure =
         target.is_sure && alert.is_firing && target.version.firing == alert.version.firing;

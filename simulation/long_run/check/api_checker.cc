@@ -10,44 +10,66 @@
 namespace simulation::long_run {
 namespace {
 
-// Whether the API's reason for the alert's silence has a cause in the ledger.
-bool has_cause(const ListedAlert& listed, const AlertFacts& alert, const Ledger& ledger, Time now) {
-  const std::string by = ledger.staff.name_with_id(listed.by);
-  const bool is_acknowledged = listed.attention == "acknowledged";
-  const auto is_cause = [&](const Answer& answer) {
+// Whether the person has given such an answer, with the end that the API states.
+bool is_by_answer(const ListedAlert& listed, const AlertFacts& alert, const std::string& by) {
+  const bool is_acknowledged = listed.reason == "acknowledged";
+  return std::ranges::any_of(alert.answers, [&](const Answer& answer) {
     if (answer.who != by || is_acknowledged != (answer.kind == Answer::Kind::kAcknowledgement))
       return false;
     return is_acknowledged ||
            (listed.until && std::chrono::abs(*listed.until - answer.at - answer.length) < 2s);
+  });
+}
+
+// An alert is stale once its acknowledgement has ended, or its sender's repeats have.
+bool may_be_stale(const AlertFacts& alert, const Sender& sender, const Ledger& ledger, Time now) {
+  const auto has_ended = [&](const Answer& one) {
+    return one.kind == Answer::Kind::kAcknowledgement &&
+           now >=
+               std::min(one.at + ledger.extremes.ack_timeout_min, ledger.staff.leaves_at(one.who));
   };
-  if (std::ranges::any_of(alert.answers, is_cause)) return true;
-  if (is_acknowledged || !listed.until) return false;
-  const auto is_window = [&](const Window& window) {
-    return window.by == by && window.covers(alert.labels, alert.route.service, now) &&
-           *listed.until <= window.end;
-  };
-  if (std::ranges::any_of(ledger.known.windows, is_window) ||
-      std::ranges::any_of(ledger.intent.windows, is_window)) {
-    return true;
-  }
+  return std::ranges::any_of(alert.answers, has_ended) ||
+         (sender.repeat > 0s && now > alert.reported_at + sender.repeat);
+}
+
+// Whether the API's reason for the alert's silence has a cause in the ledger.
+bool has_cause(const ListedAlert& listed, const std::string& problem, const Ledger& ledger,
+               Time now) {
+  const AlertFacts& alert = ledger.known.alerts.at(problem);
+  const std::string& reason = listed.reason;
+  const std::string by = ledger.staff.name_with_id(listed.by);
+  if (reason == "acknowledged" || reason == "snoozed" || reason == "closed")
+    return is_by_answer(listed, alert, by);
+  if (reason == "stale") return may_be_stale(alert, ledger.story.sender_of(problem), ledger, now);
+  if (reason == "sender") return alert.was_dropped;
+  if (reason == "not_urgent" || reason == "configured") return !alert.route.rings();
+  if (!listed.until) return false;
+  if (reason == "hours") return !alert.route.is_urgent || alert.route.urgent_hours;
   const auto has_delay = [&](const std::string& name) {
     const Policy* policy = ledger.staff.policy(name);
     return policy != nullptr && *listed.until <= now + policy->delay;
   };
-  return by.empty() && (!alert.route.is_urgent || alert.route.urgent_hours || !listed.is_urgent ||
-                        std::ranges::any_of(alert.policies, has_delay));
+  if (reason == "delay") return std::ranges::any_of(alert.policies, has_delay);
+  const auto is_window = [&](const Window& window) {
+    return window.by == by && window.covers(alert.labels, alert.route.service, now) &&
+           *listed.until <= window.end;
+  };
+  return reason == "maintenance" && (std::ranges::any_of(ledger.known.windows, is_window) ||
+                                     std::ranges::any_of(ledger.intent.windows, is_window));
 }
 
 void check_reason(const ListedAlert& listed, const Ledger& ledger, Time now, Verdict& verdict) {
-  if (listed.attention != "acknowledged" && listed.attention != "muted") return;
+  if (listed.reason.empty() &&
+      (listed.attention == "escalating" || listed.attention == "unattended"))
+    return;
   const std::vector<std::string> problems = ledger.problems_in(listed.title);
   const auto explains = [&](const std::string& problem) {
-    return has_cause(listed, ledger.known.alerts.at(problem), ledger, now);
+    return !listed.by.empty() && has_cause(listed, problem, ledger, now);
   };
   if (problems.empty() || std::ranges::any_of(problems, explains)) return;
   const std::string by = ledger.staff.name_with_id(listed.by);
   verdict.add({Promise::kReasonIsTrue, now, problems.front(),
-               "Muster says that " + problems.front() + " is " + listed.attention +
+               "Muster says that " + problems.front() + " has the silence `" + listed.reason + '`' +
                    (by.empty() ? "" : " by " + by) +
                    (listed.until ? " until " + moment_text(*listed.until) : "") +
                    ", but nothing that was done explains that."});

@@ -20,7 +20,7 @@ bool acknowledgement_covers(const Answer& answer, const AlertFacts& alert, const
   if (has_own_timeouts(alert, ledger.staff))
     return now < answer.at + ledger.extremes.ack_timeout_max;
   return alert.reported_at <
-         std::min(answer.worked_at + kAcknowledgementLasts, ledger.staff.leaves_at(answer.who));
+         std::min(answer.worked_at + ledger.intent.ack_timeout, ledger.staff.leaves_at(answer.who));
 }
 
 bool is_delayed(const AlertFacts& alert, const Staff& staff, Time now) {

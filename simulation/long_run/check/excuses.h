@@ -6,8 +6,6 @@
 
 namespace simulation::long_run {
 
-// Without a policy's `ack_timeout`, the first report after this time pages.
-inline constexpr std::chrono::hours kAcknowledgementLasts{24};
 // For a peer's timers and retries, and for the minute between two looks of the checker.
 inline constexpr std::chrono::minutes kTolerance{3};
 

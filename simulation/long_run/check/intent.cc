@@ -97,6 +97,9 @@ Intent::Intent(json file) : file_(std::move(file)) {
   fallback = string_at(safeguards, "fallback");
   if (string_at(safeguards, "repeat_after") != "never")
     repeat_after = duration_at(safeguards, "repeat_after", 1h);
+  ack_timeout = string_at(safeguards, "ack_timeout") == "never"
+                    ? std::chrono::days(1000)
+                    : duration_at(safeguards, "ack_timeout", 24h);
   mute_after_resolve = duration_at(safeguards, "mute_after_resolve", 10min);
 }
 
@@ -115,7 +118,6 @@ Route Intent::route(const slack::Labels& labels, const std::string& bound_servic
               .is_private = slack::true_at(rule, "private")};
   route.policies = {string_at(rule, "page"), page_of_severity(file_, route.rank)};
   route.policies.erase("");
-  route.severity_pages = !page_of_severity(file_, route.rank).empty();
   route.is_urgent = route.rank <= Rank::kUnknown || !route.policies.empty();
   std::string service = bound_service.empty() ? string_at(rule, "service") : bound_service;
   if (service.empty())
@@ -124,6 +126,7 @@ Route Intent::route(const slack::Labels& labels, const std::string& bound_servic
     route.service = service;
     add_service(route, *entry, labels);
   }
+  if (child(rule, "notify") == false) route.silenced_by = "notify: false";
   const bool pages_at_all = !child(file_, "policies").empty() || !child(file_, "services").empty();
   if (slack::true_at(rule, "ignore") ||
       (!pages_at_all && route.policies.empty() && fallback.empty()))

@@ -25,7 +25,7 @@ struct Route {
   std::set<std::string> policies{};  // If there is none, an urgent alert is for the fallback.
   std::string service{};             // Empty unless it exists.
   bool is_private = false;
-  bool severity_pages = false;
+
   Duration close_after{0};
   std::optional<slack::oncall::Hours> urgent_hours{};
 
@@ -62,6 +62,7 @@ class Intent {
   std::string fallback;
   std::optional<Duration> repeat_after;
   Duration mute_after_resolve{0};
+  Duration ack_timeout{0};  // "never" outlasts any run.
 
  private:
   [[nodiscard]] const nlohmann::json& rule_for(const slack::Labels& labels) const;

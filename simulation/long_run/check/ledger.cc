@@ -41,10 +41,12 @@ void Ledger::route(AlertFacts& alert, Time at) const {
 void Ledger::begin_firing(AlertFacts& alert, bool is_rise, Time at) {
   ++alert.version.firing;
   alert.first_told_at.reset();
-  alert.reports = 0;
+  alert.repeats = 0;
   alert.fired_at = at;
   alert.pause = alert.is_firing ? Duration() : at - alert.ended_at;
   if (alert.pause <= kResumePauseMax) alert.touched_at = at;
+  // A severity that falls and soon returns is a flap too.
+  if (is_rise && at <= alert.fell_at + kFlapPauseMax) ++alert.flaps;
   if (is_rise) return;
   const bool is_flap = !alert.is_firing && alert.pause <= kFlapPauseMax;
   alert.flaps = is_flap ? alert.flaps + 1 : 0;
@@ -67,9 +69,13 @@ void Ledger::report(const std::string& problem, const std::string& severity,
   }
   const Route next = intent.route(labels, bound_service);
   if (next.silenced_by == "ignore") return;
+  const bool is_on_time =
+      std::chrono::abs(at - alert.reported_at - story.sender_of(problem).repeat) < 5s;
+  alert.repeats = is_on_time && labels == alert.labels ? alert.repeats + 1 : 0;
+  if (alert.is_firing && next.rank > alert.route.rank) alert.fell_at = at;
   if (!alert.is_firing || is_dated_anew) {
     begin_firing(alert, false, at);
-  } else if (next.rank < alert.version.highest || (next.rings() && !alert.route.rings())) {
+  } else if (next.rank < alert.route.rank || (next.rings() && !alert.route.rings())) {
     begin_firing(alert, true, at);
   } else if (labels != alert.labels || alert.may_have_expired || alert.was_dropped) {
     alert.touched_at = at;
@@ -90,7 +96,7 @@ void Ledger::report(const std::string& problem, const std::string& severity,
   alert.labels = std::move(labels);
   alert.bound_service = bound_service;
   alert.reported_at = at;
-  ++alert.reports;
+
   route(alert, at);
 }
 
@@ -149,8 +155,8 @@ std::vector<std::string> Ledger::note_message(const Message& message, const std:
 
 void Ledger::add_answer(const std::string& problem, Answer answer) {
   AlertFacts& alert = known.alerts.at(problem);
-  const bool is_whole = answer.is_for_all_policies || alert.policies.size() <= 1;
-  if (answer.is_sure && is_whole && answer.kind == Answer::Kind::kSnooze) {
+
+  if (answer.is_sure && alert.covers_all_policies(answer) && answer.kind == Answer::Kind::kSnooze) {
     std::erase_if(alert.answers,
                   [](const Answer& one) { return one.kind == Answer::Kind::kAcknowledgement; });
   }
@@ -175,6 +181,7 @@ void Ledger::configure(const nlohmann::json& file, Time at) {
   intent = Intent(file);
   staff = Staff(file);
   extremes.include(staff);
+  extremes.ack_timeout_min = std::min(extremes.ack_timeout_min, intent.ack_timeout);
   changed_at = at;
   for (auto& [problem, alert] : known.alerts) {
     if (story.sender_of(problem).format == Format::kHeartbeat) {

@@ -70,7 +70,8 @@ struct AlertFacts {
   Time dated = kLongAgo;       // The start of the failure, by its latest report.
   Duration pause = -kLongAgo;  // Before this firing.
   int flaps = 0;               // How often it has fired again in this series.
-  int reports = 0;             // Of this firing.
+  int repeats = 0;             // How many reports in a row have come at the sender's interval.
+  Time fell_at = kLongAgo;     // In severity.
   bool was_dropped = false;    // A complete group has left it out.
   std::optional<Time> group_ended_at{};
   Time beat_at = kLongAgo;  // Of a heartbeat: the last beat, or the last change of its entry.
@@ -87,6 +88,10 @@ struct AlertFacts {
 
   std::map<std::string, Told> told{};  // By responder.
   std::vector<Answer> answers{};       // The oldest first.
+
+  [[nodiscard]] bool covers_all_policies(const Answer& answer) const {
+    return answer.is_for_all_policies || policies.size() <= 1;
+  }
 };
 
 // An override that nothing later overlaps.

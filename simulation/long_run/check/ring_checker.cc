@@ -9,7 +9,7 @@ namespace simulation::long_run {
 namespace {
 
 constexpr std::chrono::seconds kTimeToStop{10};  // For a message that is already on its way.
-constexpr int kReportsToKnowARhythm = 3;
+constexpr int kRepeatsToKnowARhythm = 2;
 constexpr int kRepeatsMissedMax = 3;
 constexpr int kFlapsToBeFlapping = 3;
 constexpr std::chrono::minutes kShortPause{2};
@@ -79,7 +79,7 @@ RingChecker::Objected RingChecker::object_by_sender(const std::string& problem, 
              "its group was resolved without it " + ago(*alert.group_ended_at, at)}};
   }
   const Duration repeat = ledger_.story.sender_of(problem).repeat;
-  if (repeat == 0s || alert.reports < kReportsToKnowARhythm || !alert.first_told_at)
+  if (repeat == 0s || alert.repeats < kRepeatsToKnowARhythm || !alert.first_told_at)
     return std::nullopt;
   Time since = std::max({alert.reported_at + kRepeatsMissedMax * repeat, *alert.first_told_at,
                          alert.touched_at, ledger_.impaired_until});
@@ -132,7 +132,7 @@ RingChecker::Objected RingChecker::object_by_answer(const AlertFacts& alert, Tim
     return std::nullopt;
   }
   const std::string what = answer.who + past_tense_of(answer.kind) + ago(answer.at, at);
-  const bool is_whole = answer.is_for_all_policies || alert.policies.size() <= 1;
+  const bool is_whole = alert.covers_all_policies(answer);
   const bool is_same = answer.version.firing == alert.version.firing;
   if (is_whole && (is_same || answer.kind == Answer::Kind::kSnooze))
     return {{alert.route.rings() ? Promise::kAnswerHolds : Promise::kQuietAlertDoesNotRing, what}};

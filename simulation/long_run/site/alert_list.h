@@ -19,6 +19,7 @@ struct ListedAlert {
   std::optional<Time> until;
   std::string incident;
   bool is_urgent = false;
+  std::string reason;  // Of its silence, like `by` and `until`.
 
   [[nodiscard]] bool is_about(const std::string& subject) const {
     return title.find(subject) != std::string::npos;

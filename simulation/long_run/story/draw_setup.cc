@@ -202,7 +202,10 @@ json SetupDrawer::rules(const json& setup) {
     if (sets(2)) list.back()["roles"] = {{"scribe", "bob"}};
     if (sets(2)) list.back()["page"] = random_.pick(policies);
   }
-  if (sets(3)) list.push_back({{"match", {{"env", "dev"}}}, {"ignore", true}});
+  if (sets(2)) {
+    const bool ignores = random_.chance(1, 2);
+    list.push_back({{"match", {{"env", "dev"}}}, {ignores ? "ignore" : "notify", ignores}});
+  }
   if (sets(2)) {
     json& rule = list.emplace_back(json{{"match", {{"env", environment_test()}}}});
     if (sets(2)) rule["severity"] = one_of({"SEV1", "SEV3"});
@@ -250,6 +253,7 @@ json SetupDrawer::safeguards(const json& setup) {
   if (!keeps_defaults_ && random_.chance(2, 3))
     entry["fallback"] = random_.pick(entry_names(setup, sets(4) ? "schedules" : "policies"));
   if (sets(2)) entry["repeat_after"] = one_of({"30m", "4h", "never"});
+  if (sets(2)) entry["ack_timeout"] = one_of({"4h", "3d", "never"});
   if (sets(3)) entry["mute_after_resolve"] = one_of({"2m", "1h"});
   if (sets(3)) entry["keep_ended"] = one_of({"1h", "7d"});
   if (sets(4)) entry["alerts_per_hour"] = 1000;

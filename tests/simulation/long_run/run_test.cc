@@ -1,7 +1,8 @@
 // Long runs replay and shrink, and each check finds a fault.
 //
 // A story in known_faults/ is named CHECK.CASE.yaml, and shows a fault that Muster still has. One
-// in injected/ is named CHECK.BUG.yaml, and passes unless that bug is enabled.
+// in injected/ is named CHECK.BUG.yaml or CHECK.BUG.CASE.yaml, and passes unless that bug is
+// enabled. One in passing/ is a case that no single injected bug breaks.
 #include "simulation/long_run/run.h"
 
 #include <gmock/gmock.h>
@@ -10,6 +11,7 @@
 #include <filesystem>
 #include <set>
 
+#include <algorithm>
 #include "simulation/cli/arguments.h"
 #include "simulation/long_run/check/ring_checker.h"
 #include "simulation/long_run/shrink.h"
@@ -32,8 +34,9 @@ std::vector<SavedStory> saved_stories(const std::string& folder) {
   const std::string path = tests::source_dir() + "/tests/simulation/long_run/" + folder;
   for (const auto& entry : std::filesystem::directory_iterator(path)) {
     const std::string name = entry.path().stem();
+    const std::string rest = name.substr(name.find('.') + 1);
     stories.push_back({name, promise_with_code(name.substr(0, name.find('.'))).value(),
-                       name.substr(name.find('.') + 1),
+                       rest.substr(0, rest.find('.')),
                        parse_story(read_file(entry.path()).value()).value()});
   }
   return stories;
@@ -59,6 +62,19 @@ TEST(LongRunChecks, FindTheInjectedBugsAndNothingWithoutThem) {
     EXPECT_TRUE(breaks_its_promise(saved)) << saved.name;
     ASSERT_TRUE(inject(""));
   }
+}
+
+TEST(LongRunChecks, FindNothingInThePassingStories) {
+  for (const SavedStory& saved : saved_stories("passing")) {
+    const Outcome sound = run_story(saved.story).value();
+    EXPECT_TRUE(sound.breaches.empty()) << narrative_of(sound, &sound.breaches.front());
+  }
+}
+
+TEST(LongRunChecks, EachOfTheirBugsHasAStory) {
+  const std::vector<SavedStory> stories = saved_stories("injected");
+  for (const InjectedBug& bug : long_run_bugs())
+    EXPECT_GT(std::ranges::count(stories, bug.name, &SavedStory::detail), 0) << bug.name;
 }
 
 TEST(LongRunChecks, EachHasAStoryThatItFails) {
