@@ -138,6 +138,7 @@ enum class Check {
   kUnansweredAlertPagesAgain,
   kOnlyRightPersonIsPaged,
   kPageIsSentOnce,
+  kSilenceHasAReason,
   kNoPageAfterAcknowledgement,
   kNoPageDuringWindow,
   kHeldPageIsReleased,

@@ -51,8 +51,9 @@ ClockRange next_pause(const PagedService& service, crdt::WallTime time) {
 
 }  // namespace
 
-AlertStory::AlertStory(const SentAlert& alert, const SentAlerts& all, const PagingLedger& ledger)
-    : alert_(alert), ledger_(ledger) {
+AlertStory::AlertStory(const SentAlert& alert, const SentAlerts& all, const PagingLedger& ledger,
+                       std::string_view part)
+    : alert_(alert), ledger_(ledger), part_(part) {
   const std::string& name = alert.first.name;
   const bool group = alert.first.action == PagingAction::kFire;
   const auto about_it = [&](PagingAction action) {
@@ -64,20 +65,27 @@ AlertStory::AlertStory(const SentAlert& alert, const SentAlerts& all, const Pagi
   ends_ = about_it(group ? PagingAction::kClear : PagingAction::kResolve);
   beats_ = about_it(PagingAction::kBeat);
   closes_ = ledger.attempts_of(PagingAction::kClose, name);
-  std::erase_if(closes_, [&](const auto* close) { return close->done < first_sent(); });
+  std::erase_if(closes_, [&](const auto* close) {
+    return close->done < first_sent() || was_hidden_from(*close);
+  });
+  summary_closes_ = ledger.attempts_of(PagingAction::kCloseSummary);
   reopenings_ = ledger.attempts_of(PagingAction::kReopen, name);
-  for (const PagingAttempt* answer : ledger.attempts_of(PagingAction::kAnswer)) {
-    if (ledger.messages[answer->target].alerts.contains(alert.title)) answers_.push_back(answer);
-  }
   for (const PagingAttempt& attempt : ledger.attempts) {
-    if (attempt.sent != Time::max() && attempt.title == alert.title) commands_.push_back(&attempt);
+    if (attempt.sent != Time::max() && attempt.title == alert.title)
+      (moves_alert(attempt.step.action) ? moves_ : commands_).push_back(&attempt);
+  }
+  for (const PagingAttempt* answer : ledger.attempts_of(PagingAction::kAnswer)) {
+    const PageMessage& message = ledger.messages[answer->target];
+    if (message.alerts.contains(alert.title) && may_concern_part(message))
+      answers_.push_back(answer);
   }
   for (const PagingAttempt* start : ledger.attempts_of(PagingAction::kStart)) {
     if (std::ranges::count(start->step.zones, alert.zone) == 0) continue;
     windows_.push_back({start, ledger.attempts_of(PagingAction::kEnd, start->step.name)});
   }
   for (const PageMessage& message : ledger.messages) {
-    if (message.delivered && message.alerts.contains(alert.title)) delivered_.push_back(&message);
+    if (message.delivered && message.alerts.contains(alert.title) && may_concern_part(message))
+      delivered_.push_back(&message);
   }
   if (alert.first.critical) raised_ = Time{};
   for (const PagingAttempt* report : reports_) {
@@ -86,6 +94,55 @@ AlertStory::AlertStory(const SentAlert& alert, const SentAlerts& all, const Pagi
   for (const auto& [title, other] : all) {
     shares_zone_ &= other.first.name != name || other.zone == alert.zone;
   }
+}
+
+bool AlertStory::may_concern_part(const PageMessage& message) const {
+  const std::optional<PagedRole> role = role_of(message.person);
+  return part_.empty() || role == PagedRole::kFallback ||
+         was_told(PagingAction::kReassign, message.at) ||
+         (role == PagedRole::kTwice) == (part_ == "net");
+}
+
+bool AlertStory::was_hidden_from(const PagingAttempt& close) const {
+  if (reports_.empty() || close.done == Time::max() || ledger_.moments.empty()) return false;
+  const auto& peers = ledger_.moment_at(first_sent()).peers;
+  if (close.peer >= peers.size() || peers[close.peer].side.empty()) return false;
+  const std::vector<bool>& side = peers[close.peer].side;
+  for (std::size_t i = ledger_.moment_index(first_sent());
+       i <= ledger_.moment_index(close.done + kMomentEvery); ++i) {
+    if (ledger_.moments[i].peers[close.peer].side != side) return false;
+  }
+  return std::ranges::none_of(reports_, [&](const PagingAttempt* report) {
+    return report->sent <= close.done && side[report->peer];
+  });
+}
+
+// Resolving a summary closes only the alerts that have an answer, or that ring nobody.
+bool AlertStory::maybe_closed_with_summary(Time now) const {
+  if (!any_sent_by(summary_closes_, now) || summary_closes_.back()->done < first_sent())
+    return false;
+  const auto is_answered = [&](const PagingAttempt* answer) {
+    return answer->sent <= now && ledger_.messages[answer->target].alerts.contains(alert_.title);
+  };
+  return alert_.first.team == "other" || any_sent_by(commands_, now) ||
+         std::ranges::any_of(ledger_.attempts_of(PagingAction::kAnswer), is_answered);
+}
+
+// An acknowledgement outlasts the third flap, and those after it.
+bool AlertStory::maybe_flapping(const PageMessage& answered, Time now) const {
+  constexpr std::size_t kFlaps = 3;
+  if (is_heartbeat()) return answered.at >= kFlaps * kBeatSilenceMax;
+  return ends_.size() >= kFlaps && ends_[kFlaps - 1]->sent <= now &&
+         ends_[kFlaps - 2]->sent <= answered.at;
+}
+
+bool AlertStory::maybe_stale(const PagingMoment& moment) const {
+  const std::size_t quick_reports = alert_.first.action == PagingAction::kFire ? 4 : 6;
+  const auto sent = static_cast<std::size_t>(
+      std::ranges::count_if(reports_, [&](const auto* one) { return one->sent <= moment.at; }));
+  return sent >= quick_reports ||
+         (sent >= 3 && moment.clock.high >= reports_.front()->clock.low + 2min) ||
+         (sent > 0 && moment.clock.high >= reports_.front()->clock.low + 12h);
 }
 
 Time AlertStory::first_sent() const {
@@ -203,11 +260,18 @@ std::optional<SureFiring> AlertStory::silence(const PagingMoment& moment, NodeIn
 }
 
 std::optional<SureFiring> AlertStory::firing(const PagingMoment& moment, NodeIndex peer) const {
+  if (maybe_closed_with_summary(moment.at)) return std::nullopt;
   if (is_heartbeat()) return silence(moment, peer);
   const bool is_key = alert_.first.action == PagingAction::kTrigger;
   for (auto report = reports_.rbegin(); report != reports_.rend(); ++report) {
     if (!moment.is_sure(peer, **report)) continue;
     if (is_key && (*report)->step.critical != is_critical(moment.at)) continue;
+    // A retry can deliver a warning after the critical report, and the latest word counts.
+    const auto may_lower_it = [&](const PagingAttempt* other) {
+      return !other->step.critical && other->sent <= moment.at && other->done >= raised_ &&
+             !(*report)->follows(*other);
+    };
+    if (is_key && is_critical(moment.at) && std::ranges::any_of(reports_, may_lower_it)) continue;
     if (const auto found = firing_of(**report, moment, peer)) return found;
   }
   return std::nullopt;
@@ -217,7 +281,8 @@ bool AlertStory::maybe_answered(const PagingMoment& moment, NodeIndex peer,
                                 const SureFiring& firing) const {
   return std::ranges::any_of(answers_, [&](const PagingAttempt* answer) {
     const PageMessage& message = ledger_.messages[answer->target];
-    if (answer->sent > moment.at || message.at < firing.began) return false;
+    if (answer->sent > moment.at) return false;
+    if (message.at < firing.began && !maybe_flapping(message, moment.at)) return false;
     if (is_replaced(*answer, moment, peer)) return false;
     return !surely_expires(message, alert_) || answer->done > moment.at ||
            moment.clock.low < answer->clock.high + kAckTimeout;
@@ -364,19 +429,22 @@ bool AlertStory::surely_in_window(const PagingMoment& moment, NodeIndex peer, Ti
 const PagingAttempt* AlertStory::sure_answer(const PagingMoment& moment, NodeIndex peer, Time until,
                                              const PageMessage* message) const {
   const bool unchanged = !is_heartbeat() && alert_.first.team != "web" &&
+                         alert_.first.team != "both" && !any_sent_by(summary_closes_, until) &&
                          !any_sent_by(ends_, until) && !any_sent_by(closes_, until) &&
                          is_critical(until) == is_critical(first_sent());
   for (const PagingAttempt* answer : answers_) {
     if (!moment.is_sure(peer, *answer) || !follows_all(*answer, commands_, until)) continue;
     const PageMessage& answered = ledger_.messages[answer->target];
-    // A snooze asks for another page. Repeating an earlier answer does not take that back.
+    if (any_sent_by(ledger_.attempts_of(PagingAction::kLeave, answered.person), until)) continue;
+    // A snooze or `unack` asks for another page. Repeating an earlier answer does not take that back.
     const auto is_before_snooze = [&](const PagingAttempt* other) {
       const PageMessage& theirs = ledger_.messages[other->target];
       return other->sent <= answer->done && theirs.person == answered.person &&
              std::ranges::find_first_of(theirs.pages, answered.pages) != theirs.pages.end() &&
              std::ranges::any_of(commands_, [&](const PagingAttempt* one) {
-               return one->step.action == PagingAction::kSnooze && one->sent <= until &&
-                      !other->follows(*one);
+               return (one->step.action == PagingAction::kSnooze ||
+                       one->step.action == PagingAction::kUnack) &&
+                      one->sent <= until && !other->follows(*one);
              });
     };
     if (std::ranges::any_of(answers_, is_before_snooze)) continue;
@@ -389,7 +457,7 @@ const PagingAttempt* AlertStory::sure_answer(const PagingMoment& moment, NodeInd
                             (message == nullptr ||
                              message->alerts.at(alert_.title) == answered.alerts.at(alert_.title));
     const bool lasts =
-        !surely_expires(answered, alert_) &&
+        !surely_expires(answered, alert_) && alert_.first.team != "both" &&
         (alert_.first.team != "web" || role_of(answered.person) != PagedRole::kFallback);
     // An answer does not extend the time of an earlier one.
     const bool is_first = std::ranges::none_of(answers_, [&](const PagingAttempt* other) {

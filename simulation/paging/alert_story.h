@@ -25,8 +25,12 @@ struct SureFiring {
 
 class AlertStory {
  public:
-  // All arguments must outlive this object.
-  AlertStory(const SentAlert& alert, const SentAlerts& all, const PagingLedger& ledger);
+  // All arguments must outlive this object. With `part`, one of kTeamsOfBoth, the story has only
+  // what may concern that team's policy.
+  AlertStory(const SentAlert& alert, const SentAlerts& all, const PagingLedger& ledger,
+             std::string_view part = {});
+
+  [[nodiscard]] std::string_view team() const { return part_.empty() ? alert_.first.team : part_; }
 
   [[nodiscard]] const SentAlert& alert() const { return alert_; }
   [[nodiscard]] bool is_heartbeat() const { return alert_.first.action == PagingAction::kBeat; }
@@ -42,7 +46,9 @@ class AlertStory {
   }
   [[nodiscard]] const std::vector<const PageMessage*>& delivered() const { return delivered_; }
   [[nodiscard]] const PagingAttempts& beats() const { return beats_; }
-  [[nodiscard]] std::size_t times_ended() const { return ends_.size() + closes_.size(); }
+  [[nodiscard]] std::size_t times_ended() const {
+    return ends_.size() + closes_.size() + summary_closes_.size() + moves_.size();
+  }
   [[nodiscard]] bool was_closed(Time now) const;
   [[nodiscard]] bool was_answered(Time now) const;
   [[nodiscard]] PagedAlert summary() const;
@@ -54,6 +60,8 @@ class AlertStory {
   [[nodiscard]] bool maybe_snoozed(const PagingMoment& moment, NodeIndex peer) const;
   [[nodiscard]] bool maybe_outside_hours(const PagingMoment& moment) const;
   [[nodiscard]] bool maybe_muted(const PagingMoment& moment) const;
+  // Whether its sender has repeated it regularly, and then stopped. It need not begin a new round.
+  [[nodiscard]] bool maybe_stale(const PagingMoment& moment) const;
   [[nodiscard]] bool maybe_in_window(const PagingMoment& moment, NodeIndex peer) const;
   // Returns the escalation or the reassignment that is the last word on this firing, or nullptr.
   [[nodiscard]] const PagingAttempt* sure_handover(const PagingMoment& moment,
@@ -89,6 +97,11 @@ class AlertStory {
   // Returns the command that follows all other answers and commands until `until`, or nullptr.
   [[nodiscard]] const PagingAttempt* last_command(const PagingMoment& moment, NodeIndex peer,
                                                   Time until) const;
+  [[nodiscard]] bool may_concern_part(const PageMessage& message) const;
+  // Whether a partition had kept every report of the alert from the peer that got the request.
+  [[nodiscard]] bool was_hidden_from(const PagingAttempt& close) const;
+  [[nodiscard]] bool maybe_closed_with_summary(Time now) const;
+  [[nodiscard]] bool maybe_flapping(const PageMessage& answered, Time now) const;
   [[nodiscard]] bool closes_it(const PagingAttempt& close) const;
   [[nodiscard]] std::optional<SureFiring> firing_of(const PagingAttempt& report,
                                                     const PagingMoment& moment,
@@ -97,11 +110,14 @@ class AlertStory {
 
   const SentAlert& alert_;
   const PagingLedger& ledger_;
+  std::string_view part_;
   PagingAttempts reports_;  // That it fires.
   PagingAttempts ends_;     // By its sender.
   PagingAttempts beats_;
   PagingAttempts closes_;
   PagingAttempts reopenings_;
+  PagingAttempts summary_closes_;
+  PagingAttempts moves_;
   PagingAttempts answers_;  // To messages that name it.
   PagingAttempts commands_;
   std::vector<Window> windows_;

@@ -83,9 +83,12 @@ class Escalation {
       const auto role = static_cast<PagedRole>(i);
       if (!rota.surely_staffed(role)) gap_until_.at(i) = now();
       ever_staffed_.at(i) |= rota.maybe_staffed(role);
+      const PagedPeople people = rota.of(role) >> 1;
+      const bool has_newcomer = (people & ~std::exchange(on_call_.at(i), people)).any();
+      if (people.count() > 1 || (has_newcomer && now() > story_.first_sent()))
+        newcomer_at_.at(i) = now();
     }
-    const PagedPolicies policies =
-        rota.policies_of(story_.alert().first.team, story_.is_critical(now()));
+    const PagedPolicies policies = rota.policies_of(story_.team(), story_.is_critical(now()));
     // A running page keeps its policy until that has run out.
     for (std::size_t i = 0; i < policies.size(); ++i) {
       if (policies == policies_ || !policies_[i]) continue;
@@ -216,6 +219,7 @@ class Escalation {
           index, kPagedPolicies.at(policy), std::max(resumed, routed_at_),
           clock_set || peer.firing.value_or(SureFiring()).continues || story_.was_passed_on(now()));
     }
+    if (story_.maybe_stale(*moment_)) return;
     const Time last = last_told({}, peer.counts_from).value_or(since);
     expect(index,
            {{}, std::max(last, resumed) + kLongestRound, last, Check::kUnansweredAlertPagesAgain});
@@ -234,7 +238,9 @@ class Escalation {
       const Time from = repeats
                             ? std::max(counts_from, story_.first_sent() + offset - moment_->drift)
                             : counts_from;
+      if (anywhere && role != PagedRole::kFallback && story_.maybe_stale(*moment_)) continue;
       Time due = start + (anywhere ? round : offset);
+      if (anywhere) due = std::max(due, after_newcomers(policy, round + offset));
       // After a gap, the policy first runs out, and then starts again.
       if (gap_until > Time{}) {
         due = std::max<Time>(due, gap_until + kMomentEvery + run - kPagingStepWait + offset);
@@ -250,6 +256,8 @@ class Escalation {
           message.at =
               std::clamp<Time>(*previous + kPagingStepWait, message.at, message.at + bound(now()));
         }
+        if (last && story_.maybe_stale(*moment_)) continue;
+        if (last) message.at = std::max(message.at, after_newcomers(policy, round + offset));
         if (last || offset > 0us || later) message.at += moment_->drift;
         if (last || role == PagedRole::kFallback) message.check = Check::kUnansweredAlertPagesAgain;
         expect(index, message);
@@ -257,6 +265,14 @@ class Escalation {
       previous = last_told({role, "first"}, counts_from);
       if (ever_staffed_.at(static_cast<std::size_t>(role))) offset += kPagingStepWait;
     }
+  }
+
+  // Someone who joins a step gets a turn before the next round.
+  [[nodiscard]] Time after_newcomers(const PagedPolicy& policy, Duration wait) const {
+    Time latest{};
+    for (std::size_t step = 0; step < policy.size; ++step)
+      latest = std::max(latest, newcomer_at_.at(static_cast<std::size_t>(policy.steps.at(step))));
+    return latest == Time{} ? latest : latest + kPagingStepWait + wait;
   }
 
   // Counts the peers that have had hanging connections since shortly before `since`.
@@ -322,6 +338,8 @@ class Escalation {
   // By role, since the alert was first sent.
   std::array<Time, kPagedRoles> gap_until_{};  // The last time that it may have had nobody.
   std::array<bool, kPagedRoles> ever_staffed_{};
+  std::array<PagedPeople, kPagedRoles> on_call_{};
+  std::array<Time, kPagedRoles> newcomer_at_{};  // The last time that someone may have joined it.
   PagedPolicies policies_;
   Time routed_at_{};       // From then on, no earlier policy is running.
   Time closed_until_{};    // The last time that it may have waited for its service's hours.
@@ -339,9 +357,16 @@ std::optional<Failure> check_escalations(const SentAlerts& alerts, const PagingL
   std::optional<Failure> earliest;
   for (const PagingLedger* one : {&ledger, &ideal}) {
     const std::vector<Rota> rotas = rotas_of(*one);
-    for (const auto& [title, story] : stories_of(alerts, *one)) {
-      auto failure = Escalation(story, *one, ledger, rotas, coverage).check();
+    const auto check = [&](const SentAlert& alert, std::string_view part) {
+      auto failure = Escalation({alert, alerts, *one, part}, *one, ledger, rotas, coverage).check();
       if (failure && (!earliest || failure->at < earliest->at)) earliest = std::move(failure);
+    };
+    for (const auto& [title, alert] : alerts) {
+      if (alert.first.team != "both") {
+        check(alert, {});
+        continue;
+      }
+      for (const std::string_view part : kTeamsOfBoth) check(alert, part);
     }
   }
   return earliest;

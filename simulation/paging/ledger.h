@@ -54,6 +54,7 @@ struct PageMessage {
   std::set<std::string> homes{};  // The incidents or services of the pages.
   std::string link{};
   bool urgent = true;
+  bool is_answer_lost = false;  // Its sender cannot know that it was delivered.
 };
 
 // What the provider does with the requests of a peer.
@@ -66,7 +67,8 @@ struct PeerMoment {
   Time works_since = Time::max();
   ProviderState provider = ProviderState::kWorks;
   Holdings holdings{};
-  bool misreads = false;  // Some reads of its store fail.
+  bool misreads = false;     // Some reads of its store fail.
+  std::vector<bool> side{};  // By peer: whether any path of the network joins it to this one.
 
   [[nodiscard]] bool works(Time now) const { return works_since <= now; }
 };

@@ -42,6 +42,23 @@ bool is_steered(const AlertStory& story, Time from, Time to) {
   });
 }
 
+// Whether what has happened explains a value of ListedAttentions.
+bool is_true(const std::string& shown, const AlertStory& story, const PagingMoment& moment,
+             NodeIndex peer, const Rota& rota) {
+  const Time now = moment.at;
+  const PagedPolicies policies = rota.policies_of(story.team(), story.is_critical(now));
+  if (!rota.configured[peer]) return !shown.empty();
+  if (shown == "unattended") return policies.any();
+  // An alert that only the fallback can get must raise the alarm.
+  if (shown == "escalating") return story.team() != "other" || story.was_passed_on(now);
+  if (shown == "acknowledged") return story.was_answered(now);
+  if (shown == "snoozed") return story.was_told(PagingAction::kSnooze, now);
+  if (shown == "closed") return story.was_closed(now);
+  if (shown == "maintenance") return !story.alert().zone.empty();
+  if (shown == "stale") return story.maybe_stale(moment) || story.was_answered(now);
+  return (shown == "hours" || shown == "not_urgent") && (story.is_quiet(now) || policies.none());
+}
+
 class PageMessageChecker {
  public:
   PageMessageChecker(const SentAlerts& alerts, const PagingLedger& ledger, Coverage& coverage)
@@ -72,6 +89,11 @@ class PageMessageChecker {
   }
 
  private:
+  struct Copies {
+    const PageMessage* first = nullptr;
+    std::size_t count = 0;
+  };
+
   void fail(Check check, const PageMessage& message, const std::string& why) {
     std::string titles;
     for (const auto& [title, ids] : message.alerts) {
@@ -270,19 +292,30 @@ class PageMessageChecker {
         ledger_.moment_at(before.at - kLagLooksLikeFailure).peers[other].holdings);
   }
 
+  // Returns whether there has been a fault since shortly before the first copy.
+  bool check_copies(const PageMessage& message) {
+    const PagingMoment& moment = ledger_.moment_at(message.at + kMomentEvery);
+    Copies& copies = copies_.try_emplace(message.id, Copies{&message}).first->second;
+    const PageMessage& first = *copies.first;
+    const bool troubled = moment.troubled_at + kPagingCalmAfter > first.at;
+    const std::size_t allowed =
+        troubled || lags_behind(message, first.sender) ? moment.peers.size() + 1 : 1;
+    if (coverage_.runs_unless(message.is_answer_lost, Check::kPageIsSentOnce) &&
+        ++copies.count > allowed) {
+      fail(Check::kPageIsSentOnce, message,
+           "that was delivered at " + to_text(first.at) + ", and this is copy " +
+               std::to_string(copies.count));
+    }
+    return troubled;
+  }
+
   void check_once(const PageMessage& message, const std::vector<const AlertStory*>& named) {
     const PagingMoment& moment = ledger_.moment_at(message.at + kMomentEvery);
-    const PageMessage& first = *first_delivered_.try_emplace(message.id, &message).first->second;
-    const bool is_second = &first != &message;
-    const bool troubled = moment.troubled_at + kPagingCalmAfter > first.at;
-    const bool is_excused = troubled || (is_second && lags_behind(message, first.sender));
-    if (coverage_.runs_unless(is_excused, Check::kPageIsSentOnce) && is_second) {
-      fail(Check::kPageIsSentOnce, message, "that was delivered at " + to_text(first.at));
-    }
+    const bool troubled = check_copies(message);
     // Two messages about a window's alert that are less than half a step apart.
     const Time recently = message.at - kPagingStepWait / 2;
     const auto is_released = [&](const AlertStory* story) {
-      return story->first_sent() < recently - kPagingStepWait &&
+      return story->team() != "both" && story->first_sent() < recently - kPagingStepWait &&
              story->surely_in_window(ledger_.moment_at(recently - kPagingStepWait), message.sender,
                                      recently - kPagingStepWait) &&
              !story->maybe_in_window(moment, message.sender);
@@ -318,7 +351,7 @@ class PageMessageChecker {
   std::vector<Rota> rotas_;
   Coverage& coverage_;
   Verdict verdict_;
-  std::map<std::string, const PageMessage*> first_delivered_;  // By the id of the message.
+  std::map<std::string, Copies> copies_;  // By the id of the message.
 };
 
 }  // namespace
@@ -329,9 +362,10 @@ std::optional<Failure> check_page_messages(const SentAlerts& alerts, const Pagin
 }
 
 std::optional<Failure> check_listed_alerts(const SentAlerts& alerts, const PagingLedger& ledger,
-                                           NodeIndex peer, const std::set<std::string>& listed,
+                                           NodeIndex peer, const ListedAttentions& listed,
                                            Coverage& coverage) {
   const PagingMoment& moment = ledger.moments.back();
+  const Rota rota = rotas_of(ledger).back();
   for (const auto& [title, story] : stories_of(alerts, ledger)) {
     if (story.is_heartbeat() || story.first_sent() > moment.at) continue;
     const bool ended = story.finally_ended(moment, peer);
@@ -342,6 +376,12 @@ std::optional<Failure> check_listed_alerts(const SentAlerts& alerts, const Pagin
     if (coverage.runs_unless(undecided, check) && listed.contains(title) == ended) {
       return Failure{check, title, moment.at};
     }
+    const auto shown = listed.find(title);
+    if (shown == listed.end() || undecided) continue;
+    coverage.ran(Check::kSilenceHasAReason);
+    if (!is_true(shown->second, story, moment, peer, rota))
+      return Failure{Check::kSilenceHasAReason, title + " is listed as " + shown->second,
+                     moment.at};
   }
   return std::nullopt;
 }

@@ -9,6 +9,8 @@
 // 4. Without a fault in the preceding 15 s, it is not delivered twice. Nor does the end of a window
 //    then page a contact twice for one firing in one incident. A peer that is more than half a
 //    second behind the first sender cannot tell that from a failure, and may deliver it again.
+//    Under any faults, there are no more copies than peers plus one. A copy whose answer the
+//    provider has lost does not count.
 // 5. A peer that knows that a person has left refuses their link.
 // 6. A message that names a quiet alert is not urgent, and does not go to a contact for urgent
 //    pages. Without faults or a gap, it goes to the first step.
@@ -20,8 +22,8 @@
 // person has passed on can page any step at once, at any hour.
 #pragma once
 
+#include <map>
 #include <optional>
-#include <set>
 #include <string>
 
 #include "simulation/core/coverage.h"
@@ -36,12 +38,15 @@ namespace simulation {
                                                          const PagingLedger& ledger,
                                                          Coverage& coverage);
 
+// By title: the reason of an alert's silence, or without one its attention.
+using ListedAttentions = std::map<std::string, std::string>;
+
 // `listed` has the titles that `peer` lists as firing at the end of the ledger, after healing. An
 // alert is listed if its sender's last word is that it fires, and not if that is a resolution. It
 // is undecided if the order of the two is unknown, or if a lost disk may have had the only copy.
 [[nodiscard]] std::optional<Failure> check_listed_alerts(const SentAlerts& alerts,
                                                          const PagingLedger& ledger, NodeIndex peer,
-                                                         const std::set<std::string>& listed,
+                                                         const ListedAttentions& listed,
                                                          Coverage& coverage);
 
 }  // namespace simulation

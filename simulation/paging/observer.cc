@@ -72,6 +72,7 @@ void PagingObserver::receive(NodeIndex sender, const slack::HttpCall& call,
   message.urgent = data.at("urgent");
   const std::string link = data.at("acknowledge_url");
   message.link = link.substr(std::min(link.find("/paging/"), link.size()));
+  message.is_answer_lost = provider_for(message.sender) == ProviderState::kLosesAnswers;
   ledger_.messages.push_back(std::move(message));
 }
 
@@ -94,6 +95,7 @@ void PagingObserver::sample_peer(NodeIndex index, PagingMoment& moment) {
   if (stalled) peer.works_since = std::max(peer.works_since, now + kMomentEvery);
   PeerMoment& state = moment.peers.emplace_back(
       PeerMoment{machine.running(), !process.busy(), peer.works_since, provider_for(index)});
+  state.side = side_of(index);
   state.misreads = has_fault(index, FaultKind::kReadError, FaultKind::kReadError);
   if (machine.running()) {
     peer.marks.push_back(arrivals_.mark(index));
@@ -109,6 +111,22 @@ void PagingObserver::sample_peer(NodeIndex index, PagingMoment& moment) {
   if (std::exchange(peer.role, role) != role || (member ? faulty : machine.running())) {
     moment.troubled_at = now;
   }
+}
+
+std::vector<bool> PagingObserver::side_of(NodeIndex peer) const {
+  const Network& network = cluster_.network();
+  std::vector<bool> side(peers_.size());
+  side[peer] = true;
+  std::vector<NodeIndex> found{peer};
+  for (std::size_t i = 0; i < found.size() && found.size() < side.size(); ++i) {
+    for (NodeIndex other = 0; other < side.size(); ++other) {
+      if (side[other] || (network.blocked(found[i], other) && network.blocked(other, found[i])))
+        continue;
+      side[other] = true;
+      found.push_back(other);
+    }
+  }
+  return side;
 }
 
 bool PagingObserver::is_connected(const PagingMoment& moment, NodeIndex from, NodeIndex to) const {

@@ -40,6 +40,7 @@ class PagingObserver {
 
   [[nodiscard]] ProviderState provider_for(NodeIndex peer) const;
   [[nodiscard]] bool has_fault(NodeIndex peer, FaultKind first, FaultKind last) const;
+  [[nodiscard]] std::vector<bool> side_of(NodeIndex peer) const;
   [[nodiscard]] bool is_connected(const PagingMoment& moment, NodeIndex from, NodeIndex to) const;
   void receive(NodeIndex sender, const slack::HttpCall& call, const slack::OnHttpResult& on_result);
   void sample();

@@ -55,6 +55,7 @@ json paging_rules(std::string_view web_policy) {
   }
   for (const PagedService& service : kPagedServices)
     rules.push_back({{"match", {{"team", service.name}}}, {"service", service.name}});
+  rules.push_back({{"match", {{"team", "both"}}}, {"page", "team"}, {"playbook", "also"}});
   return {{"rules", rules}, {"storm", {{"max_incidents", 10}, {"minutes", 1}}}};
 }
 
@@ -110,6 +111,7 @@ json initial_paging_settings(const SentAlerts& alerts) {
   config["safeguards"] = {{"fallback", "managers"},
                           {"repeat_after", whole_seconds_text(kRepeatAfter)},
                           {"mute_after_resolve", whole_seconds_text(kMuteAfterResolve)}};
+  config["playbooks"]["also"] = {{"page", "twice"}};
   json& policies = config["policies"];
   policies["team"] = team_policy_json("U4");
   policies["solo"]["steps"].push_back(paging_step_json("schedule", "nights"));
@@ -195,7 +197,7 @@ crdt::WallTime planned_start(const PagingStep& step) {
 }
 
 AdminClient::Question paging_request(const SentAlerts& alerts, const PagingStep& step,
-                                     const std::string& target) {
+                                     const std::string& target, const std::string& declared) {
   const auto command = [&](const std::string& text) {
     return AdminClient::Question{
         "POST", "/api/v1/alerts/" + target + "/commands", {{"text", text}}};
@@ -217,7 +219,14 @@ AdminClient::Question paging_request(const SentAlerts& alerts, const PagingStep&
       return command("escalate");
     case PagingAction::kReassign:
       return command("reassign twice");
+    case PagingAction::kUnack:
+      return command("unack");
+    case PagingAction::kDeclare:
+      return command("declare");
+    case PagingAction::kAttach:
+      return command("attach " + declared);
     case PagingAction::kClose:
+    case PagingAction::kCloseSummary:
       return {"PATCH", "/api/v1/incidents/" + target, {{"phase", "resolved"}}};
     case PagingAction::kReopen:
       return {"PATCH", "/api/v1/incidents/" + target, {{"phase", "investigating"}}};

@@ -28,6 +28,7 @@ using SentAlerts = std::map<std::string, SentAlert>;  // By title.
 // `target` is the id of the window, the incident or the alert that the step changes, or the link
 // that it presses.
 [[nodiscard]] AdminClient::Question paging_request(const SentAlerts& alerts, const PagingStep& step,
-                                                   const std::string& target);
+                                                   const std::string& target,
+                                                   const std::string& declared);
 
 }  // namespace simulation

@@ -138,7 +138,8 @@ PagedPolicies Rota::policies_of(std::string_view team, bool critical) const {
   if (team == "web") return web;
   PagedPolicies found;
   for (std::size_t i = 0; i < kPagedPolicies.size(); ++i)
-    found[i] = kPagedPolicies.at(i).team == policy_team_of(team);
+    found[i] = kPagedPolicies.at(i).team == policy_team_of(team) ||
+               (team == "both" && std::ranges::count(kTeamsOfBoth, kPagedPolicies.at(i).team) > 0);
   if (found.none() && critical) found.set(kPagedPolicies.size() - 1);
   return found;
 }

@@ -41,6 +41,8 @@ std::optional<PagingSenders::Target> PagingSenders::target_of(const PagingStep& 
   if (step.action == PagingAction::kEnd) return find_in(windows_);
   if (step.action == PagingAction::kClose) return find_in(incidents_);
   if (step.action == PagingAction::kReopen) return find_in(closed_);
+  if (step.action == PagingAction::kCloseSummary) return summary_;
+  if (step.action == PagingAction::kAttach && declared_.empty()) return std::nullopt;
   if (step.action == PagingAction::kClear && !alerts_.contains(titles_of(step).front()))
     return std::nullopt;
   const bool is_command = is_alert_command(step.action);
@@ -74,7 +76,7 @@ void PagingSenders::perform(const PagingStep& step, std::size_t tried) {
                               .target = target->index,
                               .title = target->title});
   const std::uint64_t generation = cluster_.machine(peer).store_generation();
-  admin_.ask(peer, paging_request(alerts_, step, target->id),
+  admin_.ask(peer, paging_request(alerts_, step, target->id, declared_),
              [this, index, generation, retry](const AdminClient::Answer& answer) {
                answered(index, generation, answer);
                if (answer.status / 100 != 2) retry();
@@ -90,7 +92,8 @@ bool PagingSenders::is_valid_refusal(const PagingAttempt& attempt, int status) c
   }
   // Even without faults, a new alert or incident takes a moment to reach the peer.
   const bool is_command = is_alert_command(step.action);
-  if (status == 404 && step.action == PagingAction::kClose &&
+  if (status == 404 &&
+      (step.action == PagingAction::kClose || step.action == PagingAction::kCloseSummary) &&
       !attempt.follows(ledger_.attempts[attempt.target]))
     return true;
   if (status == 404 && is_command) {
@@ -99,6 +102,8 @@ bool PagingSenders::is_valid_refusal(const PagingAttempt& attempt, int status) c
         !attempt.before.includes(ledger_.holdings_of(message)))
       return true;
   }
+  // The alert may be in an incident already.
+  if (status == 422 && step.action == PagingAction::kAttach) return true;
   // The peer may lack the settings, and the policy "twice" may reach nobody.
   if (status == 422 && is_command) {
     return step.action != PagingAction::kSnooze &&
@@ -137,10 +142,12 @@ void PagingSenders::answered(std::size_t index, std::uint64_t generation,
     windows_[step.name] = {slack::string_at(answer.body, "id")};
     check_window(attempt, answer.body);
   }
-  if (step.action != PagingAction::kFire && step.action != PagingAction::kTrigger) return;
-  // Nobody resolves a storm's summary, because it is not known which alerts that has.
   const std::string incident = slack::string_at(answer.body, "incident");
-  if (incident.empty()) return;  // Its service has it.
+  if (step.action == PagingAction::kDeclare) declared_ = incident;
+  if (step.action != PagingAction::kFire && step.action != PagingAction::kTrigger) return;
+  if (slack::string_at(answer.body, "action") == "capped") summary_ = {incident, index};
+  // Its service has it, or an incident that it may share with other alerts.
+  if (incident.empty() || alerts_.at(titles_of(step).front()).first.team == "desk") return;
   const auto known = incidents_.find(step.name);
   if (slack::string_at(answer.body, "action") == "opened" ||
       (known != incidents_.end() && known->second.id == incident)) {

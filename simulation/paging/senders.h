@@ -59,6 +59,8 @@ class PagingSenders {
   std::map<std::string, Target> windows_;
   std::map<std::string, Target> incidents_;  // The latest that it has opened.
   std::map<std::string, Target> closed_;
+  std::optional<Target> summary_;
+  std::string declared_;  // The latest incident that a person has declared.
 };
 
 }  // namespace simulation

@@ -6,6 +6,7 @@
 //   db     solo      the schedule "nights"
 //   net    twice     U8, and U8 again
 //   web    any of these, or "typo", which does not exist. At first it is "team".
+//   both   team and twice, each of which needs its own answer
 //   other  none
 //   shop   team      A service. Its critical alerts open an incident.
 //   desk   solo      A service without incidents.
@@ -85,6 +86,9 @@ inline constexpr std::array<PagedService, 2> kPagedServices{
   const auto* found = std::ranges::find(kPagedServices, team, &PagedService::name);
   return found == kPagedServices.end() ? nullptr : found;
 }
+
+// The teams whose policies the team "both" pages.
+inline constexpr std::array<std::string_view, 2> kTeamsOfBoth{"ops", "net"};
 
 // Returns the team under which kPagedPolicies lists the policy of `team`.
 [[nodiscard]] inline std::string_view policy_team_of(std::string_view team) {

@@ -60,10 +60,14 @@ class PagingPlanner {
   PagingStep draw_alert(PagingAction action, Time at) {
     PagingStep step{action, at, next_name(action == PagingAction::kFire ? 'p' : 'k')};
     if (random_.chance(1, 2)) step.zones = {random_.chance(1, 2) ? "red" : "blue"};
-    step.team = random_.pick<std::string>(
-        {"ops", "ops", "db", "db", "net", "web", "web", "other", "shop", "shop", "desk", "desk"});
+    step.team = random_.pick<std::string>({"ops", "both", "both", "ops", "db", "db", "net", "web",
+                                           "web", "other", "shop", "shop", "desk", "desk"});
     step.critical = random_.chance(1, step.team == "other" ? 2 : 4);
     for (const std::string& zone : step.zones) draw_window_near(at, zone);
+    if (step.team == "desk" && random_.chance(2, 3)) {
+      add({random_.chance(1, 3) ? PagingAction::kAttach : PagingAction::kDeclare,
+           at + random_.between(1s, 12s), step.name});
+    }
     return step;
   }
 
@@ -96,6 +100,8 @@ class PagingPlanner {
   void draw_answer(const PagingStep& alert) {
     if (random_.chance(2, 3)) return;
     const Time at = alert.at + random_.between(1s, 25s);
+    if (random_.chance(1, 4))
+      add({PagingAction::kUnack, at + random_.between(1s, 12s), alert.name});
     if (random_.chance(2, 3)) return add({PagingAction::kAnswer, at, alert.name});
     if (random_.chance(1, 3)) return draw_snooze(alert.name, at);
     add({random_.chance(1, 2) ? PagingAction::kEscalate : PagingAction::kReassign, at, alert.name});
@@ -181,6 +187,8 @@ class PagingPlanner {
       step.at = end;
       return add(step);
     }
+    if (random_.chance(2, 3))
+      add({PagingAction::kCloseSummary, at + random_.between(2s, 12s), "storm"});
     // With 20 pages a minute, the keys can outnumber the 200 groups of a storm's summary.
     for (std::uint64_t left = options_.pages * options_.pages * 3 / 5 + 6; left > 0; --left) {
       const std::string key = next_name('k');
@@ -342,8 +350,12 @@ std::string description_of(const PagingStep& step) {
       "someone snoozes an alert of ",
       "someone escalates an alert of ",
       "someone reassigns an alert of ",
+      "someone takes back the answer to an alert of ",
+      "someone declares an incident from an alert of ",
+      "someone attaches an alert of ",
       "someone resolves the incident of ",
       "someone reopens the incident of ",
+      "an operator resolves the summary of the ",
       "an operator adds the window ",
       "an operator ends the window ",
       "an operator overrides the schedule ",

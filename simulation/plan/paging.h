@@ -13,10 +13,11 @@
 namespace simulation {
 
 // Indexed by PagingAction.
-inline constexpr std::array<std::string_view, 21> kPagingActionNames{
-    "fire",     "clear",    "trigger", "resolve",   "beat",   "answer", "snooze",
-    "escalate", "reassign", "close",   "reopen",    "start",  "end",    "override",
-    "route",    "assign",   "leave",   "configure", "refuse", "hang",   "lose"};
+inline constexpr std::array<std::string_view, 25> kPagingActionNames{
+    "fire",          "clear",    "trigger", "resolve",  "beat",   "answer", "snooze",
+    "escalate",      "reassign", "unack",   "declare",  "attach", "close",  "reopen",
+    "close-summary", "start",    "end",     "override", "route",  "assign", "leave",
+    "configure",     "refuse",   "hang",    "lose"};
 
 [[nodiscard]] inline std::string_view name_of(PagingAction action) {
   return kPagingActionNames.at(static_cast<std::size_t>(action));
@@ -27,7 +28,11 @@ inline constexpr std::array<std::string_view, 21> kPagingActionNames{
 }
 
 [[nodiscard]] inline bool is_alert_command(PagingAction action) {
-  return action >= PagingAction::kSnooze && action <= PagingAction::kReassign;
+  return action >= PagingAction::kSnooze && action <= PagingAction::kAttach;
+}
+
+[[nodiscard]] inline bool moves_alert(PagingAction action) {
+  return action == PagingAction::kDeclare || action == PagingAction::kAttach;
 }
 
 inline constexpr Duration kBeatEvery = 5s;

@@ -172,8 +172,13 @@ enum class PagingAction {
   kSnooze,
   kEscalate,
   kReassign,  // To the policy "twice".
-  kClose,     // Someone resolves its incident.
+  kUnack,
+  // These two move an alert of the team "desk", and must change nothing else.
+  kDeclare,
+  kAttach,  // To the incident that was declared last.
+  kClose,   // Someone resolves its incident.
   kReopen,
+  kCloseSummary,  // An operator resolves the latest summary of a storm.
   // Operators.
   kStart,      // Adds the maintenance window `name`.
   kEnd,        // Ends the maintenance window `name` early.

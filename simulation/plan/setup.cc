@@ -6,6 +6,7 @@
 #include "gossip/roster/entry.h"
 #include "simulation/core/random_stream.h"
 #include "simulation/plan/webhooks.h"
+#include "slack/domain/alert/record.h"
 #include "slack/domain/oncall/provider_settings.h"
 #include "slack/fake/core/setup.h"
 #include "slack/features/webhooks/settings.h"
@@ -144,6 +145,9 @@ node::ReplicaConfig config_of(const Options& options, NodeIndex node, const Setu
   config.app.of<slack::WebhookEndpoints>() = webhook_endpoints(options);
   if (options.pages > 0)
     config.app.of<slack::oncall::PagingSettings>().providers["webhook"].url = kPagerUrl;
+  // A short run would not reach the real limits.
+  if (options.pages > 0 && options.seed % 4 == 0)
+    config.app.of<slack::alerts::PageLimits>() = {.per_alert = 6, .per_document = 6};
   if (options.retention == 0us) return config;
   config.retention.keep = duration_cast<std::chrono::seconds>(options.retention);
   // Delayed requests can set a peer's estimate of Slack's time back by most of this short period.

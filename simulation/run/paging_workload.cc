@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <map>
 #include <memory>
-#include <set>
 #include <utility>
 
 #include "simulation/paging/alert_story.h"
@@ -57,9 +56,12 @@ std::optional<Failure> PagingWorkload::check_listing(const HealedCluster& healed
     return Failure{Check::kPagingRequestIsServed, "the list of alerts: " + answer->error_text(),
                    context_.scheduler.now()};
   }
-  std::set<std::string> listed;
+  ListedAttentions listed;
   for (const auto& alert : slack::child(answer->body, "alerts")) {
-    listed.insert(slack::string_at(alert, "title"));
+    const nlohmann::json& silence = slack::child(alert, "silence");
+    listed[slack::string_at(alert, "title")] = silence.is_null()
+                                                   ? slack::string_at(alert, "attention")
+                                                   : slack::string_at(silence, "reason");
   }
   return check_listed_alerts(senders_.alerts(), ledger_, peer, listed, context_.coverage);
 }

@@ -40,8 +40,11 @@ class PagingStory {
   std::optional<Check> needless() {
     return check_of(check_page_messages(sent_alerts_of(plan_), ledger, coverage));
   }
-  std::optional<Check> listed(const std::set<std::string>& titles) {
-    return check_of(check_listed_alerts(sent_alerts_of(plan_), ledger, 0, titles, coverage));
+  std::optional<Check> listed(const std::set<std::string>& titles,
+                              const std::string& shown = "escalating") {
+    ListedAttentions listed;
+    for (const std::string& title : titles) listed[title] = shown;
+    return check_of(check_listed_alerts(sent_alerts_of(plan_), ledger, 0, listed, coverage));
   }
 
   PagingLedger ledger;
@@ -95,6 +98,32 @@ TEST(PagingChecks, LetAnAnswerCoverOneSeverityUntilItsTimeout) {
   PagingStory raised = answered(15s);
   raised.step({.action = PagingAction::kTrigger, .at = 9s, .name = "k1", .critical = true});
   EXPECT_EQ(raised.missing(), Check::kDuePageIsSent);
+}
+
+TEST(PagingChecks, RefuseASilenceThatNobodyHasCaused) {
+  PagingStory story(9s);
+  for (const char* shown : {"", "acknowledged", "stale", "not_urgent"})
+    EXPECT_EQ(story.listed({"k1"}, shown), Check::kSilenceHasAReason) << shown;
+  story.page(5s, "U1").step({PagingAction::kAnswer, 7s, "k1"});
+  EXPECT_EQ(story.listed({"k1"}, "acknowledged"), std::nullopt);
+}
+
+TEST(PagingChecks, BoundTheCopiesOfAMessageUnderFaults) {
+  PagingStory story(9s);
+  for (PagingMoment& moment : story.ledger.moments) moment.troubled_at = moment.at;
+  EXPECT_EQ(story.page(6s, "U1").page(6s, "U1").needless(), std::nullopt);
+  EXPECT_EQ(story.page(6s, "U1").needless(), Check::kPageIsSentOnce);
+}
+
+TEST(PagingChecks, StillDemandAnAlertThatAPartitionHidFromItsIncidentsResolver) {
+  for (const bool is_split : {false, true}) {
+    PagingStory story(25s);
+    for (PagingMoment& moment : story.ledger.moments) {
+      moment.peers.push_back({.side = {!is_split, true}});
+    }
+    story.page(5s, "U1").step({PagingAction::kClose, 7s, "k1"}).peer = 1;
+    EXPECT_EQ(story.missing(), is_split ? std::optional(Check::kDuePageIsSent) : std::nullopt);
+  }
 }
 
 TEST(PagingChecks, FollowTheLastEventOfAKeyUnlessItsOrderIsUnknown) {
