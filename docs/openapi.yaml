@@ -2469,7 +2469,7 @@ components:
     Alert:
       type: object
       required: [id, title, state, attention, attention_by, attention_until, incident, severity,
-                 service, urgent, paged, started_at, reported_at, resolved_at]
+                 service, silence, urgent, paged, started_at, reported_at, resolved_at]
       properties:
         id: {type: string}
         title: {type: string}
@@ -2484,6 +2484,21 @@ components:
           description: When it pages again, if it is not escalating.
           type: [string, 'null']
           format: date-time
+        silence:
+          description: Why a firing alert rings nobody. Null while it is escalating or unattended.
+          type: [object, 'null']
+          required: [reason, by, until]
+          properties:
+            reason:
+              enum: [acknowledged, snoozed, closed, maintenance, delay, hours, not_urgent,
+                     configured, sender, stale]
+            by:
+              description: A person, a sender, or an entry of the configuration such as `services/shop`.
+              $ref: '#/components/schemas/Person'
+            until:
+              description: Null if an event ends it, and not a time.
+              type: [string, 'null']
+              format: date-time
         incident: {type: [string, 'null']}
         service: {type: [string, 'null']}
         urgent: {type: boolean}
