@@ -38,7 +38,7 @@ bool add_condition(Conditions& conditions, const json& item) {
       field == "extra-properties" || field == "details" ? string_at(item, "key") : "";
   if (kLabels.contains(field)) label = kLabels.at(field);
   if (label.empty() || !kTests.contains(operation)) return false;
-  // An alert's details can have a name, and a severity that replaces the default priority.
+  // An alert's details can have a name. One without a priority is P3 only in Opsgenie.
   if (field == "message" || (field == "priority" && (operation != "equals" || text == "P3"))) {
     conditions.add_similar(label, kTests.at(operation), text, is_negated);
   } else {

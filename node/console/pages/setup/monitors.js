@@ -59,7 +59,10 @@ export const MONITORS = {
   opsgenie: {
     title: "Anything that sends Opsgenie alerts",
     path: "/v2/alerts",
-    where: "Change the sender's URL and its key. If its own URL has no path, leave out v2/alerts.",
+    where:
+      "Change the sender's URL and its key. If its own URL has no path, leave out v2/alerts. " +
+      "By default, P1, P2 and alerts without a priority are urgent. P3 to P5 are quiet: they " +
+      "wake nobody and do not escalate. Edit the service to change that.",
     snippet: (url, token) => `URL: ${url}\nAPI key: ${token}`,
   },
   kuma: {

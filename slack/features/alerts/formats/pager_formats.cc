@@ -2,9 +2,11 @@
 
 #include <algorithm>
 #include <nlohmann/json.hpp>
+#include <set>
 
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/ascii.h"
+#include "slack/domain/alert/rules.h"
 
 namespace slack::alerts {
 namespace {
@@ -13,6 +15,7 @@ namespace {
 struct ListedAlert {
   Labels labels;
   Labels annotations;
+  bool has_all_labels = false;  // False if the text was cut within them.
 };
 
 // Up to version 0.29, the default template has the headings "Labels:" and "Annotations:" for each
@@ -28,6 +31,7 @@ std::vector<ListedAlert> read_alert_list(std::string_view text) {
       section = &alerts.emplace_back().labels;
     } else if (trim(line) == "Annotations:" && section != nullptr) {
       section = &alerts.back().annotations;
+      alerts.back().has_all_labels = true;
     } else if (section != nullptr && line.starts_with(" - ") && equals != line.npos && equals > 3) {
       add_label(*section, line.substr(3, equals - 3), line.substr(equals + 3));
     }
@@ -44,8 +48,42 @@ std::vector<ListedAlert> read_alert_list(const nlohmann::json& firing) {
     ListedAlert& alert = alerts.emplace_back();
     add_labels(alert.labels, child(firing[i], "labels"));
     add_labels(alert.annotations, child(firing[i], "annotations"));
+    alert.has_all_labels = true;
   }
   return alerts;
+}
+
+// In Opsgenie's format, the description lists the firing alerts and then the resolved ones. The
+// headings are those of Alertmanager and of Grafana.
+std::vector<ListedAlert> read_described_alerts(std::string_view text) {
+  for (const auto& [firing, resolved] : {std::pair("Alerts Firing:\n", "\nAlerts Resolved:\n"),
+                                         std::pair("**Firing**\n", "\n**Resolved**\n")}) {
+    const std::size_t start = text.find(firing);
+    if (start != text.npos)
+      return read_alert_list(text.substr(0, text.find(resolved, start)).substr(start));
+  }
+  return {};
+}
+
+// Only labels identify an alert. Its annotations can have values that change with each report.
+std::vector<std::string> listed_members(const std::vector<ListedAlert>& alerts) {
+  std::set<std::string> members;
+  for (const ListedAlert& alert : alerts) {
+    if (alert.has_all_labels && !alert.labels.empty())
+      members.insert(json_text(joined_labels(alert.labels)));
+  }
+  return {members.begin(), members.end()};
+}
+
+// A missing or unknown severity is urgent, so it ranks after the second one. REQUIRES an alert.
+std::string_view highest_listed_severity(const std::vector<ListedAlert>& alerts) {
+  const Settings& settings = Settings::standard();
+  const auto rank = [&](const ListedAlert& alert) -> std::pair<std::size_t, bool> {
+    const Severity* severity = severity_for(settings, {}, alert.labels);
+    if (severity == nullptr) return {1, true};
+    return {settings.severity_position(severity->name), false};
+  };
+  return label_value(std::ranges::min_element(alerts, {}, rank)->labels, "severity");
 }
 
 Labels shared_entries(const std::vector<ListedAlert>& alerts, Labels ListedAlert::*part) {
@@ -60,6 +98,7 @@ Labels shared_entries(const std::vector<ListedAlert>& alerts, Labels ListedAlert
 
 // Alertmanager's severity is "error" unless it is configured, whatever the alerts say.
 void take_alertmanager_details(const std::vector<ListedAlert>& alerts, AlertEvent& event) {
+  event.members = listed_members(alerts);
   event.labels = shared_entries(alerts, &ListedAlert::labels);
   const Labels annotations = shared_entries(alerts, &ListedAlert::annotations);
   for (const char* name : {"summary", "description"}) {
@@ -140,8 +179,11 @@ crdt::Result<AlertEvent> read_opsgenie_alert(const nlohmann::json& body) {
   } else {
     add_label(event.labels, "source", source);
   }
-  if (event.severity.empty() && label_value(event.labels, "severity").empty())
-    event.severity = "P3";
+  const std::vector<ListedAlert> alerts = read_described_alerts(event.description);
+  event.members = listed_members(alerts);
+  // The details have only the labels that all alerts of the group share.
+  if (!alerts.empty() && event.severity.empty() && label_value(event.labels, "severity").empty())
+    event.severity = highest_listed_severity(alerts);
   return event;
 }
 

@@ -2,6 +2,8 @@
 // property tests and the fuzzer share it. Each function returns the broken law, or "".
 #pragma once
 
+#include <algorithm>
+#include <functional>
 #include <nlohmann/json.hpp>
 #include <string>
 #include <string_view>
@@ -32,6 +34,8 @@ inline std::string broken_event_law(const crdt::Result<slack::alerts::AlertEvent
   if (event->action != EventAction::kTrigger) return event->key.empty() ? "it has a key" : "";
   if (event->title.empty()) return "a trigger has a title";
   if (event->time && *event->time < crdt::WallTime()) return "a time is not negative";
+  if (std::ranges::adjacent_find(event->members, std::greater_equal()) != event->members.end())
+    return "members are sorted and distinct";
   const Alert alert = alert_of(*event, "source");
   if (alert.labels.size() > 203) return "there are few labels";
   for (const auto& [name, value] : alert.labels) {

@@ -14,7 +14,8 @@ std::string awkward_text() {
        {4, rc::gen::element<std::string>(
                "<!channel>", "<@U012AB3CD>", "|>", "&", "\n", " ", "https://a.test/", "${", "}",
                "${check.name}", "${tags.0}", ".", ",", ":", "*", "resolved",
-               "Labels:\n - a = ", "7d", "99999999999h", "0s", "0001-01-01T00:00:00Z",
+               "Labels:\n - a = ", "Alerts Firing:\nLabels:\n - severity = ", "\nAnnotations:\n",
+               "\nAlerts Resolved:\n", "7d", "99999999999h", "0s", "0001-01-01T00:00:00Z",
                "9999-12-31T23:59:59-23:59", "[[\"a\", 1]]", std::string(1023, '<') + "😀")}});
   std::string text;
   for (int left = *rc::gen::inRange(0, 4); left > 0; --left) text += *piece;
@@ -58,9 +59,10 @@ std::string first_broken_law(int cases, Check check) {
 
 TEST(EventProperty, AnyBodyGivesAnErrorOrAnEventWhoseTextStaysText) {
   const auto check = [] {
-    return tests::broken_body_law(mutated_sample(*rc::gen::element(
-        "generic", "uptime-kuma", "zabbix", "sentry-issue-alert", "sentry-metric-alert",
-        "cloudwatch", "pagerduty", "pagerduty-alertmanager", "opsgenie-alertmanager")));
+    return tests::broken_body_law(mutated_sample(
+        *rc::gen::element("generic", "uptime-kuma", "zabbix", "sentry-issue-alert",
+                          "sentry-metric-alert", "cloudwatch", "pagerduty",
+                          "pagerduty-alertmanager", "opsgenie-alertmanager", "opsgenie-group")));
   };
   EXPECT_EQ(first_broken_law(400, check), "");
 }

@@ -200,7 +200,7 @@ TEST(OpsgenieAlert, TakesItsSeverityFromThePriorityOrElseALabel) {
   };
   EXPECT_EQ(severity("{}"), "critical");
   EXPECT_EQ(severity(R"({"priority": "P4"})"), "P4");
-  EXPECT_EQ(severity(R"({"details": null})"), "P3");
+  EXPECT_EQ(severity(R"({"details": null, "description": null})"), "");
   EXPECT_THAT(refusal_of_event(read_opsgenie_alert({{"alias", "a"}})), StartsWith("$.message"));
   const nlohmann::json body = nlohmann::json::parse(
       R"({"message": "a", "tags": ["prod", "team:db"], "entity": "db-1", "source": "cron"})");
