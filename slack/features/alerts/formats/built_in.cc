@@ -120,9 +120,33 @@ void add_sentry_slug(const nlohmann::json& body, AlertEvent& event) {
 }
 
 // "Region" is a name such as "US East (N. Virginia)". The key is the alarm's ARN.
-void add_region_code(const nlohmann::json&, AlertEvent& event) {
+void add_region_code(AlertEvent& event) {
   if (event.key.starts_with("arn:"))
     lead_label_with(event, "region", separated_part(event.key, ':', 3));
+}
+
+// A metric alert keeps its start through changes between warning and critical.
+void complete_sentry_event(const nlohmann::json& body, AlertEvent& event) {
+  add_sentry_slug(body, event);
+  if (event.action != EventAction::kTrigger) return;
+  event.failing_since =
+      parse_alert_time(string_at(child(child(body, "data"), "metric_alert"), "date_started"));
+}
+
+void complete_cloudwatch_event(const nlohmann::json&, AlertEvent& event) {
+  add_region_code(event);
+  if (event.action == EventAction::kTrigger) event.failing_since = event.time;
+}
+
+// The time is that of the latest check, in UTC and without a zone. Only a check that has changed
+// the state is "important". A reminder is not.
+void complete_kuma_event(const nlohmann::json& body, AlertEvent& event) {
+  const nlohmann::json& check = child(body, "heartbeat");
+  const std::string important = scalar_text(child(check, "important"));
+  if (event.action != EventAction::kTrigger || important == "false" || important == "0") return;
+  const std::string time = scalar_text(child(check, "time"));
+  event.failing_since = parse_alert_time(time);
+  if (!event.failing_since) event.failing_since = parse_alert_time(time + 'Z');
 }
 
 Mapping built_in_mapping(std::string_view json, decltype(Mapping::complete) complete = nullptr) {
@@ -135,10 +159,10 @@ Mapping built_in_mapping(std::string_view json, decltype(Mapping::complete) comp
 
 const std::map<std::string_view, Mapping>& built_in_mappings() {
   static const std::map<std::string_view, Mapping> kMappings{
-      {"cloudwatch", built_in_mapping(kCloudWatchMapping, add_region_code)},
+      {"cloudwatch", built_in_mapping(kCloudWatchMapping, complete_cloudwatch_event)},
       {"generic", built_in_mapping(kGenericMapping)},
-      {"sentry", built_in_mapping(kSentryMapping, add_sentry_slug)},
-      {"uptime-kuma", built_in_mapping(kUptimeKumaMapping)},
+      {"sentry", built_in_mapping(kSentryMapping, complete_sentry_event)},
+      {"uptime-kuma", built_in_mapping(kUptimeKumaMapping, complete_kuma_event)},
       {"zabbix", built_in_mapping(kZabbixMapping)}};
   return kMappings;
 }

@@ -30,6 +30,9 @@ inline bool is_inert_markup(const std::string& text) {
 inline std::string broken_event_law(const crdt::Result<slack::alerts::AlertEvent>& event) {
   using namespace slack::alerts;
   if (!event) return event.error().message.size() < 6000 ? "" : "an error is short";
+  if (const auto since = event->failing_since;
+      since && (event->action != EventAction::kTrigger || *since < crdt::WallTime()))
+    return "only a trigger dates a failure, and not before 1970";
   if (event->action == EventAction::kIgnore) return "";
   if (event->action != EventAction::kTrigger) return event->key.empty() ? "it has a key" : "";
   if (event->title.empty()) return "a trigger has a title";
