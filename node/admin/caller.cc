@@ -60,8 +60,9 @@ TokenSearch search_tokens(AdminContext& context, std::string_view authorization)
 std::optional<AdminToken> find_service_key(AdminContext& context, std::string_view key) {
   const std::string service = slack::oncall::service_with_key(view_of_peer(context), key);
   if (service.empty()) return std::nullopt;
-  return AdminToken{std::string(slack::kServiceKeyTokenPrefix) + service, AdminRole::kAlerts,
-                    hash_token(key)};
+  return AdminToken{
+      slack::oncall::key_sender_name(service, slack::oncall::hash_of_service_key(key)),
+      AdminRole::kAlerts, hash_token(key)};
 }
 
 }  // namespace

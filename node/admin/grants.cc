@@ -20,7 +20,9 @@
 #include "node/admin/revocation.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/ascii.h"
+#include "slack/base/text/comma_list.h"
 #include "slack/base/text/typed_text.h"
+#include "slack/domain/oncall/service_keys.h"
 #include "slack/domain/oncall/setup.h"
 #include "slack/domain/oncall/teams.h"
 #include "slack/runtime/feature/shared_config.h"
@@ -273,6 +275,30 @@ std::optional<AdminToken> find_valid_grant(crdt::ReadView& repository, const std
   return std::nullopt;
 }
 
+// Returns the sender that a grant's "continues" names, or "" if it has none. "key:<service>" is
+// enough for a service with one key.
+crdt::Result<std::string> continued_sender_in(AdminContext& context, const json& body) {
+  if (slack::child(body, "continues").is_null()) return std::string();
+  if (slack::role_named(text_in(body, "role")) != AdminRole::kAlerts)
+    return crdt::Error(R"(only a token with the role "alerts" can continue a sender)");
+  const std::string name = text_in(body, "continues");
+  if (role_of_name(context.repository, name) == AdminRole::kAlerts) return name;
+  const std::string service = slack::token_service_in({}, name);
+  const auto owner = slack::oncall::OnCallSetup(view_of_peer(context)).service(service);
+  std::set<std::string> senders;
+  if (owner) {
+    for (const std::string& hash : owner->keys)
+      senders.insert(slack::oncall::key_sender_name(service, hash));
+  }
+  if (senders.contains(name)) return name;
+  if (senders.size() == 1 && name == slack::shared_key_name(name)) return *senders.begin();
+  // The error does not repeat the text, which may be the key itself.
+  return crdt::Error(R"("continues" must be )" +
+                     (senders.empty()
+                          ? "the name of a sender's token, or key:SERVICE for a service with `keys`"
+                          : "one of " + slack::comma_list(senders)));
+}
+
 // `response` has further members of the reply.
 void grant_token(AdminContext& context, const AdminRequest& request, const json& body,
                  json response) {
@@ -280,7 +306,16 @@ void grant_token(AdminContext& context, const AdminRequest& request, const json&
     return refuse(context, request, 503, why);
   const std::string name = text_in(body, "name");
   const bool revoked = revocations_of(context.repository, name).any();
-  const std::string service = service_in(body);
+  const auto continued = continued_sender_in(context, body);
+  if (!continued) return refuse(context, request, 400, continued.error().message);
+  if (!continued->empty()) {
+    response["continues"] = *continued;
+    if (context.peer->knows_older("alerts", slack::kKeySendersVersion))
+      response["warning"] =
+          "some peers run a release that takes this token for a new sender; upgrade them before "
+          "the monitor uses it";
+  }
+  std::string service = service_in(body);
   if (!service.empty() && !slack::oncall::OnCallSetup(view_of_peer(context)).service(service)) {
     response["warning"] =
         "there is no service " + slack::quote_typed(service) +
@@ -293,13 +328,17 @@ void grant_token(AdminContext& context, const AdminRequest& request, const json&
   }
   const std::string role = text_in(body, "role");
   const TokenHash hash = *parse_token_hash(text_in(body, "hash"));
-  const slack::AuditEvent event{"token.grant", name, {{"role", role}, {"service", service}}};
+  if (service.empty()) service = slack::token_service_in(*grants, *continued);
+  const slack::AuditEvent event{
+      "token.grant", name, {{"role", role}, {"service", service}, {"continues", *continued}}};
   response.update({{"name", name}, {"role", role}});
   if (!service.empty()) response["service"] = service;
   change_grants(context, request, *grants, std::move(response), {}, event, [&](crdt::Edit& edit) {
     kGrantedNames.grant(edit, name);
     token_register(name).write(edit, role + " " + crdt::to_hex(gossip::view_of(hash)));
     if (!service.empty()) edit.write(slack::token_service_path(name), service);
+    if (!continued->empty() && slack::sender_of(*continued) != slack::sender_of(name))
+      edit.write(slack::continued_sender_path(name), *continued);
   });
 }
 

@@ -16,7 +16,8 @@
 //
 // - GET /admins returns {admins: [{name, role, state, granted_by}]}. A state is "granted",
 //   "revoked" or "void".
-// - POST /admins/grant takes {name, role, hash}. The client generates the token.
+// - POST /admins/grant takes {name, role, hash}, and for a sender {service, continues}. The client
+//   generates the token.
 // - POST /admins/revoke takes {name}. The reply's "gave" lists the valid grants that the name made.
 #pragma once
 

@@ -28,6 +28,7 @@ struct AdminsOptions {
   std::string name;
   std::string role;
   std::string service;
+  std::string continues;
   std::string file;
   bool routing_key = false;
   bool json = false;
@@ -56,9 +57,9 @@ int report_unknown_outcome(const AdminsOptions& options, const crdt::Error& erro
 // A lost token can only be revoked. The token file is therefore written before the grant, and is
 // removed only if the grant certainly failed.
 int grant(const AdminsOptions& options) {
-  const std::string role = !options.role.empty()                             ? options.role
-                           : options.routing_key || !options.service.empty() ? "alerts"
-                                                                             : "reader";
+  const bool is_sender =
+      options.routing_key || !options.service.empty() || !options.continues.empty();
+  const std::string role = !options.role.empty() ? options.role : is_sender ? "alerts" : "reader";
   if (options.routing_key && role != "alerts") {
     return failed(crdt::Error("--routing-key needs --role alerts"), kUnusable);
   }
@@ -76,6 +77,7 @@ int grant(const AdminsOptions& options) {
             {"role", role},
             {"hash", crdt::to_hex(gossip::view_of(hash_token(token)))}};
   if (!options.service.empty()) body["service"] = options.service;
+  if (!options.continues.empty()) body["continues"] = options.continues;
   int code = kFailed;
   const auto sent = send(options, "/admins/grant", body, code);
   if (!sent && code == kFailed) return report_unknown_outcome(options, sent.error());
@@ -97,6 +99,11 @@ int grant(const AdminsOptions& options) {
   if (!options.service.empty() && !answer->contains("service")) {
     return failed(crdt::Error("this peer's release has no services, so the token has none; revoke "
                               "it, and grant another after the upgrade"),
+                  kFailed);
+  }
+  if (!options.continues.empty() && !answer->contains("continues")) {
+    return failed(crdt::Error("this peer's release cannot continue a sender; revoke the token, and "
+                              "grant another after the upgrade"),
                   kFailed);
   }
   if (answer->contains("warning"))
@@ -186,6 +193,9 @@ void add_admins(CLI::App& app, Action& action) {
       ->check(CLI::IsMember({"reader", "responder", "alerts", "operator"}));
   command->add_option("--service", granting->service,
                       "The service that owns the token's alerts. It implies --role alerts");
+  command->add_option(
+      "--continues", granting->continues,
+      "Take over the firing alerts and the service of this token, or of key:SERVICE");
   command->add_flag("--routing-key", granting->routing_key,
                     "Create a key of 32 characters, for a sender of PagerDuty events");
   command->add_option_function<std::string>(

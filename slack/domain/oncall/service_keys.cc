@@ -9,12 +9,14 @@
 #include "slack/domain/oncall/setup.h"
 #include "slack/domain/oncall/spelling.h"
 #include "slack/domain/oncall/values.h"
+#include "slack/runtime/feature/token_service.h"
 
 namespace slack::oncall {
 namespace {
 
 constexpr std::string_view kKeyHashPrefix = "sha256:";
 constexpr std::size_t kKeyHashDigits = 64;
+constexpr std::size_t kKeyNameDigits = 8;
 constexpr std::size_t kServiceKeysMax = 100;
 constexpr std::string_view kKeyOwnerPath = "is";
 
@@ -26,6 +28,11 @@ std::string hint_key_of(const std::string& hash) {
 
 std::string hash_of_service_key(std::string_view key) {
   return std::string(kKeyHashPrefix) + sha256_hex(key);
+}
+
+std::string key_sender_name(const std::string& service, const std::string& hash) {
+  return std::string(kServiceKeyTokenPrefix) + service + ':' +
+         hash.substr(kKeyHashPrefix.size(), kKeyNameDigits);
 }
 
 std::set<std::string> read_service_keys(const ValueReader& list) {

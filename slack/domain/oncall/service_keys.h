@@ -22,6 +22,9 @@ inline constexpr std::size_t kServiceKeyCharsMin =
 // Returns "sha256:" and 64 hexadecimal digits.
 [[nodiscard]] std::string hash_of_service_key(std::string_view key);
 
+// Returns the name of the sender who has the key with this hash.
+[[nodiscard]] std::string key_sender_name(const std::string& service, const std::string& hash);
+
 // Accepts only hashes. An absent list is empty.
 [[nodiscard]] std::set<std::string> read_service_keys(const ValueReader& list);
 

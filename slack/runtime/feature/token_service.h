@@ -1,9 +1,11 @@
-// The service to which `muster admins grant --service` has bound a token.
+// The names of senders, and what `muster admins grant` has bound a token to: a service, and an
+// earlier sender.
 #pragma once
 
 #include <cstdint>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "crdt/base/parse_integer.h"
 #include "crdt/document/document.h"
@@ -15,9 +17,17 @@ inline constexpr std::string_view kGrantsKey = "cluster/admins";
 inline constexpr std::string_view kGrantedNamesPath = "who";  // A remove-wins set.
 inline constexpr std::string_view kTokensPath = "token";      // Each value begins with the role.
 
-// With the name of a service, this names the sender who has one of its `keys`. No grant can have
-// such a name.
+// "key:<service>:<start of the hash>" names the sender who has one of a service's `keys`. Release
+// 0.4.0 has the shared name "key:<service>" for all of them. No grant can have such a name.
 inline constexpr std::string_view kServiceKeyTokenPrefix = "key:";
+// The version of the feature "alerts" that keeps those senders apart, and has former_senders().
+inline constexpr std::uint16_t kKeySendersVersion = 5;
+inline constexpr std::size_t kFormerSendersMax = 8;
+
+// REQUIRES a name with kServiceKeyTokenPrefix.
+[[nodiscard]] inline std::string_view shared_key_name(std::string_view token) {
+  return token.substr(0, token.find(':', kServiceKeyTokenPrefix.size()));
+}
 
 [[nodiscard]] inline std::string token_service_path(std::string_view token) {
   return crdt::child_path("service", token);
@@ -35,12 +45,34 @@ inline constexpr std::string_view kServiceKeyTokenPrefix = "key:";
 [[nodiscard]] inline std::string token_service_in(const crdt::Document& grants,
                                                   std::string_view token) {
   if (token.starts_with(kServiceKeyTokenPrefix))
-    return std::string(token.substr(kServiceKeyTokenPrefix.size()));
+    return std::string(shared_key_name(token).substr(kServiceKeyTokenPrefix.size()));
   for (const std::string_view name : {token, sender_of(token)}) {
     const crdt::Leaf* bound = name.empty() ? nullptr : grants.winner(token_service_path(name));
     if (bound != nullptr) return std::string(bound->value);
   }
   return "";
+}
+
+// Its value names the sender that the token and its replacements continue.
+[[nodiscard]] inline std::string continued_sender_path(std::string_view token) {
+  const std::string_view sender = sender_of(token);
+  return crdt::child_path("continues", sender.empty() ? token : sender);
+}
+
+// Returns the names under which the token's monitor has sent before, the latest first.
+[[nodiscard]] inline std::vector<std::string> former_senders(const crdt::Document& grants,
+                                                             std::string token) {
+  std::vector<std::string> names;
+  while (!token.empty() && names.size() < kFormerSendersMax) {
+    if (token.starts_with(kServiceKeyTokenPrefix)) {
+      names.emplace_back(shared_key_name(token));
+      break;
+    }
+    const crdt::Leaf* continued = grants.winner(continued_sender_path(token));
+    if (continued == nullptr) break;
+    token = names.emplace_back(continued->value);
+  }
+  return names;
 }
 
 }  // namespace slack

@@ -14,6 +14,7 @@
 #include "slack/features/alerts/formats/pager_formats.h"
 #include "slack/features/alerts/front/dry_run.h"
 #include "slack/features/alerts/front/opsgenie.h"
+#include "slack/features/alerts/front/senders.h"
 #include "slack/features/alerts/hooks.h"
 #include "slack/features/alerts/store/events.h"
 #include "slack/features/alerts/store/groups.h"
@@ -73,14 +74,22 @@ class DeliveryRequest {
     intake.service = service_of_token(context_, intake.token);
     const std::size_t per_hour = config->safeguards.alerts_per_hour;
     if (!dry_run_) intake.allowance = &setup_.allowance_of(intake.token, per_hour);
-    const auto receipt =
-        is_group() ? receive_group(intake, payload_) : receive_event(intake, event_);
+    const auto receipt = receive(intake);
     if (!receipt) return refuse(503, receipt.error().message);
     if (!dry_run_ && intake.allowance->refused > 0) return refuse_excess(per_hour);
     return accept(intake, *receipt);
   }
 
  private:
+  // Sets `intake.token` to the name under which the alerts are stored.
+  crdt::Result<Receipt> receive(Intake& intake) const {
+    const auto sender = is_group() ? sender_for(intake, payload_) : sender_for(intake, event_);
+    if (!sender) return sender.error();
+    intake.token = *sender;
+    if (is_group()) return receive_group(intake, payload_);
+    return receive_event(intake, event_);
+  }
+
   [[nodiscard]] RouteResponse refuse_excess(std::size_t per_hour) const {
     RouteResponse response =
         refuse(429, "this token has added " + std::to_string(per_hour) +

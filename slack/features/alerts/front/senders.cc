@@ -1,0 +1,64 @@
+#include "slack/features/alerts/front/senders.h"
+
+#include <functional>
+#include <vector>
+
+#include "slack/features/alerts/store/events.h"
+
+namespace slack::alerts {
+namespace {
+
+// Returns the keys of the records that a delivery concerns if it comes from this sender.
+using RecordKeysOf = std::function<std::vector<std::string>(const std::string& sender)>;
+
+// An alert that a person has just closed must stay muted when it is reported again.
+bool keeps_its_sender(const Intake& intake, const AlertRecord& record) {
+  return record.firing() ||
+         (!record.end.closed_by.empty() &&
+          intake.arrival() < record.end.stored_at + intake.config.safeguards.mute_after_resolve);
+}
+
+crdt::Result<std::string> choose_sender(const Intake& intake, const RecordKeysOf& keys_of) {
+  FeatureContext& context = intake.recording.context;
+  const auto grants = context.document(std::string(kGrantsKey));
+  std::vector<std::string> names;
+  if (grants) names = former_senders(**grants, intake.token);
+  if (names.empty()) return intake.token;
+  names.insert(names.begin(), intake.token);
+  for (const std::string& name : names) {
+    for (const std::string& key : keys_of(name)) {
+      const auto record = load_record(context, key);
+      if (!record) return record.error();
+      if (keeps_its_sender(intake, *record)) return name;
+    }
+  }
+  // An older peer can get the next report, and knows only the shared name.
+  if (intake.token.starts_with(kServiceKeyTokenPrefix) &&
+      context.has_older_peer(kKeySendersVersion))
+    return std::string(shared_key_name(intake.token));
+  return intake.token;
+}
+
+}  // namespace
+
+crdt::Result<std::string> sender_for(const Intake& intake, const AlertEvent& event) {
+  return choose_sender(intake, [&](const std::string& sender) {
+    return std::vector{key_state_key(intake.recording.actor, sender, event.key)};
+  });
+}
+
+crdt::Result<std::string> sender_for(const Intake& intake, const Payload& payload) {
+  return choose_sender(intake, [&](const std::string& sender) {
+    std::vector<std::string> keys;
+    keys.reserve(payload.alerts.size());
+    for (const Alert& alert : payload.alerts) {
+      const auto hash =
+          crdt::request_id_of({intake.recording.actor, sender_of(sender), payload.group_key,
+                               std::to_string(alert.id.fingerprint)});
+      keys.push_back(std::string(kGroupedRecordPrefix) + to_string(hash));
+    }
+    return keys;
+  });
+}
+
+}  // namespace slack::alerts

@@ -1,0 +1,74 @@
+// The name under which a delivery is stored, before, during and after an upgrade.
+#include "slack/features/alerts/front/senders.h"
+
+#include <gtest/gtest.h>
+
+#include "slack/fake/context.h"
+#include "slack/features/alerts/store/events.h"
+#include "slack/features/alerts/store/report_writer.h"
+
+namespace slack::alerts {
+namespace {
+
+class KeySenders : public testing::Test {
+ protected:
+  struct MixedContext : fake::Context {
+    bool is_mixed = false;
+    bool has_older_peer(std::uint16_t) const override { return is_mixed; }
+  };
+
+  KeySenders() {
+    context_.clock.wall += std::chrono::days(20'000);
+    config_.services["shop"].policy = "web";
+  }
+
+  // Stores an event or a group, and returns the sender's name.
+  std::string send(const std::string& token, const auto& delivery, auto receive) {
+    context_.clock.wall += std::chrono::minutes(1);
+    Intake intake{
+        {context_, config_.settings, event_actor("generic"), false}, config_, token, "shop"};
+    intake.token = sender_for(intake, delivery).value();
+    EXPECT_TRUE(receive(intake, delivery));
+    return intake.token;
+  }
+
+  std::string send(const std::string& token, EventAction action = EventAction::kTrigger) {
+    return send(token, AlertEvent{action, "disk", "Disk"}, receive_event);
+  }
+
+  MixedContext context_;
+  AlertConfig config_{.settings = Settings::standard()};
+};
+
+TEST_F(KeySenders, ShareAnAlertFromBeforeTheEndOfAnUpgradeUntilItResolves) {
+  context_.is_mixed = true;
+  EXPECT_EQ(send("key:shop:1"), "key:shop");
+  context_.is_mixed = false;
+  EXPECT_EQ(send("key:shop:1"), "key:shop");
+  EXPECT_EQ(send("key:shop:1", EventAction::kResolve), "key:shop");
+  EXPECT_EQ(send("key:shop:1"), "key:shop:1");
+  EXPECT_EQ(send("key:shop:2"), "key:shop:2");
+  context_.is_mixed = true;
+  EXPECT_EQ(send("key:shop:2", EventAction::kResolve), "key:shop:2");
+}
+
+TEST_F(KeySenders, KeepAGroupTogether) {
+  Payload group{"web", {}, {Alert{.id = {context_.clock.wall, 2}}}};
+  send("key:shop", group, receive_group);
+  group.alerts.insert(group.alerts.begin(), Alert{.id = {context_.clock.wall, 1}});
+  EXPECT_EQ(send("key:shop:1", group, receive_group), "key:shop");
+  group.group_key = "db";
+  EXPECT_EQ(send("key:shop:1", group, receive_group), "key:shop:1");
+}
+
+TEST_F(KeySenders, ACycleOfContinuedSendersEnds) {
+  const std::string key(kGrantsKey);
+  context_.update(key, context_.clock.wall, [](crdt::Edit& edit) {
+    edit.write(continued_sender_path("a.v2"), "b");
+    edit.write(continued_sender_path("b"), "a");
+  });
+  EXPECT_EQ(former_senders(context_.documents.at(key), "a").size(), kFormerSendersMax);
+}
+
+}  // namespace
+}  // namespace slack::alerts
