@@ -190,6 +190,12 @@ std::string service_in(const json& body) {
   return slack::to_lower(slack::trim(text_in(body, "service")));
 }
 
+std::string unused_replacement_name(const crdt::Document& grants, const std::string& name) {
+  std::string next = slack::replacement_name(name);
+  while (!grants.at(kGrantedNames.path(next)).empty()) next = slack::replacement_name(next);
+  return next;
+}
+
 std::optional<GrantRefusal> validate_grant(const json& body, const crdt::Document& grants,
                                            bool revoked) {
   const std::string name = text_in(body, "name");
@@ -213,13 +219,14 @@ std::optional<GrantRefusal> validate_grant(const json& body, const crdt::Documen
   }
   if (!revoked && kGrantedNames.contains(grants, name)) {
     return GrantRefusal{
-        409, name + " already has a token; revoke it, then grant one under another name"};
+        409, name + " already has a token; revoke it, then grant one under another name, such as " +
+                 unused_replacement_name(grants, name)};
   }
   const bool allow_regrant = crdt::injected(crdt::Bug::kRevokedGrantedAgain);
   if (revoked || (!grants.at(kGrantedNames.path(name)).empty() && !allow_regrant)) {
     return GrantRefusal{
-        409, name + " was revoked permanently; grant a token under another name, such as " + name +
-                 "-2"};
+        409, name + " was revoked permanently; grant a token under another name, such as " +
+                 unused_replacement_name(grants, name)};
   }
   if (granted_names(grants).size() >= kGrantsMax) {
     return GrantRefusal{409,

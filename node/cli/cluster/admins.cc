@@ -5,6 +5,7 @@
 #include <iostream>
 #include <memory>
 #include <nlohmann/json.hpp>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -16,6 +17,8 @@
 #include "node/os/entropy.h"
 #include "node/os/log.h"
 #include "node/os/new_file.h"
+#include "slack/base/json/json_reader.h"
+#include "slack/runtime/feature/token_service.h"
 
 namespace node::cli {
 namespace {
@@ -111,19 +114,49 @@ int grant(const AdminsOptions& options) {
   return wait_outcome(answer->at("wait"), options.wait);
 }
 
+// Returns nothing if the peer cannot tell. A peer whose list lacks the tokens is asked for each
+// alert, unless there are too many.
+std::optional<std::size_t> count_firing_alerts(const AdminsOptions& options) {
+  constexpr std::size_t kAlertsAskedMax = 1000;
+  auto client = AdminClient::open(options.admin);
+  if (!client) return std::nullopt;
+  const auto listed = client->ask("GET", "/api/v1/alerts");
+  if (!listed || !slack::child(*listed, "next").is_null()) return std::nullopt;
+  const json& alerts = slack::child(*listed, "alerts");
+  std::size_t count = 0;
+  for (const json& alert : alerts) {
+    std::string token = slack::string_at(alert, "token");
+    if (!alert.contains("token")) {
+      if (alerts.size() > kAlertsAskedMax) return std::nullopt;
+      const auto whole = client->ask("GET", "/api/v1/alerts/" + slack::string_at(alert, "id"));
+      if (!whole) return std::nullopt;
+      token = slack::string_at(*whole, "token");
+    }
+    if (slack::sender_of(token) == slack::sender_of(options.name)) ++count;
+  }
+  return count;
+}
+
 int revoke(const AdminsOptions& options) {
   int code = kFailed;
   const auto sent = send(options, "/admins/revoke", {{"name", options.name}}, code);
   if (!sent) return failed(sent.error(), code);
-  const auto answer = body_in(*sent, "the peer");
+  auto answer = body_in(*sent, "the peer");
   if (!answer) return failed(answer.error(), code);
+  const std::optional<std::size_t> firing = count_firing_alerts(options);
   if (options.json) {
+    (*answer)["firing_alerts"] = firing ? json(*firing) : json();
     std::cout << answer->dump() << "\n";
     return wait_outcome(answer->at("wait"), options.wait);
   }
   const bool again = answer->value("was", "") == "revoked";
   std::cout << options.name << (again ? " was already revoked" : " is revoked permanently")
             << ". An unreachable peer accepts the token until it reconnects.\n";
+  if (const std::size_t count = firing.value_or(0); count > 0) {
+    std::cout << "  It has " << count << (count == 1 ? " firing alert" : " firing alerts")
+              << ", which its monitor can resolve with a token named "
+              << slack::replacement_name(options.name) << ".\n";
+  }
   for (const json& name : answer->value("gave", json::array())) {
     std::cout << "  " << options.name << " granted a token to "
               << escape_control(name.get<std::string>())

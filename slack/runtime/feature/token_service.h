@@ -41,6 +41,14 @@ inline constexpr std::size_t kFormerSendersMax = 8;
   return versioned ? token.substr(0, suffix) : token;
 }
 
+// Returns NAME.v2 for NAME, NAME.v3 for NAME.v2, and so on.
+[[nodiscard]] inline std::string replacement_name(std::string_view token) {
+  const std::string_view sender = sender_of(token);
+  const std::string_view digits = sender == token ? "1" : token.substr(sender.size() + 2);
+  return std::string(sender) + ".v" +
+         std::to_string(crdt::parse_integer<std::uint64_t>(digits).value_or(1) + 1);
+}
+
 // Returns the service of the token, or else of the one that it has replaced, or "".
 [[nodiscard]] inline std::string token_service_in(const crdt::Document& grants,
                                                   std::string_view token) {

@@ -32,9 +32,27 @@ const ROLES = [
   ["operator", "Operator: may do everything"],
 ];
 
+const VERSION = /\.v(\d+)$/;
+
+/**
+ * Returns a sentence about the token's firing alerts, or "" if none is known.
+ * @param {string} name
+ */
+async function firingText(name) {
+  /** @type {{alerts: {token?: string | null}[]}} */
+  const { alerts } = await request("GET", "/alerts").catch(() => ({ alerts: [] }));
+  const sender = name.replace(VERSION, "");
+  const count = alerts.filter(({ token }) => token?.replace(VERSION, "") === sender).length;
+  if (count === 0) return "";
+  const next = `${sender}.v${Number(name.match(VERSION)?.[1] ?? 1) + 1}`;
+  const firing = count === 1 ? "1 firing alert" : `${count} firing alerts`;
+  return ` It has ${firing}, which its monitor can resolve with a token named ${next}.`;
+}
+
 /** @param {string} name */
 async function revoke(name) {
-  const text = "It stops working on every peer, and its name cannot be used again.";
+  const firing = await firingText(name);
+  const text = `It stops working on every peer, and its name cannot be used again.${firing}`;
   if (!(await ask({ title: `Revoke the token ${name}?`, text, yes: "Revoke" }))) return;
   try {
     const { gave } = await request("POST", "/tokens/revoke", { body: { name } });

@@ -59,5 +59,17 @@ TEST(ServiceSenders, OnlyOneKnownSenderCanBeContinued) {
   EXPECT_EQ(grant_continuing(team, "mon", offered).body["continues"], offered);
 }
 
+TEST(ServiceSenders, AUsedNameSuggestsTheNextOneOfTheSameSender) {
+  Shop team;
+  const auto refusal = [&](const char* name) {
+    return team.call("POST", "/tokens", {{"name", name}, {"role", "alerts"}}).reply.body;
+  };
+  team.write("POST", "/tokens/revoke", {{"name", "monitor"}});
+  EXPECT_THAT(refusal("monitor"), HasSubstr("such as monitor.v2"));
+  team.grant("monitor.v2", "alerts");
+  EXPECT_THAT(refusal("monitor"), HasSubstr("such as monitor.v3"));
+  EXPECT_THAT(refusal("monitor.v2"), HasSubstr("such as monitor.v3"));
+}
+
 }  // namespace
 }  // namespace tests::paging
