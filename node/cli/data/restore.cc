@@ -77,7 +77,10 @@ void print(const RestoreReport& report, const std::string& source, const std::st
   std::cout
       << "Keep peers that were removed after the backup switched off. If no other peer knows of\n"
          "a later removal or revocation, repeat it. The local operator.token and reader.token\n"
-         "are replaced; tokens from muster admins grant stay valid.\n";
+         "are replaced; tokens from muster admins grant stay valid.\n"
+         "Firing alerts may be stale: unless another peer knows better, they are as of the "
+         "backup.\n"
+         "Check them under Alerts in the console, and close those that have ended.\n";
 }
 
 crdt::Result<RestoreSource> open_restore_source(const RestoreOptions& options,
