@@ -113,6 +113,7 @@ Alert alert_of(const AlertEvent& event, std::string_view source) {
   if (label_value(alert.labels, "alertname").empty())
     set_label(alert.labels, "alertname", cut_label(event.title));
   if (!event.description.empty()) alert.annotations.emplace("description", event.description);
+  if (!event.note.empty()) alert.annotations.emplace("note", event.note);
   if (!event.url.empty()) alert.links.push_back({"Source", event.url});
   return alert;
 }

@@ -87,6 +87,7 @@ class DeliveryRequest {
     if (!sender) return sender.error();
     intake.token = *sender;
     if (is_group()) return receive_group(intake, payload_);
+    if (path_ == kOpsgeniePriorityPath) return receive_opsgenie_priority(intake, event_);
     return receive_event(intake, event_);
   }
 

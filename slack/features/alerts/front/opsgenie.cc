@@ -6,6 +6,8 @@
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/utf8.h"
+#include "slack/features/alerts/formats/pager_formats.h"
+#include "slack/features/alerts/store/events.h"
 
 namespace slack::alerts {
 namespace {
@@ -29,6 +31,8 @@ constexpr OpsgenieAction kOpsgenieActions[] = {
      &AlertEvent::title},
     {"/v2/alerts/{}/description", "Change an Opsgenie alert's description", EventAction::kAmend,
      "description", &AlertEvent::description},
+    {kOpsgeniePriorityPath, "Change an Opsgenie alert's priority", EventAction::kAmend, "priority",
+     &AlertEvent::severity},
 };
 
 }  // namespace
@@ -39,7 +43,7 @@ std::vector<Route> opsgenie_routes(std::size_t body_bytes_max) {
       {"GET", kOpsgenieRequestPath, Access::kAlerts, "Show the status of an Opsgenie request"}};
   for (const OpsgenieAction& one : kOpsgenieActions) {
     routes.push_back({"POST", one.path, Access::kAlerts, one.description, body_bytes_max});
-    if (one.key == "message" || one.key == "description")
+    if (one.key == "message" || one.key == "description" || one.key == "priority")
       routes.push_back({"PUT", one.path, Access::kAlerts, one.description, body_bytes_max});
   }
   return routes;
@@ -55,7 +59,28 @@ crdt::Result<AlertEvent> read_opsgenie_action(const RouteRequest& request) {
   const auto body = parse_event_body(request.body);
   if (!body) return body.error();
   event.*chosen.text = scalar_text(child(*body, chosen.key));
+  if (chosen.path == kOpsgeniePriorityPath && event.severity.empty())
+    return crdt::Error(R"($.priority: is missing; expected "P1" to "P5")");
   return event;
+}
+
+crdt::Result<Receipt> receive_opsgenie_priority(const Intake& intake, const AlertEvent& change) {
+  const auto record = load_record(intake.recording.context,
+                                  key_state_key(intake.recording.actor, intake.token, change.key));
+  if (!record) return record.error();
+  const std::optional<AlertDetails>& details = record->details;
+  if (!details || !record->firing()) return Receipt{IntakeAction::kUnmatched};
+  const Alert& alert = details->alert;
+  auto trigger =
+      read_opsgenie_alert({{"alias", change.key},
+                           {"message", alert.title.empty() ? change.key : alert.title},
+                           {"description", label_value(alert.annotations, "description")},
+                           {"priority", change.severity}});
+  if (!trigger) return trigger.error();
+  trigger->labels = alert.labels;
+  trigger->note = label_value(alert.annotations, "note");
+  if (!alert.links.empty()) trigger->url = alert.links.front().url;
+  return receive_event(intake, *trigger);
 }
 
 RouteResponse serve_opsgenie_request_status(const RouteRequest& request) {

@@ -5,17 +5,23 @@
 #include <vector>
 
 #include "slack/features/alerts/formats/event.h"
+#include "slack/features/alerts/show/placement.h"
 #include "slack/runtime/feature/route.h"
 
 namespace slack::alerts {
 
 inline constexpr std::string_view kOpsgenieCreatePath = "/v2/alerts";
+inline constexpr std::string_view kOpsgeniePriorityPath = "/v2/alerts/{}/priority";
 inline constexpr std::string_view kOpsgenieRequestPath = "/v2/alerts/requests/";
 
 [[nodiscard]] std::vector<Route> opsgenie_routes(std::size_t body_bytes_max);
 
 // REQUIRES one of those routes that has an alias.
 [[nodiscard]] crdt::Result<AlertEvent> read_opsgenie_action(const RouteRequest& request);
+
+// Reports the stored alert again with the severity of `change`, unless it has ended.
+[[nodiscard]] crdt::Result<Receipt> receive_opsgenie_priority(const Intake& intake,
+                                                              const AlertEvent& change);
 
 // Muster has processed a request when it answers it, and gives it the alert's alias as its id.
 [[nodiscard]] RouteResponse serve_opsgenie_request_status(const RouteRequest& request);

@@ -92,6 +92,8 @@ const std::map<std::string, std::string> kRouteRoles = {
     {"PUT /v2/alerts/{}/message", "ao"},
     {"POST /v2/alerts/{}/description", "ao"},
     {"PUT /v2/alerts/{}/description", "ao"},
+    {"POST /v2/alerts/{}/priority", "ao"},
+    {"PUT /v2/alerts/{}/priority", "ao"},
     {"GET /v2/alerts/requests/", "ao"},
     {"GET /v2/heartbeats/{}/ping", "ao"},
     {"POST /v2/heartbeats/{}/ping", "ao"},

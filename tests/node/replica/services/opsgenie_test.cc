@@ -1,0 +1,46 @@
+// Which of Opsgenie's alerts are urgent.
+#include "tests/node/replica/services/shop.h"
+
+namespace tests::paging {
+namespace {
+
+TEST(OpsgeniePriority, AnAlertWithoutOneEscalates) {
+  Shop team;
+  team.call("POST", "//v2/alerts", {{"message", "Disk"}}, {team.token});
+  team.wait(70s);
+  EXPECT_THAT(team.news(), ElementsAre("ntfy ann", "ntfy bob"));
+}
+
+TEST(OpsgeniePriority, ARisePagesAndKeepsTheRestOfTheAlert) {
+  Shop team;
+  const auto send = [&](const char* method, const std::string& path, const json& body) {
+    api::Answer answer = team.call(method, "//v2/alerts" + path, body, {team.token});
+    team.wait(3s);
+    return answer;
+  };
+  const json rise{{"priority", "P1"}};
+  EXPECT_EQ(send("PUT", "/disk/priority", rise).body["action"], "unmatched");
+  send("POST", "", json::parse(R"({"message": "Disk", "alias": "disk", "priority": "P3",
+      "description": "97%", "tags": ["team:db"], "source": "https://example.com/disk"})"));
+  send("POST", "/disk/notes", {{"note", "It grows."}});
+  const std::string path = "/alerts/" + team.listed("Disk").value("id", "");
+  json before = team.read(path);
+  EXPECT_EQ(before["urgent"], false);
+  static_cast<void>(team.news());
+
+  EXPECT_EQ(send("PUT", "/disk/priority", {{"level", "P1"}}).status, 400);
+  EXPECT_EQ(send("PUT", "/disk/priority?identifierType=alias", rise).status, 202);
+  EXPECT_THAT(team.news(), ElementsAre("ntfy ann"));
+  const json after = team.read(path);
+  EXPECT_EQ(after["urgent"], true);
+  before["labels"]["severity"] = "P1";
+  for (const char* key : {"title", "labels", "annotations", "links"})
+    EXPECT_EQ(after[key], before[key]);
+
+  send("POST", "/disk/close", json::object());
+  EXPECT_EQ(send("PUT", "/disk/priority", rise).body["action"], "unmatched");
+  EXPECT_THAT(team.attentions(), IsEmpty());
+}
+
+}  // namespace
+}  // namespace tests::paging
