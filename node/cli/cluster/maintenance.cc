@@ -19,6 +19,7 @@ constexpr std::string_view kMaintenancePath = "/api/v1/maintenance";
 struct MaintenanceOptions {
   AdminOptions admin;
   std::vector<std::string> labels;
+  std::vector<std::string> services;
   bool all = false;
   std::string duration;
   std::string start;
@@ -29,11 +30,12 @@ struct MaintenanceOptions {
 };
 
 crdt::Result<nlohmann::json> window_request(const MaintenanceOptions& options) {
-  if (options.labels.empty() && !options.all)
-    return crdt::Error("give labels such as env=staging, or --all");
+  if (options.labels.empty() && options.services.empty() && !options.all)
+    return crdt::Error("give labels such as env=staging, --service NAME, or --all");
   if (options.duration.empty() && options.end.empty())
     return crdt::Error("give the length, as in --for 2h, or --until TIME");
   nlohmann::json body{{"match", nlohmann::json::object()}};
+  if (!options.services.empty()) body["services"] = options.services;
   for (const std::string_view word : options.labels) {
     const std::size_t equals = word.find('=');
     if (equals == std::string_view::npos)
@@ -123,7 +125,12 @@ void add_maintenance(CLI::App& app, Action& action) {
   CLI::Option* labels =
       start->add_option("labels", starting->labels,
                         "NAME=VALUE, where * is any text; repeat a name for alternatives");
-  start->add_flag("--all", starting->all, "Hold the pages of all alerts")->excludes(labels);
+  CLI::Option* services = start
+                              ->add_option("--service", starting->services,
+                                           "Hold only this service's alerts; repeat it for several")
+                              ->allow_extra_args(false);
+  start->add_flag("--all", starting->all, "Hold the pages of all alerts")
+      ->excludes(labels, services);
   CLI::Option* duration = start->add_option("--for", starting->duration, "The length, such as 90m");
   start->add_option("--until", starting->end, "The end, such as 2026-03-29T04:00:00Z")
       ->excludes(duration);

@@ -84,6 +84,23 @@ LabelPatterns read_window_patterns(const ValueReader& match) {
   return all;
 }
 
+void read_window_scope(const ValueReader& root, Window& window) {
+  for (const ValueReader& item : optional_items(root["services"], kWindowServicesMax))
+    window.services.push_back(read_name(item));
+  if (root["match"].present() || window.services.empty())
+    window.match = read_window_patterns(root["match"]);
+}
+
+// The alert's service counts as a further value of its label "service".
+bool matches_window(const Window& window, const Labels& labels, const std::string& service) {
+  if (!window.services.empty() && std::ranges::count(window.services, service) == 0) return false;
+  if (service.empty() || !window.match.contains("service"))
+    return matches_labels(window.match, labels);
+  Labels with_service = labels;
+  insert_label(with_service, "service", service);
+  return matches_labels(window.match, with_service);
+}
+
 // Returns the occurrences that ended within the last day, up to the first that has not begun.
 std::vector<Window> occurrences_of(const DeclaredWindow& declared, const PeerView& peer) {
   const crdt::WallTime since = peer.now - std::chrono::days(1);
@@ -118,10 +135,7 @@ DeclaredWindow read_declared_window(const ValueReader& root) {
   root.expect_keys({"comment", "end", "hours", "match", "services", "start"});
   DeclaredWindow declared{{.by = PersonId::of_token("operator")}};
   Window& window = declared.window;
-  for (const ValueReader& item : optional_items(root["services"], kWindowServicesMax))
-    window.services.push_back(read_name(item));
-  if (root["match"].present() || window.services.empty())
-    window.match = read_window_patterns(root["match"]);
+  read_window_scope(root, window);
   if (root["comment"].present()) window.comment = root["comment"].text(0, kWindowCommentCharsMax);
   if (root["hours"].present() == (root["start"].present() || root["end"].present())) {
     root.fail(R"(expected either "start" and "end", or "hours" such as )"
@@ -152,9 +166,11 @@ std::vector<DeclaredWindow> declared_windows(users::SharedReader& reader) {
 }
 
 Window read_window(const ValueReader& body, crdt::WallTime now) {
-  body.expect_keys({"comment", "duration", "end", "match", "start"});
+  body.expect_keys({"comment", "duration", "end", "match", "services", "start"});
   Window window{{}, std::chrono::floor<std::chrono::seconds>(now)};
-  window.match = read_window_patterns(body["match"]);
+  if (body["services"].present() && body["services"].json().empty())
+    body["services"].fail("expected at least one service");
+  read_window_scope(body, window);
   if (body["comment"].present()) window.comment = body["comment"].text(0, kWindowCommentCharsMax);
   const crdt::WallTime start = body["start"].present() ? read_instant(body["start"]) : window.start;
   window.start = std::max(window.start, start);
@@ -206,8 +222,7 @@ const Window* Maintenance::covering(const Labels& labels, const std::string& ser
   const Window* found = nullptr;
   for (const Window& window : windows_) {
     if (!window.is_active(time) || ended.contains(window.id)) continue;
-    if (!window.services.empty() && std::ranges::count(window.services, service) == 0) continue;
-    if (!matches_labels(window.match, labels)) continue;
+    if (!matches_window(window, labels, service)) continue;
     if (found == nullptr || found->end < window.end) found = &window;
   }
   return found;

@@ -27,7 +27,8 @@ function openWindowForm(reload) {
   /** @param {{target: HTMLInputElement}} event */
   const oninput = (event) => (start = event.target.value);
   const exact = { required: true, autocapitalize: "off", spellcheck: "false" };
-  const lines = { ...exact, rows: 3, placeholder: "One on each line, such as host=db-*" };
+  const placeholder = "One on each line, such as service=shop or host=db-*";
+  const lines = { ...exact, rows: 3, placeholder };
   const fields = () => [
     h("p.muted", "Alerts still open incidents. Those that are firing at the end page then."),
     !all && field("Labels to match", h("textarea.input.mono", { ...labels.input, ...lines })),

@@ -32,6 +32,7 @@ nlohmann::json window_json(FeatureContext& context, const Window& window) {
           {"end", timestamp_text(window.end)},
           {"active", window.is_active(context.cluster_time())},
           {"match", window.match},
+          {"services", window.services},
           {"scope", scope_text(window)},
           {"comment", window.comment},
           {"by", {{"id", window.by}, {"name", name.empty() ? window.by : name}}}};
@@ -58,6 +59,15 @@ RouteResponse post_maintenance(const OnCallRequest& call) {
   std::optional<crdt::Error> error;
   Window window = read_window(ValueReader(*body, error, ""), call.context.cluster_time());
   if (error) return error_response(400, error->message);
+  for (const std::string& service : window.services) {
+    if (!call.setup.service(service))
+      return error_response(400, "services: there is no service " + quote_typed(service));
+  }
+  if (!window.services.empty() && !call.context.all_peers_support(kAlertRecordsVersion)) {
+    return error_response(422,
+                          "services: some peer may run a release without services, and would hold "
+                          "all alerts; match the label service=NAME instead");
+  }
   window.by = call.request.caller.actor();
   const std::string_view key = call.request.idempotency_key;
   window.id = to_string(key.empty() ? call.context.unique_id()

@@ -100,7 +100,8 @@ inline std::string broken_window_law(std::string_view bytes) {
   if (window.start < now || window.end <= window.start ||
       window.end - window.start > slack::oncall::kWindowLengthMax)
     return "a window is in the future, and short";
-  if (window.match.empty() != (body->at("match") == nlohmann::json::object()))
+  if (window.services.empty() &&
+      window.match.empty() != (body->at("match") == nlohmann::json::object()))
     return "only {} holds all alerts";
   if (!window.match.empty() && slack::matches_labels(window.match, {}))
     return "a window with a condition needs a label";

@@ -91,7 +91,8 @@ TEST(EventProperty, AnyMappingIsRefusedWithAPathOrWorks) {
 TEST(EventProperty, AnyHeartbeatOrWindowIsRefusedWithAPathOrIsWithinItsLimits) {
   const auto check = [] {
     return tests::broken_heartbeat_law(mutated_sample("heartbeat")) +
-           tests::broken_window_law(mutated_sample("window"));
+           tests::broken_window_law(
+               mutated_sample(*rc::gen::element("window", "window-of-services")));
   };
   EXPECT_EQ(first_broken_law(600, check), "");
 }
