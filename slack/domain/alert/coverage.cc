@@ -46,13 +46,39 @@ bool can_have(const Rule& rule, const Severity& severity, const Settings& settin
          });
 }
 
+std::string abridged_names(std::vector<std::string> names) {
+  constexpr std::size_t kNamedMax = 10;
+  if (const std::size_t count = names.size(); count > kNamedMax) {
+    names.resize(kNamedMax);
+    names.push_back("and " + std::to_string(count - kNamedMax) + " more");
+  }
+  return comma_list(names);
+}
+
+// Returns the labels of the alert that the heartbeat raises when it stops.
+Labels labels_of_heartbeat(const std::string& name, const nlohmann::json& heartbeat) {
+  Labels labels;
+  const auto set = [&](const std::string& label, const nlohmann::json& value) {
+    if (value.is_null()) return;
+    const std::string text = value.is_string() ? value.get<std::string>() : json_text(value);
+    if (!trim(text).empty()) set_label(labels, label, std::string(trim(text)));
+  };
+  set("alertname", "HeartbeatMissing");
+  set("severity", "error");
+  for (const auto& label : child(heartbeat, "labels").items()) set(label.key(), label.value());
+  set("severity", child(heartbeat, "severity"));
+  set("heartbeat", name);
+  set("integration", "heartbeat");
+  return labels;
+}
+
 // Whether alerts arrive without a service. Only those need a rule or a severity that pages.
 enum class OtherAlerts { kNone, kPossible, kExpected };
 
 class RouteReview {
  public:
   RouteReview(const AlertConfig& config, oncall::OnCallSetup& setup)
-      : config_(config), setup_(setup), settings_(config.settings) {}
+      : config_(config), setup_(setup), settings_(config.settings), with_one_rule_(config) {}
 
   Findings run(bool has_unrouted_alert) {
     const std::map<std::string, std::vector<std::string>> routes = routes_by_target();
@@ -60,8 +86,11 @@ class RouteReview {
     for (const auto& [name, service] : config_.services) review_service(name, service);
     review_trials();
     const OtherAlerts others = review_senders();
-    if (!routes.empty() || !setup_.names(oncall::kPolicyKeys).empty())
-      review_severities(has_unrouted_alert ? OtherAlerts::kExpected : others);
+    if (!routes.empty() || !setup_.names(oncall::kPolicyKeys).empty()) {
+      review_unrouted_heartbeats();
+      const bool is_unexplained = has_unrouted_alert && unrouted_heartbeats_.empty();
+      review_severities(is_unexplained ? OtherAlerts::kExpected : others);
+    }
     return std::move(findings_);
   }
 
@@ -105,17 +134,28 @@ class RouteReview {
   OtherAlerts review_senders() {
     const std::set<std::string> tokens = review_tokens();
     const std::vector<std::string> heartbeats = setup_.names(kHeartbeatKeys);
-    bool has_unbound_heartbeat = false;
     for (const std::string& name : heartbeats) {
       const auto value = parse_json(setup_.people().reader().value(kHeartbeatKeys, name));
       const std::string service = value ? to_lower(trim(string_at(*value, "service"))) : "";
-      has_unbound_heartbeat |= service.empty();
+      if (value && service.empty() &&
+          config_.route(labels_of_heartbeat(name, *value)).lacks_route())
+        unrouted_heartbeats_.push_back(escape_control(name));
       review_sender("heartbeat", name, service, "change");
     }
-    if (has_unbound_heartbeat || !may_only_beat(tokens, heartbeats)) return OtherAlerts::kExpected;
+    if (!may_only_beat(tokens, heartbeats)) return OtherAlerts::kExpected;
     if (tokens.empty() && !config_.services.empty()) return OtherAlerts::kNone;
     const bool has_only_rules = config_.services.empty() && !config_.rules.rules.empty();
     return has_only_rules ? OtherAlerts::kExpected : OtherAlerts::kPossible;
+  }
+
+  void review_unrouted_heartbeats() {
+    if (unrouted_heartbeats_.empty()) return;
+    findings_.push_back(
+        {"severity-pages-nobody",
+         "These heartbeats have no service, and no rule or severity pages for them: " +
+             abridged_names(unrouted_heartbeats_) + ". " + consequence(config_),
+         "Give each a service, under Settings > Heartbeats or with `muster apply`",
+         config_.safeguards.fallback.empty()});
   }
 
   // Whether each token sends a heartbeat, or can be meant for one that has no known sender yet.
@@ -188,17 +228,14 @@ class RouteReview {
   }
 
   void review_trials() {
-    constexpr std::size_t kNamedMax = 10;
     std::vector<std::string> names;
-    std::size_t count = 0;
     for (const auto& [name, service] : config_.services) {
-      if (service.is_trial && ++count <= kNamedMax) names.push_back(name);
+      if (service.is_trial) names.push_back(name);
     }
-    if (count == 0) return;
-    if (count > kNamedMax) names.push_back("and " + std::to_string(count - kNamedMax) + " more");
+    if (names.empty()) return;
     findings_.push_back(
         {"service-on-trial",
-         "These services are on trial, so their alerts page nobody: " + comma_list(names),
+         "These services are on trial, so their alerts page nobody: " + abridged_names(names),
          "Remove `trial` from each before you turn off its other pager", false});
   }
 
@@ -206,14 +243,14 @@ class RouteReview {
     if (others == OtherAlerts::kNone) return;
     std::vector<std::string> silent;
     for (const Severity& severity : settings_.severities) {
-      if (!can_page(severity)) silent.push_back(escape_control(severity.label));
+      if (!is_covered(severity)) silent.push_back(escape_control(severity.label));
     }
     const Severity& first = settings_.severities.front();
     const std::string label = escape_control(first.label);
     const bool has_fallback = !config_.safeguards.fallback.empty();
     const std::string remedy =
         "Give the severity " + label + " or a rule a `page`, or set safeguards.fallback";
-    if (!can_page(first)) {
+    if (!is_covered(first)) {
       const bool is_expected = others == OtherAlerts::kExpected;
       std::string message = "No rule or severity pages for alerts of " + comma_list(silent) +
                             ", so critical alerts " + (is_expected ? "do" : "would") + " not page";
@@ -223,9 +260,10 @@ class RouteReview {
           {"severity-pages-nobody", std::move(message), remedy, is_expected && !has_fallback});
       return;
     }
+    if (others == OtherAlerts::kExpected) review_lower_severities();
     const std::vector<Rule>& rules = config_.rules.rules;
     for (std::size_t i = 0; i < rules.size(); ++i) {
-      if (rules[i].ignore || !can_have(rules[i], first, settings_) || pages(rules[i], first) ||
+      if (!can_have(rules[i], first, settings_) || !route_by(rules[i], first).lacks_route() ||
           !hides_paging_rule(i, first)) {
         continue;
       }
@@ -236,13 +274,43 @@ class RouteReview {
     }
   }
 
-  [[nodiscard]] bool pages(const Rule& rule, const Severity& severity) const {
-    return !rule.service.empty() || !config_.policies_for(rule, &severity).empty();
+  void review_lower_severities() {
+    for (const Severity& severity : settings_.severities) {
+      if (!route_by({}, severity).lacks_route() || is_covered(severity)) continue;
+      findings_.push_back(
+          {"severity-pages-nobody",
+           "Alerts of " + escape_control(severity.label) +
+               " without a service are urgent, and no rule or severity pages for them. " +
+               consequence(config_),
+           "Give them a rule with `page`, `service` or `notify: false`", false});
+    }
   }
 
-  [[nodiscard]] bool can_page(const Severity& severity) const {
+  // Routes an alert that the rule takes. If a label selects the service, it names one that exists.
+  [[nodiscard]] Routing route_by(Rule rule, const Severity& severity) const {
+    Labels labels{{"severity", severity.name}};
+    if (!rule.service_label.empty() && !config_.services.empty())
+      labels.emplace(rule.service_label, config_.services.begin()->first);
+    rule.match = {};
+    with_one_rule_.rules.rules = {std::move(rule)};
+    return with_one_rule_.route(labels);
+  }
+
+  [[nodiscard]] bool pages(const Rule& rule, const Severity& severity) const {
+    const Routing routing = route_by(rule, severity);
+    return !routing.lacks_route() && (!routing.policies.empty() || !routing.service.empty());
+  }
+
+  // Whether some alerts of the severity page, or a rule silences all of them on purpose.
+  [[nodiscard]] bool is_covered(const Severity& severity) const {
+    const auto silences_all = [&](const Rule& rule) {
+      const std::size_t on_severity = severity_patterns(rule) == nullptr ? 0 : 1;
+      return rule.match.tests.empty() && rule.match.patterns.size() == on_severity &&
+             route_by({}, severity).lacks_route() && !route_by(rule, severity).lacks_route();
+    };
     return pages({}, severity) || std::ranges::any_of(config_.rules.rules, [&](const Rule& rule) {
-             return can_have(rule, severity, settings_) && pages(rule, severity);
+             return can_have(rule, severity, settings_) &&
+                    (pages(rule, severity) || silences_all(rule));
            });
   }
 
@@ -258,6 +326,8 @@ class RouteReview {
   const AlertConfig& config_;
   oncall::OnCallSetup& setup_;
   const Settings& settings_;
+  mutable AlertConfig with_one_rule_;  // For route_by(), which replaces its rules.
+  std::vector<std::string> unrouted_heartbeats_;
   Findings findings_;
 };
 
@@ -281,7 +351,7 @@ std::vector<std::string> review_alert(const AlertConfig& config, const Routing& 
   if (routing.on_trial)
     problems.push_back("The service " + routing.service + " is on trial, so nobody is paged");
   if (routing.lacks_route()) {
-    problems.push_back("It has the first severity, and no rule or severity pages for it. " +
+    problems.push_back("It is urgent, and no rule or severity pages for it. " +
                        consequence(config));
   }
   return problems;

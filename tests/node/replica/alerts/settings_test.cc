@@ -90,7 +90,7 @@ TEST(ApiAlertRules, ADryRunShowsTheRuleAndTheResultAndStoresNothing) {
       "status": "firing", "rule": 1, "ignore": false, "severity": "SEV1", "lead": "U1", "roles": {},
       "service": null, "urgent": true,
       "playbook": null, "page": null, "private": true, "workspace": "default", "problems":
-      ["It has the first severity, and no rule or severity pages for it. Nobody is paged"],
+      ["It is urgent, and no rule or severity pages for it. Nobody is paged"],
       "labels": {"alertname": "HighErrorRate", "instance": "vault-1", "team": "security"}})"));
   EXPECT_EQ(try_out(desk.alert("web-1", {{"env", "dev"}}))["action"], "ignored");
   EXPECT_EQ(try_out(desk.ended(alert))["action"], "unmatched");

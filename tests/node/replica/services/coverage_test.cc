@@ -41,10 +41,26 @@ TEST(MissingRoutes, AreAProblemOnceACriticalAlertHasPagedNobody) {
 
 TEST(MissingRoutes, AreAProblemForAHeartbeatWithoutItsService) {
   Shop team(kHeartbeatOfShop);
-  team.apply(json::parse(R"({"heartbeats": {"cron": {"every": "1d"}}})"));
-  EXPECT_THAT(team.warning("severity-pages-nobody"), HasSubstr("critical alerts do not page"));
+  team.apply(json::parse(R"({"heartbeats": {"cron": {"every": "1d", "severity": 1}}})"));
+  EXPECT_THAT(team.warning("severity-pages-nobody"), HasSubstr("for them: cron. Nobody is paged"));
   EXPECT_THAT(team.apply(json::parse(R"({"services": {"shop": null}})"))["warnings"].dump(),
               HasSubstr("The heartbeat backup is for the service shop, which does not exist"));
+}
+
+TEST(MissingRoutes, AreNoProblemForAHeartbeatThatARuleRoutesOrThatIsNotUrgent) {
+  Shop team(R"({"alerts": {"rules": [{"match": {"heartbeat": "cron", "team": "db",
+      "integration": "heartbeat", "alertname": "HeartbeatMissing"}, "service": "shop"}]},
+      "heartbeats": {"cron": {"every": "1d", "severity": "critical", "labels": {"team": "db"}},
+                     "report": {"every": "1d", "severity": "info"}}})");
+  EXPECT_EQ(team.warning("severity-pages-nobody"), "");
+  team.apply(json::parse(R"({"heartbeats": {"cron": {"every": "1d", "severity": "critical"}}})"));
+  EXPECT_THAT(team.warning("severity-pages-nobody"), HasSubstr("for them: cron."));
+}
+
+TEST(MissingRoutes, AreNoProblemIfALabelSelectsTheService) {
+  Shop team(R"({"alerts": {"rules": [{"service": {"label": "team"}}]}})");
+  team.grant("alertmanager", "alerts");
+  EXPECT_EQ(team.warning("severity-pages-nobody"), "");
 }
 
 }  // namespace
