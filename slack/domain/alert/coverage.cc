@@ -85,6 +85,7 @@ class RouteReview {
     for (const auto& [target, causes] : routes) review_target(target, causes);
     for (const auto& [name, service] : config_.services) review_service(name, service);
     review_trials();
+    review_quiet_pages();
     const OtherAlerts others = review_senders();
     if (!routes.empty() || !setup_.names(oncall::kPolicyKeys).empty()) {
       review_unrouted_heartbeats();
@@ -225,6 +226,37 @@ class RouteReview {
                              "Correct the service with `muster apply`", false});
       }
     }
+  }
+
+  // Whether the policy notifies people now, and all of their contacts are only for urgent pages.
+  [[nodiscard]] bool takes_only_urgent_pages(const std::string& name) const {
+    const oncall::Policy policy = setup_.policy_for(name).value_or(oncall::Policy());
+    bool has_contact = false;
+    for (const oncall::PolicyStep& step : policy.steps) {
+      for (const std::string& user : setup_.people_to_notify(step, setup_.peer().now)) {
+        if (!setup_.contacts_for_page(user, true).empty()) return false;
+        has_contact |= !setup_.contacts(user).empty();
+      }
+    }
+    return has_contact;
+  }
+
+  void review_quiet_pages() {
+    std::set<std::string> policies;
+    for (const auto& [name, service] : config_.services) {
+      for (const Severity& severity : settings_.severities) {
+        if (!config_.is_urgent(service, &severity)) policies.merge(service.policies());
+      }
+    }
+    std::erase_if(policies,
+                  [&](const std::string& name) { return !takes_only_urgent_pages(name); });
+    if (policies.empty()) return;
+    findings_.push_back({"no-quiet-contact",
+                         "Quiet alerts reach nobody through these policies, because their people's "
+                         "contacts take only urgent pages: " +
+                             abridged_names({policies.begin(), policies.end()}),
+                         "Add a contact such as e-mail, or set `urgent_only: false` on one",
+                         false});
   }
 
   void review_trials() {

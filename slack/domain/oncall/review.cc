@@ -43,6 +43,12 @@ std::uint64_t hash_of_offsets(const ZoneLookup& lookup, const std::string& zone,
   return crdt::hash64(offsets);
 }
 
+bool notifies_only_rooms(const PolicyStep& step) {
+  return step.schedules.empty() && step.teams.empty() &&
+         std::ranges::all_of(step.people,
+                             [](const std::string& id) { return PersonId(id).is_room(); });
+}
+
 class OnCallReview {
  public:
   explicit OnCallReview(OnCallSetup& setup) : setup_(setup), peer_(setup.peer()) {}
@@ -139,6 +145,10 @@ class OnCallReview {
   void review_policy(const std::string& name) {
     about_ = std::string(kPolicyKeys) + name;
     const Policy policy = setup_.policy(name).value_or(Policy());
+    if (!policy.steps.empty() && std::ranges::all_of(policy.steps, notifies_only_rooms)) {
+      add({"room-only-policy", "The policy " + name + " notifies only rooms, so it wakes nobody",
+           "Add a step with a person, a team or a schedule", false});
+    }
     for (const PolicyStep& step : policy.steps) {
       // A team can keep a member who has left.
       for (const std::string& user : step.people) {

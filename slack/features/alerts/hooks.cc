@@ -5,6 +5,7 @@
 #include <map>
 #include <nlohmann/json.hpp>
 
+#include "crdt/base/duration.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/comma_list.h"
@@ -133,16 +134,43 @@ void review_rules(const ApplyPreview& preview, std::vector<std::string>& warning
   }
 }
 
+// The time from an alert's first report until the policy's last step has gone unanswered.
+std::chrono::seconds policy_length(const oncall::Policy& policy) {
+  std::chrono::seconds length = policy.delay;
+  for (std::size_t i = 0; i < policy.total_steps(); ++i) length += policy.step(i).wait;
+  return length;
+}
+
+void review_close_after(const ApplyPreview& preview, const AlertConfig& config,
+                        oncall::OnCallSetup& setup, std::vector<std::string>& warnings) {
+  for (const auto& [name, service] : config.services) {
+    const std::chrono::seconds limit = service.close_after.value_or(std::chrono::seconds(0));
+    if (limit.count() == 0) continue;
+    for (const std::string& policy : service.policies()) {
+      if (!child(preview.file, "services").contains(name) &&
+          !child(preview.file, "policies").contains(policy))
+        continue;
+      const auto length = policy_length(setup.policy_for(policy).value_or(oncall::Policy()));
+      if (limit >= length) continue;
+      std::string& text = warnings.emplace_back("$.services." + name);
+      text += ".close_after: " + crdt::compact_duration(limit) + " is shorter than the policy ";
+      text += policy + ", which takes " + crdt::compact_duration(length);
+      text += ", so an alert that is reported once can close before everyone is paged";
+    }
+  }
+}
+
 // Any of several sections can break a route.
 void review_coverage(const ApplyPreview& preview, std::vector<std::string>& warnings) {
   const bool concerned = std::ranges::any_of(
-      std::array{"alerts", "people", "playbooks", "policies", "safeguards", "schedules", "services",
-                 "settings"},
+      std::array{"alerts", "heartbeats", "people", "playbooks", "policies", "safeguards",
+                 "schedules", "services", "settings"},
       [&](const char* section) { return member(preview.file, section) != nullptr; });
   if (preview.peer == nullptr || !concerned) return;
   oncall::OnCallSetup setup(preview);
-  for (const Finding& finding : review_routes(alert_config_of(preview), setup))
-    warnings.push_back(finding.message);
+  const AlertConfig config = alert_config_of(preview);
+  for (const Finding& finding : review_routes(config, setup)) warnings.push_back(finding.message);
+  review_close_after(preview, config, setup, warnings);
 }
 
 crdt::Result<void> admit_rules(const ApplyPreview& preview) {
