@@ -98,6 +98,8 @@ void print_setup_steps(const SetupOptions& options, const SetupPlan& plan, const
   }
   step() << "Open the console, which leads you to a first page. This link signs you in as an\n"
          << "     operator, once within a day:\n       " << commands.sign_in_url << "\n";
+  step() << "Choose a fallback there, under Settings > Safeguards. It is paged when nobody\n"
+         << "     answers an urgent alert.\n";
   const std::string key = options.peer.operator_dir + "/operator.key";
   const bool name_key = !options.peer.operator_dir.empty() && key != commands.default_key;
   step() << "To add a peer, run this here, then muster join on its machine:\n       " << sudo

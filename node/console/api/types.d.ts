@@ -387,6 +387,7 @@ export type Directory = {
   schedules: (Owned & Duty & { until: string | null; next: string | null })[];
   policies: Owned[];
   services: (Owned & { policy: string })[];
+  fallback: string | null;
   rooms: string[];
   channels: string[];
 };

@@ -92,6 +92,14 @@ class RouteReview {
       const bool is_unexplained = has_unrouted_alert && unrouted_heartbeats_.empty();
       review_severities(is_unexplained ? OtherAlerts::kExpected : others);
     }
+    if (!routes.empty() && config_.safeguards.fallback.empty()) {
+      findings_.push_back(
+          {"no-fallback",
+           "There is no fallback, so nobody else is paged when an urgent alert goes unanswered or "
+           "has no route",
+           "Choose one under Settings > Safeguards, or set safeguards.fallback with `muster apply`",
+           false});
+    }
     return std::move(findings_);
   }
 

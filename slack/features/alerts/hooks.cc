@@ -169,7 +169,10 @@ void review_coverage(const ApplyPreview& preview, std::vector<std::string>& warn
   if (preview.peer == nullptr || !concerned) return;
   oncall::OnCallSetup setup(preview);
   const AlertConfig config = alert_config_of(preview);
-  for (const Finding& finding : review_routes(config, setup)) warnings.push_back(finding.message);
+  for (const Finding& finding : review_routes(config, setup)) {
+    // That note is about no particular change, so only `doctor` and the console show it.
+    if (finding.code != "no-fallback") warnings.push_back(finding.message);
+  }
   review_close_after(preview, config, setup, warnings);
 }
 

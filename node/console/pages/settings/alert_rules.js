@@ -5,8 +5,8 @@ import { h } from "../../ui/dom.js";
 import { icon } from "../../ui/icons.js";
 import { labelLines, parseMatch } from "../../ui/label_lines.js";
 import { pickPerson } from "../../ui/picker.js";
-import { button, checkbox, field, select } from "../../ui/widgets.js";
-import { editableList, linesField, setKey, textField } from "./controls.js";
+import { button, checkbox } from "../../ui/widgets.js";
+import { editableList, linesField, menu, setKey, textField } from "./controls.js";
 
 /** @import { Resource } from "../../api/resource.js" */
 /** @import { Settings } from "../../api/types.js" */
@@ -30,20 +30,6 @@ function writeRule({ match = "", serviceLabel, ...rest }, index) {
   if (serviceLabel) rest.service = { label: serviceLabel };
   const tests = parseMatch(match, `rule ${index + 1}`);
   return Object.keys(tests).length > 0 ? { ...rest, match: tests } : rest;
-}
-
-/**
- * @param {string} label
- * @param {Value} rule
- * @param {string} key
- * @param {string[][]} options The stored value is offered too.
- */
-function menu(label, rule, key, options) {
-  const stored = `${rule[key] ?? ""}`;
-  const known = options.find((names) => names.includes(stored));
-  const choose = (/** @type {string} */ chosen) => setKey(rule, key, chosen);
-  const all = known ? options : [...options, [stored, stored]];
-  return field(label, select(all, known?.[0] ?? stored, choose));
 }
 
 /**

@@ -3,7 +3,7 @@
 import { ApiError } from "../../api/client.js";
 import { h } from "../../ui/dom.js";
 import { icon } from "../../ui/icons.js";
-import { button, field, iconButton } from "../../ui/widgets.js";
+import { button, field, iconButton, select } from "../../ui/widgets.js";
 
 /** @import { Child, Props } from "../../ui/dom.js" */
 /** @import { Value } from "./editor.js" */
@@ -43,6 +43,20 @@ export function textField(label, object, key, props = {}) {
 export function linesField(label, object, key, props) {
   const rows = Math.max(2, object[key]?.split("\n").length ?? 0);
   return textField(label, object, key, { rows, class: "mono", autocapitalize: "off", ...props });
+}
+
+/**
+ * @param {string} label
+ * @param {Value} object
+ * @param {string} key
+ * @param {string[][]} options The stored value is offered too.
+ */
+export function menu(label, object, key, options) {
+  const stored = `${object[key] ?? ""}`;
+  const known = options.find((names) => names.includes(stored));
+  const choose = (/** @type {string} */ chosen) => setKey(object, key, chosen);
+  const all = known ? options : [...options, [stored, stored]];
+  return field(label, select(all, known?.[0] ?? stored, choose));
 }
 
 /**

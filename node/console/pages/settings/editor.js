@@ -35,7 +35,7 @@ const states = new WeakMap();
  */
 export function inPlainWords(message) {
   const numbered = message
-    .replace(/^(\$\.)?(settings|alerts|playbooks|reviews|sources|heartbeats)\./i, "")
+    .replace(/^(\$\.)?(settings|alerts|playbooks|reviews|sources|heartbeats|safeguards)\./i, "")
     .replace(/^\S+(?=:)/, (path) => path.replaceAll(".", ", "))
     .replace(
       /(rules|tasks|severities)\[(\d+)\]/gi,

@@ -1,6 +1,7 @@
 // The settings that all peers share. Only operators see this.
 
 import { nameLookup } from "../../api/names.js";
+import { resourceAt } from "../../api/resource.js";
 import { h } from "../../ui/dom.js";
 import { pageHead, tabs } from "../../ui/widgets.js";
 import { loadSettings } from "../incident/labels.js";
@@ -8,11 +9,17 @@ import { alertRulesLayout } from "./alert_rules.js";
 import { rulesDryRun, sourceDryRun } from "./dry_run.js";
 import { SectionEditor } from "./editor.js";
 import { SEVERITIES, playbooksLayout, reviewsLayout } from "./layouts.js";
+import { safeguardsLayout } from "./safeguards.js";
 import { HEARTBEATS, SOURCES } from "./senders.js";
 import { tokensSection } from "./tokens.js";
 
 /** @import { Child } from "../../ui/dom.js" */
 /** @import { Layout } from "./editor.js" */
+
+const POLL_MS = 10_000;
+
+/** @param {AbortSignal} signal */
+const loadDirectory = (signal) => resourceAt(signal, "/directory").poll(POLL_MS);
 
 /**
  * @param {AbortSignal} signal
@@ -49,6 +56,11 @@ const TABS = [
   ["alerts", "Alert rules", alertsTab],
   ["sources", "Sources", sourcesTab],
   ["heartbeats", "Heartbeats", (signal) => editorOf(signal, HEARTBEATS)],
+  [
+    "safeguards",
+    "Safeguards",
+    (signal) => editorOf(signal, safeguardsLayout(loadDirectory(signal))),
+  ],
   ["reviews", "Reviews", (signal) => editorOf(signal, reviewsLayout(loadSettings(signal)))],
   ["tokens", "Tokens", tokensSection],
 ];

@@ -56,7 +56,7 @@ function peopleSteps({ people, channels }) {
  * @param {TestedService[]} statuses
  * @returns {Step[]}
  */
-function pagingSteps({ schedules, policies, services }, statuses) {
+function pagingSteps({ schedules, policies, services, fallback }, statuses) {
   const first = services[0] && `services/${services[0].name}`;
   /** @param {TestedService} status */
   const isAnswered = ({ test, alert }) =>
@@ -81,6 +81,12 @@ function pagingSteps({ schedules, policies, services }, statuses) {
       action: [`services/${NEW}`, "Add a service"],
     },
     {
+      title: "Choose a fallback",
+      done: Boolean(fallback),
+      text: "It is paged when nobody answers an urgent alert, or the alert has no route.",
+      action: session.isOperator ? ["/settings/safeguards", "Choose a fallback"] : undefined,
+    },
+    {
       title: "Send a test alert, and acknowledge it",
       done: statuses.some(isAnswered),
       text: "Use the link in the page that arrives.",
@@ -100,7 +106,8 @@ function pagingSteps({ schedules, policies, services }, statuses) {
  * @param {boolean} isNext
  */
 function stepView({ title, done, text, action }, isNext) {
-  const link = action && { href: `#/on-call/${action[0]}`, class: isNext && "primary" };
+  const base = action?.[0].startsWith("/") ? "#" : "#/on-call/";
+  const link = action && { href: base + action[0], class: isNext && "primary" };
   return h(
     "li.row",
     { "aria-label": `${title}: ${done ? "done" : "to do"}` },

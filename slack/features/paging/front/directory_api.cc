@@ -23,6 +23,7 @@ class DirectoryWriter {
                        {"schedules", owned(kScheduleKeys)},
                        {"policies", owned(kPolicyKeys)},
                        {"services", owned(kServiceKeys)},
+                       {"fallback", text_or_null(setup_.safeguards().fallback)},
                        {"rooms", setup_.names(kRoomKeys)},
                        {"channels", nlohmann::json::array()},
                        {"people", nlohmann::json::array()}};

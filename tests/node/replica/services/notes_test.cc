@@ -40,5 +40,15 @@ TEST(SetupNotes, ApplyWarnsWhenEitherSideMakesCloseAfterTooShort) {
               HasSubstr("which takes 15m"));
 }
 
+TEST(SetupNotes, DoctorAsksForAFallbackWithoutFailing) {
+  EXPECT_EQ(Pager(json{{"alerts", nullptr}}).doctor("no-fallback"), "");
+  Shop team;
+  EXPECT_THAT(team.doctor("no-fallback"), HasSubstr("safeguards.fallback"));
+  EXPECT_EQ(team.warning("no-fallback"), "");
+  team.apply({{"safeguards", {{"fallback", "managers"}}}});
+  EXPECT_EQ(team.doctor("no-fallback"), "");
+  EXPECT_EQ(team.read("/directory")["fallback"], "managers");
+}
+
 }  // namespace
 }  // namespace tests::paging
