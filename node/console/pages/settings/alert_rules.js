@@ -86,6 +86,10 @@ function ruleView(rule, settings, nameOf) {
     h(
       "div.row.choices-row",
       checkbox("Ignore these alerts", Boolean(rule.ignore), (on) => setKey(rule, "ignore", on)),
+      checkbox("Page nobody", rule.notify === false, (on) => {
+        if (on) rule.notify = false;
+        else delete rule.notify;
+      }),
       checkbox("Private channel", Boolean(rule.private), (on) => setKey(rule, "private", on)),
     ),
     kept && h("p.muted.small", `This rule also sets ${kept}, which saving keeps.`),
