@@ -191,6 +191,22 @@ test("Alertmanager pages with the snippet shown, and a phone answers", async () 
   await ann.sees("Ann Lee acknowledged the page");
 });
 
+test("a new heartbeat needs a service, and its command works", async () => {
+  await olga.go("/settings/heartbeats");
+  await olga.press("Add a heartbeat");
+  await olga.fill("Name", "backup");
+  await olga.fill("Every", "1d");
+  await olga.press("Save");
+  await olga.sees("choose the service to page");
+  await olga.role("combobox", "Service").selectOption({ index: 1 });
+  await olga.press("Create its token");
+  await olga.sees("Copy it now.");
+  await save(olga, "Heartbeats saved.");
+  const command = await olga.role("group", "Command for backup").innerText();
+  const [, authorization, url] = command.match(/(Bearer [^"]+)".*\s(http\S+)/s);
+  assert.equal((await fetch(url, { headers: { authorization } })).status, 200);
+});
+
 test("a shift is handed over", async () => {
   await ann.go("/on-call/me");
   await ann.sees("On call now", "Your shifts");

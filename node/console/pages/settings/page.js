@@ -10,7 +10,7 @@ import { rulesDryRun, sourceDryRun } from "./dry_run.js";
 import { SectionEditor } from "./editor.js";
 import { SEVERITIES, playbooksLayout, reviewsLayout } from "./layouts.js";
 import { safeguardsLayout } from "./safeguards.js";
-import { HEARTBEATS, SOURCES } from "./senders.js";
+import { SOURCES, heartbeatsLayout } from "./senders.js";
 import { tokensSection } from "./tokens.js";
 
 /** @import { Child } from "../../ui/dom.js" */
@@ -55,7 +55,11 @@ const TABS = [
   ],
   ["alerts", "Alert rules", alertsTab],
   ["sources", "Sources", sourcesTab],
-  ["heartbeats", "Heartbeats", (signal) => editorOf(signal, HEARTBEATS)],
+  [
+    "heartbeats",
+    "Heartbeats",
+    (signal) => editorOf(signal, heartbeatsLayout(loadDirectory(signal))),
+  ],
   [
     "safeguards",
     "Safeguards",

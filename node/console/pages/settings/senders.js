@@ -1,10 +1,14 @@
 // The forms for alert sources and heartbeats.
 
-import { ApiError, apiUrl } from "../../api/client.js";
+import { ApiError, apiUrl, asApiError, request } from "../../api/client.js";
 import { h } from "../../ui/dom.js";
 import { labelLines, labelObject } from "../../ui/label_lines.js";
-import { byName, editableList, linesField, textField } from "./controls.js";
+import { toast } from "../../ui/toasts.js";
+import { banner, button } from "../../ui/widgets.js";
+import { byName, editableList, linesField, menu, textField } from "./controls.js";
 
+/** @import { Resource } from "../../api/resource.js" */
+/** @import { Directory } from "../../api/types.js" */
 /** @import { Layout, Value } from "./editor.js" */
 
 const EXAMPLE_MAPPING = {
@@ -34,14 +38,12 @@ export function parseObject(text, subject) {
 }
 
 /**
- * Shows where a sender must send its requests.
+ * Returns where a sender must send its requests.
  * @param {string} path
- * @param {string} [name]
+ * @param {string} name
  */
-function addressView(path, name = "") {
-  const url = new URL(apiUrl(`${path}/`), location.href) + name.trim().toLowerCase();
-  return name && h("p.muted.small", "Its address is ", h("code.prose", url));
-}
+const addressOf = (path, name) =>
+  new URL(apiUrl(`${path}/`), location.href) + name.trim().toLowerCase();
 
 /** @param {Value} source */
 const sourceView = (source) =>
@@ -49,7 +51,8 @@ const sourceView = (source) =>
     "div.stack.tight",
     textField("Name", source, "name", { required: true }),
     linesField("Mapping", source, "mapping", { required: true }),
-    addressView("/alerts", source.name),
+    source.name &&
+      h("p.muted.small", "Its address is ", h("code.prose", addressOf("/alerts", source.name))),
   );
 
 /** @type {Layout<Value[]>} */
@@ -73,8 +76,38 @@ export const SOURCES = {
   ],
 };
 
-/** @param {Value} heartbeat */
-function heartbeatView(heartbeat) {
+/**
+ * @param {Value} heartbeat
+ * @param {Map<string, string>} tokens The new ones, by the heartbeat's address.
+ */
+function curlView({ name, service }, tokens) {
+  const url = addressOf("/alerts/heartbeats", name);
+  const token = tokens.get(url);
+  const onclick = () =>
+    request("POST", `/services/${service}/tokens`, { body: {} }).then(
+      (granted) => tokens.set(url, granted.token),
+      (error) => toast(asApiError(error).message, { failed: true }),
+    );
+  return [
+    h("p.muted.small", "Let the job run this after each success:"),
+    h(
+      "pre.snippet.mono",
+      { tabindex: 0, role: "group", "aria-label": `Command for ${name}` },
+      `curl -fsS --retry 5 -H "Authorization: Bearer ${token ?? "TOKEN"}" \\\n  ${url}`,
+    ),
+    token
+      ? banner("info", "lock", "Copy it now.", "The token is not shown again.")
+      : service && h("div", button("Create its token", { class: "compact", onclick })),
+  ];
+}
+
+/**
+ * @param {Value} heartbeat
+ * @param {Directory["services"]} services
+ * @param {Map<string, string>} tokens
+ */
+function heartbeatView(heartbeat, services, tokens) {
+  const none = ["", heartbeat.isNew && services[0] ? "Choose one" : "None: the rules decide"];
   const kept = ["description", "url"].filter((key) => heartbeat[key]).join(" and ");
   return h(
     "div.stack.tight",
@@ -85,30 +118,51 @@ function heartbeatView(heartbeat) {
       textField("Grace", heartbeat, "grace", { placeholder: "Automatic" }),
       textField("Severity", heartbeat, "severity", { placeholder: "error" }),
     ),
+    menu("Service", heartbeat, "service", [none, ...services.map(({ name }) => [name, name])]),
     textField("Title of the alert", heartbeat, "title", { placeholder: "Optional" }),
     linesField("Labels", heartbeat, "labels", { placeholder: "Optional, as NAME=VALUE" }),
-    addressView("/alerts/heartbeats", heartbeat.name),
+    heartbeat.name && curlView(heartbeat, tokens),
     kept && h("p.muted.small", `This heartbeat also sets ${kept}, which saving keeps.`),
   );
 }
 
-/** @type {Layout<Value[]>} */
-export const HEARTBEATS = {
-  section: "heartbeats",
-  title: "Heartbeats",
-  read: (stored) =>
-    Object.entries(stored).map(([name, one]) => ({ ...one, name, labels: labelLines(one.labels) })),
-  write: (heartbeats) =>
-    byName("heartbeats", heartbeats, ({ labels, ...rest }, name) =>
-      labels ? { ...rest, labels: labelObject(labels, name) } : rest,
-    ),
-  view: (heartbeats) => [
-    h(
-      "p.muted",
-      "Muster raises an alert when requests to a heartbeat's address stop. To page for it, match ",
-      h("code", "integration=heartbeat"),
-      " in an alert rule that names a service.",
-    ),
-    editableList("heartbeat", heartbeats, heartbeatView, { ordered: false }),
-  ],
-};
+/** @param {[string, Value]} entry */
+const readHeartbeat = ([name, one]) => ({ ...one, name, labels: labelLines(one.labels) });
+
+/**
+ * @param {Value} heartbeat
+ * @param {string} name
+ * @param {Directory | null} directory
+ */
+function writeHeartbeat({ labels, isNew, ...rest }, name, directory) {
+  if (isNew && !rest.service && directory?.services.length !== 0) {
+    throw new ApiError(400, `${name}: choose the service to page`);
+  }
+  return labels ? { ...rest, labels: labelObject(labels, name) } : rest;
+}
+
+/**
+ * A new heartbeat needs a service, unless the cluster has none.
+ * @param {Resource<Directory>} directory
+ * @returns {Layout<Value[]>}
+ */
+export function heartbeatsLayout(directory) {
+  const tokens = new Map();
+  return {
+    section: "heartbeats",
+    title: "Heartbeats",
+    read: (stored) => Object.entries(stored).map(readHeartbeat),
+    write: (heartbeats) =>
+      byName("heartbeats", heartbeats, (one, name) => writeHeartbeat(one, name, directory.data)),
+    view(heartbeats) {
+      const services = directory.data?.services ?? [];
+      return [
+        h("p.muted", "When requests to a heartbeat's address stop, Muster alerts its service."),
+        editableList("heartbeat", heartbeats, (one) => heartbeatView(one, services, tokens), {
+          ordered: false,
+          blank: { isNew: true },
+        }),
+      ];
+    },
+  };
+}
