@@ -1,13 +1,14 @@
 #include "simulation/cli/long_runs.h"
 
 #include <algorithm>
-#include <ctime>
+#include <chrono>
 #include <deque>
 #include <iomanip>
 #include <iostream>
 #include <map>
 #include <nlohmann/json.hpp>
 
+#include "simulation/cli/worker.h"
 #include "simulation/cli/worker_process.h"
 #include "simulation/long_run/shrink.h"
 #include "simulation/long_run/story/calendar.h"
@@ -181,7 +182,7 @@ crdt::Result<bool> run_long(const Arguments& arguments, const std::string& progr
 }
 
 std::string answer_long_request(const nlohmann::json& request) {
-  const std::clock_t before = std::clock();
+  const Duration before = cpu_used();
   const auto enabled = inject(slack::string_at(request, "planted"));
   const auto outcome =
       enabled ? run_long_seed(request.at("seed"), request.at("days")) : enabled.error();
@@ -194,7 +195,7 @@ std::string answer_long_request(const nlohmann::json& request) {
                            {"firings", outcome->firings},
                            {"messages", outcome->messages},
                            {"commands", outcome->commands},
-                           {"cpu", static_cast<double>(std::clock() - before) / CLOCKS_PER_SEC}});
+                           {"cpu", std::chrono::duration<double>(cpu_used() - before).count()}});
 }
 
 }  // namespace simulation

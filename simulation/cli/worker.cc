@@ -23,15 +23,6 @@ namespace {
 
 using nlohmann::json;
 
-Duration cpu_used() {
-  rusage usage{};
-  getrusage(RUSAGE_SELF, &usage);
-  const auto micros = [](const timeval& time) {
-    return std::chrono::seconds(time.tv_sec) + Duration(time.tv_usec);
-  };
-  return micros(usage.ru_utime) + micros(usage.ru_stime);
-}
-
 crdt::Result<WorkerRequest> parse_request(const json& in) {
   if (!in.is_object()) return crdt::Error("not a request");
   auto options = parse_options(in.value("options", ""));
@@ -85,6 +76,15 @@ std::string answer(const WorkerRequest& request, std::string_view commit) {
 }
 
 }  // namespace
+
+Duration cpu_used() {
+  rusage usage{};
+  getrusage(RUSAGE_SELF, &usage);
+  const auto micros = [](const timeval& time) {
+    return std::chrono::seconds(time.tv_sec) + Duration(time.tv_usec);
+  };
+  return micros(usage.ru_utime) + micros(usage.ru_stime);
+}
 
 crdt::Result<Plan> WorkerRequest::make_plan() const {
   if (!plan.empty()) return parse_plan(plan);

@@ -40,6 +40,9 @@ struct WorkerRequest {
 
 [[nodiscard]] std::string to_json(const WorkerRequest& request);
 
+// Returns this process's user and system time.
+[[nodiscard]] Duration cpu_used();
+
 // Answers requests until the input ends. `commit` is this program's. Returns the exit code.
 int serve_requests(std::istream& in, std::ostream& out, std::string_view commit);
 

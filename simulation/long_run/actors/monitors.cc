@@ -113,9 +113,7 @@ std::string Monitors::act(const Event& event) {
   }
   const bool is_new = ledger_.broken.insert(event.what).second;
   // In Alertmanager, another severity makes another alert.
-  if (!is_new &&
-      (event.with == state.severity || sender.format <= Format::kAlertmanagerToPagerDuty))
-    return "";
+  if (!is_new && (event.with == state.severity || has_groups(sender.format))) return "";
   if (is_new) state.since = now;
   state.severity = sender.format == Format::kUptimeKuma ? "error" : event.with;
   state.owes_resolution = false;

@@ -14,8 +14,8 @@ std::vector<ListedAlert> list_alerts(Peer& peer, const std::string& state) {
   const nlohmann::json body = peer.call("GET", "/api/v1/alerts?state=" + state).body();
   for (const nlohmann::json& one : slack::child(body, "alerts")) {
     const nlohmann::json& silence = slack::child(one, "silence");
-    alerts.push_back({string_at(one, "id"), string_at(one, "title"), string_at(one, "state"),
-                      string_at(one, "attention"), string_at(slack::child(silence, "by"), "id"),
+    alerts.push_back({string_at(one, "id"), string_at(one, "title"), string_at(one, "attention"),
+                      string_at(slack::child(silence, "by"), "id"),
                       parse_instant(string_at(silence, "until")), string_at(one, "incident"),
                       slack::true_at(one, "urgent"), string_at(silence, "reason")});
   }

@@ -13,7 +13,6 @@ namespace simulation::long_run {
 struct ListedAlert {
   std::string id;
   std::string title;
-  std::string state;
   std::string attention;
   std::string by;  // An id.
   std::optional<Time> until;

@@ -67,13 +67,13 @@ class StoryDrawer {
   }
 
   void add_problems(const std::string& name, const Sender& sender) {
-    const bool has_groups = sender.format <= Format::kAlertmanagerToPagerDuty;
+    const bool is_grouped = has_groups(sender.format);
     Problem problem{name, ""};
     std::string severity;
     for (std::size_t i = 0; i < kProblemsPerSender; ++i) {
       const std::string number = std::to_string(100 + story_.problems.size());
-      if (!has_groups || i % kProblemsPerGroup == 0) {
-        problem = {name, (has_groups ? "Group" : "Fault") + number, some_labels()};
+      if (!is_grouped || i % kProblemsPerGroup == 0) {
+        problem = {name, (is_grouped ? "Group" : "Fault") + number, some_labels()};
         severity = severity_for(sender.format);
       }
       if (sender.format == Format::kAlertmanager) severity = severity_for(sender.format);
@@ -99,7 +99,7 @@ class StoryDrawer {
                                              Format::kAlertmanagerToPagerDuty, Format::kGeneric,
                                              Format::kGeneric, Format::kPagerDuty,
                                              Format::kOpsgenie, Format::kUptimeKuma})};
-      const bool repeats = sender.format <= Format::kAlertmanagerToPagerDuty ||
+      const bool repeats = has_groups(sender.format) ||
                            (sender.format != Format::kUptimeKuma && random_.chance(1, 2));
       if (repeats) sender.repeat = random_.pick(std::vector<Duration>{15min, 1h, 4h});
       if (random_.chance(2, 3))
@@ -130,10 +130,11 @@ class StoryDrawer {
     const Time end = at + (format == Format::kHeartbeat || random_.chance(1, 10) ? span(12h, 72h)
                                                                                  : span(3min, 3h));
     add({at, Verb::kBreak, "", problem, severities_[problem]});
-    const bool has_key = format > Format::kAlertmanagerToPagerDuty && format < Format::kUptimeKuma;
+    const bool has_key =
+        format == Format::kGeneric || format == Format::kPagerDuty || format == Format::kOpsgenie;
     for (std::uint64_t left = has_key && random_.chance(1, 5) ? 2 : 0; left > 0; --left)
       add({span(at + 1s, end - 1s), Verb::kBreak, "", problem, severity_for(format)});
-    if (format <= Format::kAlertmanagerToPagerDuty && random_.chance(1, 12))
+    if (has_groups(format) && random_.chance(1, 12))
       add({span(at + 1s, end - 1s), Verb::kSilence, "", problem, "", "", span(2h, 48h)});
     add({end, Verb::kRecover, "", problem, "", random_.chance(1, 20) ? "lost" : ""});
     return end;

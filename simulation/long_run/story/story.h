@@ -28,6 +28,11 @@ enum class Format {
   kHeartbeat,
 };
 
+// Whether one delivery reports several problems, as Alertmanager's do.
+[[nodiscard]] inline bool has_groups(Format format) {
+  return format == Format::kAlertmanager || format == Format::kAlertmanagerToPagerDuty;
+}
+
 struct Sender {
   Format format = Format::kGeneric;
   Duration repeat{0};     // Between two reports of a failure, or two beats. Zero for one report.
