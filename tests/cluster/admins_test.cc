@@ -68,6 +68,23 @@ TEST_F(Admins, ATokenWorksOnEveryPeerUntilItIsRevoked) {
   EXPECT_THAT(admins(2, {"list", "--json"}), HasSubstr("\"state\":\"revoked\""));
 }
 
+TEST_F(Admins, RevokeCountsTheFiringAlertsThatAnotherTokenCanContinue) {
+  const auto send = [&](const std::string& granted, const json& event) {
+    const node::cli::AdminOptions options{
+        "", "", node::cli::loopback_address(cluster.peers().admin_port(1)),
+        json::parse(granted).value("token", "")};
+    auto client = node::cli::AdminClient::open(options);
+    return client.value().ask("POST", "/api/v1/alerts/generic", event).value().value("action", "");
+  };
+  send(admins(1, {"grant", "mon", "--role", "alerts", "--json"}), {{"title", "Disk"}});
+  EXPECT_THAT(admins(1, {"revoke", "mon"}),
+              AllOf(HasSubstr("1 firing alert"), HasSubstr("mon.v2")));
+  EXPECT_EQ(send(admins(1, {"grant", "icinga", "--continues", "mon", "--json"}),
+                 {{"title", "Disk"}, {"status", "resolved"}}),
+            "updated");
+  EXPECT_EQ(json::parse(admins(1, {"revoke", "mon", "--json"}))["firing_alerts"], 0);
+}
+
 TEST_F(Admins, ARefusedGrantLeavesNoTokenAndATokenCanBePrintedAsJson) {
   const json made =
       json::parse(admins(1, {"grant", "bob", "--role", "operator", "--to", "-", "--json"}));
