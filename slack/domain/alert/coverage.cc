@@ -28,6 +28,11 @@ std::string consequence(const AlertConfig& config) {
   return fallback.empty() ? "Nobody is paged" : "The fallback " + fallback + " is paged instead";
 }
 
+// Whether the alert should page, and only the fallback could take it.
+bool is_unrouted(const AlertConfig& config, const Routing& routing) {
+  return routing.lacks_route() || (routing.policies.empty() && config.pages(routing));
+}
+
 // Returns the severity condition of a rule, or nullptr.
 const std::vector<std::string>* severity_patterns(const Rule& rule) {
   const auto found = std::ranges::find_if(rule.match.patterns, [](const auto& condition) {
@@ -78,7 +83,9 @@ enum class OtherAlerts { kNone, kPossible, kExpected };
 class RouteReview {
  public:
   RouteReview(const AlertConfig& config, oncall::OnCallSetup& setup)
-      : config_(config), setup_(setup), settings_(config.settings), with_one_rule_(config) {}
+      : config_(config), setup_(setup), settings_(config.settings), probe_(config) {
+    probe_.safeguards.fallback = "any";
+  }
 
   Findings run(bool has_unrouted_alert) {
     const std::map<std::string, std::vector<std::string>> routes = routes_by_target();
@@ -143,11 +150,12 @@ class RouteReview {
   OtherAlerts review_senders() {
     const std::set<std::string> tokens = review_tokens();
     const std::vector<std::string> heartbeats = setup_.names(kHeartbeatKeys);
+    probe_.rules = config_.rules;
     for (const std::string& name : heartbeats) {
       const auto value = parse_json(setup_.people().reader().value(kHeartbeatKeys, name));
       const std::string service = value ? to_lower(trim(string_at(*value, "service"))) : "";
       if (value && service.empty() &&
-          config_.route(labels_of_heartbeat(name, *value)).lacks_route())
+          is_unrouted(probe_, probe_.route(labels_of_heartbeat(name, *value))))
         unrouted_heartbeats_.push_back(escape_control(name));
       review_sender("heartbeat", name, service, "change");
     }
@@ -303,8 +311,8 @@ class RouteReview {
     if (others == OtherAlerts::kExpected) review_lower_severities();
     const std::vector<Rule>& rules = config_.rules.rules;
     for (std::size_t i = 0; i < rules.size(); ++i) {
-      if (!can_have(rules[i], first, settings_) || !route_by(rules[i], first).lacks_route() ||
-          !hides_paging_rule(i, first)) {
+      if (!can_have(rules[i], first, settings_) ||
+          !is_unrouted(probe_, route_by(rules[i], first)) || !hides_paging_rule(i, first)) {
         continue;
       }
       findings_.push_back({"rule-pages-nobody",
@@ -316,7 +324,7 @@ class RouteReview {
 
   void review_lower_severities() {
     for (const Severity& severity : settings_.severities) {
-      if (!route_by({}, severity).lacks_route() || is_covered(severity)) continue;
+      if (!is_unrouted(probe_, route_by({}, severity)) || is_covered(severity)) continue;
       findings_.push_back(
           {"severity-pages-nobody",
            "Alerts of " + escape_control(severity.label) +
@@ -332,13 +340,13 @@ class RouteReview {
     if (!rule.service_label.empty() && !config_.services.empty())
       labels.emplace(rule.service_label, config_.services.begin()->first);
     rule.match = {};
-    with_one_rule_.rules.rules = {std::move(rule)};
-    return with_one_rule_.route(labels);
+    probe_.rules.rules = {std::move(rule)};
+    return probe_.route(labels);
   }
 
   [[nodiscard]] bool pages(const Rule& rule, const Severity& severity) const {
     const Routing routing = route_by(rule, severity);
-    return !routing.lacks_route() && (!routing.policies.empty() || !routing.service.empty());
+    return !is_unrouted(probe_, routing) && (!routing.policies.empty() || !routing.service.empty());
   }
 
   // Whether some alerts of the severity page, or a rule silences all of them on purpose.
@@ -346,7 +354,8 @@ class RouteReview {
     const auto silences_all = [&](const Rule& rule) {
       const std::size_t on_severity = severity_patterns(rule) == nullptr ? 0 : 1;
       return rule.match.tests.empty() && rule.match.patterns.size() == on_severity &&
-             route_by({}, severity).lacks_route() && !route_by(rule, severity).lacks_route();
+             is_unrouted(probe_, route_by({}, severity)) &&
+             !is_unrouted(probe_, route_by(rule, severity));
     };
     return pages({}, severity) || std::ranges::any_of(config_.rules.rules, [&](const Rule& rule) {
              return can_have(rule, severity, settings_) &&
@@ -366,7 +375,9 @@ class RouteReview {
   const AlertConfig& config_;
   oncall::OnCallSetup& setup_;
   const Settings& settings_;
-  mutable AlertConfig with_one_rule_;  // For route_by(), which replaces its rules.
+  // A copy whose rules each use sets. It has a fallback, so that it shows a missing route even in a
+  // cluster that pages for no alert yet.
+  mutable AlertConfig probe_;
   std::vector<std::string> unrouted_heartbeats_;
   Findings findings_;
 };
@@ -390,7 +401,7 @@ std::vector<std::string> review_alert(const AlertConfig& config, const Routing& 
   }
   if (routing.on_trial)
     problems.push_back("The service " + routing.service + " is on trial, so nobody is paged");
-  if (routing.lacks_route()) {
+  if (is_unrouted(config, routing)) {
     problems.push_back("It is urgent, and no rule or severity pages for it. " +
                        consequence(config));
   }
