@@ -2021,6 +2021,7 @@ components:
       type: object
       required: [people, teams, schedules, policies, services, rooms, channels]
       properties:
+        fallback: {type: [string, 'null'], description: The value of `safeguards.fallback`.}
         people:
           description: Everyone whom `people`, a team, a schedule or a policy names.
           type: array
@@ -2349,10 +2350,12 @@ components:
               content: {type: string}
         next: {type: [string, 'null']}
     NewMaintenanceWindow:
-      description: It needs either `duration` or `end`, and lasts at most seven days.
+      description: >-
+        It needs `match`, `services` or both, and either `duration` or `end`. It lasts at most
+        seven days.
       type: object
-      required: [match]
       properties:
+        services: {type: array, minItems: 1, maxItems: 200, items: {type: string}}
         match:
           description: A pattern or a list of alternatives for each label. Empty for all alerts.
           type: object
@@ -2370,7 +2373,8 @@ components:
         end: {type: string, format: date-time}
         active: {type: boolean}
         match: {type: object, additionalProperties: {type: array, items: {type: string}}}
-        scope: {type: string, description: '`match` in words.'}
+        services: {type: array, items: {type: string}, description: Empty for any.}
+        scope: {type: string, description: '`match` and `services` in words.'}
         comment: {type: string}
         by: {$ref: '#/components/schemas/Person'}
     MaintenanceWindows:
@@ -2473,6 +2477,7 @@ components:
       properties:
         id: {type: string}
         title: {type: string}
+        token: {type: [string, 'null'], description: The sender's name.}
         state:
           description: '`resolved` by its sender, or `closed` by a person or after a silence.'
           enum: [firing, resolved, closed]
@@ -2531,7 +2536,6 @@ components:
         reported_at: {type: string, format: date-time}
         resolved_at: {type: [string, 'null'], format: date-time}
         source: {type: string, description: This and the following are not in lists.}
-        token: {type: [string, 'null']}
         labels: {type: object, additionalProperties: {type: string}}
         annotations: {type: object, additionalProperties: {type: string}}
         links:
@@ -2680,6 +2684,9 @@ components:
         name: {type: string, maxLength: 64}
         role: {$ref: '#/components/schemas/TokenRole'}
         service: {type: string, description: It owns the token's alerts. Only for `alerts`.}
+        continues:
+          description: A token or `key:SERVICE`, whose firing alerts it takes over. Only for `alerts`.
+          type: string
         routing_key:
           description: Creates a key of 32 characters for PagerDuty's senders. Only for `alerts`.
           type: boolean

@@ -128,6 +128,20 @@ TEST_P(UpgradeServices, AnswersHoldEscalationsGoOnAndTheStatusPageStays) {
   EXPECT_TRUE(poll_until([&] { return pages_about_answered() > pages_before; }));
 }
 
+TEST_P(UpgradeServices, AnOpsgenieAlertWithoutAPriorityStaysQuietUntilItsNextFiring) {
+  const auto report = [&](const char* title) {
+    cluster.admin_client(0)
+        .ask("POST", "/v2/alerts",
+             {{"message", title}, {"alias", title}, {"details", {{"team", "shop"}}}})
+        .value();
+    return alert(title)["urgent"];
+  };
+  EXPECT_EQ(report("old"), false);
+  for (const std::size_t peer : Deployment::kPeers) upgrade(peer);
+  EXPECT_EQ(report("old"), false);
+  EXPECT_EQ(report("new"), true);
+}
+
 TEST_P(UpgradeServices, ABackupKeepsAnswersClosuresAndTheNextStep) {
   answer_three_alerts();
   fire("escalating");

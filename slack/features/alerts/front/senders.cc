@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "slack/features/alerts/store/events.h"
+#include "slack/features/alerts/store/groups.h"
 
 namespace slack::alerts {
 namespace {
@@ -51,12 +52,8 @@ crdt::Result<std::string> sender_for(const Intake& intake, const Payload& payloa
   return choose_sender(intake, [&](const std::string& sender) {
     std::vector<std::string> keys;
     keys.reserve(payload.alerts.size());
-    for (const Alert& alert : payload.alerts) {
-      const auto hash =
-          crdt::request_id_of({intake.recording.actor, sender_of(sender), payload.group_key,
-                               std::to_string(alert.id.fingerprint)});
-      keys.push_back(std::string(kGroupedRecordPrefix) + to_string(hash));
-    }
+    for (const Alert& alert : payload.alerts)
+      keys.push_back(grouped_record_key(intake.recording.actor, sender, payload, alert));
     return keys;
   });
 }

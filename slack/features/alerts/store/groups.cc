@@ -11,12 +11,6 @@
 namespace slack::alerts {
 namespace {
 
-std::string grouped_record_key(const Intake& intake, const Payload& payload, const Alert& alert) {
-  return std::string(kGroupedRecordPrefix) +
-         to_string(crdt::request_id_of({intake.recording.actor, sender_of(intake.token),
-                                        payload.group_key, std::to_string(alert.id.fingerprint)}));
-}
-
 // Returns the listing that a report with the sender's `start` repeats, or nullptr.
 const Listing* repeated_listing(const AlertRecord& record, crdt::WallTime start) {
   const Listing* found = nullptr;
@@ -78,7 +72,7 @@ std::vector<AlertRecord> omitted_alerts(const Intake& intake, const Payload& pay
     return {};
   std::set<std::string> listed;
   for (const Alert& alert : payload.alerts)
-    listed.insert(grouped_record_key(intake, payload, alert));
+    listed.insert(grouped_record_key(intake.recording.actor, intake.token, payload, alert));
   const AlertIndex index(context);
   std::vector<AlertRecord> omitted;
   for (const std::string& key : index.keys_in_group(source)) {
@@ -120,14 +114,22 @@ bool store_omissions(const Intake& intake, Payload& payload, ReportFacts& facts)
 bool has_news(const Intake& intake, const Payload& payload) {
   return payload.alerts.size() > 1 && std::ranges::any_of(payload.alerts, [&](const Alert& alert) {
            if (alert.end) return true;
-           const auto record =
-               load_record(intake.recording.context, grouped_record_key(intake, payload, alert));
+           const auto record = load_record(
+               intake.recording.context,
+               grouped_record_key(intake.recording.actor, intake.token, payload, alert));
            return !record || record->omission ||
                   (!record->firing() && !intake.config.rules.rule_for(alert.labels).ignore);
          });
 }
 
 }  // namespace
+
+std::string grouped_record_key(std::string_view actor, std::string_view token,
+                               const Payload& payload, const Alert& alert) {
+  return std::string(kGroupedRecordPrefix) +
+         to_string(crdt::request_id_of(
+             {actor, sender_of(token), payload.group_key, std::to_string(alert.id.fingerprint)}));
+}
 
 crdt::Result<Receipt> receive_group(const Intake& intake, Payload payload) {
   FeatureContext& context = intake.recording.context;
@@ -142,7 +144,8 @@ crdt::Result<Receipt> receive_group(const Intake& intake, Payload payload) {
   std::stable_partition(payload.alerts.begin(), payload.alerts.end(),
                         [](const Alert& one) { return one.end.has_value(); });
   for (Alert& alert : std::exchange(payload.alerts, {})) {
-    auto record = load_record(context, grouped_record_key(intake, payload, alert));
+    auto record = load_record(
+        context, grouped_record_key(intake.recording.actor, intake.token, payload, alert));
     if (!record) return record.error();
     if (!intake.admits(*record, alert.labels, alert.end.has_value())) continue;
     Alert shown = alert;

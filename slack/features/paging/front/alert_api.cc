@@ -253,6 +253,7 @@ class AlertLister {
         {"incident", or_null(incident.is_service() ? "" : incident.name())},
         {"service",
          or_null(incident.is_service() ? incident.channel : alert.routing.value().service)},
+        {"token", or_null(record.details->token)},
         {"teams", teams_of(alert.routing.value())},
         {"urgent", alert.routing.value().is_urgent},
         {"paged", paged_for(assessment)},
@@ -265,7 +266,6 @@ class AlertLister {
     if (!is_whole) return out;
     out["next"] = next_for(record, assessment);
     out.update({{"source", users::person_json(listing.actor, names_).value("name", "")},
-                {"token", or_null(record.details->token)},
                 {"labels", joined_labels(sent.labels)},
                 {"annotations", joined_labels(sent.annotations)},
                 {"links", nlohmann::json::array()}});
