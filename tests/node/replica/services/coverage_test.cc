@@ -41,7 +41,7 @@ TEST(MissingRoutes, AreAProblemOnceACriticalAlertHasPagedNobody) {
 
 TEST(MissingRoutes, AreAProblemForAHeartbeatWithoutItsService) {
   Shop team(kHeartbeatOfShop);
-  team.apply(json::parse(R"({"heartbeats": {"cron": {"every": "1d", "severity": 1}}})"));
+  team.apply(json::parse(R"({"heartbeats": {"cron": {"every": "1d"}}})"));
   EXPECT_THAT(team.warning("severity-pages-nobody"), HasSubstr("for them: cron. Nobody is paged"));
   EXPECT_THAT(team.apply(json::parse(R"({"services": {"shop": null}})"))["warnings"].dump(),
               HasSubstr("The heartbeat backup is for the service shop, which does not exist"));
