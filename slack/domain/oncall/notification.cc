@@ -21,6 +21,16 @@ std::string Notification::tag() const {
   return tag_of_pages(std::move(pages));
 }
 
+std::string Notification::action_url() const {
+  if (can_acknowledge()) return link();
+  return is_notice() ? incident_url : link(kSignInPath);
+}
+
+std::string Notification::action_label() const {
+  if (is_notice()) return can_acknowledge() ? "Renew" : "Open the console";
+  return can_acknowledge() ? "Acknowledge" : "Sign in";
+}
+
 std::string Notification::callback(std::string_view path) const {
   return base_url + std::string(path) + '?' +
          encode_form(

@@ -52,8 +52,9 @@ struct Notification {
   // The Slack channel of the first subject. Both are empty if it has none.
   std::string installation{};
   std::string channel{};
-  // It has only `user` and `markup`, and is only sent as a direct message.
-  bool is_handoff = false;
+  // The kind of a notice, or "" for a page. A notice has no subjects. It has a token only if that
+  // renews an acknowledgement, and its `incident_url` can be any page of the console.
+  std::string notice{};
   // Set in a revision if no subject needs an answer any more. It says why, in lines of markup.
   std::vector<std::string> endings{};
 
@@ -65,6 +66,14 @@ struct Notification {
 
   // Whether the user has asked for this message in order to sign in.
   [[nodiscard]] bool is_only_sign_in() const { return signs_in && subjects.empty(); }
+
+  [[nodiscard]] bool is_notice() const { return !notice.empty(); }
+  [[nodiscard]] bool can_acknowledge() const {
+    return is_notice() ? !token.empty() : !is_only_sign_in();
+  }
+  // The message's main link, and its label.
+  [[nodiscard]] std::string action_url() const;
+  [[nodiscard]] std::string action_label() const;
 
   [[nodiscard]] std::string link(std::string_view path = kAcknowledgePath) const {
     return base_url + std::string(path) + "?t=" + token;

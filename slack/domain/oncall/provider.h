@@ -80,6 +80,7 @@ struct Provider {
   bool opens_alert = false;
   // It has no quiet form, so its contacts are by default only for urgent pages.
   bool rings = false;
+  bool takes_notices = true;  // See Notification::notice.
 
   // --- Withdrawing a message that has an external id, when its page ends ---
 

@@ -4,7 +4,9 @@
 #include <nlohmann/json.hpp>
 #include <utility>
 
+#include "slack/base/ids/person_id.h"
 #include "slack/base/json/json_reader.h"
+#include "slack/base/markup/mrkdwn.h"
 #include "slack/domain/incident/model/audience.h"
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/domain/incident/vocabulary/channel_key.h"
@@ -36,7 +38,7 @@ std::string read_no_address(const ValueReader& value) {
 MessageText direct_text_of(const Notification& notification) {
   incident::ReplyBuilder out;
   for (const std::string& line : notification.markup) {
-    const bool is_title = !notification.is_handoff && &line == &notification.markup.front();
+    const bool is_title = !notification.is_notice() && &line == &notification.markup.front();
     out.line(is_title ? "📟 " + line : line);
   }
   const auto is_of_first = [&](const Notification::Subject& subject) {
@@ -44,9 +46,11 @@ MessageText direct_text_of(const Notification& notification) {
   };
   if (!notification.channel.empty() && std::ranges::all_of(notification.subjects, is_of_first))
     out.last_line("The incident is in " + incident::channel_mention(notification.channel) + '.');
+  if (notification.is_notice() && !notification.incident_url.empty())
+    out.last_line('<' + escape(notification.incident_url) + "|Open the console>");
   for (const std::string& ending : notification.endings) out.line(ending);
   const Message message = incident::to_message(out.finish());
-  if (notification.is_handoff || !notification.endings.empty())
+  if (!notification.can_acknowledge() || !notification.endings.empty())
     return {message.fallback, to_json(message.blocks)};
   nlohmann::json buttons = nlohmann::json::array();
   const auto add_button = [&](std::string_view label, const std::string& command) {
@@ -54,7 +58,7 @@ MessageText direct_text_of(const Notification& notification) {
     buttons.push_back(kit::button(label, std::string(kAcknowledgeAction) + verb));
     buttons.back()["value"] = (command.empty() ? "" : command + ':') + notification.token;
   };
-  add_button("Acknowledge", "");
+  add_button(notification.action_label(), "");
   buttons.back()["style"] = "primary";
   if (!notification.subjects.empty()) {
     add_button("Snooze 30 min", "snooze 30m");
@@ -80,13 +84,16 @@ oncall::SendResult read_slack_result(const ApiOutcome& outcome) {
 
 void send_direct_message(FeatureContext& context, const Notification& notification,
                          oncall::OnSendResult on_result) {
-  const std::string cause =
-      (notification.is_handoff ? "handoff-" : "page-") + to_string(context.unique_id());
+  const std::string cause = (notification.is_notice() ? notification.notice : "page") + '-' +
+                            to_string(context.unique_id());
   const CallTarget target = direct_target_of(context, notification);
   const auto on_outcome = [installation = target.installation,
+                           is_channel = !PersonId(notification.user).is_person(),
                            is_only_workspace = incident::serves_one_workspace(context.settings()),
                            on_result = std::move(on_result)](const ApiOutcome& outcome) {
     oncall::SendResult result = read_slack_result(outcome);
+    // Retries for a channel that the app cannot use would slow down pages.
+    result.permanent |= is_channel && !result.error.empty() && !outcome.transient();
     // With several workspaces, another peer may know the user's.
     result.is_final = is_only_workspace && outcome.error == "channel_not_found";
     const DirectMessage sent{installation, string_at(outcome.json(), "channel"),

@@ -110,13 +110,14 @@ std::string mail_subject(std::string_view text) {
 
 std::string mail_body(const Notification& notification) {
   std::string text = notification.title + "\n\n";
-  if (!notification.is_only_sign_in()) text += "Acknowledge: " + notification.link() + "\n\n";
+  if (!notification.is_only_sign_in())
+    text += notification.action_label() + ": " + notification.action_url() + "\n\n";
   text += notification.text + '\n';
   if (notification.signs_in) {
     text += "\nSign in: " + notification.link(kSignInPath) +
             "\nThe links are personal. Do not forward this message.\n";
   }
-  if (!notification.incident_url.empty()) text += "\nIncident: " + notification.incident_url + '\n';
+  if (!notification.subjects.empty()) text += "\nIncident: " + notification.incident_url + '\n';
   std::string canonical;
   for (const char c : text) canonical += c == '\n' ? std::string("\r\n") : std::string(1, c);
   std::string body;

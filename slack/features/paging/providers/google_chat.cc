@@ -30,8 +30,8 @@ HttpCall google_chat_call(const Outgoing& outgoing) {
       "<b>" + google_chat_html(notification.title, kPushTitleBytesMax) + "</b><br>" +
       google_chat_html(notification.text, kPushTextBytesMax);
   nlohmann::json& button = widgets[1]["buttonList"]["buttons"][0];
-  button["text"] = "Acknowledge";
-  button["onClick"]["openLink"]["url"] = notification.link();
+  button["text"] = notification.action_label();
+  button["onClick"]["openLink"]["url"] = notification.action_url();
   const std::string& url = notification.contact.address;
   // With the same id, a repeated request posts nothing.
   return {.url = url + (url.find('?') == url.npos ? '?' : '&') + "requestId=" + notification.id,

@@ -25,7 +25,7 @@ HttpCall with_ntfy_token(const ProviderSettings& settings, HttpCall call) {
 HttpCall ntfy_call(const Outgoing& outgoing) {
   const auto& [notification, settings, app, now] = outgoing;
   const nlohmann::json acknowledge{{"action", "http"},
-                                   {"label", "Acknowledge"},
+                                   {"label", notification.action_label()},
                                    {"url", notification.link()},
                                    {"method", "POST"},
                                    {"clear", true}};
@@ -34,15 +34,15 @@ HttpCall ntfy_call(const Outgoing& outgoing) {
                       {"message", cut_to_bytes(notification.text, kPushTextBytesMax)},
                       {"priority", 5},
                       {"tags", {"rotating_light"}},
-                      {"click", notification.link()},
+                      {"click", notification.action_url()},
                       {"actions", nlohmann::json::array({acknowledge})},
                       {"sequence_id", notification.id}};
   // Apple discards a push of more than 4,096 bytes, and a bundle's link is long.
   if (notification.link().size() > kPushUrlCharsMax) body["click"] = notification.incident_url;
   if (!notification.is_urgent) body.update({{"priority", 3}, {"tags", {"bell"}}});
+  if (!notification.can_acknowledge()) body.erase("actions");
   if (notification.is_only_sign_in()) {
-    for (const char* key : {"priority", "tags", "actions"}) body.erase(key);
-    body["click"] = notification.link(kSignInPath);
+    for (const char* key : {"priority", "tags"}) body.erase(key);
   }
   return with_ntfy_token(settings, {.url = settings.url + '/', .body = json_text(body)});
 }

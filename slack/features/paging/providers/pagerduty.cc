@@ -89,6 +89,7 @@ Provider pagerduty_provider() {
       .failure_advice = "Check paging.pagerduty and the service's routing key",
       .send = send_request<pagerduty_trigger, read_pagerduty_result>,
       .opens_alert = true,
+      .takes_notices = false,
       .withdrawal = pagerduty_resolution,
       .withdrawn_within = std::chrono::days(30),
       .withdrawal_attempts = 10};

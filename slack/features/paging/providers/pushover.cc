@@ -30,8 +30,7 @@ bool is_emergency(const Notification& notification) {
 HttpCall pushover_call(const Outgoing& outgoing) {
   const auto& [notification, settings, app, now] = outgoing;
   const bool repeats = is_emergency(notification);
-  const bool pages = !notification.is_only_sign_in();
-  const std::string link = notification.link(pages ? kAcknowledgePath : kSignInPath);
+  const std::string link = notification.action_url();
   const bool fits = link.size() <= kPushUrlCharsMax;
   const std::chrono::seconds expires =
       notification.subjects.empty() ? kPushoverTestRepeatsFor : kPushoverRepeatsFor;
@@ -44,9 +43,7 @@ HttpCall pushover_call(const Outgoing& outgoing) {
                     {"title", cut_to_bytes(notification.title, kPushTitleBytesMax)},
                     {"message", cut_to_bytes(notification.text, kPushTextBytesMax)},
                     {"url", fits ? link : notification.incident_url},
-                    {"url_title", !pages ? "Sign in"
-                                  : fits ? "Acknowledge"
-                                         : "Open the incident"},
+                    {"url_title", fits ? notification.action_label() : "Open the incident"},
                     {"priority", repeats ? "2" : "0"},
                     {"retry", repeats ? "60" : ""},
                     {"expire", repeats ? std::to_string(expires.count()) : ""},

@@ -50,7 +50,8 @@ std::string to_inert_markdown(std::string_view text) {
 }
 
 std::string markdown_message(const Notification& notification, std::size_t bytes_max) {
-  const std::string link = "[Acknowledge](" + markdown_link_target(notification.link()) + ')';
+  const std::string link = '[' + notification.action_label() + "](" +
+                           markdown_link_target(notification.action_url()) + ')';
   for (std::size_t bytes = kPushTextBytesMax;; bytes = bytes * 3 / 4) {
     std::string message =
         "**" +

@@ -69,14 +69,14 @@ std::optional<HttpCall> telegram_registration(const AppSettings& app) {
 // message with it, so the token is read from the link at its end.
 HttpCall telegram_message(const Outgoing& outgoing) {
   const auto& [notification, settings, app, now] = outgoing;
-  const bool pages = !notification.is_only_sign_in();
   nlohmann::json message{{"chat_id", notification.contact.address},
                          {"text", cut_to_bytes(notification.title, kPushTitleBytesMax) + "\n\n" +
                                       cut_to_bytes(notification.text, kPushTextBytesMax) + "\n\n" +
-                                      notification.link(pages ? kAcknowledgePath : kSignInPath)},
+                                      notification.action_url()},
                          {"link_preview_options", {{"is_disabled", true}}}};
-  if (pages && takes_updates(app)) {
-    message["reply_markup"]["inline_keyboard"][0][0] = {{"text", "Acknowledge"},
+  if (notification.is_notice()) message["disable_notification"] = true;
+  if (notification.can_acknowledge() && takes_updates(app)) {
+    message["reply_markup"]["inline_keyboard"][0][0] = {{"text", notification.action_label()},
                                                         {"callback_data", "ack"}};
   }
   return telegram_method(settings, "sendMessage", message);

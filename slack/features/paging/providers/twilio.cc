@@ -112,7 +112,7 @@ const ProviderSection* twilio_section() {
 // Twilio refuses a message whose callback it could not reach. Without the auth token, Muster could
 // not tell its requests from forged ones.
 bool takes_callbacks(const Outgoing& outgoing) {
-  return !outgoing.settings.secret.empty() &&
+  return !outgoing.notification.is_notice() && !outgoing.settings.secret.empty() &&
          (!outgoing.app.of<PagingSettings>().public_url.empty() ||
           outgoing.notification.base_url.starts_with("https://"));
 }
@@ -121,7 +121,7 @@ std::string text_body(const Notification& notification, bool callbacks) {
   std::string body = "Muster: " + cut_to_bytes(notification.title, kTextTitleBytesMax);
   if (notification.is_only_sign_in()) return body + '\n' + notification.link(kSignInPath);
   if (callbacks) body += "\nReply ACK " + notification.code + " to acknowledge.";
-  const std::string link = notification.link();
+  const std::string link = notification.action_url();
   return link.size() > kTextLinkCharsMax ? body : body + '\n' + link;
 }
 
@@ -238,6 +238,7 @@ Provider voice_provider() {
           .send = send_with_callbacks<call_request>,
           .cap = [](const ProviderSettings& settings) { return kCallsMax.in(settings); },
           .rings = true,
+          .takes_notices = false,
           .routes = call_routes(),
           .serve = serve_twilio};
 }

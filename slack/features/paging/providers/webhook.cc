@@ -32,20 +32,25 @@ HttpCall page_webhook_call(const Outgoing& outgoing) {
   nlohmann::json alerts = nlohmann::json::array();
   for (const Notification::Alert& alert : notification.alerts)
     alerts.push_back({{"id", alert.id}, {"title", alert.title}});
-  const nlohmann::json data{{"person", notification.user},
-                            {"label", notification.contact.address},
-                            {"title", notification.title},
-                            {"text", notification.text},
-                            {"pages", pages},
-                            {"urgent", notification.is_urgent},
-                            {"alerts", alerts},
-                            {"alert_count", notification.alert_count},
-                            {"incident_url", notification.incident_url},
-                            {"acknowledge_url", notification.link()}};
-  HttpCall call{.url = settings.url,
-                .body = json_text({{"type", pages.empty() ? "page.test" : "page"},
-                                   {"timestamp", timestamp_text(now)},
-                                   {"data", data}})};
+  nlohmann::json data{{"person", notification.user},
+                      {"label", notification.contact.address},
+                      {"title", notification.title},
+                      {"text", notification.text},
+                      {"pages", pages},
+                      {"urgent", notification.is_urgent},
+                      {"alerts", alerts},
+                      {"alert_count", notification.alert_count},
+                      {"incident_url", notification.incident_url},
+                      {"acknowledge_url", notification.link()}};
+  const char* type = pages.empty() ? "page.test" : "page";
+  if (notification.is_notice()) {
+    type = "notice";
+    data["kind"] = notification.notice;
+    if (!notification.can_acknowledge()) data["acknowledge_url"] = nullptr;
+  }
+  HttpCall call{
+      .url = settings.url,
+      .body = json_text({{"type", type}, {"timestamp", timestamp_text(now)}, {"data", data}})};
   const std::int64_t second =
       std::chrono::floor<std::chrono::seconds>(now.time_since_epoch()).count();
   call.headers = {{"webhook-id", notification.id}, {"webhook-timestamp", std::to_string(second)}};

@@ -5,12 +5,12 @@
 #include <utility>
 
 #include "crdt/document/path.h"
-#include "slack/base/ids/person_id.h"
 #include "slack/base/text/comma_list.h"
 #include "slack/domain/incident/model/audience.h"
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/domain/oncall/review.h"
 #include "slack/domain/oncall/swaps.h"
+#include "slack/features/paging/work/notices.h"
 #include "slack/runtime/feature/packed.h"
 #include "slack/runtime/feature/shared_config.h"
 
@@ -25,36 +25,6 @@ constexpr std::chrono::hours kRotaNewsFor{20};          // Less than an outbox k
 constexpr std::chrono::hours kScheduleRecheckEvery{1};  // For deactivations and clock changes.
 // A handoff that is dated further in the future comes from a wrong clock.
 constexpr std::chrono::minutes kHandoffClockLeadMax{15};
-
-class HandoffMessage final : public work::Message {
- public:
-  HandoffMessage(FeatureContext& context, std::string user, std::string markup,
-                 std::function<bool()> is_news)
-      : context_(context),
-        user_(std::move(user)),
-        markup_(std::move(markup)),
-        is_news_(std::move(is_news)) {}
-
-  work::Attempt send(crdt::Instant, OnAnswer on_answer) override {
-    if (!is_news_()) return {work::Attempt::Kind::kWithhold};
-    const Provider* provider = find_provider(kDirectMessages);
-    provider->send(
-        context_,
-        {.id = {}, .user = user_, .contact = {provider}, .markup = {markup_}, .is_handoff = true},
-        [on_answer = std::move(on_answer)](const SendResult& result) {
-          on_answer(answer_of(result.permanent ? SendResult() : result));
-        });
-    return {};
-  }
-
-  [[nodiscard]] std::string describe() const override { return "a handoff message for " + user_; }
-
- private:
-  FeatureContext& context_;
-  std::string user_;
-  std::string markup_;
-  std::function<bool()> is_news_;
-};
 
 std::string mention_of(const std::string& user) { return mention(user); }
 
@@ -121,13 +91,12 @@ void Handoffs::person_changed(const std::string& user) {
 void Handoffs::tell(const std::string& user, const crdt::RequestId& id, crdt::WallTime at,
                     std::chrono::hours news_for, std::string markup,
                     std::function<bool()> is_replaced) {
-  const Provider& provider = *find_provider(kDirectMessages);
-  const auto is_news = [this, expires = at + news_for, is_replaced = std::move(is_replaced)] {
-    return context_.cluster_time() <= expires && !(is_replaced && is_replaced());
+  const auto compose = [content = NoticeContent{{std::move(markup)}},
+                        is_replaced = std::move(is_replaced)](const WasTold&) {
+    return is_replaced && is_replaced() ? std::nullopt : std::optional(content);
   };
-  if (!PersonId(user).is_slack_user() || !is_news() || !can_send(context_, provider)) return;
-  outboxes_.add(provider, user, at, id,
-                std::make_unique<HandoffMessage>(context_, user, std::move(markup), is_news));
+  queue_notice(context_, outboxes_,
+               {"handoff", user, Notice::Via::kDirectMessage, {at, id}, at + news_for, compose});
 }
 
 void Handoffs::announce_swaps(OnCallSetup& setup, const std::string& name,

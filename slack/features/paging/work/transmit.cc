@@ -1,6 +1,7 @@
 #include "slack/features/paging/work/transmit.h"
 
 #include <algorithm>
+#include <span>
 #include <utility>
 
 #include "crdt/base/parse_integer.h"
@@ -90,6 +91,16 @@ std::string attempts_text(const std::vector<PageOutcome>& attempts) {
   return text;
 }
 
+// Sets the title and the text from the markup.
+void derive_plain_text(Notification& notification, const NameOf& name_of) {
+  notification.title = to_named_text(notification.markup.at(0), name_of);
+  std::ranges::replace_if(
+      notification.title, [](char c) { return is_control(c); }, ' ');
+  for (const std::string& line : std::span(notification.markup).subspan(1)) {
+    notification.text.append(notification.text.empty() ? "" : "\n") += to_named_text(line, name_of);
+  }
+}
+
 Notification notification_of(FeatureContext& context, const std::string& id,
                              const Recipient& recipient, const MessageContent& content,
                              bool signs_in) {
@@ -135,12 +146,7 @@ Notification notification_of(FeatureContext& context, const std::string& id,
           : wording_of(content, context.cluster_time());
   notification.markup = wording.lines;
   notification.markup.insert(notification.markup.begin(), wording.title);
-  notification.title = to_named_text(wording.title, name_of);
-  std::ranges::replace_if(
-      notification.title, [](char c) { return is_control(c); }, ' ');
-  for (const std::string& line : wording.lines) {
-    notification.text.append(notification.text.empty() ? "" : "\n") += to_named_text(line, name_of);
-  }
+  derive_plain_text(notification, name_of);
   return notification;
 }
 
@@ -183,6 +189,22 @@ bool retransmit(FeatureContext& context, const std::string& external_id, const R
   return recipient.contact.provider->revise(
       context, notification_of(context, external_id, recipient, content, false), external_id,
       std::move(on_result));
+}
+
+void transmit_notice(FeatureContext& context, const std::string& id, const Recipient& recipient,
+                     std::string_view kind, const NoticeContent& content, OnSendResult on_result) {
+  Notification notification{id, recipient.user, recipient.contact, recipient.route()};
+  notification.notice = kind;
+  notification.is_urgent = false;
+  notification.markup = content.markup;
+  notification.base_url = public_base_url(context.settings());
+  if (!content.console_path.empty())
+    notification.incident_url = context.settings().console_url + "/ui/#" + content.console_path;
+  if (!content.renews.empty())
+    notification.token = issue_token(context, {recipient.user, content.renews});
+  users::NameCache names(context);
+  derive_plain_text(notification, [&names](std::string_view user) { return names(user); });
+  recipient.contact.provider->send(context, notification, std::move(on_result));
 }
 
 void send_sign_in_link(FeatureContext& context, const Recipient& recipient,

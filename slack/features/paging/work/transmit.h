@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "slack/domain/oncall/provider.h"
+#include "slack/features/paging/work/notices.h"
 #include "slack/features/paging/work/page_store.h"
 
 namespace slack::paging {
@@ -33,6 +34,10 @@ void transmit(FeatureContext& context, const std::string& id, const Recipient& r
 [[nodiscard]] bool retransmit(FeatureContext& context, const std::string& external_id,
                               const Recipient& recipient, const MessageContent& content,
                               OnSendResult on_result);
+
+// `kind` is that of the Notice. REQUIRES can_send().
+void transmit_notice(FeatureContext& context, const std::string& id, const Recipient& recipient,
+                     std::string_view kind, const NoticeContent& content, OnSendResult on_result);
 
 // It is an invitation if `inviter` is not empty. REQUIRES can_send(), and a contact that
 // is_personal().

@@ -1,0 +1,56 @@
+// Sends notices. A *notice* is a quiet message that is no page: it asks for no answer, and does not
+// escalate.
+//
+// Every peer derives the same notices and queues them. The outboxes' receipts are all that is
+// stored, and make each contact get a notice once, across peers and restarts.
+#pragma once
+
+#include <functional>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "slack/features/paging/work/outboxes.h"
+#include "slack/features/paging/work/page_store.h"
+
+namespace slack::paging {
+
+// Something to tell once. All peers must give it the same values. Its receipt expires by `at`.
+struct Occasion {
+  crdt::WallTime at{};
+  crdt::RequestId id{};
+};
+
+struct NoticeContent {
+  std::vector<std::string> markup;  // The title, and then the lines. Only Slack takes no lines.
+  std::string console_path{};       // Where to read more, such as "/alerts".
+  std::vector<PageRef> renews{};    // If there are any, the link acknowledges these pages again.
+  std::vector<Occasion> covers{};   // What a bundle tells. See WasTold.
+};
+
+// Whether an earlier notice to the same contact has covered the occasion.
+using WasTold = std::function<bool(const Occasion&)>;
+
+struct Notice {
+  enum class Via {
+    kContacts,       // Those of a person or a room that take quiet pages.
+    kDirectMessage,  // Only the one in Slack.
+    kChannel,        // `to` is a channel in Slack.
+  };
+
+  std::string_view kind;  // A literal. Webhooks receive it.
+  std::string to;
+  Via via = Via::kContacts;
+  Occasion occasion;       // Its id must differ between recipients.
+  crdt::WallTime expires;  // It is dropped if it has not been sent by then.
+  // Runs for each contact before queueing and before each attempt. Returns nothing if there is no
+  // news.
+  std::function<std::optional<NoticeContent>(const WasTold&)> compose;
+};
+
+// Queues the notice for each contact that has not had it. Returns whether `compose` had news for
+// any contact. Invalidates document pointers.
+bool queue_notice(FeatureContext& context, Outboxes& outboxes, const Notice& notice);
+
+}  // namespace slack::paging
