@@ -35,6 +35,12 @@ std::string text_of_page(const ProviderRequest& request) {
   return fields.contains("Body") ? slack::string_at(fields, "Body") : fields.dump();
 }
 
+// A reminder or a list of stale alerts is no page. Most providers show that only in the title.
+bool is_personal_notice(const std::string& text) {
+  return text.find("you acknowledged ") != std::string::npos ||
+         text.find(" stale alert") != std::string::npos;
+}
+
 Volume volume_of(const ProviderRequest& request) {
   const json& fields = request.fields;
   const auto rings_if = [](bool is_urgent) { return is_urgent ? Volume::kRing : Volume::kQuiet; };
@@ -75,6 +81,8 @@ node::PostAnswer Providers::answer(const node::PostCall& call, Time now) {
                   without_links(text),
                   acknowledgement_link_in(text),
                   volume_of(request)};
+  if (text.find(" unattended") != std::string::npos && message.link.empty())
+    message.volume = Volume::kQuiet;
   const bool is_mail = request.call.mail.has_value();
   if (fails(message.provider, now)) {
     message.result = Message::Result::kProviderDown;
@@ -83,7 +91,8 @@ node::PostAnswer Providers::answer(const node::PostCall& call, Time now) {
     message.result = Message::Result::kAddressRefused;
     if (result.status / 100 == 2) result = {is_mail ? 550 : 400};
   }
-  messages_.push_back(std::move(message));
+  if (!is_personal_notice(text) || message.volume == Volume::kRing)
+    messages_.push_back(std::move(message));
   return {call.call, std::move(result)};
 }
 

@@ -1,6 +1,7 @@
 #include "slack/features/paging/feature.h"
 
 #include <algorithm>
+#include <functional>
 #include <set>
 #include <utility>
 
@@ -21,6 +22,7 @@
 #include "slack/features/paging/front/sign_in_links.h"
 #include "slack/features/paging/front/swap_api.h"
 #include "slack/features/paging/hooks.h"
+#include "slack/features/paging/work/alert_notices.h"
 #include "slack/features/paging/work/handoffs.h"
 #include "slack/features/paging/work/provider_setup.h"
 #include "slack/features/paging/work/tickets.h"
@@ -119,9 +121,12 @@ struct PagingParts {
         dispatcher(store, watch, addresses),
         escalator(store, dispatcher, turns),
         handoffs(watch, dispatcher.outboxes()),
+        alert_notices(watch, dispatcher.outboxes(), turns),
         provider_setup(context, dispatcher.outboxes()),
         test_pages(dispatcher.outboxes(), dispatcher.outcomes()),
-        link_requests(context, addresses) {}
+        link_requests(context, addresses) {
+    alert_pager.on_survey = std::bind_front(&AlertNotices::surveyed, &alert_notices);
+  }
 
   PageStore store;
   users::AccountLinks accounts;
@@ -132,6 +137,7 @@ struct PagingParts {
   Dispatcher dispatcher;
   Escalator escalator;
   Handoffs handoffs;
+  AlertNotices alert_notices;
   ProviderSetup provider_setup;
   TestPages test_pages;
   LinkRequests link_requests;
@@ -185,8 +191,9 @@ class PagingFeature final : public Feature {
       return respond(provider.serve(parts_->store.context().settings(), request, answers));
     }
     OnCallSetup setup(parts_->store.context());
-    const OnCallRequest call{parts_->store.context(), request,    setup, parts_->watch,
-                             parts_->alert_pager,     *directory_};
+    const OnCallRequest call{
+        parts_->store.context(), request,    setup, parts_->watch, parts_->alert_pager,
+        parts_->alert_notices,   *directory_};
     if (path.starts_with(kAlertListPath)) return respond(serve_alerts(call));
     if (path == kCalendarFeedPath) return respond(get_calendar_feed(call));
     if (request.caller.guest || !setup.admits(request.caller.actor())) {
@@ -234,6 +241,7 @@ class PagingFeature final : public Feature {
     keep_earliest(deadline, parts_->alert_pager.tick());
     keep_earliest(deadline, parts_->escalator.tick());
     keep_earliest(deadline, parts_->handoffs.tick());
+    keep_earliest(deadline, parts_->alert_notices.tick());
     keep_earliest(deadline, parts_->link_requests.tick());
     keep_earliest(deadline, parts_->dispatcher.outboxes().tick());
     return deadline;

@@ -82,6 +82,21 @@ oncall::SendResult read_slack_result(const ApiOutcome& outcome) {
   return {"Slack answered " + outcome.error, outcome.verdict == ApiVerdict::kRefused};
 }
 
+// A notice can be for a channel of which the app is not yet a member.
+void post_or_join(FeatureContext& context, const CallTarget& target, const std::string& channel,
+                  const std::string& arguments,
+                  const std::function<void(const ApiOutcome&)>& on_outcome) {
+  context.slack().call_soon(target, arguments, [=, &context](const ApiOutcome& outcome) {
+    if (outcome.error != "not_in_channel") return on_outcome(outcome);
+    const auto on_joined = [=, &context](const ApiOutcome& joined) {
+      if (joined.verdict != ApiVerdict::kDone) return on_outcome(joined);
+      context.slack().call_soon(target, arguments, on_outcome);
+    };
+    context.slack().call_soon({target.installation, kJoinChannel},
+                              json_text({{"channel", channel}}), on_joined);
+  });
+}
+
 void send_direct_message(FeatureContext& context, const Notification& notification,
                          oncall::OnSendResult on_result) {
   const std::string cause = (notification.is_notice() ? notification.notice : "page") + '-' +
@@ -101,8 +116,8 @@ void send_direct_message(FeatureContext& context, const Notification& notificati
     if (!sent.channel.empty() && !sent.ts.empty()) result.external_id = pack(sent);
     on_result(result);
   };
-  context.slack().call_soon(
-      target, post_arguments(notification.user, direct_text_of(notification), cause), on_outcome);
+  post_or_join(context, target, notification.user,
+               post_arguments(notification.user, direct_text_of(notification), cause), on_outcome);
 }
 
 bool revise_direct_message(FeatureContext& context, const Notification& notification,

@@ -6,6 +6,7 @@
 #include "slack/domain/alert/own_pages.h"
 #include "slack/domain/oncall/setup.h"
 #include "slack/features/paging/scope.h"
+#include "slack/features/paging/work/alert_notices.h"
 #include "slack/features/paging/work/alert_pager.h"
 #include "slack/runtime/feature/route.h"
 
@@ -20,6 +21,7 @@ struct OnCallRequest {
   OnCallSetup& setup;
   AlertWatch& watch;
   const AlertPager& pager;
+  const AlertNotices& notices;
   const alerts::PageDirectory& directory;
 };
 

@@ -307,6 +307,14 @@ RouteResponse get_policies(const OnCallRequest& call) {
 
 RouteResponse get_warnings(const OnCallRequest& call) {
   Findings findings;
+  if (const std::size_t count = call.notices.stale_count(); count > 0) {
+    findings.push_back({"stale-alerts",
+                        count_of(count, "alert") + (count == 1 ? " is" : " are") +
+                            " stale: never resolved, but paging nobody until the next report",
+                        "The console's Alerts page and GET /api/v1/alerts list them. Close those "
+                        "whose problem is over, or give their service a `close_after`",
+                        false});
+  }
   if (const std::uint32_t count = call.pager.totals().unattended; count > 0) {
     findings.push_back({"unattended-alerts",
                         count_of(count, "firing alert") + (count == 1 ? " is" : " are") +

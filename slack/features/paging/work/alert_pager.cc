@@ -139,6 +139,7 @@ void AlertPager::examine(const ChannelId& id) {
   const alerts::IncidentFacts& incident = moment.incident(id.name());
   if (incident.id != id) {
     queue_.at(id).firing = {};
+    if (on_survey) on_survey(id, {});
     watch_.set_active(id, false);
     watch_.set_active(incident.id, true);
     return schedule(incident.id);
