@@ -44,16 +44,43 @@ std::string headline_of(const AssessedAlerts& all, const Settings& settings) {
          " · " + escape(worst.alert->routing.service);
 }
 
-// Returns "" for an alert that pages nobody.
+std::string silence_text(const alerts::Silence& silence) {
+  using enum alerts::Silence::Reason;
+  const std::string by = silence.by.empty() ? "" : " by " + mention(silence.by);
+  const std::string entry = silence.entry.empty() ? "" : " (" + escape(silence.entry) + ')';
+  const crdt::WallTime end = silence.until.value_or(crdt::WallTime::max());
+  const std::string until = end == crdt::WallTime::max() ? "" : " until " + local_time(end);
+  switch (silence.reason) {
+    case kAcknowledged:
+      return "Acknowledged" + by + until;
+    case kSnoozed:
+      return "Snoozed" + by + until;
+    case kClosed:
+      return "Closed" + by + ", but still reported. Muted" + until;
+    case kMaintenance:
+      return "Held for maintenance" + by + entry + until;
+    case kDelay:
+      return "Waits for its policy's delay" + entry + until;
+    case kHours:
+      return "Waits for its service's hours" + until;
+    case kNotUrgent:
+      return "Not urgent, so it wakes nobody unless its severity rises";
+    case kConfigured:
+      return "Pages nobody until the configuration" + entry + " changes";
+    case kSender:
+      return "Silenced or inhibited by its monitor, until that lists it again";
+    case kStale:
+      break;
+  }
+  return "Stale: it pages nobody until it is reported again. Whoever is on call should close it "
+         "if the problem is over.";
+}
+
+// Returns "" for an alert that does not fire.
 std::string state_of(const AssessedAlert& one) {
   const alerts::Assessment& now = one.assessment;
+  if (now.silence) return silence_text(*now.silence);
   if (now.attention == Attention::kNone) return "";
-  if (now.attention == Attention::kAcknowledged) return "Acknowledged by " + mention(now.by);
-  if (now.attention == Attention::kMuted) {
-    const bool ends = now.until && *now.until != crdt::WallTime::max();
-    return (now.answer ? "Muted by " + mention(now.answer->by) : "Muted") +
-           (ends ? " until " + local_time(*now.until) : "");
-  }
   const std::set<std::string> paged = people_paged(now);
   std::vector<std::string> names;
   for (const std::string& user : paged) {
@@ -108,10 +135,15 @@ nlohmann::json buttons_for(const std::string& topic, const AssessedAlerts& firin
   AlertPress press{"", topic, ""};
   bool is_unacknowledged = false;
   bool has_no_incident = false;
+  bool are_all_stale = true;
+  bool can_renew = false;
   for (std::size_t i = 0; i < std::min(firing.size(), kMembersMax); ++i) {
     const auto& [alert, now] = firing[i];
     press.stamps += stamp_of(alert->record, alert->routing.severity);
     is_unacknowledged |= now.attention > Attention::kAcknowledged;
+    const std::optional<alerts::Silence>& silence = now.silence;
+    are_all_stale &= silence && silence->reason == alerts::Silence::Reason::kStale;
+    can_renew |= now.attention == Attention::kAcknowledged && now.until.has_value();
     has_no_incident |= alert->record.current().home().is_service();
   }
   nlohmann::json buttons = nlohmann::json::array();
@@ -125,12 +157,29 @@ nlohmann::json buttons_for(const std::string& topic, const AssessedAlerts& firin
     add("Acknowledge", "ack");
     buttons.back()["style"] = "primary";
     add("Snooze 30 min", "snooze 30m");
+  } else if (can_renew) {
+    add("Renew", "ack");
   }
   if (has_no_incident) {
+    if (are_all_stale) add("Close", "close");
     add("Declare incident", "declare");
     add("Attach to incident", kChooseIncident);
   }
   return buttons;
+}
+
+void write_closers(ReplyBuilder& out, const AssessedAlerts& members) {
+  std::set<std::string> closers;
+  for (const AssessedAlert& one : members) {
+    const alerts::AlertRecord& record = one.alert->record;
+    if (record.firing() || record.end.closed_by.empty() || closers.size() == kStatesListedMax)
+      continue;
+    closers.insert(record.end.closed_by);
+  }
+  for (const std::string& by : closers) {
+    out.line(by == kPagerActor ? "Closed by Muster, because its monitor no longer reported it."
+                               : "Closed by " + mention(by) + '.');
+  }
 }
 
 }  // namespace
@@ -191,6 +240,7 @@ MessageText draw_ended(FeatureContext& context, const alerts::Moment& moment,
   out.line(verdict + " · " +
            (topic == kSummaryTopic ? "The alerts that had no message of their own"
                                    : headline_of(members, moment.around().config.settings)));
+  write_closers(out, members);
   write_incidents(out, context, moment, members);
   const Message message = to_message(out.finish());
   return {message.fallback, to_json(message.blocks)};

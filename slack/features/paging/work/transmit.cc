@@ -49,6 +49,11 @@ PageWording wording_of(const MessageContent& content, crdt::WallTime now) {
   PageWording wording{first.title, {}};
   if (first.began + kStatedAgeMin < now && content.endings.empty())
     wording.lines.push_back("This began " + duration_text(now - first.began) + " ago.");
+  if (pages.size() == 1 && first.reported != crdt::WallTime() &&
+      first.reported + kStatedAgeMin < now && content.endings.empty()) {
+    wording.lines.push_back("It was last reported " + duration_text(now - first.reported) +
+                            " ago.");
+  }
   if (!content.unanswered.empty())
     wording.lines.push_back("Still unanswered: " + names_of_alerts(alerts_of(content.unanswered)));
   if (pages.size() > 1) {

@@ -55,7 +55,7 @@ TEST_F(ServiceChannel, OneMessageFollowsAnAlertToItsEnd) {
   ASSERT_THAT(settled(), ElementsAre(AllOf(HasSubstr("SEV2: Disk &lt;!channel&gt;"),
                                            HasSubstr("shop"), HasSubstr("Paging <@U1>"))));
   press(shown()[0], "Snooze 30 min");
-  ASSERT_THAT(settled(), ElementsAre(HasSubstr("Muted by <@U2> until")));
+  ASSERT_THAT(settled(), ElementsAre(HasSubstr("Snoozed by <@U2> until")));
   press(shown()[0], "Acknowledge");
   EXPECT_THAT(settled(), ElementsAre(AllOf(HasSubstr("Acknowledged by <@U2>"),
                                            Not(HasSubstr("Snooze")), HasSubstr("Declare"))));
