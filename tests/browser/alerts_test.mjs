@@ -62,7 +62,7 @@ test("a responder answers alerts, and the one that needs someone comes first", a
 
   await press("DiskFull", "Snooze");
   await choose("30 minutes");
-  await shows("DiskFull", "Muted by you until");
+  await shows("DiskFull", "Snoozed by you until");
   await press("DiskFull", "More");
   await choose("Reassign");
   await choosePerson("U012AB3CD");

@@ -164,6 +164,8 @@ export type IncidentPage = {
   answer?: { kind: string; by: Person; at: string; until: string | null } | null;
 };
 
+export type Silence = { reason: string; by: Person | null; until: string | null };
+
 export type Alert = {
   id: string;
   title: string;
@@ -171,6 +173,7 @@ export type Alert = {
   attention: "escalating" | "acknowledged" | "muted" | "unattended" | null;
   attention_by: Person | null;
   attention_until: string | null;
+  silence?: Silence | null; // An older peer has none.
   incident: string | null;
   service: string | null;
   urgent: boolean;

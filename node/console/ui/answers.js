@@ -85,8 +85,9 @@ export const firstClick = (run) => (/** @type {MouseEvent} */ event) => event.de
  * @param {Verb[]} verbs "escalate" includes passing the page on.
  * @param {Send} send
  * @param {(anchor: Anchor) => Choice[]} [more] Further entries of the menu.
+ * @param {import("./dom.js").Child} [extra] A further button.
  */
-export function answerButtons(verbs, send, more) {
+export function answerButtons(verbs, send, more, extra) {
   /** @param {string} text */
   const sends = (text) => firstClick(() => send(text));
   const snoozes = SNOOZES.map(([key, label]) => ({
@@ -103,6 +104,7 @@ export function answerButtons(verbs, send, more) {
   return h(
     "div.row.answers",
     verbs.includes("ack") && button("Acknowledge", { class: "primary", onclick: sends("ack") }),
+    extra,
     verbs.includes("snooze") &&
       button("Snooze", {
         ...opens,

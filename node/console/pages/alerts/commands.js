@@ -2,12 +2,14 @@
 
 import { asApiError, incidentPath, request, write } from "../../api/client.js";
 import { session } from "../../api/session.js";
-import { answerButtons } from "../../ui/answers.js";
+import { answerButtons, firstClick } from "../../ui/answers.js";
 import { ask } from "../../ui/dialog.js";
 import { h } from "../../ui/dom.js";
 import { plural } from "../../ui/format.js";
 import { pick } from "../../ui/picker.js";
 import { toast } from "../../ui/toasts.js";
+import { button } from "../../ui/widgets.js";
+import { isStale, isUser } from "./status.js";
 
 /** @import { Alert, IncidentList } from "../../api/types.js" */
 /** @import { Verb } from "../../ui/answers.js" */
@@ -52,7 +54,9 @@ export async function runCommand(path, text, reload) {
  * @param {Alert} alert
  * @returns {Verb[]}
  */
-function verbsOf({ attention, attention_by }) {
+function verbsOf(alert) {
+  const { attention, attention_by } = alert;
+  if (isStale(alert)) return ["ack"];
   if (!attention) return [];
   if (attention === "acknowledged") return ["snooze", "escalate", "unack"];
   return ["ack", "snooze", "escalate", attention_by ? "unack" : "cancel"];
@@ -96,6 +100,21 @@ async function close({ title }, run) {
 }
 
 /**
+ * Returns the button that ends or extends the alert's silence, if the user has one.
+ * @param {Alert} alert
+ * @param {Run} run
+ */
+function silenceButton(alert, run) {
+  if (isStale(alert) && !alert.incident) {
+    return button("Close", { onclick: () => close(alert, run) });
+  }
+  const { reason, by, until } = alert.silence ?? {};
+  if (reason !== "acknowledged" || !until || !by || !isUser(by)) return null;
+  const title = "Extend your acknowledgement";
+  return button("Renew", { title, onclick: firstClick(() => run("ack")) });
+}
+
+/**
  * Returns nothing for a reader, or if there is nothing to do.
  * @param {Alert} alert
  * @param {() => Promise<unknown>} reload
@@ -104,12 +123,15 @@ export function alertButtons(alert, reload) {
   if (!session.canWrite || alert.state !== "firing") return null;
   /** @type {Run} */
   const run = (text) => runCommand(alertPath(alert.id), text, reload);
-  if (alert.incident) return alert.attention && answerButtons(verbsOf(alert), run);
-  return answerButtons(verbsOf(alert), run, (anchor) => [
+  const extra = silenceButton(alert, run);
+  if (alert.incident) return alert.attention && answerButtons(verbsOf(alert), run, undefined, extra);
+  /** @param {Anchor} anchor */
+  const more = (anchor) => [
     { key: "declare", label: "Declare incident", choose: () => declare(run) },
     { key: "attach", label: "Attach to an incident…", choose: () => attach(anchor, run) },
     { key: "close", label: "Close alert…", choose: () => close(alert, run) },
-  ]);
+  ];
+  return answerButtons(verbsOf(alert), run, more, extra);
 }
 
 /**

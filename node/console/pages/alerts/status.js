@@ -8,12 +8,12 @@ import { icon } from "../../ui/icons.js";
 import { timeAgo } from "../../ui/widgets.js";
 import { severityBadge } from "../incident/labels.js";
 
-/** @import { Alert, Person, Settings } from "../../api/types.js" */
+/** @import { Alert, Person, Settings, Silence } from "../../api/types.js" */
 /** @import { IconName } from "../../ui/icons.js" */
 /** @import { Tone } from "../../ui/widgets.js" */
 
 /** @param {Person} who */
-const isUser = ({ id }) => id === session.current?.user.id;
+export const isUser = ({ id }) => id === session.current?.user.id;
 
 /** @param {Person} who */
 const nameOf = (who) => (isUser(who) ? "you" : who.name);
@@ -21,6 +21,9 @@ const nameOf = (who) => (isUser(who) ? "you" : who.name);
 /** @param {Alert} alert */
 export const needsSomeone = ({ attention, urgent }) =>
   attention === "unattended" || (attention === "escalating" && urgent);
+
+/** @param {Alert} alert */
+export const isStale = ({ silence }) => silence?.reason === "stale";
 
 /**
  * Whether a page for it waits for the user's answer.
@@ -52,6 +55,51 @@ export function byNeed(alerts, settings) {
       rank(a) - rank(b) ||
       Date.parse(b.started_at) - Date.parse(a.started_at),
   );
+}
+
+/**
+ * Returns null for a reason that only a later release knows.
+ * @param {Silence} silence
+ * @param {Alert} alert
+ * @returns {[Tone, IconName, string] | null}
+ */
+function silenceOf({ reason, by, until: end }, { paged = [], reported_at, incident }) {
+  const author = by ? ` by ${nameOf(by)}` : "";
+  const owner = by ? ` (${nameOf(by)})` : "";
+  const until = end ? ` until ${nearTime(end)}` : "";
+  switch (reason) {
+    case "acknowledged":
+      return ["success", "check", `Acknowledged${author}.${until && ` That holds${until}.`}`];
+    case "snoozed":
+      return ["warning", "clock", `Snoozed${author}${until}.`];
+    case "closed":
+      return ["warning", "clock", `Closed${author}, but still reported. Muted${until}.`];
+    case "maintenance":
+      return ["warning", "clock", `Held for maintenance${owner}${until}.`];
+    case "delay":
+      return ["info", "clock", `Waits for its policy's delay${owner}${until}.`];
+    case "hours":
+      return ["info", "clock", `Waits for its service's hours${until}.`];
+    case "not_urgent": {
+      const told = paged.length > 0 ? ` Notified ${paged.map(nameOf).join(", ")}.` : "";
+      return ["info", "clock", `Not urgent.${told} Wakes nobody unless its severity rises.`];
+    }
+    case "configured":
+      return ["neutral", "dash", `Pages nobody until the configuration${owner} changes.`];
+    case "sender":
+      return ["neutral", "dash", "Silenced or inhibited by its monitor, until that lists it again."];
+    case "stale": {
+      // The safeguards own it while nobody is on call.
+      const who = by && by.id !== "safeguards" ? nameOf(by) : "someone";
+      const remedy = incident ? "resolve its incident" : "close it";
+      const text =
+        `Stale: last reported at ${nearTime(reported_at)}. Pages nobody until the next report. ` +
+        `If the problem is over, ${who} should ${remedy}.`;
+      return ["warning", "clock", text];
+    }
+    default:
+      return null;
+  }
 }
 
 /**
@@ -94,7 +142,8 @@ function trialText({ would_page: steps }) {
 
 /** @param {Alert} alert */
 export function attentionView(alert) {
-  const [tone, name, text] = attentionOf(alert);
+  const [tone, name, text] =
+    (alert.silence && silenceOf(alert.silence, alert)) ?? attentionOf(alert);
   return h("p.attention", { class: tone }, icon(name), h("span.prose", text + trialText(alert)));
 }
 
