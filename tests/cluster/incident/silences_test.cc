@@ -1,0 +1,129 @@
+// A silence and an inhibition in a real Alertmanager, which reports neither as resolved.
+#include <gtest/gtest.h>
+
+#include <nlohmann/json.hpp>
+
+#include "slack/base/json/json_reader.h"
+#include "tests/cluster/cluster.h"
+#include "tests/support/deployment.h"
+
+namespace {
+
+struct AlertmanagerSilences : testing::Test {
+  using Json = nlohmann::json;
+  static constexpr const char* kProgram = "/usr/bin/prometheus-alertmanager";
+
+  void SetUp() override {
+    if (!std::filesystem::exists(kProgram) && std::getenv("CI") == nullptr)
+      GTEST_SKIP() << "prometheus-alertmanager is not installed";
+    ASSERT_EQ(cluster.problem(), "");
+    workspace->with([](auto& api) { api.users().add({.id = "U012AB3CD", .real_name = "Ann"}); });
+    ask("POST", "/apply?wait=all&timeout=60s", Json::parse(R"({
+        "policies": {"web": {"steps": [{"notify": [{"person": "U012AB3CD"}], "wait": "2s"}]}},
+        "services": {"shop": {"policy": "web", "incident": []}}})"));
+    const Json grant{{"name", "am"}, {"role", "alerts"}, {"service", "shop"}};
+    start(ask("POST", "/api/v1/tokens", grant).at("token"));
+  }
+
+  // Alertmanager sends each group again every two seconds.
+  void start(const std::string& token) {
+    Json config = Json::parse(R"({"receivers": [{"name": "muster"}],
+        "route": {"receiver": "muster", "group_by": ["team"], "group_wait": "0s",
+                  "group_interval": "2s", "repeat_interval": "1ms"},
+        "inhibit_rules": [{"source_matchers": ["alertname=Down"],
+                           "target_matchers": ["alertname=Slow"]}]})");
+    Json& webhook = config["receivers"][0]["webhook_configs"][0];
+    webhook["url"] = "http://" + node::cli::loopback_address(cluster.peers().admin_port(1)) +
+                     "/api/v1/alerts/alertmanager";
+    webhook["http_config"]["authorization"]["credentials"] = token;
+    const std::string file = scratch.path() / "alertmanager.yml";
+    node::replace_file(file, config.dump()).value();
+    port = node::cli::free_loopback_ports(1).value().front();
+    tests::Process& started = manager.emplace(std::vector<std::string>{
+        kProgram, "--config.file=" + file, "--storage.path=" + scratch.path().string(),
+        "--web.listen-address=" + node::cli::loopback_address(port), "--cluster.listen-address="});
+    ASSERT_TRUE(started.read_until("Listening on")) << started.output();
+  }
+
+  Json ask(const std::string& method, const std::string& path, const Json& body = {}) {
+    return cluster.peers().admin(1).ask(method, path, body).value();
+  }
+
+  Json tell_manager(const std::string& method, const std::string& path, const Json& body) const {
+    const auto answer =
+        node::HttpClient("127.0.0.1", port, tests::Cluster::kPatience)
+            .call({method, "/api/v2" + path, {{"Content-Type", "application/json"}}, body.dump()});
+    EXPECT_EQ(answer.value().status, 200) << answer->body;
+    return slack::parse_json(answer->body).value_or(nullptr);
+  }
+
+  void report(const std::string& name, bool has_ended = false) const {
+    Json alert{{"labels", {{"alertname", name}, {"severity", "error"}, {"team", "db"}}},
+               {"startsAt", "2020-03-01T14:00:00Z"}};
+    if (has_ended) alert["endsAt"] = "2020-03-01T15:00:00Z";
+    tell_manager("POST", "/alerts", Json::array({alert}));
+  }
+
+  // Returns the reason for the alert's silence, "loud" without one, or "" unless it fires.
+  std::string silence_of(const std::string& name) {
+    const Json list = cluster.peers().admin(2).ask("GET", "/api/v1/alerts").value();
+    for (const Json& alert : list.at("alerts")) {
+      if (!slack::string_at(alert, "title").starts_with(name)) continue;
+      const Json& silence = alert.at("silence");
+      return silence.is_null() ? "loud" : slack::string_at(silence, "reason");
+    }
+    return "";
+  }
+
+  testing::AssertionResult becomes(const std::string& name, const std::string& silence) {
+    if (tests::poll_until([&] { return silence_of(name) == silence; }))
+      return testing::AssertionSuccess();
+    return testing::AssertionFailure() << ask("GET", "/api/v1/alerts?state=all");
+  }
+
+  bool awaits_deliveries(int count) {
+    const auto deliveries = [&] {
+      return ask("GET", "/status")["counters"].value("alert_deliveries", 0);
+    };
+    const int wanted = deliveries() + count;
+    return tests::poll_until([&] { return deliveries() >= wanted; });
+  }
+
+  // Pages must arrive, because an alert of which nobody has heard does not fall silent.
+  std::unique_ptr<node::cli::DemoSlack> workspace = node::cli::DemoSlack::open().value();
+  tests::Cluster cluster{workspace->url()};
+  tests::TemporaryFolder scratch;
+  std::uint16_t port = 0;
+  std::optional<tests::Process> manager;
+};
+
+TEST_F(AlertmanagerSilences, ASilencedAlertIsStaleUntilItIsReportedAgain) {
+  report("Slow");
+  ASSERT_TRUE(awaits_deliveries(5));
+  EXPECT_EQ(silence_of("Slow"), "loud");
+  const Json silence = tell_manager("POST", "/silences", Json::parse(R"({
+      "matchers": [{"name": "alertname", "value": "Slow", "isRegex": false}],
+      "startsAt": "2020-03-01T14:00:00Z", "endsAt": "2099-01-01T00:00:00Z",
+      "createdBy": "ann", "comment": "Under repair"})"));
+  ASSERT_TRUE(becomes("Slow", "stale"));
+  tell_manager("DELETE", "/silence/" + slack::string_at(silence, "silenceID"), {});
+  EXPECT_TRUE(becomes("Slow", "loud"));
+}
+
+TEST_F(AlertmanagerSilences, AnInhibitedAlertIsSilentAndEndsWithItsGroup) {
+  report("Slow");
+  ASSERT_TRUE(becomes("Slow", "loud"));
+  ASSERT_TRUE(awaits_deliveries(1));
+  report("Down");
+  ASSERT_TRUE(becomes("Slow", "sender"));
+  EXPECT_TRUE(becomes("Down", "loud"));
+  // Alertmanager drops the resolution of an inhibited alert.
+  report("Slow", true);
+  ASSERT_TRUE(awaits_deliveries(2));
+  EXPECT_EQ(silence_of("Slow"), "sender");
+  report("Down", true);
+  EXPECT_TRUE(becomes("Down", ""));
+  EXPECT_TRUE(becomes("Slow", ""));
+}
+
+}  // namespace
