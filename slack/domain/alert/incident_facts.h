@@ -50,7 +50,8 @@ using IncidentLookup = std::function<const IncidentFacts&(const std::string&)>;
 // The same without their pages, which take the longest to read, unless a closure depends on them.
 [[nodiscard]] IncidentLookup closures_of(FeatureContext& context);
 
-// Whether a person has worked on the incident. Answering a page is no work, but calling for help is.
+// Whether it is a person's work on the incident.
+// Answering a page is no work, but calling for help is.
 [[nodiscard]] bool is_work(const Activity& activity);
 
 }  // namespace slack::alerts

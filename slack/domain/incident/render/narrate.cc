@@ -6,6 +6,7 @@
 #include "crdt/base/parse_integer.h"
 #include "slack/base/markup/markup.h"
 #include "slack/base/text/calendar.h"
+#include "slack/domain/incident/model/pages.h"
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/domain/incident/vocabulary/alert_source.h"
 
@@ -160,6 +161,7 @@ class DeedWriter {
     const std::size_t name_end = event.after.find('\n');
     const std::string name = "“" + shorten(event.after.substr(0, name_end), 150, 200) + "”";
     if (event.type == EventType::kAlertResolved) {
+      if (activity_.actor == kPagerActor) return "closed " + name + ", which is no longer reported";
       return "reported " + (event.after.empty() ? "an alert" : name) + " as resolved";
     }
     if (name_end == std::string::npos) return "reported " + name + " as firing";

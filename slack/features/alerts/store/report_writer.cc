@@ -305,13 +305,15 @@ std::optional<Placement> place_without_group(const Intake& intake, const AlertRe
 crdt::Result<Receipt> note_ended_listings(Recording recording, const AlertRecord& record) {
   Receipt receipt{IntakeAction::kUnmatched};
   const Resolution& end = record.end;
-  for (const Listing& listing : record.listings) {
+  for (std::size_t i = 0; i < record.listings.size(); ++i) {
+    Listing listing = record.listings[i];
     if (!record.has_ended(listing)) continue;
+    if (end.closed_by == kPagerActor) listing.actor = kPagerActor;
     if (listing.group.empty()) {
       if (receipt.action != IntakeAction::kUpdated)
         receipt = {IntakeAction::kRepeated, listing.home()};
       const bool is_noted = listing.home().is_service() || !record.details || recording.dry_run ||
-                            &listing != &record.listings.back() ||
+                            i + 1 < record.listings.size() ||
                             note_attached(recording.context, recording.settings, *record.details,
                                           listing, EventType::kAlertResolved);
       if (!is_noted) return alerts_not_stored();

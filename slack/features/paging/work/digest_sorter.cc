@@ -6,6 +6,7 @@
 #include <string>
 #include <utility>
 
+#include "crdt/base/injected_bugs.h"
 #include "slack/base/markup/mrkdwn.h"
 #include "slack/domain/incident/model/audience.h"
 #include "slack/runtime/feature/packed.h"
@@ -93,7 +94,7 @@ class DigestSorter {
 
   void add_unattended(const AssessedAlert& one, crdt::WallTime since) {
     const alerts::Routing& routing = one.alert->route(config_);
-    if (!routing.is_urgent) return;
+    if (!routing.is_urgent || crdt::injected(crdt::Bug::kUnattendedIsQuiet)) return;
     const crdt::WallTime began = one.alert->record.current().first_report();
     const Candidate candidate{
         one.alert, began + (now_ - began) / kUnattendedRetoldEvery * kUnattendedRetoldEvery,

@@ -58,7 +58,7 @@ void Dispatcher::queue(const ChannelId& incident, const Page& page, const Recipi
   const std::string route = recipient.route();
   const bool repeats = attempt_owed(page, route, steps).repeats > 0;
   const crdt::WallTime due = message_due(page, recipient, steps - 1).value();
-  // An early message can become needless, and its receipt must not settle the one at the usual time.
+  // An early message can become needless, and its receipt must not settle the usual one.
   const bool is_early = due < page.steps.at(steps - 1).at + recipient.contact.after;
   const crdt::RequestId id =
       crdt::request_id_of({repeats ? "repeated page message" : "page message", incident.name(),

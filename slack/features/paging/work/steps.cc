@@ -13,8 +13,8 @@
 namespace slack::paging {
 namespace {
 
-// Whether an edit or a failure has cut the page short. One more step then does not keep the fallback
-// waiting for longer than planned.
+// Whether an edit or a failure has cut the page short. One more step then does not keep the
+// fallback waiting for longer than planned.
 bool has_time_left(const Page& page, OnCallSetup& setup) {
   return !page.steps.empty() &&
          ((page.policy && page.steps.size() < page.policy->total_steps()) ||

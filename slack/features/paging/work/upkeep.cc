@@ -14,8 +14,8 @@ namespace {
 constexpr std::chrono::minutes kReportsAwaitedMax{15};
 constexpr std::chrono::minutes kAnsweredTestLasts{1};
 
-// Returns the oldest pages beyond the limit, and a third of it more. Those that can still be answered
-// go last, and only beyond the default limit.
+// Returns the oldest pages beyond the limit, and a third of it more. Those that can still be
+// answered go last, and only beyond the default limit.
 std::vector<std::string> surplus_pages(const std::vector<Page>& pages, std::size_t limit,
                                        crdt::WallTime now) {
   std::vector<std::string> surplus;

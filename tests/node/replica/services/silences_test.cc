@@ -82,7 +82,8 @@ TEST(Silences, NameTheEntryThatHasChosenThem) {
   Shop team(R"({"alerts": {"rules": [{"match": {"alertname": "Chosen"}, "notify": false}]},
       "policies": {"managers": {"delay": "5m"}},
       "services": {"shop": {"routes": [{"match": {"alertname": "Routed"}, "notify": false},
-                                       {"match": {"alertname": "Slow"}, "policy": "managers"}]}}})");
+                                       {"match": {"alertname": "Slow"},
+                                        "policy": "managers"}]}}})");
   for (const char* title : {"Chosen", "Routed", "Slow"}) team.trigger(title, "critical");
   EXPECT_THAT(team.news(), IsEmpty());
   team.trigger("Quiet", "warning");
@@ -153,6 +154,14 @@ TEST(Silences, APeerThatIsCutOffClosesNothing) {
   team.wait(1min);
   EXPECT_EQ(team.listed("Disk")["state"], "closed");
   EXPECT_THAT(team.news(), ElementsAre("ntfy ann"));
+}
+
+TEST(Silences, TheTimelineSaysThatMusterHasClosedAnAlert) {
+  Shop team(R"({"services": {"shop": {"close_after": "10s"}}})");
+  team.trigger("Disk", "critical");
+  team.wait(30s);
+  EXPECT_EQ(team.only().mentions("which is no longer reported"), 1);
+  EXPECT_EQ(team.only().mentions("as resolved"), 0);
 }
 
 TEST(Silences, AKeyThatHasExpiredPagesAgainWithinTheMinute) {
