@@ -436,7 +436,7 @@ const PagingAttempt* AlertStory::sure_answer(const PagingMoment& moment, NodeInd
     if (!moment.is_sure(peer, *answer) || !follows_all(*answer, commands_, until)) continue;
     const PageMessage& answered = ledger_.messages[answer->target];
     if (any_sent_by(ledger_.attempts_of(PagingAction::kLeave, answered.person), until)) continue;
-    // A snooze or `unack` asks for another page. Repeating an earlier answer does not take that back.
+    // A snooze or `unack` asks for another page. Repeating an earlier answer does not undo that.
     const auto is_before_snooze = [&](const PagingAttempt* other) {
       const PageMessage& theirs = ledger_.messages[other->target];
       return other->sent <= answer->done && theirs.person == answered.person &&

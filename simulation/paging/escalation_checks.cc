@@ -240,7 +240,7 @@ class Escalation {
                             : counts_from;
       if (anywhere && role != PagedRole::kFallback && story_.maybe_stale(*moment_)) continue;
       Time due = start + (anywhere ? round : offset);
-      if (anywhere) due = std::max(due, after_newcomers(policy, round + offset));
+      if (anywhere) due = std::max(due, round_after_newcomers(policy, step) + offset);
       // After a gap, the policy first runs out, and then starts again.
       if (gap_until > Time{}) {
         due = std::max<Time>(due, gap_until + kMomentEvery + run - kPagingStepWait + offset);
@@ -257,7 +257,7 @@ class Escalation {
               std::clamp<Time>(*previous + kPagingStepWait, message.at, message.at + bound(now()));
         }
         if (last && story_.maybe_stale(*moment_)) continue;
-        if (last) message.at = std::max(message.at, after_newcomers(policy, round + offset));
+        if (last) message.at = std::max(message.at, round_after_newcomers(policy, step) + offset);
         if (last || offset > 0us || later) message.at += moment_->drift;
         if (last || role == PagedRole::kFallback) message.check = Check::kUnansweredAlertPagesAgain;
         expect(index, message);
@@ -267,12 +267,16 @@ class Escalation {
     }
   }
 
-  // Someone who joins a step gets a turn before the next round.
-  [[nodiscard]] Time after_newcomers(const PagedPolicy& policy, Duration wait) const {
+  // A policy that has run out continues from the step that someone has joined. Returns when that
+  // makes the round of the step `due` begin: at once, or for an earlier step after the next pause.
+  [[nodiscard]] Time round_after_newcomers(const PagedPolicy& policy, std::size_t due) const {
     Time latest{};
-    for (std::size_t step = 0; step < policy.size; ++step)
-      latest = std::max(latest, newcomer_at_.at(static_cast<std::size_t>(policy.steps.at(step))));
-    return latest == Time{} ? latest : latest + kPagingStepWait + wait;
+    for (std::size_t step = 0; step < policy.size; ++step) {
+      const Time joined = newcomer_at_.at(static_cast<std::size_t>(policy.steps.at(step)));
+      if (joined > Time{})
+        latest = std::max<Time>(latest, joined + (due < step ? kLongestRound : kPagingStepWait));
+    }
+    return latest;
   }
 
   // Counts the peers that have had hanging connections since shortly before `since`.

@@ -59,6 +59,7 @@ void PagingObserver::receive(NodeIndex sender, const slack::HttpCall& call,
                    [on_result, result] { on_result(result); });
   if (stopped_) return;
   const nlohmann::json body = nlohmann::json::parse(call.body);
+  if (body.at("type") == "notice") return;  // It rings nobody.
   const nlohmann::json& data = body.at("data");
   PageMessage message{scheduler_.now(),  sender,          delivered, call.headers.at(0).second,
                       data.at("person"), data.at("label")};
@@ -72,7 +73,7 @@ void PagingObserver::receive(NodeIndex sender, const slack::HttpCall& call,
   message.urgent = data.at("urgent");
   const std::string link = data.at("acknowledge_url");
   message.link = link.substr(std::min(link.find("/paging/"), link.size()));
-  message.is_answer_lost = provider_for(message.sender) == ProviderState::kLosesAnswers;
+  message.is_answer_lost = state == ProviderState::kLosesAnswers;
   ledger_.messages.push_back(std::move(message));
 }
 
