@@ -5,20 +5,23 @@
 namespace simulation::long_run {
 namespace {
 
-bool has_own_timeouts(const AlertFacts& alert, const Staff& staff) {
-  return !alert.policies.empty() && std::ranges::all_of(alert.policies, [&](const auto& name) {
-    return staff.policy(name) != nullptr && staff.policy(name)->ack_timeout > 0s;
-  });
-}
-
 bool acknowledgement_covers(const Answer& answer, const AlertFacts& alert, const Ledger& ledger,
                             Time now) {
   const Version& seen = answer.version;
   const bool is_flapping = seen.series == alert.version.series && alert.flaps >= 2;
   if (seen.firing != alert.version.firing && !is_flapping) return false;
   if (alert.route.rank < seen.highest) return false;
-  if (has_own_timeouts(alert, ledger.staff))
-    return now < answer.at + ledger.extremes.ack_timeout_max;
+  // The answered page can be that of any of its policies, or of the fallback.
+  const auto timeout_of = [&](const std::string& name) {
+    return ledger.staff.policy(name) == nullptr ? Duration()
+                                                : ledger.staff.policy(name)->ack_timeout;
+  };
+  const auto has_timeout = [&](const std::string& name) { return timeout_of(name) > 0s; };
+  const bool may_time_out =
+      std::ranges::any_of(alert.policies, has_timeout) || has_timeout(ledger.intent.fallback);
+  if (may_time_out && now < answer.at + ledger.extremes.ack_timeout_max) return true;
+  if (!alert.route.policies.empty() && std::ranges::all_of(alert.policies, has_timeout))
+    return false;
   return alert.reported_at <
          std::min(answer.worked_at + ledger.intent.ack_timeout, ledger.staff.leaves_at(answer.who));
 }

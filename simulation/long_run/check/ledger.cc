@@ -75,7 +75,9 @@ void Ledger::report(const std::string& problem, const std::string& severity,
   if (alert.is_firing && next.rank > alert.route.rank) alert.fell_at = at;
   if (!alert.is_firing || is_dated_anew) {
     begin_firing(alert, false, at);
-  } else if (next.rank < alert.route.rank || (next.rings() && !alert.route.rings())) {
+  } else if (next.rank <
+                 (alert.route.rank == Rank::kUnknown ? alert.version.highest : alert.route.rank) ||
+             (next.rings() && !alert.route.rings())) {
     begin_firing(alert, true, at);
   } else if (labels != alert.labels || alert.may_have_expired || alert.was_dropped) {
     alert.touched_at = at;
