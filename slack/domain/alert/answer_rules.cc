@@ -18,7 +18,7 @@ bool outlasts_firing(const AlertRecord& record, const RecordedAnswer& answer) {
   if (!answer.acknowledges())
     return reported >= pattern.widened && !crdt::injected(crdt::Bug::kSnoozeEndsWithFlap);
   const bool was_closed = record.closure && reported <= record.closure->version.reported;
-  return pattern.is_flapping() && reported >= pattern.flapped_from && !was_closed;
+  return pattern.outlasts_flaps(reported) && !was_closed;
 }
 
 // The timeout is that of the policy that was answered, or else that of the alert's own.
@@ -74,6 +74,7 @@ std::optional<Silence> silence_of_acknowledgement(AlertCase& alert, const Record
   const crdt::WallTime ends = std::min(times_out, lapses);
   if (ends == kNever) return Silence{Silence::Reason::kAcknowledged, given.by};
   if (!alert.has_passed(ends)) {
+    if (timeout) alert.result.renewable_by.insert(given.by);
     if (timeout) remind(alert, policy, {given.by, half_time, ends});
     return Silence{Silence::Reason::kAcknowledged, given.by, "", ends};
   }

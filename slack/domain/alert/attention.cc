@@ -12,27 +12,12 @@
 namespace slack::alerts {
 namespace {
 
-// No sender leaves an alert out this soon. A script that sends a group's alerts one by one does.
-constexpr std::chrono::seconds kOmissionAfterMin{10};
 // A sender that sends no resolutions leaves an alert out for ever.
 constexpr std::chrono::hours kOmissionStaleAfter{24};
 
-bool has_anyone_heard(const AlertCase& alert) {
-  const auto has_reached = [&](const PageEntry& entry) {
-    return entry.progress() != nullptr && !entry.progress()->reached.empty() &&
-           alert.is_covered(entry.version);
-  };
-  return std::ranges::any_of(alert.record.pages, has_reached) ||
-         std::ranges::any_of(alert.record.answers, [&](const RecordedAnswer& answer) {
-           return alert.is_covered(answer.version);
-         });
-}
-
 bool silence_by_sender(AlertCase& alert) {
   const std::optional<Omission>& omission = alert.record.omission;
-  if (!omission ||
-      (!alert.result.is_heard_of && omission->at < omission->reported + kOmissionAfterMin))
-    return false;
+  if (!omission || (!alert.result.is_heard_of && omission->is_hasty())) return false;
   alert.silence(alert.has_passed(omission->at + kOmissionStaleAfter)
                     ? Silence{Silence::Reason::kStale}
                     : Silence{Silence::Reason::kSender, alert.record.current().actor});
@@ -127,13 +112,25 @@ Assessment assess(const AlertRecord& record, const Routing& routing, const Surro
   if (record.state() != AlertState::kFiring) return {record.state()};
   AlertCase alert{record, routing, around};
   Assessment& result = alert.result;
-  result.is_heard_of = has_anyone_heard(alert);
+  result.is_heard_of = is_heard_of(record, routing, around.config.settings);
   for (const std::string& policy : routing.policies) attend(alert, policy);
   if (routing.policies.empty() && !routing.is_ignored) attend(alert, "");
   if (result.attention == Attention::kNone) result.silence = routing.silence;
   if (result.silence && result.silence->reason == Silence::Reason::kStale)
     find_owners(alert, *result.silence);
   return std::move(result);
+}
+
+bool is_heard_of(const AlertRecord& record, const Routing& routing, const Settings& settings) {
+  const auto covers = [&](const AlertVersion& version) {
+    return record.is_this_firing(version) && covers_severity(version, routing, settings);
+  };
+  const auto has_reached = [&](const PageEntry& entry) {
+    return entry.progress() != nullptr && !entry.progress()->reached.empty() &&
+           covers(entry.version);
+  };
+  return std::ranges::any_of(record.pages, has_reached) ||
+         std::ranges::any_of(record.answers, covers, &RecordedAnswer::version);
 }
 
 // A severity that has since been renamed or removed counts as the same.

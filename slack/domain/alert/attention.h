@@ -123,7 +123,9 @@ struct Assessment {
   std::optional<Silence> silence{};
   std::set<std::string> owners{};  // Of a stale alert: those who are on call for it.
   std::vector<Reminder> reminders{};
-  bool is_heard_of = false;  // Someone has been reached about it as it is now, or has answered.
+  bool is_heard_of = false;
+  // The people whose acknowledgements hold, and can be renewed.
+  std::set<std::string> renewable_by{};
 
   std::vector<KeptPage> kept{};
   std::vector<PageNeed> needs{};
@@ -137,6 +139,10 @@ struct Assessment {
 [[nodiscard]] AlertVersion version_of(const AlertRecord& record, const Routing& routing);
 [[nodiscard]] Assessment assess(const AlertRecord& record, const Routing& routing,
                                 const Surroundings& around);
+
+// Whether someone has been reached about the alert as it is now, or has answered it.
+[[nodiscard]] bool is_heard_of(const AlertRecord& record, const Routing& routing,
+                               const Settings& settings);
 
 // Whether what was done at the severity and urgency of `earlier` also holds at those of `routing`.
 [[nodiscard]] bool covers_severity(const AlertVersion& earlier, const Routing& routing,

@@ -167,7 +167,8 @@ class AlertCommand {
     AlertReply reply;
     for (const FiringAlert& alert : alerts_) {
       if (given->kind == Answer::Kind::kAcknowledge &&
-          alert.assessment.attention == Attention::kAcknowledged && renew(alert)) {
+          alert.assessment.attention == Attention::kAcknowledged &&
+          alert.assessment.renewable_by.contains(request_.actor) && renew(alert)) {
         reply = {.text = "You have already acknowledged it, and it stays with you.",
                  .changed = true};
         continue;

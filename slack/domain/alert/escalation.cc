@@ -321,7 +321,9 @@ bool Escalation::is_due_again(const PageEntry& last, PageNeed& need, bool repeat
   const Reach& reach = around_.reach(need.target);
   if (reach.next_handoff) alert_.changes_at(*reach.next_handoff);
   // An upgrade must not wake those who came on call before it.
-  return (pattern.is_from_start || page.reached.empty()) && go_to_untried_step(page, reach, need);
+  return (pattern.is_from_start || page.has_empty_step || page.people.empty() ||
+          std::ranges::any_of(page.people, around_.has_left)) &&
+         go_to_untried_step(page, reach, need);
 }
 
 void Escalation::resume_earlier_firing(PageNeed& need) const {

@@ -17,6 +17,16 @@ namespace {
 constexpr std::size_t kAnsweredNamesMax = 5;
 constexpr std::chrono::milliseconds kOneAnswerSpans{100};  // It is dated apart for each page.
 
+bool has_firing_alert(FeatureContext& context, const Page& page) {
+  return page.alerts.count > page.alerts.first.size() ||
+         std::ranges::any_of(page.alerts.first, [&](const PagedAlert& alert) {
+           const auto record = load_record(context, record_key(alert.id));
+           return !record ||
+                  (record->firing() && (record->end.at < alert.reported ||
+                                        record->pattern().outlasts_flaps(alert.reported)));
+         });
+}
+
 class OwnPageAnswers {
  public:
   OwnPageAnswers(const AlertRequest& request, const PageFilter& is_chosen, const Command& command)
@@ -132,17 +142,6 @@ class OwnPageAnswers {
 };
 
 }  // namespace
-
-bool has_firing_alert(FeatureContext& context, const Page& page) {
-  return page.alerts.count > page.alerts.first.size() ||
-         std::ranges::any_of(page.alerts.first, [&](const PagedAlert& alert) {
-           const auto record = load_record(context, record_key(alert.id));
-           return !record ||
-                  (record->firing() && (record->end.at < alert.reported ||
-                                        (record->pattern().is_flapping() &&
-                                         record->pattern().flapped_from <= alert.reported)));
-         });
-}
 
 PageFilter pages_of(FeatureContext& context, const std::string& person) {
   return [ids = users::PeopleList(context).ids_of(person)](const ChannelId&, const Page& page) {

@@ -18,9 +18,6 @@ struct PageDirectory {
   std::function<std::set<ChannelId>()> homes = [] { return std::set<ChannelId>(); };
 };
 
-// Whether an answer to the page may still concern a firing alert.
-[[nodiscard]] bool has_firing_alert(FeatureContext& context, const Page& page);
-
 // Selects among the pages of an incident or a service.
 using PageFilter = std::function<bool(const ChannelId& home, const Page&)>;
 

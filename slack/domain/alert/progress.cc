@@ -3,6 +3,7 @@
 #include <iterator>
 #include <set>
 
+#include <algorithm>
 #include "slack/domain/incident/model/audience.h"
 #include "slack/runtime/feature/packed.h"
 
@@ -33,6 +34,8 @@ Progress progress_of(const Page& page) {
                     .is_stopped_for_good = page.is_stopped_for_good,
                     .has_moved = page.has_moved,
                     .people = page.people()};
+  progress.has_empty_step =
+      std::ranges::count(page.steps, "", &PageStep::people) > page.start.first_step;
   if (pack(progress.tried).size() > kTriedBytesMax) {
     progress.tried = {{std::string(kEveryone)}};
     progress.last_step.people.clear();

@@ -27,7 +27,10 @@ struct Progress {
   bool is_answered = false;
   bool is_stopped_for_good = false;  // By release 0.3.0.
   bool has_moved = false;
-  std::vector<std::string> people{};  // Page::people(). It is not stored.
+
+  // These are not stored.
+  std::vector<std::string> people{};  // See Page::people().
+  bool has_empty_step = false;
 
   static auto fields(auto& self) {
     return std::tie(self.started_at, self.steps, self.last_step, self.tried, self.tried_from,

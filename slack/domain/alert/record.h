@@ -233,6 +233,10 @@ struct Omission {
   crdt::WallTime at{};
 
   static auto fields(auto& self) { return std::tie(self.reported, self.at); }
+
+  // No monitor leaves an alert out this soon. A script that sends a group's alerts one by one does,
+  // so it counts only once someone has heard of the alert.
+  [[nodiscard]] bool is_hasty() const { return at < reported + std::chrono::seconds(10); }
 };
 
 enum class AlertState {

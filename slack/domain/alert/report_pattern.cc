@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include <iterator>
 #include "crdt/base/injected_bugs.h"
 #include "slack/domain/alert/alert.h"
 
@@ -21,9 +22,12 @@ constexpr std::uint32_t kRetriesMax = 4;
 constexpr std::uint32_t kGroupCopiesMax = 2;  // From the other replicas of Alertmanager.
 constexpr std::chrono::hours kGroupIntervalByDefault{4};  // Of Alertmanager and of Grafana.
 constexpr std::chrono::days kLongSilence{2};  // Longer than between two runs of a daily job.
+constexpr std::chrono::minutes kFormerMembersKeptFor{30};
+constexpr std::size_t kFormerMembersMax = 200;
 
 void learn_interval(ReportPattern& pattern, Millis gap, bool is_grouped) {
   if (gap < kRepeatGapMin) return;
+  pattern.is_repeated = true;
   const auto [shorter, longer] = std::minmax({pattern.gap_ms, std::int64_t{gap.count()}});
   pattern.equal_gaps = 2 * longer <= 3 * shorter ? pattern.equal_gaps + 1 : 1;
   pattern.gap_ms = gap.count();
@@ -40,12 +44,28 @@ bool has_lost_resolution(const ReportPattern& before, const ReportedChange& chan
                                                    before.stops_at().value_or(before.arrived));
 }
 
+// Returns whether one of the report's members is neither a present nor a recent one.
+bool replace_members(ReportPattern& pattern, const ReportedChange& change) {
+  if (pattern.member_left_at + kFormerMembersKeptFor < change.reported)
+    pattern.former_members.clear();
+  std::vector<std::uint32_t> known;
+  std::ranges::set_union(pattern.members, pattern.former_members, std::back_inserter(known));
+  if (!std::ranges::includes(change.members, pattern.members))
+    pattern.member_left_at = change.reported;
+  pattern.members = change.members;
+  pattern.former_members.clear();
+  std::ranges::set_difference(known, change.members, std::back_inserter(pattern.former_members));
+  pattern.former_members.resize(std::min(pattern.former_members.size(), kFormerMembersMax));
+  return !known.empty() && !std::ranges::includes(known, change.members);
+}
+
 void begin_failure(ReportPattern& pattern, const ReportedChange& change,
                    std::optional<crdt::WallTime> paused_at) {
   const bool is_flap = paused_at && change.reported <= *paused_at + kFlapPauseMax;
   pattern.flaps = is_flap ? pattern.flaps + 1 : 0;
   if (pattern.flaps < kFlapsToBeFlapping) pattern.flapped_from = change.reported;
   pattern.fell_at = {};
+  pattern.is_repeated = false;
   pattern.is_from_start = true;
 }
 
@@ -54,15 +74,18 @@ void begin_failure(ReportPattern& pattern, const ReportedChange& change,
 ReportPattern ReportPattern::after(const ReportedChange& change) const {
   ReportPattern next = *this;
   next.arrived = std::max(arrived, change.arrived);
-  next.members = change.members;
+
   next.failing_since = std::max(failing_since, change.failing_since.value_or(failing_since));
-  const bool widens = !members.empty() && !std::ranges::includes(members, change.members);
+  const bool widens = replace_members(next, change);
   if (change.kind == ChangeKind::kFirst) {
     begin_failure(next, change, widens ? std::nullopt : change.resolved_at);
   } else if (crdt::injected(crdt::Bug::kNewFailureIsRepeat)) {
     return next;
   } else if (widens || has_lost_resolution(*this, change)) {
     begin_failure(next, change, std::nullopt);
+    next.failed_anew = change.reported;
+  } else if (!members.empty() && !std::ranges::includes(members, change.members)) {
+    begin_failure(next, change, member_left_at);
     next.failed_anew = change.reported;
   } else if (change.kind == ChangeKind::kRise) {
     // No answer covers a severity that the alert has not had, so only a return needs the mark.
@@ -80,14 +103,17 @@ ReportPattern ReportPattern::after(const ReportedChange& change) const {
   return next;
 }
 
-bool ReportPattern::is_flapping() const {
-  return flaps >= kFlapsToBeFlapping && !crdt::injected(crdt::Bug::kFlapEndsAcknowledgement);
+bool ReportPattern::outlasts_flaps(crdt::WallTime reported) const {
+  return flaps >= kFlapsToBeFlapping && reported >= flapped_from &&
+         !crdt::injected(crdt::Bug::kFlapEndsAcknowledgement);
 }
 
-// One longer gap may mean that the sender's interval has been changed.
+// One longer gap may mean that the sender's interval has been changed. So may a failure that has
+// not been repeated yet.
 std::optional<crdt::WallTime> ReportPattern::stops_at() const {
   if (interval_ms == 0 || crdt::injected(crdt::Bug::kSenderNeverStops)) return std::nullopt;
-  return arrived + kRepeatsMissedMax * Millis(std::max(interval_ms, gap_ms));
+  const Millis least = is_repeated ? Millis(gap_ms) : kGroupIntervalByDefault;
+  return arrived + kRepeatsMissedMax * std::max(Millis(interval_ms), least);
 }
 
 }  // namespace slack::alerts

@@ -44,9 +44,13 @@ struct ReportPattern {
   crdt::WallTime failing_since{};
   std::vector<std::uint32_t> members{};
 
+  std::vector<std::uint32_t> former_members{};  // That have left recently.
+  crdt::WallTime member_left_at{};
+
   std::uint32_t flaps = 0;        // How often in a row it has returned after a short pause.
   crdt::WallTime flapped_from{};  // An acknowledgement from this report on outlasts flaps.
 
+  bool is_repeated = false;        // The present failure has been.
   std::int64_t gap_ms = 0;         // Before the latest repeat.
   std::uint32_t equal_gaps = 0;    // How many in a row have had about that length.
   std::int64_t interval_ms = 0;    // Of the sender's repeats, once they have been regular.
@@ -54,12 +58,14 @@ struct ReportPattern {
 
   static auto fields(auto& self) {
     return std::tie(self.is_from_start, self.arrived, self.failed_anew, self.widened, self.relisted,
-                    self.fell_at, self.failing_since, self.members, self.flaps, self.flapped_from,
+                    self.fell_at, self.failing_since, self.members, self.former_members,
+                    self.member_left_at, self.is_repeated, self.flaps, self.flapped_from,
                     self.gap_ms, self.equal_gaps, self.interval_ms, self.group_source);
   }
 
   [[nodiscard]] ReportPattern after(const ReportedChange& change) const;
-  [[nodiscard]] bool is_flapping() const;
+  // Whether an acknowledgement of that report still holds, because the alert is flapping.
+  [[nodiscard]] bool outlasts_flaps(crdt::WallTime reported) const;
   // Returns the time from which the sender counts as having stopped, if it is known to repeat.
   [[nodiscard]] std::optional<crdt::WallTime> stops_at() const;
 };

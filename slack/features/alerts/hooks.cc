@@ -170,8 +170,10 @@ void review_coverage(const ApplyPreview& preview, std::vector<std::string>& warn
   oncall::OnCallSetup setup(preview);
   const AlertConfig config = alert_config_of(preview);
   for (const Finding& finding : review_routes(config, setup)) {
-    // That note is about no particular change, so only `doctor` and the console show it.
-    if (finding.code != "no-fallback") warnings.push_back(finding.message);
+    // That note concerns only a change that removes the fallback.
+    if (finding.code != "no-fallback" ||
+        !oncall::OnCallSetup(*preview.peer).safeguards().fallback.empty())
+      warnings.push_back(finding.message);
   }
   review_close_after(preview, config, setup, warnings);
 }

@@ -33,6 +33,7 @@ struct AlertEvent {
   std::optional<crdt::WallTime> failing_since{};
   // If the key stands for a group of alerts: a text that identifies each one that fires.
   std::vector<std::string> members{};
+  bool has_members_severity = false;  // The event has none of its own.
 };
 
 // Replaces each escape of half a surrogate pair, which the parser refuses, with U+FFFD. JavaScript

@@ -182,8 +182,10 @@ crdt::Result<AlertEvent> read_opsgenie_alert(const nlohmann::json& body) {
   const std::vector<ListedAlert> alerts = read_described_alerts(event.description);
   event.members = listed_members(alerts);
   // The details have only the labels that all alerts of the group share.
-  if (!alerts.empty() && event.severity.empty() && label_value(event.labels, "severity").empty())
+  if (!alerts.empty() && event.severity.empty() && label_value(event.labels, "severity").empty()) {
     event.severity = highest_listed_severity(alerts);
+    event.has_members_severity = true;
+  }
   return event;
 }
 

@@ -71,17 +71,6 @@ crdt::Result<TriggeredFiring> firing_for_trigger(const Recording& recording,
   return TriggeredFiring{start, severity};
 }
 
-// Up to release 0.4.0, an Opsgenie alert without a priority was P3. Its first repeat after the
-// upgrade must not count as a rise.
-void keep_released_priority(Alert& alert, const AlertRecord& record) {
-  if (record.firing() && record.details && !record.pattern().is_from_start &&
-      record.current().actor == event_actor("opsgenie") &&
-      label_value(alert.labels, "severity").empty() &&
-      label_value(record.details->alert.labels, "severity") == "P3") {
-    set_label(alert.labels, "severity", "P3");
-  }
-}
-
 ReportFacts facts_of(const AlertEvent& event, crdt::WallTime time) {
   std::set<std::uint32_t> members;
   for (const std::string& member : event.members) {
@@ -94,13 +83,26 @@ ReportFacts facts_of(const AlertEvent& event, crdt::WallTime time) {
           .members = {members.begin(), members.end()}};
 }
 
+// Up to release 0.4.0, an Opsgenie alert without a priority was P3. Its repeats after the
+// upgrade must not count as a rise.
+void keep_released_priority(Alert& alert, const AlertEvent& event, const AlertRecord& record) {
+  if (record.firing() && record.details && !record.pattern().is_from_start &&
+      record.current().actor == event_actor("opsgenie") &&
+      (event.has_members_severity || label_value(alert.labels, "severity").empty()) &&
+      label_value(record.details->alert.labels, "severity") == "P3") {
+    const std::vector<std::uint32_t>& known = record.pattern().members;
+    if (known.empty() || std::ranges::includes(known, facts_of(event, {}).members))
+      set_label(alert.labels, "severity", "P3");
+  }
+}
+
 crdt::Result<Receipt> receive_trigger(const Intake& intake, const AlertEvent& event,
                                       const AlertRecord& record) {
   const Recording& recording = intake.recording;
   const crdt::WallTime time = time_of_event(intake, event);
   if (event.time && time < record.end.at) return Receipt{IntakeAction::kRepeated};
   Alert alert = alert_of(event, std::string_view(recording.actor).substr(kAlertActorPrefix.size()));
-  keep_released_priority(alert, record);
+  keep_released_priority(alert, event, record);
   const auto firing =
       firing_for_trigger(recording, record, time, intake.route(alert.labels).severity);
   if (!firing) return firing.error();

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "crdt/base/injected_bugs.h"
+#include "slack/domain/alert/attention.h"
 #include "slack/domain/alert/index.h"
 #include "slack/features/alerts/store/report_writer.h"
 
@@ -94,8 +95,14 @@ bool store_omissions(const Intake& intake, Payload& payload, ReportFacts& facts)
   crdt::WallTime group_end;
   for (const Alert& alert : payload.alerts)
     group_end = std::max(group_end, alert.end.value_or(crdt::WallTime::max()));
-  for (const AlertRecord& record : omitted_alerts(intake, payload, facts.group_source)) {
+  const IncidentLookup incidents = incidents_of(intake.recording.context);
+  for (AlertRecord& record : omitted_alerts(intake, payload, facts.group_source)) {
     if (group_end != crdt::WallTime::max()) {
+      if (record.omission.value_or(Omission{record.reported(), facts.time}).is_hasty()) {
+        collect(record, incidents, intake.config, facts.time);
+        const Routing routing = routing_of(record, intake.config);
+        if (routing.rings() && !is_heard_of(record, routing, intake.config.settings)) continue;
+      }
       // The delivery may be a late one, from before this alert began.
       if (record.current().sent_start <= group_end)
         payload.alerts.emplace_back(record.details.value().alert).end = group_end;

@@ -39,6 +39,8 @@ ReportedChange::Kind kind_of_report(const AlertRecord& record, const Listing& li
   const std::size_t before = rank_of(*record.details, config);
   const std::size_t now = rank_of(details, config);
   if (now == before) return Kind::kRepeat;
+  // A report that merely lacks a severity does not say that things are better.
+  if (now > before && now == urgency_rank(config.settings, "")) return Kind::kIncidental;
   return now < before ? Kind::kRise : Kind::kFall;
 }
 
@@ -182,6 +184,7 @@ bool ReportWriter::add_pattern(Listing& listing, const AlertRecord& record,
   if (!record.firing() && !record.listings.empty() && record.end.closed_by.empty())
     change.resolved_at = record.end.at;
   ReportPattern before = record.listings.empty() ? ReportPattern() : record.pattern();
+  if (before.arrived == crdt::WallTime() && !facts.is_dated) before.arrived = record.reported();
   // A severity that returns while its page is still running needs no second one.
   if (change.kind == ReportedChange::Kind::kRise && is_being_paged(record, intake_))
     before.fell_at = {};

@@ -39,10 +39,25 @@ struct TicketState {
 };
 
 bool is_renewable_by(FeatureContext& context, const Page& page, const std::string& user) {
+  OnCallSetup setup(context);
+  if (policy_of(page, setup).ack_timeout) return false;
+  // A page for a later firing or a higher severity needs an answer of its own.
+  const auto is_held = [&](const PagedAlert& alert) {
+    const auto record = alerts::load_record(context, alerts::record_key(alert.id));
+    if (!record || !record->firing()) return false;
+    const auto entry = std::ranges::find(record->pages, page.id, &alerts::PageEntry::page);
+    if (entry == record->pages.end()) return false;
+    const alerts::AlertVersion& latest = record->pages.back().version;
+    return entry->version.severity == latest.severity &&
+           (record->is_this_firing(entry->version) ||
+            record->pattern().outlasts_flaps(entry->version.reported)) &&
+           !setup.policy_for(entry->policy).value_or(Policy()).ack_timeout;
+  };
   const auto own = std::ranges::find(page.acknowledgements, user, &Acknowledgement::by);
   return own != page.acknowledgements.end() &&
-         OnCallSetup(context).safeguards().is_renewable(context.cluster_time() - own->at) &&
-         alerts::has_firing_alert(context, page);
+         setup.safeguards().is_renewable(context.cluster_time() - own->at) &&
+         (page.alerts.count > page.alerts.first.size() ||
+          std::ranges::any_of(page.alerts.first, is_held));
 }
 
 TicketState state_of(PageStore& store, const Ticket& ticket) {

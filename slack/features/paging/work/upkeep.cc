@@ -44,7 +44,8 @@ std::optional<crdt::WallTime> closes_at(const WatchedAlert& alert,
   const Service* service = around.config.service(alert.routing.value().service);
   if (service == nullptr || !service->close_after) return std::nullopt;
   const bool is_unheard = alert.routing.value().rings() && !assessment.is_heard_of &&
-                          !alert.record.omission && !crdt::injected(crdt::Bug::kUnheardAlertClosed);
+                          (!alert.record.omission || alert.record.omission->is_hasty()) &&
+                          !crdt::injected(crdt::Bug::kUnheardAlertClosed);
   if (is_unheard || alert.record.is_heartbeat()) return std::nullopt;
   crdt::WallTime since = alert.record.reported();
   const bool is_held_back = assessment.attention == alerts::Attention::kMuted &&

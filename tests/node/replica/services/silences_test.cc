@@ -63,6 +63,23 @@ TEST_F(AnAcknowledgement, IsRenewedByItsPersonsWorkOnTheIncident) {
   EXPECT_EQ(reason_after_its_end("critical"), "escalating");
 }
 
+TEST_F(AnAcknowledgement, OffersNoRenewalThatWouldHaveNoEffect) {
+  fire_and_answer();
+  team.apply(json::parse(R"({"policies": {"checkout":
+      {"ack_timeout": "1h", "steps": [{"notify": [{"person": "U1"}]}]}}})"));
+  EXPECT_THAT(team.open("GET", link).body, Not(HasSubstr("I am still on it")));
+  EXPECT_EQ(team.say("Disk", "ack", {team.sign_in_from_slack("U1")}).body["changed"], false);
+}
+
+TEST_F(AnAcknowledgement, EndsWithARiseAfterAFallButNotAfterAMissingSeverity) {
+  fire_and_answer();
+  for (const char* severity : {"", "error"}) team.trigger("Disk", severity);
+  EXPECT_EQ(reason_for(team, "Disk"), "acknowledged U1");
+  for (const char* severity : {"warning", "error"}) team.trigger("Disk", severity);
+  EXPECT_EQ(reason_for(team, "Disk"), "escalating");
+  EXPECT_THAT(team.open("GET", link).body, Not(HasSubstr("I am still on it")));
+}
+
 TEST_F(AnAcknowledgement, CanBeConfiguredNeverToEnd) {
   team.apply({{"safeguards", {{"ack_timeout", "never"}}}});
   fire_and_answer();
@@ -108,6 +125,12 @@ TEST(Silences, AnUrgentAlertWithoutARouteIsUnattendedAndPagesTheFallback) {
   EXPECT_THAT(team.news(), ElementsAre("ntfy cy"));
 }
 
+TEST(Silences, AnApplyThatRemovesTheFallbackSaysSo) {
+  Shop team(R"({"safeguards": {"fallback": "managers"}})");
+  EXPECT_THAT(team.apply({{"safeguards", {{"ack_timeout", "never"}}}})["warnings"].dump(),
+              HasSubstr("fallback"));
+}
+
 struct ACompleteGroup : testing::Test {
   ACompleteGroup() { send({a, b}); }
 
@@ -132,6 +155,15 @@ TEST_F(ACompleteGroup, SilencesWhatItLeavesOutUntilItIsListedOrTheGroupEnds) {
   EXPECT_EQ(reason_for(team, title), "escalating");
   send({team.ended(b)});
   EXPECT_EQ(team.listed(title)["state"], "resolved");
+}
+
+TEST_F(ACompleteGroup, ThatIsSentOneByOneEndsNothingUnheard) {
+  team.apply(json::parse(R"({"policies": {"checkout":
+      {"delay": "1m", "steps": [{"notify": [{"person": "U1"}]}]}}})"));
+  send({team.alert("c", {{"severity", "error"}})});
+  send({b});
+  send({team.ended(b)});
+  EXPECT_EQ(reason_for(team, "HighErrorRate on c"), "delay policies/checkout");
 }
 
 TEST_F(ACompleteGroup, IsNotOneThatIsTruncatedOrFromAnotherServer) {

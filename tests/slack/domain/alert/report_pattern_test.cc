@@ -38,6 +38,34 @@ TEST(ReportPatterns, ChangesOfAGroupAndCopiesFromReplicasDoNotShortenItsInterval
     EXPECT_EQ(pattern.stops_at(), pattern.arrived + 12h);
 }
 
+TEST(ReportPatterns, AMemberThatKeepsReturningFlapsAndOnlyANewOneEndsASnooze) {
+  ReportPattern pattern = pattern_of_gaps({});
+  const auto report = [&](std::vector<std::uint32_t> members) {
+    const crdt::WallTime time = pattern.arrived + 1min;
+    pattern = pattern.after({.kind = ReportedChange::Kind::kRepeat,
+                             .reported = time,
+                             .arrived = time,
+                             .members = std::move(members)});
+  };
+  for (int i = 0; i < 4; ++i) {
+    report({1, 2});
+    report({1});
+  }
+  const crdt::WallTime answered = pattern.arrived;
+  report({1, 2});
+  EXPECT_TRUE(pattern.outlasts_flaps(answered));
+  EXPECT_EQ(pattern.widened, crdt::WallTime());
+  report({1, 2, 3});
+  EXPECT_FALSE(pattern.outlasts_flaps(answered));
+  EXPECT_EQ(pattern.widened, pattern.arrived);
+}
+
+TEST(ReportPatterns, ANewFiringIsNotJudgedByTheRepeatsOfTheLast) {
+  const ReportPattern earlier = pattern_of_gaps({1min, 1min});
+  const crdt::WallTime time = earlier.arrived + 1h;
+  EXPECT_EQ(earlier.after({ReportedChange::Kind::kFirst, time, time}).stops_at(), time + 12h);
+}
+
 TEST(ReportPatterns, AReportAfterALongSilenceIsANewFailure) {
   EXPECT_EQ(pattern_of_gaps({25h}).failed_anew, crdt::WallTime());
   const ReportPattern pattern = pattern_of_gaps({49h});
