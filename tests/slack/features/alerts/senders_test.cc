@@ -5,7 +5,7 @@
 
 #include "slack/fake/context.h"
 #include "slack/features/alerts/store/events.h"
-#include "slack/features/alerts/store/report_writer.h"
+#include "slack/features/alerts/store/groups.h"
 
 namespace slack::alerts {
 namespace {
