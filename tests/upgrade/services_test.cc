@@ -142,6 +142,14 @@ TEST_P(UpgradeServices, AnOpsgenieAlertWithoutAPriorityStaysQuietUntilItsNextFir
   EXPECT_EQ(report("new"), true);
 }
 
+TEST_P(UpgradeServices, ARuleThatNotifiesNobodyWaitsForTheLastPeer) {
+  const json file = json::parse(R"({"alerts": {"rules": [{"notify": false}]}})");
+  for (const std::size_t peer : Deployment::kPeers) {
+    upgrade(peer);
+    EXPECT_EQ(cluster.admin_client(0).ask("POST", "/apply", file).has_value(), peer == 2);
+  }
+}
+
 TEST_P(UpgradeServices, ABackupKeepsAnswersClosuresAndTheNextStep) {
   answer_three_alerts();
   fire("escalating");

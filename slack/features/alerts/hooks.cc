@@ -22,6 +22,7 @@
 #include "slack/features/alerts/heartbeats/heartbeat.h"
 #include "slack/features/alerts/heartbeats/routes.h"
 #include "slack/features/alerts/heartbeats/sender.h"
+#include "slack/features/alerts/show/placement.h"
 #include "slack/runtime/feature/shared_config.h"
 
 namespace slack::alerts {
@@ -180,6 +181,13 @@ void review_coverage(const ApplyPreview& preview, std::vector<std::string>& warn
 
 crdt::Result<void> admit_rules(const ApplyPreview& preview) {
   const auto rules = parse_stored(preview.value(kRulesKey), read_rules);
+  if (rules && !std::ranges::all_of(rules->rules, &Rule::notifies) && preview.peer != nullptr &&
+      preview.peer->has_older_peer &&
+      preview.peer->has_older_peer("alerts", kReportPatternsVersion)) {
+    return crdt::Error(
+        "$.alerts.rules[].notify: some peers run a release that would still page; upgrade them "
+        "first");
+  }
   if (rules && std::ranges::any_of(rules->rules, &Rule::has_service))
     return oncall::require_services(preview, "$.alerts.rules[].service");
   for (const nlohmann::json& rule : child(child(preview.file, "alerts"), "rules")) {
