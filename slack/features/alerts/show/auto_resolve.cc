@@ -58,9 +58,9 @@ bool resolve_after_recovery(FeatureContext& context, const Settings& settings,
   });
 }
 
-void reopen_after_recovery(Recorder& recorder) {
-  const Recording& recording = recorder.recording();
-  Group& group = recorder.group();
+void reopen_after_recovery(TimelineWriter& writer) {
+  const Recording& recording = writer.recording();
+  Group& group = writer.group();
   if (group.episodes.empty() || group.open_episode() != nullptr) return;
   Episode& latest = group.episodes.back();
   if (!latest.has_recovered || latest.closed_at < recording.context.slack_time() - kReopensWithin)

@@ -13,6 +13,6 @@ namespace slack::alerts {
 [[nodiscard]] bool resolve_after_recovery(FeatureContext& context, const Settings& settings,
                                           const AlertIndex& index, const std::string& group_key);
 // Does nothing if the group has an open incident.
-void reopen_after_recovery(Recorder& recorder);
+void reopen_after_recovery(TimelineWriter& writer);
 
 }  // namespace slack::alerts

@@ -67,13 +67,13 @@ bool reconcile_group(FeatureContext& context, const Settings& settings, const st
     group = load_group(context, key);
   }
   if (!group || group->episodes.empty()) return group.has_value();
-  Recorder recorder({context, settings, group->episodes.back().record.actor}, *group);
-  for (const Ending& ending : recorded_endings(*group)) recorder.end(ending);
-  for (const Episode& episode : recorder.group().episodes) {
+  TimelineWriter writer({context, settings, group->episodes.back().record.actor}, *group);
+  for (const Ending& ending : recorded_endings(*group)) writer.end(ending);
+  for (const Episode& episode : writer.group().episodes) {
     if (crdt::injected(crdt::Bug::kSeverityNotRaised)) continue;
-    recorder.escalate(episode, {highest_severity(settings, episode)});
+    writer.escalate(episode, {highest_severity(settings, episode)});
   }
-  if (recorder.finish()) return true;
+  if (writer.finish()) return true;
   context.warn("could not store the repair of a group of alerts");
   return false;
 }

@@ -85,24 +85,24 @@ class BatchIntake {
       : intake_(intake),
         payload_(payload),
         batch_(batch),
-        recorder_(intake.recording, std::move(group)) {}
+        writer_(intake.recording, std::move(group)) {}
 
   [[nodiscard]] const std::map<const Alert*, Placement>& placements() const { return placements_; }
 
   // Returns nothing if the store failed.
   std::optional<Receipt> run() {
     const Alerts fresh = list_covered_alerts();
-    if (!fresh.empty()) reopen_after_recovery(recorder_);
-    if (Episode* open = fresh.empty() ? nullptr : recorder_.group().open_episode()) {
+    if (!fresh.empty()) reopen_after_recovery(writer_);
+    if (Episode* open = fresh.empty() ? nullptr : writer_.group().open_episode()) {
       list(*open, fresh);
     } else if (!fresh.empty()) {
       open_or_cap(fresh);
     }
     note_resolutions();
-    if (!recorder_.finish() || failed_) return std::nullopt;
-    if (recorder_.opened()) return Receipt{IntakeAction::kOpened, recorder_.opened()};
+    if (!writer_.finish() || failed_) return std::nullopt;
+    if (writer_.opened()) return Receipt{IntakeAction::kOpened, writer_.opened()};
     if (summary_) return summary_;
-    if (recorder_.changed()) return Receipt{IntakeAction::kUpdated, recorder_.changed()};
+    if (writer_.changed()) return Receipt{IntakeAction::kUpdated, writer_.changed()};
     return Receipt{known_in_ ? IntakeAction::kRepeated : IntakeAction::kUnmatched, known_in_};
   }
 
@@ -110,7 +110,7 @@ class BatchIntake {
   // Prefers an episode that lists the firing, and among those the newest.
   Episode* episode_covering(const FiringId& id) {
     Episode* found = nullptr;
-    for (Episode& episode : recorder_.group().episodes) {
+    for (Episode& episode : writer_.group().episodes) {
       if (!covers(episode, id)) continue;
       if (found == nullptr || episode.firings.contains(id)) found = &episode;
     }
@@ -121,7 +121,7 @@ class BatchIntake {
   Alerts list_covered_alerts() {
     Alerts fresh;
     std::map<std::size_t, Alerts> covered;  // By the episode's position.
-    std::vector<Episode>& episodes = recorder_.group().episodes;
+    std::vector<Episode>& episodes = writer_.group().episodes;
     for (const Alert* alert : batch_.firing) {
       const Episode* episode = episode_covering(alert->id);
       if (episode == nullptr) {
@@ -140,7 +140,7 @@ class BatchIntake {
     ranked.reserve(alerts.size());
     for (const Alert* alert : alerts) {
       Demand& demand = ranked.emplace_back(alert, demand_of(intake_, *alert)).second;
-      for (const Episode& episode : recorder_.group().episodes) {
+      for (const Episode& episode : writer_.group().episodes) {
         if (episode.closed_at && was_seen(episode, alert->id)) demand.severity.clear();
       }
     }
@@ -169,17 +169,17 @@ class BatchIntake {
   void list(Episode& episode, const Alerts& alerts) {
     const std::vector<Report> reports = reports_of(alerts, episode);
     known_in_ = episode.incident;
-    recorder_.escalate(episode, reports.front().demand);
-    const std::vector<FiringId> left_out = recorder_.list(episode, reports, kListedAlertsMax);
+    writer_.escalate(episode, reports.front().demand);
+    const std::vector<FiringId> left_out = writer_.list(episode, reports, kListedAlertsMax);
     const std::size_t unlisted = left_out.size() + payload_.truncated;
     const auto level = static_cast<int>(std::bit_width(unlisted));
     const bool noted = std::ranges::any_of(episode.notes, [&](const std::string& note) {
       return crdt::parse_integer<int>(note).value_or(0) >= level;
     });
     if (unlisted > 0 && !noted) {
-      recorder_.note_once(episode, std::to_string(level), EventType::kAlertsCapped,
-                          count_of(unlisted, "more firing alert") + ", too many to list here");
-      recorder_.add_seen_flags(episode, left_out);
+      writer_.note_once(episode, std::to_string(level), EventType::kAlertsCapped,
+                        count_of(unlisted, "more firing alert") + ", too many to list here");
+      writer_.add_seen_flags(episode, left_out);
     }
     for (const Alert* alert : alerts) place(*alert, episode, alert->id);
   }
@@ -203,7 +203,7 @@ class BatchIntake {
   // people get a private one.
   [[nodiscard]] bool has_private_summary() const { return batch_.is_private && !payload_.repeats; }
 
-  std::optional<Recorder> load_summary() {
+  std::optional<TimelineWriter> load_summary() {
     std::string key = summary_key(batch_.workspace);
     if (has_private_summary()) {
       key = group_key({key, Demand{{}, highest_demand(batch_.firing).rule}.encode()});
@@ -211,7 +211,7 @@ class BatchIntake {
     auto summary = load_group(intake_.recording.context, key);
     failed_ |= !summary;
     if (!summary) return std::nullopt;
-    return Recorder(intake_.recording, *std::move(summary));
+    return TimelineWriter(intake_.recording, *std::move(summary));
   }
 
   void open_or_cap(const Alerts& fresh) {
@@ -220,7 +220,7 @@ class BatchIntake {
     std::optional<ChannelId> closed_summary;
     Alerts unseen = fresh;
     std::erase_if(unseen, [&](const Alert* alert) {
-      const std::string& group = recorder_.group().key;
+      const std::string& group = writer_.group().key;
       const Episode* shown_in = summary_that_showed(summary->group(), group, alert->id);
       if (shown_in == nullptr) return false;
       closed_summary = shown_in->incident;
@@ -240,18 +240,18 @@ class BatchIntake {
   }
 
   void open(const Alerts& alerts, const Demand& demand) {
-    Episode& episode = recorder_.open({alerts.front()->id, "", demand},
-                                      group_title(payload_.group_labels, alerts), ids_of(alerts));
+    Episode& episode = writer_.open({alerts.front()->id, "", demand},
+                                    group_title(payload_.group_labels, alerts), ids_of(alerts));
     list(episode, alerts);
     list(episode, batch_.firing);  // Including those that have been firing since an earlier one.
-    if (!recorder_.opened() || intake_.recording.dry_run) return;
+    if (!writer_.opened() || intake_.recording.dry_run) return;
     failed_ |= !count_opening(intake_.recording.context, intake_.config.rules.storm,
                               episode.incident, demand.severity);
   }
 
-  void cap(Recorder& summary, const Alerts& alerts) {
+  void cap(TimelineWriter& summary, const Alerts& alerts) {
     Report entry{
-        summary_entry(recorder_.group().key, alerts.back()->id.start),
+        summary_entry(writer_.group().key, alerts.back()->id.start),
         batch_.is_private && !has_private_summary() ? "A private group" : summary_text(alerts),
         {highest_demand(alerts).severity}};
     if (has_private_summary()) entry.demand.rule = highest_demand(alerts).rule;
@@ -282,7 +282,7 @@ class BatchIntake {
     for (const Alert* alert : batch_.resolved) {
       const Ending ending{alert->id, alert->end.value_or(alert->id.start), alert_name(*alert)};
       last_end = std::max(last_end, ending.end);
-      recorder_.end(ending);
+      writer_.end(ending);
       const Episode* episode = known_in_ ? nullptr : episode_covering(alert->id);
       if (episode != nullptr) known_in_ = episode->incident;
     }
@@ -290,14 +290,14 @@ class BatchIntake {
   }
 
   void note_group_resolved(crdt::WallTime end) {
-    Episode* open = recorder_.group().open_episode();
+    Episode* open = writer_.group().open_episode();
     if (open != nullptr && open->has_unlisted()) {
-      recorder_.note_once(*open, std::string(kAllEndedNote), EventType::kAlertResolved,
-                          "All alerts of the group");
+      writer_.note_once(*open, std::string(kAllEndedNote), EventType::kAlertResolved,
+                        "All alerts of the group");
     }
     auto summary = load_summary();
     if (!summary) return;
-    summary->end({summary_entry(recorder_.group().key, batch_.resolved.back()->id.start), end});
+    summary->end({summary_entry(writer_.group().key, batch_.resolved.back()->id.start), end});
     failed_ |= !summary->finish();
     if (summary->changed()) summary_ = {IntakeAction::kUpdated, summary->changed()};
   }
@@ -305,7 +305,7 @@ class BatchIntake {
   const Intake& intake_;
   const Payload& payload_;
   const Batch& batch_;
-  Recorder recorder_;
+  TimelineWriter writer_;
   std::optional<ChannelId> known_in_;  // An incident that accounts for one of the alerts.
   std::optional<Receipt> summary_;     // Set if the group is in a storm's summary.
   std::map<const Alert*, Placement> placements_;

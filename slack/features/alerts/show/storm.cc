@@ -90,7 +90,7 @@ Episode* current_summary(Group& summary, const FiringId& entry, const StormLimit
   return current;
 }
 
-const Episode& add_to_summary(Recorder& summary, const StormLimit& limit, const Report& entry,
+const Episode& add_to_summary(TimelineWriter& summary, const StormLimit& limit, const Report& entry,
                               const std::vector<FiringId>& firings, crdt::WallTime now) {
   std::vector<FiringId> flags;
   flags.reserve(firings.size());

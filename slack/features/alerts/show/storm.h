@@ -36,7 +36,7 @@ inline constexpr std::size_t kSummaryGroupsMax = 200;  // Listed on one summary'
 
 // Lists a capped group with its `firings`, and raises the summary to the entry's severity. Opens a
 // summary incident if necessary.
-const Episode& add_to_summary(Recorder& summary, const StormLimit& limit, const Report& entry,
+const Episode& add_to_summary(TimelineWriter& summary, const StormLimit& limit, const Report& entry,
                               const std::vector<FiringId>& firings, crdt::WallTime now);
 
 }  // namespace slack::alerts

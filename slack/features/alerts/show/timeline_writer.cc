@@ -27,13 +27,13 @@ crdt::LwwTimestamp rank_of_new_episode(const crdt::Edit& edit) {
 
 }  // namespace
 
-Recorder::Recorder(Recording recording, Group group)
+TimelineWriter::TimelineWriter(Recording recording, Group group)
     : recording_(std::move(recording)),
       group_(std::move(group)),
       now_(std::chrono::floor<std::chrono::seconds>(recording_.context.slack_time())) {}
 
-Episode& Recorder::open(const Report& first, const std::string& title,
-                        const std::vector<FiringId>& firings) {
+Episode& TimelineWriter::open(const Report& first, const std::string& title,
+                              const std::vector<FiringId>& firings) {
   const crdt::WallTime start = first.id.start;
   const auto suffices = [&](const Episode& episode) {
     return !episode.closed_at ||
@@ -72,7 +72,7 @@ Episode& Recorder::open(const Report& first, const std::string& title,
   }
 }
 
-Episode& Recorder::add_episode(Episode episode, const ChannelId& slot, crdt::WallTime start) {
+Episode& TimelineWriter::add_episode(Episode episode, const ChannelId& slot, crdt::WallTime start) {
   episode.record = {slot.installation, recording_.actor, start, {}};
   episode.slots = {slot.channel};
   for (const Episode& other : group_.episodes) {
@@ -83,7 +83,7 @@ Episode& Recorder::add_episode(Episode episode, const ChannelId& slot, crdt::Wal
   return group_.episodes.emplace_back(std::move(episode));
 }
 
-Demand Recorder::feasible(Demand demand) {
+Demand TimelineWriter::feasible(Demand demand) {
   if (!is_more_severe(recording_.settings, demand.severity, "")) demand.severity.clear();
   std::string& playbook = demand.rule.playbook;
   if (!playbook.empty() &&
@@ -95,8 +95,8 @@ Demand Recorder::feasible(Demand demand) {
   return demand;
 }
 
-std::vector<FiringId> Recorder::list(Episode& episode, const std::vector<Report>& reports,
-                                     std::size_t listed_max) {
+std::vector<FiringId> TimelineWriter::list(Episode& episode, const std::vector<Report>& reports,
+                                           std::size_t listed_max) {
   std::vector<FiringId> listed;
   std::vector<FiringId> unlisted;
   std::string highest = highest_severity(recording_.settings, episode);
@@ -123,7 +123,7 @@ std::vector<FiringId> Recorder::list(Episode& episode, const std::vector<Report>
   return unlisted;
 }
 
-void Recorder::add_seen_flags(Episode& episode, const std::vector<FiringId>& firings) {
+void TimelineWriter::add_seen_flags(Episode& episode, const std::vector<FiringId>& firings) {
   std::vector<std::string> added;
   for (const FiringId& id : firings) {
     if (episode.seen_flags.size() >= kSeenFlagsMax && !episode.firings.contains(id)) continue;
@@ -135,14 +135,14 @@ void Recorder::add_seen_flags(Episode& episode, const std::vector<FiringId>& fir
   });
 }
 
-void Recorder::mark_as_summary(const Episode& episode) {
+void TimelineWriter::mark_as_summary(const Episode& episode) {
   if (episode.closed_at) return;
   update(episode.incident.incident_key(), [](crdt::Edit& edit) {
     if (edit.document().at(kSummaryPath).empty()) edit.write(kSummaryPath, "");
   });
 }
 
-void Recorder::escalate(const Episode& episode, const Demand& demand) {
+void TimelineWriter::escalate(const Episode& episode, const Demand& demand) {
   const Settings& settings = recording_.settings;
   if (episode.closed_at || opened_ == episode.incident) return;
   if (!is_more_severe(settings, demand.severity, "")) return;
@@ -156,14 +156,14 @@ void Recorder::escalate(const Episode& episode, const Demand& demand) {
          [&](crdt::Edit& edit) { settle_severity(edit, settings, demand.severity); });
 }
 
-void Recorder::note_once(Episode& episode, const std::string& name, EventType type,
-                         std::string text) {
+void TimelineWriter::note_once(Episode& episode, const std::string& name, EventType type,
+                               std::string text) {
   if (!episode.notes.insert(name).second) return;
   add_event(episode, name + episode.incident.name(), {.type = type, .after = std::move(text)});
   remember('n', episode, name);
 }
 
-void Recorder::end(const Ending& ending) {
+void TimelineWriter::end(const Ending& ending) {
   for (Episode& episode : group_.episodes) {
     for (auto& [id, firing] : episode.firings) {
       if (firing.end || !ends_with_it(id, ending.id, ending.end)) continue;
@@ -178,7 +178,7 @@ void Recorder::end(const Ending& ending) {
   }
 }
 
-bool Recorder::finish() {
+bool TimelineWriter::finish() {
   if (entries_.empty()) return !failed_;
   update(group_.key, [&](crdt::Edit& edit) {
     if (adds_episode_) keep_newest_episodes(edit, kEpisodesKept - 1);
@@ -193,8 +193,8 @@ bool Recorder::finish() {
   return !failed_;
 }
 
-void Recorder::write(const ChannelId& id, const crdt::RequestId& request,
-                     const std::function<void(Draft&)>& change) {
+void TimelineWriter::write(const ChannelId& id, const crdt::RequestId& request,
+                           const std::function<void(Draft&)>& change) {
   if (failed_) return;
   const auto attempt = [&](Draft& draft) {
     change(draft);
@@ -207,28 +207,29 @@ void Recorder::write(const ChannelId& id, const crdt::RequestId& request,
   failed_ = refusal && !recording_.dry_run;
 }
 
-void Recorder::update(const std::string& key, const std::function<void(crdt::Edit&)>& change) {
+void TimelineWriter::update(const std::string& key,
+                            const std::function<void(crdt::Edit&)>& change) {
   if (!failed_ && !recording_.dry_run) failed_ = !recording_.context.update(key, now_, change);
 }
 
-void Recorder::count(std::string_view counter) {
+void TimelineWriter::count(std::string_view counter) {
   if (!recording_.dry_run) recording_.context.count(counter);
 }
 
 // An incident that was forgotten must not get alert text again.
-void Recorder::add_event(const Episode& episode, const std::string& flag, Event event) {
+void TimelineWriter::add_event(const Episode& episode, const std::string& flag, Event event) {
   if (!episode.declared) return;
   write(episode.incident, crdt::request_id_of({group_.key, name_of(event.type), flag}),
         [&](Draft& draft) { draft.record(std::move(event)); });
 }
 
-void Recorder::remember(char kind, const Episode& episode, const std::string& name,
-                        std::string value) {
+void TimelineWriter::remember(char kind, const Episode& episode, const std::string& name,
+                              std::string value) {
   entries_.emplace_back(std::string{kind, '/'} + *episode.slots.begin() + '/' + name,
                         std::move(value));
 }
 
-std::string Recorder::text_of(const Episode& episode, const FiringId& id) {
+std::string TimelineWriter::text_of(const Episode& episode, const FiringId& id) {
   const auto [history, is_new] = histories_.try_emplace(episode.incident);
   if (is_new) {
     const auto document = recording_.context.copy_of(episode.incident.incident_key());

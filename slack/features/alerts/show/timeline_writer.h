@@ -34,7 +34,7 @@ struct Ending {
   std::string name{};  // Markup. If empty, it is taken from the timeline.
 };
 
-// Where and as whom a recorder writes. The references must outlive it.
+// Where and as whom a writer writes. The references must outlive it.
 struct Recording {
   FeatureContext& context;
   const Settings& settings;
@@ -42,9 +42,9 @@ struct Recording {
   bool dry_run = false;  // Nothing is stored or counted.
 };
 
-class Recorder {
+class TimelineWriter {
  public:
-  Recorder(Recording recording, Group group);
+  TimelineWriter(Recording recording, Group group);
 
   [[nodiscard]] Group& group() { return group_; }
   [[nodiscard]] const Recording& recording() const { return recording_; }

@@ -1,11 +1,11 @@
-// Stores what senders report in the alerts' own documents, and has incidents show it.
+// Stores what senders report in the alerts' own documents.
 #pragma once
 
 #include <map>
 #include <string>
 
 #include "slack/domain/alert/collect.h"
-#include "slack/features/alerts/show/placement.h"
+#include "slack/features/alerts/show/listings.h"
 
 namespace slack::alerts {
 
@@ -53,20 +53,5 @@ class ReportWriter {
   bool has_older_peer_;                     // See kReportPatternsVersion.
   std::map<ChannelId, std::string> marks_;  // One serves all alerts of the delivery.
 };
-
-// Returns where a firing alert goes if that is not an incident of its group: to its service, or to
-// the incident that a person has attached it to.
-[[nodiscard]] std::optional<Placement> place_without_group(const Intake& intake,
-                                                           const AlertRecord& record,
-                                                           const Alert& alert);
-// For such a placement.
-[[nodiscard]] inline Receipt receipt_of(const Placement& placement) {
-  return {placement.is_new ? IntakeAction::kOpened : IntakeAction::kRepeated, placement.incident};
-}
-
-// Notes the end of the record's ended firings on their timelines. The action is kUpdated if that
-// changed one.
-[[nodiscard]] crdt::Result<Receipt> note_ended_listings(Recording recording,
-                                                        const AlertRecord& record);
 
 }  // namespace slack::alerts
