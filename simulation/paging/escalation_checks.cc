@@ -267,14 +267,13 @@ class Escalation {
     }
   }
 
-  // A policy that has run out continues from the step that someone has joined. Returns when that
-  // makes the round of the step `due` begin: at once, or for an earlier step after the next pause.
+  // A policy that has run out continues from the step that someone has joined. Returns when the
+  // next round begins in that case, if that step comes after the step `due`.
   [[nodiscard]] Time round_after_newcomers(const PagedPolicy& policy, std::size_t due) const {
     Time latest{};
-    for (std::size_t step = 0; step < policy.size; ++step) {
+    for (std::size_t step = due + 1; step < policy.size; ++step) {
       const Time joined = newcomer_at_.at(static_cast<std::size_t>(policy.steps.at(step)));
-      if (joined > Time{})
-        latest = std::max<Time>(latest, joined + (due < step ? kLongestRound : kPagingStepWait));
+      if (joined > Time{}) latest = std::max<Time>(latest, joined + kLongestRound);
     }
     return latest;
   }

@@ -264,11 +264,12 @@ TEST_F(CommandLine, DoesNotPassIfInterruptedBeforeTheLastSeed) {
 
 TEST_F(CommandLine, ALongRunTellsItsStoryAndRefusesWhatDoesNotApply) {
   const std::string story =
-      tests::source_dir() + "/tests/simulation/long_run/known_faults/step-rings-once.declared.yaml";
+      tests::source_dir() +
+      "/tests/simulation/long_run/known_faults/rename-loses-nothing.window.yaml";
   const Ended failed = ran({"--story", story});
   EXPECT_EQ(failed.code, kInvalid);
-  EXPECT_THAT(failed.output, HasSubstr("day 1 00:02:00  step-rings-once: ann is rung"));
-  EXPECT_EQ(ran({"--story", story, "--except", "step-rings-once"}).code, kValid);
+  EXPECT_THAT(failed.output, HasSubstr("day 1 01:00:00  rename-loses-nothing: ann is rung"));
+  EXPECT_EQ(ran({"--story", story, "--except", "rename-loses-nothing"}).code, kValid);
   const Ended seeds = ran({"--days", "1", "--seeds", "3", "--only", "answer-holds,mute-ends"});
   EXPECT_EQ(seeds.code, kValid);
   EXPECT_THAT(seeds.output, HasSubstr("3 seeds of 1 day, 0 failed. 0 of 2 checks failed."));

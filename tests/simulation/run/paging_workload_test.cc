@@ -38,7 +38,11 @@ TEST(PagingPlan, HasEveryKindOfStepAndSurvivesItsText) {
   focus_on_workloads(options);
   const Plan plan = draw_plan(options);
   std::set<PagingAction> actions;
-  for (const PagingStep& step : plan.paging) actions.insert(step.action);
+  // Only some seeds have a storm.
+  for (options.seed = 1; options.seed <= 40; ++options.seed) {
+    for (const PagingStep& step : draw_paging_steps(options, plan.faults))
+      actions.insert(step.action);
+  }
   EXPECT_EQ(actions.size(), kPagingActionNames.size());
   EXPECT_EQ(parse_plan(to_text(plan)).value(), plan);
 }
