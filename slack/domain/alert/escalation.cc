@@ -120,7 +120,16 @@ bool Escalation::is_requested() const {
 }
 
 bool Escalation::follows(const RecordedAnswer& answer) const {
-  return need_.follows >= answer.given.at;
+  // A fall in severity does not hand a running page back to the acknowledgement before the rise.
+  const auto is_beyond = [&](const PageEntry* entry) {
+    return escalates(entry) && entry->version.reported > answer.version.reported &&
+           !covers_severity(
+               answer.version,
+               {.severity = entry->version.severity, .is_urgent = !entry->version.is_quiet},
+               around_.config.settings);
+  };
+  return need_.follows >= answer.given.at ||
+         (answer.acknowledges() && std::ranges::any_of(pages_, is_beyond));
 }
 
 void Escalation::begin_after(const RecordedAnswer& answer) {
