@@ -66,9 +66,11 @@ TEST(Heartbeats, AMistypedSeverityGivesAWarningAsInASource) {
       "sources": {"c": {"title": "t",
                         "severity": {"from": "${p}", "map": {"1": "hgih", "*": "low"}}},
                   "d": {"title": "t", "severity": "${level}"}}})"))["warnings"];
-  EXPECT_THAT(warnings.get<std::vector<std::string>>(),
-              ElementsAre(HasSubstr("heartbeats.a.severity: \"critcal"),
-                          HasSubstr("sources.c.severity: \"hgih")));
+  EXPECT_THAT(
+      warnings.get<std::vector<std::string>>(),
+      ElementsAre(HasSubstr("heartbeats.a.severity: \"critcal"),
+                  HasSubstr("sources.c.severity: \"hgih"), HasSubstr("pages for them: a, b."),
+                  HasSubstr("Alerts of SEV2 without a service")));
 }
 
 TEST(Heartbeats, TheEndOfAWatchdogAlertIsNoBeat) {
