@@ -18,15 +18,14 @@ class KeySenders : public testing::Test {
   };
 
   KeySenders() {
-    context_.clock.wall += std::chrono::days(20'000);
-    config_.services["shop"].policy = "web";
+    context.clock.wall += std::chrono::days(20'000);
+    config.services["shop"].policy = "web";
   }
 
   // Stores an event or a group, and returns the sender's name.
   std::string send(const std::string& token, const auto& delivery, auto receive) {
-    context_.clock.wall += std::chrono::minutes(1);
-    Intake intake{
-        {context_, config_.settings, event_actor("generic"), false}, config_, token, "shop"};
+    context.clock.wall += std::chrono::minutes(1);
+    Intake intake{{context, config.settings, event_actor("generic"), false}, config, token, "shop"};
     intake.token = sender_for(intake, delivery).value();
     EXPECT_TRUE(receive(intake, delivery));
     return intake.token;
@@ -36,26 +35,26 @@ class KeySenders : public testing::Test {
     return send(token, AlertEvent{action, "disk", "Disk"}, receive_event);
   }
 
-  MixedContext context_;
-  AlertConfig config_{.settings = Settings::standard()};
+  MixedContext context;
+  AlertConfig config{.settings = Settings::standard()};
 };
 
 TEST_F(KeySenders, ShareAnAlertFromBeforeTheEndOfAnUpgradeUntilItResolves) {
-  context_.is_mixed = true;
+  context.is_mixed = true;
   EXPECT_EQ(send("key:shop:1"), "key:shop");
-  context_.is_mixed = false;
+  context.is_mixed = false;
   EXPECT_EQ(send("key:shop:1"), "key:shop");
   EXPECT_EQ(send("key:shop:1", EventAction::kResolve), "key:shop");
   EXPECT_EQ(send("key:shop:1"), "key:shop:1");
   EXPECT_EQ(send("key:shop:2"), "key:shop:2");
-  context_.is_mixed = true;
+  context.is_mixed = true;
   EXPECT_EQ(send("key:shop:2", EventAction::kResolve), "key:shop:2");
 }
 
 TEST_F(KeySenders, KeepAGroupTogether) {
-  Payload group{"web", {}, {Alert{.id = {context_.clock.wall, 2}}}};
+  Payload group{"web", {}, {Alert{.id = {context.clock.wall, 2}}}};
   send("key:shop", group, receive_group);
-  group.alerts.insert(group.alerts.begin(), Alert{.id = {context_.clock.wall, 1}});
+  group.alerts.insert(group.alerts.begin(), Alert{.id = {context.clock.wall, 1}});
   EXPECT_EQ(send("key:shop:1", group, receive_group), "key:shop");
   group.group_key = "db";
   EXPECT_EQ(send("key:shop:1", group, receive_group), "key:shop:1");
@@ -63,11 +62,11 @@ TEST_F(KeySenders, KeepAGroupTogether) {
 
 TEST_F(KeySenders, ACycleOfContinuedSendersEnds) {
   const std::string key(kGrantsKey);
-  context_.update(key, context_.clock.wall, [](crdt::Edit& edit) {
+  context.update(key, context.clock.wall, [](crdt::Edit& edit) {
     edit.write(continued_sender_path("a.v2"), "b");
     edit.write(continued_sender_path("b"), "a");
   });
-  EXPECT_EQ(former_senders(context_.documents.at(key), "a").size(), kFormerSendersMax);
+  EXPECT_EQ(former_senders(context.documents.at(key), "a").size(), kFormerSendersMax);
 }
 
 }  // namespace
