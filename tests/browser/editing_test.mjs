@@ -56,7 +56,7 @@ test("an incident is declared, worked on, resolved and found again", async () =>
   await tab.go("/incidents?state=open");
   await tab.sees("No incidents match");
   await tab.press("Resolved");
-  await tab.role("link", "Search is slow").waitFor();
+  await tab.rowLink("Search is slow").waitFor();
   await keyboard.press("/");
   await keyboard.type("billing");
   await tab.sees("No incidents match");

@@ -154,7 +154,7 @@ test("a link is requested without learning whether the address is known", async 
   assert.deepEqual(await tab.accessibilityFindings(), []);
   await tab.page.goto(await signInLinkFor("dana@example.com"));
   await tab.press("Sign in");
-  await tab.role("link", TITLE).waitFor();
+  await tab.rowLink(TITLE).waitFor();
   const recipients = (await mailpit.messages()).map(({ To }) => To[0].Address);
   assert.deepEqual(recipients.sort(), ["bob@example.com", "dana@example.com"]);
 });

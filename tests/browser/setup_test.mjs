@@ -180,7 +180,7 @@ test("Alertmanager pages with the snippet shown, and a phone answers", async () 
   await checkPage(phone);
 
   await ann.go("/incidents");
-  await ann.role("link", /HighErrorRate/).click();
+  await ann.rowLink(/HighErrorRate/).click();
   await ann.sees(/Olga Berg, in \d/, "Alert");
   assert.ok(await isOnFirstScreen(ann, "Acknowledge"));
   assert.deepEqual(await ann.page.locator("main .button.primary").allInnerTexts(), ["Acknowledge"]);

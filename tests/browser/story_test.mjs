@@ -30,8 +30,7 @@ test("responders work through a Slack outage and a partition", async (t) => {
     { summary: SUMMARY },
   );
   for (const tab of [ann, bob]) {
-    // A notice can have the same link as the list.
-    await tab.role("link", new RegExp(SUMMARY)).last().click();
+    await tab.rowLink(new RegExp(SUMMARY)).click();
     await tab.sees("This incident has no Slack channel yet.");
     await tab.sees("HighErrorRate", "Timeline");
   }

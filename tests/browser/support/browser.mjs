@@ -57,6 +57,11 @@ class Tab {
     return this.page.getByRole(role, { name, exact: true });
   }
 
+  // A notice about a new incident has the same link as its row in the list.
+  rowLink(name) {
+    return this.role("link", name).and(this.page.locator("[data-row]"));
+  }
+
   press(name) {
     return this.role("button", name).click();
   }
