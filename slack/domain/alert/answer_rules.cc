@@ -99,9 +99,9 @@ std::optional<Silence> silence_of_mute(AlertCase& alert, const RecordedAnswer& a
 
 }  // namespace
 
-const RecordedAnswer* answer_for(const AlertCase& alert, const std::string& policy,
+const RecordedAnswer* answer_for(const AlertRecord& record, const Routing& routing,
+                                 const Settings& settings, const std::string& policy,
                                  bool takes_former) {
-  const AlertRecord& record = alert.record;
   const auto order = [&](const RecordedAnswer& one) {
     return std::tuple(record.is_this_firing(one.version), one.given.at, one.acknowledges(),
                       std::string_view(one.given.by), one.renewed_at, !one.policy);
@@ -109,10 +109,9 @@ const RecordedAnswer* answer_for(const AlertCase& alert, const std::string& poli
   const RecordedAnswer* latest = nullptr;
   for (const RecordedAnswer& answer : record.answers) {
     const std::string answered = answer.policy.value_or(policy);
-    if (answered != policy && (!takes_former || alert.routing.policies.contains(answered)))
-      continue;
+    if (answered != policy && (!takes_former || routing.policies.contains(answered))) continue;
     const bool is_covered =
-        alert.is_severity_covered(answer.version) ||
+        covers_severity(answer.version, routing, settings) ||
         (answer.given.mutes() && crdt::injected(crdt::Bug::kSnoozeCoversHigherSeverity));
     if (is_covered && (record.is_this_firing(answer.version) || outlasts_firing(record, answer)) &&
         (latest == nullptr || order(*latest) < order(answer))) {

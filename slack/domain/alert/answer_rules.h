@@ -9,7 +9,8 @@ namespace slack::alerts {
 
 // Returns the latest answer that covers the alert for this policy, or nullptr. It may have ended.
 // With `takes_former`, so do the answers to a policy that the alert no longer has.
-[[nodiscard]] const RecordedAnswer* answer_for(const AlertCase& alert, const std::string& policy,
+[[nodiscard]] const RecordedAnswer* answer_for(const AlertRecord& record, const Routing& routing,
+                                               const Settings& settings, const std::string& policy,
                                                bool takes_former);
 
 // Silences the alert and returns true, unless the answer has ended or asks for a page.

@@ -41,7 +41,9 @@ bool silence_by_closure(AlertCase& alert) {
 void attend(AlertCase& alert, const std::string& policy) {
   Escalation escalation(alert, policy);
   if (alert.routing.silence && !escalation.is_running()) return;
-  const RecordedAnswer* answer = answer_for(alert, policy, !escalation.has_own_page());
+  const RecordedAnswer* answer =
+      answer_for(alert.record, alert.routing, alert.around.config.settings, policy,
+                 !escalation.has_own_page());
   if (answer != nullptr && !escalation.follows(*answer)) {
     if (silence_by_answer(alert, *answer, policy)) return;
     escalation.begin_after(*answer);

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "crdt/base/injected_bugs.h"
+#include "slack/domain/alert/answer_rules.h"
 #include "slack/domain/alert/attention.h"
 
 namespace slack::alerts {
@@ -103,18 +104,25 @@ class Collector {
     collected_.closure |= std::exchange(stored.is_void, !holds) == holds;
   }
 
-  // Whoever resolves a storm's summary speaks only for the alerts that have paged them.
+  // Whoever resolves a storm's summary speaks only for the policies that have paged them.
   [[nodiscard]] bool awaits_someone_else(const std::string& person,
                                          const AlertConfig& config) const {
-    if (!record_.details || !routing_of(record_, config).rings()) return false;
-    const RecordedAnswer* answer = record_.latest_answer();
-    if (answer != nullptr && !answer->version.is_quiet &&
-        (answer->acknowledges() || answer->given.mutes()))
-      return false;
-    return std::ranges::none_of(record_.pages, [&](const PageEntry& entry) {
-      return entry.progress() != nullptr && has_tried(entry.progress()->tried, person) &&
-             record_.is_this_firing(entry.version);
-    });
+    if (!record_.details) return false;
+    const Routing routing = routing_of(record_, config);
+    const auto awaits = [&](const std::string& policy) {
+      const RecordedAnswer* answer = answer_for(record_, routing, config.settings, policy, false);
+      bool is_answered = answer != nullptr && (answer->acknowledges() || answer->given.mutes());
+      for (const PageEntry& entry : record_.pages) {
+        if (entry.policy != policy || !record_.is_this_firing(entry.version) ||
+            !covers_severity(entry.version, routing, config.settings))
+          continue;
+        if (entry.progress() != nullptr && has_tried(entry.progress()->tried, person)) return false;
+        is_answered = is_answered && entry.follows < answer->given.at;
+      }
+      return !is_answered;
+    };
+    return routing.rings() &&
+           (routing.policies.empty() ? awaits("") : std::ranges::any_of(routing.policies, awaits));
   }
 
   void add_closure(const AlertConfig& config) {

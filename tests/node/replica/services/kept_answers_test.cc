@@ -64,5 +64,36 @@ TEST(KeptAnswers, ResolvingASummaryClosesOnlyWhatHasPagedThatPerson) {
   EXPECT_THAT(team.news(), ElementsAre("ntfy bob"));
 }
 
+TEST(KeptAnswers, ResolvingASummaryLeavesAnAlertWhoseSecondPolicyIsUnanswered) {
+  Shop team(R"({"alerts": {"storm": {"max_incidents": 1}, "rules": [{"page": "managers"}]}})");
+  team.trigger("First", "critical");
+  team.say("First", "ack");
+  const std::string summary = team.trigger("Disk", "critical").at("incident");
+  team.ir("ack", "U3");
+  static_cast<void>(team.news());
+  team.write("PATCH", "/incidents/" + summary, {{"phase", "resolved"}},
+             {team.sign_in_from_slack("U3")});
+  team.wait(65s);
+  EXPECT_EQ(team.listed("Disk")["state"], "firing");
+  EXPECT_THAT(team.news(), ElementsAre("ntfy bob"));
+}
+
+TEST(KeptAnswers, ResolvingASummaryLeavesAnAlertThatHasRisenOrWhoseSnoozeHasEnded) {
+  Shop team(R"({"alerts": {"storm": {"max_incidents": 1}},
+                "services": {"shop": {"incident": ["critical", "error"]}}})");
+  team.trigger("First", "critical");
+  const std::string summary = team.trigger("Index", "critical").at("incident");
+  team.say("Index", "snooze 1m");
+  team.trigger("Disk");
+  team.say("Disk", "ack");
+  ASSERT_EQ(team.trigger("Disk", "critical").at("incident"), summary);
+  team.wait(65s);
+  team.write("PATCH", "/incidents/" + summary, {{"phase", "resolved"}},
+             {team.sign_in_from_slack("U3")});
+  team.wait(5s);
+  for (const char* title : {"Disk", "Index"})
+    EXPECT_EQ(team.listed(title)["attention"], "escalating") << title;
+}
+
 }  // namespace
 }  // namespace tests::paging
