@@ -317,7 +317,7 @@ void grant_token(AdminContext& context, const AdminRequest& request, const json&
   if (!continued) return refuse(context, request, 400, continued.error().message);
   if (!continued->empty()) {
     response["continues"] = *continued;
-    if (context.peer->knows_older("alerts", slack::kKeySendersVersion))
+    if (context.peer->knows_older("alerts", slack::kSilencesVersion))
       response["warning"] =
           "some peers run a release that takes this token for a new sender; upgrade them before "
           "the monitor uses it";

@@ -51,7 +51,7 @@ class AlertFeature final : public Feature {
   [[nodiscard]] Manifest manifest() const override {
     return {
         .name = "alerts",
-        .version = kReportPatternsVersion,
+        .version = kSilencesVersion,
         .routes = alert_routes(),
         .key_prefixes = {kGroupKeyPrefix, kChannelKeyPrefix, kEventRecordPrefix,
                          kGroupedRecordPrefix, kBeatKeyPrefix, kHeartbeatConfigPrefix,

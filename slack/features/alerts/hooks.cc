@@ -182,8 +182,7 @@ void review_coverage(const ApplyPreview& preview, std::vector<std::string>& warn
 crdt::Result<void> admit_rules(const ApplyPreview& preview) {
   const auto rules = parse_stored(preview.value(kRulesKey), read_rules);
   if (rules && !std::ranges::all_of(rules->rules, &Rule::notifies) && preview.peer != nullptr &&
-      preview.peer->has_older_peer &&
-      preview.peer->has_older_peer("alerts", kReportPatternsVersion)) {
+      preview.peer->has_older_peer && preview.peer->has_older_peer("alerts", kSilencesVersion)) {
     return crdt::Error(
         "$.alerts.rules[].notify: some peers run a release that would still page; upgrade them "
         "first");

@@ -34,8 +34,7 @@ crdt::Result<std::string> choose_sender(const Intake& intake, const RecordKeysOf
     }
   }
   // An older peer can get the next report, and knows only the shared name.
-  if (intake.token.starts_with(kServiceKeyTokenPrefix) &&
-      context.has_older_peer(kKeySendersVersion))
+  if (intake.token.starts_with(kServiceKeyTokenPrefix) && context.has_older_peer(kSilencesVersion))
     return std::string(shared_key_name(intake.token));
   return intake.token;
 }

@@ -1,7 +1,6 @@
 #include "slack/features/alerts/show/placement.h"
 
 #include <algorithm>
-#include <array>
 #include <bit>
 
 #include "crdt/base/parse_integer.h"
@@ -314,17 +313,6 @@ class BatchIntake {
 
 }  // namespace
 
-std::string_view action_name(IntakeAction action) {
-  constexpr std::array<std::string_view, 6> kNames{"ignored", "unmatched", "repeated",
-                                                   "updated", "capped",    "opened"};
-  return kNames.at(static_cast<std::size_t>(action));
-}
-
-std::string service_of_token(FeatureContext& context, std::string_view token) {
-  const auto grants = context.document(std::string(kGrantsKey));
-  return grants ? token_service_in(**grants, token) : "";
-}
-
 std::string lead_of(const Intake& intake, const Rule& rule) {
   if (rule.lead_schedule.empty()) return rule.lead;
   const auto [known, added] = intake.on_call.try_emplace(rule.lead_schedule);
@@ -333,22 +321,6 @@ std::string lead_of(const Intake& intake, const Rule& rule) {
   const oncall::People people = setup.on_call(rule.lead_schedule, setup.peer().now);
   if (!people.empty()) known->second = people.front();
   return known->second;
-}
-
-crdt::WallTime Intake::arrival() const {
-  return std::chrono::floor<std::chrono::milliseconds>(recording.context.cluster_time());
-}
-
-bool Intake::admits(const AlertRecord& record, const Labels& labels, bool is_resolution) const {
-  const bool adds = is_resolution ? record.listings.empty() && record.end.at == crdt::WallTime()
-                                  : !record.firing() && !config.rules.rule_for(labels).ignore;
-  if (allowance == nullptr || !adds) return true;
-  if (allowance->left < 1) {
-    ++allowance->refused;
-    return false;
-  }
-  --allowance->left;
-  return true;
 }
 
 crdt::Result<Placed> place_alerts(const Intake& intake, Payload& payload) {

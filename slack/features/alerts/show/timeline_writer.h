@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "slack/domain/incident/change/draft.h"
+#include "slack/features/alerts/intake.h"
 #include "slack/features/alerts/show/group.h"
 
 namespace slack::alerts {
@@ -32,14 +33,6 @@ struct Ending {
   FiringId id;
   crdt::WallTime end;
   std::string name{};  // Markup. If empty, it is taken from the timeline.
-};
-
-// Where and as whom a writer writes. The references must outlive it.
-struct Recording {
-  FeatureContext& context;
-  const Settings& settings;
-  std::string actor;     // Names the source, such as "@alertmanager".
-  bool dry_run = false;  // Nothing is stored or counted.
 };
 
 class TimelineWriter {

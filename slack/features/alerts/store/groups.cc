@@ -69,7 +69,7 @@ std::uint64_t group_source_of(const Intake& intake, const Payload& payload) {
 std::vector<AlertRecord> omitted_alerts(const Intake& intake, const Payload& payload,
                                         std::uint64_t source) {
   FeatureContext& context = intake.recording.context;
-  if (source == 0 || intake.recording.dry_run || context.has_older_peer(kReportPatternsVersion))
+  if (source == 0 || intake.recording.dry_run || context.has_older_peer(kSilencesVersion))
     return {};
   std::set<std::string> listed;
   for (const Alert& alert : payload.alerts)

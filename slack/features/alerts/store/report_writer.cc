@@ -79,7 +79,7 @@ ReportWriter::ReportWriter(const Intake& intake, const Payload& payload)
       context_(intake.recording.context),
       payload_(payload),
       incidents_(closures_of(context_)),
-      has_older_peer_(context_.has_older_peer(kReportPatternsVersion)) {}
+      has_older_peer_(context_.has_older_peer(kSilencesVersion)) {}
 
 Listing ReportWriter::listing_for(const AlertRecord& record, const Placement& placement,
                                   crdt::WallTime time) {
