@@ -29,8 +29,8 @@ std::string consequence(const AlertConfig& config) {
 }
 
 // Whether the alert should page, and only the fallback could take it.
-bool is_unrouted(const AlertConfig& config, const Routing& routing) {
-  return routing.lacks_route() || (routing.policies.empty() && config.pages(routing));
+bool is_unrouted(const Routing& routing) {
+  return routing.lacks_route() || (routing.policies.empty() && !routing.silence);
 }
 
 // Returns the severity condition of a rule, or nullptr.
@@ -68,12 +68,9 @@ Labels labels_of_heartbeat(const std::string& name, const nlohmann::json& heartb
     const std::string text = value.is_string() ? value.get<std::string>() : json_text(value);
     if (!trim(text).empty()) set_label(labels, label, std::string(trim(text)));
   };
-  set("alertname", "HeartbeatMissing");
-  set("severity", "error");
   for (const auto& label : child(heartbeat, "labels").items()) set(label.key(), label.value());
   set("severity", child(heartbeat, "severity"));
-  set("heartbeat", name);
-  set("integration", "heartbeat");
+  add_heartbeat_labels(labels, name);
   return labels;
 }
 
@@ -154,8 +151,7 @@ class RouteReview {
     for (const std::string& name : heartbeats) {
       const auto value = parse_json(setup_.people().reader().value(kHeartbeatKeys, name));
       const std::string service = value ? to_lower(trim(string_at(*value, "service"))) : "";
-      if (value && service.empty() &&
-          is_unrouted(probe_, probe_.route(labels_of_heartbeat(name, *value))))
+      if (value && service.empty() && is_unrouted(probe_.route(labels_of_heartbeat(name, *value))))
         unrouted_heartbeats_.push_back(escape_control(name));
       review_sender("heartbeat", name, service, "change");
     }
@@ -311,8 +307,8 @@ class RouteReview {
     if (others == OtherAlerts::kExpected) review_lower_severities();
     const std::vector<Rule>& rules = config_.rules.rules;
     for (std::size_t i = 0; i < rules.size(); ++i) {
-      if (!can_have(rules[i], first, settings_) ||
-          !is_unrouted(probe_, route_by(rules[i], first)) || !hides_paging_rule(i, first)) {
+      if (!can_have(rules[i], first, settings_) || !is_unrouted(route_by(rules[i], first)) ||
+          !hides_paging_rule(i, first)) {
         continue;
       }
       findings_.push_back({"rule-pages-nobody",
@@ -324,7 +320,7 @@ class RouteReview {
 
   void review_lower_severities() {
     for (const Severity& severity : settings_.severities) {
-      if (!is_unrouted(probe_, route_by({}, severity)) || is_covered(severity)) continue;
+      if (!is_unrouted(route_by({}, severity)) || is_covered(severity)) continue;
       findings_.push_back(
           {"severity-pages-nobody",
            "Alerts of " + escape_control(severity.label) +
@@ -346,7 +342,7 @@ class RouteReview {
 
   [[nodiscard]] bool pages(const Rule& rule, const Severity& severity) const {
     const Routing routing = route_by(rule, severity);
-    return !is_unrouted(probe_, routing) && (!routing.policies.empty() || !routing.service.empty());
+    return !is_unrouted(routing) && (!routing.policies.empty() || !routing.service.empty());
   }
 
   // Whether some alerts of the severity page, or a rule silences all of them on purpose.
@@ -354,8 +350,7 @@ class RouteReview {
     const auto silences_all = [&](const Rule& rule) {
       const std::size_t on_severity = severity_patterns(rule) == nullptr ? 0 : 1;
       return rule.match.tests.empty() && rule.match.patterns.size() == on_severity &&
-             is_unrouted(probe_, route_by({}, severity)) &&
-             !is_unrouted(probe_, route_by(rule, severity));
+             is_unrouted(route_by({}, severity)) && !is_unrouted(route_by(rule, severity));
     };
     return pages({}, severity) || std::ranges::any_of(config_.rules.rules, [&](const Rule& rule) {
              return can_have(rule, severity, settings_) &&
@@ -401,7 +396,7 @@ std::vector<std::string> review_alert(const AlertConfig& config, const Routing& 
   }
   if (routing.on_trial)
     problems.push_back("The service " + routing.service + " is on trial, so nobody is paged");
-  if (is_unrouted(config, routing)) {
+  if (is_unrouted(routing)) {
     problems.push_back("It is urgent, and no rule or severity pages for it. " +
                        consequence(config));
   }

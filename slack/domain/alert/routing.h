@@ -57,8 +57,6 @@ struct AlertConfig {
                                                    const Severity* severity) const;
   [[nodiscard]] std::vector<const Playbook*> playbooks_for(const Rule& rule,
                                                            const Severity* severity) const;
-  // Whether the alert pages a policy or the fallback, or is unattended for lack of both.
-  [[nodiscard]] bool pages(const Routing& routing) const { return !routing.silence; }
   // False for a cluster that only records alerts.
   [[nodiscard]] bool pages_for_any_alert() const;
 };

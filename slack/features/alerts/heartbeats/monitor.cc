@@ -85,10 +85,7 @@ AlertEvent HeartbeatMonitor::missing_event(const std::string& name,
   AlertEvent event = heartbeat.alert;
   event.key = name;
   if (event.title.empty()) event.title = "The heartbeat " + name + " is missing";
-  if (event.severity.empty() && label_value(event.labels, "severity").empty())
-    event.severity = "error";
-  if (!event.labels.contains("alertname")) event.labels.emplace("alertname", "HeartbeatMissing");
-  set_label(event.labels, "heartbeat", name);
+  add_heartbeat_labels(event.labels, name);
   std::string text =
       "It is expected every " + crdt::compact_duration(heartbeat.every) +
       (state.beat == crdt::WallTime() ? ", and has never arrived."

@@ -89,7 +89,7 @@ crdt::Result<std::optional<crdt::WallTime>> repair_alert(FeatureContext& context
   // What a person has closed gets another incident only when it pages.
   const Routing routing = routing_of(*record, config);
   if (const auto until = muted_by_closure(*record, routing, config)) {
-    if (!config.pages(routing) || *until == crdt::WallTime::max()) return done;
+    if (routing.silence || *until == crdt::WallTime::max()) return done;
     if (*until > context.cluster_time()) return until;
   }
   const auto listed = list_again(context, config, *record, incidents);
