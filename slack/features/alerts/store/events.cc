@@ -97,7 +97,7 @@ void keep_released_priority(Alert& alert, const AlertEvent& event, const AlertRe
 }
 
 crdt::Result<Receipt> receive_trigger(const Intake& intake, const AlertEvent& event,
-                                      const AlertRecord& record) {
+                                      AlertRecord record) {
   const Recording& recording = intake.recording;
   const crdt::WallTime time = time_of_event(intake, event);
   if (event.time && time < record.end.at) return Receipt{IntakeAction::kRepeated};
@@ -118,15 +118,18 @@ crdt::Result<Receipt> receive_trigger(const Intake& intake, const AlertEvent& ev
   if (!intake.admits(record, alert.labels, false)) return Receipt{};
   Payload payload{.group_key = record.key, .group_labels = {}, .alerts = {alert}, .repeats = false};
   if (const auto placement = place_without_group(intake, record, alert)) {
-    if (!ReportWriter(intake, payload).store(record, alert, *placement, facts_of(event, time)))
-      return alerts_not_stored();
     const bool rises = firing->is_new && record.firing();
+    if (!ReportWriter(intake, payload)
+             .store(std::move(record), alert, *placement, facts_of(event, time)))
+      return alerts_not_stored();
     return rises ? Receipt{IntakeAction::kUpdated, placement->incident} : receipt_of(*placement);
   }
   const auto placed = place_alerts(intake, payload);
   if (!placed) return placed.error();
-  for (const auto& [index, placement] : placed->placements) {
-    if (!ReportWriter(intake, payload).store(record, alert, placement, facts_of(event, time)))
+  if (!placed->placements.empty()) {
+    const Placement& placement = placed->placements.begin()->second;
+    if (!ReportWriter(intake, payload)
+             .store(std::move(record), alert, placement, facts_of(event, time)))
       return alerts_not_stored();
   }
   return placed->receipt;
@@ -232,10 +235,11 @@ std::string event_actor(std::string_view source) {
 
 crdt::Result<Receipt> receive_event(const Intake& intake, const AlertEvent& event) {
   if (event.action == EventAction::kIgnore) return Receipt{};
-  const auto record = load_record(intake.recording.context,
-                                  key_state_key(intake.recording.actor, intake.token, event.key));
+  auto record = load_record(intake.recording.context,
+                            key_state_key(intake.recording.actor, intake.token, event.key));
   if (!record) return record.error();
-  if (event.action == EventAction::kTrigger) return receive_trigger(intake, event, *record);
+  if (event.action == EventAction::kTrigger)
+    return receive_trigger(intake, event, *std::move(record));
   if (event.action == EventAction::kResolve) return receive_resolution(intake, event, *record);
   if (event.action == EventAction::kAmend) return receive_amendment(intake, event, *record);
   return receive_answer(intake, *record,

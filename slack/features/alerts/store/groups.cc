@@ -1,6 +1,7 @@
 #include "slack/features/alerts/store/groups.h"
 
 #include <algorithm>
+#include <map>
 #include <set>
 #include <utility>
 
@@ -117,16 +118,22 @@ bool store_omissions(const Intake& intake, Payload& payload, ReportFacts& facts)
   return true;
 }
 
-// Only a delivery without news shows the interval at which the sender repeats.
-bool has_news(const Intake& intake, const Payload& payload) {
-  return payload.alerts.size() > 1 && std::ranges::any_of(payload.alerts, [&](const Alert& alert) {
-           if (alert.end) return true;
-           const auto record = load_record(
-               intake.recording.context,
-               grouped_record_key(intake.recording.actor, intake.token, payload, alert));
-           return !record || record->omission ||
-                  (!record->firing() && !intake.config.rules.rule_for(alert.labels).ignore);
-         });
+// Only a delivery without news shows the interval at which the sender repeats. Leaves the records
+// that it has read in `loaded`, by key.
+bool has_news(const Intake& intake, const Payload& payload,
+              std::map<std::string, AlertRecord>& loaded) {
+  if (payload.alerts.size() <= 1) return false;
+  for (const Alert& alert : payload.alerts) {
+    if (alert.end) return true;
+    const std::string key =
+        grouped_record_key(intake.recording.actor, intake.token, payload, alert);
+    auto read = load_record(intake.recording.context, key);
+    if (!read) return true;
+    const AlertRecord& record = loaded[key] = *std::move(read);
+    if (record.omission || (!record.firing() && !intake.config.rules.rule_for(alert.labels).ignore))
+      return true;
+  }
+  return false;
 }
 
 }  // namespace
@@ -141,9 +148,11 @@ std::string grouped_record_key(std::string_view actor, std::string_view token,
 crdt::Result<Receipt> receive_group(const Intake& intake, Payload payload) {
   FeatureContext& context = intake.recording.context;
   ReportWriter writer(intake, payload);
-  ReportFacts facts{.time = intake.arrival(),
-                    .group_source = group_source_of(intake, payload),
-                    .has_group_changed = payload.truncated > 0 || has_news(intake, payload)};
+  std::map<std::string, AlertRecord> loaded;
+  ReportFacts facts{
+      .time = intake.arrival(),
+      .group_source = group_source_of(intake, payload),
+      .has_group_changed = payload.truncated > 0 || has_news(intake, payload, loaded)};
   if (!store_omissions(intake, payload, facts)) return alerts_not_stored();
   Receipt apart;  // Of what does not go to the group's incident.
   std::vector<Alert> reported;
@@ -151,8 +160,11 @@ crdt::Result<Receipt> receive_group(const Intake& intake, Payload payload) {
   std::stable_partition(payload.alerts.begin(), payload.alerts.end(),
                         [](const Alert& one) { return one.end.has_value(); });
   for (Alert& alert : std::exchange(payload.alerts, {})) {
-    auto record = load_record(
-        context, grouped_record_key(intake.recording.actor, intake.token, payload, alert));
+    const std::string key =
+        grouped_record_key(intake.recording.actor, intake.token, payload, alert);
+    const auto known = loaded.extract(key);
+    auto record =
+        known ? crdt::Result<AlertRecord>(std::move(known.mapped())) : load_record(context, key);
     if (!record) return record.error();
     if (!intake.admits(*record, alert.labels, alert.end.has_value())) continue;
     Alert shown = alert;

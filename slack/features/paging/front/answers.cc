@@ -38,6 +38,8 @@ struct TicketState {
   bool is_renewable = false;  // The holder has acknowledged alerts that still fire.
 };
 
+// Unlike Assessment::renewable_by, this holds after the acknowledgement has lapsed: someone who
+// opens a reminder late can still take the alert back.
 bool is_renewable_by(FeatureContext& context, const Page& page, const std::string& user) {
   OnCallSetup setup(context);
   if (policy_of(page, setup).ack_timeout) return false;
