@@ -7,17 +7,14 @@
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/base64.h"
 #include "tests/cluster/cluster.h"
+#include "tests/cluster/incident/alertmanager.h"
 #include "tests/support/alert_samples.h"
 #include "tests/support/deployment.h"
 
 namespace {
 
-struct RealAlertmanager : testing::Test {
-  static constexpr const char* kProgram = "/usr/bin/prometheus-alertmanager";
-
-  void SetUp() override {
-    if (!std::filesystem::exists(kProgram) && std::getenv("CI") == nullptr)
-      GTEST_SKIP() << "prometheus-alertmanager is not installed";
+struct RealAlertmanager : tests::WithAlertmanager {
+  void set_up_peers() override {
     ASSERT_EQ(cluster.problem(), "");
     const std::string file = scratch.path() / "key";
     tests::run_muster({"admins", "grant", "am", "--role", "alerts", "--routing-key", "--to", file,
@@ -39,28 +36,7 @@ struct RealAlertmanager : testing::Test {
         {"route", nlohmann::json::parse(R"({"receiver": "muster", "group_by": ["alertname"],
             "group_wait": "0s", "group_interval": "1s", "repeat_interval": "1ms"})")},
         {"receivers", nlohmann::json::array({receiver})}};
-    const std::string file = scratch.path() / "alertmanager.yml";
-    node::replace_file(file, config.dump()).value();
-    port = node::cli::free_loopback_ports(1).value().front();
-    manager.emplace(std::vector<std::string>{
-        kProgram, "--config.file=" + file, "--storage.path=" + scratch.path().string(),
-        "--web.listen-address=" + node::cli::loopback_address(port), "--cluster.listen-address="});
-    ASSERT_TRUE(manager->read_until("Listening on")) << manager->output();
-  }
-
-  // Reports an alert, as Prometheus does.
-  void report(const std::string& name, bool ended) const {
-    nlohmann::json alert{
-        {"labels", {{"alertname", name}, {"severity", "critical"}, {"team", "db"}}},
-        {"annotations", {{"summary", "Only 1% is free"}}},
-        {"startsAt", "2020-03-01T14:00:00Z"}};
-    if (ended) alert["endsAt"] = "2020-03-01T15:00:00Z";
-    const auto answer = node::HttpClient("127.0.0.1", port, tests::Cluster::kPatience)
-                            .call({"POST",
-                                   "/api/v2/alerts",
-                                   {{"Content-Type", "application/json"}},
-                                   nlohmann::json::array({alert}).dump()});
-    ASSERT_EQ(answer.value().status, 200) << answer->body;
+    start_manager(config);
   }
 
   nlohmann::json read(int peer, const std::string& path) {
@@ -98,10 +74,7 @@ struct RealAlertmanager : testing::Test {
   }
 
   tests::Cluster cluster;
-  tests::TemporaryFolder scratch;
   std::string key;
-  std::uint16_t port = 0;
-  std::optional<tests::Process> manager;
 };
 
 TEST_F(RealAlertmanager, AsPagerDutyTriggersRepeatsAndResolvesThroughTwoPeers) {

@@ -1,21 +1,10 @@
 // A silence and an inhibition in a real Alertmanager, which reports neither as resolved.
-#include <gtest/gtest.h>
-
-#include <nlohmann/json.hpp>
-
-#include "slack/base/json/json_reader.h"
-#include "tests/cluster/cluster.h"
-#include "tests/support/deployment.h"
+#include "tests/cluster/incident/alertmanager.h"
 
 namespace {
 
-struct AlertmanagerSilences : testing::Test {
-  using Json = nlohmann::json;
-  static constexpr const char* kProgram = "/usr/bin/prometheus-alertmanager";
-
-  void SetUp() override {
-    if (!std::filesystem::exists(kProgram) && std::getenv("CI") == nullptr)
-      GTEST_SKIP() << "prometheus-alertmanager is not installed";
+struct AlertmanagerSilences : tests::WithAlertmanager {
+  void set_up_peers() override {
     ASSERT_EQ(cluster.problem(), "");
     workspace->with([](auto& api) { api.users().add({.id = "U012AB3CD", .real_name = "Ann"}); });
     ask("POST", "/apply?wait=all&timeout=60s", Json::parse(R"({
@@ -36,32 +25,11 @@ struct AlertmanagerSilences : testing::Test {
     webhook["url"] = "http://" + node::cli::loopback_address(cluster.peers().admin_port(1)) +
                      "/api/v1/alerts/alertmanager";
     webhook["http_config"]["authorization"]["credentials"] = token;
-    const std::string file = scratch.path() / "alertmanager.yml";
-    node::replace_file(file, config.dump()).value();
-    port = node::cli::free_loopback_ports(1).value().front();
-    tests::Process& started = manager.emplace(std::vector<std::string>{
-        kProgram, "--config.file=" + file, "--storage.path=" + scratch.path().string(),
-        "--web.listen-address=" + node::cli::loopback_address(port), "--cluster.listen-address="});
-    ASSERT_TRUE(started.read_until("Listening on")) << started.output();
+    start_manager(config);
   }
 
   Json ask(const std::string& method, const std::string& path, const Json& body = {}) {
     return cluster.peers().admin(1).ask(method, path, body).value();
-  }
-
-  Json tell_manager(const std::string& method, const std::string& path, const Json& body) const {
-    const auto answer =
-        node::HttpClient("127.0.0.1", port, tests::Cluster::kPatience)
-            .call({method, "/api/v2" + path, {{"Content-Type", "application/json"}}, body.dump()});
-    EXPECT_EQ(answer.value().status, 200) << answer->body;
-    return slack::parse_json(answer->body).value_or(nullptr);
-  }
-
-  void report(const std::string& name, bool has_ended = false) const {
-    Json alert{{"labels", {{"alertname", name}, {"severity", "error"}, {"team", "db"}}},
-               {"startsAt", "2020-03-01T14:00:00Z"}};
-    if (has_ended) alert["endsAt"] = "2020-03-01T15:00:00Z";
-    tell_manager("POST", "/alerts", Json::array({alert}));
   }
 
   // Returns the reason for the alert's silence, "loud" without one, or "" unless it fires.
@@ -92,9 +60,6 @@ struct AlertmanagerSilences : testing::Test {
   // Pages must arrive, because an alert of which nobody has heard does not fall silent.
   std::unique_ptr<node::cli::DemoSlack> workspace = node::cli::DemoSlack::open().value();
   tests::Cluster cluster{workspace->url()};
-  tests::TemporaryFolder scratch;
-  std::uint16_t port = 0;
-  std::optional<tests::Process> manager;
 };
 
 TEST_F(AlertmanagerSilences, ASilencedAlertIsStaleUntilItIsReportedAgain) {
