@@ -95,7 +95,8 @@ TEST(Backup, RestoreAfterDiskLossKeepsEveryAcknowledgedChange) {
   int second = 0;
   {
     TaskWriters load(cluster, 2);
-    EXPECT_THAT(run_muster({"restore", file, "--config", config}), HasSubstr("restored "));
+    EXPECT_THAT(run_muster({"restore", file, "--config", config}),
+                AllOf(HasSubstr("restored "), HasSubstr("Firing alerts may be stale")));
     EXPECT_THAT(run_muster({"restore", file, "--config", config}, 2),
                 HasSubstr("there is a store in"));
     ASSERT_TRUE(cluster.peers().start(1));
