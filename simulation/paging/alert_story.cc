@@ -136,13 +136,26 @@ bool AlertStory::maybe_flapping(const PageMessage& answered, Time now) const {
          ends_[kFlaps - 2]->sent <= answered.at;
 }
 
-bool AlertStory::maybe_stale(const PagingMoment& moment) const {
+bool AlertStory::maybe_stale(const PagingMoment& moment, NodeIndex peer) const {
+  constexpr int kRepeatsMissed = 3;
   const std::size_t quick_reports = alert_.first.action == PagingAction::kFire ? 4 : 6;
-  const auto sent = static_cast<std::size_t>(
-      std::ranges::count_if(reports_, [&](const auto* one) { return one->sent <= moment.at; }));
-  return sent >= quick_reports ||
-         (sent >= 3 && moment.clock.high >= reports_.front()->clock.low + 2min) ||
-         (sent > 0 && moment.clock.high >= reports_.front()->clock.low + 12h);
+  if (!any_sent_by(reports_, moment.at)) return false;
+  const crdt::WallTime first = reports_.front()->clock.low;
+  crdt::WallTime latest = first;  // Of the reports that the peer has.
+  Duration shortest_gap = 12h;
+  // Whether a pause of several intervals has followed that many reports.
+  const auto has_stopped = [&](std::size_t count, crdt::WallTime time) {
+    return (count >= quick_reports || (count >= 3 && time >= first + 2min)) &&
+           time + kEventClockError >= latest + kRepeatsMissed * shortest_gap;
+  };
+  std::size_t sent = 1;
+  for (; sent < reports_.size() && reports_[sent]->sent <= moment.at; ++sent) {
+    const PagingAttempt& report = *reports_[sent];
+    if (has_stopped(sent, report.clock.high)) return true;
+    shortest_gap = std::clamp<Duration>(report.sent - reports_[sent - 1]->done, 0s, shortest_gap);
+    if (moment.is_sure(peer, report)) latest = report.clock.low;
+  }
+  return has_stopped(sent, moment.clock.high) || moment.clock.high >= first + 12h;
 }
 
 Time AlertStory::first_sent() const {

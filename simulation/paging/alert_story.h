@@ -61,7 +61,7 @@ class AlertStory {
   [[nodiscard]] bool maybe_outside_hours(const PagingMoment& moment) const;
   [[nodiscard]] bool maybe_muted(const PagingMoment& moment) const;
   // Whether its sender has repeated it regularly, and then stopped. It need not begin a new round.
-  [[nodiscard]] bool maybe_stale(const PagingMoment& moment) const;
+  [[nodiscard]] bool maybe_stale(const PagingMoment& moment, NodeIndex peer) const;
   [[nodiscard]] bool maybe_in_window(const PagingMoment& moment, NodeIndex peer) const;
   // Returns the escalation or the reassignment that is the last word on this firing, or nullptr.
   [[nodiscard]] const PagingAttempt* sure_handover(const PagingMoment& moment,

@@ -219,7 +219,7 @@ class Escalation {
           index, kPagedPolicies.at(policy), std::max(resumed, routed_at_),
           clock_set || peer.firing.value_or(SureFiring()).continues || story_.was_passed_on(now()));
     }
-    if (story_.maybe_stale(*moment_)) return;
+    if (story_.maybe_stale(*moment_, index)) return;
     const Time last = last_told({}, peer.counts_from).value_or(since);
     expect(index,
            {{}, std::max(last, resumed) + kLongestRound, last, Check::kUnansweredAlertPagesAgain});
@@ -238,7 +238,7 @@ class Escalation {
       const Time from = repeats
                             ? std::max(counts_from, story_.first_sent() + offset - moment_->drift)
                             : counts_from;
-      if (anywhere && role != PagedRole::kFallback && story_.maybe_stale(*moment_)) continue;
+      if (anywhere && role != PagedRole::kFallback && story_.maybe_stale(*moment_, index)) continue;
       Time due = start + (anywhere ? round : offset);
       if (anywhere) due = std::max(due, round_after_newcomers(policy, step) + offset);
       // After a gap, the policy first runs out, and then starts again.
@@ -256,7 +256,7 @@ class Escalation {
           message.at =
               std::clamp<Time>(*previous + kPagingStepWait, message.at, message.at + bound(now()));
         }
-        if (last && story_.maybe_stale(*moment_)) continue;
+        if (last && story_.maybe_stale(*moment_, index)) continue;
         if (last) message.at = std::max(message.at, round_after_newcomers(policy, step) + offset);
         if (last || offset > 0us || later) message.at += moment_->drift;
         if (last || role == PagedRole::kFallback) message.check = Check::kUnansweredAlertPagesAgain;

@@ -55,7 +55,7 @@ bool is_true(const std::string& shown, const AlertStory& story, const PagingMome
   if (shown == "snoozed") return story.was_told(PagingAction::kSnooze, now);
   if (shown == "closed") return story.was_closed(now);
   if (shown == "maintenance") return !story.alert().zone.empty();
-  if (shown == "stale") return story.maybe_stale(moment) || story.was_answered(now);
+  if (shown == "stale") return story.maybe_stale(moment, peer) || story.was_answered(now);
   return (shown == "hours" || shown == "not_urgent") && (story.is_quiet(now) || policies.none());
 }
 
