@@ -43,12 +43,21 @@ Finding unknown_key_finding(const std::string& key) {
           false};
 }
 
+Finding concurrent_values_finding(const std::string& key) {
+  return {"concurrent-values",
+          "The key " + key + " was changed on two peers at once, so one change may be incomplete",
+          "Compare the values with `muster config get " + key +
+              "`. Then apply the right one, or save it in the console"};
+}
+
 // Release 0.2.0 accepts any key and any value, and a later release may know more than this one.
 Findings check_stored_keys(const nlohmann::json& response) {
   Findings findings;
   for (const nlohmann::json& entry : child(response, "keys")) {
     const std::string key = string_at(entry, "key");
     if (!app_hooks().reads(key) && key != kAppliedKey) findings.push_back(unknown_key_finding(key));
+    if (app_hooks().reads(key) && member(entry, "conflict") != nullptr)
+      findings.push_back(concurrent_values_finding(key));
     const nlohmann::json& value = child(entry, "value");
     if (value.is_null()) continue;
     const std::vector<std::string> skipped = app_hooks().skipped_in(key, json_text(value));

@@ -70,6 +70,8 @@ enum class Bug {
   kSeverityNotRaised,
   kRemovedTaskGrantsAccess,
   kMembersNotReconciled,
+  kEditRestoresAccess,
+  kCredentialOutlivesPerson,
   kFailedPageCountsAsSent,
   kPageSentAfterAcknowledgement,
   kStandbySendsAtOnce,

@@ -32,7 +32,7 @@ crdt::Result<StoredSettings> read_stored_settings(crdt::ReadView& repository) {
       if (!shared.covers(key)) continue;
       const auto document = repository.copy_of(document_key);
       if (!document) return document.error();
-      const auto value = slack::parse_json(config_value(*document).value_or("null"));
+      const auto value = slack::parse_json(slack::read_entry(*document).value_or("null"));
       const nlohmann::json described = describe_config(key, *document);
       stored[key] = {value.value_or(nlohmann::json()), slack::child(described, "conflict"),
                      slack::string_at(described, "set_by")};

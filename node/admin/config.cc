@@ -59,7 +59,7 @@ void change_config(AdminContext& context, const AdminRequest& request,
   if (!concern) return refuse(context, request, 400, concern.error().message);
   const crdt::Document* document = find_config(context, request);
   if (document == nullptr) return;
-  const bool exists = config_value(*document).has_value();
+  const bool exists = slack::read_entry(*document).has_value();
   if (!exists && !value) return refuse_absent_key(context, request, *document);
   const std::string version = config_version(*document);
   if (*expected && **expected != version && (exists || !(*expected)->empty())) {
@@ -100,7 +100,7 @@ void serve_config_list(AdminContext& context, const AdminRequest& request) {
     if (!may_read_config(request.caller.role, document_key)) continue;
     const auto document = context.repository.copy_of(document_key);
     if (!document) return refuse(context, request, 503, document.error().message);
-    if (!config_value(*document)) continue;
+    if (!slack::read_entry(*document)) continue;
     body["keys"].push_back(
         describe_config(document_key.substr(kConfigDocumentPrefix.size()), *document));
   }
@@ -116,7 +116,7 @@ void serve_config_get(AdminContext& context, const AdminRequest& request) {
   }
   const crdt::Document* document = find_config(context, request);
   if (document == nullptr) return;
-  if (!config_value(*document)) return refuse_absent_key(context, request, *document);
+  if (!slack::read_entry(*document)) return refuse_absent_key(context, request, *document);
   answer(context, request, describe_config(request.rest, *document));
 }
 

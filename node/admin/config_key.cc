@@ -1,6 +1,7 @@
 #include "node/admin/config_key.h"
 
 #include <algorithm>
+#include <array>
 #include <utility>
 
 #include "crdt/document/edit.h"
@@ -14,6 +15,11 @@ namespace node {
 namespace {
 
 const crdt::MvRegister kConfigRegister("value");
+
+// The keys and families that grant access. Deleting a single key takes none away.
+constexpr std::array<std::string_view, 7> kMergedKeys{
+    "incident/people/",  "incident/policies/",   "incident/schedules/", "incident/services/",
+    "incident/settings", "incident/status_page", "incident/teams/"};
 
 bool is_config_prefix(std::string_view text) {
   const auto fits = [](char c) {
@@ -63,12 +69,6 @@ bool may_read_config(slack::Role role, std::string_view document_key) {
          !slack::app_hooks().is_private(document_key.substr(kConfigDocumentPrefix.size()));
 }
 
-std::optional<std::string_view> config_value(const crdt::Document& document) {
-  const crdt::Leaf* winner = kConfigRegister.winner(document);
-  if (winner == nullptr) return std::nullopt;
-  return winner->value;
-}
-
 std::string config_version(const crdt::Document& document) {
   if (document.empty()) return {};
   const crdt::StateHash hash = crdt::state_hash(document);
@@ -77,26 +77,48 @@ std::string config_version(const crdt::Document& document) {
 
 nlohmann::json describe_config(std::string_view key, const crdt::Document& document) {
   const auto values = kConfigRegister.values(document);
-  nlohmann::json out =
-      values.empty() ? nlohmann::json{{"deleted", true}} : describe_config_leaf(*values.front());
-  out["key"] = key;
-  out["version"] = config_version(document);
-  for (std::size_t i = 1; i < values.size(); ++i) {
-    out["conflict"].push_back(describe_config_leaf(*values[i]));
+  const std::optional<std::string> value = slack::read_entry(document);
+  nlohmann::json out{{"key", key}, {"version", config_version(document)}};
+  if (!value) {
+    out["deleted"] = true;
+    return out;
+  }
+  crdt::Leaf shown = *values.front();
+  shown.value = *value;
+  out.update(describe_config_leaf(shown));
+  for (const crdt::Leaf* other : values) {
+    if (other->value == *value) {
+      out["set_by"] = other->origin.author;
+    } else {
+      out["conflict"].push_back(describe_config_leaf(*other));
+    }
   }
   return out;
+}
+
+crdt::Edit admin_edit(AdminContext& context, const AdminRequest& request, const std::string& author,
+                      const std::string& document_key, const crdt::Document& document) {
+  return {document,
+          context.repository.epoch(),
+          {crdt::request_id_of({"admin", to_string(request.http.uuid)}), author},
+          {context.now.wall.time_since_epoch().count()},
+          context.repository.previous_version(document_key)};
 }
 
 crdt::DocumentDelta config_delta(AdminContext& context, const AdminRequest& request,
                                  const std::string& author, std::string_view key,
                                  const crdt::Document& document, std::optional<std::string> json) {
   const std::string document_key = config_document_key(key);
-  const std::string id = to_string(request.http.uuid);
-  crdt::Edit edit(document, context.repository.epoch(),
-                  {crdt::request_id_of({"admin", id}), author},
-                  {context.now.wall.time_since_epoch().count()},
-                  context.repository.previous_version(document_key));
-  if (json) {
+  crdt::Edit edit = admin_edit(context, request, author, document_key, document);
+  const auto* merged = std::ranges::find_if(kMergedKeys, [&](std::string_view one) {
+    return one.ends_with('/') ? key.starts_with(one) : key == one;
+  });
+  if (merged != kMergedKeys.end() && json && *json != "null") {
+    slack::write_entry(edit, *std::move(json));
+  } else if (merged != kMergedKeys.end() && merged->ends_with('/')) {
+    slack::delete_entry(edit);
+    if (json) kConfigRegister.write(edit, *std::move(json));
+  } else if (json) {
     kConfigRegister.write(edit, *std::move(json));
   } else {
     kConfigRegister.clear(edit);

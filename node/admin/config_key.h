@@ -1,7 +1,7 @@
 // Reads and writes one shared configuration key.
 //
-// A key is the document "config/<key>", whose `value` leaf holds compact JSON. Deleting the key
-// removes the leaf. The document stays, so that the deletion replicates and watches can report it.
+// A key is the document "config/<key>" (slack/runtime/feature/shared_entry.h). Deleting the key
+// removes its value. The document stays, so that the deletion replicates and watches report it.
 #pragma once
 
 #include <optional>
@@ -9,6 +9,7 @@
 #include <string_view>
 
 #include "node/admin/api.h"
+#include "slack/runtime/feature/shared_entry.h"
 
 namespace node {
 
@@ -25,15 +26,17 @@ inline constexpr std::size_t kConfigKeyBytesMax = 128;  // A document key can ha
 
 [[nodiscard]] bool may_read_config(slack::Role role, std::string_view document_key);
 
-// Returns the winning value as JSON text, or nothing if the key was never set or is deleted.
-[[nodiscard]] std::optional<std::string_view> config_value(const crdt::Document& document);
-
 // Identifies the document's state on every peer. Empty if the key was never set.
 [[nodiscard]] std::string config_version(const crdt::Document& document);
 
 // Returns {key, version, value, set_by}, with `conflict` if there are concurrent values, or
 // {key, version, deleted}. Write it with slack::exact_json_text().
 [[nodiscard]] nlohmann::json describe_config(std::string_view key, const crdt::Document& document);
+
+// Begins an edit of any document on behalf of `request`.
+[[nodiscard]] crdt::Edit admin_edit(AdminContext& context, const AdminRequest& request,
+                                    const std::string& author, const std::string& document_key,
+                                    const crdt::Document& document);
 
 // Returns the delta by which `request` sets the key to `json`, or deletes it if there is none.
 // REQUIRES that `document` is the key's current document and that both checks have passed.

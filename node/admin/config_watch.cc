@@ -14,7 +14,7 @@ FeedMessage config_message(std::string_view document_key, const crdt::Document& 
   for (const auto& [replica, counter] : document.version().entries()) {
     data["version_vector"][crdt::to_hex(crdt::big_endian(replica.value))] = counter;
   }
-  return {config_value(document) ? kSetMessage : kDeleteMessage, slack::exact_json_text(data)};
+  return {slack::read_entry(document) ? kSetMessage : kDeleteMessage, slack::exact_json_text(data)};
 }
 
 crdt::Result<std::vector<FeedMessage>> read_config_change(FeedSource& source,

@@ -8,7 +8,6 @@
 #include <vector>
 
 #include "crdt/base/injected_bugs.h"
-#include "crdt/base/request_id.h"
 #include "crdt/document/edit.h"
 #include "crdt/document/path.h"
 #include "crdt/types/mv_register.h"
@@ -17,6 +16,7 @@
 #include "node/admin/apply.h"
 #include "node/admin/audit.h"
 #include "node/admin/caller.h"
+#include "node/admin/config_key.h"
 #include "node/admin/revocation.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/ascii.h"
@@ -245,12 +245,10 @@ void change_grants(AdminContext& context, const AdminRequest& request, const crd
   const auto concern = parse_write_concern(request.query, 1 + context.peer->holders(0).size());
   if (!concern) return refuse(context, request, 400, concern.error().message);
   const std::string key(kGrantsKey);
-  const std::string id = to_string(request.http.uuid);
-  crdt::Edit edit(
-      grants, context.repository.epoch(),
-      {crdt::request_id_of({"admin", id}),
-       request.caller.user.empty() ? request.caller.name : console_author(request.caller)},
-      {context.now.wall.time_since_epoch().count()}, context.repository.previous_version(key));
+  crdt::Edit edit =
+      admin_edit(context, request,
+                 request.caller.user.empty() ? request.caller.name : console_author(request.caller),
+                 key, grants);
   write(edit);
   crdt::Change whole{{}, records};
   if (!edit.empty()) whole.deltas.push_back({key, edit.finish()});

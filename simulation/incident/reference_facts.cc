@@ -258,7 +258,7 @@ std::optional<ReferenceFacts> read_reference_facts(node::Store& store) {
   StoredChannels channels;
   slack::incident::Settings settings = slack::incident::Settings::standard();
   const auto on_document = [&](const std::string& key, const crdt::Document& document) {
-    const std::string_view value = slack::config_value(document);
+    const std::string value = slack::config_value(document);
     if (key.starts_with(slack::incident::kChannelKeyPrefix)) {
       channels[ChannelId::from_key(key).value()].document = document;
     } else if (key == slack::incident::kSettingsDocument) {

@@ -100,7 +100,7 @@ crdt::Document SharedReader::document(const std::string& key) {
 std::string SharedReader::value(std::string_view family, const std::string& name) {
   if (preview_ != nullptr) return std::string(preview_->value(std::string(family) + name));
   if (!is_slack_id(name)) return "null";
-  return std::string(config_value(document(config_key_of(family, name))));
+  return config_value(document(config_key_of(family, name)));
 }
 
 std::vector<std::string> SharedReader::names(std::string_view family) {

@@ -10,15 +10,15 @@
 #include "crdt/document/document.h"
 #include "slack/base/json/read_value.h"
 #include "slack/base/text/ascii.h"
+#include "slack/runtime/feature/shared_entry.h"
 
 namespace slack {
 
 inline constexpr std::string_view kSharedKeyPrefix = "config/";
 
 // The JSON text in a key's document, or "null".
-[[nodiscard]] inline std::string_view config_value(const crdt::Document& document) {
-  const crdt::Leaf* value = document.winner("value");
-  return value == nullptr ? "null" : std::string_view(value->value);
+[[nodiscard]] inline std::string config_value(const crdt::Document& document) {
+  return read_entry(document).value_or("null");
 }
 
 inline constexpr std::size_t kSettingNameCharsMax = 32;
