@@ -2800,6 +2800,16 @@ components:
       required: [sign_ins, next]
       properties:
         sign_ins: {type: array, items: {$ref: '#/components/schemas/SignedIn'}}
+        invitations:
+          description: Those that have not been used yet.
+          type: array
+          items:
+            type: object
+            required: [subject, user, expires_at]
+            properties:
+              subject: {type: string}
+              user: {$ref: '#/components/schemas/User'}
+              expires_at: {type: string, format: date-time}
         next: {type: [string, 'null']}
     SignedIn:
       type: object

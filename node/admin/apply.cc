@@ -8,6 +8,7 @@
 #include "node/admin/audit.h"
 #include "node/admin/caller.h"
 #include "node/admin/config_key.h"
+#include "node/admin/people_changes.h"
 #include "node/state/parameters.h"
 #include "slack/base/json/json_file.h"
 #include "slack/base/json/json_reader.h"
@@ -120,21 +121,28 @@ crdt::Result<std::vector<crdt::Change>> changes_for(AdminContext& context,
                                                     const std::string& author,
                                                     std::vector<PlannedChange> planned) {
   constexpr std::size_t kChangeBytesMax = 512 << 10;
-  constexpr std::size_t kDeltaOverheadBytes = 200;
+  constexpr std::size_t kDotBytes = 16;
   std::ranges::stable_sort(planned, {}, arrival_rank);
-  std::vector<crdt::Change> changes(1);
-  std::size_t bytes = 0;
+  auto deltas = deltas_for_people(context, request, author, planned);
+  if (!deltas) return deltas.error();
   for (const PlannedChange& one : planned) {
     const auto document = context.repository.document(config_document_key(one.key));
     if (!document) return document.error();
     auto value = one.after.is_null() ? std::nullopt : std::optional(slack::json_text(one.after));
+    deltas->push_back(
+        config_delta(context, request, author, one.key, **document, std::move(value)));
+  }
+  std::vector<crdt::Change> changes(1);
+  std::size_t bytes = 0;
+  for (crdt::DocumentDelta& one : *deltas) {
     if (bytes > kChangeBytesMax) {
       changes.emplace_back();
       bytes = 0;
     }
-    bytes += kDeltaOverheadBytes + (value ? value->size() : 0);
-    changes.back().deltas.push_back(
-        config_delta(context, request, author, one.key, **document, std::move(value)));
+    bytes += kDotBytes * one.delta.killed.size();
+    for (const crdt::Leaf& leaf : one.delta.written)
+      bytes += crdt::Document::kLeafBytes + leaf.value.size();
+    changes.back().deltas.push_back(std::move(one));
   }
   return changes;
 }

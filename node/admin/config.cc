@@ -4,6 +4,7 @@
 
 #include "node/admin/apply.h"
 #include "node/admin/audit.h"
+#include "node/admin/people_changes.h"
 #include "node/state/parameters.h"
 #include "slack/base/json/exact_json.h"
 #include "slack/base/json/json_file.h"
@@ -48,7 +49,7 @@ crdt::Result<std::optional<std::string>> expected_version(const AdminRequest& re
 
 // Sets the key to `value`, or deletes it if there is none.
 void change_config(AdminContext& context, const AdminRequest& request,
-                   std::optional<std::string> value,
+                   const std::optional<std::string>& value,
                    const std::vector<std::string>& warnings = {}) {
   if (const auto why = why_unwritable(context); !why.empty()) {
     return refuse(context, request, 503, why);
@@ -70,9 +71,14 @@ void change_config(AdminContext& context, const AdminRequest& request,
             (value ? "set" : "delete") + " it with that version");
   }
   const slack::AuditEvent event{value ? "config.set" : "config.delete", request.rest};
-  auto delta =
-      config_delta(context, request, request.token.name, request.rest, *document, std::move(value));
-  const auto applied = apply_audited(context, request, {{std::move(delta)}, {}}, event);
+  auto delta = config_delta(context, request, request.token.name, request.rest, *document, value);
+  auto deltas =
+      deltas_for_people(context, request, request.token.name,
+                        {{.key = request.rest,
+                          .after = slack::parse_json(value.value_or("null")).value_or(nullptr)}});
+  if (!deltas) return refuse(context, request, 503, deltas.error().message);
+  deltas->push_back(std::move(delta));
+  const auto applied = apply_audited(context, request, {*std::move(deltas), {}}, event);
   if (!applied) return refuse(context, request, 503, applied.error().message);
   const auto changed = context.repository.document(config_document_key(request.rest));
   CHECK(changed);

@@ -216,10 +216,18 @@ void serve_sign_ins(AdminContext& context, const AdminRequest& request) {
   const std::string prefix(slack::kSignInKeyPrefix);
   const std::vector<std::string> keys = context.repository.document_keys(
       prefix, prefix + std::string(request.query.at("after")), kSubjectsPerPage);
-  nlohmann::json page = {{"sign_ins", nlohmann::json::array()}, {"next", nullptr}};
+  nlohmann::json page = {{"sign_ins", nlohmann::json::array()},
+                         {"invitations", nlohmann::json::array()},
+                         {"next", nullptr}};
   for (const std::string& key : keys) {
     const auto document = context.repository.copy_of(key);
     if (!document) return refuse(context, request, 503, document.error().message);
+    for (const slack::SignIn& one :
+         slack::list_sessions(*document, admin_time(context), SignInKind::kInvitation)) {
+      page["invitations"].push_back({{"subject", key.substr(prefix.size())},
+                                     {"user", describe_caller(present_caller(context, one.caller))},
+                                     {"expires_at", slack::timestamp_text(one.expires)}});
+    }
     auto sessions = slack::list_sessions(*document, admin_time(context));
     std::erase_if(sessions, [&](const auto& one) {
       return !token_still_granted(context, one) || is_deactivated(context, one.caller);

@@ -23,15 +23,17 @@ struct SignInOptions {
 
 int list_sign_ins(const SignInOptions& options, AdminClient& client) {
   nlohmann::json all = nlohmann::json::array();
+  nlohmann::json invitations = nlohmann::json::array();
   for (std::string after;;) {
     const auto page = client.ask("GET", "/api/v1/sign-ins?" + slack::form_encode("after", after));
     if (!page) return failed(page.error(), client.failure());
     for (const nlohmann::json& one : slack::child(*page, "sign_ins")) all.push_back(one);
+    for (const nlohmann::json& one : slack::child(*page, "invitations")) invitations.push_back(one);
     after = slack::string_at(*page, "next");
     if (after.empty()) break;
   }
   if (options.json) {
-    std::cout << nlohmann::json{{"sign_ins", all}}.dump() << "\n";
+    std::cout << nlohmann::json{{"sign_ins", all}, {"invitations", invitations}}.dump() << "\n";
     return kDone;
   }
   std::vector<std::vector<std::string>> rows{{"subject", "name", "role", "sessions", "expires"}};
@@ -42,6 +44,10 @@ int list_sign_ins(const SignInOptions& options, AdminClient& client) {
                     slack::child(one, "sessions").dump(), slack::string_at(one, "expires_at")});
   }
   std::cout << (all.empty() ? "Nobody is signed in.\n" : draw_rows(rows));
+  for (const nlohmann::json& one : invitations) {
+    std::cout << slack::string_at(one, "subject") << " has an unused invitation until "
+              << slack::string_at(one, "expires_at") << ".\n";
+  }
   return kDone;
 }
 

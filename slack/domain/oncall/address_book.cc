@@ -84,7 +84,7 @@ bool AddressBook::belongs_to(const std::string& user, std::string_view address) 
   const auto person = context_.copy_of(person_key(user));
   const auto chosen_at = person ? contacts_chosen_at(*person) : std::nullopt;
   if (!chosen_at) return false;
-  const auto sign_ins = context_.copy_of(Credential{subject_of({.user = user}), {}}.key());
+  const auto sign_ins = context_.copy_of(sign_in_key_of(user));
   return !sign_ins || !is_revoked(*sign_ins, *chosen_at);
 }
 

@@ -6,6 +6,7 @@
 
 #include "crdt/base/injected_bugs.h"
 #include "crdt/document/path.h"
+#include "crdt/types/counter.h"
 #include "slack/base/ids/person_id.h"
 #include "slack/base/ids/slack_id.h"
 #include "slack/base/json/json_reader.h"
@@ -16,6 +17,7 @@
 #include "slack/domain/people/people.h"
 #include "slack/runtime/feature/packed.h"
 #include "slack/runtime/feature/shared_config.h"
+#include "slack/runtime/feature/sign_in.h"
 
 namespace slack::oncall {
 namespace {
@@ -24,6 +26,8 @@ using users::config_key_of;
 
 constexpr std::string_view kOwnContactsPath = "contacts";
 constexpr std::string_view kDeactivationPath = "left";  // The epoch after a reactivation.
+constexpr std::string_view kDeparturePath = "departed";
+const crdt::Counter kContactErasures("erased");
 constexpr std::string_view kShiftPersonasPath = "shift";
 constexpr std::string_view kOverridesPath = "o";
 constexpr std::size_t kStoredOverridesMax = 500;    // Per schedule.
@@ -61,11 +65,23 @@ std::string listed_contacts(std::string_view listed) {
 }
 
 struct OwnContacts {
-  std::string json;   // Like an entry of `people`.
-  std::string basis;  // The listed_contacts() that they replaced.
+  std::string json;                        // Like an entry of `people`.
+  std::string basis;                       // The listed_contacts() that they replaced.
+  std::optional<std::int64_t> erasures{};  // Releases up to 0.4.0 do not set it.
 
-  static auto fields(auto& self) { return std::tie(self.json, self.basis); }
+  static auto fields(auto& self) { return std::tie(self.json, self.basis, self.erasures); }
 };
+
+// Returns nullptr if there are none, or only those of someone who has been deleted.
+const crdt::Leaf* own_contacts_in(const crdt::Document& person) {
+  const crdt::Leaf* latest = nullptr;
+  for (const crdt::Leaf& leaf : person.at(kOwnContactsPath)) {
+    const auto erasures = unpack<OwnContacts>(leaf.value).erasures;
+    if (erasures && *erasures < kContactErasures.total(person)) continue;
+    if (latest == nullptr || latest->timestamp < leaf.timestamp) latest = &leaf;
+  }
+  return latest;
+}
 
 // Whether an operator has since changed the person's contacts or removed the person. `listed` is
 // the value in `config`, or the one that an apply would leave.
@@ -237,6 +253,9 @@ Pageable OnCallSetup::person(const std::string& user) {
   const auto parsed = parse_stored(listed, read_pageable);
   Pageable person = parsed ? *parsed : Pageable();
   crdt::Document own = read(person_key(id));
+  if (const crdt::Leaf* departure = own.winner(kDeparturePath);
+      departure != nullptr && listed == "null")
+    person.deactivated = unpack<crdt::WallTime>(departure->value);
   if (const auto left = left_slack_at(id, own)) {
     // What Slack has reported has happened, even if this peer's clock is behind.
     person.deactivated = std::min({*left, peer().now, person.deactivated.value_or(*left)});
@@ -244,9 +263,9 @@ Pageable OnCallSetup::person(const std::string& user) {
   // Someone who has been deleted can still be in an override.
   if (PersonId(id).is_local() && listed == "null" && !incomplete()) return {{}, crdt::WallTime()};
   // They may have chosen their contacts before they had a Slack account.
-  if (own.winner(kOwnContactsPath) == nullptr && PersonId(id).is_slack_user() && is_handle(entry))
+  if (own_contacts_in(own) == nullptr && PersonId(id).is_slack_user() && is_handle(entry))
     own = read(person_key(PersonId::of_handle(entry)));
-  const crdt::Leaf* edited = own.winner(kOwnContactsPath);
+  const crdt::Leaf* edited = own_contacts_in(own);
   if (edited != nullptr && !is_replaced(*edited, read(entry_key_of(people_, id)), listed)) {
     const auto newer = parse_stored(unpack<OwnContacts>(edited->value).json, read_pageable);
     if (newer) person.contacts = newer->contacts;
@@ -258,7 +277,7 @@ Pageable OnCallSetup::person(const std::string& user) {
 
 std::vector<std::string> OnCallSetup::skipped_in_own_contacts(const std::string& user) {
   const crdt::Document own = read(person_key(user));
-  const crdt::Leaf* edited = own.winner(kOwnContactsPath);
+  const crdt::Leaf* edited = own_contacts_in(own);
   if (edited == nullptr) return {};
   return skipped_parts(unpack<OwnContacts>(edited->value).json, read_pageable);
 }
@@ -310,14 +329,14 @@ bool OnCallSetup::admits(const std::string& user) {
 }
 
 std::vector<Contact> chosen_contacts(const crdt::Document& person) {
-  const crdt::Leaf* chosen = person.winner(kOwnContactsPath);
+  const crdt::Leaf* chosen = own_contacts_in(person);
   if (chosen == nullptr) return {};
   const auto parsed = parse_stored(unpack<OwnContacts>(chosen->value).json, read_pageable);
   return parsed ? parsed->contacts : std::vector<Contact>();
 }
 
 std::optional<crdt::WallTime> contacts_chosen_at(const crdt::Document& person) {
-  const crdt::Leaf* chosen = person.winner(kOwnContactsPath);
+  const crdt::Leaf* chosen = own_contacts_in(person);
   if (chosen == nullptr) return std::nullopt;
   return crdt::WallTime(std::chrono::microseconds(chosen->timestamp.micros));
 }
@@ -355,6 +374,8 @@ bool store_deactivation(FeatureContext& context, const std::string& user, bool d
       std::ranges::any_of(std::array{kPeopleKeys, kScheduleKeys, kPolicyKeys}, [&](auto family) {
         return !context.document_keys(config_key_of(family, ""), {}, 1).empty();
       });
+  if (has_on_call && deactivated && !context.update(sign_in_key_of(user), time, end_lifetime))
+    return false;
   return !has_on_call || context.update(person_key(user), time, [&](crdt::Edit& edit) {
     edit.write(kDeactivationPath, pack(deactivated ? time : crdt::WallTime()));
   });
@@ -372,7 +393,8 @@ bool store_contacts(FeatureContext& context, const std::string& user,
   }
   return context.update(person_key(user), time, [&](crdt::Edit& edit) {
     edit.write(kOwnContactsPath, pack(OwnContacts{json_text({{"contacts", to_json(contacts)}}),
-                                                  listed_contacts(config_value(*config))}));
+                                                  listed_contacts(config_value(*config)),
+                                                  kContactErasures.total(edit.document())}));
   });
 }
 
@@ -389,13 +411,23 @@ void store_turn(FeatureContext& context, const PolicyStep& step,
   });
 }
 
+void erase_own_contacts(crdt::Edit& edit) {
+  kContactErasures.add(edit, 1);
+  edit.remove(kOwnContactsPath);
+}
+
+void write_departure(crdt::Edit& edit, std::optional<crdt::WallTime> time) {
+  if (time) return edit.write(kDeparturePath, pack(*time));
+  if (!edit.document().at(kDeparturePath).empty()) edit.remove(kDeparturePath);
+}
+
 void remove_replaced_contacts(FeatureContext& context, const std::string& user) {
   const auto person = context.copy_of(person_key(user));
-  const crdt::Leaf* own = person ? person->winner(kOwnContactsPath) : nullptr;
-  if (own == nullptr) return;
+  if (!person || person->at(kOwnContactsPath).empty()) return;
+  const crdt::Leaf* own = own_contacts_in(*person);
   users::PeopleList people(context);
   const auto config = context.copy_of(entry_key_of(people, user));
-  if (!config || !is_replaced(*own, *config, config_value(*config))) return;
+  if (!config || (own != nullptr && !is_replaced(*own, *config, config_value(*config)))) return;
   context.update(person_key(user), context.cluster_time(),
                  [](crdt::Edit& edit) { edit.remove(kOwnContactsPath); });
 }

@@ -5,6 +5,8 @@
 //
 //   paging/person/<user>    contacts    the user's own list, and the operator's that it replaced
 //                           left        a time, if Slack has deactivated the user
+//                           departed    a Slack user's `deactivated`, which outlasts their entry
+//                           erased/     a counter. Each increment voids the earlier contacts.
 //                           shift/<s>   the persona of the schedule, while the user is on call
 //   paging/schedule/<name>  o/<id>      an Override
 //   paging/turns/<policy>   <user>      a number, which is highest for whoever had the latest turn
@@ -151,6 +153,10 @@ void store_shift_persona(FeatureContext& context, const std::string& user,
 // Records that a step with `takes_turns` has notified these people.
 void store_turn(FeatureContext& context, const PolicyStep& step,
                 const std::set<std::string>& people);
+
+// Both edit the document at person_key(). The first also voids what is chosen concurrently.
+void erase_own_contacts(crdt::Edit& edit);
+void write_departure(crdt::Edit& edit, std::optional<crdt::WallTime> time);
 
 // Deletes the user's own contacts if an operator has since changed theirs or removed the user.
 void remove_replaced_contacts(FeatureContext& context, const std::string& user);

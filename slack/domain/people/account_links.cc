@@ -53,12 +53,12 @@ void AccountLinks::update() {
     const std::string local = PersonId::of_handle(handle);
     const Profile& profile = people.profile(local);
     if (people.reader().incomplete()) return;
-    // Whoever gets the handle next must not inherit the sessions.
+    // A peer of an earlier release can delete an entry without ending its lifetime.
     if (!profile.is_listed) {
-      context_.update(Credential{subject_of({.user = local}), {}}.key(), context_.cluster_time(),
-                      [](crdt::Edit& edit) {
-                        if (!edit.document().empty()) revoke_sign_ins(edit);
-                      });
+      const crdt::WallTime now = context_.cluster_time();
+      context_.update(sign_in_key_of(local), now, [now](crdt::Edit& edit) {
+        if (!list_sessions(edit.document(), now).empty()) end_lifetime(edit);
+      });
     }
     // A match lasts when its account is deactivated, so that the person counts as having left.
     const std::string hash = profile.slack.empty() ? hash_of_mail(profile.email) : "";

@@ -7,18 +7,22 @@
 #include <map>
 
 #include "crdt/base/check.h"
+#include "crdt/base/injected_bugs.h"
 #include "crdt/document/path.h"
 #include "crdt/repository/keyspace.h"
+#include "crdt/types/counter.h"
 #include "slack/runtime/feature/packed.h"
 
 namespace slack {
 namespace {
 
 constexpr std::string_view kSignInsRevokedPath = "revoked";
+const crdt::Counter kEndedLifetimes("lifetime");
 
 std::string_view sign_in_folder(SignInKind kind) {
   if (kind == SignInKind::kSpent) return "spent";
   if (kind == SignInKind::kEnded) return "ended";
+  if (kind == SignInKind::kInvitation) return "invited";
   return kind == SignInKind::kLink ? "link" : "session";
 }
 
@@ -44,6 +48,7 @@ bool is_valid_sign_in(const std::string& path, const SignIn& sign_in,
   const std::string mark =
       std::string(sign_in_folder(SignInKind::kEnded)) + path.substr(path.find('/'));
   return now < sign_in.expires && !is_revoked(document, sign_in.created) &&
+         sign_in.lifetime >= lifetime_in(document) &&
          (mark == path || document.winner(mark) == nullptr);
 }
 
@@ -69,6 +74,10 @@ std::optional<Credential> Credential::parse(std::string_view text) {
 
 std::string subject_of(const Caller& caller) {
   return caller.user.empty() ? "token-" + caller.name : "user-" + caller.user;
+}
+
+std::string sign_in_key_of(const std::string& user) {
+  return std::string(kSignInKeyPrefix) + subject_of({.user = user});
 }
 
 std::optional<SignIn> find_sign_in(const crdt::Document& document, SignInKind kind,
@@ -105,6 +114,7 @@ void add_sign_in(crdt::Edit& edit, SignInKind kind, std::string_view secret, Sig
   // A known revocation came first, whatever the two peers' clocks say.
   sign_in.created =
       std::max(sign_in.created, revoked_until(document) + std::chrono::microseconds(1));
+  sign_in.lifetime = lifetime_in(document);
   edit.write(path, pack(sign_in));
 }
 
@@ -139,6 +149,31 @@ void revoke_sign_ins(crdt::Edit& edit) {
 
 bool is_revoked(const crdt::Document& document, crdt::WallTime created) {
   return created <= revoked_until(document);
+}
+
+void spend_invitations(crdt::Edit& edit) {
+  for (auto& [created, entry] : read_sign_ins(edit.document(), SignInKind::kInvitation)) {
+    auto& [path, mark] = entry;
+    mark.expires += std::chrono::days(1);  // Peers' clocks differ.
+    edit.remove(path);
+    edit.write(std::string(sign_in_folder(SignInKind::kSpent)) + path.substr(path.find('/')),
+               pack(mark));
+  }
+}
+
+std::uint32_t lifetime_in(const crdt::Document& document) {
+  return static_cast<std::uint32_t>(kEndedLifetimes.total(document));
+}
+
+// Releases up to 0.4.0 do not read the counter, and rely on the removals.
+void end_lifetime(crdt::Edit& edit) {
+  if (crdt::injected(crdt::Bug::kCredentialOutlivesPerson)) return;
+  kEndedLifetimes.add(edit, 1);
+  spend_invitations(edit);
+  for (const SignInKind kind : {SignInKind::kSession, SignInKind::kLink}) {
+    for (const auto& [created, entry] : read_sign_ins(edit.document(), kind))
+      edit.remove(entry.first);
+  }
 }
 
 }  // namespace slack

@@ -6,9 +6,11 @@
 //   link/<hash>     a SignIn that can be exchanged once for a session.
 //   spent/<hash>    a SignIn that marks a message's link as used, until that link expires.
 //   ended/<hash>    a SignIn that marks a session as signed out. A concurrent renewal keeps it.
+//   invited/<hash>  a SignIn that lists an invitation, which is a signed token.
+//   lifetime/       a counter. Sign-ins from before its last increment are invalid.
 //   revoked         all sign-ins created up to this leaf's time are invalid.
 //
-// The last path also ends the sign-ins that another side of a partition has created.
+// The last two also end the sign-ins that another side of a partition has created.
 #pragma once
 
 #include <chrono>
@@ -33,7 +35,7 @@ inline constexpr std::chrono::days kSessionLifetime{30};
 // Of one subject and kind. A further one ends the oldest.
 inline constexpr std::size_t kSignInsMax = 50;
 
-enum class SignInKind { kSession, kLink, kSpent, kEnded };
+enum class SignInKind { kSession, kLink, kSpent, kEnded, kInvitation };
 
 struct SignIn {
   Caller caller;
@@ -44,11 +46,13 @@ struct SignIn {
   // For a session from a peer's own token: that peer, and a fingerprint of the token.
   std::string peer{};
   std::string local_token{};
+  std::uint32_t lifetime = 0;  // Set by add_sign_in().
 
   static auto fields(auto& self) {
     auto& who = self.caller;
     return std::tie(who.role, who.name, who.user, who.team, who.enterprise, who.guest, self.created,
-                    self.expires, self.token_hash, self.needs_press, self.peer, self.local_token);
+                    self.expires, self.token_hash, self.needs_press, self.peer, self.local_token,
+                    self.lifetime);
   }
 };
 
@@ -64,6 +68,7 @@ struct Credential {
 
 // "user-U012AB3CD" or "token-alice".
 [[nodiscard]] std::string subject_of(const Caller& caller);
+[[nodiscard]] std::string sign_in_key_of(const std::string& user);
 
 // Returns nothing if the sign-in is unknown, expired or revoked.
 [[nodiscard]] std::optional<SignIn> find_sign_in(const crdt::Document& document, SignInKind kind,
@@ -79,5 +84,12 @@ void end_session(crdt::Edit& edit, std::string_view secret);
 void remove_sessions_if(crdt::Edit& edit, const std::function<bool(const SignIn&)>& is_removed);
 void revoke_sign_ins(crdt::Edit& edit);
 [[nodiscard]] bool is_revoked(const crdt::Document& document, crdt::WallTime created);
+
+// Marks all listed invitations as used.
+void spend_invitations(crdt::Edit& edit);
+
+// A person's *lifetime* ends when they leave, return or are deleted. Returns how many have ended.
+[[nodiscard]] std::uint32_t lifetime_in(const crdt::Document& document);
+void end_lifetime(crdt::Edit& edit);
 
 }  // namespace slack

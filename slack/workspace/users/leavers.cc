@@ -13,7 +13,7 @@ bool end_sign_ins_of_leaver(FeatureContext& context, const nlohmann::json& user)
   const bool deactivated = true_at(user, "deleted");
   const std::string id = string_at(user, "id");
   if (!is_slack_id(id) || !(deactivated || true_at(user, "is_restricted"))) return true;
-  const std::string key = Credential{subject_of({.user = id}), {}}.key();
+  const std::string key = sign_in_key_of(id);
   const auto document = context.copy_of(key);
   if (!document) return false;
   const auto has_member = [&](SignInKind kind) {

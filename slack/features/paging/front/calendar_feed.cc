@@ -9,6 +9,7 @@
 #include "slack/base/text/calendar.h"
 #include "slack/base/text/typed_text.h"
 #include "slack/base/text/utf8.h"
+#include "slack/domain/oncall/lifetimes.h"
 #include "slack/domain/people/people.h"
 #include "slack/features/paging/front/contact_api.h"
 #include "slack/features/paging/work/tickets.h"
@@ -16,7 +17,6 @@
 namespace slack::paging {
 namespace {
 
-constexpr std::string_view kFeedSecretPath = "feed";  // In the person's document.
 constexpr std::size_t kCalendarLineBytesMax = 75;
 constexpr std::chrono::days kFeedLooksBack{35};
 
@@ -24,6 +24,11 @@ std::string calendar_time(crdt::WallTime time) {
   std::string text = timestamp_text(time);
   std::erase_if(text, [](char c) { return c == '-' || c == ':'; });
   return text;
+}
+
+// In the person's document. Each lifetime has a secret of its own.
+std::string feed_secret_path(std::uint32_t lifetime) {
+  return lifetime == 0 ? "feed" : "feed" + std::to_string(lifetime);
 }
 
 // Returns "" unless the token is "<user>.<secret>" of an active person.
@@ -37,7 +42,9 @@ std::string feed_owner(const OnCallRequest& call) {
     return leaf.value.size() == secret.size() &&
            CRYPTO_memcmp(leaf.value.data(), secret.data(), secret.size()) == 0;
   };
-  const bool valid = document && std::ranges::any_of(document->at(kFeedSecretPath), matches);
+  const auto lifetime = lifetime_of(call.setup.peer(), user);
+  const bool valid = document && lifetime &&
+                     std::ranges::any_of(document->at(feed_secret_path(*lifetime)), matches);
   return valid && call.setup.admits(user) && !call.setup.is_deactivated(user)
              ? call.setup.people().id_of(user)
              : "";
@@ -95,11 +102,14 @@ RouteResponse serve_calendar_address(const OnCallRequest& call) {
   if (!user) return user.error();
   const bool revokes = call.request.route.method == "DELETE";
   std::string secret = call.context.draw_secret();
+  const auto lifetime = lifetime_of(call.setup.peer(), *user);
   const bool stored =
+      lifetime &&
       call.context.update(person_key(*user), call.setup.peer().now, [&](crdt::Edit& edit) {
-        const crdt::Leaf* existing = edit.document().winner(kFeedSecretPath);
-        if (revokes) return edit.remove(kFeedSecretPath);
-        if (existing == nullptr) return edit.write(kFeedSecretPath, secret);
+        const std::string path = feed_secret_path(*lifetime);
+        const crdt::Leaf* existing = edit.document().winner(path);
+        if (revokes) return edit.remove(path);
+        if (existing == nullptr) return edit.write(path, secret);
         secret = existing->value;
       });
   if (!stored) return error_response(503, "this peer could not store the change; try another peer");

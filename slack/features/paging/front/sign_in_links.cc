@@ -36,12 +36,13 @@ crdt::Result<bool> spend_ticket(FeatureContext& context, const Ticket& ticket,
                                 const Caller& caller) {
   const crdt::WallTime now = context.cluster_time();
   const crdt::WallTime expires = ticket.issued + std::chrono::minutes(ticket.sign_in_minutes);
-  if (ticket.sign_in_minutes == 0 || now >= expires) return false;
+  if (!ticket.can_sign_in || now >= expires) return false;
   bool unused = false;
   const bool stored =
       context.update(Credential{subject_of(caller), {}}.key(), now, [&](crdt::Edit& edit) {
         unused = !is_revoked(edit.document(), ticket.issued) &&
                  !find_sign_in(edit.document(), SignInKind::kSpent, ticket.id, now);
+        if (unused && ticket.sign_in_minutes == kInvitationMinutes) spend_invitations(edit);
         // The mark outlasts the ticket, because peers' clocks differ.
         if (unused)
           add_sign_in(edit, SignInKind::kSpent, ticket.id,
@@ -49,6 +50,17 @@ crdt::Result<bool> spend_ticket(FeatureContext& context, const Ticket& ticket,
       });
   if (!stored) return crdt::Error("this peer could not store the sign-in; try again");
   return unused;
+}
+
+// For `muster sign-ins list`, and so that using one invitation ends the others.
+void list_invitation(const OnCallRequest& call, const std::string& token) {
+  const auto ticket = redeem_token(call.context, token);
+  if (!ticket) return;
+  const Caller invited{Role::kResponder, call.setup.label(ticket->user), ticket->user};
+  call.context.update(sign_in_key_of(invited.user), ticket->issued, [&](crdt::Edit& edit) {
+    add_sign_in(edit, SignInKind::kInvitation, ticket->id,
+                {invited, ticket->issued, ticket->issued + kTicketLifetime});
+  });
 }
 
 }  // namespace
@@ -92,6 +104,7 @@ void serve_invitation(const OnCallRequest& call, const Respond& respond) {
     const std::string token = issue_token(call.context, {*user, {}, kInvitationMinutes});
     if (token.empty())
       return respond(error_response(503, "this peer cannot store data; try another"));
+    list_invitation(call, token);
     call.request.audit({"signin.link", subject_of({.user = *user})});
     return respond(json_response({{"url", crdt::concat(public_base_url(call.context.settings()),
                                                        kSignInPath, "?t=", token)}},
@@ -108,7 +121,7 @@ void serve_invitation(const OnCallRequest& call, const Respond& respond) {
     return respond(error_response(429, "this person has had three links within 15 minutes"));
   count_toward_cap(call.context, recipient, Cap::kSignIns);
   call.request.audit({"signin.link", subject_of({.user = *user})});
-  send_sign_in_link(
+  const std::string token = send_sign_in_link(
       call.context, recipient, caller.user.empty() ? "An operator" : caller.name,
       [respond](const SendResult& result) {
         respond(result.error.empty()
@@ -116,6 +129,7 @@ void serve_invitation(const OnCallRequest& call, const Respond& respond) {
                     : error_response(
                           422, "the mail server did not take the invitation: " + result.error));
       });
+  list_invitation(call, token);
 }
 
 RouteResponse LinkRequests::serve(const RouteRequest& request) {

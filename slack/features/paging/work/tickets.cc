@@ -7,6 +7,8 @@
 #include "crdt/base/byte_io.h"
 #include "slack/base/text/base64.h"
 #include "slack/base/text/sha256.h"
+#include "slack/domain/oncall/address_book.h"
+#include "slack/domain/oncall/lifetimes.h"
 
 namespace slack::paging {
 namespace {
@@ -15,6 +17,8 @@ namespace {
 constexpr const char* kTicketKeysKey = "paging/keys";
 constexpr std::string_view kTicketKeyPath = "key";
 constexpr std::size_t kTicketSignatureBytes = 12;
+// The lifetime and the tag of the address are above the bits that releases up to 0.4.0 read.
+constexpr unsigned kReleasedTicketBits = 32;
 
 std::vector<std::string> ticket_keys(FeatureContext& context) {
   const auto document = context.copy_of(kTicketKeysKey);
@@ -32,6 +36,22 @@ std::string ticket_signature(const std::string& key, std::string_view content) {
   return hmac_sha256(key, content).substr(0, kTicketSignatureBytes);
 }
 
+// Returns 0 for no address. The key keeps anyone from choosing two addresses with one tag.
+std::uint64_t address_tag(const std::string& key, const std::string& address) {
+  if (address.empty()) return 0;
+  return 1 + crdt::request_id_of({hmac_sha256(key, "to " + comparable_address(address))}).high %
+                 0xFF'FFFF;
+}
+
+bool has_tagged_address(FeatureContext& context, const std::string& user, const std::string& key,
+                        std::uint64_t tag) {
+  if (tag == 0) return true;
+  Pageable person = OnCallSetup(context).person(user);
+  if (person.email) person.contacts.push_back(*person.email);
+  return std::ranges::any_of(
+      person.contacts, [&](const Contact& one) { return address_tag(key, one.address) == tag; });
+}
+
 }  // namespace
 
 void ensure_ticket_key(FeatureContext& context) {
@@ -46,8 +66,12 @@ std::string issue_token(FeatureContext& context, const Ticket& ticket) {
   const std::vector<std::string> keys = ticket_keys(context);
   if (keys.empty()) return "";
   crdt::ByteWriter out;
-  out.varint(static_cast<std::uint64_t>(unix_seconds(context.cluster_time())));
-  out.varint(ticket.sign_in_minutes).length_prefixed(ticket.user);
+  const auto lifetime = lifetime_of(view_of(context), ticket.user);
+  const std::uint64_t tag =
+      ticket.sign_in_minutes == 0 ? 0 : address_tag(keys.front(), ticket.address);
+  out.varint(std::uint64_t{lifetime ? *lifetime : 0} << kReleasedTicketBits |
+             static_cast<std::uint32_t>(unix_seconds(context.cluster_time())));
+  out.varint(tag << kReleasedTicketBits | ticket.sign_in_minutes).length_prefixed(ticket.user);
   for (const PageRef& ref : ticket.pages)
     out.length_prefixed(ref.incident.name()).length_prefixed(ref.page);
   const std::string content = out.take();
@@ -58,18 +82,26 @@ std::optional<Ticket> redeem_token(FeatureContext& context, std::string_view tok
   const std::string bytes = from_base64url(token);
   if (bytes.size() <= kTicketSignatureBytes) return std::nullopt;
   const std::string_view content = std::string_view(bytes).substr(kTicketSignatureBytes);
-  const bool authentic = std::ranges::any_of(ticket_keys(context), [&](const std::string& key) {
+  const std::vector<std::string> keys = ticket_keys(context);
+  const auto signer = std::ranges::find_if(keys, [&](const std::string& key) {
     return CRYPTO_memcmp(ticket_signature(key, content).data(), bytes.data(),
                          kTicketSignatureBytes) == 0;
   });
-  if (!authentic) return std::nullopt;
+  if (signer == keys.end()) return std::nullopt;
   crdt::ByteReader in(content);
-  Ticket ticket{
-      .issued = crdt::WallTime(std::chrono::seconds(static_cast<std::uint32_t>(in.varint()))),
-      .id = bytes};
+  const std::uint64_t issued = in.varint();
+  const std::uint64_t minutes = in.varint();
+  Ticket ticket{.issued = crdt::WallTime(std::chrono::seconds(static_cast<std::uint32_t>(issued))),
+                .id = bytes};
   if (ticket.issued + kTicketLifetime < context.cluster_time()) return std::nullopt;
-  ticket.sign_in_minutes = static_cast<std::uint32_t>(in.varint());
+  ticket.sign_in_minutes = static_cast<std::uint32_t>(minutes);
   ticket.user = in.length_prefixed();
+  // A peer that lags or is being repaired still takes an acknowledgement.
+  const auto lifetime = lifetime_of(view_of(context), ticket.user);
+  if (lifetime && *lifetime > issued >> kReleasedTicketBits) return std::nullopt;
+  ticket.can_sign_in =
+      ticket.sign_in_minutes > 0 && lifetime && *lifetime == issued >> kReleasedTicketBits &&
+      has_tagged_address(context, ticket.user, *signer, minutes >> kReleasedTicketBits);
   while (in.left() > 0) {
     const auto incident = ChannelId::from_name(in.length_prefixed());
     if (!incident) return std::nullopt;

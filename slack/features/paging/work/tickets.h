@@ -23,8 +23,10 @@ struct Ticket {
   std::string user{};
   std::vector<PageRef> pages{};       // None for a test page or a requested sign-in.
   std::uint32_t sign_in_minutes = 0;  // For this long, it signs its user in once.
-  crdt::WallTime issued{};            // Set by redeem_token().
-  std::string id{};                   // Set by redeem_token(). It cannot be guessed.
+  std::string address{};  // To which it is sent. It signs in only while the user has that address.
+  crdt::WallTime issued{};   // Set by redeem_token().
+  std::string id{};          // Set by redeem_token(). It cannot be guessed.
+  bool can_sign_in = false;  // Set by redeem_token(), if nothing but its age or use prevents that.
 };
 
 // Stores a key if this peer has none. Call it before pages are likely, so that all peers have the
@@ -33,7 +35,7 @@ void ensure_ticket_key(FeatureContext& context);
 
 // Returns "" if no key could be stored.
 [[nodiscard]] std::string issue_token(FeatureContext& context, const Ticket& ticket);
-// Returns nothing for a token that is invalid or has expired.
+// Returns nothing for a token that is invalid, has expired, or is from an earlier lifetime.
 [[nodiscard]] std::optional<Ticket> redeem_token(FeatureContext& context, std::string_view token);
 
 // The number with which a reply by SMS names a page.

@@ -114,7 +114,10 @@ Notification notification_of(FeatureContext& context, const std::string& id,
   notification.signs_in = signs_in;
   notification.endings = content.endings;
   notification.attempts = attempts_text(content.attempts);
-  Ticket ticket{recipient.user, {}, notification.signs_in ? kPageSignInMinutes : 0};
+  Ticket ticket{recipient.user,
+                {},
+                notification.signs_in ? kPageSignInMinutes : 0,
+                recipient.contact.address};
   for (const FoundPage& one : pages) {
     ticket.pages.push_back({one.incident, one.page ? one.page->id : ""});
     const bool is_service = one.incident.is_service();
@@ -212,8 +215,8 @@ void transmit_notice(FeatureContext& context, const std::string& id, const Recip
   recipient.contact.provider->send(context, notification, std::move(on_result));
 }
 
-void send_sign_in_link(FeatureContext& context, const Recipient& recipient,
-                       const std::string& inviter, OnSendResult on_result) {
+std::string send_sign_in_link(FeatureContext& context, const Recipient& recipient,
+                              const std::string& inviter, OnSendResult on_result) {
   Notification notification{to_string(context.unique_id()), recipient.user, recipient.contact,
                             recipient.route()};
   notification.title = "Your link to sign in to Muster";
@@ -227,12 +230,15 @@ void send_sign_in_link(FeatureContext& context, const Recipient& recipient,
                         count_of(kTicketLifetime.count(), "day") + '.';
   }
   notification.base_url = public_base_url(context.settings());
-  notification.token = issue_token(
-      context,
-      {recipient.user, {}, inviter.empty() ? kRequestedSignInMinutes : kInvitationMinutes});
+  notification.token =
+      issue_token(context, {recipient.user,
+                            {},
+                            inviter.empty() ? kRequestedSignInMinutes : kInvitationMinutes,
+                            recipient.contact.address});
   notification.report_token = issue_token(context, {recipient.user});
   notification.signs_in = true;
   recipient.contact.provider->send(context, notification, std::move(on_result));
+  return notification.token;
 }
 
 }  // namespace slack::paging

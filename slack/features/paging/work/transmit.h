@@ -40,8 +40,8 @@ void transmit_notice(FeatureContext& context, const std::string& id, const Recip
                      std::string_view kind, const NoticeContent& content, OnSendResult on_result);
 
 // It is an invitation if `inviter` is not empty. REQUIRES can_send(), and a contact that
-// is_personal().
-void send_sign_in_link(FeatureContext& context, const Recipient& recipient,
-                       const std::string& inviter, OnSendResult on_result);
+// is_personal(). Returns the token.
+std::string send_sign_in_link(FeatureContext& context, const Recipient& recipient,
+                              const std::string& inviter, OnSendResult on_result);
 
 }  // namespace slack::paging

@@ -1,0 +1,17 @@
+// Ends people's sign-ins and contacts in the same transaction as the change of their entries.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "node/admin/api.h"
+#include "node/admin/apply_plan.h"
+
+namespace node {
+
+// Call it before the changes are stored. Invalidates document pointers.
+[[nodiscard]] crdt::Result<std::vector<crdt::DocumentDelta>> deltas_for_people(
+    AdminContext& context, const AdminRequest& request, const std::string& author,
+    const std::vector<PlannedChange>& changes);
+
+}  // namespace node

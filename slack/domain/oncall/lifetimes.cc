@@ -1,0 +1,58 @@
+#include "slack/domain/oncall/lifetimes.h"
+
+#include "slack/base/text/ascii.h"
+#include "slack/runtime/feature/sign_in.h"
+
+namespace slack::oncall {
+namespace {
+
+// Returns the `deactivated` of the user's entry.
+std::optional<crdt::WallTime> listed_departure(users::PeopleList& people, const std::string& user) {
+  const auto person =
+      parse_stored(people.reader().value(kPeopleKeys, people.entry_of(user)), read_pageable);
+  return person ? person->deactivated : std::nullopt;
+}
+
+bool had_entry(users::PeopleList& people, std::string_view handle) {
+  return !people.reader().document(users::config_key_of(kPeopleKeys, handle)).empty();
+}
+
+}  // namespace
+
+crdt::Result<std::uint32_t> lifetime_of(const PeerView& peer, const std::string& user) {
+  if (!PersonId(user).is_person()) return 0;
+  const auto document = peer.document(sign_in_key_of(user));
+  if (!document) return document.error();
+  return lifetime_in(*document);
+}
+
+// It compares ids and not entries, because a Slack user who gets a handle stays the same person.
+DocumentWrites writes_for_people(OnCallSetup& before, OnCallSetup& after,
+                                 const std::vector<std::string>& entries) {
+  std::set<std::string> ids;
+  for (const std::string& entry : entries) {
+    for (OnCallSetup* setup : {&before, &after}) ids.merge(setup->people().ids_of(entry));
+  }
+  DocumentWrites writes;
+  for (const std::string& id : ids) {
+    const PersonId who(id);
+    if (!who.is_person() || (who.is_local() && !had_entry(before.people(), who.name()))) continue;
+    // Reusing a handle counts too, because an earlier release may have deleted its entry.
+    const bool erases = before.lists(id) != after.lists(id) && (who.is_local() || !after.lists(id));
+    const std::string& email = before.people().profile(id).email;
+    if (erases || before.is_deactivated(id) != after.is_deactivated(id)) {
+      writes[sign_in_key_of(id)] = end_lifetime;
+    } else if (!email.empty() && !equal_ignoring_case(email, after.people().profile(id).email)) {
+      writes[sign_in_key_of(id)] = spend_invitations;
+    }
+    const auto departure = listed_departure((after.lists(id) ? after : before).people(), id);
+    const bool has_account = who.is_slack_user() && (before.lists(id) || after.lists(id));
+    writes[person_key(id)] = [=](crdt::Edit& edit) {
+      if (erases) erase_own_contacts(edit);
+      if (has_account) write_departure(edit, departure);
+    };
+  }
+  return writes;
+}
+
+}  // namespace slack::oncall
