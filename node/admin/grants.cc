@@ -341,6 +341,8 @@ void grant_token(AdminContext& context, const AdminRequest& request, const json&
   change_grants(context, request, *grants, std::move(response), {}, event, [&](crdt::Edit& edit) {
     kGrantedNames.grant(edit, name);
     token_register(name).write(edit, role + " " + crdt::to_hex(gossip::view_of(hash)));
+    if (!request.caller.user.empty())
+      edit.write(slack::token_grantor_path(name), request.caller.user);
     if (!service.empty()) edit.write(slack::token_service_path(name), service);
     if (!continued->empty() && slack::sender_of(*continued) != slack::sender_of(name))
       edit.write(slack::continued_sender_path(name), *continued);

@@ -1,7 +1,9 @@
 #include "slack/domain/oncall/lifetimes.h"
 
+#include "crdt/types/remove_wins_set.h"
 #include "slack/base/text/ascii.h"
 #include "slack/runtime/feature/sign_in.h"
+#include "slack/runtime/feature/token_service.h"
 
 namespace slack::oncall {
 namespace {
@@ -15,6 +17,23 @@ std::optional<crdt::WallTime> listed_departure(users::PeopleList& people, const 
 
 bool had_entry(users::PeopleList& people, std::string_view handle) {
   return !people.reader().document(users::config_key_of(kPeopleKeys, handle)).empty();
+}
+
+// Returns whom the token is named after, and who has granted it.
+std::set<std::string> token_holders(OnCallSetup& setup, const crdt::Document& grants,
+                                    const std::string& name, const crdt::Leaf& token) {
+  std::set<std::string> holders;
+  if (const std::string handle = to_lower(sender_of(name));
+      is_handle(handle) && had_entry(setup.people(), handle))
+    holders.insert(setup.people().id_of(handle));
+  if (const crdt::Leaf* grantor = grants.winner(token_grantor_path(name))) {
+    holders.insert(setup.people().id_of(grantor->value));
+  } else if (const std::size_t end = token.origin.author.rfind(" ("); end != std::string::npos) {
+    // Release 0.4.0 stores only the name of someone in the console.
+    holders.insert(setup.people().id_named(token.origin.author.substr(0, end)));
+  }
+  holders.erase("");
+  return holders;
 }
 
 }  // namespace
@@ -53,6 +72,27 @@ DocumentWrites writes_for_people(OnCallSetup& before, OnCallSetup& after,
     };
   }
   return writes;
+}
+
+Findings review_tokens_of_leavers(OnCallSetup& setup) {
+  Findings findings;
+  const crdt::Document grants = setup.people().reader().document(std::string(kGrantsKey));
+  for (const std::string& name :
+       crdt::RemoveWinsSet(std::string(kGrantedNamesPath)).elements(grants)) {
+    const crdt::Leaf* token = grants.winner(crdt::child_path(kTokensPath, name));
+    if (token == nullptr) continue;
+    // A manager needs no entry, and can grant only the tokens of senders.
+    const bool is_sender = token->value.starts_with(to_string(Role::kAlerts));
+    for (const std::string& user : token_holders(setup, grants, name, *token)) {
+      if (!setup.is_deactivated(user) && (is_sender || setup.lists(user))) continue;
+      findings.push_back({"leaver-token",
+                          setup.label(user) + " has left, and may still have the token " + name,
+                          crdt::concat("If it is still needed, grant ", replacement_name(name),
+                                       ". Then run `muster admins revoke ", name, "`"),
+                          !is_sender});
+    }
+  }
+  return findings;
 }
 
 }  // namespace slack::oncall

@@ -21,4 +21,7 @@ using DocumentWrites = std::map<std::string, std::function<void(crdt::Edit&)>>; 
 [[nodiscard]] DocumentWrites writes_for_people(OnCallSetup& before, OnCallSetup& after,
                                                const std::vector<std::string>& entries);
 
+// Names the tokens of people who have left. Revoking them unasked could silence a monitor.
+[[nodiscard]] Findings review_tokens_of_leavers(OnCallSetup& setup);
+
 }  // namespace slack::oncall

@@ -11,6 +11,7 @@
 #include "slack/base/text/comma_list.h"
 #include "slack/base/text/typed_text.h"
 #include "slack/domain/oncall/contact_status.h"
+#include "slack/domain/oncall/lifetimes.h"
 #include "slack/domain/oncall/maintenance.h"
 #include "slack/domain/oncall/provider.h"
 #include "slack/domain/oncall/secret_marks.h"
@@ -64,6 +65,7 @@ class OnCallReview {
     for (const std::string& user : paged_) review_deliveries(user);
     about_.clear();
     for (Finding& finding : review_secret_marks(peer_)) add(std::move(finding));
+    for (Finding& finding : review_tokens_of_leavers(setup_)) add(std::move(finding));
     for (const Provider& provider : providers()) review_provider(provider);
     review_links();
     review_zones();

@@ -202,6 +202,14 @@ std::vector<std::string> PeopleList::entries_with(std::string_view address) {
   return found;
 }
 
+std::string PeopleList::id_named(const std::string& name) {
+  if (ids_by_name_.empty()) {
+    for (const std::string& listed : reader_.names(kPeopleKeys))
+      ids_by_name_.emplace(name_of(id_of(listed)), id_of(listed));
+  }
+  return ids_by_name_[name];
+}
+
 std::string PeopleList::nearest(std::string_view typed) {
   if (typed.starts_with('@')) typed.remove_prefix(1);
   std::vector<std::string> known;

@@ -87,6 +87,8 @@ class PeopleList {
   [[nodiscard]] crdt::Result<std::string> find(std::string_view typed);
   // Like find(), but only for those in `people`. Returns "" for anyone else.
   [[nodiscard]] std::string find_listed(std::string_view typed);
+  // Returns the id of an entry with this name_of(), or "".
+  [[nodiscard]] std::string id_named(const std::string& name);
   // Returns the handle or the address that may have been meant, or "".
   [[nodiscard]] std::string nearest(std::string_view typed);
   // Returns the names of the entries that have the address, as `email` or else as a contact.
@@ -104,6 +106,7 @@ class PeopleList {
   SharedReader reader_;
   std::map<std::string, Profile> entries_;
   std::map<std::string, std::string> handles_;  // By the Slack ids that id_of() has returned.
+  std::map<std::string, std::string> ids_by_name_;
   bool has_all_handles_ = false;
   bool has_addresses_ = false;
   Addresses own_addresses_;

@@ -34,6 +34,11 @@ inline constexpr std::size_t kFormerSendersMax = 8;
   return crdt::child_path("service", token);
 }
 
+// Its value is the id of the person who granted the token in the console.
+[[nodiscard]] inline std::string token_grantor_path(std::string_view token) {
+  return crdt::child_path("grantor", token);
+}
+
 // A token's name cannot be used again, so its replacement is NAME.v2, then NAME.v3. Returns NAME.
 [[nodiscard]] inline std::string_view sender_of(std::string_view token) {
   const std::size_t suffix = token.rfind(".v");

@@ -121,5 +121,20 @@ TEST_F(Lifetimes, InvitationsAreListedUntilOneOfThemIsUsed) {
   EXPECT_THAT(team.read("/sign-ins")["invitations"], IsEmpty());
 }
 
+TEST_F(Lifetimes, ApplyAndDoctorNameTheTokensOfALeaver) {
+  team.write("POST", "/tokens", {{"name", "laptop"}, {"role", "operator"}}, team.as("kim"));
+  for (const char* name : {"kim.v2", "deploy"}) team.grant(name, "operator");
+  EXPECT_EQ(team.warning("leaver-token"), "");
+  EXPECT_THAT(
+      set_kim(kLeft)["warnings"].dump(),
+      AllOf(HasSubstr("token laptop"), HasSubstr("token kim.v2"), Not(HasSubstr("deploy"))));
+  set_kim("null");
+  for (const std::string name : {"kim.v2", "laptop"}) {
+    EXPECT_THAT(team.warning("leaver-token"), HasSubstr("may still have the token"));
+    team.write("POST", "//admins/revoke", {{"name", name}});
+  }
+  EXPECT_EQ(team.warning("leaver-token"), "");
+}
+
 }  // namespace
 }  // namespace tests::sign_in
