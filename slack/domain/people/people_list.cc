@@ -220,7 +220,8 @@ std::string PeopleList::nearest(std::string_view typed) {
     if (is_address ? !profile.email.empty() : is_handle(name))
       known.push_back(is_address ? to_lower(profile.email) : std::move(name));
   }
-  return nearest_of(to_lower(typed), known);
+  const std::string found = nearest_of(to_lower(typed), known);
+  return is_address && !found.empty() ? entries_with(found).front() : found;
 }
 
 crdt::Error PeopleList::unknown(std::string_view typed) {

@@ -89,7 +89,7 @@ class PeopleList {
   [[nodiscard]] std::string find_listed(std::string_view typed);
   // Returns the id of an entry with this name_of(), or "".
   [[nodiscard]] std::string id_named(const std::string& name);
-  // Returns the handle or the address that may have been meant, or "".
+  // Returns the entry that may have been meant, or "". Members may not see addresses.
   [[nodiscard]] std::string nearest(std::string_view typed);
   // Returns the names of the entries that have the address, as `email` or else as a contact.
   [[nodiscard]] std::vector<std::string> entries_with(std::string_view address);

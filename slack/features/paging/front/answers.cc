@@ -76,8 +76,7 @@ TicketState state_of(PageStore& store, const Ticket& ticket) {
     state.is_renewable |=
         !found->is_closed && is_renewable_by(store.context(), *found->page, ticket.user);
     const std::string title = to_named_text(found->title, name_of) + '\n';
-    const bool is_hidden =
-        PersonId(ticket.user).is_room() && is_hidden_from_rooms(store.context(), *found);
+    const bool is_hidden = !may_read_page(store.context(), *found, ticket.user);
     if (!is_hidden && state.titles.find(title) == std::string::npos) state.titles += title;
     if (!is_hidden && (!state.shown || (!state.shown->waiting() && found->waiting())))
       state.shown = *found;
@@ -130,7 +129,8 @@ RouteResponse serve_link(PageStore& store, const RouteRequest& request) {
   const TicketState state = state_of(store, *ticket);
   const std::string query = '?' + form_encode("t", request.query.at("t"));
   const PageButton acknowledge{"Acknowledge", "ack" + query};
-  const PageBriefing briefing = state.shown ? briefing_of(context, *state.shown) : PageBriefing();
+  const PageBriefing briefing =
+      state.shown ? briefing_of(context, *state.shown, ticket->user) : PageBriefing();
   const bool can_steer = !ticket->pages.empty() && PersonId(ticket->user).is_person();
   std::vector<PageButton> buttons;
   const auto respond = [&](const std::string& heading, bool has_answered) {

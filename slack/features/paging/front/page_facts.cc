@@ -4,9 +4,11 @@
 
 #include "slack/base/markup/markup.h"
 #include "slack/base/text/comma_list.h"
+#include "slack/domain/alert/incident_facts.h"
 #include "slack/domain/alert/record.h"
 #include "slack/domain/alert/wording.h"
 #include "slack/domain/incident/change/answer_changes.h"
+#include "slack/domain/incident/model/audience.h"
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/features/paging/work/steps.h"
 
@@ -44,9 +46,38 @@ void add_alert(PageBriefing& briefing, const alerts::Alert& alert, std::size_t c
   briefing.details = text.substr(std::min(text.find('\n'), text.size() - 1) + 1);
 }
 
+bool may_read_incident(FeatureContext& context, const ChannelId& id, const std::string& reader) {
+  if (id.is_service() || privacy_of(context, id) == Privacy::kPublic) return true;
+  const auto document = context.copy_of(id.incident_key());
+  const auto notices = context.copy_of(id.notice_key());
+  return !PersonId(reader).is_room() && document && notices &&
+         (users::PeopleList(context).profile(reader).is_operator ||
+          audience_of(*document, read_incident(*document, id), *notices).contains(reader));
+}
+
+// The record has the latest report, which can be private although the page was not.
+bool may_read_alert(FeatureContext& context, const alerts::AlertRecord& record,
+                    const FoundPage& found, const std::string& reader) {
+  if (record.is_hidden()) {
+    const Page& page = found.page.value();
+    const auto entry = std::ranges::find(record.pages, page.id, &alerts::PageEntry::page);
+    return page.alerts.has_hidden && entry != record.pages.end() &&
+           record.is_this_firing(entry->version);
+  }
+  const ChannelId home = alerts::closures_of(context)(record.current().incident).id;
+  return home == found.incident || may_read_incident(context, home, reader);
+}
+
 }  // namespace
 
-PageBriefing briefing_of(FeatureContext& context, const FoundPage& found) {
+// The step that has paged the reader may not have reached this peer yet.
+bool may_read_page(FeatureContext& context, const FoundPage& found, const std::string& reader) {
+  if (PersonId(reader).is_room()) return !is_hidden_from_rooms(context, found);
+  return found.waiting() || may_read_incident(context, found.incident, reader);
+}
+
+PageBriefing briefing_of(FeatureContext& context, const FoundPage& found,
+                         const std::string& reader) {
   const Page& page = found.page.value();
   const crdt::WallTime now = context.cluster_time();
   OnCallSetup setup(context);
@@ -54,7 +85,9 @@ PageBriefing briefing_of(FeatureContext& context, const FoundPage& found) {
   crdt::WallTime since = page.start.at;
   for (const PagedAlert& named : page.alerts.first) {
     const auto record = alerts::load_record(context, alerts::record_key(named.id));
-    if (!record || !record->details || !record->firing()) continue;
+    if (!record || !record->details || !record->firing() ||
+        !may_read_alert(context, *record, found, reader))
+      continue;
     add_alert(briefing, record->details->alert, page.alerts.count);
     since = record->details->alert.since.value_or(record->current().first_report());
     break;

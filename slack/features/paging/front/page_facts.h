@@ -17,6 +17,11 @@ struct PageBriefing {
 };
 
 // REQUIRES found.page.
-[[nodiscard]] PageBriefing briefing_of(FeatureContext& context, const FoundPage& found);
+[[nodiscard]] PageBriefing briefing_of(FeatureContext& context, const FoundPage& found,
+                                       const std::string& reader);
+
+// Whether the person or the room that has a link to the page may see it now.
+[[nodiscard]] bool may_read_page(FeatureContext& context, const FoundPage& found,
+                                 const std::string& reader);
 
 }  // namespace slack::paging

@@ -35,7 +35,7 @@ TEST(ApiHandles, AnUnknownPersonIsRefusedWithTheNearestName) {
       team.refusal_of(R"({"policies": {"x": {"steps": [{"notify": [{"person": "mai"}]}]}}})"),
       HasSubstr(R"($.policies.x.steps[0].notify[0].person: there is no person "mai")"));
   EXPECT_THAT(team.refusal_of(R"({"teams": {"x": {"members": ["lou@exampel.com"]}}})"),
-              HasSubstr("did you mean lou@example.com?"));
+              HasSubstr("did you mean lou?"));
   EXPECT_THAT(team.refusal_of(R"({"alerts": {"rules": [{"lead": "Lou Kim"}]}})"),
               HasSubstr("did you mean lou?"));
   EXPECT_THAT(team.refusal_of(R"({"services": {"x": {"policy": "pay", "team": "payy"}}})"),
