@@ -16,9 +16,11 @@ namespace {
 constexpr std::pair<std::string_view, std::string_view> kAuditedRoutes[] = {
     {"DELETE /api/v1/maintenance/", "maintenance.end"},
     {"DELETE /api/v1/sign-ins/", "signin.revoke"},
+    {"DELETE /config/", "config.delete"},
     {"POST /admins/grant", "token.grant"},
     {"POST /admins/revoke", "token.revoke"},
     {"POST /api/v1/maintenance", "maintenance.start"},
+    {"POST /api/v1/people/leaver", "signin.link"},
     {"POST /apply", "config.apply"},
     {"POST /forget", "forget."},
     {"POST /import", "data.import"},
@@ -26,7 +28,8 @@ constexpr std::pair<std::string_view, std::string_view> kAuditedRoutes[] = {
     {"POST /peers/invite", "peer.invite"},
     {"POST /peers/remove", "peer."},
     {"POST /peers/withdraw", "peer.withdraw"},
-    {"POST /replay/", "model.replay"}};
+    {"POST /replay/", "model.replay"},
+    {"PUT /config/", "config.set"}};
 
 }  // namespace
 

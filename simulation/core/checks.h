@@ -132,6 +132,9 @@ enum class Check {
   kPrivateIncidentAudience,
   kUsersCanSignIn,
   kSessionLastsUntilEnded,
+  kRemovalWins,
+  kOtherEditSurvives,
+  kCredentialEndsWithPerson,
   // Paging
   kPagingRequestIsServed,
   kDuePageIsSent,

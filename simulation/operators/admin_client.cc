@@ -34,6 +34,7 @@ void AdminClient::ask(NodeIndex peer, const Question& question, OnAnswer then) {
         Answer answer{reply->status, nlohmann::json::parse(reply->body, nullptr, false)};
         audit_ledger_.answered(uuid, answer.status, answer.body);
         for (const auto& [name, value] : reply->headers) {
+          if (name == "Location") answer.location = value;
           if (name == "Set-Cookie") answer.cookie = value.substr(0, value.find(';'));
         }
         once(answer);

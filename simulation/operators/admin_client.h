@@ -20,6 +20,7 @@ class AdminClient {
     int status = 0;  // 0 if there was no response.
     nlohmann::json body;
     std::string cookie{};  // The name and value that it sets.
+    std::string location{};
 
     [[nodiscard]] std::string error_text() const;  // The error in the response, or "no answer".
     // Whether the status shows that the token was accepted or refused.

@@ -8,6 +8,7 @@
 #include "simulation/incident/webhook_checks.h"
 #include "simulation/run/access_workload.h"
 #include "simulation/run/alert_workload.h"
+#include "simulation/run/leaver_workload.h"
 #include "simulation/run/model_workload.h"
 #include "simulation/run/paging_workload.h"
 #include "simulation/run/persona_audit.h"
@@ -113,6 +114,7 @@ std::vector<std::unique_ptr<Workload>> make_workloads(const WorkloadContext& con
                                                 context.cluster.placement(), context.scheduler,
                                                 context.coverage, context.verdict, context.admin));
   all.push_back(std::make_unique<AccessWorkload>(context));
+  all.push_back(std::make_unique<LeaverWorkload>(context));
   all.push_back(std::make_unique<PagingWorkload>(context));
   all.push_back(std::make_unique<ModelWorkload>(context.plan, context.cluster, context.scheduler,
                                                 context.coverage, context.verdict, context.admin));
