@@ -118,6 +118,10 @@ std::string ValueReader::text(std::size_t chars_min, std::size_t chars_max) cons
     std::string read(trim(value_->is_string() ? value_->get<std::string>() : value_->dump()));
     if (const auto chars = utf8_length(read); chars >= chars_min && chars <= chars_max) return read;
   }
+  if (value_->is_number_float() || value_->is_boolean()) {
+    fail("expected a string; put quotes around this value");
+    return {};
+  }
   fail("expected a string of " + std::to_string(chars_min) + " to " + std::to_string(chars_max) +
        " characters");
   return {};

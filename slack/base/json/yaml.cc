@@ -154,11 +154,12 @@ class YamlReader {
     while (next() && event_.type != YAML_MAPPING_END_EVENT) {
       if (event_.type != YAML_SCALAR_EVENT) fail("expected a name as the key");
       const std::string key = error_ ? "" : scalar();
+      const bool merges = key == "<<" && event_.data.scalar.style == YAML_PLAIN_SCALAR_STYLE;
       const std::string member = std::string(path).append(".").append(key, 0, kPathKeyBytesMax);
       if (!keys.insert(key).second) fail(to_valid_utf8(member) + ": the key appears twice");
       if (!next()) break;
       nlohmann::json value = read_node(member, depth);
-      if (key == "<<") {
+      if (merges) {
         merge(value, map);
       } else {
         map[key] = std::move(value);

@@ -9,8 +9,7 @@
 namespace slack {
 
 // Returns the lines of "key: value". What fits on one line is written in the flow style. Keys that
-// say what an object is come first, and the others follow in alphabetical order. The key "<<" is
-// not supported.
+// say what an object is come first, and the others follow in alphabetical order.
 [[nodiscard]] std::string yaml_entry(std::string_view key, const nlohmann::json& value,
                                      std::size_t indent = 0);
 

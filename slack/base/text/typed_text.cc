@@ -41,6 +41,22 @@ bool is_unicode_control(char32_t point) {
          (point >= 0x2066 && point <= 0x2069);
 }
 
+std::string with_plain_punctuation(std::string_view text) {
+  std::string plain;
+  while (!text.empty()) {
+    const CodePoint point = first_code_point(text);
+    if ((point.value >= 0x2010 && point.value <= 0x2015) || point.value == 0x2212) {
+      plain += '-';
+    } else if (is_unicode_space(point.value)) {
+      plain += ' ';
+    } else if (point.value < 0x200E || (point.value > 0x200F && !is_unicode_control(point.value))) {
+      plain += text.substr(0, point.bytes);
+    }
+    text.remove_prefix(point.bytes);
+  }
+  return plain;
+}
+
 std::string_view trim_typed(std::string_view text) {
   std::size_t begin = text.size();
   std::size_t end = text.size();

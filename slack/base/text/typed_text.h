@@ -19,6 +19,9 @@ namespace slack {
 // setting or a secret.
 [[nodiscard]] std::string_view without_padding(std::string_view text);
 
+// Replaces Unicode's dashes and spaces with those of ASCII, and drops marks of the text direction.
+[[nodiscard]] std::string with_plain_punctuation(std::string_view text);
+
 // Invalid bytes become U+FFFD.
 [[nodiscard]] std::u32string to_code_points(std::string_view text);
 

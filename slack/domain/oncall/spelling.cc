@@ -10,6 +10,7 @@
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/calendar.h"
+#include "slack/base/text/typed_text.h"
 #include "slack/domain/oncall/values.h"
 #include "slack/domain/oncall/zone.h"
 #include "slack/domain/people/people_list.h"
@@ -70,7 +71,10 @@ nlohmann::json respelled_period(const std::string& typed) {
 nlohmann::json respelled_days(const nlohmann::json& given) {
   nlohmann::json days = nlohmann::json::array();
   for (const nlohmann::json& item : given) {
-    const std::string text = item.is_string() ? item.get<std::string>() : "";
+    std::string text =
+        to_lower(trim(with_plain_punctuation(item.is_string() ? item.get<std::string>() : "")));
+    if (text == "weekdays") text = "mon-fri";
+    if (text == "weekend" || text == "weekends") text = "sat-sun";
     const std::size_t dash = text.find('-');
     const auto first = dash == text.npos ? std::nullopt : parse_weekday(text.substr(0, dash));
     const auto last = first ? parse_weekday(text.substr(dash + 1)) : std::nullopt;
@@ -114,20 +118,21 @@ void respell_times(nlohmann::json& value) {
   }
 }
 
+void resolve_local_times(nlohmann::json& schedule, const ZoneLookup& zones) {
+  const std::string name = respelled_zone(string_at(schedule, "zone"));
+  Zone zone(name.empty() ? "UTC" : std::string(trim(name)), zones);
+  for_each_item(schedule, "overrides", [&](nlohmann::json& one) {
+    write_as_instant(one, "start", zone);
+    write_as_instant(one, "end", zone);
+  });
+  for_each_item(schedule, "layers", [&](nlohmann::json& layer) {
+    for_each_item(layer, "edits", [&](nlohmann::json& one) { write_as_instant(one, "at", zone); });
+  });
+}
+
 crdt::Result<void> resolve_schedules(const ApplyPreview& preview, const std::string& path,
                                      nlohmann::json& section) {
-  for (nlohmann::json& schedule : section) {
-    const std::string name = respelled_zone(string_at(schedule, "zone"));
-    Zone zone(name.empty() ? "UTC" : std::string(trim(name)), preview.peer->utc_offset);
-    for_each_item(schedule, "overrides", [&](nlohmann::json& one) {
-      write_as_instant(one, "start", zone);
-      write_as_instant(one, "end", zone);
-    });
-    for_each_item(schedule, "layers", [&](nlohmann::json& layer) {
-      for_each_item(layer, "edits",
-                    [&](nlohmann::json& one) { write_as_instant(one, "at", zone); });
-    });
-  }
+  for (nlohmann::json& schedule : section) resolve_local_times(schedule, preview.peer->utc_offset);
   return users::resolve_to_handles(preview, path, section);
 }
 

@@ -18,4 +18,7 @@ void respell_times(nlohmann::json& value);
                                                    const std::string& path,
                                                    nlohmann::json& section);
 
+// Rewrites the local times in a schedule's overrides and edits as instants.
+void resolve_local_times(nlohmann::json& schedule, const ZoneLookup& zones);
+
 }  // namespace slack::oncall

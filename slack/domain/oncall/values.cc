@@ -9,6 +9,7 @@
 #include <tuple>
 
 #include "crdt/base/duration.h"
+#include "crdt/base/parse_integer.h"
 #include "slack/base/ids/person_id.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/ascii.h"
@@ -16,6 +17,15 @@
 #include "slack/runtime/feature/shared_config.h"
 
 namespace slack::oncall {
+namespace {
+
+// Leaves the error for another type to the caller, who can give an example.
+std::string text_or_empty(const ValueReader& value, std::size_t chars_max) {
+  return value.json().is_string() || value.json().is_number_integer() ? value.text(0, chars_max)
+                                                                      : "";
+}
+
+}  // namespace
 
 std::string read_person(const ValueReader& value) {
   if (value.json().is_string() && is_handle(value.json().get_ref<const std::string&>()))
@@ -35,7 +45,7 @@ std::string read_name(const ValueReader& value) {
 }
 
 crdt::WallTime read_instant(const ValueReader& value) {
-  const auto time = parse_rfc3339(value.text(1, 40));
+  const auto time = parse_rfc3339(text_or_empty(value, 40));
   if (time && *time < kLatestTime) return *time;
   value.fail(R"(expected a time with its offset, such as "2026-03-29T01:00:00Z", before 2100)");
   return {};
@@ -43,9 +53,17 @@ crdt::WallTime read_instant(const ValueReader& value) {
 
 std::chrono::seconds read_delay(const ValueReader& value, std::chrono::seconds min,
                                 std::chrono::seconds max) {
-  std::string text = value.text(1, 40);
+  std::string text = text_or_empty(value, 40);
   std::erase(text, ' ');  // Released peers have stored values such as "3 600s".
   const auto delay = crdt::parse_whole<std::chrono::seconds>(text);
+  // Where that many months would fit, they may have been meant.
+  const auto months = text.ends_with('M')
+                          ? crdt::parse_integer<std::uint16_t>(text.substr(0, text.size() - 1))
+                          : std::nullopt;
+  if (months && *months > 0 && *months * std::chrono::days(30) <= max && !value.is_stored()) {
+    value.fail(crdt::concat("M can mean minutes or months; write ", to_lower(text), " or ",
+                            std::to_string(*months * 30), "d"));
+  }
   if (delay && *delay >= min && *delay <= max) return *delay;
   value.fail("expected a duration from " + crdt::compact_duration(min) + " to " +
              crdt::compact_duration(max) + R"(, such as "10m" or "1h30m")");
@@ -53,7 +71,7 @@ std::chrono::seconds read_delay(const ValueReader& value, std::chrono::seconds m
 }
 
 std::chrono::seconds read_time_of_day(const ValueReader& value) {
-  const std::string text = value.text(1, 8);
+  const std::string text = text_or_empty(value, 8);
   const auto clock = text == "24:00" ? std::chrono::days(1) : parse_clock(text);
   if (!clock) value.fail(R"(expected a time of day, such as "09:00")");
   return clock.value_or(std::chrono::seconds(0));
@@ -65,7 +83,7 @@ bool is_never(const ValueReader& value) {
 }
 
 std::chrono::weekday read_weekday(const ValueReader& value) {
-  const auto day = parse_weekday(value.text(1, 20));
+  const auto day = parse_weekday(text_or_empty(value, 20));
   if (!day) value.fail(R"(expected a day from "mon" to "sun", or a range such as "mon-fri")");
   return day.value_or(std::chrono::Monday);
 }

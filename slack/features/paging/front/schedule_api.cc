@@ -13,6 +13,7 @@
 #include "slack/domain/alert/coverage.h"
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/domain/oncall/review.h"
+#include "slack/domain/oncall/spelling.h"
 #include "slack/domain/oncall/teams.h"
 #include "slack/domain/oncall/values.h"
 #include "slack/domain/oncall/zone.h"
@@ -126,6 +127,15 @@ nlohmann::json overrides_json(Schedule schedule, crdt::WallTime from) {
   return out;
 }
 
+// Returns a schedule in the spelling that `muster apply` would store.
+std::string as_applied(std::string_view body, const ZoneLookup& zones) {
+  auto schedule = parse_json(body);
+  if (!schedule) return std::string(body);
+  resolve_local_times(*schedule, zones);
+  respell_times(*schedule);
+  return json_text(*schedule);
+}
+
 }  // namespace
 
 RouteResponse get_schedules(const OnCallRequest& call) {
@@ -177,7 +187,8 @@ RouteResponse get_own_shifts(const OnCallRequest& call) {
 }
 
 RouteResponse preview_schedule(const OnCallRequest& call) {
-  auto given = parse_input(call.request.body, read_schedule);
+  auto given =
+      parse_input(as_applied(call.request.body, call.setup.peer().utc_offset), read_schedule);
   if (!given) return error_response(400, given.error().message);
   const PeerView& peer = call.setup.peer();
   if (!Zone(given->zone, peer.utc_offset).known())

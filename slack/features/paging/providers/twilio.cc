@@ -8,6 +8,7 @@
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/base64.h"
 #include "slack/base/text/typed_text.h"
+#include "slack/features/paging/providers/phone_number.h"
 #include "slack/features/paging/providers/readers.h"
 #include "slack/features/paging/providers/twilio_callbacks.h"
 
@@ -37,20 +38,6 @@ constexpr const char* kApiKeySid = "api_key_sid";
 constexpr const char* kMessagingServiceSid = "messaging_service_sid";
 constexpr const char* kTextSender = "sms_from";
 constexpr std::size_t kTextSenderCharsMax = 16;
-
-std::string read_phone_number(const ValueReader& value) {
-  std::string number = value.text(1, 40);
-  // "+44 (0)7700" is dialed with the 0 only within the country.
-  if (const std::size_t trunk = number.find("(0)"); trunk != std::string::npos)
-    number.erase(trunk, 3);
-  std::erase_if(
-      number, [](char c) { return std::string_view(" -.()/").find(c) != std::string_view::npos; });
-  const bool valid = number.size() >= 8 && number.size() <= 16 && number[0] == '+' &&
-                     number[1] != '0' && std::all_of(number.begin() + 1, number.end(), is_digit);
-  if (!valid)
-    value.fail(R"(expected a phone number with its country code, such as "+15005550001")");
-  return number;
-}
 
 std::string load_twilio_sid(ValueReader& section, const char* key, std::string_view prefix,
                             bool is_required = false) {

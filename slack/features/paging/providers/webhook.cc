@@ -3,6 +3,7 @@
 #include <nlohmann/json.hpp>
 
 #include "slack/base/json/json_reader.h"
+#include "slack/base/text/ascii.h"
 #include "slack/base/text/calendar.h"
 #include "slack/features/paging/providers/readers.h"
 #include "slack/runtime/work/webhook_signature.h"
@@ -12,7 +13,13 @@ namespace {
 
 // The URL is the operator's, so that users cannot make Muster call any.
 std::string read_webhook_label(const ValueReader& value) {
-  return value.json() == true ? "" : read_address_word(value, "true or a label, not a URL");
+  if (value.json() == true) return "";
+  const std::string word =
+      to_lower(trim(value.json().is_string() ? value.json().get<std::string>() : ""));
+  if (!value.is_stored() &&
+      (value.json() == false || word == "no" || word == "off" || word == "false"))
+    value.fail("expected true or a label; for no webhook, leave this contact out");
+  return read_address_word(value, "true or a label, not a URL");
 }
 
 void load_page_webhook(ValueReader& section, ConfigServices& services, ProviderSettings& settings) {
