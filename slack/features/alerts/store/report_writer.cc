@@ -247,7 +247,8 @@ bool ReportWriter::store(AlertRecord record, const Alert& alert, const Placement
     listing.triggered = std::max(listing.triggered, record.reported() + kTick);
     closure->version = {listing.triggered, listing.sent_start, listing.severity};
     closure->is_reported_again = true;
-    closure->had_ended = record.listings.empty() && record.end.at == crdt::WallTime() && !inherited;
+    // A record that has expired is empty too, but its document stays.
+    closure->had_ended = !context_.is_stored(record.key) && !inherited;
     // A key's report after a closure is a new firing.
     listing.pattern.is_from_start |= !payload_.repeats && !has_older_peer_;
   }
