@@ -25,11 +25,15 @@ constexpr std::chrono::days kLongSilence{2};  // Longer than between two runs of
 constexpr std::chrono::minutes kFormerMembersKeptFor{30};
 constexpr std::size_t kFormerMembersMax = 200;
 
+bool are_similar_gaps(std::int64_t one, std::int64_t other) {
+  return 2 * std::max(one, other) <= 3 * std::min(one, other);
+}
+
 void learn_interval(ReportPattern& pattern, Millis gap, bool is_grouped) {
   if (gap < kRepeatGapMin) return;
   pattern.is_repeated = true;
-  const auto [shorter, longer] = std::minmax({pattern.gap_ms, std::int64_t{gap.count()}});
-  pattern.equal_gaps = 2 * longer <= 3 * shorter ? pattern.equal_gaps + 1 : 1;
+  const std::int64_t longer = std::max<std::int64_t>(pattern.gap_ms, gap.count());
+  pattern.equal_gaps = are_similar_gaps(pattern.gap_ms, gap.count()) ? pattern.equal_gaps + 1 : 1;
   pattern.gap_ms = gap.count();
   const std::uint32_t quick_max = is_grouped ? kGroupCopiesMax : kRetriesMax;
   if (pattern.equal_gaps > (gap > kRetryGapMax ? 1 : quick_max)) pattern.interval_ms = longer;
@@ -79,6 +83,9 @@ ReportPattern ReportPattern::after(const ReportedChange& change) const {
   const bool widens = replace_members(next, change);
   if (change.kind == ChangeKind::kFirst) {
     begin_failure(next, change, widens ? std::nullopt : change.resolved_at);
+    // A sender that knows nothing of a closure keeps its interval.
+    const auto gap = std::chrono::floor<Millis>(change.arrived - arrived);
+    next.is_repeated = is_repeated && !change.resolved_at && are_similar_gaps(gap_ms, gap.count());
   } else if (crdt::injected(crdt::Bug::kNewFailureIsRepeat)) {
     return next;
   } else if (widens || has_lost_resolution(*this, change)) {

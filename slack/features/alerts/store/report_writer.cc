@@ -38,7 +38,10 @@ ReportedChange::Kind kind_of_report(const AlertRecord& record, const Listing& li
   if (details.alert.labels == record.details->alert.labels) return Kind::kRepeat;
   const std::size_t before = rank_of(*record.details, config);
   const std::size_t now = rank_of(details, config);
-  if (now == before) return Kind::kRepeat;
+  // A rule can give one severity to reports that say different things.
+  const bool says_same = label_value(details.alert.labels, "severity") ==
+                         label_value(record.details->alert.labels, "severity");
+  if (now == before) return says_same ? Kind::kRepeat : Kind::kIncidental;
   // A report that merely lacks a severity does not say that things are better.
   if (now > before && now == urgency_rank(config.settings, "")) return Kind::kIncidental;
   return now < before ? Kind::kRise : Kind::kFall;
