@@ -343,6 +343,9 @@ void Escalation::resume_earlier_firing(PageNeed& need) const {
   const PageEntry* last = latest_page(earlier, need.is_fallback);
   if (progress_in(last) == nullptr || alert_.record.is_this_firing(last->version)) return;
   Progress page = *last->progress();
+  // When a member recovers, an earlier answer for the others stops its page.
+  if (!alert_.record.pattern().joined.empty() && alert_.record.last_answered_at() < page.started_at)
+    page.is_answered = false;
   if (page.is_answered || page.hold || !last->handed_to.empty() || last->version.is_quiet ||
       need.is_quiet)
     return;

@@ -24,6 +24,7 @@ constexpr std::chrono::hours kGroupIntervalByDefault{4};  // Of Alertmanager and
 constexpr std::chrono::days kLongSilence{2};  // Longer than between two runs of a daily job.
 constexpr std::chrono::minutes kFormerMembersKeptFor{30};
 constexpr std::size_t kFormerMembersMax = 200;
+constexpr std::size_t kJoinedMembersMax = 50;
 
 bool are_similar_gaps(std::int64_t one, std::int64_t other) {
   return 2 * std::max(one, other) <= 3 * std::min(one, other);
@@ -73,6 +74,33 @@ void begin_failure(ReportPattern& pattern, const ReportedChange& change,
   pattern.is_from_start = true;
 }
 
+void fail_anew(ReportPattern& pattern, const ReportedChange& change) {
+  pattern.failed_anew = change.reported;
+  pattern.joined.clear();
+}
+
+void add_joined(ReportPattern& pattern, const std::vector<std::uint32_t>& earlier,
+                const ReportedChange& change) {
+  if (pattern.joined.empty()) pattern.failed_before = pattern.failed_anew;
+  pattern.failed_anew = change.reported;
+  for (const std::uint32_t hash : change.members) {
+    if (!std::ranges::binary_search(earlier, hash))
+      pattern.joined.push_back({hash, change.reported});
+  }
+  if (change.kind == ChangeKind::kRise || pattern.joined.size() > kJoinedMembersMax)
+    fail_anew(pattern, change);
+}
+
+// A report that lists no member does not say which have recovered.
+void drop_joined(ReportPattern& pattern, const ReportedChange& change) {
+  if (change.kind == ChangeKind::kFirst || change.members.empty()) pattern.joined.clear();
+  if (pattern.joined.empty()) return;
+  std::erase_if(pattern.joined, [&](const JoinedMember& one) {
+    return !std::ranges::binary_search(change.members, one.hash);
+  });
+  pattern.failed_anew = pattern.joined.empty() ? pattern.failed_before : pattern.joined.back().at;
+}
+
 }  // namespace
 
 ReportPattern ReportPattern::after(const ReportedChange& change) const {
@@ -81,6 +109,7 @@ ReportPattern ReportPattern::after(const ReportedChange& change) const {
 
   next.failing_since = std::max(failing_since, change.failing_since.value_or(failing_since));
   const bool widens = replace_members(next, change);
+  drop_joined(next, change);
   if (change.kind == ChangeKind::kFirst) {
     begin_failure(next, change, widens ? std::nullopt : change.resolved_at);
     // A sender that knows nothing of a closure keeps its interval.
@@ -88,15 +117,15 @@ ReportPattern ReportPattern::after(const ReportedChange& change) const {
     next.is_repeated = is_repeated && !change.resolved_at && are_similar_gaps(gap_ms, gap.count());
   } else if (crdt::injected(crdt::Bug::kNewFailureIsRepeat)) {
     return next;
-  } else if (widens || has_lost_resolution(*this, change)) {
+  } else if (has_lost_resolution(*this, change)) {
     begin_failure(next, change, std::nullopt);
-    next.failed_anew = change.reported;
-  } else if (!members.empty() && !std::ranges::includes(members, change.members)) {
-    begin_failure(next, change, member_left_at);
-    next.failed_anew = change.reported;
+    fail_anew(next, change);
+  } else if (widens || (!members.empty() && !std::ranges::includes(members, change.members))) {
+    begin_failure(next, change, widens ? std::nullopt : std::optional(member_left_at));
+    add_joined(next, members, change);
   } else if (change.kind == ChangeKind::kRise) {
     // No answer covers a severity that the alert has not had, so only a return needs the mark.
-    if (fell_at != crdt::WallTime()) next.failed_anew = change.reported;
+    if (fell_at != crdt::WallTime()) fail_anew(next, change);
     begin_failure(next, change, fell_at);
   } else if (change.kind == ChangeKind::kFall) {
     next.fell_at = change.reported;

@@ -30,6 +30,14 @@ struct ReportedChange {
   std::vector<std::uint32_t> members{};  // Hashes, in order.
 };
 
+// A member that has failed while the alert was firing.
+struct JoinedMember {
+  std::uint32_t hash = 0;
+  crdt::WallTime at{};
+
+  static auto fields(auto& self) { return std::tie(self.hash, self.at); }
+};
+
 // Each report stores one. Releases up to 0.4.0 store none, which reads as the default.
 struct ReportPattern {
   // False if the firing began while such a release ran. An upgrade must not make it page.
@@ -46,6 +54,9 @@ struct ReportPattern {
 
   std::vector<std::uint32_t> former_members{};  // That have left recently.
   crdt::WallTime member_left_at{};
+  // Once these have left, `failed_anew` is as it was before them, and earlier answers hold again.
+  std::vector<JoinedMember> joined{};
+  crdt::WallTime failed_before{};
 
   std::uint32_t flaps = 0;        // How often in a row it has returned after a short pause.
   crdt::WallTime flapped_from{};  // An acknowledgement from this report on outlasts flaps.
@@ -60,7 +71,8 @@ struct ReportPattern {
     return std::tie(self.is_from_start, self.arrived, self.failed_anew, self.widened, self.relisted,
                     self.fell_at, self.failing_since, self.members, self.former_members,
                     self.member_left_at, self.is_repeated, self.flaps, self.flapped_from,
-                    self.gap_ms, self.equal_gaps, self.interval_ms, self.group_source);
+                    self.gap_ms, self.equal_gaps, self.interval_ms, self.group_source, self.joined,
+                    self.failed_before);
   }
 
   [[nodiscard]] ReportPattern after(const ReportedChange& change) const;
