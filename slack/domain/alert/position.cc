@@ -3,12 +3,14 @@
 #include <algorithm>
 
 #include "crdt/base/injected_bugs.h"
+#include "slack/domain/incident/model/audience.h"
 
 namespace slack::alerts {
 namespace {
 
 // An escalation that has paused for longer begins again with its first step.
 constexpr std::chrono::minutes kResumeWithin{30};
+constexpr std::size_t kNewcomersMax = 50;  // They must fit into one value with those tried.
 
 }  // namespace
 
@@ -57,6 +59,10 @@ bool go_to_untried_step(const Progress& page, const Reach& reach, PageNeed& need
       continue;
     need.step = step;
     remember_tried(page, need);
+    std::set<std::string> newcomers = people;
+    std::erase_if(newcomers, is_tried);
+    if (need.earlier && newcomers != people && newcomers.size() <= kNewcomersMax)
+      need.earlier->step_people = join_names(newcomers);
     return true;
   }
   return false;

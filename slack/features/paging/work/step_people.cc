@@ -73,8 +73,10 @@ std::set<std::string> people_of_next_step(const Page& page, const Policy& policy
   if (page.earlier && page.steps.size() == page.start.first_step) {
     const std::string& before = page.earlier->step_people;
     if (page.earlier->sends_step) return split_names(before);
-    // A step that is resumed stays with the person whose turn it was.
-    if (step.takes_turns) people = setup.candidates_of(step, time);
+    // A step that is resumed stays with the person whose turn it was. One that is repeated for
+    // newcomers owes no earlier messages, and does not ring the others again.
+    if (step.takes_turns || page.earlier->until == crdt::WallTime())
+      people = setup.candidates_of(step, time);
     std::erase_if(people, [&](const std::string& user) {
       return !has_name(before, user) || PersonId(user).is_room();
     });

@@ -47,6 +47,17 @@ TEST(KeptAnswers, ADeclarationAndAFlapLeaveTheTurnWithItsPerson) {
   EXPECT_THAT(team.news(), ElementsAre("ntfy ann"));
 }
 
+TEST(KeptAnswers, APageForANewcomerDoesNotRingTheOthersOfTheStep) {
+  Shop team(R"({"services": {"shop": {"policy": "managers"}}})");
+  team.trigger("Disk");
+  team.wait(65s);
+  team.apply(json::parse(
+      R"({"policies": {"managers": {"steps":
+          [{"notify": [{"person": "U3"}, {"person": "U2"}]}]}}})"));
+  team.wait(5s);
+  EXPECT_THAT(team.news(), ElementsAre("ntfy cy", "ntfy bob"));
+}
+
 TEST(KeptAnswers, ResolvingASummaryClosesOnlyWhatHasPagedThatPerson) {
   Shop team(R"({"alerts": {"storm": {"max_incidents": 1}},
                 "services": {"search": {"policy": "managers"}}})");
