@@ -119,6 +119,11 @@ class AlertCommand {
 
   // Returns whether the actor has an acknowledgement, and it now counts from the present.
   bool renew(const FiringAlert& alert) {
+    // A policy's own timeout counts from an acknowledgement, and not from its renewal.
+    for (const std::string& name : alert.routing.policies) {
+      if (const auto& policy = around_.policy(name); policy && policy->ack_timeout)
+        return store(alert, {.kind = Answer::Kind::kAcknowledge, .by = request_.actor}, false);
+    }
     std::vector<RecordedAnswer> own = alert.record.answers;
     std::erase_if(own, [&](const RecordedAnswer& one) {
       return !one.acknowledges() || one.given.by != request_.actor ||
