@@ -95,7 +95,10 @@ class DigestSorter {
   void add_unattended(const AssessedAlert& one, crdt::WallTime since) {
     const alerts::Routing& routing = one.alert->route(config_);
     if (!routing.is_urgent || crdt::injected(crdt::Bug::kUnattendedIsQuiet)) return;
-    const crdt::WallTime began = one.alert->record.current().first_report();
+    const alerts::AlertRecord& record = one.alert->record;
+    crdt::WallTime began = record.current().first_report();
+    if (const alerts::Closure* closure = record.overruled_closure())
+      began = std::max(began, closure->version.reported);
     const Candidate candidate{
         one.alert, began + (now_ - began) / kUnattendedRetoldEvery * kUnattendedRetoldEvery,
         nullptr, since};
