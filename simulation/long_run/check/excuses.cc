@@ -8,8 +8,12 @@ namespace {
 bool acknowledgement_covers(const Answer& answer, const AlertFacts& alert, const Ledger& ledger,
                             Time now) {
   const Version& seen = answer.version;
-  const bool is_flapping = seen.series == alert.version.series && alert.flaps >= 2;
-  if (seen.firing != alert.version.firing && !is_flapping) return false;
+  const bool is_flapping =
+      seen.series == alert.version.series && std::max(alert.flaps, alert.group_flaps) >= 2;
+  const bool has_fallen_back = seen.failure == alert.version.failure &&
+                               alert.version.highest < seen.highest &&
+                               alert.fell_at > alert.fired_at;
+  if (seen.firing != alert.version.firing && !is_flapping && !has_fallen_back) return false;
   if (alert.route.rank < seen.highest) return false;
   // The answered page can be that of any of its policies, or of the fallback.
   const auto timeout_of = [&](const std::string& name) {
@@ -27,7 +31,9 @@ bool acknowledgement_covers(const Answer& answer, const AlertFacts& alert, const
 }
 
 bool is_delayed(const AlertFacts& alert, const Staff& staff, Time now) {
-  return std::ranges::any_of(alert.route.policies, [&](const std::string& name) {
+  // An alert that a later report leaves without a policy keeps the earlier one.
+  const auto& policies = alert.route.policies.empty() ? alert.policies : alert.route.policies;
+  return std::ranges::any_of(policies, [&](const std::string& name) {
     return staff.policy(name) != nullptr && now < alert.fired_at + staff.policy(name)->delay;
   });
 }
@@ -35,7 +41,8 @@ bool is_delayed(const AlertFacts& alert, const Staff& staff, Time now) {
 // Muster may end or put aside an alert that is no longer reported, once someone has heard of it.
 bool is_no_longer_reported(const AlertFacts& alert, const Sender& sender, Time now) {
   const bool has_stopped = sender.repeat > 0s && now > alert.reported_at + sender.repeat + 1min;
-  return alert.was_dropped || (alert.first_told_at && (has_stopped || alert.may_have_expired));
+  return alert.was_dropped || alert.may_have_expired_unheard ||
+         (alert.first_told_at && (has_stopped || alert.may_have_expired));
 }
 
 }  // namespace

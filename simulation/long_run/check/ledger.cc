@@ -48,6 +48,7 @@ void Ledger::begin_firing(AlertFacts& alert, bool is_rise, Time at) {
   // A severity that falls and soon returns is a flap too.
   if (is_rise && at <= alert.fell_at + kFlapPauseMax) ++alert.flaps;
   if (is_rise) return;
+  ++alert.version.failure;
   const bool is_flap = !alert.is_firing && alert.pause <= kFlapPauseMax;
   alert.flaps = is_flap ? alert.flaps + 1 : 0;
   alert.version.series += is_flap ? 0 : 1;
@@ -55,6 +56,16 @@ void Ledger::begin_firing(AlertFacts& alert, bool is_rise, Time at) {
   if (alert.pause <= kResumePauseMax) return;
   alert.policies.clear();
   alert.is_steered = false;
+}
+
+// The sender reports the group's problems as one alert, which has one escalation.
+void Ledger::join_group(const std::string& problem, Time at) {
+  AlertFacts& alert = known.alerts.at(problem);
+  for (auto& [name, other] : known.alerts) {
+    if (story.subject_of(name) != story.subject_of(problem)) continue;
+    other.group_flaps = alert.flaps == 0 ? 0 : std::max(other.group_flaps, alert.flaps);
+    if (other.is_firing) alert.touched_at = other.touched_at = at;
+  }
 }
 
 void Ledger::report(const std::string& problem, const std::string& severity,
@@ -75,6 +86,8 @@ void Ledger::report(const std::string& problem, const std::string& severity,
   if (alert.is_firing && next.rank > alert.route.rank) alert.fell_at = at;
   if (!alert.is_firing || is_dated_anew) {
     begin_firing(alert, false, at);
+    if (story.sender_of(problem).format == Format::kAlertmanagerToPagerDuty)
+      join_group(problem, at);
   } else if (next.rank <
                  (alert.route.rank == Rank::kUnknown ? alert.version.highest : alert.route.rank) ||
              (next.rings() && !alert.route.rings())) {
@@ -86,14 +99,16 @@ void Ledger::report(const std::string& problem, const std::string& severity,
     for (Answer& answer : alert.answers) answer.is_sure = false;
     for (auto& [responder, told] : alert.told) told.is_alone = false;
   }
-  if (alert.may_have_expired) alert.first_told_at.reset();
+  // Muster may have kept it open for those whom it has just paged.
+  if (alert.may_have_expired && at >= alert.last_told_at + alert.route.close_after)
+    alert.first_told_at.reset();
   const bool was_closed = std::ranges::any_of(alert.answers, [&](const Answer& one) {
     return one.kind == Answer::Kind::kClosure && one.at >= alert.reported_at;
   });
   // Its delay begins again.
   if (alert.may_have_expired || was_closed) alert.fired_at = alert.touched_at = at;
   alert.is_firing = true;
-  alert.may_have_expired = alert.was_dropped = false;
+  alert.may_have_expired = alert.may_have_expired_unheard = alert.was_dropped = false;
   alert.group_ended_at.reset();
   alert.labels = std::move(labels);
   alert.bound_service = bound_service;
@@ -130,6 +145,7 @@ void Ledger::advance(Time now) {
     if (alert.route.rings()) alert.urgent_at = now;
     const Duration limit = alert.route.close_after;
     alert.may_have_expired |= limit > 0s && now >= alert.reported_at + limit;
+    alert.may_have_expired_unheard |= alert.may_have_expired && !alert.route.rings();
   }
 }
 
@@ -150,7 +166,10 @@ std::vector<std::string> Ledger::note_message(const Message& message, const std:
       told.link = told.links.emplace_back(message.link);
     told.version = alert.version;
     told.is_alone = is_alone;
+    // A room's notice that nobody could be paged has told nobody.
+    if (recipient.starts_with("room/") && message.link.empty()) continue;
     alert.first_told_at = alert.first_told_at.value_or(message.at);
+    alert.last_told_at = message.at;
   }
   return named;
 }

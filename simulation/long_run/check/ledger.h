@@ -25,7 +25,8 @@ inline constexpr std::chrono::minutes kResumePauseMax{30};
 
 // The state of an alert that a message shows, and that an answer is about.
 struct Version {
-  int firing = 0;  // Counts the failures that Muster can tell apart, and the rises in severity.
+  int firing = 0;   // Counts the failures that Muster can tell apart, and the rises in severity.
+  int failure = 0;  // The same without the rises.
   int series = 0;
   Rank rank = Rank::kUnknown;
   Rank highest = Rank::kFourth;  // Since the sender's last resolution.
@@ -70,6 +71,7 @@ struct AlertFacts {
   Time dated = kLongAgo;       // The start of the failure, by its latest report.
   Duration pause = -kLongAgo;  // Before this firing.
   int flaps = 0;               // How often it has fired again in this series.
+  int group_flaps = 0;         // The most of any problem that Muster sees under the same key.
   int repeats = 0;             // How many reports in a row have come at the sender's interval.
   Time fell_at = kLongAgo;     // In severity.
   bool was_dropped = false;    // A complete group has left it out.
@@ -79,9 +81,11 @@ struct AlertFacts {
   Time urgent_at = kLongAgo;            // When its route last asked for a ring.
   std::set<std::string> policies{};     // All that it has had since it last began anew.
   std::optional<Time> first_told_at{};  // Of this firing.
-  bool may_have_expired = false;        // `close_after` has passed since its last report.
-  bool is_steered = false;              // Someone has chosen whom it pages.
-  Time touched_at = kLongAgo;           // By a person's answer, a flap or a change of severity.
+  Time last_told_at = kLongAgo;
+  bool may_have_expired = false;          // `close_after` has passed since its last report.
+  bool may_have_expired_unheard = false;  // It has, while the alert was not meant to ring.
+  bool is_steered = false;                // Someone has chosen whom it pages.
+  Time touched_at = kLongAgo;             // By a person's answer, a flap or a change of severity.
   // Set once Muster may have a second alert or page for it, or one alert for it and another
   // problem. What follows from that counts as a breach of this promise.
   std::optional<Promise> first_suspect{};
@@ -152,6 +156,7 @@ class Ledger {
  private:
   void route(AlertFacts& alert, Time at) const;
   void begin_firing(AlertFacts& alert, bool is_rise, Time at);
+  void join_group(const std::string& problem, Time at);
   void report_if_missing(const std::string& problem, Time now);
 };
 

@@ -161,14 +161,17 @@ RingChecker::Objected RingChecker::object_to_recipient(const std::string& proble
       std::max(ledger_.changed_at, ledger_.impaired_until) >= from) {
     return std::nullopt;
   }
-  std::set<std::string> named = rota_.named_by(ledger_.intent.fallback, from, at);
-  for (const std::string& policy : alert.policies) named.merge(rota_.named_by(policy, from, at));
-  if (!named.contains(person))
+  std::set<std::string> policies = alert.policies;
+  policies.insert(ledger_.intent.fallback);
+  const auto naming = std::ranges::count_if(policies, [&](const std::string& policy) {
+    return rota_.named_by(policy, from, at).contains(person);
+  });
+  if (naming == 0)
     return {
         {Promise::kRingGoesToTheResponsible, "neither its policies nor the fallback name them"}};
   // Two policies can name one person, a failure ends a step early, and a cap delays texts.
   const auto earlier = rung_at_.find({problem, message.contact()});
-  if (earlier == rung_at_.end() || alert.policies.size() > 1 || failed_at_ >= from ||
+  if (earlier == rung_at_.end() || alert.policies.size() > 1 || naming > 1 || failed_at_ >= from ||
       alert.touched_at >= from || ledger_.staff.contact(message.contact())->has_cap() ||
       earlier->second < alert.fired_at ||
       at + kTimeToStop > earlier->second + ledger_.extremes.wait_min) {

@@ -32,6 +32,7 @@ void Rota::update() {
     read_shifts();
   if (boundaries_.empty() || *boundaries_.begin() > peer_.now()) return;
   boundaries_.erase(boundaries_.begin(), boundaries_.upper_bound(peer_.now()));
+  changed_at_ = peer_.now();
   duties_.clear();
 }
 

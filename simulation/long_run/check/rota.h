@@ -24,6 +24,9 @@ class Rota {
   // Reads the shifts again if the ledger has a change since they were read.
   void update();
 
+  // When someone's duty last began or ended.
+  [[nodiscard]] Time changed_at() const { return changed_at_; }
+
   // Everyone who is on call at some time from `from` to `to`.
   [[nodiscard]] std::set<std::string> on_call(const std::string& schedule, Time from,
                                               Time to) const;
@@ -47,6 +50,7 @@ class Rota {
   const Ledger& ledger_;
   Peer& peer_;
   Time read_for_ = Time::min();  // The Ledger::changed_at.
+  Time changed_at_ = kLongAgo;
   std::map<std::string, std::vector<Shift>> shifts_;
   std::set<Time> boundaries_;  // At which someone's duty begins or ends.
   std::map<std::pair<std::string, bool>, std::vector<Duty>> duties_;

@@ -103,7 +103,8 @@ void SilenceChecker::check_pause(const std::string& problem, const ListedAlert& 
   // A step that is under way can have been for other people.
   const Time due = std::max(watch.tried_at + pause,
                             std::max(*watch.staffed_since, ledger_.changed_at) + extremes.wait_max);
-  if (now > due + kTolerance)
+  // At a handoff, the API can be ahead of the newcomer's page.
+  if (now > std::max(due, rota_.changed_at()) + kTolerance)
     fail(Promise::kEscalationGoesOn, problem, watch, "it is " + listed.attention);
 }
 

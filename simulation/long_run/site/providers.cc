@@ -17,6 +17,12 @@ std::string without_links(std::string text) {
   return text;
 }
 
+// A room's Markdown has a backslash before a hyphen, which JSON doubles.
+std::string without_escapes(std::string text) {
+  for (std::size_t at = 0; (at = text.find(R"(\\-)", at)) != std::string::npos;) text.erase(at, 2);
+  return text;
+}
+
 std::string text_of_mail(const std::string& mail) {
   const std::size_t subject = mail.find("Subject: ") + 9;
   std::string body = mail.substr(mail.find("\r\n\r\n"));
@@ -78,7 +84,7 @@ node::PostAnswer Providers::answer(const node::PostCall& call, Time now) {
   Message message{now,
                   request.channel,
                   request.to,
-                  without_links(text),
+                  without_links(without_escapes(text)),
                   acknowledgement_link_in(text),
                   volume_of(request)};
   if (text.find(" unattended") != std::string::npos && message.link.empty())
