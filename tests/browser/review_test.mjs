@@ -220,16 +220,22 @@ test("reminders are turned off", async () => {
   assert.deepEqual(await stored("reviews"), { postmortem_days: 0, weekly_follow_ups: false });
 });
 
-test("a routing key is created", async () => {
+test("a routing key is created, and revoking it counts its firing alerts", async () => {
   await operator.role("link", "Tokens").click();
   await operator.fill("Name", "monitor");
   await operator.role("checkbox", /routing key/).click();
   await operator.press("Create token");
   const routing_key = await operator.page.locator(".secret").innerText();
   assert.equal(routing_key.length, 32);
-  const body = JSON.stringify({ routing_key, event_action: "resolve", dedup_key: "none" });
+  const payload = { summary: "Disk is full", source: "web-1", severity: "info" };
+  const body = JSON.stringify({ routing_key, event_action: "trigger", dedup_key: "disk", payload });
   assert.equal((await fetch(`${demo.url(1)}/v2/enqueue`, { method: "POST", body })).status, 202);
-  await operator.role("button", "Revoke monitor").waitFor();
+  const isListed = ({ token }) => token === "monitor";
+  await until("the alert", async () => (await demo.api(1, "GET", "/alerts")).alerts.some(isListed));
+  await operator.press("Revoke monitor");
+  await operator.sees("It has 1 firing alert, which its monitor can resolve");
+  await operator.press("Revoke");
+  await operator.sees("The token monitor is revoked.");
 });
 
 test("a token is created and revoked", async () => {

@@ -47,6 +47,14 @@ TEST(AlertNotices, OneQuietReminderAtHalfTimeRenewsAllOfAPersonsAcknowledgements
   EXPECT_THAT(team.attentions(), ElementsAre("acknowledged"));
 }
 
+TEST(AlertNotices, AReminderArrivesWithoutSlack) {
+  Shop team("{}", [](slack::AppSettings& settings) { settings.has_slack = false; });
+  fire_and_acknowledge(team, "Disk");
+  ASSERT_THAT(news_at(team, team.now() + 13h), ElementsAre("ntfy ann"));
+  EXPECT_THAT(team.last("ntfy").call.body, HasSubstr("Reminder: you acknowledged Disk"));
+  EXPECT_THAT(team.slack.direct_messages("U1"), IsEmpty());
+}
+
 TEST(AlertNotices, AReminderHasNoLinkThatWouldAnswerAnotherAlertOfItsPage) {
   Shop team;
   team.send_group(
