@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include <filesystem>
+
 #include "tests/support/webhook_phone.h"
 #include "tests/upgrade/fixture.h"
 
@@ -130,10 +131,8 @@ TEST_P(UpgradeServices, AnswersHoldEscalationsGoOnAndTheStatusPageStays) {
 
 TEST_P(UpgradeServices, AnOpsgenieAlertWithoutAPriorityStaysQuietUntilItsNextFiring) {
   const auto report = [&](const char* title) {
-    cluster.admin_client(0)
-        .ask("POST", "/v2/alerts",
-             {{"message", title}, {"alias", title}, {"details", {{"team", "shop"}}}})
-        .value();
+    const json body{{"message", title}, {"alias", title}, {"details", {{"team", "shop"}}}};
+    EXPECT_EQ(cluster.admin_client(0).call("POST", "/v2/alerts", body).value().status, 202);
     return alert(title)["urgent"];
   };
   EXPECT_EQ(report("old"), false);
@@ -152,13 +151,15 @@ TEST_P(UpgradeServices, ARuleThatNotifiesNobodyWaitsForTheLastPeer) {
 
 TEST_P(UpgradeServices, ABackupKeepsAnswersClosuresAndTheNextStep) {
   answer_three_alerts();
-  fire("escalating");
+  // A link also answers the earlier alerts that its message lists.
   call(0, WebhookPhone::acknowledgement_of(fire("by link")));
+  fire("escalating");
   api(0, "POST", "/alerts/generic", {{"title", "unrouted"}, {"severity", "error"}});
   fire("next step", "search");
   const std::string backup = cluster.dir(0) + "/backup";
   checked_output({cluster.binary(0), "backup", "--config", cluster.config(0), "--to", backup});
   const json before = stored_on(0);
+  EXPECT_EQ(before["escalating"]["attention"], "escalating");
   for (const std::size_t peer : Deployment::kPeers) cluster.kill(peer);
   const std::size_t pages_before = pages_about_answered();
   for (const std::size_t peer : Deployment::kPeers) {
