@@ -79,6 +79,12 @@ TEST_F(UpgradeReview, SearchFindsTheTasksThatTheReleaseStored) {
   ASSERT_TRUE(cluster.command(0, "C1", "add renew the certificate"));
   ASSERT_TRUE(cluster.command(0, "C2", "add call the vendor"));
   await_convergence(cluster);
+  const auto lists = [&] {
+    return cluster.reply(0, "C1", "list") + cluster.reply(0, "C2", "list");
+  };
+  const std::string stored = lists();
+  for (const char* task : {"roll back", "renew the certificate", "call the vendor"})
+    ASSERT_THAT(stored, testing::HasSubstr(task)) << cluster.logs();
   if (!released_has_only_tasks() &&
       !released_has_paging()) {  // Its index exists, and must be rebuilt.
     ASSERT_THAT(search("certificate"), testing::IsEmpty());
@@ -87,7 +93,7 @@ TEST_F(UpgradeReview, SearchFindsTheTasksThatTheReleaseStored) {
   start_upgraded(0);
   await_convergence(cluster);
   EXPECT_THAT(search("certificate"), testing::ElementsAre("T1/C1"));
-  EXPECT_EQ(api(0, "GET", "/tasks")["total"], 3);
+  EXPECT_EQ(api(0, "GET", "/tasks")["total"], 3) << lists() << cluster.logs();
 }
 
 }  // namespace
