@@ -77,7 +77,12 @@ IncidentSummary IndexEntry::summary() const { return unpack<IncidentSummary>(pac
 IncidentIndex::State& IncidentIndex::state() {
   if (state_) return *state_;
   const auto stored = context_.local_rows().get(kIndexStateRow);
-  return state_.emplace(stored ? unpack<State>(stored->value_or("")) : State{.clearing = true});
+  State& loaded = state_.emplace(unpack<State>(stored ? stored->value_or("") : ""));
+  // An earlier release may have written the rows, and an idle peer never calls advance().
+  if (!stored ||
+      (loaded.log_row > 0 && loaded.basis != index_basis(settings_.get(context_).statuses)))
+    loaded = {.clearing = true};
+  return loaded;
 }
 
 crdt::Result<void> IncidentIndex::advance(std::size_t count) {
