@@ -121,7 +121,6 @@ crdt::Result<std::vector<crdt::Change>> changes_for(AdminContext& context,
                                                     const std::string& author,
                                                     std::vector<PlannedChange> planned) {
   constexpr std::size_t kChangeBytesMax = 512 << 10;
-  constexpr std::size_t kDotBytes = 16;
   std::ranges::stable_sort(planned, {}, arrival_rank);
   auto deltas = deltas_for_people(context, request, author, planned);
   if (!deltas) return deltas.error();
@@ -139,9 +138,7 @@ crdt::Result<std::vector<crdt::Change>> changes_for(AdminContext& context,
       changes.emplace_back();
       bytes = 0;
     }
-    bytes += kDotBytes * one.delta.killed.size();
-    for (const crdt::Leaf& leaf : one.delta.written)
-      bytes += crdt::Document::kLeafBytes + leaf.value.size();
+    bytes += crdt::Document::estimated_size_of(one.delta);
     changes.back().deltas.push_back(std::move(one));
   }
   return changes;

@@ -16,11 +16,6 @@ namespace {
 
 const crdt::MvRegister kConfigRegister("value");
 
-// The keys and families that grant access. Deleting a single key takes none away.
-constexpr std::array<std::string_view, 7> kMergedKeys{
-    "incident/people/",  "incident/policies/",   "incident/schedules/", "incident/services/",
-    "incident/settings", "incident/status_page", "incident/teams/"};
-
 bool is_config_prefix(std::string_view text) {
   const auto fits = [](char c) {
     return slack::is_letter(c) || slack::is_digit(c) || c == '-' || c == '_' || c == '.' ||
@@ -110,12 +105,11 @@ crdt::DocumentDelta config_delta(AdminContext& context, const AdminRequest& requ
                                  const crdt::Document& document, std::optional<std::string> json) {
   const std::string document_key = config_document_key(key);
   crdt::Edit edit = admin_edit(context, request, author, document_key, document);
-  const auto* merged = std::ranges::find_if(kMergedKeys, [&](std::string_view one) {
-    return one.ends_with('/') ? key.starts_with(one) : key == one;
-  });
-  if (merged != kMergedKeys.end() && json && *json != "null") {
+  const slack::SharedKey* shared = slack::app_hooks().find(key);
+  const bool is_merged = shared != nullptr && shared->is_merged;
+  if (is_merged && json && *json != "null") {
     slack::write_entry(edit, *std::move(json));
-  } else if (merged != kMergedKeys.end() && merged->ends_with('/')) {
+  } else if (is_merged && shared->is_family()) {  // Deleting a single key takes no access away.
     slack::delete_entry(edit);
     if (json) kConfigRegister.write(edit, *std::move(json));
   } else if (json) {

@@ -131,6 +131,7 @@ Hooks incident_hooks() {
                            .section = "settings",
                            .review = review_settings,
                            .admit = admit_settings,
+                           .is_merged = true,
                            .resolve = users::resolve_to_ids},
                           {.key = kPlaybookKeyPrefix,
                            .validate = validate_named<read_playbook>,

@@ -42,7 +42,9 @@ Contact read_room(const ValueReader& root) {
   keys.emplace_back("allow_http");
   root.refuse_other_keys(keys);
   const auto is_given = [&](const std::string& kind) { return root[kind].present(); };
-  if (std::ranges::count_if(kinds, is_given) != 1) {
+  const auto count = std::ranges::count_if(kinds, is_given);
+  // Concurrent edits can leave two.
+  if (count == 0 || (count > 1 && !root.is_stored())) {
     root.fail("expected exactly one of " + comma_list(kinds));
     return {};
   }

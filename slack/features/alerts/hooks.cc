@@ -332,6 +332,7 @@ Hooks alert_hooks() {
                            .count_max = kServicesMax,
                            .review = review_services,
                            .admit = admit_services,
+                           .is_merged = true,
                            .authorize = oncall::authorize_manager},
                           {.key = oncall::kSafeguardsKey,
                            .validate = validate_single<oncall::read_safeguards>,

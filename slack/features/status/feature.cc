@@ -73,6 +73,7 @@ class StatusFeature final : public Feature {
                                                  .read = read_page_settings,
                                                  .section = "status_page",
                                                  .review = review_status_page,
+                                                 .is_merged = true,
                                                  .resolve = resolve_publishers}},
                                 .health_checks = {{kStatusOverviewPath, check_status_page}}}};
     manifest.routes.push_back(public_route());

@@ -36,35 +36,33 @@ void Hooks::add(const Hooks& other) {
   requests_max += other.requests_max;
 }
 
-bool Hooks::reads(std::string_view key) const {
-  return std::ranges::any_of(shared_keys, [&](const SharedKey& one) { return one.covers(key); });
+const SharedKey* Hooks::find(std::string_view key) const {
+  const auto found =
+      std::ranges::find_if(shared_keys, [&](const SharedKey& one) { return one.covers(key); });
+  return found == shared_keys.end() ? nullptr : &*found;
 }
 
 bool Hooks::is_private(std::string_view key) const {
-  return std::ranges::any_of(shared_keys, [&](const SharedKey& shared) {
-    return shared.is_private && shared.covers(key);
-  });
+  const SharedKey* shared = find(key);
+  return shared != nullptr && shared->is_private;
 }
 
 nlohmann::json Hooks::respelled(std::string_view key, nlohmann::json value) const {
-  for (const SharedKey& shared : shared_keys) {
-    if (shared.covers(key) && shared.respell != nullptr) shared.respell(value);
-  }
+  const SharedKey* shared = find(key);
+  if (shared != nullptr && shared->respell != nullptr) shared->respell(value);
   return value;
 }
 
 crdt::Result<void> Hooks::validate(std::string_view key, std::string_view json) const {
-  for (const SharedKey& shared : shared_keys) {
-    if (shared.covers(key)) return shared.validate(key.substr(shared.key.size()), json);
-  }
-  return {};
+  const SharedKey* shared = find(key);
+  if (shared == nullptr) return {};
+  return shared->validate(key.substr(shared->key.size()), json);
 }
 
 std::vector<std::string> Hooks::skipped_in(std::string_view key, std::string_view json) const {
-  for (const SharedKey& shared : shared_keys) {
-    if (shared.covers(key) && shared.read) return skipped_parts(json, shared.read);
-  }
-  return {};
+  const SharedKey* shared = find(key);
+  if (shared == nullptr || !shared->read) return {};
+  return skipped_parts(json, shared->read);
 }
 
 const PurgeRule* Hooks::purge_rule(std::string_view document_key) const {

@@ -84,6 +84,8 @@ struct SharedKey {
   // Refuses valid values that the cluster cannot use in its present state. REQUIRES `peer`.
   crdt::Result<void> (*admit)(const ApplyPreview&) = nullptr;
   bool is_private = false;  // Only operators can read it.
+  // Concurrent values are merged, and taking access away wins. See shared_entry.h.
+  bool is_merged = false;
   // Whether the text under this key of an object must not appear in the plan of an apply.
   bool (*is_secret)(std::string_view key) = nullptr;
   // Rewrites the people that a section of a file names, before it is checked. REQUIRES `peer`.
@@ -165,8 +167,9 @@ struct Hooks {
   std::size_t requests_max = 0;  // Concurrent HTTP requests to other servers than Slack.
 
   void add(const Hooks& other);
-  // Whether a feature lists the shared key.
-  [[nodiscard]] bool reads(std::string_view key) const;
+  // Returns nullptr if no feature lists the shared key.
+  [[nodiscard]] const SharedKey* find(std::string_view key) const;
+  [[nodiscard]] bool reads(std::string_view key) const { return find(key) != nullptr; }
   [[nodiscard]] bool is_private(std::string_view key) const;
   [[nodiscard]] nlohmann::json respelled(std::string_view key, nlohmann::json value) const;
   // Checks the value of a shared key. Accepts any value for a key that no feature lists.
