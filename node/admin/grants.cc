@@ -288,8 +288,10 @@ crdt::Result<std::string> continued_sender_in(AdminContext& context, const json&
     return crdt::Error(R"(only a token with the role "alerts" can continue a sender)");
   const std::string name = text_in(body, "continues");
   if (role_of_name(context.repository, name) == AdminRole::kAlerts) return name;
-  const std::string service = slack::token_service_in({}, name);
-  const auto owner = slack::oncall::OnCallSetup(view_of_peer(context)).service(service);
+  slack::oncall::OnCallSetup setup(view_of_peer(context));
+  const std::string service = slack::oncall::first_name(setup.reader(), slack::oncall::kServiceKeys,
+                                                        slack::token_service_in({}, name));
+  const auto owner = setup.service(service);
   std::set<std::string> senders;
   if (owner) {
     for (const std::string& hash : owner->keys)

@@ -82,8 +82,10 @@ bool Reach::has_anyone() const {
 }
 
 Routing routing_of(const AlertDetails& details, const AlertConfig& config) {
-  const std::vector<std::string>& fixed = details.fixed_policies;
-  if (!fixed.empty()) return {details.severity, {fixed.begin(), fixed.end()}};
+  std::set<std::string> fixed;
+  for (const std::string& policy : details.fixed_policies)
+    fixed.insert(config.renames.present_target(policy));
+  if (!fixed.empty()) return {details.severity, std::move(fixed)};
   Routing routing = config.route(details.alert.labels, details.token_service);
   if (routing.policies.empty() && routing.service.empty() && !details.last_service.empty())
     routing = config.route(details.alert.labels, details.last_service);

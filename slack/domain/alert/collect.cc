@@ -17,6 +17,7 @@ class Collector {
       : record_(record), incidents_(incidents), home_(incidents(record.current().incident)) {}
 
   Collected run(const AlertConfig& config, crdt::WallTime now) {
+    follow_renames(config.renames.present_target);
     review_closure();
     for (PageEntry& entry : record_.pages) add_page(entry);
     if (crdt::injected(crdt::Bug::kAnswerCoversLaterAlerts) && !record_.pages.empty()) {
@@ -28,6 +29,14 @@ class Collector {
   }
 
  private:
+  void follow_renames(const oncall::NameMap& present) {
+    if (present.changed.empty()) return;
+    for (PageEntry& entry : record_.pages) entry.policy = present(entry.policy);
+    for (RecordedAnswer& answer : record_.answers) {
+      if (answer.policy) answer.policy = present(*answer.policy);
+    }
+  }
+
   void add_page(PageEntry& entry) {
     const IncidentFacts& incident = incidents_(entry.incident);
     entry.is_elsewhere = incident.id != home_.id;

@@ -18,7 +18,7 @@ Moment::Moment(FeatureContext& context, const AlertConfig& config, FutureTimes& 
     : context_(context),
       incidents_(incidents_of(context)),
       setup_(context),
-      maintenance_(setup_.peer(), config.maintenance),
+      maintenance_(setup_.peer(), config.maintenance, config.renames),
       around_{setup_.peer().now,
               config,
               maintenance_,

@@ -52,11 +52,26 @@ void route_by_default(Routing& routing, const AlertConfig& config, const Severit
   if (crdt::injected(crdt::Bug::kOnlyCriticalFallsBack))
     routing.is_urgent = routing.has_first_severity;
   if (!service.empty()) {
-    routing.policies.insert(service);  // Its page reaches nobody, which makes the alert unattended.
+    // Its page reaches nobody, which makes the alert unattended.
+    routing.policies.insert(config.renames.present_target(service));
   } else if (!routing.is_urgent) {
     silence_by(routing, Silence::Reason::kNotUrgent, "settings/severities");
   } else if (!config.pages_for_any_alert()) {
     silence_by(routing, Silence::Reason::kConfigured, "alerts");
+  }
+}
+
+// A value that was set concurrently with a rename has the former name.
+void use_present_names(AlertConfig& config, users::SharedReader& reader) {
+  config.renames = oncall::read_renames(reader);
+  const auto update = [&](std::string& target) { target = config.renames.present_target(target); };
+  update(config.safeguards.fallback);
+  for (Rule& rule : config.rules.rules) update(rule.page);
+  for (Severity& severity : config.settings.severities) update(severity.page);
+  for (Playbook& playbook : config.playbooks) update(playbook.page);
+  for (auto& [name, service] : config.services) {
+    update(service.policy);
+    for (oncall::ServiceRoute& route : service.routes) update(route.policy);
   }
 }
 
@@ -72,7 +87,7 @@ bool AlertConfig::is_urgent(const oncall::Service& owner, const Severity* severi
 }
 
 const oncall::Service* AlertConfig::service(std::string_view name) const {
-  const auto found = services.find(name);
+  const auto found = services.find(renames.present_service(name));
   return found == services.end() ? nullptr : &found->second;
 }
 
@@ -103,7 +118,8 @@ Routing AlertConfig::route(const Labels& labels, const std::string& token_servic
                   .policies = policies_for(rule, severity),
                   .is_ignored = rule.ignore,
                   .has_first_severity = !rule.ignore && severity == &settings.severities.front()};
-  std::string name = token_service.empty() ? service_name_for(*this, rule, labels) : token_service;
+  std::string name = renames.present_service(
+      token_service.empty() ? service_name_for(*this, rule, labels) : token_service);
   const oncall::Service* owner = rule.ignore ? nullptr : service(name);
   if (rule.ignore || !rule.notifies) silence_on_purpose(routing, "alerts/rules");
   if (owner == nullptr && routing.policies.empty() && !routing.silence)
@@ -153,6 +169,7 @@ crdt::Result<AlertConfig> load_alert_config(FeatureContext& context, Settings se
   for (const std::string& name : setup.names(oncall::kServiceKeys)) {
     if (auto service = setup.service(name)) config.services.emplace(name, *std::move(service));
   }
+  use_present_names(config, setup.reader());
   return config;
 }
 
@@ -173,6 +190,8 @@ AlertConfig alert_config_of(const ApplyPreview& preview) {
     if (auto read = parse_stored(value, read_playbook))
       config.playbooks.emplace_back(*std::move(read)).name = key.substr(kPlaybookKeyPrefix.size());
   }
+  users::SharedReader reader(preview);
+  use_present_names(config, reader);
   return config;
 }
 

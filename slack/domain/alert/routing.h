@@ -44,13 +44,14 @@ struct AlertConfig {
   oncall::Safeguards safeguards{};
   std::map<std::string, oncall::Service, std::less<>> services{};
   std::vector<oncall::DeclaredWindow> maintenance{};
+  oncall::Renames renames{};
 
   // The policies are those of the service, the rule and the severity, and of the playbooks that
   // run. The service of the sender's token comes before that of a rule.
   [[nodiscard]] Routing route(const Labels& labels, const std::string& token_service = {}) const;
   // `severity` may be null.
   [[nodiscard]] bool is_urgent(const oncall::Service& owner, const Severity* severity) const;
-  // Returns nullptr if there is none.
+  // Also takes a former name. Returns nullptr if there is none.
   [[nodiscard]] const oncall::Service* service(std::string_view name) const;
   // `severity` may be null.
   [[nodiscard]] std::set<std::string> policies_for(const Rule& rule,
@@ -69,7 +70,7 @@ struct AlertConfig {
 // corrupt, because a private alert could then become public. Leaves document pointers valid.
 [[nodiscard]] crdt::Result<AlertConfig> load_alert_config(FeatureContext& context,
                                                           Settings settings);
-// Returns the configuration as an apply would leave it.
+// Returns the configuration as an apply would leave it. REQUIRES preview.peer.
 [[nodiscard]] AlertConfig alert_config_of(const ApplyPreview& preview);
 
 }  // namespace slack::alerts

@@ -19,7 +19,7 @@ std::optional<TrialResult> try_alert(FeatureContext& context, const AlertConfig&
   if (!routing.on_trial || service == nullptr) return std::nullopt;
   oncall::OnCallSetup setup(context);
   crdt::WallTime start = setup.peer().now;
-  const oncall::Maintenance maintenance(setup.peer(), config.maintenance);
+  const oncall::Maintenance maintenance(setup.peer(), config.maintenance, config.renames);
   if (const oncall::Window* window = maintenance.covering(labels, routing.service, start))
     start = window->end;
   if (service->holds(routing.is_urgent))

@@ -8,6 +8,7 @@
 #include "slack/base/text/comma_list.h"
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/domain/incident/swap_command.h"
+#include "slack/domain/oncall/overrides.h"
 #include "slack/domain/oncall/setup.h"
 
 namespace slack::incident {

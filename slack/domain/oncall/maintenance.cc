@@ -10,6 +10,7 @@
 #include "slack/base/text/comma_list.h"
 #include "slack/base/text/typed_text.h"
 #include "slack/domain/oncall/matcher.h"
+#include "slack/domain/oncall/names.h"
 #include "slack/domain/oncall/values.h"
 #include "slack/runtime/feature/packed.h"
 
@@ -99,6 +100,18 @@ bool matches_window(const Window& window, const Labels& labels, const std::strin
   Labels with_service = labels;
   insert_label(with_service, "service", service);
   return matches_labels(window.match, with_service);
+}
+
+void follow_renamed_services(Window& window, const NameMap& present) {
+  for (std::string& service : window.services) service = present(service);
+  const auto condition = window.match.find("service");
+  if (condition == window.match.end()) return;
+  const auto matches = [&](const std::string& name) {
+    return matches_labels({*condition}, {{"service", name}});
+  };
+  for (const auto& [former, name] : present.changed) {
+    if (matches(former) && !matches(name)) condition->second.push_back(name);
+  }
 }
 
 // Returns the occurrences that ended within the last day, up to the first that has not begun.
@@ -200,7 +213,8 @@ std::string scope_text(const Window& window) {
   return window.services.empty() ? text : text + " of " + comma_list(window.services);
 }
 
-Maintenance::Maintenance(const PeerView& peer, const std::vector<DeclaredWindow>& declared) {
+Maintenance::Maintenance(const PeerView& peer, const std::vector<DeclaredWindow>& declared,
+                         const Renames& renames) {
   const auto document = peer.document(std::string(kMaintenanceKey));
   if (!document) return;
   windows_ = stored_windows(*document);
@@ -209,6 +223,7 @@ Maintenance::Maintenance(const PeerView& peer, const std::vector<DeclaredWindow>
       if (find(window.id) == nullptr) windows_.push_back(std::move(window));
     }
   }
+  for (Window& window : windows_) follow_renamed_services(window, renames.present_service);
   std::ranges::stable_sort(windows_, {}, &Window::start);
 }
 

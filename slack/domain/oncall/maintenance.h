@@ -14,6 +14,7 @@
 #include "slack/base/json/value_reader.h"
 #include "slack/base/text/labels.h"
 #include "slack/domain/oncall/hours.h"
+#include "slack/domain/oncall/names.h"
 #include "slack/domain/people/people_list.h"
 #include "slack/runtime/feature/context.h"
 
@@ -52,9 +53,10 @@ struct DeclaredWindow {
 class Maintenance {
  public:
   // There are no windows while the document is corrupt, so that pages go out.
-  Maintenance(const PeerView& peer, const std::vector<DeclaredWindow>& declared);
+  Maintenance(const PeerView& peer, const std::vector<DeclaredWindow>& declared,
+              const Renames& renames);
   explicit Maintenance(users::SharedReader& reader)
-      : Maintenance(reader.peer(), declared_windows(reader)) {}
+      : Maintenance(reader.peer(), declared_windows(reader), read_renames(reader)) {}
 
   // By start. Includes those that have ended recently, and of each recurring one the next.
   [[nodiscard]] const std::vector<Window>& windows() const { return windows_; }

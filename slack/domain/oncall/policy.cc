@@ -40,8 +40,8 @@ PolicyStep read_policy_step(const ValueReader& item) {
 }  // namespace
 
 Policy read_policy(const ValueReader& root) {
-  root.expect_keys({"ack_timeout", "delay", "repeat", "steps", "team"});
-  check_owner(root);
+  root.expect_keys({"ack_timeout", "delay", "name", "repeat", "steps", "team"});
+  check_name_and_team(root);
   Policy policy;
   for (const ValueReader& item : root["steps"].items(1, kPolicyStepsMax)) {
     policy.steps.push_back(read_policy_step(item));

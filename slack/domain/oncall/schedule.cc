@@ -146,8 +146,8 @@ void Schedule::rename_people(const std::function<std::string(const std::string&)
 
 Schedule read_schedule(const ValueReader& root) {
   root.expect_keys(
-      {"deactivated", "layers", "overrides", "persona", "slack_group", "team", "zone"});
-  check_owner(root);
+      {"deactivated", "layers", "name", "overrides", "persona", "slack_group", "team", "zone"});
+  check_name_and_team(root);
   Schedule schedule;
   schedule.zone = read_zone(root, "UTC");
   if (root["slack_group"].present()) schedule.slack_group = root["slack_group"].text(1, 100);

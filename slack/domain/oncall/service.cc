@@ -62,9 +62,9 @@ std::set<std::string> Service::policies() const {
 }
 
 Service read_service(const ValueReader& root) {
-  root.expect_keys({"channel", "close_after", "hours", "incident", "keys", "policy", "rooms",
-                    "routes", "team", "trial", "urgent"});
-  check_owner(root);
+  root.expect_keys({"channel", "close_after", "hours", "incident", "keys", "name", "policy",
+                    "rooms", "routes", "team", "trial", "urgent"});
+  check_name_and_team(root);
   if (!root["policy"].present())
     root["policy"].fail("is missing; name the policy or schedule that its alerts page");
   Service service{.policy = read_name(root["policy"]),

@@ -66,7 +66,9 @@ void respell_service(nlohmann::json& value) {
 }
 
 void index_service_keys(FeatureContext& context, const std::string& service) {
-  const Service stored_service = OnCallSetup(context).service(service).value_or(Service());
+  OnCallSetup setup(context);
+  if (!setup.reader().has(kServiceKeys, service)) return;
+  const Service stored_service = setup.service(service).value_or(Service());
   for (const std::string& hash : stored_service.keys) {
     context.update(hint_key_of(hash), context.cluster_time(), [&](crdt::Edit& edit) {
       const crdt::Leaf* stored = edit.document().winner(kKeyOwnerPath);
@@ -81,7 +83,8 @@ std::string service_with_key(const PeerView& peer, std::string_view key) {
   const crdt::Document hint = setup.people().reader().document(hint_key_of(hash));
   for (const crdt::Leaf& leaf : hint.at(kKeyOwnerPath)) {
     std::string name(leaf.value);
-    if (setup.service(name).value_or(Service()).keys.contains(hash)) return name;
+    if (setup.service(name).value_or(Service()).keys.contains(hash))
+      return first_name(setup.reader(), kServiceKeys, name);
   }
   return "";
 }

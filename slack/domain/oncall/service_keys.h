@@ -34,7 +34,7 @@ void respell_service(nlohmann::json& value);
 // Writes the hints for the service's keys. Call it whenever the service has changed.
 void index_service_keys(FeatureContext& context, const std::string& service);
 
-// Returns "" if no service has the key.
+// Returns the first_name() of the service that has the key, or "".
 [[nodiscard]] std::string service_with_key(const PeerView& peer, std::string_view key);
 
 }  // namespace slack::oncall

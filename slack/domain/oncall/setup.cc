@@ -11,6 +11,7 @@
 #include "slack/base/ids/slack_id.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/typed_text.h"
+#include "slack/domain/oncall/overrides.h"
 #include "slack/domain/oncall/provider.h"
 #include "slack/domain/oncall/room.h"
 #include "slack/domain/oncall/teams.h"
@@ -29,27 +30,18 @@ constexpr std::string_view kDeactivationPath = "left";  // The epoch after a rea
 constexpr std::string_view kDeparturePath = "departed";
 const crdt::Counter kContactErasures("erased");
 constexpr std::string_view kShiftPersonasPath = "shift";
-constexpr std::string_view kOverridesPath = "o";
-constexpr std::size_t kStoredOverridesMax = 500;    // Per schedule.
-constexpr std::chrono::days kOverridesKeptFor{90};  // After their end.
 constexpr std::size_t kDirectPageRepeats = 2;
 constexpr std::size_t kNotifiedPeopleMax = 400;  // As in a team. Their ids fit into one value.
 
-std::string turns_key(const std::string& policy) { return "paging/turns/" + policy; }
+std::string turns_key(users::SharedReader& reader, const std::string& policy) {
+  return "paging/turns/" + first_name(reader, kPolicyKeys, policy);
+}
 
 std::uint64_t latest_turn(const crdt::Document& turns, const std::string& user) {
   std::uint64_t latest = 0;
   for (const crdt::Leaf& leaf : turns.at(user))
     latest = std::max(latest, unpack<std::uint64_t>(leaf.value));
   return latest;
-}
-
-std::vector<Override> stored_overrides(const crdt::Document& document) {
-  std::vector<Override> overrides;
-  crdt::for_each_below(document, kOverridesPath, [&](const auto& path, auto, std::string_view id) {
-    overrides.emplace_back(unpack<Override>(document.winner(path)->value)).id = id;
-  });
-  return overrides;
 }
 
 std::optional<crdt::WallTime> deactivation_in(const crdt::Document& person) {
@@ -126,7 +118,7 @@ std::optional<Schedule> OnCallSetup::schedule(const std::string& name) {
 
 Schedule OnCallSetup::complete(Schedule schedule, const std::string& name) {
   if (is_setting_name(name)) {
-    std::ranges::move(stored_overrides(read(schedule_key(name))),
+    std::ranges::move(stored_overrides(read(schedule_key(reader(), name))),
                       std::back_inserter(schedule.overrides));
   }
   schedule.rename_people([&](const std::string& user) { return people_.id_of(user); });
@@ -215,7 +207,8 @@ std::set<std::string> OnCallSetup::people_to_notify(const PolicyStep& step, crdt
 }
 
 std::string OnCallSetup::next_in_turn(const People& people, const std::string& policy) {
-  const crdt::Document turns = is_setting_name(policy) ? read(turns_key(policy)) : crdt::Document();
+  const crdt::Document turns =
+      is_setting_name(policy) ? read(turns_key(reader(), policy)) : crdt::Document();
   const auto next = std::ranges::min_element(people, {}, [&](const std::string& one) {
     return PersonId(one).is_person() ? latest_turn(turns, one) : UINT64_MAX;
   });
@@ -249,7 +242,7 @@ Pageable OnCallSetup::person(const std::string& user) {
   if (!is_slack_id(user)) return {};
   const std::string id = people_.id_of(user);
   const std::string entry = people_.entry_of(id);
-  const std::string listed = value(kPeopleKeys, entry);
+  const std::string listed = reader().value(kPeopleKeys, entry);
   const auto parsed = parse_stored(listed, read_pageable);
   Pageable person = parsed ? *parsed : Pageable();
   crdt::Document own = read(person_key(id));
@@ -401,7 +394,8 @@ bool store_contacts(FeatureContext& context, const std::string& user,
 void store_turn(FeatureContext& context, const PolicyStep& step,
                 const std::set<std::string>& people) {
   if (!step.takes_turns || !is_setting_name(step.policy)) return;
-  context.update(turns_key(step.policy), context.cluster_time(), [&](crdt::Edit& edit) {
+  users::SharedReader reader(view_of(context));
+  context.update(turns_key(reader, step.policy), context.cluster_time(), [&](crdt::Edit& edit) {
     std::uint64_t highest = 0;
     for (const crdt::Leaf& leaf : edit.document().leaves())
       highest = std::max(highest, unpack<std::uint64_t>(leaf.value));
@@ -430,51 +424,6 @@ void remove_replaced_contacts(FeatureContext& context, const std::string& user) 
   if (!config || (own != nullptr && !is_replaced(*own, *config, config_value(*config)))) return;
   context.update(person_key(user), context.cluster_time(),
                  [](crdt::Edit& edit) { edit.remove(kOwnContactsPath); });
-}
-
-crdt::Result<void> add_override(FeatureContext& context, const std::string& schedule,
-                                Override added) {
-  const crdt::WallTime now = context.cluster_time();
-  added.start =
-      std::max(added.start, crdt::WallTime(std::chrono::floor<std::chrono::seconds>(now)));
-  if (added.end <= added.start)
-    return crdt::Error("the end must be after the start, and in the future");
-  added.order = static_cast<std::uint64_t>(now.time_since_epoch().count());
-  std::size_t kept = 0;
-  const bool stored = context.update(schedule_key(schedule), now, [&](crdt::Edit& edit) {
-    const std::string path = crdt::child_path(kOverridesPath, added.id);
-    if (edit.document().winner(path) != nullptr) return;
-    const auto others = stored_overrides(edit.document());
-    // A peer that is cut off has no majority to correct its clock, so it only makes room.
-    const bool expires = !context.cluster().partitioned() || others.size() >= kStoredOverridesMax;
-    for (const Override& other : others) {
-      added.order = std::max(added.order, other.order + 1);
-      if (expires && other.end + kOverridesKeptFor < now) {
-        edit.remove(crdt::child_path(kOverridesPath, other.id));
-      } else {
-        ++kept;
-      }
-    }
-    if (kept < kStoredOverridesMax) edit.write(path, pack(added));
-  });
-  if (kept >= kStoredOverridesMax) {
-    return crdt::Error("a schedule can have " + std::to_string(kStoredOverridesMax) + " overrides");
-  }
-  if (!stored) return crdt::Error("this peer could not store the override; try again");
-  return {};
-}
-
-// An override that has begun ends now, so that the past stays as it was.
-bool remove_override(FeatureContext& context, const std::string& schedule, const std::string& id) {
-  const crdt::WallTime now = std::chrono::floor<std::chrono::seconds>(context.cluster_time());
-  return context.update(schedule_key(schedule), now, [&](crdt::Edit& edit) {
-    for (Override one : stored_overrides(edit.document())) {
-      if (one.id != id || one.end <= now) continue;
-      one.end = now;
-      const std::string path = crdt::child_path(kOverridesPath, id);
-      one.start < now ? edit.write(path, pack(one)) : edit.remove(path);
-    }
-  });
 }
 
 }  // namespace slack::oncall

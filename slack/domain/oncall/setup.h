@@ -8,7 +8,7 @@
 //                           departed    a Slack user's `deactivated`, which outlasts their entry
 //                           erased/     a counter. Each increment voids the earlier contacts.
 //                           shift/<s>   the persona of the schedule, while the user is on call
-//   paging/schedule/<name>  o/<id>      an Override
+//   paging/schedule/<name>  o/<id>      an Override. See overrides.h.
 //   paging/turns/<policy>   <user>      a number, which is highest for whoever had the latest turn
 #pragma once
 
@@ -21,6 +21,7 @@
 #include <vector>
 
 #include "slack/domain/oncall/contact.h"
+#include "slack/domain/oncall/names.h"
 #include "slack/domain/oncall/policy.h"
 #include "slack/domain/oncall/safeguards.h"
 #include "slack/domain/oncall/service.h"
@@ -30,11 +31,6 @@
 
 namespace slack::oncall {
 
-// Families of shared keys.
-using users::kPeopleKeys;
-inline constexpr std::string_view kScheduleKeys = "incident/schedules/";
-inline constexpr std::string_view kPolicyKeys = "incident/policies/";
-
 inline constexpr std::string_view kPersonDocuments = "paging/person/";
 inline constexpr std::string_view kScheduleDocuments = "paging/schedule/";
 
@@ -42,13 +38,15 @@ inline constexpr std::string_view kScheduleDocuments = "paging/schedule/";
   return std::string(kPersonDocuments).append(user);
 }
 
-[[nodiscard]] inline std::string schedule_key(std::string_view name) {
-  return std::string(kScheduleDocuments).append(name);
+[[nodiscard]] inline std::string schedule_key(users::SharedReader& reader,
+                                              const std::string& name) {
+  return std::string(kScheduleDocuments) + first_name(reader, kScheduleKeys, name);
 }
 
 using users::view_of;
 
-// Reads each value as far as it is understood. See slack/base/json/read_value.h.
+// Reads each value as far as it is understood. See slack/base/json/read_value.h. Its functions also
+// take an entry's former names.
 class OnCallSetup {
  public:
   explicit OnCallSetup(FeatureContext& context) : people_(context) {}
@@ -60,6 +58,7 @@ class OnCallSetup {
   // Whether a document was corrupt, so that something may wrongly have seemed absent.
   [[nodiscard]] bool incomplete() const { return people_.reader().incomplete(); }
   [[nodiscard]] users::PeopleList& people() { return people_; }
+  [[nodiscard]] users::SharedReader& reader() { return people_.reader(); }
 
   // Returns the names within a family of keys, in order.
   [[nodiscard]] std::vector<std::string> names(std::string_view family) {
@@ -128,7 +127,7 @@ class OnCallSetup {
   }
   [[nodiscard]] std::optional<Policy> policy_or_schedule(const std::string& name);
   [[nodiscard]] std::string value(std::string_view family, const std::string& name) {
-    return people_.reader().value(family, name);
+    return reader().value(family, present_name(reader(), family, name));
   }
   // Returns whose turn it is. The order of `people` decides among those who have had none.
   [[nodiscard]] std::string next_in_turn(const People& people, const std::string& policy);
@@ -161,17 +160,12 @@ void write_departure(crdt::Edit& edit, std::optional<crdt::WallTime> time);
 // Deletes the user's own contacts if an operator has since changed theirs or removed the user.
 void remove_replaced_contacts(FeatureContext& context, const std::string& user);
 
-// These return false, or an error for the user, if the change could not be stored.
+// These return false if the change could not be stored.
 
 // Records what Slack said at `time` about a user, if that is news.
 [[nodiscard]] bool store_deactivation(FeatureContext& context, const std::string& user,
                                       bool deactivated, crdt::WallTime time);
 [[nodiscard]] bool store_contacts(FeatureContext& context, const std::string& user,
                                   const std::vector<Contact>& contacts);
-// The override wins over all that this peer has. Repeating its id changes nothing.
-[[nodiscard]] crdt::Result<void> add_override(FeatureContext& context, const std::string& schedule,
-                                              Override added);
-[[nodiscard]] bool remove_override(FeatureContext& context, const std::string& schedule,
-                                   const std::string& id);
 
 }  // namespace slack::oncall

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "crdt/document/path.h"
+#include "slack/domain/oncall/overrides.h"
 #include "slack/runtime/feature/packed.h"
 
 namespace slack::oncall {
@@ -17,6 +18,14 @@ constexpr const char* kSwapNotStored = "this peer could not store the change; tr
 
 }  // namespace
 
+std::vector<Swap> stored_swaps(const crdt::Document& document) {
+  std::vector<Swap> swaps;
+  crdt::for_each_below(document, kSwapsPath, [&](const auto& path, auto, std::string_view id) {
+    swaps.emplace_back(unpack<Swap>(document.winner(path)->value)).id = id;
+  });
+  return swaps;
+}
+
 Swaps::Swaps(FeatureContext& context, OnCallSetup& setup, std::string name,
              const Schedule& schedule)
     : context_(context),
@@ -24,18 +33,17 @@ Swaps::Swaps(FeatureContext& context, OnCallSetup& setup, std::string name,
       name_(std::move(name)),
       schedule_(schedule),
       now_(std::chrono::floor<std::chrono::seconds>(setup.peer().now)) {
-  const crdt::Document document = setup.people().reader().document(schedule_key(name_));
-  crdt::for_each_below(document, kSwapsPath, [&](const auto& path, auto, std::string_view id) {
-    auto swap = unpack<Swap>(document.winner(path)->value);
-    if (swap.end <= now_) return;
-    swap.id = id;
+  const crdt::Document document =
+      setup.people().reader().document(schedule_key(setup_.reader(), name_));
+  for (Swap& swap : stored_swaps(document)) {
+    if (swap.end <= now_) continue;
     swap.person = setup.people().id_of(swap.person);
     for (const Override& one : schedule.overrides) {
       if (one.id.starts_with(swap.id + '-') && one.end > now_) swap.acceptances.push_back(one);
     }
     std::ranges::sort(swap.acceptances, {}, &Override::rank);
     swaps_.push_back(std::move(swap));
-  });
+  }
   std::ranges::stable_sort(swaps_, {}, &Swap::start);
 }
 
@@ -68,13 +76,14 @@ crdt::Result<void> Swaps::ask(Swap swap) {
   if (swaps_.size() >= kSwapsMax)
     return crdt::Error("a schedule can have " + std::to_string(kSwapsMax) +
                        " swaps that have not ended");
-  const bool is_stored = context_.update(schedule_key(name_), now_, [&](crdt::Edit& edit) {
-    crdt::for_each_below(edit.document(), kSwapsPath,
-                         [&](const auto& path, auto, std::string_view id) {
-                           if (find(std::string(id)) == nullptr) edit.remove(path);
-                         });
-    edit.write(crdt::child_path(kSwapsPath, swap.id), pack(swap));
-  });
+  const bool is_stored =
+      context_.update(schedule_key(setup_.reader(), name_), now_, [&](crdt::Edit& edit) {
+        crdt::for_each_below(edit.document(), kSwapsPath,
+                             [&](const auto& path, auto, std::string_view id) {
+                               if (find(std::string(id)) == nullptr) edit.remove(path);
+                             });
+        edit.write(crdt::child_path(kSwapsPath, swap.id), pack(swap));
+      });
   return is_stored ? crdt::Result<void>() : crdt::Error(kSwapNotStored);
 }
 
@@ -106,9 +115,9 @@ crdt::Result<void> Swaps::withdraw(const Swap& swap) {
     return crdt::Error(setup_.label(swap.acceptances.front().person) +
                        " has already accepted it; end their override to take the shift back");
   }
-  const bool is_stored = context_.update(schedule_key(name_), now_, [&](crdt::Edit& edit) {
-    edit.remove(crdt::child_path(kSwapsPath, swap.id));
-  });
+  const bool is_stored = context_.update(
+      schedule_key(setup_.reader(), name_), now_,
+      [&](crdt::Edit& edit) { edit.remove(crdt::child_path(kSwapsPath, swap.id)); });
   return is_stored ? crdt::Result<void>() : crdt::Error(kSwapNotStored);
 }
 

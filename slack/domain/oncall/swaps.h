@@ -29,6 +29,9 @@ struct Swap {
   [[nodiscard]] bool is_open() const { return acceptances.empty(); }
 };
 
+// They have no acceptances.
+[[nodiscard]] std::vector<Swap> stored_swaps(const crdt::Document& document);
+
 // The requests of one schedule that have not ended. Errors are for the user. Changes invalidate
 // document pointers.
 class Swaps {

@@ -16,16 +16,9 @@ namespace slack::oncall {
 namespace {
 
 constexpr std::size_t kTeamMembersMax = 400;  // They fit into one value.
-constexpr std::size_t kTeamNameCharsMax = 80;
 
 std::string owner_in(const nlohmann::json& value) {
   return to_lower(trim(string_at(value, "team")));
-}
-
-// Returns "schedules" for kScheduleKeys.
-std::string section_of(std::string_view family) {
-  family.remove_suffix(1);
-  return std::string(family.substr(family.rfind('/') + 1));
 }
 
 // A person's other keys would let the manager sign in as them, or take their pages.
@@ -178,7 +171,7 @@ class ReferenceCheck {
 Team read_team(const ValueReader& root) {
   root.expect_keys({"managers", "members", "name"});
   Team team;
-  if (root["name"].present()) team.name = root["name"].text(1, kTeamNameCharsMax);
+  if (root["name"].present()) team.name = root["name"].text(1, kDisplayNameCharsMax);
   for (const auto& [key, people] :
        {std::pair("members", &team.members), std::pair("managers", &team.managers)}) {
     if (!root[key].present()) continue;
@@ -190,7 +183,8 @@ Team read_team(const ValueReader& root) {
 }
 
 std::optional<Team> Teams::find(const std::string& name) {
-  const std::string text = setup_.people().reader().value(kTeamKeys, name);
+  const std::string text =
+      setup_.reader().value(kTeamKeys, present_name(setup_.reader(), kTeamKeys, name));
   auto team = parse_stored(text, read_team);
   if (text == "null" || !team) return std::nullopt;
   for (std::set<std::string>* people : {&team->members, &team->managers}) {
@@ -201,14 +195,19 @@ std::optional<Team> Teams::find(const std::string& name) {
 }
 
 std::string Teams::owner_of(std::string_view family, const std::string& name) {
-  return owner_in(parse_json(setup_.people().reader().value(family, name)).value_or(nullptr));
+  users::SharedReader& reader = setup_.reader();
+  return present_name(reader, kTeamKeys,
+                      owner_in(reader.json(family, present_name(reader, family, name))));
 }
 
 std::set<std::string> Teams::owned_by(const std::string& team) {
   std::set<std::string> owned;
   for (const std::string_view family : kOwnedKeys) {
     for (const std::string& name : setup_.names(family)) {
-      if (owner_of(family, name) == team) owned.insert(name);
+      if (owner_of(family, name) != team) continue;
+      owned.insert(name);
+      for (const std::string& former : history_of(setup_.reader(), family, name).was)
+        owned.insert(former);
     }
   }
   return owned;

@@ -13,7 +13,6 @@
 
 namespace slack::oncall {
 
-inline constexpr std::string_view kTeamKeys = "incident/teams/";
 // The families of keys whose values can have an owner.
 inline constexpr std::array kOwnedKeys{kScheduleKeys, kPolicyKeys, kServiceKeys};
 
@@ -33,7 +32,8 @@ class Teams {
   [[nodiscard]] std::optional<Team> find(const std::string& name);
   // `family` is one of kOwnedKeys. Returns "" if no team owns the value.
   [[nodiscard]] std::string owner_of(std::string_view family, const std::string& name);
-  // Returns the names of the schedules, policies and services that the team owns.
+  // Returns the names of the schedules, policies and services that the team owns, with their
+  // former names.
   [[nodiscard]] std::set<std::string> owned_by(const std::string& team);
   [[nodiscard]] std::set<std::string> managed_by(const std::string& user);
   // Whether the caller is an operator, or manages the team that owns the value.

@@ -14,6 +14,7 @@
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/calendar.h"
+#include "slack/base/text/typed_text.h"
 #include "slack/runtime/feature/shared_config.h"
 
 namespace slack::oncall {
@@ -34,7 +35,10 @@ std::string read_person(const ValueReader& value) {
                         R"(a handle from `people`, or a Slack user's id such as "U012AB3CD")");
 }
 
-void check_owner(const ValueReader& root) {
+void check_name_and_team(const ValueReader& root) {
+  if (root["name"].present() && std::ranges::any_of(root["name"].text(1, kDisplayNameCharsMax),
+                                                    [](char c) { return is_control(c); }))
+    root["name"].fail("expected one line of text");
   if (root["team"].present()) std::ignore = read_name(root["team"]);
 }
 

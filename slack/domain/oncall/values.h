@@ -13,13 +13,15 @@ namespace slack::oncall {
 
 // Times must be earlier, which bounds the turns that a rotation has had.
 inline constexpr crdt::WallTime kLatestTime{std::chrono::seconds(4'102'444'800)};  // 2100.
+inline constexpr std::size_t kDisplayNameCharsMax = 80;
 
 // Reads an id or a handle, and returns an id. PeopleList::id_of() finds its Slack account.
 [[nodiscard]] std::string read_person(const ValueReader& value);
 // Reads the name of a schedule or a policy.
 [[nodiscard]] std::string read_name(const ValueReader& value);
-// Checks the key "team" of a schedule, a policy or a service. Teams::owner_of() reads it.
-void check_owner(const ValueReader& root);
+// Checks the keys "name" and "team" of a schedule, a policy or a service. display_name() and
+// Teams::owner_of() read them.
+void check_name_and_team(const ValueReader& root);
 // Reads an RFC 3339 time.
 [[nodiscard]] crdt::WallTime read_instant(const ValueReader& value);
 // Reads a text such as "90s" or "1h30m".

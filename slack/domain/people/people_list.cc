@@ -99,8 +99,12 @@ crdt::Document SharedReader::document(const std::string& key) {
 
 std::string SharedReader::value(std::string_view family, const std::string& name) {
   if (preview_ != nullptr) return std::string(preview_->value(std::string(family) + name));
-  if (!is_slack_id(name)) return "null";
+  if (family.ends_with('/') && !is_slack_id(name)) return "null";
   return config_value(document(config_key_of(family, name)));
+}
+
+nlohmann::json SharedReader::json(std::string_view family, const std::string& name) {
+  return parse_json(value(family, name)).value_or(nullptr);
 }
 
 std::vector<std::string> SharedReader::names(std::string_view family) {
@@ -187,7 +191,7 @@ std::vector<std::string> PeopleList::entries_with(std::string_view address) {
   if (!std::exchange(has_addresses_, true)) {
     for (const std::string& name : reader_.names(kPeopleKeys)) {
       if (!entry(name).email.empty()) own_addresses_.emplace(to_lower(entry(name).email), name);
-      const nlohmann::json stored = parse_json(reader_.value(kPeopleKeys, name)).value_or(nullptr);
+      const nlohmann::json stored = reader_.json(kPeopleKeys, name);
       for (const nlohmann::json& contact : child(stored, "contacts"))
         contact_addresses_.emplace(to_lower(trim(string_at(contact, "email"))), name);
     }

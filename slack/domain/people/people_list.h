@@ -50,8 +50,12 @@ class SharedReader {
   [[nodiscard]] bool incomplete() const { return incomplete_; }
 
   [[nodiscard]] crdt::Document document(const std::string& key);
-  // Returns JSON text, which is "null" if the key is not set.
+  // Returns JSON text, which is "null" if the key is not set. A single key has an empty `name`.
   [[nodiscard]] std::string value(std::string_view family, const std::string& name);
+  [[nodiscard]] nlohmann::json json(std::string_view family, const std::string& name);
+  [[nodiscard]] bool has(std::string_view family, const std::string& name) {
+    return value(family, name) != "null";
+  }
   // Returns the names within a family of keys, in order.
   [[nodiscard]] std::vector<std::string> names(std::string_view family);
 

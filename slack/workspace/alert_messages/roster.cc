@@ -25,7 +25,7 @@ std::optional<PublicAlert> public_alert_of(alerts::AlertRecord record,
     const auto& [name, value] = annotation;
     return name != "summary" && name != "message";
   });
-  std::string topic = topic_of(record, routing.service);
+  std::string topic = topic_of(record, config.renames.first_service(routing.service));
   return PublicAlert{std::move(record), std::move(text), std::move(routing), std::move(topic),
                      service == nullptr ? "" : service->channel};
 }

@@ -25,13 +25,14 @@ UserGroups::UserGroups(FeatureContext& context)
     : context_(context), queue_(context, {.items_per_pass = 4, .rests = true}) {}
 
 void UserGroups::changed(const std::string& schedule) {
-  const auto stored = parse_stored(
-      users::SharedReader(users::view_of(context_)).value(oncall::kScheduleKeys, schedule),
-      oncall::read_schedule);
+  users::SharedReader reader(users::view_of(context_));
+  const std::string present = oncall::present_name(reader, oncall::kScheduleKeys, schedule);
+  const auto stored =
+      parse_stored(reader.value(oncall::kScheduleKeys, present), oncall::read_schedule);
   if (const auto earlier = groups_.extract(schedule))
     queue_.wait_until(earlier.mapped(), context_.now().steady);
   if (!stored || stored->slack_group.empty()) return;
-  queue_.wait_until(groups_[schedule] = stored->slack_group, context_.now().steady);
+  queue_.wait_until(groups_[present] = stored->slack_group, context_.now().steady);
 }
 
 std::optional<crdt::Instant> UserGroups::tick() {

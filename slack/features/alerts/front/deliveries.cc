@@ -180,7 +180,7 @@ class DeliveryRequest {
   RouteResponse accept(const Intake& intake, const Receipt& receipt) {
     nlohmann::json body{{"action", action_name(receipt.action)}, {"incident", nullptr}};
     if (receipt.incident && receipt.incident->is_service()) {
-      body["service"] = receipt.incident->channel;
+      body["service"] = intake.config.renames.present_service(receipt.incident->channel);
       if (!is_group())
         body["alert"] = alert_id(key_state_key(intake.recording.actor, intake.token, event_.key));
     } else if (receipt.incident) {

@@ -65,7 +65,10 @@ RouteResponse ServiceDesk::serve(const RouteRequest& request) {
   oncall::OnCallSetup on_call(context_);
   if (caller.guest || !on_call.admits(caller.actor()))
     return error_response(403, "on-call is only for members of the team");
-  const std::string name(request.parts.at(0));
+  users::SharedReader& reader = on_call.reader();
+  const std::string name =
+      oncall::present_name(reader, oncall::kServiceKeys, std::string(request.parts.at(0)));
+  const std::string first = oncall::first_name(reader, oncall::kServiceKeys, name);
   const auto service = on_call.service(name);
   if (!service) return error_response(404, "there is no such service");
   oncall::Teams teams(on_call);
@@ -76,9 +79,10 @@ RouteResponse ServiceDesk::serve(const RouteRequest& request) {
     return may_test ? send_test(name, caller)
                     : error_response(403, "only an operator or the service's team can test it");
   }
-  const auto status = context_.copy_of(status_key_of(name));
-  nlohmann::json out = status_json(status ? *status : crdt::Document(), name);
+  const auto status = context_.copy_of(status_key_of(first));
+  nlohmann::json out = status_json(status ? *status : crdt::Document(), first);
   out.update({{"name", name},
+              {"title", oncall::display_name(reader, oncall::kServiceKeys, name)},
               {"policy", service->policy},
               {"trial", service->is_trial},
               {"url", context_.settings().console_url},
@@ -94,9 +98,10 @@ RouteResponse ServiceDesk::send_test(const std::string& service, const Caller& c
                       **config,
                       kTestAlertToken,
                       service};
+  const std::string first = (*config)->renames.first_service(service);
   AlertEvent event{
       .action = EventAction::kResolve,
-      .key = service,
+      .key = first,
       .title = "Test alert for " + service,
       .description = caller.name + " is testing the pager. Acknowledge this alert to end it."};
   auto receipt = receive_event(intake, event);
@@ -106,10 +111,10 @@ RouteResponse ServiceDesk::send_test(const std::string& service, const Caller& c
   if (receipt->action == IntakeAction::kIgnored)
     return error_response(422, "an alert rule ignores the test alert");
   const crdt::WallTime now = context_.cluster_time();
-  context_.update(status_key_of(service), now,
+  context_.update(status_key_of(first), now,
                   [&](crdt::Edit& edit) { edit.write(kTestedPath, pack(now)); });
   return json_response(
-      {{"alert", alert_id(key_state_key(kTestAlertActor, kTestAlertToken, service))}}, 201);
+      {{"alert", alert_id(key_state_key(kTestAlertActor, kTestAlertToken, first))}}, 201);
 }
 
 void ServiceDesk::note_delivery(const RouteRequest& request, const RouteResponse& response) {
@@ -127,7 +132,9 @@ void ServiceDesk::note_delivery(const RouteRequest& request, const RouteResponse
   if (!noted.is_accepted)
     delivery.error = to_valid_utf8(string_at(parse_json(response.body).value_or(nullptr), "error")
                                        .substr(0, kNotedErrorBytesMax));
-  context_.update(status_key_of(service), delivery.at,
+  users::SharedReader reader(users::view_of(context_));
+  context_.update(status_key_of(oncall::first_name(reader, oncall::kServiceKeys, service)),
+                  delivery.at,
                   [&](crdt::Edit& edit) { edit.write(kLatestDeliveryPath, pack(delivery)); });
 }
 

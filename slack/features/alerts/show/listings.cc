@@ -20,6 +20,10 @@ std::optional<Placement> place_without_group(const Intake& intake, const AlertRe
                       .shown_as = alert.id,
                       .severity = routing.severity,
                       .is_new = !record.firing()};
+  // A firing stays with its pages when its service is renamed.
+  if (const ChannelId home = record.firing() ? record.current().home() : ChannelId();
+      home.is_service() && intake.config.renames.present_service(home.channel) == routing.service)
+    placement.incident = home;
   if (!record.listings.empty() && !record.current().home().is_service()) {
     const Listing& listing = record.current();
     const IncidentLookup incidents = closures_of(intake.recording.context);

@@ -82,7 +82,8 @@ class AlertLister {
       if (alert->is_null() || (!query.state.empty() && alert->at("state") != query.state)) continue;
       if (query.incident && alert->at("incident") != home_of(query.incident->name()).name())
         continue;
-      if (!query.service.empty() && alert->at("service") != query.service) continue;
+      if (!query.service.empty() && alert->at("service") != present_service(query.service))
+        continue;
       body["alerts"].push_back(*std::move(alert));
     }
     return json_response(body);
@@ -130,6 +131,10 @@ class AlertLister {
 
   [[nodiscard]] const ChannelId& home_of(const std::string& incident) const {
     return moment_.incident(incident).id;
+  }
+
+  [[nodiscard]] std::string present_service(const std::string& name) const {
+    return moment_.around().config.renames.present_service(name);
   }
 
   // Returns the keys in order, and more than the limit if there is another page.
@@ -251,8 +256,8 @@ class AlertLister {
         {"attention_until", time(assessment.until)},
         {"silence", assessment.silence ? silence_json(*assessment.silence) : nlohmann::json()},
         {"incident", or_null(incident.is_service() ? "" : incident.name())},
-        {"service",
-         or_null(incident.is_service() ? incident.channel : alert.routing.value().service)},
+        {"service", or_null(incident.is_service() ? present_service(incident.channel)
+                                                  : alert.routing.value().service)},
         {"token", or_null(record.details->token)},
         {"teams", teams_of(alert.routing.value())},
         {"urgent", alert.routing.value().is_urgent},

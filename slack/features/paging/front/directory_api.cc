@@ -53,8 +53,10 @@ class DirectoryWriter {
   nlohmann::json owned(std::string_view family) {
     nlohmann::json list = nlohmann::json::array();
     for (const std::string& name : setup_.names(family)) {
-      nlohmann::json& one = list.emplace_back(
-          nlohmann::json{{"name", name}, {"team", text_or_null(teams_.owner_of(family, name))}});
+      nlohmann::json& one =
+          list.emplace_back(nlohmann::json{{"name", name},
+                                           {"title", display_name(setup_.reader(), family, name)},
+                                           {"team", text_or_null(teams_.owner_of(family, name))}});
       if (family == kServiceKeys) one["policy"] = setup_.service(name).value_or(Service()).policy;
       if (family != kScheduleKeys) continue;
       const Duty duty = duty_at(setup_.schedule(name).value_or(Schedule()),

@@ -12,6 +12,7 @@
 #include "slack/base/text/typed_text.h"
 #include "slack/domain/alert/coverage.h"
 #include "slack/domain/incident/render/phrases.h"
+#include "slack/domain/oncall/overrides.h"
 #include "slack/domain/oncall/review.h"
 #include "slack/domain/oncall/spelling.h"
 #include "slack/domain/oncall/teams.h"
@@ -40,7 +41,7 @@ crdt::Result<crdt::WallTime> time_in_query(const OnCallRequest& call, const std:
 }
 
 std::string schedule_name_in(const OnCallRequest& call) {
-  return std::string(call.request.parts.at(0));
+  return present_name(call.setup.reader(), kScheduleKeys, std::string(call.request.parts.at(0)));
 }
 
 RouteResponse missing_schedule(const OnCallRequest& call) {

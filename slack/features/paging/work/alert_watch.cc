@@ -204,7 +204,8 @@ bool AlertWatch::describe(FoundPage& found) {
     const auto record = alerts::load_record(context_, alerts::record_key(alert.id));
     return record && record->details && page.alerts.count == page.alerts.first.size() &&
            now.around().maintenance.covering(
-               record->details->window_labels(), record->details->last_service,
+               record->details->window_labels(),
+               latest_config_->renames.present_service(record->details->last_service),
                std::max(now.around().now, page.start.at), page.ended_windows) != nullptr;
   };
   return is_needed || !members.is_complete || !std::ranges::all_of(unknown, is_held);

@@ -130,6 +130,7 @@ void Handoffs::announce_handoff(OnCallSetup& setup, const std::string& name,
   if (handoff.number == 1 || handoff.at + kHandoffNewsFor < now) return;
   const std::set<std::string> before = split_names(handoff.from);
   const std::set<std::string> after = split_names(handoff.to);
+  const std::string first = first_name(setup.reader(), kScheduleKeys, name);
   People changed;
   std::ranges::set_symmetric_difference(before, after, std::back_inserter(changed));
   for (const std::string& user : changed) {
@@ -145,7 +146,7 @@ void Handoffs::announce_handoff(OnCallSetup& setup, const std::string& name,
              still_open_text(watch_.firing_for(name));
     }
     const auto latest = announced_.insert_or_assign({name, user}, handoff.number).first;
-    tell(user, crdt::request_id_of({"handoff", name, std::to_string(handoff.number), user}),
+    tell(user, crdt::request_id_of({"handoff", first, std::to_string(handoff.number), user}),
          handoff.at, kHandoffNewsFor, std::move(text),
          [latest, number = handoff.number] { return latest->second > number; });
   }
@@ -168,7 +169,7 @@ void Handoffs::announce_leavers(OnCallSetup& setup, const std::string& name,
     if (!returned && turns.empty()) continue;
     if (returned || noticed == nullptr) {
       if (context_.owns(kPagingOwnerKey)) {
-        context_.update(schedule_key(name), now, [&](crdt::Edit& edit) {
+        context_.update(schedule_key(setup.reader(), name), now, [&](crdt::Edit& edit) {
           returned ? edit.remove(path) : edit.write(path, pack(now));
         });
       } else {
@@ -177,11 +178,12 @@ void Handoffs::announce_leavers(OnCallSetup& setup, const std::string& name,
       continue;
     }
     const auto at = unpack<crdt::WallTime>(noticed->value);
+    const std::string first = first_name(setup.reader(), kScheduleKeys, name);
     // An outbox sends each id once, and a person can leave twice.
     const std::string occasion = std::to_string(at.time_since_epoch().count());
     for (const std::string& other : people) {
       if (schedule.deactivated.contains(other) && schedule.deactivated.at(other) <= now) continue;
-      tell(other, crdt::request_id_of({"leaver", name, user, occasion, other}), at, kRotaNewsFor,
+      tell(other, crdt::request_id_of({"leaver", first, user, occasion, other}), at, kRotaNewsFor,
            leaver_text(name, user, turns));
     }
   }
@@ -190,14 +192,18 @@ void Handoffs::announce_leavers(OnCallSetup& setup, const std::string& name,
 void Handoffs::examine(const std::string& name) {
   const crdt::Instant steady = context_.now().steady;
   OnCallSetup setup(context_);
+  if (const std::string present = present_name(setup.reader(), kScheduleKeys, name);
+      present != name)
+    return changed(present);
+  const std::string first = first_name(setup.reader(), kScheduleKeys, name);
   const auto schedule = setup.schedule(name);
-  const auto document = context_.copy_of(schedule_key(name));
+  const auto document = context_.copy_of(schedule_key(setup.reader(), name));
   if (!document || setup.incomplete()) return queue_.wait_until(name, steady + work::kRepairWait);
   const crdt::Leaf* stored = document->winner(kHandoffPath);
   const Handoff last = stored == nullptr ? Handoff() : unpack<Handoff>(stored->value);
   if (!schedule) {
     for (const std::string& user : split_names(last.to))
-      store_shift_persona(context_, user, name, "");
+      store_shift_persona(context_, user, first, "");
     return;
   }
   for (const std::string& zone : schedule->zones()) publish_zone_rules(context_, zone);
@@ -216,16 +222,16 @@ void Handoffs::examine(const std::string& name) {
     if (now < last.at && last.at <= now + kHandoffClockLeadMax)
       return queue_.wait_until(name, steady + work::kPollEvery);
     for (const std::string& user : split_names(last.to)) {
-      if (!on_call.contains(user)) store_shift_persona(context_, user, name, "");
+      if (!on_call.contains(user)) store_shift_persona(context_, user, first, "");
     }
-    context_.update(schedule_key(name), now, [&](crdt::Edit& edit) {
+    context_.update(schedule_key(setup.reader(), name), now, [&](crdt::Edit& edit) {
       edit.write(kHandoffPath, pack(Handoff{last.number + 1, now, last.to, join_names(on_call)}));
     });
     return;
   }
   // Both sides of a partition may have made a handoff, to different people.
   for (const std::string& user : schedule->people())
-    store_shift_persona(context_, user, name, on_call.contains(user) ? schedule->persona : "");
+    store_shift_persona(context_, user, first, on_call.contains(user) ? schedule->persona : "");
   announce_handoff(setup, name, *schedule, last);
 }
 

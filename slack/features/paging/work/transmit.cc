@@ -42,7 +42,8 @@ std::vector<PagedAlert> alerts_of(const std::vector<FoundPage>& pages) {
 }
 
 // What an answer covers comes before the details, which a provider may cut.
-PageWording wording_of(const MessageContent& content, crdt::WallTime now) {
+PageWording wording_of(const MessageContent& content, users::SharedReader& reader) {
+  const crdt::WallTime now = reader.peer().now;
   const std::vector<FoundPage>& pages = content.pages;
   if (pages.empty()) return {"Test page", {"Pages will reach you here. Try to acknowledge it."}};
   const FoundPage& first = pages.front();
@@ -73,7 +74,9 @@ PageWording wording_of(const MessageContent& content, crdt::WallTime now) {
     if (line.empty() || !first.title.ends_with(line)) wording.lines.emplace_back(line);
   }
   const PageStart start = first.page.value_or(Page()).start;
-  if (first.incident.is_service()) wording.title += " (" + first.incident.channel + ')';
+  if (first.incident.is_service())
+    wording.title +=
+        " (" + escape(display_name(reader, kServiceKeys, first.incident.channel)) + ')';
   wording.lines.push_back(
       "Paged by " + mention(start.by) +
       (PersonId(start.target).is_person() ? "" : " through " + page_target(start.target)) + '.');
@@ -111,6 +114,7 @@ Notification notification_of(FeatureContext& context, const std::string& id,
                              bool signs_in) {
   const std::vector<FoundPage>& pages = content.pages;
   Notification notification{id, recipient.user, recipient.contact, recipient.route()};
+  users::SharedReader reader(view_of(context));
   notification.signs_in = signs_in;
   notification.endings = content.endings;
   notification.attempts = attempts_text(content.attempts);
@@ -121,9 +125,9 @@ Notification notification_of(FeatureContext& context, const std::string& id,
   for (const FoundPage& one : pages) {
     ticket.pages.push_back({one.incident, one.page ? one.page->id : ""});
     const bool is_service = one.incident.is_service();
-    notification.subjects.push_back({is_service ? "" : one.incident.name(),
-                                     ticket.pages.back().page,
-                                     is_service ? one.incident.channel : ""});
+    notification.subjects.push_back(
+        {is_service ? "" : one.incident.name(), ticket.pages.back().page,
+         is_service ? present_name(reader, kServiceKeys, one.incident.channel) : ""});
     notification.is_urgent = !one.page || !one.page->alerts.is_quiet;
   }
   for (const FoundPage& one : content.unanswered)
@@ -151,7 +155,7 @@ Notification notification_of(FeatureContext& context, const std::string& id,
   const PageWording wording =
       recipient.contact.provider->is_room && has_private_page(context, content)
           ? PageWording{"A page about a private incident", {"Its details are in the console."}}
-          : wording_of(content, context.cluster_time());
+          : wording_of(content, reader);
   notification.markup = wording.lines;
   notification.markup.insert(notification.markup.begin(), wording.title);
   derive_plain_text(notification, name_of);

@@ -53,7 +53,7 @@ struct AssessedRecord {
     const AppSettings settings;
     const PeerView peer{
         kFiredAt + 2min, settings, {}, [](const std::string&) { return crdt::Document(); }, {}};
-    const oncall::Maintenance maintenance(peer, {});
+    const oncall::Maintenance maintenance(peer, {}, {});
     const Reach reach{oncall::Policy{{{{"U1"}}, {{"U2"}}}}, {{"U1"}, {"U2"}}};
     return assess(record, routing, {.now = peer.now, .config = config, .maintenance = maintenance,
         .policy = [&](const auto&) -> const auto& { return reach.policy;
