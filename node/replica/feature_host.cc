@@ -6,6 +6,7 @@
 #include "crdt/base/deadline.h"
 #include "crdt/base/injected_bugs.h"
 #include "crdt/document/version_hash.h"
+#include "node/audit/writer.h"
 #include "node/state/retention.h"
 #include "node/state/write_concern.h"
 #include "slack/features.h"
@@ -174,6 +175,23 @@ bool FeatureHost::all_peers_hold(std::uint64_t row) {
 
 void FeatureHost::log(const slack::TraceId& trace, std::string text) {
   core_.note(Level::kInfo, {trace.high, trace.low}, std::move(text));
+}
+
+void FeatureHost::audit(const std::string& actor, const slack::AuditEvent& event) {
+  if (!core_.peer) return;
+  const slack::PersonId id(actor);
+  HttpRequest request;
+  request.uuid = request_;
+  AuditWriter(core_.config.name, request,
+              {.name = std::string(id.name()), .user = id.is_person() ? actor : ""})
+      .write(event, core_.now.wall, core_.repository, *core_.peer, core_.effects);
+}
+
+std::vector<std::string> FeatureHost::peer_names() const {
+  std::vector<std::string> names{core_.config.name};
+  if (!core_.peer) return names;
+  for (const gossip::Holder& other : core_.peer->holders(0)) names.push_back(other.name);
+  return names;
 }
 
 void FeatureHost::sample(slack::Metric metric, double value) {

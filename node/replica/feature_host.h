@@ -84,8 +84,10 @@ class FeatureHost final : private slack::FeatureContext {
   std::uint64_t log_head() const override { return core_.repository.head(); }
   bool all_peers_hold(std::uint64_t row) override;
   slack::ClusterView cluster() const override { return cluster_view(core_); }
+  std::vector<std::string> peer_names() const override;
   slack::TraceId trace() const override { return {request_.high, request_.low}; }
   void log(const slack::TraceId& trace, std::string text) override;
+  void audit(const std::string& actor, const slack::AuditEvent& event) override;
   void sample(slack::Metric metric, double value) override;
   void warn(std::string text) override;
   void count(std::string_view counter) override { ++counters_.at(counter); }

@@ -92,16 +92,6 @@ void read_window_scope(const ValueReader& root, Window& window) {
     window.match = read_window_patterns(root["match"]);
 }
 
-// The alert's service counts as a further value of its label "service".
-bool matches_window(const Window& window, const Labels& labels, const std::string& service) {
-  if (!window.services.empty() && std::ranges::count(window.services, service) == 0) return false;
-  if (service.empty() || !window.match.contains("service"))
-    return matches_labels(window.match, labels);
-  Labels with_service = labels;
-  insert_label(with_service, "service", service);
-  return matches_labels(window.match, with_service);
-}
-
 void follow_renamed_services(Window& window, const NameMap& present) {
   for (std::string& service : window.services) service = present(service);
   const auto condition = window.match.find("service");
@@ -143,6 +133,14 @@ bool never_closes(const Hours& hours) {
 }
 
 }  // namespace
+
+bool Window::matches(const Labels& labels, const std::string& service) const {
+  if (!services.empty() && std::ranges::count(services, service) == 0) return false;
+  if (service.empty() || !match.contains("service")) return matches_labels(match, labels);
+  Labels with_service = labels;
+  insert_label(with_service, "service", service);
+  return matches_labels(match, with_service);
+}
 
 DeclaredWindow read_declared_window(const ValueReader& root) {
   root.expect_keys({"comment", "end", "hours", "match", "services", "start"});
@@ -237,7 +235,7 @@ const Window* Maintenance::covering(const Labels& labels, const std::string& ser
   const Window* found = nullptr;
   for (const Window& window : windows_) {
     if (!window.is_active(time) || ended.contains(window.id)) continue;
-    if (!matches_window(window, labels, service)) continue;
+    if (!window.matches(labels, service)) continue;
     if (found == nullptr || found->end < window.end) found = &window;
   }
   return found;

@@ -34,6 +34,8 @@ struct Window {
   std::vector<std::string> services{};  // If not empty, it covers only their alerts.
 
   [[nodiscard]] bool is_active(crdt::WallTime time) const { return start <= time && time < end; }
+  // The alert's service counts as a further value of its label "service".
+  [[nodiscard]] bool matches(const Labels& labels, const std::string& service) const;
 };
 
 // Reads the body of a request. The caller sets `id` and `by`.

@@ -3,8 +3,12 @@
 #include <algorithm>
 
 #include "crdt/document/path.h"
+#include "slack/base/text/calendar.h"
 #include "slack/domain/oncall/setup.h"
+#include "slack/domain/oncall/team_news.h"
+#include "slack/domain/oncall/teams.h"
 #include "slack/runtime/feature/packed.h"
+#include "slack/runtime/feature/route.h"
 
 namespace slack::oncall {
 namespace {
@@ -12,6 +16,26 @@ namespace {
 constexpr std::string_view kOverridesPath = "o";
 constexpr std::size_t kStoredOverridesMax = 500;    // Per schedule.
 constexpr std::chrono::days kOverridesKeptFor{90};  // After their end.
+
+void report_override(FeatureContext& context, OnCallSetup& setup, const std::string& schedule,
+                     const Override& one, const std::string& actor, bool ends) {
+  const std::string start = timestamp_text(one.start);
+  const std::string end = timestamp_text(one.end);
+  context.audit(actor, {ends ? "override.end" : "override.add",
+                        schedule,
+                        {{"person", one.person.empty() ? "nobody" : one.person},
+                         {"replaces", one.replaces},
+                         {"start", start},
+                         {"end", end}}});
+  const Schedule rotation{.layers = setup.schedule(schedule).value_or(Schedule()).layers};
+  if (std::ranges::count(rotation.people(), actor) > 0) return;
+  store_news(context,
+             {setup.peer().now, actor,
+              crdt::concat(ends ? "has ended the override that put " : "has put ",
+                           one.person.empty() ? "nobody" : setup.label(one.person), " on call for ",
+                           schedule, " from ", start, " until ", end, "."),
+              teams_to_tell(setup, actor, {Teams(setup).owner_of(kScheduleKeys, schedule)})});
+}
 
 }  // namespace
 
@@ -32,11 +56,13 @@ crdt::Result<void> add_override(FeatureContext& context, const std::string& sche
     return crdt::Error("the end must be after the start, and in the future");
   added.order = static_cast<std::uint64_t>(now.time_since_epoch().count());
   std::size_t kept = 0;
+  bool is_new = false;
   OnCallSetup setup(context);
   const bool stored =
       context.update(schedule_key(setup.reader(), schedule), now, [&](crdt::Edit& edit) {
         const std::string path = crdt::child_path(kOverridesPath, added.id);
-        if (edit.document().winner(path) != nullptr) return;
+        is_new = edit.document().winner(path) == nullptr;
+        if (!is_new) return;
         const auto others = stored_overrides(edit.document());
         // A peer that is cut off has no majority to correct its clock, so it only makes room.
         const bool expires =
@@ -55,21 +81,35 @@ crdt::Result<void> add_override(FeatureContext& context, const std::string& sche
     return crdt::Error("a schedule can have " + std::to_string(kStoredOverridesMax) + " overrides");
   }
   if (!stored) return crdt::Error("this peer could not store the override; try again");
+  if (is_new) report_override(context, setup, schedule, added, added.by, false);
   return {};
 }
 
 // An override that has begun ends now, so that the past stays as it was.
-bool remove_override(FeatureContext& context, const std::string& schedule, const std::string& id) {
+bool remove_override(FeatureContext& context, const std::string& schedule, const std::string& id,
+                     const std::string& actor) {
   const crdt::WallTime now = std::chrono::floor<std::chrono::seconds>(context.cluster_time());
   OnCallSetup setup(context);
-  return context.update(schedule_key(setup.reader(), schedule), now, [&](crdt::Edit& edit) {
-    for (Override one : stored_overrides(edit.document())) {
-      if (one.id != id || one.end <= now) continue;
-      one.end = now;
-      const std::string path = crdt::child_path(kOverridesPath, id);
-      one.start < now ? edit.write(path, pack(one)) : edit.remove(path);
-    }
-  });
+  std::optional<Override> ended;
+  const bool is_stored =
+      context.update(schedule_key(setup.reader(), schedule), now, [&](crdt::Edit& edit) {
+        for (Override one : stored_overrides(edit.document())) {
+          if (one.id != id || one.end <= now) continue;
+          ended = one;
+          one.end = now;
+          const std::string path = crdt::child_path(kOverridesPath, id);
+          one.start < now ? edit.write(path, pack(one)) : edit.remove(path);
+        }
+      });
+  if (is_stored && ended) report_override(context, setup, schedule, *ended, actor, true);
+  return is_stored;
+}
+
+void erase_overrides_of(crdt::Edit& edit, const std::string& person) {
+  for (const Override& one : stored_overrides(edit.document())) {
+    if (one.person == person || one.replaces == person)
+      edit.remove(crdt::child_path(kOverridesPath, one.id));
+  }
 }
 
 }  // namespace slack::oncall

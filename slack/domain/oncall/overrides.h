@@ -1,4 +1,5 @@
 // The overrides that people add to a schedule. They are in the document at schedule_key().
+// Each change is audited, and the schedule's team is told of one by someone else.
 #pragma once
 
 #include <string>
@@ -17,6 +18,8 @@ namespace slack::oncall {
                                               Override added);
 // Returns false if the change could not be stored.
 [[nodiscard]] bool remove_override(FeatureContext& context, const std::string& schedule,
-                                   const std::string& id);
+                                   const std::string& id, const std::string& actor);
+// Removes the person's overrides, also the past ones.
+void erase_overrides_of(crdt::Edit& edit, const std::string& person);
 
 }  // namespace slack::oncall

@@ -8,6 +8,7 @@
 #include "crdt/base/deadline.h"
 #include "slack/domain/oncall/maintenance.h"
 #include "slack/domain/oncall/provider.h"
+#include "slack/domain/oncall/team_news.h"
 #include "slack/domain/people/account_links.h"
 #include "slack/domain/people/people.h"
 #include "slack/features/paging/front/alert_api.h"
@@ -74,6 +75,8 @@ constexpr OnCallRoute kOnCallRoutes[] = {
     {{"GET", "/api/v1/maintenance", Access::kViewer, "List the maintenance windows"},
      get_maintenance},
     {{"POST", "/api/v1/maintenance", Access::kResponder, "Add a maintenance window"},
+     post_maintenance},
+    {{"POST", kWindowPreviewPath, Access::kResponder, "Count the alerts that a window would hold"},
      post_maintenance},
     {{"DELETE", "/api/v1/maintenance/{}", Access::kResponder, "End a maintenance window"},
      delete_maintenance},
@@ -156,7 +159,8 @@ class PagingFeature final : public Feature {
         .key_prefixes = {kChannelKeyPrefix, kServicePagesPrefix, kIncidentConfigPrefix,
                          alerts::kEventRecordPrefix, alerts::kGroupedRecordPrefix,
                          kScheduleDocuments, kPersonDocuments, kPagingReceiptPrefix,
-                         kMaintenanceKey, users::kPersonKeyPrefix, users::kAccountDocuments},
+                         kMaintenanceKey, kTeamNewsKey, users::kPersonKeyPrefix,
+                         users::kAccountDocuments},
         .initial_rows = 10'000,  // As for boards.
         .counters = {kPageMessagesSent, kPageAttemptsFailed},
         .hooks = paging_hooks()};
@@ -214,6 +218,8 @@ class PagingFeature final : public Feature {
       if (id) parts_->escalator.changed(*id, row);
     } else if (alerts::is_record_key(key)) {
       parts_->alert_pager.record_changed(std::string(key));
+    } else if (key == kTeamNewsKey) {
+      has_news_ = true;
     } else if (key.starts_with(kPagingReceiptPrefix)) {
       parts_->dispatcher.outboxes().receipt_stored(key);
     } else if (key.starts_with(users::kPersonKeyPrefix)) {
@@ -242,6 +248,8 @@ class PagingFeature final : public Feature {
     keep_earliest(deadline, parts_->escalator.tick());
     keep_earliest(deadline, parts_->handoffs.tick());
     keep_earliest(deadline, parts_->alert_notices.tick());
+    if (std::exchange(has_news_, false))
+      queue_team_news(context, parts_->dispatcher.outboxes(), queued_news_);
     keep_earliest(deadline, parts_->link_requests.tick());
     keep_earliest(deadline, parts_->dispatcher.outboxes().tick());
     return deadline;
@@ -285,6 +293,8 @@ class PagingFeature final : public Feature {
   std::shared_ptr<alerts::PageDirectory> directory_;
   std::unique_ptr<PagingParts> parts_;
   std::set<std::string> changed_people_;
+  std::set<std::string> queued_news_;
+  bool has_news_ = true;
   bool needs_key_ = false;
 };
 

@@ -25,6 +25,7 @@
 namespace slack {
 
 class SlackServices;
+struct AuditEvent;
 
 // Returns false to end the scan.
 using RecordVisitor = std::function<bool(crdt::BytesView key, crdt::BytesView value)>;
@@ -135,10 +136,14 @@ class FeatureContext {
   [[nodiscard]] virtual std::uint64_t log_head() const = 0;
   [[nodiscard]] virtual bool all_peers_hold(std::uint64_t row) = 0;
   [[nodiscard]] virtual ClusterView cluster() const = 0;
+  // Returns the names of the cluster's members, this peer's first.
+  [[nodiscard]] virtual std::vector<std::string> peer_names() const { return {""}; }
 
   // The request that the feature is processing.
   [[nodiscard]] virtual TraceId trace() const = 0;
   virtual void log(const TraceId& trace, std::string text) = 0;
+  // Like RouteRequest::audit, for a change that Slack can request too. `actor` is a PersonId.
+  virtual void audit(const std::string& /*actor*/, const AuditEvent&) {}
   virtual void sample(Metric metric, double value) = 0;
   virtual void warn(std::string text) = 0;
   // REQUIRES a counter that the manifest declares.

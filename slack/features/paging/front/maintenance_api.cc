@@ -5,7 +5,10 @@
 #include "slack/base/json/json_file.h"
 #include "slack/base/text/calendar.h"
 #include "slack/base/text/typed_text.h"
+#include "slack/domain/incident/model/audience.h"
 #include "slack/domain/oncall/maintenance.h"
+#include "slack/domain/oncall/team_news.h"
+#include "slack/domain/oncall/teams.h"
 #include "slack/domain/people/people.h"
 
 namespace slack::paging {
@@ -38,6 +41,54 @@ nlohmann::json window_json(FeatureContext& context, const Window& window) {
           {"by", {{"id", window.by}, {"name", name.empty() ? window.by : name}}}};
 }
 
+// Returns the service of each firing alert that the window matches. Unless `with_private`, it leaves
+// out private alerts, whose labels a count would reveal.
+std::vector<std::string> firing_in_scope(const OnCallRequest& call, const Window& window,
+                                         bool with_private) {
+  std::vector<std::string> services;
+  const alerts::AlertConfig* config = call.watch.config();
+  if (config == nullptr) return services;
+  for (const ChannelId& home : call.watch.active_incidents()) {
+    if (!with_private && !home.is_service() && privacy_of(call.context, home) != Privacy::kPublic)
+      continue;
+    for (WatchedAlert* alert : call.watch.alerts_in(home).shown) {
+      const alerts::AlertDetails& details = alert->record.details.value();
+      const std::string& service = alert->route(*config).service;
+      if (alert->record.state() == alerts::AlertState::kFiring &&
+          (with_private || !details.is_private) && window.matches(details.window_labels(), service))
+        services.push_back(service);
+    }
+  }
+  return services;
+}
+
+// A window on other labels concerns the teams that have such an alert now. Otherwise every team
+// would hear of each window for one host.
+void tell_owners(const OnCallRequest& call, const Window& window) {
+  if (!PersonId(window.by).is_person()) return;
+  Window broad = window;
+  std::erase_if(broad.match, [&](const auto& condition) {
+    return condition.first != "service" &&
+           (!window.services.empty() || condition.first == "severity" ||
+            std::ranges::count(condition.second, "*") > 0);
+  });
+  const std::vector<std::string> firing = firing_in_scope(call, window, true);
+  std::set<std::string> services(firing.begin(), firing.end());
+  if (broad.matches({}, "")) services.insert("");
+  Teams teams(call.setup);
+  for (const std::string& name : call.setup.names(kServiceKeys)) {
+    if (broad.matches({{"team", teams.owner_of(kServiceKeys, name)}}, name)) services.insert(name);
+  }
+  std::set<std::string> owners;
+  for (const std::string& name : services) owners.insert(teams.owner_of(kServiceKeys, name));
+  store_news(call.context,
+             {call.context.cluster_time(), window.by,
+              crdt::concat("has added a maintenance window from ", timestamp_text(window.start),
+                           " until ", timestamp_text(window.end), ". It holds the pages of ",
+                           scope_text(window), "."),
+              teams_to_tell(call.setup, window.by, owners)});
+}
+
 }  // namespace
 
 RouteResponse get_maintenance(const OnCallRequest& call) {
@@ -59,7 +110,8 @@ RouteResponse post_maintenance(const OnCallRequest& call) {
   std::optional<crdt::Error> error;
   Window window = read_window(ValueReader(*body, error, ""), call.context.cluster_time());
   if (error) return error_response(400, error->message);
-  for (const std::string& service : window.services) {
+  for (std::string& service : window.services) {
+    service = present_name(call.setup.reader(), kServiceKeys, service);
     if (!call.setup.service(service))
       return error_response(400, "services: there is no service " + quote_typed(service));
   }
@@ -67,6 +119,11 @@ RouteResponse post_maintenance(const OnCallRequest& call) {
     return error_response(422,
                           "services: some peer may run a release without services, and would hold "
                           "all alerts; match the label service=NAME instead");
+  }
+  if (call.request.route.path == kWindowPreviewPath) {
+    const bool is_operator = call.request.caller.role == Role::kOperator;
+    return json_response({{"scope", scope_text(window)},
+                          {"firing", firing_in_scope(call, window, is_operator).size()}});
   }
   window.by = call.request.caller.actor();
   const std::string_view key = call.request.idempotency_key;
@@ -84,6 +141,7 @@ RouteResponse post_maintenance(const OnCallRequest& call) {
                       {{"scope", scope_text(window)},
                        {"start", timestamp_text(window.start)},
                        {"end", timestamp_text(window.end)}}});
+  tell_owners(call, window);
   return json_response(window_json(call.context, window), 201);
 }
 

@@ -286,7 +286,7 @@ RouteResponse delete_override(const OnCallRequest& call) {
   if (found == schedule->overrides.end() || found->by.empty()) {
     return error_response(404, "there is no such override");
   }
-  if (!remove_override(call.context, schedule_name_in(call), id)) {
+  if (!remove_override(call.context, schedule_name_in(call), id, call.request.caller.actor())) {
     return error_response(503, "this peer could not store the change; try another peer");
   }
   return json_response({{"id", id}});

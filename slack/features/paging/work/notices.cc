@@ -4,9 +4,12 @@
 #include <memory>
 #include <utility>
 
+#include "slack/base/markup/mrkdwn.h"
 #include "slack/domain/oncall/setup.h"
+#include "slack/domain/oncall/team_news.h"
 #include "slack/features/paging/work/allowance.h"
 #include "slack/features/paging/work/transmit.h"
+#include "slack/runtime/feature/packed.h"
 #include "slack/runtime/work/queue.h"
 
 namespace slack::paging {
@@ -142,6 +145,26 @@ bool queue_notice(FeatureContext& context, Outboxes& outboxes, const Notice& not
     outboxes.add(*contact.provider, lane, notice.occasion.at, id, std::move(message));
   }
   return has_news;
+}
+
+void queue_team_news(FeatureContext& context, Outboxes& outboxes, std::set<std::string>& queued) {
+  OnCallSetup setup(context);
+  const std::set<std::string> earlier = std::exchange(queued, {});
+  for (const TeamNews& news : read_news(setup.reader())) {
+    const std::string& id = *queued.insert(to_string(crdt::request_id_of({pack(news)}))).first;
+    if (earlier.contains(id)) continue;
+    const NoticeContent content{
+        {"A change affects your team's pages", mention(news.by) + ' ' + escape(news.text)},
+        "/on-call"};
+    for (const std::string& user : people_to_tell(setup, news)) {
+      queue_notice(context, outboxes,
+                   {.kind = "change",
+                    .to = user,
+                    .occasion = {news.at, crdt::request_id_of({id, user})},
+                    .expires = news.at + kTeamNewsFor,
+                    .compose = [content](const WasTold&) { return content; }});
+    }
+  }
 }
 
 }  // namespace slack::paging

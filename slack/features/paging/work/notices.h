@@ -7,6 +7,7 @@
 
 #include <functional>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -52,5 +53,8 @@ struct Notice {
 // Queues the notice for each contact that has not had it. Returns whether `compose` had news for
 // any contact. Invalidates document pointers.
 bool queue_notice(FeatureContext& context, Outboxes& outboxes, const Notice& notice);
+
+// Queues the notices for each oncall::TeamNews whose id is not in `queued`, and updates that.
+void queue_team_news(FeatureContext& context, Outboxes& outboxes, std::set<std::string>& queued);
 
 }  // namespace slack::paging
