@@ -2,11 +2,22 @@
 
 #include "crdt/types/remove_wins_set.h"
 #include "slack/base/text/ascii.h"
+#include "slack/base/text/sha256.h"
+#include "slack/domain/oncall/overrides.h"
+#include "slack/domain/oncall/swaps.h"
 #include "slack/runtime/feature/sign_in.h"
 #include "slack/runtime/feature/token_service.h"
 
 namespace slack::oncall {
 namespace {
+
+// In the document at person_key(): the address_mark() of whoever last had the handle.
+constexpr std::string_view kLastHolderPath = "last";
+
+// It is too short to confirm a guess of the address.
+std::string address_mark(const std::string& email) {
+  return email.empty() ? "" : sha256_hex(to_lower(email)).substr(0, 4);
+}
 
 // Returns the `deactivated` of the user's entry.
 std::optional<crdt::WallTime> listed_departure(users::PeopleList& people, const std::string& user) {
@@ -53,6 +64,7 @@ DocumentWrites writes_for_people(OnCallSetup& before, OnCallSetup& after,
     for (OnCallSetup* setup : {&before, &after}) ids.merge(setup->people().ids_of(entry));
   }
   DocumentWrites writes;
+  std::vector<std::string> reused;
   for (const std::string& id : ids) {
     const PersonId who(id);
     if (!who.is_person() || (who.is_local() && !had_entry(before.people(), who.name()))) continue;
@@ -66,12 +78,35 @@ DocumentWrites writes_for_people(OnCallSetup& before, OnCallSetup& after,
     }
     const auto departure = listed_departure((after.lists(id) ? after : before).people(), id);
     const bool has_account = who.is_slack_user() && (before.lists(id) || after.lists(id));
+    const bool is_deleted = erases && !after.lists(id);
+    if (erases && is_reused_handle(before, after, std::string(who.name()))) reused.push_back(id);
     writes[person_key(id)] = [=](crdt::Edit& edit) {
       if (erases) erase_own_contacts(edit);
+      if (is_deleted) edit.write(kLastHolderPath, address_mark(email));
       if (has_account) write_departure(edit, departure);
     };
   }
+  if (reused.empty()) return writes;
+  for (const std::string& key : before.peer().document_keys(kScheduleDocuments)) {
+    writes[key] = [reused](crdt::Edit& edit) {
+      for (const std::string& id : reused) {
+        erase_overrides_of(edit, id);
+        erase_swaps_of(edit, id);
+      }
+    };
+  }
   return writes;
+}
+
+bool is_reused_handle(OnCallSetup& before, OnCallSetup& after, const std::string& handle) {
+  const std::string id = PersonId::of_handle(handle);
+  if (!is_handle(handle) || before.lists(id) || !after.lists(id) ||
+      !had_entry(before.people(), handle))
+    return false;
+  const crdt::Document person = before.reader().document(person_key(id));
+  const crdt::Leaf* last = person.winner(kLastHolderPath);
+  return last == nullptr || last->value.empty() ||
+         last->value != address_mark(after.people().profile(id).email);
 }
 
 Findings review_tokens_of_leavers(OnCallSetup& setup) {

@@ -21,6 +21,11 @@ using DocumentWrites = std::map<std::string, std::function<void(crdt::Edit&)>>; 
 [[nodiscard]] DocumentWrites writes_for_people(OnCallSetup& before, OnCallSetup& after,
                                                const std::vector<std::string>& entries);
 
+// Whether a change gives a deleted person's handle to someone else. With the same `email`, it only
+// undoes the deletion.
+[[nodiscard]] bool is_reused_handle(OnCallSetup& before, OnCallSetup& after,
+                                    const std::string& handle);
+
 // Names the tokens of people who have left. Revoking them unasked could silence a monitor.
 [[nodiscard]] Findings review_tokens_of_leavers(OnCallSetup& setup);
 

@@ -26,6 +26,12 @@ std::vector<Swap> stored_swaps(const crdt::Document& document) {
   return swaps;
 }
 
+void erase_swaps_of(crdt::Edit& edit, const std::string& person) {
+  for (const Swap& swap : stored_swaps(edit.document())) {
+    if (swap.person == person) edit.remove(crdt::child_path(kSwapsPath, swap.id));
+  }
+}
+
 Swaps::Swaps(FeatureContext& context, OnCallSetup& setup, std::string name,
              const Schedule& schedule)
     : context_(context),

@@ -31,6 +31,7 @@ struct Swap {
 
 // They have no acceptances.
 [[nodiscard]] std::vector<Swap> stored_swaps(const crdt::Document& document);
+void erase_swaps_of(crdt::Edit& edit, const std::string& person);
 
 // The requests of one schedule that have not ended. Errors are for the user. Changes invalidate
 // document pointers.
