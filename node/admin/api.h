@@ -31,6 +31,7 @@
 namespace node {
 
 class AdminStreams;
+class PendingPreviews;
 class PendingRemoval;
 struct AdminRequest;
 struct AdminRoute;
@@ -65,6 +66,7 @@ struct AdminContext {
       serve_feature;
   AdminStreams& streams;
   PendingRemoval& removal;
+  PendingPreviews& previews;
   // Sends the reply once the linked peers have row `seq`, or after ReplicaConfig::reply_hold_max.
   std::function<void(std::uint64_t seq, HttpReply)> hold_reply;
   std::function<std::string()> draw_secret;

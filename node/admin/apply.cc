@@ -5,10 +5,12 @@
 #include <utility>
 
 #include "node/admin/apply_plan.h"
+#include "node/admin/apply_review.h"
 #include "node/admin/audit.h"
 #include "node/admin/caller.h"
 #include "node/admin/config_key.h"
 #include "node/admin/people_changes.h"
+#include "node/admin/previews.h"
 #include "node/state/parameters.h"
 #include "slack/base/json/json_file.h"
 #include "slack/base/json/json_reader.h"
@@ -43,10 +45,10 @@ crdt::Result<StoredSettings> read_stored_settings(crdt::ReadView& repository) {
 }
 
 crdt::Result<void> check_apply_query(const slack::Form& query) {
-  auto known = check_parameters(
-      query, {"dry_run", "prune", "user", "file", "message", "if_version", "wait", "timeout"});
+  auto known = check_parameters(query, {"dry_run", "prune", "strict", "user", "file", "message",
+                                        "if_version", "wait", "timeout"});
   if (!known) return known;
-  for (const std::string flag : {"dry_run", "prune"}) {
+  for (const std::string flag : {"dry_run", "prune", "strict"}) {
     if (query.has(flag) && query.at(flag) != "true" && query.at(flag) != "false") {
       return crdt::Error(flag + " must be true or false");
     }
@@ -58,23 +60,6 @@ crdt::Result<void> check_apply_query(const slack::Form& query) {
   return {};
 }
 
-bool is_from_console(const AdminRequest& request) { return request.token.name.empty(); }
-
-// Returns a warning for each change that replaces what someone has set in the console.
-std::vector<std::string> overwritten_edits(const ApplyPlan& plan, const StoredSettings& stored) {
-  std::vector<std::string> warnings;
-  for (const PlannedChange& change : plan.changes) {
-    const auto found = stored.find(change.key);
-    if (found == stored.end() || change.before == change.after) continue;
-    const std::string& author = found->second.set_by;
-    if (!author.ends_with(kConsoleAuthorSuffix)) continue;
-    warnings.push_back(change.path + ": this overwrites what " +
-                       author.substr(0, author.size() - kConsoleAuthorSuffix.size()) +
-                       " has set in the console");
-  }
-  return warnings;
-}
-
 // A peer's own token is shared by its operators, so the client may add the user's name.
 std::string apply_author(const AdminRequest& request) {
   if (is_from_console(request)) return console_author(request.caller);
@@ -84,24 +69,6 @@ std::string apply_author(const AdminRequest& request) {
   std::erase_if(user, [](char c) { return c < ' ' || c > '~'; });
   const std::string author = request.caller.name + (user.empty() ? "" : " (" + user + ')');
   return author.substr(0, crdt::kAuthorBytesMax);
-}
-
-nlohmann::json describe_plan(const ApplyPlan& plan, bool dry_run) {
-  nlohmann::json changes = nlohmann::json::array();
-  for (const PlannedChange& change : plan.changes) {
-    const char* action = change.after.is_null()    ? "delete"
-                         : change.before.is_null() ? "create"
-                                                   : "update";
-    changes.push_back({{"key", change.key},
-                       {"path", change.path},
-                       {"action", action},
-                       {"differences", differences(change)}});
-  }
-  return {{"dry_run", dry_run},
-          {"changes", changes},
-          {"kept", plan.kept},
-          {"warnings", plan.warnings},
-          {"overwrites", plan.overwrites}};
 }
 
 // What others refer to comes first, and what is deleted comes last.
@@ -165,6 +132,14 @@ crdt::Result<std::uint64_t> store_plan(AdminContext& context, const AdminRequest
                                     {"changed", keys.substr(0, crdt::kValueBytesMax / 2)}}});
   auto parts = changes_for(context, request, author, std::move(plan.changes));
   if (!parts) return parts.error();
+  if (!plan.news.empty()) {
+    const std::string key(slack::oncall::kTeamNewsKey);
+    const auto document = context.repository.document(key);
+    if (!document) return document.error();
+    crdt::Edit edit = admin_edit(context, request, author, key, **document);
+    for (const slack::oncall::TeamNews& news : plan.news) write_news(edit, news);
+    parts->back().deltas.push_back({key, edit.finish()});
+  }
   crdt::Change change = std::move(parts->back());
   parts->pop_back();
   for (crdt::Change& part : *parts) {
@@ -230,6 +205,8 @@ crdt::Result<std::vector<std::string>> config_warnings(AdminContext& context,
     const slack::PeerView peer = view_of_peer(context);
     const auto plan = plan_apply(file, *stored, false, &peer);
     if (plan && !plan->refusal.empty()) return crdt::Error(plan->refusal);
+    if (plan && std::ranges::count(plan->changes, "", &PlannedChange::path) > 0)
+      return crdt::Error("another entry has had this name; use `muster apply` to add this one");
     return plan ? plan->warnings : std::vector{plan.error().message};
   }
   const bool reserved = slack::to_lower(key).starts_with("incident/");
@@ -319,13 +296,16 @@ void serve_apply(AdminContext& context, const AdminRequest& request) {
   auto plan = plan_apply(*file, *stored, prune, &peer);
   if (!plan) return refuse_file(400, plan.error());
   if (!plan->refusal.empty()) return refuse_file(400, crdt::Error(plan->refusal));
-  if (!is_from_console(request)) plan->overwrites = overwritten_edits(*plan, *stored);
-  plan->warnings.insert(plan->warnings.end(), plan->overwrites.begin(), plan->overwrites.end());
-  const bool dry_run = request.query.at("dry_run") == "true";
-  if (dry_run) return answer(context, request, describe_plan(*plan, dry_run));
+  const auto scan = context.previews.scan_for(request, *plan->proposal, settings_version(*stored));
+  if (!scan) return refuse_file(503, scan.error());
+  if (*scan == nullptr) return;
+  if (const auto refusal = review_effects(request, *stored, **scan, *plan))
+    return refuse_file(refusal->status, crdt::Error(refusal->why));
+  const nlohmann::json body = describe_plan(request, *plan, **scan);
+  if (request.query.at("dry_run") == "true") return answer(context, request, body);
   const auto row = store_plan(context, request, *plan);
   if (!row) return refuse_file(503, row.error());
-  context.answer_when_replicated(request, *row, *concern, describe_plan(*plan, dry_run));
+  context.answer_when_replicated(request, *row, *concern, body);
 }
 
 }  // namespace node

@@ -11,6 +11,7 @@
 #include "slack/base/json/value_reader.h"
 #include "slack/base/text/sha256.h"
 #include "slack/base/text/typed_text.h"
+#include "slack/domain/changes/dependents.h"
 #include "slack/domain/people/people_list.h"
 #include "slack/features.h"
 
@@ -93,19 +94,36 @@ crdt::Result<void> check_top_level(const nlohmann::json& file,
   return {};
 }
 
-// Returns the file with its people as they are stored. They can be new in the same file.
+slack::ApplyPreview preview_of_stored(const nlohmann::json& file, const StoredSettings& stored,
+                                      const slack::PeerView* peer) {
+  slack::ApplyPreview preview{file, {}, peer};
+  for (const auto& [key, current] : stored) preview.values[key] = slack::json_text(current.value);
+  return preview;
+}
+
+// Returns the file with its people as they are stored. They can be new in the same file. A value
+// that is already stored stays as it is, even if one of its people is gone.
 crdt::Result<nlohmann::json> with_resolved_people(nlohmann::json file, const StoredSettings& stored,
                                                   const slack::PeerView& peer) {
-  slack::ApplyPreview known{file, {}, &peer};
-  for (const auto& [key, current] : stored) known.values[key] = slack::json_text(current.value);
+  slack::ApplyPreview known = preview_of_stored(file, stored, &peer);
   for (const auto& person : slack::child(file, "people").items())
     known.values[std::string(slack::users::kPeopleKeys) + person.key()] =
         slack::json_text(person.value());
   for (const slack::SharedKey& shared : apply_sections()) {
     const std::string section(shared.section);
     if (shared.resolve == nullptr || !file.contains(section)) continue;
-    if (const auto done = shared.resolve(known, "$." + section, file[section]); !done)
-      return done.error();
+    const auto is_stored = [&](const std::string& name, const nlohmann::json& value) {
+      return known.value(std::string(shared.key) + name) == slack::json_text(value);
+    };
+    nlohmann::json& value = file[section];
+    if (!shared.is_family() && is_stored("", value)) continue;
+    nlohmann::json unchanged = nlohmann::json::object();
+    for (const auto& item : value.items()) {
+      if (shared.is_family() && value.is_object() && is_stored(item.key(), item.value()))
+        unchanged[item.key()] = std::exchange(item.value(), nullptr);
+    }
+    if (const auto done = shared.resolve(known, "$." + section, value); !done) return done.error();
+    if (!unchanged.empty()) value.update(unchanged);
   }
   return {boost::system::in_place_value, std::move(file)};
 }
@@ -133,42 +151,108 @@ void hide_secrets(const slack::SharedKey& shared, std::string_view key, nlohmann
   for (const auto& item : value.items()) hide_secrets(shared, item.key(), item.value());
 }
 
-}  // namespace
-
-crdt::Result<ApplyPlan> plan_apply(const nlohmann::json& given, const StoredSettings& stored,
-                                   bool prune, const slack::PeerView* peer) {
-  const std::vector<slack::SharedKey> sections = apply_sections();
-  if (const auto valid = check_top_level(given, sections); !valid) return valid.error();
-  ApplyPlan plan;
-  const auto resolved = peer == nullptr
-                            ? crdt::Result<nlohmann::json>(boost::system::in_place_value, given)
-                            : with_resolved_people(given, stored, *peer);
-  if (!resolved) {
-    plan.refusal = resolved.error().message;
-    return plan;
-  }
-  const nlohmann::json& file = *resolved;
-  for (const slack::SharedKey& shared : sections) {
+crdt::Result<void> plan_sections(const nlohmann::json& file, const StoredSettings& stored,
+                                 bool prune, ApplyPlan& plan) {
+  for (const slack::SharedKey& shared : apply_sections()) {
     const nlohmann::json* value = slack::member(file, shared.section);
     if (value == nullptr) continue;
     const auto planned = shared.is_family()
                              ? plan_family(shared, *value, stored, prune, plan)
                              : plan_key(std::string(shared.key), "$." + std::string(shared.section),
                                         *value, stored, plan);
-    if (!planned) return planned.error();
+    if (!planned) return planned;
   }
-  slack::ApplyPreview preview{file, {}, peer};
-  for (const auto& [key, current] : stored) preview.values[key] = slack::json_text(current.value);
-  for (const PlannedChange& change : plan.changes) {
-    preview.values[change.key] = slack::json_text(change.after);
+  return {};
+}
+
+// Makes the plan's changes lead to the values that the renames have left. A key that is in no
+// section gets no path.
+void adopt_values(const slack::ApplyPreview& before, const slack::ApplyPreview& after,
+                  const StoredSettings& stored, ApplyPlan& plan) {
+  const auto parsed = [](std::string_view text) {
+    return slack::parse_json(text).value_or(nullptr);
+  };
+  std::set<std::string> planned;
+  for (PlannedChange& change : plan.changes) {
+    change.after = parsed(after.value(change.key));
+    planned.insert(change.key);
   }
-  for (const slack::SharedKey& shared : sections) {
-    if (shared.review != nullptr) shared.review(preview, plan.warnings);
-    if (shared.admit == nullptr || peer == nullptr) continue;
-    if (const auto admitted = shared.admit(preview); !admitted) {
-      plan.refusal = admitted.error().message;
+  std::erase_if(plan.changes, [&](const PlannedChange& change) {
+    return change.before == change.after && stored.at(change.key).siblings.is_null();
+  });
+  for (const auto& [key, text] : after.values) {
+    if (text == before.value(key) || planned.contains(key)) continue;
+    const auto entry = slack::oncall::entry_at(key);
+    plan.changes.push_back(
+        {key, entry ? entry->path() : "", parsed(before.value(key)), parsed(text)});
+  }
+}
+
+// Returns why the cluster cannot use the planned values.
+crdt::Result<void> review_plan(const nlohmann::json& file, const slack::ApplyPreview& before,
+                               const StoredSettings& stored,
+                               const std::vector<slack::changes::Rename>& renames,
+                               ApplyPlan& plan) {
+  slack::ApplyPreview after{file, before.values, before.peer};
+  for (const PlannedChange& change : plan.changes)
+    after.values[change.key] = slack::json_text(change.after);
+  if (after.peer != nullptr) {
+    if (const auto done = carry_out_renames(renames, before, after); !done) return done;
+    adopt_values(before, after, stored, plan);
+    plan.proposal = std::make_shared<slack::changes::Proposal>(before, after, renames);
+    if (const auto admitted = admit_references(*plan.proposal); !admitted) return admitted;
+    std::ranges::move(reference_warnings(*plan.proposal), std::back_inserter(plan.warnings));
+  }
+  crdt::Result<void> result;
+  for (const slack::SharedKey& shared : apply_sections()) {
+    if (shared.review != nullptr) shared.review(after, plan.warnings);
+    if (shared.admit == nullptr || after.peer == nullptr) continue;
+    if (const auto admitted = shared.admit(after); !admitted) result = admitted;
+  }
+  return result;
+}
+
+// A rename counts as an edit of the former entry too.
+crdt::Result<void> authorize_entry(const slack::SharedKey& shared, const std::string& name,
+                                   nlohmann::json after, const StoredSettings& stored,
+                                   const slack::PeerView& peer, const std::string& user) {
+  const auto stored_value = [&](const std::string& one) {
+    const auto found = stored.find(std::string(shared.key) + one);
+    return found == stored.end() ? nlohmann::json() : found->second.value;
+  };
+  nlohmann::json before = stored_value(name);
+  if (slack::member(after, slack::changes::kRenamedFrom) != nullptr) {
+    if (before.is_null()) before = stored_value(slack::changes::renamed_from(after));
+    if (after.size() == 1) after = before;
+  }
+  return shared.authorize(peer, user, {shared.key, name, before, after});
+}
+
+}  // namespace
+
+crdt::Result<ApplyPlan> plan_apply(const nlohmann::json& given, const StoredSettings& stored,
+                                   bool prune, const slack::PeerView* peer) {
+  if (const auto valid = check_top_level(given, apply_sections()); !valid) return valid.error();
+  ApplyPlan plan;
+  nlohmann::json file = given;
+  const slack::ApplyPreview before = preview_of_stored(given, stored, peer);
+  std::vector<slack::changes::Rename> renames;
+  if (peer != nullptr) {
+    slack::users::SharedReader reader(before);
+    auto taken = slack::changes::take_renames(file, reader, plan.warnings);
+    if (!taken) return taken.error();
+    renames = *std::move(taken);
+    auto resolved = with_resolved_people(std::move(file), stored, *peer);
+    if (!resolved) {
+      plan.refusal = resolved.error().message;
+      return plan;
     }
+    file = *std::move(resolved);
   }
+  if (const auto planned = plan_sections(file, stored, prune, plan); !planned)
+    return planned.error();
+  if (const auto admitted = review_plan(file, before, stored, renames, plan); !admitted)
+    plan.refusal = admitted.error().message;
   return plan;
 }
 
@@ -221,10 +305,7 @@ crdt::Result<void> authorize_file(const nlohmann::json& file, const StoredSettin
         section.value().empty())
       return crdt::Error("only an operator can change " + slack::quote_typed(section.key()));
     for (const auto& item : section.value().items()) {
-      const auto found = stored.find(std::string(shared->key) + item.key());
-      const nlohmann::json before = found == stored.end() ? nlohmann::json() : found->second.value;
-      const auto allowed =
-          shared->authorize(peer, user, {shared->key, item.key(), before, item.value()});
+      const auto allowed = authorize_entry(*shared, item.key(), item.value(), stored, peer, user);
       if (!allowed)
         return crdt::Error("$." + section.key() + '.' + item.key() + ": " +
                            allowed.error().message);

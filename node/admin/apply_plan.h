@@ -3,11 +3,14 @@
 
 #include <cstddef>
 #include <map>
+#include <memory>
 #include <nlohmann/json.hpp>
 #include <string>
 #include <vector>
 
 #include "crdt/base/result.h"
+#include "slack/domain/changes/proposal.h"
+#include "slack/domain/oncall/team_news.h"
 #include "slack/runtime/hooks/hooks.h"
 
 namespace node {
@@ -35,8 +38,12 @@ struct ApplyPlan {
   std::vector<PlannedChange> changes;
   std::vector<std::string> kept;  // The paths of stored keys that the file's sections do not list.
   std::vector<std::string> warnings;
-  std::vector<std::string> overwrites;  // The warnings about edits in the console.
-  std::string refusal;                  // If not empty, why the cluster cannot use the values now.
+  std::vector<std::string> overwrites;   // The warnings about edits in the console.
+  std::vector<std::string> shared_with;  // Those about other teams that use an entry.
+  std::vector<slack::oncall::TeamNews> news;
+  std::string refusal;  // If not empty, why the cluster cannot use the values now.
+  // Set if there is a peer and no refusal. It is valid as long as the PeerView.
+  std::shared_ptr<slack::changes::Proposal> proposal;
 };
 
 // Returns the changes, or an error that starts with the JSON path of an invalid value. With

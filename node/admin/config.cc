@@ -61,7 +61,9 @@ void change_config(AdminContext& context, const AdminRequest& request,
   const crdt::Document* document = find_config(context, request);
   if (document == nullptr) return;
   const bool exists = slack::read_entry(*document).has_value();
-  if (!exists && !value) return refuse_absent_key(context, request, *document);
+  // A value that has lost to a concurrent deletion stays until the key is deleted again.
+  if (document->at("value").empty() && !value)
+    return refuse_absent_key(context, request, *document);
   const std::string version = config_version(*document);
   if (*expected && **expected != version && (exists || !(*expected)->empty())) {
     return refuse(

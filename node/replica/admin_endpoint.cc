@@ -58,6 +58,7 @@ void AdminEndpoint::serve(const crdt::Now& now, const HttpRequest& http,
       },
       streams_,
       removal_,
+      previews_,
       [this](std::uint64_t seq, HttpReply reply) { held_.send_after(seq - 1, std::move(reply)); },
       [this] { return core_.draw_secret(); },
       [this] { return cluster_view(core_); },
@@ -96,11 +97,13 @@ void AdminEndpoint::release(crdt::Instant now) {
 void AdminEndpoint::cancel(ExchangeId exchange) {
   streams_.cancel(exchange);
   removal_.cancel(exchange);
+  previews_.cancel(exchange);
 }
 
 std::optional<crdt::Instant> AdminEndpoint::wake_at() const {
   std::optional<crdt::Instant> at = streams_.wake_at(core_.now.steady);
   if (core_.peer) keep_earliest(at, removal_.wake_at(core_.now.steady, *core_.peer));
+  if (!previews_.idle()) keep_earliest(at, core_.now.steady + std::chrono::milliseconds(1));
   return at;
 }
 

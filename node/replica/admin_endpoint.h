@@ -5,6 +5,7 @@
 #include <optional>
 #include <vector>
 
+#include "node/admin/previews.h"
 #include "node/admin/removal.h"
 #include "node/admin/streams.h"
 #include "node/replica/core.h"
@@ -26,7 +27,8 @@ class AdminEndpoint {
   void release(crdt::Instant now);
 
   [[nodiscard]] AdminStreams& streams() { return streams_; }
-  [[nodiscard]] bool idle() const { return removal_.idle(); }
+  [[nodiscard]] PendingPreviews& previews() { return previews_; }
+  [[nodiscard]] bool idle() const { return removal_.idle() && previews_.idle(); }
   [[nodiscard]] std::optional<crdt::Instant> wake_at() const;
 
  private:
@@ -42,6 +44,7 @@ class AdminEndpoint {
   crdt::VersionVector grants_published_;
   bool has_checked_sessions_ = false;
   AdminStreams streams_{core_.repository, core_.config, core_.effects};
+  PendingPreviews previews_{core_.repository};
   PendingRemoval removal_{core_.repository, core_.effects};
 };
 

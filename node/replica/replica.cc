@@ -81,12 +81,14 @@ class Replica::Impl {
     }
     if (health_.serve(now, request)) return;
     refusals_.watch(request);
-    if (request.listener == Listener::kAdmin) {
-      return admin_.serve(
-          now, request, [&] { return status(now); }, [&] { return slack_state(now); });
-    }
+    if (request.listener == Listener::kAdmin) return serve_admin_request(now, request);
     if (routes_.serve(request, slack::Access::kPublic)) return;
     core_.reply(request, 404, "Not found.\n", "text/plain");
+  }
+
+  void serve_admin_request(const Now& now, const HttpRequest& request) {
+    admin_.serve(
+        now, request, [&] { return status(now); }, [&] { return slack_state(now); });
   }
 
   void on(const Now&, const HttpGone& gone) {
@@ -146,6 +148,7 @@ class Replica::Impl {
     calls_.watch_takeovers(now.steady);
     router_.retry_deferred(now);
     admin_.tick(now);
+    if (const auto previewed = admin_.previews().tick()) serve_admin_request(now, *previewed);
     for (const auto& host : features_) keep_earliest(wake_at, host->calls().flush());
     if (core_.peer) {
       if (core_.why_unavailable().empty()) {

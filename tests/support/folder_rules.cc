@@ -29,7 +29,7 @@ const std::vector<std::string_view> kFolderOrder = {
     "slack/domain/incident/grammar", "slack/domain/incident/settings",
     "slack/domain/incident/model", "slack/domain/incident/links", "slack/domain/incident/change",
     "slack/domain/incident/fold", "slack/domain/incident/render", "slack/domain/status",
-    "slack/domain/incident", "slack/domain/alert",
+    "slack/domain/incident", "slack/domain/alert", "slack/domain/changes",
 
     "slack/features/api/index", "slack/features/status/site",
     "slack/features/paging/providers", "slack/features/paging/work", "slack/features/paging/front",

@@ -28,6 +28,7 @@ struct ApplyOptions {
   bool dry_run = false;
   bool check = false;
   bool prune = false;
+  bool strict = false;
   bool yes = false;
   bool json = false;
 };
@@ -47,12 +48,27 @@ std::string shown_path(const nlohmann::json& path) {
   return escape_control(path.get<std::string>().substr(2));
 }
 
+void print_effects(const nlohmann::json& plan) {
+  if (slack::child(plan, "effects").empty()) return;
+  std::cout << "If the recent alerts came again:\n";
+  for (const nlohmann::json& effect : plan["effects"]) {
+    std::cout << (slack::true_at(effect, "silences") ? "! " : "  ")
+              << escape_control(slack::string_at(effect, "message")) << ".\n";
+  }
+  if (const auto more = slack::number_at(plan, "more_effects").value_or(0); more > 0)
+    std::cout << "  There are " << more << " more differences.\n";
+}
+
 void print_plan(const nlohmann::json& plan) {
   bool builds_model = false;
   for (const nlohmann::json& change : plan["changes"]) {
     const std::string path = shown_path(change["path"]);
     builds_model |= path.starts_with("models.") && change["action"] != "delete";
-    if (change["differences"].empty()) std::cout << "  " << path << ": settles a conflict\n";
+    if (const std::string former = slack::string_at(change, "renamed_from"); !former.empty()) {
+      std::cout << "~ " << path << ": renamed from " << escape_control(former) << "\n";
+    } else if (change["differences"].empty()) {
+      std::cout << "  " << path << ": settles a conflict\n";
+    }
     for (const nlohmann::json& difference : change["differences"]) {
       for (const auto& [sign, side] : {std::pair("- ", "before"), std::pair("+ ", "after")}) {
         if (difference[side].is_null()) continue;
@@ -67,6 +83,7 @@ void print_plan(const nlohmann::json& plan) {
   for (const nlohmann::json& warning : plan["warnings"]) {
     std::cerr << "Warning: " << escape_control(warning.get<std::string>()) << "\n";
   }
+  print_effects(plan);
   const std::size_t count = plan["changes"].size();
   if (count == 0) {
     std::cout << "No changes. The cluster already has everything in the file.\n";
@@ -101,6 +118,7 @@ int run_apply(ApplyOptions options) {
            {"message", options.message}}) {
     *query += '&' + slack::form_encode(name, value);
   }
+  if (options.strict) *query += "&strict=true";
   auto client = AdminClient::open(options.admin, AdminClient::kWriteConcernTimeout);
   if (!client) return failed(client.error(), kUnusable);
   const std::string target = "/apply" + *query + "&dry_run=";
@@ -138,6 +156,8 @@ void add_apply(CLI::App& app, Action& action) {
       "Delete the people, teams, schedules, policies, services, rooms, maintenance windows, "
       "sources, heartbeats, playbooks and models that are missing from a section that the file "
       "has. Deleting a person erases their contacts");
+  command->add_flag("--strict", options->strict,
+                    "Refuse a change that would silence recent urgent alerts, and exit with 1");
   command->add_flag("--yes", options->yes,
                     "Do not ask before overwriting edits made in the console");
   command->add_option("--message", options->message, "A note to record, such as a commit id");

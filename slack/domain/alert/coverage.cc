@@ -6,12 +6,12 @@
 #include <optional>
 #include <set>
 
-#include "crdt/types/remove_wins_set.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/comma_list.h"
 #include "slack/base/text/typed_text.h"
 #include "slack/domain/alert/heartbeat_keys.h"
+#include "slack/domain/oncall/references.h"
 #include "slack/runtime/feature/token_service.h"
 
 namespace slack::alerts {
@@ -60,20 +60,6 @@ std::string abridged_names(std::vector<std::string> names) {
   return comma_list(names);
 }
 
-// Returns the labels of the alert that the heartbeat raises when it stops.
-Labels labels_of_heartbeat(const std::string& name, const nlohmann::json& heartbeat) {
-  Labels labels;
-  const auto set = [&](const std::string& label, const nlohmann::json& value) {
-    if (value.is_null()) return;
-    const std::string text = value.is_string() ? value.get<std::string>() : json_text(value);
-    if (!trim(text).empty()) set_label(labels, label, std::string(trim(text)));
-  };
-  for (const auto& label : child(heartbeat, "labels").items()) set(label.key(), label.value());
-  set("severity", child(heartbeat, "severity"));
-  add_heartbeat_labels(labels, name);
-  return labels;
-}
-
 // Whether alerts arrive without a service. Only those need a rule or a severity that pages.
 enum class OtherAlerts { kNone, kPossible, kExpected };
 
@@ -110,22 +96,11 @@ class RouteReview {
  private:
   [[nodiscard]] std::map<std::string, std::vector<std::string>> routes_by_target() const {
     std::map<std::string, std::vector<std::string>> routes;
-    const std::vector<Rule>& rules = config_.rules.rules;
-    for (std::size_t i = 0; i < rules.size(); ++i) routes[rules[i].page].push_back(rule_name(i));
-    for (const Severity& severity : settings_.severities)
-      routes[severity.page].push_back("the severity " + escape_control(severity.label));
-    for (const Playbook& playbook : config_.playbooks)
-      routes[playbook.page].push_back("the playbook " + playbook.name);
-    for (std::size_t i = 0; i < rules.size(); ++i) {
-      if (config_.service(rules[i].service) == nullptr)
-        routes[rules[i].service].push_back(rule_name(i));
+    for (const oncall::Reference& one : oncall::all_references(setup_.reader())) {
+      if (!one.is_target()) continue;
+      std::vector<std::string>& causes = routes[config_.renames.present_target(one.name)];
+      if (causes.empty() || causes.back() != one.holder()) causes.push_back(one.holder());
     }
-    for (const auto& [name, service] : config_.services) {
-      for (const std::string& policy : service.policies())
-        routes[policy].push_back("the service " + name);
-    }
-    routes[config_.safeguards.fallback].emplace_back("safeguards.fallback");
-    routes.erase("");
     return routes;
   }
 
@@ -145,7 +120,7 @@ class RouteReview {
   }
 
   OtherAlerts review_senders() {
-    const std::set<std::string> tokens = review_tokens();
+    const std::set<std::string> tokens = unbound_tokens();
     const std::vector<std::string> heartbeats = setup_.names(kHeartbeatKeys);
     probe_.rules = config_.rules;
     for (const std::string& name : heartbeats) {
@@ -153,7 +128,6 @@ class RouteReview {
       const std::string service = value ? to_lower(trim(string_at(*value, "service"))) : "";
       if (value && service.empty() && is_unrouted(probe_.route(labels_of_heartbeat(name, *value))))
         unrouted_heartbeats_.push_back(escape_control(name));
-      review_sender("heartbeat", name, service, "change");
     }
     if (!may_only_beat(tokens, heartbeats)) return OtherAlerts::kExpected;
     if (tokens.empty() && !config_.services.empty()) return OtherAlerts::kNone;
@@ -187,31 +161,13 @@ class RouteReview {
     return tokens.size() <= unknown_senders;
   }
 
-  void review_sender(const std::string& kind, const std::string& name, const std::string& service,
-                     const std::string& remedy_verb) {
-    if (service.empty() || config_.service(service) != nullptr) return;
-    findings_.push_back(
-        {"route-to-nobody",
-         "The " + kind + ' ' + escape_control(name) + " is for the service " +
-             escape_control(service) + ", which does not exist. " + consequence(config_),
-         "Add the service with `muster apply`, or " + remedy_verb + " the " + kind});
-  }
-
   // Returns the names of the senders' tokens that have no service.
-  std::set<std::string> review_tokens() {
-    const auto grants = setup_.peer().document(std::string(kGrantsKey));
-    if (!grants) return {};
-    const crdt::RemoveWinsSet granted{std::string(kGrantedNamesPath)};
+  [[nodiscard]] std::set<std::string> unbound_tokens() const {
+    const crdt::Document grants = setup_.reader().document(std::string(kGrantsKey));
     std::set<std::string> unbound;
-    crdt::for_each_below(
-        *grants, kTokensPath, [&](const auto&, auto leaves, std::string_view rest) {
-          const std::string token = crdt::unescape_part(rest);
-          if (!leaves.front().value.starts_with("alerts ") || !granted.contains(*grants, token))
-            return;
-          const std::string service = token_service_in(*grants, token);
-          if (service.empty()) unbound.insert(token);
-          review_sender("token", token, service, "revoke");
-        });
+    for (const std::string& token : sender_tokens(grants)) {
+      if (token_service_in(grants, token).empty()) unbound.insert(token);
+    }
     return unbound;
   }
 
@@ -378,6 +334,19 @@ class RouteReview {
 };
 
 }  // namespace
+
+Labels labels_of_heartbeat(const std::string& name, const nlohmann::json& heartbeat) {
+  Labels labels;
+  const auto set = [&](const std::string& label, const nlohmann::json& value) {
+    if (value.is_null()) return;
+    const std::string text = value.is_string() ? value.get<std::string>() : json_text(value);
+    if (!trim(text).empty()) set_label(labels, label, std::string(trim(text)));
+  };
+  for (const auto& label : child(heartbeat, "labels").items()) set(label.key(), label.value());
+  set("severity", child(heartbeat, "severity"));
+  add_heartbeat_labels(labels, name);
+  return labels;
+}
 
 Findings review_routes(const AlertConfig& config, oncall::OnCallSetup& setup,
                        bool has_unrouted_alert) {

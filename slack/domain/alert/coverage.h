@@ -11,6 +11,9 @@
 
 namespace slack::alerts {
 
+// Returns the labels of the alert that the heartbeat raises when it stops.
+[[nodiscard]] Labels labels_of_heartbeat(const std::string& name, const nlohmann::json& heartbeat);
+
 // `has_unrouted_alert` says whether an alert with Routing::lacks_route() is firing.
 [[nodiscard]] Findings review_routes(const AlertConfig& config, oncall::OnCallSetup& setup,
                                      bool has_unrouted_alert = false);

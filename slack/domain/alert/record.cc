@@ -181,30 +181,34 @@ bool AlertRecord::is_heartbeat() const {
 crdt::Result<AlertRecord> load_record(FeatureContext& context, const std::string& key) {
   const auto document = context.copy_of(key);
   if (!document) return document.error();
+  return read_record(key, *document);
+}
+
+AlertRecord read_record(const std::string& key, const crdt::Document& document) {
   AlertRecord record{key};
-  crdt::for_each_below(*document, "l", [&](auto&, auto leaves, auto) {
+  crdt::for_each_below(document, "l", [&](auto&, auto leaves, auto) {
     for (const crdt::Leaf& leaf : leaves) record.listings.push_back(unpack<Listing>(leaf.value));
   });
   std::ranges::stable_sort(record.listings, {}, [](const Listing& one) {
     return std::pair(one.triggered, one.pattern.arrived);
   });
-  if (!record.listings.empty()) record.details = read_details(*document);
-  if (const crdt::Leaf* trial = document->winner("trial"))
+  if (!record.listings.empty()) record.details = read_details(document);
+  if (const crdt::Leaf* trial = document.winner("trial"))
     record.trial = unpack<TrialResult>(trial->value);
-  crdt::for_each_below(*document, "p", [&](auto&, auto leaves, std::string_view page) {
+  crdt::for_each_below(document, "p", [&](auto&, auto leaves, std::string_view page) {
     for (const crdt::Leaf& leaf : leaves)
       record.pages.emplace_back(unpack<PageEntry>(leaf.value)).page = page;
   });
   std::ranges::stable_sort(record.pages, {}, &PageEntry::number);
-  record.end = read_resolution(*document, record.listings);
+  record.end = read_resolution(document, record.listings);
   const auto add_answers = [&](const auto&, auto leaves, auto) {
     for (const crdt::Leaf& leaf : leaves)
       record.answers.push_back(unpack<RecordedAnswer>(leaf.value));
   };
-  add_answers(kAnswerPath, document->at(kAnswerPath), "");
-  crdt::for_each_below(*document, "answer", add_answers);
-  record.closure = read_closure(*document);
-  for (const crdt::Leaf& leaf : document->at("omitted")) {
+  add_answers(kAnswerPath, document.at(kAnswerPath), "");
+  crdt::for_each_below(document, "answer", add_answers);
+  record.closure = read_closure(document);
+  for (const crdt::Leaf& leaf : document.at("omitted")) {
     if (const auto one = unpack<Omission>(leaf.value); one.reported >= record.reported())
       record.omission = one;
   }

@@ -302,6 +302,7 @@ struct AlertRecord {
   [[nodiscard]] bool is_heartbeat() const;
 };
 
+[[nodiscard]] AlertRecord read_record(const std::string& key, const crdt::Document& document);
 // Fails while the document is corrupt. Leaves document pointers valid.
 [[nodiscard]] crdt::Result<AlertRecord> load_record(FeatureContext& context,
                                                     const std::string& key);

@@ -117,7 +117,8 @@ Routing AlertConfig::route(const Labels& labels, const std::string& token_servic
   Routing routing{.severity = severity == nullptr ? "" : severity->name,
                   .policies = policies_for(rule, severity),
                   .is_ignored = rule.ignore,
-                  .has_first_severity = !rule.ignore && severity == &settings.severities.front()};
+                  .has_first_severity = !rule.ignore && severity == &settings.severities.front(),
+                  .is_private = rule.is_private};
   std::string name = renames.present_service(
       token_service.empty() ? service_name_for(*this, rule, labels) : token_service);
   const oncall::Service* owner = rule.ignore ? nullptr : service(name);

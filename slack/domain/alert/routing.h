@@ -29,6 +29,7 @@ struct Routing {
   // Set if the service is on trial. It has the policies that `policies` would have.
   std::optional<std::set<std::string>> on_trial{};
   std::optional<Silence> silence{};  // If set, it has no policy.
+  bool is_private = false;           // By the rules.
 
   [[nodiscard]] bool rings() const { return is_urgent && !silence; }
 

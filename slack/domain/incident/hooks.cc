@@ -85,23 +85,6 @@ void warn_of_moved_severities(const ApplyPreview& preview, std::vector<std::stri
   }
 }
 
-void review_settings(const ApplyPreview& preview, std::vector<std::string>& warnings) {
-  warn_of_moved_severities(preview, warnings);
-  const auto settings = parse_stored(preview.value(kSettingsKey), read_settings);
-  for (std::size_t i = 0; settings && i < settings->severities.size(); ++i) {
-    oncall::warn_unless_pageable(preview, "$.settings.severities[" + std::to_string(i) + "].page",
-                                 settings->severities[i].page, warnings);
-  }
-  for (const auto& [key, value] : preview.values) {
-    if (!key.starts_with(kPlaybookKeyPrefix)) continue;
-    const std::string name = key.substr(kPlaybookKeyPrefix.size());
-    if (const auto playbook = parse_stored(value, read_playbook)) {
-      oncall::warn_unless_pageable(preview, "$.playbooks." + name + ".page", playbook->page,
-                                   warnings);
-    }
-  }
-}
-
 void review_postmortem_severities(const ApplyPreview& preview, std::vector<std::string>& warnings) {
   const auto settings = parse_stored(preview.value(kSettingsKey), read_settings);
   const auto reviews = parse_stored(preview.value(kReviewsKey), read_review_settings);
@@ -129,7 +112,7 @@ Hooks incident_hooks() {
                            .validate = validate_single<read_settings>,
                            .read = read_settings,
                            .section = "settings",
-                           .review = review_settings,
+                           .review = warn_of_moved_severities,
                            .admit = admit_settings,
                            .is_merged = true,
                            .resolve = users::resolve_to_ids},

@@ -156,16 +156,6 @@ class OnCallReview {
       for (const std::string& user : step.people) {
         if (step.teams.empty() || !setup_.is_deactivated(user)) paged_.insert(user);
       }
-      for (const std::string& schedule : step.schedules) {
-        if (setup_.schedule(schedule)) continue;
-        add({"unknown-schedule",
-             std::string("The policy ")
-                 .append(name)
-                 .append(" notifies the schedule ")
-                 .append(schedule)
-                 .append(", which does not exist"),
-             "Add the schedule or correct the policy with `muster apply`"});
-      }
     }
   }
 
@@ -173,7 +163,10 @@ class OnCallReview {
     about_ = user;
     const std::vector<Contact> contacts = setup_.contacts(user);
     if (PersonId(user).is_pagerduty_service()) return review_pagerduty_service(contacts.front());
-    if (PersonId(user).is_room()) return review_room(PersonId(user).name(), contacts);
+    if (PersonId(user).is_room()) {
+      if (!contacts.empty()) used_.insert(contacts.front().provider->name);
+      return;
+    }
     if (const auto skipped = setup_.skipped_in_own_contacts(user); !skipped.empty())
       add(skipped_parts_finding("the contacts that " + setup_.label(user) + " has chosen",
                                 skipped));
@@ -199,16 +192,6 @@ class OnCallReview {
                " has no contact besides Slack, and cannot be paged while Slack is down",
            "Add a contact on the console's On-call page, or with `muster apply`", false});
     }
-  }
-
-  void review_room(std::string_view name, const std::vector<Contact>& contacts) {
-    if (!contacts.empty()) {
-      used_.insert(contacts.front().provider->name);
-      return;
-    }
-    add({"unknown-room",
-         "A policy or a service notifies the room " + std::string(name) + ", which does not exist",
-         "Add it under `rooms`, or correct the name, with `muster apply`"});
   }
 
   void review_deliveries(const std::string& user) {
@@ -345,22 +328,6 @@ crdt::Result<void> require_zone(const ApplyPreview& preview, const std::string& 
   if (Zone(zone, preview.peer->utc_offset).known()) return {};
   return crdt::Error(path + ".zone: this peer does not know the time zone " + quote_typed(zone) +
                      "; expected a name such as Europe/Berlin");
-}
-
-void warn_unless_pageable(const ApplyPreview& preview, const std::string& path,
-                          const std::string& target, std::vector<std::string>& warnings) {
-  if (target.empty()) return;
-  const auto is_absent = [&](std::string_view family) {
-    return preview.value(std::string(family) + target) == "null";
-  };
-  if (is_absent(kPolicyKeys) && is_absent(kScheduleKeys) && is_absent(kServiceKeys)) {
-    warnings.push_back(path + ": there is no policy \"" + target + '"');
-  }
-  if (has_peer_without_paging(preview)) {
-    warnings.push_back(path +
-                       ": some peers run a release without paging, and ignore this section "
-                       "until they are upgraded");
-  }
 }
 
 }  // namespace slack::oncall

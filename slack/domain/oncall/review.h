@@ -18,10 +18,6 @@ inline constexpr std::chrono::days kGapNotice{14};
 // it at least once a day. Further calls on that day are cheap.
 void publish_zone_rules(FeatureContext& context, const std::string& zone);
 
-// Adds a warning unless `target` is empty or names a policy or a schedule. `path` is where it is.
-void warn_unless_pageable(const ApplyPreview& preview, const std::string& path,
-                          const std::string& target, std::vector<std::string>& warnings);
-
 // The version of the feature "incident" from which rules, settings and playbooks can page.
 inline constexpr std::uint16_t kPagingIncidentVersion = 3;
 

@@ -8,6 +8,7 @@
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/typed_text.h"
+#include "slack/domain/oncall/references.h"
 #include "slack/domain/oncall/review.h"
 #include "slack/domain/oncall/values.h"
 #include "slack/runtime/feature/shared_config.h"
@@ -42,129 +43,49 @@ crdt::Result<void> authorize_new_person(users::PeopleList& people, const Setting
   return {};
 }
 
-// Checks the values that an apply would leave.
-class ReferenceCheck {
- public:
-  explicit ReferenceCheck(const ApplyPreview& preview)
-      : preview_(preview), setup_(preview), reader_(setup_.people().reader()) {}
-
-  crdt::Result<void> run() {
-    check_people();
-    for (const auto& section : preview_.file.items()) {
-      for (const auto& entry : section.value().items()) {
-        const bool has_new_name =
-            section.value().is_object() && !entry.key().empty() && is_digit(entry.key().front());
-        if (has_new_name) note_new_feature(section.key(), entry.key());
-      }
+// What is already stored must not block an unrelated change, so only the file's people count.
+crdt::Result<void> admit_profiles(const ApplyPreview& preview) {
+  const nlohmann::json& listed = child(preview.file, "people");
+  if (listed.empty()) return {};
+  OnCallSetup setup(preview);
+  std::map<std::string, std::string> owners;  // By Slack id or e-mail address.
+  for (const std::string& name : setup.names(kPeopleKeys)) {
+    const std::string path = "$.people." + name;
+    const users::Profile& profile =
+        setup.people().profile(is_handle(name) ? PersonId::of_handle(name) : name);
+    for (const std::string& key :
+         {is_handle(name) ? profile.slack : name, to_lower(profile.email)}) {
+      const auto [owner, added] = owners.try_emplace(key, name);
+      if (added || key.empty() || !(listed.contains(name) || listed.contains(owner->second)))
+        continue;
+      return crdt::Error(path + ": " + owner->second + " has the same " +
+                         (key.find('@') == key.npos ? "Slack account" : "e-mail address"));
     }
-    for (const std::string& name : reader_.names(kTeamKeys)) {
-      const auto team = parse_stored(reader_.value(kTeamKeys, name), read_team);
-      if (team) check_named("$.teams." + name, team->members);
-      note_new_feature("teams", name);
-    }
-    for (const std::string_view family : kOwnedKeys) {
-      for (const std::string& name : reader_.names(family)) check_owned(family, name);
-    }
-    if (!error_.empty()) return crdt::Error(error_);
-    return new_feature_.empty() ? crdt::Result<void>() : require_services(preview_, new_feature_);
+    if (!listed.contains(name)) continue;
+    if (!is_handle(name) && !profile.slack.empty())
+      return crdt::Error(path +
+                         ".slack: only an entry that is named by a handle can have this key");
+    const auto known = require_zone(preview, path, profile.zone.empty() ? "UTC" : profile.zone);
+    if (!known) return known;
   }
+  return {};
+}
 
- private:
-  void fail(const std::string& path, const std::string& message) {
-    if (error_.empty()) error_ = path + ": " + message;
+// Whether release 0.3.0 would ignore the entry.
+bool needs_teams(const std::string& section, const std::string& name, nlohmann::json value) {
+  if (!name.empty() && is_digit(name.front())) return true;
+  const auto entry = entry_at(crdt::concat("incident/", section, "/", name));
+  if (!entry || !value.is_object()) return false;
+  if (entry->family == kPeopleKeys) {
+    return is_handle(name) || true_at(value, "operator") || value.contains("name") ||
+           value.contains("email") || value.contains("zone");
   }
-
-  // What is already stored must not block an unrelated change.
-  [[nodiscard]] bool has_section(const char* section) const {
-    return member(preview_.file, section) != nullptr;
-  }
-  [[nodiscard]] bool is_in_file(const std::string& section, const std::string& name) const {
-    return member(child(preview_.file, section), name) != nullptr;
-  }
-  void note_new_feature(const std::string& section, const std::string& name) {
-    if (is_in_file(section, name)) new_feature_ = "$." + section + '.' + name;
-  }
-
-  void check_people() {
-    std::map<std::string, std::string> owners;  // By Slack id or e-mail address.
-    for (const std::string& name :
-         has_section("people") ? reader_.names(kPeopleKeys) : std::vector<std::string>()) {
-      const std::string path = "$.people." + name;
-      const users::Profile& profile =
-          setup_.people().profile(is_handle(name) ? PersonId::of_handle(name) : name);
-      for (const std::string& key :
-           {is_handle(name) ? profile.slack : name, to_lower(profile.email)}) {
-        const auto [owner, added] = owners.try_emplace(key, name);
-        if (added || key.empty() ||
-            !(is_in_file("people", name) || is_in_file("people", owner->second)))
-          continue;
-        fail(path, owner->second + " has the same " +
-                       (key.find('@') == key.npos ? "Slack account" : "e-mail address"));
-      }
-      if (!is_in_file("people", name)) continue;
-      if (!is_handle(name) && !profile.slack.empty())
-        fail(path + ".slack", "only an entry that is named by a handle can have this key");
-      if (const auto known =
-              require_zone(preview_, path, profile.zone.empty() ? "UTC" : profile.zone);
-          !known && error_.empty())
-        error_ = known.error().message;
-      if (is_handle(name) || profile.is_operator ||
-          !(profile.name + profile.email + profile.zone).empty())
-        note_new_feature("people", name);
-    }
-  }
-
-  template <class People>
-  void check_named(const std::string& path, const People& people) {
-    for (const std::string& user : people) {
-      const PersonId id(user);
-      if (!id.is_local() || setup_.lists(user) || !has_section("people")) continue;
-      fail(path, "it still names " + std::string(id.name()) +
-                     ", who would be deleted; take them out first, or set their `deactivated`");
-    }
-  }
-
-  void check_owned(std::string_view family, const std::string& name) {
-    const std::string section = section_of(family);
-    if (!is_in_file(section, name) && !has_section("people") && !has_section("teams")) return;
-    const std::string path = "$." + section + '.' + name;
-    const std::string text = reader_.value(family, name);
-    if (family == kScheduleKeys) {
-      if (const auto schedule = parse_stored(text, read_schedule))
-        check_named(path, schedule->people());
-    } else if (family == kPolicyKeys) {
-      const auto policy = parse_stored(text, read_policy);
-      for (const PolicyStep& step : policy ? policy->steps : std::vector<PolicyStep>()) {
-        check_named(path, step.people);
-        for (const std::string& team : step.teams) check_team(section, name, ".steps", team);
-      }
-    }
-    const std::string team = owner_in(parse_json(text).value_or(nullptr));
-    if (!team.empty()) check_team(section, name, ".team", team);
-  }
-
-  // `key` is the part of the entry that names the team.
-  void check_team(const std::string& section, const std::string& name, const char* key,
-                  const std::string& team) {
-    const std::string path = "$." + section + '.' + name;
-    note_new_feature(section, name);
-    if (reader_.value(kTeamKeys, team) != "null") return;
-    if (!is_in_file(section, name)) {
-      if (has_section("teams"))
-        fail(path, "its team " + team + " would be deleted; give it another first");
-      return;
-    }
-    const std::string nearest = nearest_of(team, reader_.names(kTeamKeys));
-    fail(path + key, "there is no team " + quote_typed(team) +
-                         (nearest.empty() ? "" : "; did you mean " + nearest + '?'));
-  }
-
-  const ApplyPreview& preview_;
-  OnCallSetup setup_;
-  users::SharedReader& reader_;
-  std::string error_;
-  std::string new_feature_;  // The path of a value that release 0.3.0 does not understand.
-};
+  bool is_new = entry->family == kTeamKeys || value.contains("name");
+  for_each_reference(*entry, value, [&](const Reference& one, nlohmann::json&) {
+    is_new |= one.kind->to == kTeamKeys;
+  });
+  return is_new;
+}
 
 }  // namespace
 
@@ -236,10 +157,11 @@ crdt::Result<void> authorize_manager(const PeerView& peer, const std::string& us
   if (edit.family == kPeopleKeys) return authorize_new_person(setup.people(), edit);
   if (edit.family == kTeamKeys) {
     if (managed.contains(edit.name) && !edit.after.is_null()) return {};
-    return crdt::Error("only an operator can add or delete a team, or change another team");
+    return crdt::Error("only an operator can add, rename or delete a team, or change another team");
   }
   for (const nlohmann::json* value : {&edit.before, &edit.after}) {
-    if (!value->is_null() && !managed.contains(owner_in(*value)))
+    if (!value->is_null() &&
+        !managed.contains(present_name(setup.reader(), kTeamKeys, owner_in(*value))))
       return crdt::Error("it must belong to a team that you manage");
   }
   // These reach beyond the team: to anyone's user group, and to the pages of operators' rules.
@@ -248,19 +170,19 @@ crdt::Result<void> authorize_manager(const PeerView& peer, const std::string& us
     if (!wanted.is_null() && wanted != false && wanted != child(edit.before, key))
       return crdt::Error("only an operator can set `" + std::string(key) + '`');
   }
-  // A page for a name goes to the policy, the schedule, the service or the person of that name.
-  if (edit.before.is_null() && setup.people().reader().value(kPeopleKeys, edit.name) != "null")
-    return crdt::Error("a person has this name as their handle");
-  for (const std::string_view family : kOwnedKeys) {
-    const bool exists = setup.people().reader().value(family, edit.name) != "null";
-    if (edit.before.is_null() && exists && !managed.contains(teams.owner_of(family, edit.name)))
-      return crdt::Error("another team uses this name");
-  }
   return {};
 }
 
-crdt::Result<void> admit_references(const ApplyPreview& preview) {
-  return ReferenceCheck(preview).run();
+crdt::Result<void> admit_people_and_teams(const ApplyPreview& preview) {
+  if (const auto admitted = admit_profiles(preview); !admitted) return admitted;
+  for (const auto& section : preview.file.items()) {
+    if (!section.value().is_object()) continue;
+    for (const auto& entry : section.value().items()) {
+      if (needs_teams(section.key(), entry.key(), entry.value()))
+        return require_services(preview, "$." + section.key() + '.' + entry.key());
+    }
+  }
+  return {};
 }
 
 }  // namespace slack::oncall

@@ -47,8 +47,8 @@ class Teams {
 // For SharedKey::authorize. A manager can change their team and what it owns, and can add people.
 [[nodiscard]] crdt::Result<void> authorize_manager(const PeerView& peer, const std::string& user,
                                                    const SettingEdit& edit);
-// For SharedKey::admit. Refuses values that name a missing team or person, people who share an
-// account or an address, and anything of this that an older peer would not understand.
-[[nodiscard]] crdt::Result<void> admit_references(const ApplyPreview& preview);
+// For SharedKey::admit. Refuses people who share an account or an address, and whatever about
+// people, teams and names release 0.3.0 would not understand.
+[[nodiscard]] crdt::Result<void> admit_people_and_teams(const ApplyPreview& preview);
 
 }  // namespace slack::oncall

@@ -112,7 +112,7 @@ crdt::Result<void> validate_rules(std::string_view, std::string_view json) {
   return {};
 }
 
-// An alert opens its incident even if the rule's severity or playbook does not exist.
+// An alert opens its incident even if the rule's severity does not exist.
 void review_rules(const ApplyPreview& preview, std::vector<std::string>& warnings) {
   const auto in_section = [](const std::string& path) { return "$.alerts" + path.substr(1); };
   for (const RuleProblem& problem : find_rule_problems(preview.value(kRulesKey))) {
@@ -124,14 +124,6 @@ void review_rules(const ApplyPreview& preview, std::vector<std::string>& warning
     const Rule& rule = rules->rules[i];
     const std::string path = in_section(rule_path(i));
     warn_unless_severity(*settings, path + ".severity", rule.severity, warnings);
-    oncall::warn_unless_pageable(preview, path + ".page", rule.page, warnings);
-    const std::string schedule = std::string(oncall::kScheduleKeys) + rule.lead_schedule;
-    if (!rule.lead_schedule.empty() && preview.value(schedule) == "null") {
-      warnings.push_back(path + ".lead: there is no schedule \"" + rule.lead_schedule + '"');
-    }
-    const std::string key = std::string(kPlaybookKeyPrefix) + rule.playbook;
-    if (rule.playbook.empty() || preview.value(key) != "null") continue;
-    warnings.push_back(path + ".playbook: there is no playbook \"" + rule.playbook + '"');
   }
 }
 
@@ -256,7 +248,7 @@ Findings check_heartbeats(const nlohmann::json& response) {
 constexpr std::size_t kSourcesMax = 200;
 constexpr std::size_t kServicesMax = 2000;  // Every peer keeps them all in memory.
 
-// An older copy of a file must not silence a service unnoticed.
+// The preview knows only the keys with which a monitor has sent an alert.
 void review_services(const ApplyPreview& preview, std::vector<std::string>& warnings) {
   if (preview.peer == nullptr) return;
   oncall::OnCallSetup stored(*preview.peer);
@@ -265,9 +257,6 @@ void review_services(const ApplyPreview& preview, std::vector<std::string>& warn
     const auto before = stored.service(entry.key());
     const auto after = planned.service(entry.key());
     if (!before || !after) continue;
-    if (after->is_trial && !before->is_trial)
-      warnings.push_back("$.services." + entry.key() +
-                         ": it pages now, and `trial` STOPS ITS PAGES");
     if (!std::ranges::includes(after->keys, before->keys))
       warnings.push_back("$.services." + entry.key() +
                          ": it loses a key, so a monitor that sends with it will be refused");
@@ -299,8 +288,6 @@ crdt::Result<void> admit_heartbeats(const ApplyPreview& preview) {
     const std::string service = to_lower(trim(string_at(entry.value(), "service")));
     const std::string path = "$.heartbeats." + entry.key() + ".service";
     if (service.empty()) continue;
-    if (preview.value(std::string(oncall::kServiceKeys) + service) == "null")
-      return crdt::Error(path + ": there is no service " + quote_typed(service));
     if (const auto ready = oncall::require_services(preview, path); !ready) return ready;
   }
   return {};

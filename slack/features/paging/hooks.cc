@@ -87,10 +87,6 @@ crdt::Result<void> admit_windows(const ApplyPreview& preview) {
     if (const auto known = require_zone(preview, path + ".hours", hours ? hours->zone : "UTC");
         !known)
       return known;
-    for (const std::string& service : window.services) {
-      if (reader.value(kServiceKeys, service) == "null")
-        return crdt::Error(path + ".services: there is no service " + quote_typed(service));
-    }
   }
   return listed.empty() ? crdt::Result<void>() : require_services(preview, "$.maintenance");
 }
@@ -193,7 +189,7 @@ Hooks paging_hooks() {
                            .read = read_team,
                            .section = "teams",
                            .count_max = kOnCallEntriesMax,
-                           .admit = admit_references,
+                           .admit = admit_people_and_teams,
                            .is_merged = true,
                            .resolve = users::resolve_to_handles,
                            .authorize = authorize_manager},

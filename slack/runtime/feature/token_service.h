@@ -10,6 +10,7 @@
 #include "crdt/base/parse_integer.h"
 #include "crdt/document/document.h"
 #include "crdt/document/path.h"
+#include "crdt/types/remove_wins_set.h"
 
 namespace slack {
 
@@ -65,6 +66,17 @@ inline constexpr std::size_t kFormerSendersMax = 8;
     if (bound != nullptr) return std::string(bound->value);
   }
   return "";
+}
+
+// Returns the names of the tokens with the role "alerts" that are not revoked.
+[[nodiscard]] inline std::vector<std::string> sender_tokens(const crdt::Document& grants) {
+  std::vector<std::string> names;
+  for (const std::string& name :
+       crdt::RemoveWinsSet(std::string(kGrantedNamesPath)).elements(grants)) {
+    const crdt::Leaf* token = grants.winner(crdt::child_path(kTokensPath, name));
+    if (token != nullptr && token->value.starts_with("alerts ")) names.push_back(name);
+  }
+  return names;
 }
 
 // Its value names the sender that the token and its replacements continue.

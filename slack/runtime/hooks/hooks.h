@@ -34,12 +34,14 @@ struct AppSettings;
 using ZoneLookup =
     std::function<std::optional<std::chrono::seconds>(const std::string& zone, crdt::WallTime)>;
 
+using ReadDocument = std::function<crdt::Result<crdt::Document>(const std::string& key)>;
+
 // Read access to the state of a running peer.
 struct PeerView {
   crdt::WallTime now;
   const AppSettings& settings;
   ZoneLookup utc_offset;
-  std::function<crdt::Result<crdt::Document>(const std::string& key)> document;
+  ReadDocument document;
   std::function<std::vector<std::string>(std::string_view prefix)> document_keys;
   // Whether some peer is known to run an older version of a feature. May be unset.
   std::function<bool(std::string_view feature, std::uint16_t version)> has_older_peer{};

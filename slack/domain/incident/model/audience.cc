@@ -58,10 +58,14 @@ Privacy privacy_of(const crdt::Document& document, const Incident& incident,
 }
 
 Privacy privacy_of(FeatureContext& context, const ChannelId& id) {
+  return privacy_of([&](const std::string& key) { return context.copy_of(key); }, id);
+}
+
+Privacy privacy_of(const ReadDocument& read, const ChannelId& id) {
   ChannelId current = id;
   for (int depth = 0; depth < 2; ++depth) {
-    const auto document = context.copy_of(current.incident_key());
-    const auto notices = context.copy_of(current.notice_key());
+    const auto document = read(current.incident_key());
+    const auto notices = read(current.notice_key());
     if (!document || !notices) break;
     const Incident incident = read_incident(*document, current);
     if (!incident.merged_into) return privacy_of(*document, incident, *notices);

@@ -8,6 +8,7 @@
 #include "slack/domain/incident/model/incident.h"
 #include "slack/runtime/feature/caller.h"
 #include "slack/runtime/feature/context.h"
+#include "slack/runtime/hooks/hooks.h"
 
 namespace slack::incident {
 
@@ -21,6 +22,7 @@ enum class Privacy { kUnknown, kPublic, kPrivate };
 // For a merged incident, returns that of the incident that took it over. Leaves document pointers
 // valid.
 [[nodiscard]] Privacy privacy_of(FeatureContext& context, const ChannelId& id);
+[[nodiscard]] Privacy privacy_of(const ReadDocument& read, const ChannelId& id);
 
 // Returns the authors of the incident's present values, the holders of its roles and its assignees,
 // without those who have left its channel. This grants no access.

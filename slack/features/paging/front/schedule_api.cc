@@ -13,6 +13,7 @@
 #include "slack/domain/alert/coverage.h"
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/domain/oncall/overrides.h"
+#include "slack/domain/oncall/references.h"
 #include "slack/domain/oncall/review.h"
 #include "slack/domain/oncall/spelling.h"
 #include "slack/domain/oncall/teams.h"
@@ -339,6 +340,7 @@ RouteResponse get_warnings(const OnCallRequest& call) {
     std::ranges::move(alerts::review_routes(*config, call.setup, has_unrouted_alert),
                       std::back_inserter(findings));
   }
+  std::ranges::move(review_references(call.setup.reader()), std::back_inserter(findings));
   std::ranges::move(review(call.setup), std::back_inserter(findings));
   nlohmann::json warnings = nlohmann::json::array();
   for (const Finding& finding : findings) {

@@ -1,0 +1,128 @@
+#include "node/admin/apply_review.h"
+
+#include <algorithm>
+
+#include "slack/base/json/json_reader.h"
+#include "slack/domain/changes/dependents.h"
+#include "slack/domain/changes/managers.h"
+
+namespace node {
+namespace {
+
+constexpr std::size_t kListedEffectsMax = 50;
+constexpr std::size_t kRefusedEffectsMax = 5;
+
+// False for an entry that only follows a rename.
+bool is_asked_for(const PlannedChange& change, const ApplyPlan& plan) {
+  const auto entry = slack::oncall::entry_at(change.key);
+  return !change.path.empty() &&
+         (!entry || change.after.is_null() || plan.proposal->is_in_file(*entry));
+}
+
+// Returns the changes as people see them: a rename is one change, and name histories are none.
+std::vector<std::pair<PlannedChange, std::string>> with_former_keys(const ApplyPlan& plan) {
+  const auto& renames = plan.proposal->renames;
+  std::vector<std::pair<PlannedChange, std::string>> shown;
+  for (PlannedChange change : plan.changes) {
+    std::string former_key = change.key;
+    for (const slack::changes::Rename& rename : renames) {
+      if (change.key == rename.from.key()) change.path.clear();
+      if (change.key != rename.to.key()) continue;
+      former_key = rename.from.key();
+      change.before = plan.proposal->before.reader().json(rename.from.family, rename.from.name);
+    }
+    if (!change.path.empty()) shown.emplace_back(std::move(change), std::move(former_key));
+  }
+  return shown;
+}
+
+// Returns a warning for each change that replaces what someone has set in the console.
+std::vector<std::string> overwritten_edits(const ApplyPlan& plan, const StoredSettings& stored) {
+  std::vector<std::string> warnings;
+  for (const auto& [change, former_key] : with_former_keys(plan)) {
+    const auto found = stored.find(former_key);
+    if (found == stored.end() || change.before == change.after || !is_asked_for(change, plan))
+      continue;
+    const std::string& author = found->second.set_by;
+    if (!author.ends_with(kConsoleAuthorSuffix)) continue;
+    warnings.push_back(change.path + ": this overwrites what " +
+                       author.substr(0, author.size() - kConsoleAuthorSuffix.size()) +
+                       " has set in the console");
+  }
+  return warnings;
+}
+
+nlohmann::json describe_effect(const slack::changes::Effect& effect) {
+  return {{"kind", effect.kind_name()},
+          {"silences", effect.silences()},
+          {"count", effect.count},
+          {"urgent", effect.is_urgent},
+          {"service", slack::text_or_null(effect.service)},
+          {"example", slack::text_or_null(effect.example)},
+          {"before", effect.before},
+          {"after", effect.after},
+          {"message", effect.message()}};
+}
+
+}  // namespace
+
+std::optional<AccessRefusal> review_effects(const AdminRequest& request,
+                                            const StoredSettings& stored,
+                                            const slack::changes::ImpactScan& scan,
+                                            ApplyPlan& plan) {
+  slack::changes::Proposal& proposal = *plan.proposal;
+  if (request.caller.role != slack::Role::kOperator) {
+    if (const auto allowed = authorize_names(proposal, request.caller.user); !allowed)
+      return {{403, allowed.error().message}};
+    plan.news = news_for_other_teams(proposal, request.caller.user, plan.shared_with);
+  }
+  for (const auto& [entry, users] : deleted_in_use(proposal, scan.uses())) {
+    if (is_from_console(request))
+      return {
+          {422, entry.path() + ": it is still used by " + users + "; change or end that first"}};
+    plan.warnings.push_back(entry.path() + ": it is deleted, but still used by " + users);
+  }
+  if (!is_from_console(request)) plan.overwrites = overwritten_edits(plan, stored);
+  for (const auto* more : {&plan.shared_with, &plan.overwrites})
+    plan.warnings.insert(plan.warnings.end(), more->begin(), more->end());
+  std::string silenced;
+  std::size_t count = 0;
+  for (const slack::changes::Effect& effect : scan.effects()) {
+    if (effect.silences() && ++count <= kRefusedEffectsMax)
+      silenced += (count == 1 ? ": " : "; ") + effect.message();
+  }
+  if (count == 0 || request.query.at("strict") != "true") return std::nullopt;
+  return {{422, "this change would silence urgent alerts" + silenced}};
+}
+
+nlohmann::json describe_plan(const AdminRequest& request, const ApplyPlan& plan,
+                             const slack::changes::ImpactScan& scan) {
+  nlohmann::json changes = nlohmann::json::array();
+  for (const auto& [change, former_key] : with_former_keys(plan)) {
+    // A manager may not read the entries of others.
+    if (request.caller.role != slack::Role::kOperator && !is_asked_for(change, plan)) continue;
+    const char* action = change.after.is_null()    ? "delete"
+                         : change.before.is_null() ? "create"
+                                                   : "update";
+    changes.push_back({{"key", change.key},
+                       {"path", change.path},
+                       {"action", action},
+                       {"differences", differences(change)}});
+    if (former_key != change.key)
+      changes.back()[slack::changes::kRenamedFrom] = former_key.substr(former_key.rfind('/') + 1);
+  }
+  const std::vector<slack::changes::Effect> all = scan.effects();
+  nlohmann::json effects = nlohmann::json::array();
+  for (std::size_t i = 0; i < std::min(all.size(), kListedEffectsMax); ++i)
+    effects.push_back(describe_effect(all[i]));
+  return {{"dry_run", request.query.at("dry_run") == "true"},
+          {"changes", changes},
+          {"kept", plan.kept},
+          {"warnings", plan.warnings},
+          {"overwrites", plan.overwrites},
+          {"shared_with", plan.shared_with},
+          {"effects", effects},
+          {"more_effects", all.size() - effects.size()}};
+}
+
+}  // namespace node

@@ -1,0 +1,64 @@
+// Works out whom a stored alert would page if its sender reported it anew.
+#pragma once
+
+#include <map>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "slack/domain/alert/record.h"
+#include "slack/domain/alert/routing.h"
+#include "slack/domain/oncall/setup.h"
+
+namespace slack::changes {
+
+struct Forecast {
+  std::string service{};
+  std::set<std::string> targets{};  // Only those that reach a person.
+  bool is_fallback = false;
+  bool is_urgent = false;
+  bool is_private = false;
+  bool is_dropped = false;  // A rule ignores it, or its key or heartbeat is gone.
+  bool waits_for_hours = false;
+  std::chrono::seconds delay{0};  // The shortest among the targets.
+
+  [[nodiscard]] bool wakes() const { return is_urgent && !targets.empty(); }
+};
+
+// A snapshot of one configuration, and of who is on call in the coming week.
+class Forecaster {
+ public:
+  // `setup` reads `values`.
+  Forecaster(const ApplyPreview& values, oncall::OnCallSetup& setup);
+
+  // An alert that has ended counts as coming at the same time of the week. REQUIRES its details.
+  [[nodiscard]] Forecast operator()(const alerts::AlertRecord& record) const;
+  [[nodiscard]] const alerts::AlertConfig& config() const { return config_; }
+  [[nodiscard]] bool has_same_targets(const Forecaster& other) const {
+    return targets_ == other.targets_;
+  }
+
+ private:
+  using Times = std::vector<std::pair<crdt::WallTime, crdt::WallTime>>;
+  struct Target {
+    Times staffed;
+    std::chrono::seconds delay{0};
+    bool operator==(const Target&) const = default;
+  };
+  struct Sender {
+    std::string service;
+    Labels labels{};  // Of a heartbeat.
+  };
+
+  [[nodiscard]] Times staffed_times(const oncall::Policy& policy, oncall::OnCallSetup& setup) const;
+  void add_target(Forecast& forecast, const std::string& name, crdt::WallTime time) const;
+
+  crdt::WallTime now_;
+  alerts::AlertConfig config_;
+  std::map<std::string, Target> targets_;
+  std::map<std::string, Times> urgent_hours_;  // By service, for those that hold urgent alerts.
+  // The senders that the configuration defines, by a heartbeat's name and by the end of a key's.
+  std::map<std::string, Sender, std::less<>> senders_;
+};
+
+}  // namespace slack::changes

@@ -1,0 +1,147 @@
+#include "slack/domain/changes/impact.h"
+
+#include <algorithm>
+#include <array>
+
+#include "crdt/base/duration.h"
+#include "slack/base/markup/mrkdwn.h"
+#include "slack/base/text/typed_text.h"
+#include "slack/domain/alert/attention.h"
+#include "slack/domain/alert/wording.h"
+#include "slack/domain/incident/model/audience.h"
+#include "slack/domain/incident/render/phrases.h"
+
+namespace slack::changes {
+namespace {
+
+// A shorter delay filters blips. A longer one keeps an outage silent.
+constexpr std::chrono::minutes kHarmlessDelayMax{15};
+
+std::string targets_text(const Forecast& forecast) {
+  return (forecast.is_fallback ? "the fallback " : "") +
+         incident::listed({forecast.targets.begin(), forecast.targets.end()});
+}
+
+std::vector<Effect> effects_between(const Forecast& was, const Forecast& is) {
+  using enum Effect::Kind;
+  std::vector<Effect> effects;
+  const auto add = [&](Effect::Kind kind, const std::string& result) {
+    effects.push_back({kind, was.is_urgent, was.service.empty() ? is.service : was.service,
+                       was.targets, is.targets, "would " + result});
+  };
+  if (was.is_private && !is.is_private && !is.is_dropped) add(kPublished, "no longer be private");
+  if (is.targets.empty()) {
+    if (!was.targets.empty())
+      add(was.is_urgent ? kSilenced : kDropped, was.is_urgent ? "page nobody" : "notify nobody");
+  } else if (was.wakes() && !is.wakes()) {
+    add(kQuieted, "no longer be urgent, and wake nobody");
+  } else if (was.targets.empty() || is.wakes() != was.wakes()) {
+    add(kWoken, (is.is_urgent ? "now wake " : "now notify ") + targets_text(is));
+  } else if (was.targets != is.targets) {
+    add(kRerouted, (is.is_urgent ? "page " : "notify ") + targets_text(is) + " instead of " +
+                       targets_text(was));
+  }
+  if (!was.wakes() || !is.wakes()) return effects;
+  if (is.waits_for_hours && !was.waits_for_hours) {
+    add(kHeld, "wait for the service's hours");
+  } else if (is.delay > was.delay) {
+    add(is.delay > kHarmlessDelayMax ? kHeld : kDelayed,
+        "page nobody for the first " + crdt::compact_duration(is.delay));
+  }
+  return effects;
+}
+
+// People, teams, rooms, schedules and policies count only through the targets.
+bool decides_routes(const EntryId& entry) {
+  return entry.family == oncall::kServiceKeys ||
+         (entry.family != oncall::kPeopleKeys &&
+          std::ranges::count(oncall::kRenamableKeys, entry.family) == 0);
+}
+
+}  // namespace
+
+std::string_view Effect::kind_name() const {
+  constexpr std::array<std::string_view, 8> kNames{"silenced", "quieted", "held",    "published",
+                                                   "rerouted", "delayed", "dropped", "woken"};
+  return kNames.at(static_cast<std::size_t>(kind));
+}
+
+std::string Effect::message() const {
+  std::string text = incident::count_of(count, is_urgent ? "urgent alert" : "alert");
+  if (!service.empty()) text += " of " + service;
+  if (!example.empty()) text += (count == 1 ? ", " : ", such as ") + quote_typed(example) + ',';
+  return text + ' ' + result;
+}
+
+ImpactScan::ImpactScan(Proposal& proposal, bool counts_private)
+    : before_(proposal.old_values, proposal.before),
+      after_(proposal.new_values, proposal.after),
+      deleted_(proposal.deleted),
+      counts_private_(counts_private),
+      is_needed_(!deleted_.empty() || !before_.has_same_targets(after_) ||
+                 std::ranges::any_of(proposal.created, decides_routes) ||
+                 std::ranges::any_of(proposal.updated, decides_routes)) {}
+
+void ImpactScan::add(const std::string& record_key, const ReadDocument& read) {
+  const auto document = read(record_key);
+  if (!document) return;
+  const alerts::AlertRecord record = alerts::read_record(record_key, *document);
+  if (!record.details) return;
+  if (!deleted_.empty() && record.state() == alerts::AlertState::kFiring) note_uses(record);
+  Forecast was = before_(record);
+  const Forecast is = after_(record);
+  const oncall::Renames& renames = after_.config().renames;
+  was.service = renames.present_service(was.service);
+  for (const std::string& target : std::exchange(was.targets, {}))
+    was.targets.insert(renames.present_target(target));
+  for (const Effect& effect : effects_between(was, is)) {
+    const auto may_be_named = [&] {
+      return !was.is_private && !is.is_private && is_public(record, read);
+    };
+    if (!counts_private_ && !may_be_named()) return;
+    Tally& tally = tallies_[effect];
+    ++tally.count;
+    if (tally.example.empty() && may_be_named())
+      tally.example = plain_text(alert_name(record.details.value().alert));
+  }
+}
+
+// The configuration names the other policies of an alert.
+void ImpactScan::note_uses(const alerts::AlertRecord& record) {
+  const auto note = [&](const EntryId& entry) {
+    if (deleted_.contains(entry)) uses_.push_back({entry, "firing alert"});
+  };
+  const alerts::AlertConfig& config = before_.config();
+  note({oncall::kServiceKeys, routing_of(record, config).service});
+  std::vector<std::string> targets = record.details.value().fixed_policies;
+  if (!record.pages.empty() && record.is_this_firing(record.pages.back().version))
+    targets.push_back(record.pages.back().handed_to);
+  for (const std::string& target : targets) {
+    for (const std::string_view family : {oncall::kPolicyKeys, oncall::kScheduleKeys})
+      note({family, config.renames.present_target(target)});
+  }
+}
+
+bool ImpactScan::is_public(const alerts::AlertRecord& record, const ReadDocument& read) {
+  const alerts::Listing& listing = record.current();
+  if (record.details.value().is_private || listing.is_private) return false;
+  const auto [known, added] = public_incidents_.try_emplace(listing.incident);
+  if (added)
+    known->second = listing.home().is_service() ||
+                    privacy_of(read, listing.home()) == incident::Privacy::kPublic;
+  return known->second;
+}
+
+std::vector<Effect> ImpactScan::effects() const {
+  std::vector<Effect> all;
+  for (const auto& [effect, tally] : tallies_) {
+    all.push_back(effect);
+    all.back().count = tally.count;
+    all.back().example = tally.example;
+  }
+  std::ranges::stable_sort(
+      all, {}, [](const Effect& one) { return std::tuple(one.kind, !one.is_urgent, ~one.count); });
+  return all;
+}
+
+}  // namespace slack::changes

@@ -1,0 +1,239 @@
+#include "slack/domain/oncall/references.h"
+
+#include <algorithm>
+#include <nlohmann/json.hpp>
+
+#include "slack/base/ids/person_id.h"
+#include "slack/base/json/json_reader.h"
+#include "slack/base/text/ascii.h"
+#include "slack/base/text/typed_text.h"
+#include "slack/domain/oncall/maintenance.h"
+#include "slack/domain/oncall/overrides.h"
+#include "slack/domain/oncall/swaps.h"
+#include "slack/runtime/feature/shared_config.h"
+#include "slack/runtime/feature/token_service.h"
+
+namespace slack::oncall {
+namespace {
+
+using Required = ReferenceKind::Required;
+
+// The libraries that read these depend on this one.
+constexpr std::string_view kOfRules = "incident/alerts";
+constexpr std::string_view kOfHeartbeats = "incident/heartbeats/";
+constexpr std::string_view kOfPlaybooks = "incident/playbooks/";
+constexpr std::string_view kOfSettings = "incident/settings";
+constexpr std::string_view kOfStatusPage = "incident/status_page";
+
+constexpr ReferenceKind kReferenceKinds[] = {
+    {kTeamKeys, "managers", kPeopleKeys, Required::kAlways},
+    {kTeamKeys, "members", kPeopleKeys, Required::kAlways},
+    {kScheduleKeys, "layers/participants", kPeopleKeys, Required::kAlways},
+    {kScheduleKeys, "layers/edits/participants", kPeopleKeys, Required::kAlways},
+    {kScheduleKeys, "overrides/user", kPeopleKeys, Required::kAlways},
+    {kScheduleKeys, "overrides/replaces", kPeopleKeys},
+    {kScheduleKeys, "team", kTeamKeys, Required::kAlways},
+    {kPolicyKeys, "steps/notify/person", kPeopleKeys, Required::kAlways},
+    {kPolicyKeys, "steps/notify/schedule", kScheduleKeys, Required::kNever, "unknown-schedule"},
+    {kPolicyKeys, "steps/notify/team", kTeamKeys, Required::kAlways},
+    {kPolicyKeys, "steps/notify/room", kRoomKeys, Required::kNever, "unknown-room"},
+    {kPolicyKeys, "team", kTeamKeys, Required::kAlways},
+    {kServiceKeys, "policy", kPolicyKeys},
+    {kServiceKeys, "routes/policy", kPolicyKeys},
+    {kServiceKeys, "rooms", kRoomKeys, Required::kNever, "unknown-room"},
+    {kServiceKeys, "team", kTeamKeys, Required::kAlways},
+    {kOfRules, "rules/page", kPolicyKeys},
+    {kOfRules, "rules/service", kServiceKeys, Required::kNever, "route-to-nobody"},
+    {kOfRules, "rules/playbook", kOfPlaybooks},
+    {kOfRules, "rules/lead", kPeopleKeys, Required::kInPrivateRule},
+    {kOfRules, "rules/lead/schedule", kScheduleKeys},
+    {kOfRules, "rules/roles/*", kPeopleKeys, Required::kInPrivateRule},
+    {kOfSettings, "severities/page", kPolicyKeys},
+    {kOfSettings, "permissions/*", kPeopleKeys},
+    {kOfPlaybooks, "page", kPolicyKeys},
+    {kOfPlaybooks, "tasks/assignees", kPeopleKeys},
+    {kSafeguardsKey, "fallback", kPolicyKeys},
+    {kOfHeartbeats, "service", kServiceKeys, Required::kInFile, "route-to-nobody"},
+    {kDeclaredWindowKeys, "services", kServiceKeys, Required::kInFile},
+    {kOfStatusPage, "publishers", kPeopleKeys},
+};
+
+// Returns "" for what needs no entry, such as a Slack id.
+std::string referenced_name(std::string_view family, std::string_view text) {
+  if (family != kPeopleKeys) return to_lower(trim_typed(text));
+  if (const PersonId id(text); id.is_local()) return std::string(id.name());
+  return is_handle(text) ? std::string(text) : "";
+}
+
+// `rest` is the part of the row's path below `value`.
+void walk_references(Reference at, std::string_view rest, nlohmann::json& value,
+                     const std::function<void(Reference, nlohmann::json&)>& visit) {
+  if (value.is_string() && rest.empty()) {
+    at.name = referenced_name(at.kind->to, value.get_ref<const std::string&>());
+    if (!at.name.empty()) visit(std::move(at), value);
+    return;
+  }
+  if (!value.is_structured()) return;
+  const std::string_view key = rest.substr(0, rest.find('/'));
+  if (value.is_object()) rest.remove_prefix(std::min(key.size() + 1, rest.size()));
+  at.is_in_private_rule |= true_at(value, "private");
+  for (const auto& item : value.items()) {
+    if (value.is_object() && key != "*" && key != item.key()) continue;
+    Reference below = at;
+    below.path += value.is_array() ? '[' + item.key() + ']' : '.' + item.key();
+    walk_references(std::move(below), rest, item.value(), visit);
+  }
+}
+
+Finding missing_entry_finding(std::string_view code, std::string holder, const EntryId& missing) {
+  if (holder.starts_with("the ")) holder.front() = 'T';
+  return {code.empty() ? "unknown-reference" : std::string(code),
+          escape_control(holder + (missing.family == kServiceKeys ? " is for " : " names ") +
+                         missing.text()) +
+              ", which does not exist",
+          "Add the " + missing.noun() + ", or change or remove what names it", !code.empty()};
+}
+
+void review_lost_edits(users::SharedReader& reader, std::string_view family, Findings& findings) {
+  const std::string prefix = users::config_key_of(family, "");
+  for (const std::string& key : reader.peer().document_keys(prefix)) {
+    const crdt::Document document = reader.document(key);
+    const crdt::Leaf* edit = document.winner("value");
+    if (edit == nullptr || read_entry(document)) continue;
+    const EntryId entry{family, key.substr(prefix.size())};
+    findings.push_back(
+        {"concurrent-values",
+         escape_control(edit->origin.author) + " changed " + entry.text() +
+             " while it was deleted or renamed on another peer, so that change is lost",
+         "Make the change again if it is still needed. Then run `muster config delete " +
+             entry.key() + '`'});
+  }
+}
+
+}  // namespace
+
+std::string EntryId::path() const {
+  return "$." + section_of(family) + (name.empty() ? "" : ".") + name;
+}
+
+std::string EntryId::noun() const {
+  if (family == kPeopleKeys) return "person";
+  if (family == kPolicyKeys) return "policy";
+  if (family == kDeclaredWindowKeys) return "maintenance window";
+  const std::string section = section_of(family);
+  return section.substr(0, section.size() - 1);
+}
+
+std::string EntryId::text() const {
+  return name.empty() ? section_of(family) : "the " + noun() + ' ' + name;
+}
+
+std::optional<EntryId> entry_at(std::string_view key) {
+  for (const ReferenceKind& kind : kReferenceKinds) {
+    for (const std::string_view family : {kind.from, kind.to}) {
+      if (SharedKey{family}.covers(key)) return {{family, std::string(key.substr(family.size()))}};
+    }
+  }
+  return std::nullopt;
+}
+
+std::string Reference::holder() const {
+  if (!from.name.empty()) return from.text();
+  const std::size_t end = path.find(']');
+  return path.substr(2, end == path.npos ? end : end - 1);
+}
+
+std::optional<EntryId> Reference::resolve(users::SharedReader& reader) const {
+  if (!is_target()) {
+    EntryId entry{kind->to, present_name(reader, kind->to, name)};
+    return reader.has(entry.family, entry.name) ? std::optional(std::move(entry)) : std::nullopt;
+  }
+  const std::string present = present_target(reader, name);
+  for (const std::string_view family : kTargetKeys) {
+    EntryId entry{family, present};
+    if (entry != from && reader.has(family, present)) return entry;
+  }
+  return std::nullopt;
+}
+
+void for_each_reference(const EntryId& entry, nlohmann::json& value,
+                        const std::function<void(Reference, nlohmann::json&)>& visit) {
+  for (const ReferenceKind& kind : kReferenceKinds) {
+    if (kind.from == entry.family)
+      walk_references({&kind, entry, entry.path(), ""}, kind.path, value, visit);
+  }
+}
+
+std::vector<Reference> all_references(users::SharedReader& reader) {
+  std::vector<Reference> all;
+  std::set<std::string_view> families;
+  for (const ReferenceKind& kind : kReferenceKinds) {
+    if (!families.insert(kind.from).second) continue;
+    for (const std::string& name :
+         kind.from.ends_with('/') ? reader.names(kind.from) : std::vector<std::string>(1)) {
+      nlohmann::json value = reader.json(kind.from, name);
+      for_each_reference({kind.from, name}, value,
+                         [&](Reference one, nlohmann::json&) { all.push_back(std::move(one)); });
+    }
+  }
+  return all;
+}
+
+std::vector<StoredUse> stored_uses_of_services(users::SharedReader& reader) {
+  std::vector<StoredUse> uses;
+  const auto add = [&](const std::string& service, std::string_view noun, const std::string& name) {
+    if (!service.empty())
+      uses.push_back({{kServiceKeys, present_name(reader, kServiceKeys, service)}, noun, name});
+  };
+  const crdt::Document grants = reader.document(std::string(kGrantsKey));
+  for (const std::string& token : sender_tokens(grants))
+    add(token_service_in(grants, token), "token", token);
+  const Maintenance maintenance(reader.peer(), {}, {});
+  for (const Window& window : maintenance.windows()) {
+    if (window.end <= reader.peer().now) continue;
+    for (const std::string& service : window.services)
+      add(service, "maintenance window", window.id);
+  }
+  return uses;
+}
+
+std::vector<StoredUse> stored_uses_of_schedules(OnCallSetup& setup) {
+  std::vector<StoredUse> uses;
+  for (const std::string& name : setup.names(kScheduleKeys)) {
+    const auto add = [&](const auto& one, std::string_view noun) {
+      if (one.end <= setup.peer().now) return;
+      uses.push_back({{kScheduleKeys, name}, noun});
+      uses.push_back({{kPeopleKeys, setup.people().entry_of(one.person)}, noun});
+    };
+    const crdt::Document document = setup.reader().document(schedule_key(setup.reader(), name));
+    const std::vector<Override> overrides = stored_overrides(document);
+    for (const Override& one : overrides) add(one, "override");
+    for (const Swap& swap : stored_swaps(document)) {
+      const auto accepts = [&](const Override& one) { return one.id.starts_with(swap.id + '-'); };
+      if (std::ranges::none_of(overrides, accepts)) add(swap, "swap");
+    }
+  }
+  return uses;
+}
+
+Findings review_references(users::SharedReader& reader) {
+  Findings findings;
+  for (const Reference& one : all_references(reader)) {
+    if (one.is_target() || one.resolve(reader)) continue;
+    Finding finding = missing_entry_finding(one.kind->code, one.holder(), one.named());
+    finding.about = one.from.key();
+    if (findings.empty() || findings.back() != finding) findings.push_back(std::move(finding));
+  }
+  for (const StoredUse& use : stored_uses_of_services(reader)) {
+    if (reader.has(use.entry.family, use.entry.name)) continue;
+    findings.push_back(missing_entry_finding(use.noun == "token" ? "route-to-nobody" : "",
+                                             crdt::concat("the ", use.noun, " ", use.name),
+                                             use.entry));
+  }
+  if (reader.is_preview()) return findings;
+  review_lost_edits(reader, kPeopleKeys, findings);
+  for (const std::string_view family : kRenamableKeys) review_lost_edits(reader, family, findings);
+  return findings;
+}
+
+}  // namespace slack::oncall
