@@ -32,8 +32,10 @@ void resume_step(const Progress& page, const Reach& reach, crdt::WallTime now, P
   const Duration uncounted = std::max<Duration>(now - stopped - wait / 2, {});
   if (!page.ran_out_at) {
     need.step = static_cast<std::uint32_t>(step);
-    need.wait_left = std::chrono::floor<std::chrono::seconds>(
-        std::clamp<Duration>(page.last_step.ends_at() + uncounted - now, {}, wait));
+    const auto left = std::clamp<Duration>(page.last_step.ends_at() + uncounted - now, {}, wait);
+    // A move must not shorten the wait. Rounding up at every flap could extend it for ever.
+    need.wait_left = page.is_waiting ? std::chrono::ceil<std::chrono::seconds>(left)
+                                     : std::chrono::floor<std::chrono::seconds>(left);
   }
   if (crdt::injected(crdt::Bug::kEscalationForgetsPeople)) return;
   EarlierPages earlier{page.tried, stopped + uncounted,

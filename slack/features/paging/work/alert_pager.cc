@@ -57,13 +57,14 @@ std::string batch_key(const alerts::PageNeed& need) {
   const EarlierPages earlier = need.earlier.value_or(EarlierPages());
   std::string tried;
   for (const Tried& some : earlier.tried) tried += some.people;
-  return pack(std::vector<std::string>{tried, earlier.step_people, need.target, need.policy,
-                                       need.hold ? need.hold->window : "",
-                                       join_names(need.ended_windows), std::to_string(need.step),
-                                       std::to_string(need.next_step)}) +
+  return pack(std::vector<std::string>{
+             tried, earlier.step_people, need.target, need.policy,
+             need.hold ? need.hold->window : "", join_names(need.ended_windows),
+             std::to_string(need.step), std::to_string(need.next_step),
+             need.wait_left ? std::to_string(need.wait_left->count()) : ""}) +
          pack(std::vector<bool>{need.earlier.has_value(), earlier.sends_step, need.is_fallback,
-                                need.begins_again, need.is_doubtful, need.wait_left.has_value(),
-                                need.is_quiet, need.is_handover});
+                                need.begins_again, need.is_doubtful, need.is_quiet,
+                                need.is_handover});
 }
 
 }  // namespace
@@ -249,7 +250,6 @@ void AlertPager::add_needs(Survey& survey, WatchedAlert& alert,
     if (batch.alerts.size() == kPageAlertsMax) continue;
     batch.alerts.push_back(&alert);
     batch.follows.push_back(need.follows);
-    batch.need.wait_left = std::min(batch.need.wait_left, need.wait_left);
     batch.since = std::min(batch.since, std::max(since, turns_.trusts_at(alert.record.reported())));
   }
 }
