@@ -24,7 +24,6 @@
 #include "slack/base/text/typed_text.h"
 #include "slack/domain/oncall/service_keys.h"
 #include "slack/domain/oncall/setup.h"
-#include "slack/domain/oncall/teams.h"
 #include "slack/runtime/feature/shared_config.h"
 
 namespace node {
@@ -351,18 +350,6 @@ void grant_token(AdminContext& context, const AdminRequest& request, const json&
   });
 }
 
-void grant_new_token(AdminContext& context, const AdminRequest& request, json body) {
-  const bool routing_key = slack::true_at(body, "routing_key");
-  if (routing_key && slack::role_named(text_in(body, "role")) != AdminRole::kAlerts) {
-    return refuse(context, request, 400, R"(a routing key needs the role "alerts")");
-  }
-  const std::string secret = context.draw_secret();
-  const std::string token =
-      routing_key ? secret.substr(0, kRoutingKeyChars) : text_in(body, "name") + '.' + secret;
-  body["hash"] = crdt::to_hex(gossip::view_of(hash_token(token)));
-  grant_token(context, request, body, {{"token", token}});
-}
-
 }  // namespace
 
 std::string name_of_token(crdt::ReadView& repository, std::string_view token) {
@@ -409,40 +396,44 @@ std::optional<AdminRole> role_of_name(crdt::ReadView& repository, std::string_vi
   return tokens.empty() ? std::nullopt : std::optional(tokens.front().role);
 }
 
-void serve_admins(AdminContext& context, const AdminRequest& request) {
+std::optional<json> list_grants(AdminContext& context, const AdminRequest& request) {
   const crdt::Document* grants = read_grants(context, request);
-  if (grants == nullptr) return;
+  if (grants == nullptr) return std::nullopt;
+  slack::users::SharedReader reader(view_of_peer(context));
   json rows = json::array();
   for (GrantEntry& entry : read_grant_entries(*grants)) {
     entry.row["state"] = state_of(context.repository, entry);
+    if (const std::string service = text_in(entry.row, "service"); !service.empty())
+      entry.row["service"] =
+          slack::oncall::present_name(reader, slack::oncall::kServiceKeys, service);
     rows.push_back(std::move(entry.row));
   }
-  answer(context, request, {{"admins", std::move(rows)}});
+  return std::make_optional(std::move(rows));
+}
+
+void serve_admins(AdminContext& context, const AdminRequest& request) {
+  if (const auto rows = list_grants(context, request))
+    answer(context, request, {{"admins", *rows}});
 }
 
 void serve_grant(AdminContext& context, const AdminRequest& request) {
   grant_token(context, request, request.body, json::object());
 }
 
-void serve_new_token(AdminContext& context, const AdminRequest& request) {
-  grant_new_token(context, request, request.body);
+void grant_new_token(AdminContext& context, const AdminRequest& request, json body) {
+  const bool routing_key = slack::true_at(body, "routing_key");
+  if (routing_key && slack::role_named(text_in(body, "role")) != AdminRole::kAlerts) {
+    return refuse(context, request, 400, R"(a routing key needs the role "alerts")");
+  }
+  const std::string secret = context.draw_secret();
+  const std::string token =
+      routing_key ? secret.substr(0, kRoutingKeyChars) : text_in(body, "name") + '.' + secret;
+  body["hash"] = crdt::to_hex(gossip::view_of(hash_token(token)));
+  grant_token(context, request, body, {{"token", token}});
 }
 
-void serve_service_token(AdminContext& context, const AdminRequest& request) {
-  if (const auto why = why_unwritable(context); !why.empty())
-    return refuse(context, request, 503, why);
-  slack::oncall::OnCallSetup setup(view_of_peer(context));
-  const std::string& service = request.rest;
-  if (!slack::oncall::Teams(setup).may_edit(request.caller, slack::oncall::kServiceKeys, service))
-    return refuse(context, request, 403,
-                  "this needs the role operator, or a manager of the service's team");
-  if (!setup.service(service)) return refuse(context, request, 404, "there is no such service");
-  // Another peer may be granting one at the same time, so the name is random.
-  grant_new_token(context, request,
-                  {{"name", service + '-' + context.draw_secret().substr(0, 6)},
-                   {"role", "alerts"},
-                   {"service", service},
-                   {"routing_key", slack::true_at(request.body, "routing_key")}});
+void serve_new_token(AdminContext& context, const AdminRequest& request) {
+  grant_new_token(context, request, request.body);
 }
 
 void serve_revoke(AdminContext& context, const AdminRequest& request) {

@@ -53,12 +53,16 @@ inline constexpr std::size_t kGrantsMax = 1'000;
 [[nodiscard]] std::optional<AdminRole> role_of_name(crdt::ReadView& repository,
                                                     std::string_view name);
 
+// Returns the rows of GET /admins, or nothing after a refusal.
+[[nodiscard]] std::optional<nlohmann::json> list_grants(AdminContext& context,
+                                                        const AdminRequest& request);
+// Like serve_new_token(), with another body than the request's.
+void grant_new_token(AdminContext& context, const AdminRequest& request, nlohmann::json body);
+
 void serve_admins(AdminContext& context, const AdminRequest& request);
 void serve_grant(AdminContext& context, const AdminRequest& request);
 // Like serve_grant(), but this peer draws the token and returns it.
 void serve_new_token(AdminContext& context, const AdminRequest& request);
-// Like serve_new_token(), for a sender of the service in the path. This peer chooses the name.
-void serve_service_token(AdminContext& context, const AdminRequest& request);
 void serve_revoke(AdminContext& context, const AdminRequest& request);
 
 }  // namespace node

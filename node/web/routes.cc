@@ -5,6 +5,7 @@
 #include "node/admin/apply.h"
 #include "node/admin/apply_plan.h"
 #include "node/admin/grants.h"
+#include "node/admin/service_tokens.h"
 #include "node/findings/peers.h"
 #include "node/findings/status.h"
 #include "node/web/embedded.h"
@@ -89,7 +90,12 @@ constexpr std::array kWebRoutes{
                serve_new_token},
     AdminRoute{"POST", "/api/v1/services/{}/tokens", Access::kResponder,
                "Grant a monitor's token, as an operator or a manager: {routing_key}",
-               serve_service_token},
+               serve_new_service_token},
+    AdminRoute{"GET", "/api/v1/services/{}/tokens", Access::kResponder,
+               "List a service's tokens, as an operator or a manager", serve_service_tokens},
+    AdminRoute{"POST", "/api/v1/services/{}/tokens/revoke", Access::kResponder,
+               "Revoke a monitor's token, as an operator or a manager: {name}",
+               serve_revoke_service_token},
     AdminRoute{"POST", "/api/v1/tokens/revoke", Access::kOperator, "Revoke a token: {name}",
                serve_revoke},
 };
