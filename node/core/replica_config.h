@@ -55,4 +55,10 @@ struct ReplicaConfig {
   std::function<std::vector<std::unique_ptr<slack::Feature>>()> make_features;
 };
 
+// Empty if the peer has none.
+[[nodiscard]] inline crdt::BytesView cluster_secret_of(const ReplicaConfig& config) {
+  const auto& secret = config.gossip.cluster_secret;
+  return secret ? gossip::view_of(secret->bytes) : crdt::BytesView();
+}
+
 }  // namespace node

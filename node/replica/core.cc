@@ -10,6 +10,7 @@
 #include "crdt/repository/keyspace.h"
 #include "gossip/crypto/noise_keys.h"
 #include "gossip/crypto/secret_fingerprint.h"
+#include "node/admin/providers.h"
 #include "node/state/records.h"
 #include "slack/domain/incident/model/timeline.h"
 #include "slack/domain/incident/vocabulary/channel_key.h"
@@ -27,6 +28,7 @@ ReplicaCore::ReplicaCore(ReplicaConfig settings, crdt::Rng& rng, crdt::Transacti
   repository.use(txn);
   if (const auto opened = repository.open(); !opened)
     note(Level::kError, {}, opened.error().message);
+  adopt_shared_providers();
 }
 
 void ReplicaCore::start_replication(crdt::Rng& rng, crdt::Transaction& txn) {
@@ -45,7 +47,20 @@ void ReplicaCore::reconfigure(ReplicaConfig next) {
   if (peer)
     peer->set_secrets(gossip::secret_fingerprint(next.signing_secret), next.gossip.member_secrets);
   next.gossip = std::move(config.gossip);  // It holds what was derived at construction.
+  using slack::oncall::PagingSettings;
+  next.app.of<PagingSettings>().shared = std::move(config.app.of<PagingSettings>().shared);
   config = std::move(next);
+}
+
+void ReplicaCore::adopt_shared_providers() {
+  if (std::exchange(providers_checked_at_, repository.head()) == repository.head()) return;
+  const std::string key(kSharedProvidersKey);
+  const auto version = repository.version(key);
+  if (!version || *version == providers_version_) return;
+  const auto document = repository.copy_of(key);
+  if (!document) return;
+  providers_version_ = *version;
+  config.app.of<slack::oncall::PagingSettings>().shared = read_shared_providers(*document, config);
 }
 
 crdt::Result<crdt::Repository::Outcome> ReplicaCore::commit(const crdt::Change& change) {

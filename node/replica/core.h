@@ -24,6 +24,10 @@ struct ReplicaCore {
   // See Replica::reconfigure().
   void reconfigure(ReplicaConfig next);
 
+  // Brings the cluster's providers in `config` up to date. While their document is corrupt, the
+  // earlier ones stay.
+  void adopt_shared_providers();
+
   // Applies a local change and, if it changed anything, pushes it. REQUIRES !read_only().
   [[nodiscard]] crdt::Result<crdt::Repository::Outcome> commit(const crdt::Change& change);
 
@@ -61,6 +65,9 @@ struct ReplicaCore {
  private:
   void on_insert(const crdt::Record& record);
 
+  // The end of the log, and the state of their document, when the providers were last read.
+  std::optional<std::uint64_t> providers_checked_at_;
+  crdt::VersionVector providers_version_;
   crdt::Rng::Seed secret_key_{};
   std::uint64_t secrets_drawn_ = 0;
 };

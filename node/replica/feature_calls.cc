@@ -12,11 +12,6 @@ namespace {
 constexpr std::ptrdiff_t kWaitingCallsMax = 32;
 constexpr std::chrono::seconds kCallWaitMax{10};  // A person is waiting for the result.
 
-crdt::BytesView cluster_secret_of(const ReplicaConfig& config) {
-  const auto& secret = config.gossip.cluster_secret;
-  return secret ? gossip::view_of(secret->bytes) : crdt::BytesView();
-}
-
 }  // namespace
 
 FeatureCalls::FeatureCalls(ReplicaCore& core, SlackCalls& calls, slack::FeatureContext& context)

@@ -144,6 +144,7 @@ class Replica::Impl {
   // Everything that can write runs before gossip ends the batch and sends the pushes.
   void on(const Now& now, const BatchEnd&) {
     std::optional<Instant>& wake_at = core_.effects.wake_at;
+    core_.adopt_shared_providers();
     reporter_.tick(now.steady);
     calls_.watch_takeovers(now.steady);
     router_.retry_deferred(now);

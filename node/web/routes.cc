@@ -5,6 +5,7 @@
 #include "node/admin/apply.h"
 #include "node/admin/apply_plan.h"
 #include "node/admin/grants.h"
+#include "node/admin/providers.h"
 #include "node/admin/service_tokens.h"
 #include "node/findings/peers.h"
 #include "node/findings/status.h"
@@ -85,6 +86,13 @@ constexpr std::array kWebRoutes{
     AdminRoute{"POST", "/api/v1/configuration", Access::kResponder,
                "Apply settings, as an operator or a manager; ?if_version=V", serve_apply,
                kConsoleApplyBytesMax, BodyFormat::kRaw},
+    AdminRoute{"GET", "/api/v1/providers", Access::kOperator, "List the paging providers",
+               serve_providers},
+    AdminRoute{"PATCH", "/api/v1/providers/{}", Access::kOperator,
+               "Set a provider for the cluster; ?wait=local|N|all", serve_set_provider,
+               crdt::kValueBytesMax, BodyFormat::kRaw},
+    AdminRoute{"DELETE", "/api/v1/providers/{}", Access::kOperator,
+               "Remove the cluster's settings of a provider", serve_remove_provider},
     AdminRoute{"GET", "/api/v1/tokens", Access::kOperator, "List the granted tokens", serve_admins},
     AdminRoute{"POST", "/api/v1/tokens", Access::kOperator, "Grant a new token: {name, role}",
                serve_new_token},

@@ -1,8 +1,17 @@
 #include "slack/domain/oncall/provider.h"
 
 #include <algorithm>
+#include <nlohmann/json.hpp>
 
 namespace slack::oncall {
+
+nlohmann::json ProviderSection::copy_of(const ProviderSettings& provider) const {
+  nlohmann::json section{{"url", provider.url}};
+  if (provider.url.starts_with("http://")) section["allow_http"] = true;
+  if (!provider.from.empty()) section["from"] = provider.from;
+  copy(provider, section);
+  return section;
+}
 
 const ProviderSettings& Provider::settings_in(const AppSettings& app) const {
   return app.of<PagingSettings>().section(section == nullptr ? "" : section->key);
@@ -13,6 +22,15 @@ std::string Provider::outbox_key() const { return std::string(kOutboxKeyPrefix).
 const Provider* find_provider(std::string_view name) {
   const auto found = std::ranges::find(providers(), name, &Provider::name);
   return found == providers().end() ? nullptr : &*found;
+}
+
+std::vector<const ProviderSection*> provider_sections() {
+  std::vector<const ProviderSection*> sections;
+  for (const Provider& provider : providers()) {
+    if (provider.section != nullptr && std::ranges::count(sections, provider.section) == 0)
+      sections.push_back(provider.section);
+  }
+  return sections;
 }
 
 std::vector<const Provider*> contact_providers() {

@@ -35,6 +35,9 @@ struct ProviderSection {
   // Adds all but "url", "allow_http" and "from" to the section for a joining peer. See
   // ConfigSection::copy.
   void (*copy)(const ProviderSettings&, nlohmann::json& section) = nullptr;
+
+  // Returns the whole section in that form.
+  [[nodiscard]] nlohmann::json copy_of(const ProviderSettings& provider) const;
 };
 
 struct Provider {
@@ -122,6 +125,7 @@ inline constexpr std::string_view kOutboxKeyPrefix = "paging/outbox/";
 [[nodiscard]] const std::vector<Provider>& providers();
 // Returns nullptr for a name that only a later release knows.
 [[nodiscard]] const Provider* find_provider(std::string_view name);
+[[nodiscard]] std::vector<const ProviderSection*> provider_sections();
 // Those that people can have as contacts.
 [[nodiscard]] std::vector<const Provider*> contact_providers();
 

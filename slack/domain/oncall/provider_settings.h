@@ -1,4 +1,4 @@
-// The section "paging" of a peer's configuration.
+// The section "paging" of a peer's configuration, and the providers that are set for the cluster.
 #pragma once
 
 #include <functional>
@@ -29,16 +29,34 @@ struct ProviderSettings {
   bool operator==(const ProviderSettings&) const = default;
 };
 
+using ProviderMap =
+    std::map<std::string, ProviderSettings, std::less<>>;  // By ProviderSection::key.
+
+[[nodiscard]] inline const ProviderSettings& find_settings(const ProviderMap& all,
+                                                           std::string_view key) {
+  static const ProviderSettings kAbsent;
+  const auto found = all.find(key);
+  return found == all.end() ? kAbsent : found->second;
+}
+
+// The replica keeps these up to date. See node/admin/providers.h.
+struct SharedProviders {
+  ProviderMap providers{};
+  std::map<std::string, std::string> problems{};  // By the same keys. Each ends a sentence.
+  bool operator==(const SharedProviders&) const = default;
+};
+
 struct PagingSettings {
   std::string public_url{};  // Where phones and providers reach the cluster. May be empty.
-  std::map<std::string, ProviderSettings, std::less<>> providers{};  // By ProviderSection::key.
+  ProviderMap providers{};   // From this peer's file.
+  SharedProviders shared{};
 
+  // The peer's file takes precedence.
   [[nodiscard]] const ProviderSettings& section(std::string_view key) const {
-    static const ProviderSettings kAbsent;
-    const auto found = providers.find(key);
-    return found == providers.end() ? kAbsent : found->second;
+    const ProviderSettings& own = find_settings(providers, key);
+    return own.url.empty() && shared.providers.contains(key) ? find_settings(shared.providers, key)
+                                                             : own;
   }
-
   bool operator==(const PagingSettings&) const = default;
 };
 

@@ -107,6 +107,28 @@ std::string read_zone(const ValueReader& object, const std::string& fallback) {
   return fallback;
 }
 
+std::string read_web_url(const ValueReader& value, bool allows_http, bool is_webhook) {
+  constexpr std::size_t kUrlCharsMax = 1'000;
+  const std::string text(trim(value.text(1, kUrlCharsMax)));
+  const std::size_t scheme_end = std::min(text.find("://"), text.size());
+  const std::string scheme = to_lower(text.substr(0, scheme_end));
+  const std::string rest = text.substr(std::min(scheme_end + 3, text.size()));
+  const std::string authority = rest.substr(0, rest.find('/'));
+  const bool is_valid =
+      (scheme == "https" || scheme == "http") && !authority.empty() &&
+      (!is_webhook || authority.size() + 1 < rest.size()) &&
+      authority.find('@') == authority.npos &&
+      std::ranges::all_of(rest, [](char c) { return c > ' ' && c < 0x7f && c != '#'; });
+  const std::string host = authority.substr(0, authority.find(':'));
+  if (!is_valid) {
+    value.fail(is_webhook ? "expected the whole address of the webhook, which starts with https://"
+                          : "expected a URL such as https://host.example.com, without a user name");
+  } else if (scheme == "http" && !allows_http && host != "localhost" && host != "127.0.0.1") {
+    value.fail("must use https:// unless the host is loopback or allow_http is true");
+  }
+  return scheme + "://" + rest;
+}
+
 std::vector<ValueReader> optional_items(const ValueReader& list, std::size_t count_max) {
   return list.present() ? list.items(0, count_max) : std::vector<ValueReader>();
 }

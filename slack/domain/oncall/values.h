@@ -36,6 +36,8 @@ void check_name_and_team(const ValueReader& root);
 [[nodiscard]] std::bitset<7> read_weekdays(const ValueReader& list);
 // Reads the key "zone" of an object. An empty value is an error.
 [[nodiscard]] std::string read_zone(const ValueReader& object, const std::string& fallback);
+// A webhook's address must have a path. Errors do not repeat the address.
+[[nodiscard]] std::string read_web_url(const ValueReader& value, bool allows_http, bool is_webhook);
 // An absent list is empty.
 [[nodiscard]] std::vector<ValueReader> optional_items(const ValueReader& list,
                                                       std::size_t count_max);

@@ -8,15 +8,6 @@
 namespace slack::paging {
 namespace {
 
-std::vector<const ProviderSection*> provider_sections() {
-  std::vector<const ProviderSection*> sections;
-  for (const Provider& provider : providers()) {
-    if (provider.section != nullptr && std::ranges::count(sections, provider.section) == 0)
-      sections.push_back(provider.section);
-  }
-  return sections;
-}
-
 std::vector<std::string> paging_setting_paths() {
   std::vector<std::string> paths{"paging.public_url"};
   for (const ProviderSection* section : provider_sections()) {
@@ -50,12 +41,7 @@ nlohmann::json copy_paging(const AppSettings& app) {
   if (!settings.public_url.empty()) out["public_url"] = settings.public_url;
   for (const ProviderSection* section : provider_sections()) {
     const ProviderSettings& provider = settings.section(section->key);
-    if (provider.url.empty()) continue;
-    nlohmann::json& copy = out[std::string(section->key)];
-    copy["url"] = provider.url;
-    if (provider.url.starts_with("http://")) copy["allow_http"] = true;
-    if (!provider.from.empty()) copy["from"] = provider.from;
-    section->copy(provider, copy);
+    if (!provider.url.empty()) out[std::string(section->key)] = section->copy_of(provider);
   }
   return out;
 }

@@ -88,6 +88,7 @@ constexpr OnCallRoute kOnCallRoutes[] = {
      post_own_command},
     {{"POST", kTestPagePath, Access::kResponder, "Send a test page"}},
     {{"POST", kRoomTestPath, Access::kOperator, "Send a test page to a room"}},
+    {{"POST", kProviderTestPath, Access::kOperator, "Send a test page through a provider: {to}"}},
     {{"POST", "/api/v1/people/{}/calendar", Access::kResponder, "Get a calendar address"},
      serve_calendar_address},
     {{"DELETE", "/api/v1/people/{}/calendar", Access::kResponder, "Revoke a calendar address"},

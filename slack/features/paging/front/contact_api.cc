@@ -8,6 +8,7 @@
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/calendar.h"
+#include "slack/domain/oncall/values.h"
 #include "slack/features/paging/work/allowance.h"
 #include "slack/features/paging/work/transmit.h"
 
@@ -121,6 +122,7 @@ RouteResponse put_contacts(const OnCallRequest& call) {
 }
 
 void TestPages::serve(const OnCallRequest& call, const Respond& respond) {
+  if (call.request.route.path == kProviderTestPath) return serve_provider_test(call, respond);
   const bool is_room = call.request.route.path == kRoomTestPath;
   const boost::system::result<std::string, RouteResponse> user =
       is_room ? PersonId::of_room(to_lower(call.request.parts.at(0))) : own_user_in(call);
@@ -138,10 +140,32 @@ void TestPages::serve(const OnCallRequest& call, const Respond& respond) {
     return respond(error_response(422, call.setup.is_deactivated(*user)
                                            ? "this person is deactivated"
                                            : "this person has no contact"));
+  send(context, *user, contacts, respond);
+}
+
+void TestPages::serve_provider_test(const OnCallRequest& call, const Respond& respond) {
+  const std::string name = to_lower(call.request.parts.at(0));
+  const auto provider = std::ranges::find_if(providers(), [&](const Provider& one) {
+    return one.section != nullptr && (one.name == name || one.section->key == name);
+  });
+  if (provider == providers().end())
+    return respond(error_response(404, "there is no such provider"));
+  const auto address = parse_input(call.request.body, [&](const ValueReader& body) {
+    body.expect_keys({"to"});
+    return (provider->read_address != nullptr ? provider->read_address
+                                              : read_name)(body["to"].named("to"));
+  });
+  if (!address) return respond(error_response(400, address.error().message));
+  // The address may be anyone's, so the message's link is for no person.
+  send(call.context, PersonId::of_token("operator"), {{&*provider, *address}}, respond);
+}
+
+void TestPages::send(FeatureContext& context, const std::string& user,
+                     const std::vector<Contact>& contacts, const Respond& respond) {
   const crdt::WallTime time = context.cluster_time();
   const auto results = std::make_shared<TestResults>(contacts, time, respond);
   for (std::size_t i = 0; i < contacts.size(); ++i) {
-    const Sending sending{{*user, contacts[i]}, {}, time, time};
+    const Sending sending{{user, contacts[i]}, {}, time, time};
     const Recipient& recipient = sending.recipient;
     const Provider& provider = *recipient.contact.provider;
     if (!can_send(context, recipient.contact)) {
@@ -157,7 +181,8 @@ void TestPages::serve(const OnCallRequest& call, const Respond& respond) {
                  if (result.error.empty())
                    outboxes_.throttle().end_shared_pause(sending.recipient.contact);
                  outboxes_.record_test(provider, result);
-                 outcomes_.record_test(sending, result);
+                 if (!PersonId(sending.recipient.user).is_token())
+                   outcomes_.record_test(sending, result);
                  results->set(i, result);
                });
     }

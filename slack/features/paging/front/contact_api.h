@@ -11,6 +11,7 @@
 namespace slack::paging {
 
 inline constexpr std::string_view kRoomTestPath = "/api/v1/rooms/{}/test-page";
+inline constexpr std::string_view kProviderTestPath = "/api/v1/providers/{}/test-page";
 
 // Returns the user in the request's path, if the caller is that user or an operator.
 [[nodiscard]] boost::system::result<std::string, RouteResponse> own_user_in(
@@ -28,6 +29,10 @@ class TestPages {
   void serve(const OnCallRequest& call, const Respond& respond);
 
  private:
+  void serve_provider_test(const OnCallRequest& call, const Respond& respond);
+  void send(FeatureContext& context, const std::string& user, const std::vector<Contact>& contacts,
+            const Respond& respond);
+
   Outboxes& outboxes_;
   Outcomes& outcomes_;
   std::map<std::string, crdt::Instant> next_at_;  // By user.
