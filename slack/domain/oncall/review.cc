@@ -64,7 +64,7 @@ class OnCallReview {
       paged_.insert(setup_.people().id_of(name));
     for (const std::string& user : paged_) review_deliveries(user);
     about_.clear();
-    for (Finding& finding : review_secret_marks(peer_)) add(std::move(finding));
+    review_peers();
     for (Finding& finding : review_tokens_of_leavers(setup_)) add(std::move(finding));
     for (const Provider& provider : providers()) review_provider(provider);
     review_links();
@@ -210,10 +210,13 @@ class OnCallReview {
   void review_pagerduty_service(const Contact& service) {
     const Provider& provider = *service.provider;
     const std::string& name = service.address;
-    if (provider.knows_address(provider.settings_in(peer_.settings), name)) return;
+    if (provider.knows_address(provider.settings_in(peer_.settings), name)) {
+      used_.insert(provider.name);
+      return;
+    }
     add({"missing-provider",
          "A policy notifies the PagerDuty service " + name + ", but this peer has no key for it",
-         "Add the service to paging.pagerduty.services in the configuration of every peer"});
+         "Run `muster providers set pagerduty services." + name + "_file=FILE`"});
   }
 
   void review_provider(const Provider& provider) {
@@ -222,8 +225,8 @@ class OnCallReview {
         (provider.settings_in(peer_.settings).url.empty() || unusable_.contains(provider.name))) {
       add({"missing-provider",
            "People have " + name + " contacts, but this peer cannot send to them",
-           "Add or complete paging." + std::string(provider.section->key) +
-               " in the configuration of every peer"});
+           "Set it up under Settings > Providers, or with `muster providers set " +
+               std::string(provider.section->key) + '`'});
     }
     const auto ledger = peer_.document(provider.outbox_key());
     const auto status = ledger ? work::read_destination_status(*ledger) : work::DestinationStatus();
@@ -234,9 +237,24 @@ class OnCallReview {
          std::string(provider.failure_advice)});
   }
 
+  void review_peers() {
+    std::set<std::string> sections;
+    for (const Provider& provider : providers()) {
+      if (provider.section != nullptr && used_.contains(provider.name))
+        sections.insert("paging." + std::string(provider.section->key));
+    }
+    for (Finding& finding : review_secret_marks(peer_, sections)) add(std::move(finding));
+    for (const auto& [key, problem] : peer_.settings.of<PagingSettings>().shared.problems) {
+      add({"broken-provider-settings",
+           crdt::concat("The cluster's settings for ", key, " ", problem),
+           "Set them again under Settings > Providers, or with `muster providers set " + key +
+               '`'});
+    }
+  }
+
   void review_links() {
     const AppSettings& settings = peer_.settings;
-    const bool has_links = used_.size() > used_.count(kDirectMessages);
+    const bool has_links = used_.size() > used_.count(kDirectMessages) + used_.count(kPagerDuty);
     if (!has_links || !settings.console_url.starts_with("http://")) return;
     const std::string& own = settings.of<PagingSettings>().public_url;
     const std::string& links = own.empty() ? settings.public_url : own;

@@ -1,21 +1,25 @@
-// Finds the peers that have another secret for a provider or for single sign-on.
+// Finds the peers whose files have other settings for a provider or for single sign-on, or none.
 //
 // Each peer publishes a *mark* of each secret: 16 bits of its hash, too few to confirm a guess.
 #pragma once
 
 #include <chrono>
+#include <set>
 
 #include "slack/runtime/feature/context.h"
 #include "slack/runtime/hooks/hooks.h"
 
 namespace slack::oncall {
 
+// The path "peer/<letter>" holds the marks of the peer with that letter.
+inline constexpr const char* kSecretMarksKey = "paging/marks";
 inline constexpr std::chrono::hours kSecretMarksEvery{1};
 
-// Call it that often, and whenever the settings have changed. Further calls store nothing. Returns
-// whether this peer has such a secret.
+// Call it that often, and whenever the settings or the document have changed. Further calls store
+// nothing. Returns false if no peer's file has ever had such settings.
 bool publish_secret_marks(FeatureContext& context);
 
-[[nodiscard]] Findings review_secret_marks(const PeerView& peer);
+// `used` are the sections through which someone is paged, such as "paging.ntfy".
+[[nodiscard]] Findings review_secret_marks(const PeerView& peer, const std::set<std::string>& used);
 
 }  // namespace slack::oncall

@@ -79,12 +79,15 @@ class PersonResolver {
 
 PeerView view_of(FeatureContext& context) {
   return {
-      context.cluster_time(), context.settings(),
+      context.cluster_time(),
+      context.settings(),
       [&context](const std::string& zone, crdt::WallTime time) {
         return context.utc_offset(zone, time);
       },
       [&context](const std::string& key) { return context.copy_of(key); },
-      [&context](std::string_view prefix) { return context.document_keys(prefix, {}, SIZE_MAX); }};
+      [&context](std::string_view prefix) { return context.document_keys(prefix, {}, SIZE_MAX); },
+      {},
+      [&context] { return context.peer_names(); }};
 }
 
 std::string config_key_of(std::string_view family, std::string_view name) {

@@ -8,6 +8,7 @@
 #include "crdt/base/deadline.h"
 #include "slack/domain/oncall/maintenance.h"
 #include "slack/domain/oncall/provider.h"
+#include "slack/domain/oncall/secret_marks.h"
 #include "slack/domain/oncall/team_news.h"
 #include "slack/domain/people/account_links.h"
 #include "slack/domain/people/people.h"
@@ -160,7 +161,7 @@ class PagingFeature final : public Feature {
         .key_prefixes = {kChannelKeyPrefix, kServicePagesPrefix, kIncidentConfigPrefix,
                          alerts::kEventRecordPrefix, alerts::kGroupedRecordPrefix,
                          kScheduleDocuments, kPersonDocuments, kPagingReceiptPrefix,
-                         kMaintenanceKey, kTeamNewsKey, users::kPersonKeyPrefix,
+                         kMaintenanceKey, kTeamNewsKey, kSecretMarksKey, users::kPersonKeyPrefix,
                          users::kAccountDocuments},
         .initial_rows = 10'000,  // As for boards.
         .counters = {kPageMessagesSent, kPageAttemptsFailed},
@@ -219,6 +220,8 @@ class PagingFeature final : public Feature {
       if (id) parts_->escalator.changed(*id, row);
     } else if (alerts::is_record_key(key)) {
       parts_->alert_pager.record_changed(std::string(key));
+    } else if (key == kSecretMarksKey) {
+      parts_->provider_setup.marks_changed();
     } else if (key == kTeamNewsKey) {
       has_news_ = true;
     } else if (key.starts_with(kPagingReceiptPrefix)) {

@@ -45,6 +45,8 @@ struct PeerView {
   std::function<std::vector<std::string>(std::string_view prefix)> document_keys;
   // Whether some peer is known to run an older version of a feature. May be unset.
   std::function<bool(std::string_view feature, std::uint16_t version)> has_older_peer{};
+  // Returns the names of the cluster's members, this peer's first. May be unset.
+  std::function<std::vector<std::string>()> peer_names{};
 };
 
 // The shared keys as `muster apply` would leave them.

@@ -17,6 +17,8 @@ class ProviderSetup {
   ProviderSetup(FeatureContext& context, Outboxes& outboxes)
       : context_(context), outboxes_(outboxes) {}
 
+  // A peer without providers says so once another has published its own.
+  void marks_changed() { marks_due_at_ = marks_due_at_.value_or(context_.now().steady); }
   [[nodiscard]] std::optional<crdt::Instant> tick();
 
  private:
