@@ -176,7 +176,8 @@ void serve_caller(AdminContext& context, const HttpRequest& http, RouteMatch mat
   if (http.body.size() > route->body_bytes_max) {
     return refuse(context.effects, http, 413, BodyLimit{route->body_bytes_max}.refusal());
   }
-  if (route->serve == nullptr) return context.serve_feature(*route, std::move(match.parts), caller);
+  if (route->serve == nullptr)
+    return context.serve_feature(*route, http, std::move(match.parts), caller);
   const std::string_view target = http.target;
   const std::string_view path = target.substr(0, target.find('?'));
   const std::string named = "rest=" + std::string(match.parts.empty() ? "" : match.parts.back());
@@ -228,6 +229,20 @@ void answer(AdminContext& context, const AdminRequest& request, const nlohmann::
 
 void refuse(AdminContext& context, const AdminRequest& request, int status, std::string_view why) {
   refuse(context.effects, request.http, status, why);
+}
+
+HttpReply get_route(AdminContext& context, const AdminRequest& request, const std::string& target) {
+  HttpRequest http = request.http;
+  http.exchange = {UINT64_MAX};  // No client has it.
+  http.target = target;
+  serve_caller(context, http, find_route(context, "GET", slack::route_path(http.target)),
+               {request.token, request.caller});
+  auto& replies = context.effects.replies;
+  if (replies.empty() || replies.back().exchange != http.exchange)
+    return {http.exchange, 0, kJson, "", false};
+  HttpReply last = std::move(replies.back());
+  replies.pop_back();
+  return last;
 }
 
 std::string_view why_unwritable(const AdminContext& context) {

@@ -62,7 +62,8 @@ struct AdminContext {
       answer_when_replicated;
   // The routes beyond admin_routes(). One without a handler is passed to serve_feature.
   const std::vector<AdminRoute>& more_routes;
-  std::function<void(const AdminRoute&, std::vector<std::string_view> parts, const slack::Caller&)>
+  std::function<void(const AdminRoute&, const HttpRequest&, std::vector<std::string_view> parts,
+                     const slack::Caller&)>
       serve_feature;
   AdminStreams& streams;
   PendingRemoval& removal;
@@ -109,6 +110,11 @@ struct AdminRoute {
 void answer(AdminContext& context, const AdminRequest& request, const nlohmann::json& body,
             int status = 200);
 void refuse(AdminContext& context, const AdminRequest& request, int status, std::string_view why);
+
+// Returns the reply that the request's caller would get to GET `target`. Its status is 0 if the
+// route does not answer at once.
+[[nodiscard]] HttpReply get_route(AdminContext& context, const AdminRequest& request,
+                                  const std::string& target);
 
 inline constexpr std::string_view kReadOnlyRefusal =
     "this peer is read-only because its disk is full or failing; try another peer";

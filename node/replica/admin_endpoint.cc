@@ -52,9 +52,9 @@ void AdminEndpoint::serve(const crdt::Now& now, const HttpRequest& http,
       [this](const crdt::Change& change) { return apply(change); },
       answer_when_replicated,
       more_routes_,
-      [&](const AdminRoute& route, std::vector<std::string_view> parts,
-          const slack::Caller& caller) {
-        routes_.dispatch(route.feature_route, http, std::move(parts), caller);
+      [this](const AdminRoute& route, const HttpRequest& request,
+             std::vector<std::string_view> parts, const slack::Caller& caller) {
+        routes_.dispatch(route.feature_route, request, std::move(parts), caller);
       },
       streams_,
       removal_,

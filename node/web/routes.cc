@@ -12,6 +12,7 @@
 #include "node/web/embedded.h"
 #include "node/web/sessions.h"
 #include "slack/base/json/json_reader.h"
+#include "slack/features.h"
 
 namespace node {
 namespace {
@@ -47,12 +48,7 @@ void redirect_to_console(AdminContext& context, const AdminRequest& request) {
       {request.http.exchange, 302, "text/plain", "", false, {{"Location", "ui/"}}});
 }
 
-void serve_cluster(AdminContext& context, const AdminRequest& request) {
-  const nlohmann::json status =
-      slack::parse_json(to_json(context.status())).value_or(nlohmann::json::object());
-  const slack::ClusterView cluster = context.cluster();
-  Findings found = check_reach(cluster.peers - cluster.reachable, cluster.peers - 1);
-  append_findings(found, check_status(status, slack::string_at(status, "software")));
+nlohmann::json findings_json(const Findings& found) {
   nlohmann::json findings = nlohmann::json::array();
   for (const Finding& finding : found) {
     findings.push_back({{"name", finding.code},
@@ -60,7 +56,31 @@ void serve_cluster(AdminContext& context, const AdminRequest& request) {
                         {"todo", finding.remedy},
                         {"wrong", finding.is_problem}});
   }
-  answer(context, request, {{"status", status}, {"findings", std::move(findings)}});
+  return findings;
+}
+
+void serve_cluster(AdminContext& context, const AdminRequest& request) {
+  const nlohmann::json status =
+      slack::parse_json(to_json(context.status())).value_or(nlohmann::json::object());
+  const slack::ClusterView cluster = context.cluster();
+  Findings found = check_reach(cluster.peers - cluster.reachable, cluster.peers - 1);
+  append_findings(found, check_status(status, slack::string_at(status, "software")));
+  answer(context, request, {{"status", status}, {"findings", findings_json(found)}});
+}
+
+// These cost much more than the cluster's findings, so the console asks for them less often.
+void serve_health(AdminContext& context, const AdminRequest& request) {
+  const auto get = [&](const std::string& target) -> nlohmann::json {
+    const HttpReply reply = get_route(context, request, target);
+    if (reply.status == 403 || reply.status == 404) return nlohmann::json::object();
+    nlohmann::json body = slack::parse_json(reply.body).value_or(nullptr);
+    if (reply.status != 200) return slack::string_at(body, "error");
+    return body;
+  };
+  Findings found;
+  for (const slack::HealthCheck& check : slack::app_hooks().health_checks)
+    append_findings(found, check.run(get));
+  answer(context, request, {{"findings", findings_json(found)}});
 }
 
 constexpr std::array kWebRoutes{
@@ -69,6 +89,8 @@ constexpr std::array kWebRoutes{
     AdminRoute{"GET", "/api/v1/openapi.yaml", Access::kOpen, "Describe the API", serve_openapi},
     AdminRoute{"GET", "/api/v1/cluster", Access::kReader,
                "Show this peer's status and health findings", serve_cluster},
+    AdminRoute{"GET", "/api/v1/health", Access::kReader,
+               "Show the findings about paging, settings and deliveries", serve_health},
     AdminRoute{"GET", "/api/v1/sign-in", Access::kOpen, "List the ways to sign in",
                serve_sign_in_methods},
     AdminRoute{"POST", "/api/v1/session", Access::kOpen, "Sign in: {token} or {link}",
