@@ -69,6 +69,9 @@ std::string member_secrets_text(const Config& config) {
     nlohmann::json copy = section.copy == nullptr ? nlohmann::json() : section.copy(app);
     if (!copy.empty()) rest["sections"][std::string(section.key)] = std::move(copy);
   }
+  rest["admin_listen"] = config.admin_listen;
+  rest["status_listen"] = config.status_listen;
+  if (app.console_url != "http://" + config.admin_listen) rest["console_url"] = app.console_url;
   if (slack::has_webhooks(app)) rest["not_copied"].push_back("webhooks");
   if (config.s3) rest["not_copied"].push_back("s3");
   return config.replica.signing_secret + '\n' + api.token + '\n' + api.app_token + '\n' +
@@ -97,6 +100,9 @@ MemberSecrets parse_member_secrets(const std::string& text) {
   }
   if (const auto& copy = slack::child(slack::child(*rest, "sections"), "network"); copy.is_object())
     secrets.sections["network"] = copy;
+  secrets.admin_listen = slack::string_at(*rest, "admin_listen");
+  secrets.console_url = slack::string_at(*rest, "console_url");
+  secrets.status_listen = slack::string_at(*rest, "status_listen");
   secrets.file_names = slack::child(*rest, "file_names");
   for (const nlohmann::json& key : slack::child(*rest, "not_copied")) {
     if (key.is_string()) secrets.not_copied.push_back(key.get<std::string>());

@@ -27,7 +27,11 @@ struct MemberSecrets {
   // What the sender calls the files of those sections' secrets, by file_name_key().
   nlohmann::json file_names{};
   std::vector<std::string> not_copied;  // Other keys that the sender has set and does not send.
-  bool has_settings = false;            // False if the sender runs an older release.
+  // The sender's own settings. The last two are empty if it has none.
+  std::string admin_listen{};
+  std::string console_url{};
+  std::string status_listen{};
+  bool has_settings = false;  // False if the sender runs an older release.
 };
 
 [[nodiscard]] std::string file_name_key(std::string_view secret);

@@ -20,6 +20,7 @@
 #include "node/os/entropy.h"
 #include "node/os/log.h"
 #include "node/os/named_file.h"
+#include "slack/base/json/json_reader.h"
 
 namespace node::cli {
 namespace {
@@ -100,6 +101,41 @@ crdt::Result<gossip::Token> read_join_token(const std::string& text) {
   return gossip::token_from_text(*line);
 }
 
+// False if the address is another machine's, or if the sponsor listens there on this machine.
+bool can_listen_at(const std::string& text, const ListenAddresses& own) {
+  const auto address = parse_host_port(text);
+  if (!address) return false;
+  for (const std::string& other : {own.peers, own.slack, own.admin}) {
+    if (collide(*address, parse_host_port(other).value())) return false;
+  }
+  boost::system::error_code error;
+  const boost::asio::ip::tcp::endpoint endpoint(boost::asio::ip::make_address(address->host, error),
+                                                address->port);
+  boost::asio::io_context context;
+  boost::asio::ip::tcp::acceptor probe(context);
+  if (!error) probe.open(endpoint.protocol(), error);
+  if (!error) probe.bind(endpoint, error);
+  return !error;
+}
+
+// Only the operator opens the admin listener to other machines.
+void copy_listeners(MemberSecrets& secrets, NodeFiles& files) {
+  const auto is_open = [](const std::string& address) {
+    return !address.empty() && !address.starts_with("127.") && !address.starts_with("[::1]") &&
+           !address.starts_with("localhost:");
+  };
+  if (!secrets.console_url.empty())
+    files.sections["admin"] = {{"listen", files.listen_addresses.admin},
+                               {"public_url", secrets.console_url}};
+  if (is_open(secrets.admin_listen) && !is_open(files.listen_addresses.admin))
+    secrets.not_copied.emplace_back("admin.listen");
+  if (can_listen_at(secrets.status_listen, files.listen_addresses)) {
+    files.sections["status"]["listen"] = secrets.status_listen;
+  } else if (!secrets.status_listen.empty()) {
+    secrets.not_copied.emplace_back("status.listen");
+  }
+}
+
 // Moves the sponsor's answer into `files`. Returns the keys that the operator must copy by hand.
 std::vector<std::string> apply_join_answer(gossip::JoinAnswer answer, NodeFiles& files) {
   Membership membership;
@@ -107,7 +143,7 @@ std::vector<std::string> apply_join_answer(gossip::JoinAnswer answer, NodeFiles&
   membership.entries = std::move(answer.entries);
   files.membership = std::move(membership);
   files.cluster_secret = answer.cluster_secret;
-  const MemberSecrets secrets = parse_member_secrets(answer.secrets);
+  MemberSecrets secrets = parse_member_secrets(answer.secrets);
   files.signing_secret = secrets.signing_secret;
   files.bot_token = secrets.bot_token;
   files.app_token = secrets.app_token;
@@ -116,6 +152,7 @@ std::vector<std::string> apply_join_answer(gossip::JoinAnswer answer, NodeFiles&
   files.sections = secrets.sections;
   files.file_names = secrets.file_names;
   files.socket_mode = !files.app_token.empty();
+  copy_listeners(secrets, files);
   if (secrets.has_settings) return secrets.not_copied;
   return {"slack.api_url",
           "slack.proxy",
@@ -166,6 +203,12 @@ void print_joined(const NodeFiles& files, const std::vector<std::string>& not_co
   if (!not_copied.empty()) {
     std::cout << "\nIf another peer's config.json has these keys, copy them and their files:\n";
     for (const std::string& key : not_copied) std::cout << "  " << escape_control(key) << "\n";
+  }
+  if (files.sections.contains("admin")) {
+    std::cout << "\nAdd this peer to the proxy at "
+              << escape_control(slack::string_at(files.sections["admin"], "public_url"))
+              << ". The proxy must be able to reach\nits admin.listen, which is "
+              << files.listen_addresses.admin << ".\n";
   }
   std::cout << "\nStart the peer:\n  " << start_command(files.dir) << "\n";
 }
