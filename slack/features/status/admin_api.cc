@@ -10,6 +10,7 @@
 #include "slack/domain/incident/links/merge.h"
 #include "slack/domain/incident/model/audience.h"
 #include "slack/domain/people/people_list.h"
+#include "slack/features/status/listener.h"
 #include "slack/features/status/request_body.h"
 
 namespace slack::status_page {
@@ -162,7 +163,7 @@ RouteResponse StatusApi::overview() {
             {"url", settings.url},
             {"indicator", page_->overall.indicator},
             {"description", page_->overall.description},
-            {"served_here", context_.settings().serves_status_page},
+            {"served_here", is_served_here(context_.settings(), settings.url)},
             {"components", Json::array()},
             {"stale", Json::array()},
             {"copy", nullptr}};

@@ -29,12 +29,12 @@ crdt::Result<void> resolve_publishers(const ApplyPreview& preview, const std::st
 void review_status_page(const ApplyPreview& preview, std::vector<std::string>& warnings) {
   const nlohmann::json& section = child(preview.file, "status_page");
   if (section.is_null() || preview.peer == nullptr || member(section, "s3") != nullptr ||
-      preview.peer->settings.serves_status_page) {
+      is_served_here(preview.peer->settings, string_at(section, "url"))) {
     return;
   }
   warnings.emplace_back(
-      "$.status_page: this peer does not serve the page; set status.listen in each peer's "
-      "configuration and restart it");
+      "$.status_page: this peer does not serve the page; set `url` to the console's address with "
+      "/ui/status, or set status.listen in each peer's configuration and restart it");
 }
 
 Findings check_status_page(const nlohmann::json& response) {
@@ -77,6 +77,7 @@ class StatusFeature final : public Feature {
                                                  .resolve = resolve_publishers}},
                                 .health_checks = {{kStatusOverviewPath, check_status_page}}}};
     manifest.routes.push_back(public_route());
+    for (const Route& route : console_site_routes()) manifest.routes.push_back(route);
     return manifest;
   }
 
@@ -87,7 +88,7 @@ class StatusFeature final : public Feature {
   }
 
   void serve(const RouteRequest& request, const Respond& respond) override {
-    respond(request.route.access == Access::kStatusPage
+    respond(request.route.access == Access::kStatusPage || request.route.access == Access::kOpen
                 ? serve_public(*site_, request)
                 : serve_admin({*context_, request, *site_, *copy_}));
   }

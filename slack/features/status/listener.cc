@@ -22,10 +22,24 @@ RouteResponse public_response(int status, std::string_view content_type, std::st
 
 Route public_route() { return {"GET", "/*", Access::kStatusPage, {}, 0, kConditionalHeaders}; }
 
+std::vector<Route> console_site_routes() {
+  return {{"GET", kConsoleSitePath, Access::kOpen, "Redirect to the status page"},
+          {"GET", "/ui/status/*", Access::kOpen, "Read a file of the status page",
+           kSmallBodyBytesMax, kConditionalHeaders}};
+}
+
+bool is_served_here(const AppSettings& settings, std::string_view page_url) {
+  return settings.serves_status_page ||
+         page_url.substr(0, page_url.find_last_not_of('/') + 1).ends_with(kConsoleSitePath);
+}
+
 RouteResponse serve_public(Site& site, const RouteRequest& request) {
   const auto page = site.refresh();
   if (!page) return public_response(503, "text/plain", "This page is unavailable. Try again.\n");
-  if (*page == nullptr) return public_response(404, "text/plain", "There is no status page.\n");
+  if (*page == nullptr ||
+      (request.route.access == Access::kOpen && !(*page)->settings.url.ends_with(kConsoleSitePath)))
+    return public_response(404, "text/plain", "There is no status page.\n");
+  if (request.parts.empty()) return {302, "text/plain", "", {{"Location", "status/"}}};
   const std::string path(request.parts.at(0));
   const SiteFile* file = site.file(path.empty() ? std::string(kFrontPagePath) : path);
   if (file == nullptr) file = site.file(path + ".html");  // Statuspage's addresses have none.
