@@ -137,6 +137,22 @@ export type StoredSection = {
   conflicts: { key: string; set_by: string; value: unknown }[];
 };
 
+export type Plan = {
+  warnings: string[];
+  shared_with?: string[];
+  effects?: { kind: string; silences: boolean; message: string }[];
+  more_effects?: number;
+};
+
+export type ProviderForm = { settings: Record<string, any>; secrets: string[] };
+
+export type Provider = {
+  name: string;
+  channels: string[];
+  cluster: ProviderForm | null;
+  file: ProviderForm | null;
+};
+
 export type Token = {
   name: string;
   role: string;
@@ -370,7 +386,7 @@ export type PersonaUser = {
   pairs: Record<string, Pair>;
 };
 
-export type Owned = { name: string; team: string | null };
+export type Owned = { name: string; title?: string; team: string | null };
 
 export type Member = Person & {
   entry: string;
@@ -407,6 +423,7 @@ export type PolicyPreview = {
 
 export type ServiceStatus = {
   name: string;
+  title?: string;
   trial?: boolean;
   policy: string;
   url: string;

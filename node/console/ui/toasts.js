@@ -27,13 +27,13 @@ function dismiss(id) {
  * A message about a failure stays until it is dismissed. One with a `topic` replaces the previous
  * one of that topic, because on a phone several would cover the buttons.
  * @param {string} text
- * @param {{failed?: boolean, action?: ToastAction, topic?: string}} [options]
+ * @param {{failed?: boolean, stays?: boolean, action?: ToastAction, topic?: string}} [options]
  */
-export function toast(text, { failed = false, action, topic } = {}) {
+export function toast(text, { failed = false, stays = failed, action, topic } = {}) {
   const id = ++lastId;
   const others = toasts.filter((each) => !topic || each.topic !== topic);
   toasts = [...others, { id, text, failed, action, topic }].slice(-TOASTS_MAX);
-  if (!failed) setTimeout(() => dismiss(id), TOAST_MS);
+  if (!stays) setTimeout(() => dismiss(id), TOAST_MS);
   redraw();
 }
 

@@ -1,12 +1,13 @@
 // Edits one section of the file for `muster apply`, and notices when someone else changes it.
 
-import { asApiError, request } from "../../api/client.js";
+import { asApiError } from "../../api/client.js";
 import { resourceAt } from "../../api/resource.js";
 import { h } from "../../ui/dom.js";
 import { draftOf } from "../../ui/draft.js";
 import { capitalized } from "../../ui/format.js";
 import { toast } from "../../ui/toasts.js";
 import { banner, button, card, formError, loaded } from "../../ui/widgets.js";
+import { saveSettings } from "./saving.js";
 
 /** @import { Resource } from "../../api/resource.js" */
 /** @import { StoredSection } from "../../api/types.js" */
@@ -18,13 +19,15 @@ import { banner, button, card, formError, loaded } from "../../ui/widgets.js";
  * @property {string} section
  * @property {string} title
  * @property {(stored: Value) => Form} read
- * @property {(form: Form, stored: Value) => Value} write Keeps what the form does not show. Throws
- *   an ApiError if the form is invalid.
+ * @property {(form: Form, stored: Value) => Value | null} write Keeps what the form does not show.
+ *   Throws an ApiError if the form is invalid.
  * @property {(form: Form) => Child} view Its controls change the form in place.
  */
 
 const POLL_MS = 3000;
 const ITEMS = { rules: "rule", tasks: "task", severities: "severity" };
+const SECTION =
+  /^(\$\.)?(settings|alerts|playbooks|reviews|sources|heartbeats|safeguards|rooms|status_page)\./i;
 
 /** @type {WeakMap<object, any>} The editors' states, which last as long as their drafts. */
 const states = new WeakMap();
@@ -35,7 +38,7 @@ const states = new WeakMap();
  */
 export function inPlainWords(message) {
   const numbered = message
-    .replace(/^(\$\.)?(settings|alerts|playbooks|reviews|sources|heartbeats|safeguards)\./i, "")
+    .replace(SECTION, "")
     .replace(/^\S+(?=:)/, (path) => path.replaceAll(".", ", "))
     .replace(
       /(rules|tasks|severities)\[(\d+)\]/gi,
@@ -120,17 +123,18 @@ export class SectionEditor {
     const draft = this.#draft;
     if (draft.busy) return;
     Object.assign(draft, { busy: true, error: "" });
+    let plan = null;
     try {
-      const query = { if_version: version, prune: "true", message: "Saved in the console" };
       const body = { [this.#layout.section]: this.value };
-      this.#warnings = (await request("POST", "/configuration", { query, body })).warnings;
+      plan = await saveSettings(body, { if_version: version, prune: "true" });
+      this.#warnings = plan?.warnings ?? this.#warnings;
     } catch (caught) {
       const { status, message } = asApiError(caught);
       draft.error = status === 409 ? "Nothing was saved." : inPlainWords(message);
     }
     await this.#stored.load();
     draft.busy = false;
-    if (draft.error) return;
+    if (!plan) return;
     states.delete(draft);
     toast(`${this.#layout.title} saved.`);
   }

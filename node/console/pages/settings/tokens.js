@@ -49,13 +49,16 @@ async function firingText(name) {
   return ` It has ${firing}, which its monitor can resolve with a token named ${next}.`;
 }
 
-/** @param {string} name */
-async function revoke(name) {
+/**
+ * @param {string} name
+ * @param {string} [path] That of the list of tokens.
+ */
+export async function revoke(name, path = "/tokens") {
   const firing = await firingText(name);
   const text = `It stops working on every peer, and its name cannot be used again.${firing}`;
   if (!(await ask({ title: `Revoke the token ${name}?`, text, yes: "Revoke" }))) return;
   try {
-    const { gave } = await request("POST", "/tokens/revoke", { body: { name } });
+    const { gave } = await request("POST", `${path}/revoke`, { body: { name } });
     const others = gave.length > 0 ? ` Check the tokens that it granted: ${gave.join(", ")}.` : "";
     toast(`The token ${name} is revoked.${others}`);
   } catch (caught) {

@@ -3,7 +3,7 @@
 import { ApiError, asApiError, request } from "../../api/client.js";
 import { Resource, resourceAt } from "../../api/resource.js";
 import { session } from "../../api/session.js";
-import { ask } from "../../ui/dialog.js";
+import { editText } from "../../ui/dialog.js";
 import { h } from "../../ui/dom.js";
 import { draftOf } from "../../ui/draft.js";
 import { capitalized } from "../../ui/format.js";
@@ -12,6 +12,7 @@ import { toast } from "../../ui/toasts.js";
 import { banner, button, card, formError, loaded } from "../../ui/widgets.js";
 import { textField } from "../settings/controls.js";
 import { rivalView } from "../settings/editor.js";
+import { saveSettings } from "../settings/saving.js";
 
 /** @import { Directory, StoredSection } from "../../api/types.js" */
 /** @import { Child } from "../../ui/dom.js" */
@@ -32,6 +33,8 @@ import { rivalView } from "../settings/editor.js";
  * @property {string} noun
  * @property {(directory: Directory) => Value} blank
  * @property {(form: Form, directory: Directory) => Child} fields They change the form in place.
+ * @property {(stored: Value) => Value} [read] Returns the value as the form edits it.
+ * @property {(value: Value) => Value} [write] Its inverse. Throws an ApiError.
  * @property {(form: Form) => string} [suggestName] If set, the user need not give a name.
  * @property {(preview: any, form: Form) => Child} [preview] Shows the answer of the preview route.
  * @property {(form: Form, name: string, directory: Directory) => Promise<string>} [saved] Returns
@@ -40,7 +43,8 @@ import { rivalView } from "../settings/editor.js";
 
 export const NEW = "+new";
 const PREVIEW_DELAY_MS = 200;
-const ITEMS = { layers: "rotation", steps: "step", restrictions: "hours" };
+const NAME_RULE = "give it a short name that starts with a letter a to z";
+const ITEMS = { layers: "rotation", steps: "step", restrictions: "hours", routes: "route" };
 
 /** @type {WeakMap<object, Form>} Edits last as long as their drafts. */
 const forms = new WeakMap();
@@ -133,7 +137,8 @@ export class EntryEditor {
   #formOf({ value, version }, directory) {
     const known = forms.get(this.#draft);
     if (known) return known;
-    const before = value?.[this.#name] ?? this.#kind.blank(directory);
+    const entry = value?.[this.#name] ?? this.#kind.blank(directory);
+    const before = this.#kind.read?.(entry) ?? entry;
     const isNew = !value?.[this.#name];
     const name = this.#name === NEW ? "" : this.#name;
     const form = { value: structuredClone(before), before, name, version, isNew };
@@ -168,13 +173,16 @@ export class EntryEditor {
     const draft = this.#draft;
     if (draft.busy) return;
     Object.assign(draft, { busy: true, error: "" });
-    const { section, noun, suggestName, saved } = this.#kind;
+    const { section, noun, suggestName, write, saved } = this.#kind;
     const typed = form.name || (suggestName?.(form) ?? "");
     const name = this.#name === NEW ? nameFrom(typed) : this.#name;
     try {
-      if (!name) throw new ApiError(400, "give it a short name that starts with a letter a to z");
-      const query = { if_version: form.version, message: "Saved in the console" };
-      await request("POST", "/configuration", { query, body: { [section]: { [name]: value } } });
+      if (!name) throw new ApiError(400, NAME_RULE);
+      const entry = value && { ...(write?.(value) ?? value) };
+      if (entry && !suggestName && typed.trim() !== name) entry.name = typed.trim();
+      const body = { [section]: { [name]: entry } };
+      const deleted = value ? "" : `the ${noun} ${name}`;
+      if (!(await saveSettings(body, { if_version: form.version }, deleted))) return;
       this.#forget();
       toast(`The ${noun} ${name} is ${value ? "saved" : "deleted"}.`, { topic: "saved" });
       location.hash = (value && (await saved?.(form, name, directory))) || this.#list;
@@ -183,28 +191,39 @@ export class EntryEditor {
       draft.error = inPlainWords(message);
       if (status === 409 && form.isNew) draft.error = `The name ${name} is taken.`;
       else if (status === 409) await this.#stored.load().then(() => (draft.error = ""));
+    } finally {
+      draft.busy = false;
     }
-    draft.busy = false;
   }
 
-  /**
-   * @param {Form} form
-   * @param {Directory} directory
-   */
-  async #delete(form, directory) {
+  /** @param {Form} form */
+  #rename(form) {
     const { section, noun } = this.#kind;
-    const body = { [section]: { [this.#name]: null } };
-    try {
-      const query = { dry_run: "true" };
-      /** @type {{warnings: string[]}} */
-      const { warnings } = await request("POST", "/configuration", { query, body });
-      const effects = warnings.filter((text) => text.includes(this.#name)).map(inPlainWords);
-      const text = [...effects, "This cannot be undone."].join("\n\n");
-      const title = `Delete the ${noun} ${this.#name}?`;
-      if (await ask({ title, text, yes: "Delete" })) await this.#store(form, null, directory);
-    } catch (caught) {
-      this.#draft.error = capitalized(asApiError(caught).message);
+    if (JSON.stringify(form.value) !== JSON.stringify(form.before)) {
+      this.#draft.error = "Save or cancel your changes before you rename it.";
+      return;
     }
+    /** @param {string} typed */
+    const send = async (typed) => {
+      const name = nameFrom(typed);
+      if (!name) throw new ApiError(400, NAME_RULE);
+      const body = { [section]: { [name]: { renamed_from: this.#name } } };
+      const plan = await saveSettings(body, {}).catch((caught) => {
+        throw new ApiError(asApiError(caught).status, caught.message.replace(/^\S+: /, ""));
+      });
+      if (!plan) return;
+      this.#forget();
+      toast(`The ${noun} ${this.#name} is now ${name}.`, { topic: "saved" });
+      location.hash = this.#list;
+    };
+    editText({
+      name: `rename ${section} ${this.#name}`,
+      title: `Rename the ${noun} ${this.#name}`,
+      label: "Short name. Everything that uses the old one follows.",
+      value: this.#name,
+      action: "Rename",
+      send,
+    });
   }
 
   /**
@@ -249,14 +268,18 @@ export class EntryEditor {
       "form.card-body.stack",
       { onsubmit },
       stored.conflicts.map(rivalView),
-      this.#name === NEW && !suggestName && nameField,
+      !suggestName &&
+        (this.#name === NEW
+          ? nameField
+          : textField("Display name", form.value, "name", { placeholder: this.#name })),
       fields(form, directory),
       this.#name === NEW && suggestName && nameField,
       form.version !== stored.version && this.#concurrentEdit(form, stored),
       formError(this.#draft.error),
       h(
         "div.row.end",
-        mayDelete && button("Delete", { onclick: () => this.#delete(form, directory) }),
+        mayDelete && button("Delete", { onclick: () => this.#store(form, null, directory) }),
+        mayDelete && section !== "people" && button("Rename", { onclick: () => this.#rename(form) }),
         h("span.grow"),
         h("a.button", cancel, "Cancel"),
         button("Save", { type: "submit", class: "primary", "aria-disabled": this.#draft.busy }),

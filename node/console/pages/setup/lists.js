@@ -34,7 +34,8 @@ const ROWS_PER_STEP = 50;
 const ownedTable = (section, headings, cells) => (directory, team, matches) => {
   const items = /** @type {T[]} */ (/** @type {Owned[]} */ (directory[section]));
   const rows = items
-    .filter((item) => matches(item.name) && (!team || [team, null].includes(item.team)))
+    .filter((item) => matches(`${item.name} ${item.title ?? ""}`))
+    .filter((item) => !team || [team, null].includes(item.team))
     .map((item) => {
       const path = `#/on-call/${section}/${item.name}${section === "services" ? "/edit" : ""}`;
       const edit = { href: path, "aria-label": `Edit ${item.name}` };
@@ -54,8 +55,8 @@ const ownedTable = (section, headings, cells) => (directory, team, matches) => {
  * @param {Directory["schedules"][number]} schedule
  * @param {Directory} directory
  */
-const scheduleCells = ({ name, until, next, ...duty }, directory) => [
-  h("a", { href: `#/on-call?schedule=${name}` }, name),
+const scheduleCells = ({ name, title = name, until, next, ...duty }, directory) => [
+  h("a", { href: `#/on-call?schedule=${name}` }, title),
   duty.person
     ? h(
         "div.row",
@@ -69,14 +70,14 @@ const scheduleCells = ({ name, until, next, ...duty }, directory) => [
  * @param {Owned} policy
  * @param {Directory} directory
  */
-function policyCells({ name }, { services }) {
+function policyCells({ name, title = name }, { services }) {
   const users = services.filter(({ policy }) => policy === name).map((service) => service.name);
-  return [name, users.join(", ") || h("span.muted", "None")];
+  return [title, users.join(", ") || h("span.muted", "None")];
 }
 
 /** @param {Directory["services"][number]} service */
-const serviceCells = ({ name, policy }) => [
-  h("a", { href: `#/on-call/services/${name}` }, name),
+const serviceCells = ({ name, title = name, policy }) => [
+  h("a", { href: `#/on-call/services/${name}` }, title),
   policy,
 ];
 

@@ -2,10 +2,10 @@
 
 import { session } from "../../api/session.js";
 import { h } from "../../ui/dom.js";
-import { plural } from "../../ui/format.js";
+import { labelLines, parseMatch } from "../../ui/label_lines.js";
 import { checkbox, field, select } from "../../ui/widgets.js";
 import { loadSettings } from "../incident/labels.js";
-import { setKey, textField } from "../settings/controls.js";
+import { editableList, linesField, setKey, textField } from "../settings/controls.js";
 import { severityChoices } from "../settings/layouts.js";
 import { DAYS, browserZone, hoursFields, teamField, zoneField } from "./controls.js";
 import { defaultOwner } from "./schedule.js";
@@ -32,6 +32,30 @@ function policyField(service, { policies, schedules }) {
   const choose = (/** @type {string} */ name) => setKey(service, "policy", name);
   return field("Pages", select([...options], current, choose, { required: true }));
 }
+
+/** @param {Value} route */
+const readRoute = (route) => ({ ...route, match: labelLines(route.match) });
+
+/**
+ * @param {Value} route
+ * @param {number} index
+ */
+const writeRoute = ({ match = "", policy, notify }, index) => ({
+  match: parseMatch(match, `route ${index + 1}`),
+  ...(notify === false ? { notify } : { policy }),
+});
+
+/**
+ * @param {Value} route
+ * @param {Directory} directory
+ */
+const routeView = (route, directory) =>
+  h(
+    "div.stack.tight",
+    linesField("Labels to match", route, "match", { placeholder: "All alerts, or as env=staging" }),
+    route.notify !== false && policyField(route, directory),
+    checkbox("Page nobody", route.notify === false, (checked) => (route.notify = !checked)),
+  );
 
 /**
  * @param {Value} service
@@ -60,6 +84,8 @@ export function serviceKind(signal) {
     section: "services",
     noun: "service",
     blank: defaultOwner,
+    read: ({ routes = [], ...rest }) => ({ ...rest, routes: routes.map(readRoute) }),
+    write: ({ routes, ...rest }) => (routes[0] ? { ...rest, routes: routes.map(writeRoute) } : rest),
     fields: ({ value }, directory) => [
       h("div.fields.wide", policyField(value, directory), teamField(value, directory)),
       severityChoices("Urgent", value, "urgent", settings, highest(2)),
@@ -79,8 +105,8 @@ export function serviceKind(signal) {
         checkbox("Trial: only record whom it would page", Boolean(value.trial), (checked) =>
           setKey(value, "trial", checked),
         ),
-      value.routes?.length > 0 &&
-        h("p.muted.small", `${plural(value.routes.length, "route")} from the file can choose another policy.`),
+      h("p.muted.small", "A route sends some alerts elsewhere. The first that matches counts."),
+      editableList("route", value.routes, (route) => routeView(route, directory)),
       roomsField(value, directory.rooms),
       h(
         "div.fields.wide",

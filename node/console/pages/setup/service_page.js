@@ -2,19 +2,21 @@
 
 import { asApiError, request } from "../../api/client.js";
 import { mayEdit, titleOfTeam } from "../../api/directory.js";
-import { Resource } from "../../api/resource.js";
+import { Resource, resourceAt } from "../../api/resource.js";
 import { h } from "../../ui/dom.js";
 import { icon } from "../../ui/icons.js";
 import { toast } from "../../ui/toasts.js";
 import { banner, button, card, field, loaded, select, timeAgo } from "../../ui/widgets.js";
 import { alertPath } from "../alerts/commands.js";
 import { attentionView } from "../alerts/status.js";
+import { revoke } from "../settings/tokens.js";
 import { MONITORS } from "./monitors.js";
 
-/** @import { Alert, Directory, ServiceStatus } from "../../api/types.js" */
+/** @import { Alert, Directory, ServiceStatus, Token } from "../../api/types.js" */
 /** @typedef {ServiceStatus & {alert: Alert | null}} TestedService */
 
 const POLL_MS = 2000;
+const TOKENS_POLL_MS = 15_000;
 
 /**
  * Returns the service's status with its test alert, unless that has expired.
@@ -49,6 +51,9 @@ export class ServicePage {
   #monitor = "alertmanager";
   /** @type {Map<string, string>} The new tokens, by monitor. */
   #tokens = new Map();
+  /** @type {Resource<{admins: Token[]}> | null} */
+  #granted = null;
+  #signal;
 
   /**
    * @param {AbortSignal} signal
@@ -56,11 +61,13 @@ export class ServicePage {
    */
   constructor(signal, name) {
     this.#name = name;
+    this.#signal = signal;
     this.#status = new Resource(signal, () => loadService(name, signal)).poll(POLL_MS);
   }
 
   /** @param {Directory} directory */
   view(directory) {
+    this.#name = this.#status.data?.name ?? this.#name; // The address can have a former name.
     const service = directory.services.find(({ name }) => name === this.#name) ?? { team: null };
     const editable = mayEdit(directory, service);
     const team = titleOfTeam(directory, service.team);
@@ -71,7 +78,7 @@ export class ServicePage {
           "div.page-head",
           h(
             "div.grow",
-            h("h2", this.#name),
+            h("h2", status.title ?? this.#name),
             h("div.muted", `It pages ${status.policy}.`, team && ` Its team is ${team}.`),
           ),
           h("a.button", { href: `#/alerts?service=${this.#name}` }, "Its alerts"),
@@ -85,6 +92,7 @@ export class ServicePage {
           card("Latest delivery", null, h("div.card-body", deliveryView(status.latest_delivery))),
         ),
         this.#connectView(status, editable),
+        editable && this.#tokensView(),
       ]),
     ];
   }
@@ -99,6 +107,26 @@ export class ServicePage {
       toast(asApiError(error).message, { failed: true });
       return null;
     });
+  }
+
+  #tokensView() {
+    const path = `/services/${this.#name}/tokens`;
+    const list = (this.#granted ??= resourceAt(this.#signal, path).poll(TOKENS_POLL_MS));
+    /** @param {Token} token */
+    const row = ({ name }) =>
+      h(
+        "li.row",
+        h("span.grow.mono", name),
+        button("Revoke", {
+          class: "compact danger",
+          "aria-label": `Revoke ${name}`,
+          onclick: () => revoke(name, path).then(() => list.load()),
+        }),
+      );
+    /** @type {Token[]} */
+    const all = list.data?.admins ?? [];
+    const rows = all.filter(({ state }) => state !== "revoked").map(row);
+    return rows.length > 0 && card("Tokens", null, h("ul.items", rows));
   }
 
   /** @param {TestedService} status */
@@ -130,6 +158,7 @@ export class ServicePage {
     const create = async () => {
       const granted = await this.#post("tokens", { routing_key: routingKey });
       if (granted) this.#tokens.set(id, granted.token);
+      await this.#granted?.load();
     };
     const options = Object.entries(MONITORS).map(([key, { title }]) => [key, title]);
     const text = snippet(url + path, token ?? "TOKEN", this.#name);
