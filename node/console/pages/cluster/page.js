@@ -15,6 +15,7 @@ import { isDrained, isUnreachable, lagText, linkOf, topologyView } from "./topol
 
 const STATUS_POLL_MS = 1500;
 const WEBHOOKS_POLL_MS = 5000;
+const HEALTH_POLL_MS = 10_000;
 
 /** @param {Status} status */
 function figuresView(status) {
@@ -29,14 +30,20 @@ function figuresView(status) {
   ]);
 }
 
-/** @param {Finding[]} findings */
-function healthView(findings) {
+/**
+ * @param {Finding[]} ofPeers
+ * @param {Resource<{findings: Finding[]}>} health Has the other findings.
+ */
+function healthView(ofPeers, health) {
+  const findings = [...ofPeers, ...(health.data?.findings ?? [])];
+  const allClear = () =>
+    h("p.card-body.finding.success", icon("ok"), "The checks of this peer find no problems.");
   const sorted = [...findings].sort((a, b) => Number(b.wrong) - Number(a.wrong));
   return card(
     "Health",
     null,
     findings.length === 0
-      ? h("p.card-body.finding.success", icon("ok"), "The checks of this peer find no problems.")
+      ? loaded(health, allClear)
       : h(
           "ul.items",
           sorted.map(({ name, what, todo, wrong }) =>
@@ -84,8 +91,11 @@ function peerRow(peer) {
   };
 }
 
-/** @param {Cluster} cluster */
-function clusterView({ status, findings }) {
+/**
+ * @param {Cluster} cluster
+ * @param {Resource<{findings: Finding[]}>} health
+ */
+function clusterView({ status, findings }, health) {
   const headings = ["Peer", "Link", "Replication", "Address", "Software"];
   const alone = status.peers.length === 0;
   return [
@@ -101,7 +111,7 @@ function clusterView({ status, findings }) {
       ),
       session.hasSlack && backlogView(status),
     ),
-    healthView(findings),
+    healthView(findings, health),
     !alone && card("Peers", null, table("Peers", headings, status.peers.map(peerRow))),
   ];
 }
@@ -117,10 +127,11 @@ export function clusterPage(signal) {
   const webhooks = resourceAt(signal, "/webhooks");
   cluster.poll(STATUS_POLL_MS);
   webhooks.poll(WEBHOOKS_POLL_MS);
+  const health = resourceAt(signal, "/health").poll(HEALTH_POLL_MS);
   const signIns = session.current?.user.role === "operator" ? signInsSection(signal) : null;
   const view = () => [
     pageHead("Cluster", `As ${cluster.data?.status.name ?? "this peer"} sees it.`),
-    loaded(cluster, clusterView),
+    loaded(cluster, (data) => clusterView(data, health)),
     webhooksView(webhooks),
     signIns?.(),
   ];

@@ -1,4 +1,4 @@
-// The signed-in user's contacts, test page and calendar address.
+// A person's contacts, test page and calendar address.
 
 import { asApiError, request, write } from "../../api/client.js";
 import { resourceAt } from "../../api/resource.js";
@@ -27,7 +27,6 @@ import { awaitsReports, statusLines } from "./contact_status.js";
  * @typedef {{channel: string, address: string, after: string, urgentOnly?: boolean}} Row
  */
 
-const PATH = "/people/me";
 const TEST_TIMEOUT_MS = 75_000;
 const REPORT_POLL_MS = 2000;
 const REPORT_WAIT_MS = 300_000;
@@ -84,20 +83,27 @@ export class ContactsCard {
   /** @type {TestResults | null} Of the last test page. */
   #tested = null;
   #signal;
+  #path;
+  #isOwn;
   #error = "";
   #busy = false;
   #calendarUrl = "";
 
-  /** @param {AbortSignal} signal */
-  constructor(signal) {
+  /**
+   * @param {AbortSignal} signal
+   * @param {string} [other] The entry of someone whom an operator edits.
+   */
+  constructor(signal, other = "") {
+    this.#path = `/people/${encodeURIComponent(other || "me")}`;
+    this.#isOwn = !other;
     this.#signal = signal;
-    this.#stored = resourceAt(signal, `${PATH}/contacts`);
+    this.#stored = resourceAt(signal, `${this.#path}/contacts`);
     void this.#stored.load();
   }
 
   view() {
     return card(
-      "Your contacts",
+      this.#isOwn ? "Your contacts" : "Their contacts",
       null,
       loaded(this.#stored, (stored) => this.#form(stored)),
     );
@@ -115,16 +121,16 @@ export class ContactsCard {
   async #save() {
     if (!this.#edited) return;
     const contacts = this.#edited.map(contactOf);
-    this.#stored.data = await write("PUT", `${PATH}/contacts`, { contacts });
+    this.#stored.data = await write("PUT", `${this.#path}/contacts`, { contacts });
     this.#edited = this.#tested = null;
-    toast("Your contacts are saved.");
+    toast(`${this.#isOwn ? "Your" : "Their"} contacts are saved.`);
   }
 
   async #test() {
     await this.#save();
     this.#tested = null;
     const options = { timeoutMs: TEST_TIMEOUT_MS };
-    this.#tested = await request("POST", `${PATH}/test-page`, options);
+    this.#tested = await request("POST", `${this.#path}/test-page`, options);
     void this.#followReports(this.#tested);
   }
 
@@ -141,7 +147,7 @@ export class ContactsCard {
   async #revokeCalendar() {
     const text = "Calendars that use it will stop updating.";
     if (!(await ask({ title: "Revoke this address?", text, yes: "Revoke" }))) return;
-    await write("DELETE", `${PATH}/calendar`);
+    await write("DELETE", `${this.#path}/calendar`);
     this.#calendarUrl = "";
   }
 
@@ -200,8 +206,8 @@ export class ContactsCard {
       { onsubmit },
       h(
         "p.muted.small",
-        "Only you and operators see these.",
-        channels.includes("slack") && " You also get a message in Slack.",
+        `Only ${this.#isOwn ? "you" : "they"} and operators see these.`,
+        channels.includes("slack") && ` ${this.#isOwn ? "You" : "They"} also get a message in Slack.`,
       ),
       h(
         "ul.stack",
@@ -218,7 +224,7 @@ export class ContactsCard {
         this.#edited && button("Save", { type: "submit", class: "primary" }),
       ),
       h("ul.stack.tight", { "aria-live": "polite" }, this.#statusViews(stored)),
-      this.#calendarView(),
+      this.#isOwn && this.#calendarView(),
     );
   }
 
@@ -231,7 +237,7 @@ export class ContactsCard {
   }
 
   #calendarView() {
-    const show = async () => (this.#calendarUrl = (await write("POST", `${PATH}/calendar`)).url);
+    const show = async () => (this.#calendarUrl = (await write("POST", `${this.#path}/calendar`)).url);
     if (!this.#calendarUrl) {
       return h("div", button("Add my shifts to a calendar", { onclick: () => this.#run(show) }));
     }

@@ -1,58 +1,19 @@
 // Maintenance windows, which hold the pages of matching alerts.
 
-import { ApiError, asApiError, write } from "../../api/client.js";
+import { asApiError, write } from "../../api/client.js";
 import { resourceAt } from "../../api/resource.js";
-import { ask, openForm } from "../../ui/dialog.js";
+import { ask } from "../../ui/dialog.js";
 import { h } from "../../ui/dom.js";
-import { draftOf } from "../../ui/draft.js";
 import { capitalized, dateTime } from "../../ui/format.js";
 import { icon } from "../../ui/icons.js";
-import { parseLabels } from "../../ui/label_lines.js";
 import { toast } from "../../ui/toasts.js";
-import { badge, button, card, checkbox, field, loaded } from "../../ui/widgets.js";
+import { badge, button, card, loaded } from "../../ui/widgets.js";
+import { openWindowForm } from "./window_form.js";
 
 /** @import { Resource } from "../../api/resource.js" */
 /** @import { MaintenanceWindow, MaintenanceWindows } from "../../api/types.js" */
 
 const POLL_MS = 5000;
-
-/** @param {() => Promise<unknown>} reload */
-function openWindowForm(reload) {
-  const [labels, length, comment] = ["labels", "length", "comment"].map((part) =>
-    draftOf(`maintenance ${part}`),
-  );
-  length.text ||= "1h";
-  let all = false;
-  let start = "";
-  /** @param {{target: HTMLInputElement}} event */
-  const oninput = (event) => (start = event.target.value);
-  const exact = { required: true, autocapitalize: "off", spellcheck: "false" };
-  const placeholder = "One on each line, such as service=shop or host=db-*";
-  const lines = { ...exact, rows: 3, placeholder };
-  const fields = () => [
-    h("p.muted", "Alerts still open incidents. Those that are firing at the end page then."),
-    !all && field("Labels to match", h("textarea.input.mono", { ...labels.input, ...lines })),
-    checkbox("Hold the pages of all alerts", all, (checked) => (all = checked)),
-    field("Duration, such as 30m or 2h", h("input.input", { ...length.input, ...exact })),
-    field("Start, if not now", h("input.input", { type: "datetime-local", value: start, oninput })),
-    field("Comment", h("input.input", { ...comment.input, placeholder: "Optional" })),
-  ];
-  /** @param {string} duration */
-  const send = async (duration) => {
-    const match = all ? [] : parseLabels(labels.text, "labels");
-    // An empty match holds every page, which the user must choose explicitly.
-    if (!all && match.length === 0) throw new ApiError(400, "enter a label, such as env=staging");
-    await write("POST", "/maintenance", {
-      match: Object.fromEntries(match),
-      duration,
-      start: start ? new Date(start).toISOString() : undefined,
-      comment: comment.text.trim(),
-    });
-    labels.text = comment.text = "";
-    await reload();
-  };
-  openForm({ title: "Maintenance window", action: "Hold pages", draft: length, fields, send });
-}
 
 export class Maintenance {
   /** @type {Resource<MaintenanceWindows>} */

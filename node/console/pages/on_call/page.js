@@ -14,6 +14,7 @@ import { POLICY } from "../setup/policy.js";
 import { SCHEDULE } from "../setup/schedule.js";
 import { serviceKind } from "../setup/service.js";
 import { ServicePage } from "../setup/service_page.js";
+import { ContactsCard } from "./contacts.js";
 import { overview } from "./overview.js";
 import { ownTab } from "./own.js";
 
@@ -57,7 +58,8 @@ function openTab(signal, route, team, directory) {
     tab === "services" && name !== NEW && action !== "edit"
       ? new ServicePage(signal, name)
       : new EntryEditor(signal, isSelf ? SELF : kind, isSelf ? NEW : name);
-  return (data) => page.view(data);
+  const contacts = kind === PERSON && !name.startsWith("+") ? new ContactsCard(signal, name) : null;
+  return (data) => [page.view(data), contacts?.view()];
 }
 
 /**

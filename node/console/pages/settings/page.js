@@ -9,8 +9,11 @@ import { alertRulesLayout } from "./alert_rules.js";
 import { rulesDryRun, sourceDryRun } from "./dry_run.js";
 import { SectionEditor } from "./editor.js";
 import { SEVERITIES, playbooksLayout, reviewsLayout } from "./layouts.js";
+import { providersSection } from "./providers.js";
+import { ROOMS } from "./rooms.js";
 import { safeguardsLayout } from "./safeguards.js";
 import { SOURCES, heartbeatsLayout } from "./senders.js";
+import { statusPageLayout } from "./status_page.js";
 import { tokensSection } from "./tokens.js";
 
 /** @import { Child } from "../../ui/dom.js" */
@@ -65,6 +68,9 @@ const TABS = [
     "Safeguards",
     (signal) => editorOf(signal, safeguardsLayout(loadDirectory(signal))),
   ],
+  ["providers", "Providers", providersSection],
+  ["rooms", "Rooms", (signal) => editorOf(signal, ROOMS)],
+  ["status", "Status page", (signal) => editorOf(signal, statusPageLayout(loadDirectory(signal)))],
   ["reviews", "Reviews", (signal) => editorOf(signal, reviewsLayout(loadSettings(signal)))],
   ["tokens", "Tokens", tokensSection],
 ];

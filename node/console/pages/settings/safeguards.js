@@ -36,5 +36,15 @@ export const safeguardsLayout = (directory) => ({
       textField("End an acknowledgement after", form, "ack_timeout", { placeholder: "24h" }),
     ),
     h("p.muted.small", "Enter a duration or ", h("code", "never"), "."),
+    h(
+      "div.fields",
+      textField("Mute a closed alert for", form, "mute_after_resolve", { placeholder: "10m" }),
+      textField("Keep ended alerts for", form, "keep_ended", { placeholder: "30d" }),
+      textField("New alerts per token and hour", form, "alerts_per_hour", {
+        type: "number",
+        min: 1,
+        placeholder: "50000",
+      }),
+    ),
   ],
 });

@@ -1,7 +1,7 @@
 // The steps from an empty cluster to an acknowledged test alert.
 
 import { request } from "../../api/client.js";
-import { Resource } from "../../api/resource.js";
+import { Resource, resourceAt } from "../../api/resource.js";
 import { session } from "../../api/session.js";
 import { h } from "../../ui/dom.js";
 import { icon } from "../../ui/icons.js";
@@ -9,7 +9,7 @@ import { card } from "../../ui/widgets.js";
 import { NEW } from "./editor.js";
 import { loadService } from "./service_page.js";
 
-/** @import { Directory } from "../../api/types.js" */
+/** @import { Cluster, Directory } from "../../api/types.js" */
 /** @import { Child } from "../../ui/dom.js" */
 /** @import { TestedService } from "./service_page.js" */
 /** @typedef {{title: string, done: boolean, text: Child, action?: string[]}} Step */
@@ -23,12 +23,12 @@ const SERVICES_PER_POLL = 10;
  */
 function peopleSteps({ people, channels }) {
   const me = people.find(({ id }) => id === session.current?.user.id);
-  const command = h("code", `sudo muster setup${session.hasSlack ? " --help" : " --no-slack"}`);
   return [
     {
       title: "Choose how Muster pages",
       done: channels.some((channel) => channel !== "slack"),
-      text: ["Add e-mail or ntfy with ", command, ". The manual has calls, texts and others."],
+      text: "Set up e-mail, pushes, texts or calls. Every peer then has them.",
+      action: ["/settings/providers", "Set up a provider"],
     },
     {
       title: "Add yourself",
@@ -102,6 +102,22 @@ function pagingSteps({ schedules, policies, services, fallback }, statuses) {
 }
 
 /**
+ * @param {Cluster | null} cluster
+ * @returns {Step}
+ */
+const peerStep = (cluster) => ({
+  title: "Add a second peer",
+  done: Boolean(cluster?.status.peers.length),
+  text: [
+    "One peer pages nobody while it is down. Run ",
+    h("code", "sudo muster invite"),
+    " on its machine, and ",
+    h("code", "sudo muster join"),
+    " on another.",
+  ],
+});
+
+/**
  * @param {Step} step
  * @param {boolean} isNext
  */
@@ -133,8 +149,13 @@ export function checklist(signal) {
     return services.flatMap(({ name }) => read.get(name) ?? []);
   });
   statuses.poll(POLL_MS);
+  const cluster = resourceAt(signal, "/cluster").poll(POLL_MS);
   return (/** @type {Directory} */ directory) => {
-    const steps = [...peopleSteps(directory), ...pagingSteps(directory, statuses.data ?? [])];
+    const steps = [
+      ...peopleSteps(directory),
+      ...pagingSteps(directory, statuses.data ?? []),
+      peerStep(cluster.data),
+    ];
     const next = steps.find(({ done, action }) => !done && action);
     const count = `${steps.filter(({ done }) => done).length} of ${steps.length} done`;
     const items = steps.map((step) => stepView(step, step === next));

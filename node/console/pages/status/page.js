@@ -41,7 +41,7 @@ export function statusPage(signal) {
       empty(
         "globe",
         "There is no status page",
-        "An operator can declare one as status_page in the file for muster apply.",
+        "An operator can set one up under Settings > Status page.",
       );
     return [
       pageHead(
