@@ -72,6 +72,8 @@ enum class Bug {
   kMembersNotReconciled,
   kEditRestoresAccess,
   kCredentialOutlivesPerson,
+  kRenameNotFollowed,
+  kPreviewMissesEdits,
   kFailedPageCountsAsSent,
   kPageSentAfterAcknowledgement,
   kStandbySendsAtOnce,

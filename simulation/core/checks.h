@@ -135,6 +135,8 @@ enum class Check {
   kRemovalWins,
   kOtherEditSurvives,
   kCredentialEndsWithPerson,
+  kRenameKeepsOverride,
+  kProviderIsOnEveryPeer,
   // Paging
   kPagingRequestIsServed,
   kDuePageIsSent,

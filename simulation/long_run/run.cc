@@ -9,6 +9,7 @@
 #include "simulation/long_run/actors/operator.h"
 #include "simulation/long_run/actors/shifts.h"
 #include "simulation/long_run/check/api_checker.h"
+#include "simulation/long_run/check/preview_checker.h"
 #include "simulation/long_run/check/reach_checker.h"
 #include "simulation/long_run/check/ring_checker.h"
 #include "simulation/long_run/check/silence_checker.h"
@@ -85,12 +86,22 @@ class LongRun {
         return change_shift(event, console_, ledger_, peer_.now());
       case Verb::kMaintain:
         return start_window(event, console_, ledger_, peer_.now());
+      case Verb::kApply:
+      case Verb::kRename:
+        return change_setup(event);
       case Verb::kFailProvider:
       case Verb::kRefuseAddress:
         return fail_provider(event);
       default:
         return operator_.act(event);
     }
+  }
+
+  std::string change_setup(const Event& event) {
+    PreviewChecker preview(ledger_, peer_, rota_, verdict_);
+    std::string text = operator_.act(event);
+    if (!text.empty()) preview.check(event, operator_.effects());
+    return text;
   }
 
   std::string fail_provider(const Event& event) {

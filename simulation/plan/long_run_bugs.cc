@@ -23,6 +23,8 @@ std::span<const InjectedBug> long_run_bugs() {
                   "a key stays urgent after its severity has fallen", "--days"},
       InjectedBug{Bug::kQuietAlertRaisesAlarm, "quiet-alert-raises-alarm", "slack",
                   "the metric of unattended alerts counts quiet ones", "--days"},
+      InjectedBug{Bug::kPreviewMissesEdits, "preview-misses-edits", "slack",
+                  "the preview ignores edits of services and rules", "--days"},
       InjectedBug{Bug::kRefusalWaits, "refusal-waits", "slack",
                   "a contact keeps its delay after the earlier ones have failed", "--days"},
       InjectedBug{Bug::kReplyHidesOtherPolicies, "reply-hides-other-policies", "slack",

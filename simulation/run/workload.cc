@@ -12,6 +12,7 @@
 #include "simulation/run/model_workload.h"
 #include "simulation/run/paging_workload.h"
 #include "simulation/run/persona_audit.h"
+#include "simulation/run/setup_workload.h"
 #include "simulation/run/status_workload.h"
 
 namespace simulation {
@@ -115,6 +116,7 @@ std::vector<std::unique_ptr<Workload>> make_workloads(const WorkloadContext& con
                                                 context.coverage, context.verdict, context.admin));
   all.push_back(std::make_unique<AccessWorkload>(context));
   all.push_back(std::make_unique<LeaverWorkload>(context));
+  all.push_back(std::make_unique<SetupWorkload>(context));
   all.push_back(std::make_unique<PagingWorkload>(context));
   all.push_back(std::make_unique<ModelWorkload>(context.plan, context.cluster, context.scheduler,
                                                 context.coverage, context.verdict, context.admin));

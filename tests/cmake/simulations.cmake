@@ -57,12 +57,9 @@ muster_simulation(simulation.joined_owner_seed 1 1 --seed 101 --all-features --m
 muster_simulation(simulation.lmdb_seeds 4 20 --store lmdb --minutes 2 --faults
                   crash,power-loss,all-down,disk-error,disk-full,lying-disk,rollback,wipe)
 
-# Weeks of ordinary use. A check does not count while a story shows that Muster fails it.
-set(stories ${CMAKE_CURRENT_SOURCE_DIR}/simulation/long_run/known_faults)
-file(GLOB known_faults CONFIGURE_DEPENDS RELATIVE ${stories} ${stories}/*.yaml)
-list(TRANSFORM known_faults REPLACE "([^.]+).*" "--except=\\1")
+# Weeks of ordinary use.
 muster_test(simulation.long_seeds LABEL rest NEEDS muster-sim PROPERTIES COST 900 ${busy}
-            COMMAND $<TARGET_FILE:muster-sim> --days 7 --seeds 6 --jobs 1 ${known_faults})
+            COMMAND $<TARGET_FILE:muster-sim> --days 7 --seeds 6 --jobs 1)
 
 # A few short runs, which are fast enough without optimization.
 function(muster_quick_simulation name)

@@ -64,8 +64,7 @@ void Monitors::grant_tokens() {
 
 bool Monitors::has_new_name(const std::string& sender) const {
   const std::string& name = tokens_.at(sender).name;
-  return name.substr(0, name.rfind(".v")) != sender ||
-         service_of(sender) != story_.senders.at(sender).service;
+  return name.substr(0, name.rfind(".v")) != sender;
 }
 
 // The guide says to grant NAME.v2. Someone who has not read it tries the old name, and then follows

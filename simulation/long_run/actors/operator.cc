@@ -40,6 +40,7 @@ Reply Operator::apply(const json& stored, const json& file) {
   Reply reply = peer_.call("POST", "/apply", changed_entries(stored, file));
   if (!reply.is_ok()) return reply;
   ledger_.configure(file, peer_.now());
+  effects_ = reply.body().at("effects");
   const json before = std::exchange(warnings_, reply.body().at("warnings"));
   reply.text.clear();
   for (const json& warning : warnings_) {
@@ -50,6 +51,7 @@ Reply Operator::apply(const json& stored, const json& file) {
 }
 
 crdt::Result<void> Operator::set_up() {
+  CHECK(peer_.call("PATCH", "/api/v1/providers/ntfy", {{"url", "https://ntfy.test"}}).is_ok());
   const Reply reply = apply(json::object(), ledger_.story.setup);
   if (!reply.is_ok())
     return crdt::Error("Muster refuses the setup: " + slack::string_at(reply.body(), "error"));
@@ -84,29 +86,21 @@ std::string Operator::edit(const Event& event) {
 std::string Operator::rename(const Event& event) {
   const json file = with_renamed(ledger_.intent.file(), event.what, event.with);
   if (file == ledger_.intent.file()) return "";
-  const Reply reply = apply(ledger_.intent.file(), file);
+  const std::size_t slash = event.what.find('/');
+  const std::string former = event.what.substr(slash + 1);
+  const Reply reply =
+      peer_.call("POST", "/apply",
+                 {{event.what.substr(0, slash), {{event.with, {{"renamed_from", former}}}}}});
   if (!reply.is_ok()) return "";
-  const std::string& warnings = reply.text;
-  const auto warns_of = [&](const char* word) { return warnings.find(word) != std::string::npos; };
-  const std::string former = event.what.substr(event.what.find('/') + 1);
-  for (Cover& cover : ledger_.known.covers) {
-    if (cover.schedule == former && !warns_of("override")) cover.schedule = event.with;
-  }
-  if (event.what.starts_with("services/") && !warns_of("window") && !warns_of("maintenance")) {
-    const auto earlier = ledger_.former_names.find(former);
-    ledger_.former_names[event.with] =
-        earlier == ledger_.former_names.end() ? former : earlier->second;
-  }
-  // A key is known by the name of its service.
-  for (auto& [problem, alert] : ledger_.known.alerts) {
-    if (alert.is_firing && alert.bound_service == former &&
-        !ledger_.story.sender_of(problem).key.empty())
-      alert.first_suspect = Promise::kAlertKeepsItsIdentity;
-  }
-  return "The operator renames " + event.what + " to " + event.with + '.' + warnings;
+  effects_ = reply.body().at("effects");
+  ledger_.rename(former, event.with);
+  ledger_.configure(file, peer_.now());
+  if (backup_) backup_->later_renames.push_back(event);
+  return "The operator renames " + event.what + " to " + event.with + '.';
 }
 
-// The operator then applies the present configuration, and grants the present tokens.
+// The operator then repeats the renames, applies the present configuration, and grants the present
+// tokens.
 std::string Operator::restore() {
   if (!backup_) return "";
   const json present = ledger_.intent.file();
@@ -126,7 +120,8 @@ std::string Operator::restore() {
   known.covers.clear();
   ledger_.configure(backup_->file, peer_.now());
   ledger_.known = std::move(known);
-  static_cast<void>(apply(backup_->file, present));
+  for (const Event& event : std::exchange(backup_->later_renames, {})) rename(event);
+  static_cast<void>(apply(ledger_.intent.file(), present));
   monitors_.grant_tokens();
   ledger_.impaired_until = std::max(ledger_.impaired_until, peer_.now());
   return "The operator restores the backup.";

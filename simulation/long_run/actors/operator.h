@@ -13,13 +13,16 @@ class Operator {
   Operator(Ledger& ledger, Peer& peer, Monitors& monitors)
       : ledger_(ledger), peer_(peer), monitors_(monitors) {}
 
-  // Applies the story's setup, and grants its senders' tokens. Fails if Muster refuses the setup.
+  // Sets ntfy for the cluster, applies the story's setup, and grants its senders' tokens. Fails if
+  // Muster refuses the setup.
   [[nodiscard]] crdt::Result<void> set_up();
 
   // Takes the verbs kApply, kRename, kBackUp, kRestore and kRestart. Returns what has happened, or
   // "" if nothing has.
   std::string act(const Event& event);
 
+  // What the preview of the latest edit or rename said.
+  [[nodiscard]] const nlohmann::json& effects() const { return effects_; }
   // When the stopped peer starts again.
   [[nodiscard]] Time starts_at() const { return peer_.is_running() ? Time::max() : starts_at_; }
 
@@ -28,6 +31,7 @@ class Operator {
     node::MemoryStore::Contents contents;
     nlohmann::json file;
     Knowledge known;
+    std::vector<Event> later_renames{};
   };
 
   // Sends the entries that differ from those of `stored`. After a success, the reply's text has
@@ -42,6 +46,7 @@ class Operator {
   Monitors& monitors_;
   std::optional<Backup> backup_;
   nlohmann::json warnings_;  // Of the latest apply.
+  nlohmann::json effects_;
   Time starts_at_{0};
 };
 

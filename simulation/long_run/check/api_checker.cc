@@ -108,7 +108,7 @@ void check_covers(Ledger& ledger, const Rota& rota, Time now, Verdict& verdict) 
     if (rota.on_call(cover.schedule, now, now).contains(cover.person)) return false;
     verdict.add({Promise::kRenameLosesNothing, now, "",
                  cover.person + " has taken over " + cover.schedule + " until " +
-                     moment_text(cover.end) + ", but is not on call, and nobody was warned."});
+                     moment_text(cover.end) + ", but is not on call."});
     return true;
   });
 }

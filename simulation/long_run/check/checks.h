@@ -22,6 +22,7 @@ enum class Promise {
   kRefusalMovesOn,
   kUnattendedIsLoud,
   kRenameLosesNothing,
+  kPreviewIsTrue,
   kReasonIsTrue,
   // No needless ring.
   kEndedAlertIsSilent,

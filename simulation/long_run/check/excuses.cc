@@ -63,31 +63,21 @@ bool is_answered(const AlertFacts& alert, const Ledger& ledger, Time now) {
   return false;
 }
 
-const Window* window_over(const AlertFacts& alert, const std::string& service, const Ledger& ledger,
-                          Time now) {
-  for (const auto* windows : {&ledger.known.windows, &ledger.intent.windows}) {
-    for (const Window& window : *windows) {
-      if (window.covers(alert.labels, service, now)) return &window;
-    }
-  }
-  return nullptr;
-}
-
-std::string former_service_of(const AlertFacts& alert, const Ledger& ledger) {
-  const auto found = ledger.former_names.find(alert.route.service);
-  return found == ledger.former_names.end() ? "" : found->second;
+bool is_in_window(const AlertFacts& alert, const Ledger& ledger, Time now) {
+  const auto covers = [&](const Window& one) {
+    return one.covers(alert.labels, alert.route.service, now);
+  };
+  return std::ranges::any_of(ledger.known.windows, covers) ||
+         std::ranges::any_of(ledger.intent.windows, covers);
 }
 
 bool is_owed_a_ring(const std::string& problem, const AlertFacts& alert, const Ledger& ledger,
                     Time now) {
   if (!alert.is_firing || !alert.route.rings() || !ledger.broken.contains(problem)) return false;
-  const std::string former = former_service_of(alert, ledger);
   const auto& hours = alert.route.urgent_hours;
   return !is_answered(alert, ledger, now) &&
          !is_no_longer_reported(alert, ledger.story.sender_of(problem), now) &&
-         !is_delayed(alert, ledger.staff, now) &&
-         window_over(alert, alert.route.service, ledger, now) == nullptr &&
-         (former.empty() || window_over(alert, former, ledger, now) == nullptr) &&
+         !is_delayed(alert, ledger.staff, now) && !is_in_window(alert, ledger, now) &&
          (!hours || next_opening(*hours, now) == now);
 }
 

@@ -11,11 +11,7 @@ inline constexpr std::chrono::minutes kTolerance{3};
 
 [[nodiscard]] bool is_answered(const AlertFacts& alert, const Ledger& ledger, Time now);
 
-// Returns a window that covers the alert under the service name `service`, or nullptr.
-[[nodiscard]] const Window* window_over(const AlertFacts& alert, const std::string& service,
-                                        const Ledger& ledger, Time now);
-// Returns the name that windows still have for the alert's service, or "".
-[[nodiscard]] std::string former_service_of(const AlertFacts& alert, const Ledger& ledger);
+[[nodiscard]] bool is_in_window(const AlertFacts& alert, const Ledger& ledger, Time now);
 
 // Whether Muster must ring someone for the problem, or say that it is unattended.
 [[nodiscard]] bool is_owed_a_ring(const std::string& problem, const AlertFacts& alert,

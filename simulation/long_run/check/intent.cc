@@ -80,7 +80,12 @@ bool Window::covers(const slack::Labels& labels, const std::string& service, Tim
          match.matches(labels) && (!hours || next_opening(*hours, at) == at);
 }
 
-Intent::Intent(json file) : file_(std::move(file)) {
+std::string Intent::present(const std::string& name) const {
+  return present_names_.contains(name) ? present_names_.at(name) : name;
+}
+
+Intent::Intent(json file, Names present_names)
+    : file_(std::move(file)), present_names_(std::move(present_names)) {
   for (const json& rule : child(child(file_, "alerts"), "rules"))
     rules_.push_back(matcher_of(child(rule, "match")));
   for (const auto& [name, entry] : child(file_, "maintenance").items()) {
@@ -88,8 +93,7 @@ Intent::Intent(json file) : file_(std::move(file)) {
                   .start = parse_instant(string_at(entry, "start")).value_or(Time()),
                   .end = parse_instant(string_at(entry, "end")).value_or(Time::max()),
                   .name = name};
-    for (const json& service : child(entry, "services"))
-      window.services.insert(service.get<std::string>());
+    for (const json& service : child(entry, "services")) window.services.insert(present(service));
     if (entry.contains("hours")) window.hours = hours_of(entry["hours"]);
     windows.push_back(std::move(window));
   }
@@ -122,6 +126,7 @@ Route Intent::route(const slack::Labels& labels, const std::string& bound_servic
   std::string service = bound_service.empty() ? string_at(rule, "service") : bound_service;
   if (service.empty())
     service = slack::label_value(labels, string_at(child(rule, "service"), "label"));
+  service = present(service);
   if (const json* entry = slack::member(child(file_, "services"), service)) {
     route.service = service;
     add_service(route, *entry, labels);

@@ -50,9 +50,11 @@ struct Window {
 
 class Intent {
  public:
+  using Names = std::map<std::string, std::string>;  // Present names by former ones.
+
   Intent() = default;
   // REQUIRES a file that Muster has accepted.
-  explicit Intent(nlohmann::json file);
+  Intent(nlohmann::json file, Names present_names);
 
   [[nodiscard]] const nlohmann::json& file() const { return file_; }
   // `labels` include the severity. `bound_service` is that of the sender's token, or "".
@@ -65,9 +67,11 @@ class Intent {
   Duration ack_timeout{0};  // "never" outlasts any run.
 
  private:
+  [[nodiscard]] std::string present(const std::string& name) const;
   [[nodiscard]] const nlohmann::json& rule_for(const slack::Labels& labels) const;
 
   nlohmann::json file_;
+  Names present_names_;
   std::vector<slack::oncall::Matcher> rules_;
 };
 

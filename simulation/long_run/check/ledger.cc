@@ -197,9 +197,22 @@ void Ledger::unsettle(const std::string& problem, Time at) {
   alert.touched_at = at;
 }
 
+void Ledger::rename(const std::string& from, const std::string& to) {
+  known.present_names[from] = to;
+  for (auto& [former, name] : known.present_names) {
+    if (name == from) name = to;
+  }
+  for (Cover& cover : known.covers) {
+    if (cover.schedule == from) cover.schedule = to;
+  }
+  for (auto& [problem, alert] : known.alerts) {
+    if (alert.policies.erase(from) > 0) alert.policies.insert(to);
+  }
+}
+
 void Ledger::configure(const nlohmann::json& file, Time at) {
   const nlohmann::json before = intent.file();
-  intent = Intent(file);
+  intent = Intent(file, known.present_names);
   staff = Staff(file);
   extremes.include(staff);
   extremes.ack_timeout_min = std::min(extremes.ack_timeout_min, intent.ack_timeout);

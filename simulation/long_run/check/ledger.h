@@ -110,6 +110,7 @@ struct Knowledge {
   std::map<std::string, AlertFacts> alerts;  // By problem.
   std::vector<Window> windows;               // That people have started.
   std::vector<Cover> covers;
+  Intent::Names present_names;
 };
 
 class Ledger {
@@ -137,6 +138,8 @@ class Ledger {
   // --- Operators ---
 
   void configure(const nlohmann::json& file, Time at);
+  // Call it before configure().
+  void rename(const std::string& from, const std::string& to);
 
   // Returns the problems whose subjects the text has.
   [[nodiscard]] std::vector<std::string> problems_in(const std::string& text) const;
@@ -148,8 +151,6 @@ class Ledger {
   Staff staff;
   Intent intent;
   Extremes extremes;
-  // For services that were renamed without a warning: their names in windows, by present name.
-  std::map<std::string, std::string> former_names;
   Time changed_at = kLongAgo;      // The configuration or a shift.
   Time impaired_until = kLongAgo;  // While the peer or a provider is down.
 

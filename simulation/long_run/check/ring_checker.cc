@@ -97,16 +97,8 @@ RingChecker::Objected RingChecker::object_by_configuration(const AlertFacts& ale
              route.is_urgent ? "the configuration says `" + route.silenced_by + '`'
                              : "it is not urgent"}};
   }
-  const auto is_held = [&](const std::string& service) {
-    return window_over(alert, service, ledger_, at) != nullptr &&
-           window_over(alert, service, ledger_, at - kTimeToStop) != nullptr;
-  };
-  if (is_held(route.service)) return {{Promise::kHeldAlertDoesNotRing, "a window covers it"}};
-  if (const std::string former = former_service_of(alert, ledger_);
-      !former.empty() && is_held(former)) {
-    return {{Promise::kRenameLosesNothing,
-             "a window covers its service, which was " + former + " before a rename"}};
-  }
+  if (is_in_window(alert, ledger_, at) && is_in_window(alert, ledger_, at - kTimeToStop))
+    return {{Promise::kHeldAlertDoesNotRing, "a window covers it"}};
   // Both hold only the first page.
   if (std::max(alert.touched_at, ledger_.changed_at) >= alert.fired_at) return std::nullopt;
   if (route.urgent_hours && at < next_opening(*route.urgent_hours, alert.fired_at))

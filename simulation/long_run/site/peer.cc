@@ -33,6 +33,7 @@ Peer::Peer(Providers& providers, bool has_slack) : providers_(providers), random
   config_.utc_offset = zone_offset;
   slack::oncall::PagingSettings& paging = config_.app.of<slack::oncall::PagingSettings>() =
       fake_provider_settings();
+  paging.providers.erase("ntfy");  // The operator sets it for the cluster.
   paging.providers["telegram"] = {.url = "https://telegram.test", .secret = "7:bot-token"};
   start();
 }

@@ -1,5 +1,6 @@
 #include "simulation/long_run/story/rename.h"
 
+#include <algorithm>
 #include <set>
 
 #include "slack/base/json/json_reader.h"
@@ -13,6 +14,9 @@ void replace_references(nlohmann::json& value, const std::string& from, const st
   if (!value.is_structured()) return;
   for (const auto& item : value.items()) {
     if (item.value() == from && kReferences.contains(item.key())) item.value() = to;
+    if (item.key() == "services" && item.value().is_array())
+      std::replace(item.value().begin(), item.value().end(), nlohmann::json(from),
+                   nlohmann::json(to));
     if (item.key() != "match") replace_references(item.value(), from, to);
   }
 }

@@ -4,6 +4,7 @@
 #include <array>
 
 #include "crdt/base/duration.h"
+#include "crdt/base/injected_bugs.h"
 #include "slack/base/markup/mrkdwn.h"
 #include "slack/base/text/typed_text.h"
 #include "slack/domain/alert/attention.h"
@@ -53,6 +54,7 @@ std::vector<Effect> effects_between(const Forecast& was, const Forecast& is) {
 
 // People, teams, rooms, schedules and policies count only through the targets.
 bool decides_routes(const EntryId& entry) {
+  if (crdt::injected(crdt::Bug::kPreviewMissesEdits)) return false;
   return entry.family == oncall::kServiceKeys ||
          (entry.family != oncall::kPeopleKeys &&
           std::ranges::count(oncall::kRenamableKeys, entry.family) == 0);

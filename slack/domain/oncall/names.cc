@@ -1,5 +1,6 @@
 #include "slack/domain/oncall/names.h"
 
+#include "crdt/base/injected_bugs.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/base/json/read_value.h"
 #include "slack/base/text/ascii.h"
@@ -34,7 +35,7 @@ std::string history_keys_of(std::string_view family) {
 NameHistory history_of(users::SharedReader& reader, std::string_view family,
                        const std::string& name) {
   const std::string text = reader.value(history_keys_of(family), name);
-  if (text == "null") return {};
+  if (text == "null" || crdt::injected(crdt::Bug::kRenameNotFollowed)) return {};
   const auto history = parse_stored(text, read_name_history);
   return history ? *history : NameHistory();
 }

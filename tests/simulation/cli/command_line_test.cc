@@ -264,12 +264,14 @@ TEST_F(CommandLine, DoesNotPassIfInterruptedBeforeTheLastSeed) {
 
 TEST_F(CommandLine, ALongRunTellsItsStoryAndRefusesWhatDoesNotApply) {
   const std::string story =
-      tests::source_dir() +
-      "/tests/simulation/long_run/known_faults/rename-loses-nothing.window.yaml";
-  const Ended failed = ran({"--story", story});
+      tests::source_dir() + "/tests/simulation/long_run/injected/mute-ends.snooze-never-ends.yaml";
+  const Ended failed = ran({"--story", story, "--inject", "snooze-never-ends"});
   EXPECT_EQ(failed.code, kInvalid);
-  EXPECT_THAT(failed.output, HasSubstr("day 1 01:00:00  rename-loses-nothing: ann is rung"));
-  EXPECT_EQ(ran({"--story", story, "--except", "rename-loses-nothing"}).code, kValid);
+  EXPECT_THAT(failed.output, HasSubstr("  mute-ends: Disk is broken"));
+  EXPECT_EQ(ran({"--story", story, "--inject", "snooze-never-ends", "--except",
+                 "mute-ends,reason-is-true"})
+                .code,
+            kValid);
   const Ended seeds = ran({"--days", "1", "--seeds", "3", "--only", "answer-holds,mute-ends"});
   EXPECT_EQ(seeds.code, kValid);
   EXPECT_THAT(seeds.output, HasSubstr("3 seeds of 1 day, 0 failed. 0 of 2 checks failed."));

@@ -1,8 +1,7 @@
 // Long runs replay and shrink, and each check finds a fault.
 //
-// A story in known_faults/ is named CHECK.CASE.yaml, and shows a fault that Muster still has. One
-// in injected/ is named CHECK.BUG.yaml or CHECK.BUG.CASE.yaml, and passes unless that bug is
-// enabled. One in passing/ is a case that no single injected bug breaks.
+// A story in injected/ is named CHECK.BUG.yaml or CHECK.BUG.CASE.yaml, and passes unless that bug
+// is enabled. One in passing/ is a case that no single injected bug breaks.
 #include "simulation/long_run/run.h"
 
 #include <gmock/gmock.h>
@@ -17,6 +16,7 @@
 #include "simulation/long_run/shrink.h"
 #include "simulation/long_run/story/draw_story.h"
 #include "simulation/plan/injected_bugs.h"
+#include "tests/support/case_count.h"
 #include "tests/support/places.h"
 
 namespace simulation::long_run {
@@ -46,13 +46,6 @@ bool breaks_its_promise(const SavedStory& saved) {
   return run_story(saved.story).value().first_breach_of(saved.promise) != nullptr;
 }
 
-TEST(LongRunChecks, FindTheKnownFaults) {
-  for (const SavedStory& saved : saved_stories("known_faults")) {
-    EXPECT_TRUE(breaks_its_promise(saved))
-        << saved.name << " passes. If its fault is fixed, move it to injected/ with a new bug.";
-  }
-}
-
 TEST(LongRunChecks, FindTheInjectedBugsAndNothingWithoutThem) {
   for (const SavedStory& saved : saved_stories("injected")) {
     const Outcome sound = run_story(saved.story).value();
@@ -79,9 +72,7 @@ TEST(LongRunChecks, EachOfTheirBugsHasAStory) {
 
 TEST(LongRunChecks, EachHasAStoryThatItFails) {
   std::set<Promise> shown{Promise::kRingGoesToTheResponsible};  // See the next test.
-  for (const char* folder : {"known_faults", "injected"}) {
-    for (const SavedStory& saved : saved_stories(folder)) shown.insert(saved.promise);
-  }
+  for (const SavedStory& saved : saved_stories("injected")) shown.insert(saved.promise);
   for (const PromiseInfo& info : promises()) EXPECT_TRUE(shown.contains(info.promise)) << info.code;
 }
 
@@ -116,6 +107,44 @@ TEST(LongRun, TheRecordedStoryGivesTheSameRunWithoutHabits) {
   const Outcome replayed = run_story(parse_story(to_text(drawn.story)).value()).value();
   EXPECT_EQ(narrative_of(replayed, nullptr), narrative_of(drawn, nullptr));
   EXPECT_TRUE(replayed.breaches == drawn.breaches);
+}
+
+// Returns who was told of what, in each minute.
+std::multiset<std::string> messages_in(const Story& story) {
+  std::multiset<std::string> messages;
+  const Outcome outcome = run_story(story).value();
+  for (const JournalLine& line : outcome.journal) {
+    if (line.is_message) messages.insert(std::to_string(line.at / 1min) + ' ' + line.text);
+  }
+  return messages;
+}
+
+TEST(LongRun, RenamesChangeNobodysPages) {
+  for (std::uint64_t seed = 1; seed <= tests::case_count(2, 100); ++seed) {
+    Story plain = draw_story(seed, 24h);
+    std::erase_if(plain.events, [](const Event& one) {
+      return one.verb == Verb::kRename || one.verb == Verb::kApply;
+    });
+    plain = run_story(plain, {.habits = seed}).value().story;
+    std::vector<std::string> entries;
+    for (const std::string section : {"services", "policies", "schedules"}) {
+      for (const auto& entry : plain.setup[section].items())
+        entries.push_back(section + '/' + entry.key());
+    }
+    // Each entry is renamed in turn, shortly after something has happened.
+    Story renamed = plain;
+    for (std::size_t i = 0; i < std::min(plain.events.size(), 10 * entries.size()); ++i) {
+      std::string& entry = entries[i % entries.size()];
+      renamed.events.push_back({plain.events[i].at + 20s, Verb::kRename, "", entry,
+                                entry.substr(entry.find('/') + 1) + 'x'});
+      entry += 'x';
+    }
+    const auto before = messages_in(plain);
+    std::vector<std::string> differences;
+    std::ranges::set_symmetric_difference(before, messages_in(renamed),
+                                          std::back_inserter(differences));
+    EXPECT_THAT(differences, testing::IsEmpty()) << "seed " << seed << ", of " << before.size();
+  }
 }
 
 TEST(LongRun, ABreachShrinksToTheEventsThatItNeeds) {

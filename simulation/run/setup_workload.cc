@@ -1,0 +1,72 @@
+#include "simulation/run/setup_workload.h"
+
+#include <nlohmann/json.hpp>
+
+#include "slack/base/json/json_reader.h"
+
+namespace simulation {
+namespace {
+
+constexpr const char* kRenamedSuffix = "-renamed";
+constexpr const char* kSpareOverrideEnd = "2099-01-01T00:00:00Z";
+
+}  // namespace
+
+void SetupWorkload::schedule() {
+  const Duration length = context_.plan.options.length;
+  if (context_.plan.options.pages == 0) return;
+  const auto apply = [](const std::string& name, const nlohmann::json& entry) {
+    return AdminClient::Question{"POST", "/apply", {{"schedules", {{name, entry}}}}};
+  };
+  for (Schedule& one : schedules_) {
+    send_at(random_.between(0us, length / 8),
+            apply(one.name, {{"layers", nlohmann::json::array()}}), one.is_added);
+    const Time at = random_.between(length / 4, length * 7 / 8);
+    const Duration apart = random_.chance(1, 2) ? Duration(1ms) : length / 16;
+    send_at(at, apply(one.name + kRenamedSuffix, {{"renamed_from", one.name}}), one.is_renamed);
+    send_at(random_.between(at - apart, at + apart),
+            {"POST",
+             "/api/v1/schedules/" + one.name + "/overrides",
+             {{"person", nullptr}, {"end", kSpareOverrideEnd}}},
+            one.has_override);
+  }
+  send_at(random_.between(0us, length),
+          {"PATCH", "/api/v1/providers/ntfy", {{"url", "https://ntfy.test"}}}, has_provider_);
+}
+
+void SetupWorkload::send_at(Time at, const AdminClient::Question& question, bool& is_confirmed) {
+  context_.scheduler.at(at, [this, question, &is_confirmed] {
+    const NodeIndex peer =
+        context_.cluster.placement().route(random_.below(context_.plan.options.nodes));
+    context_.admin.ask(peer, question, [&is_confirmed](const AdminClient::Answer& answer) {
+      is_confirmed = answer.status / 100 == 2;
+    });
+  });
+}
+
+void SetupWorkload::expect_at(NodeIndex peer, const std::string& target, const char* key,
+                              const char* text, Check check) {
+  context_.admin.ask(peer, {"GET", target, {}}, [=, this](const AdminClient::Answer& answer) {
+    const std::string found = slack::child(answer.body, key).dump();
+    context_.coverage.ran(check);
+    if (found.find(text) == std::string::npos)
+      context_.verdict.fail(
+          {check, crdt::concat(target, " has the ", key, " ", found), context_.scheduler.now()});
+  });
+}
+
+void SetupWorkload::audit(const HealedCluster& healed) {
+  if (context_.plan.options.pages == 0) return;
+  for (const NodeIndex peer : healed.peers) {
+    if (has_provider_)
+      expect_at(peer, "/api/v1/directory", "channels", "ntfy", Check::kProviderIsOnEveryPeer);
+    for (const Schedule& one : schedules_) {
+      if (one.is_renamed && one.has_override)
+        expect_at(peer, "/api/v1/schedules/" + one.name + kRenamedSuffix, "overrides",
+                  kSpareOverrideEnd, Check::kRenameKeepsOverride);
+    }
+  }
+  healed.pass(2s);
+}
+
+}  // namespace simulation

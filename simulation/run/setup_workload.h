@@ -1,0 +1,41 @@
+// Renames schedules while another peer adds an override under the old name, and sets a provider on
+// one peer. After healing, every peer must have each change that was confirmed.
+#pragma once
+
+#include <array>
+#include <string>
+#include <utility>
+
+#include "simulation/core/random_stream.h"
+#include "simulation/run/workload.h"
+
+namespace simulation {
+
+class SetupWorkload final : public Workload {
+ public:
+  explicit SetupWorkload(WorkloadContext context) : context_(std::move(context)) {}
+
+  void schedule() override;
+  void audit(const HealedCluster& healed) override;
+
+ private:
+  // Each flag says whether a peer has confirmed that change.
+  struct Schedule {
+    std::string name;
+    bool is_added = false;
+    bool is_renamed = false;
+    bool has_override = false;
+  };
+
+  void send_at(Time at, const AdminClient::Question& question, bool& is_confirmed);
+  // Expects that the member `key` of the response to a GET has `text` in it.
+  void expect_at(NodeIndex peer, const std::string& target, const char* key, const char* text,
+                 Check check);
+
+  WorkloadContext context_;
+  RandomStream random_{context_.plan.options.seed, "setup"};
+  std::array<Schedule, 2> schedules_{{{"spare1"}, {"spare2"}}};
+  bool has_provider_ = false;
+};
+
+}  // namespace simulation
