@@ -151,7 +151,8 @@ muster_test(api.openapi LABEL rest NEEDS node_test
             COMMAND ${here}/node/replica/api/openapi.sh ${out}/traffic/MUSTER_API_LOG ${out}/openapi)
 
 # The web console in Chromium, against the demo's three peers. Each browser takes most of a core.
-foreach(name story markup oidc setup editing demo review status paging outage alerts silences)
+foreach(name story markup oidc setup editing demo review status paging outage alerts silences
+             changes)
   muster_test(browser.${name} LABEL rest NEEDS muster-demo PROPERTIES COST 500 ${busy}
               COMMAND ${here}/browser/run.sh ${name}_test ${muster})
 endforeach()

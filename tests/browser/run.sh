@@ -33,7 +33,8 @@ if [ "$script" = "$here/setup_test.mjs" ] && ! command -v caddy >/dev/null; then
   exit 77
 fi
 case $script in
-  */paging_test.mjs | */outage_test.mjs | */setup_test.mjs | */status_test.mjs | */on_call_*.mjs)
+  */paging_test.mjs | */outage_test.mjs | */setup_test.mjs | */status_test.mjs | */on_call_*.mjs | \
+    */changes_test.mjs)
     "$here/../support/install_servers.sh"
     PATH=$(realpath "$here/../../build/servers/env/bin"):$PATH
     ;;

@@ -79,12 +79,12 @@ test("Caddy publishes the console, and no other admin route", async () => {
 
 test("the link from setup works once, and its holder becomes a person", async () => {
   olga = await world.visit(peer.signInUrl);
-  await olga.sees("1 of 10 done", "Get started");
+  await olga.sees("1 of 11 done", "Get started");
   await (await world.visit(peer.signInUrl)).sees("has expired or has been used");
   await open(olga, "Add yourself");
   await olga.fill("Full name", "Olga Berg");
   await olga.fill("E-mail address", "olga@example.com");
-  await save(olga, "3 of 10 done");
+  await save(olga, "3 of 11 done");
   await olga.role("banner").getByText("Olga Berg").waitFor();
 });
 
@@ -149,12 +149,12 @@ test("a test alert is acknowledged, and doctor finds nothing", async () => {
   await phone.press("Acknowledge");
   await bob.sees("Acknowledged by Ann Lee", "Test alert");
   await open(olga, "Get started");
-  await olga.sees("8 of 10 done");
+  await olga.sees("8 of 11 done");
   await open(olga, "Choose a fallback");
   await olga.role("combobox", "Fallback").selectOption("payments");
   await save(olga, "Safeguards saved.");
   await olga.go("/on-call/start");
-  await olga.sees("9 of 10 done");
+  await olga.sees("9 of 11 done");
   const { findings } = JSON.parse(await muster("doctor", "--json", "--config", peer.config));
   assert.deepEqual(findings, []);
 });

@@ -1,11 +1,13 @@
-// Schedules, policies, services, contacts, stories, and any text in a calendar or a mail header.
+// Schedules, policies, services, contacts, providers, stories, and text in a calendar or a mail.
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
 #include "crdt/base/duration.h"
 #include "node/os/time_zone.h"
 #include "simulation/long_run/story/story.h"
+#include "slack/base/json/json_reader.h"
 #include "slack/domain/oncall/policy.h"
+#include "slack/domain/oncall/provider_form.h"
 #include "slack/domain/oncall/room.h"
 #include "slack/domain/oncall/service.h"
 #include "slack/domain/oncall/shifts.h"
@@ -47,6 +49,11 @@ FUZZ_TARGET(oncall) {
     CHECK(to_text(*story).starts_with("length: "));
   }
 
+  for (const oncall::ProviderSection* section : oncall::provider_sections()) {
+    if (const auto form = changed_form(*section, nlohmann::json::object(),
+                                       slack::parse_json(bytes).value_or(nullptr)))
+      CHECK(!read_form(*section, *form).value().url.empty());
+  }
   if (const auto room = slack::parse_input(bytes, oncall::read_room))
     CHECK(room->provider->is_room && room->address.starts_with("http"));
   CHECK(slack::paging::read_attempts(bytes).size() <= bytes.size());

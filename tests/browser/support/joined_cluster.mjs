@@ -32,9 +32,12 @@ class Peer extends Child {
     await until(`${this.name} to start`, () => this.call("GET", "/status").catch(() => null));
   }
 
+  get token() {
+    return readFileSync(join(this.folder, "peer", "store", "operator.token"), "utf8").trim();
+  }
+
   async call(method, path, body) {
-    const token = readFileSync(join(this.folder, "peer", "store", "operator.token"), "utf8");
-    return callAdmin({ url: this.url, token: token.trim() }, method, path, body);
+    return callAdmin(this, method, path, body);
   }
 }
 
@@ -65,18 +68,21 @@ export async function setUpPeer(mailpit, ...options) {
   return peer;
 }
 
+export async function joinPeer(first, name, adjust = () => {}) {
+  const peer = new Peer();
+  const key = join(first.folder, "operator", "operator.key");
+  const invitation = await muster("invite", "--config", first.config, "--operator-key", key);
+  await muster("join", invitation.match(/muster-join\S+/)[0], ...(await peer.place(name)));
+  peer.edit((config) => adjust(config.paging, name));
+  await peer.start();
+  return peer;
+}
+
 // The first peer gets the section `paging`, and the others get it by joining. `adjust` can then
 // change each peer's copy.
 export async function startJoinedCluster(paging, adjust = () => {}) {
   const first = await startSinglePeer(paging, adjust);
-  const peers = [first, new Peer(), new Peer()];
-  for (const [peer, name] of [[peers[1], "b"], [peers[2], "c"]]) {
-    const key = join(first.folder, "operator", "operator.key");
-    const invitation = await muster("invite", "--config", first.config, "--operator-key", key);
-    await muster("join", invitation.match(/muster-join\S+/)[0], ...(await peer.place(name)));
-    peer.edit((config) => adjust(config.paging, name));
-    await peer.start();
-  }
+  const peers = [first, await joinPeer(first, "b", adjust), await joinPeer(first, "c", adjust)];
   await linked(peers);
   return peers;
 }

@@ -263,6 +263,7 @@ TEST_F(CommandLine, DoesNotPassIfInterruptedBeforeTheLastSeed) {
 }
 
 TEST_F(CommandLine, ALongRunTellsItsStoryAndRefusesWhatDoesNotApply) {
+#ifdef MUSTER_PLANTED
   const std::string story =
       tests::source_dir() + "/tests/simulation/long_run/injected/mute-ends.snooze-never-ends.yaml";
   const Ended failed = ran({"--story", story, "--inject", "snooze-never-ends"});
@@ -272,6 +273,7 @@ TEST_F(CommandLine, ALongRunTellsItsStoryAndRefusesWhatDoesNotApply) {
                  "mute-ends,reason-is-true"})
                 .code,
             kValid);
+#endif
   const Ended seeds = ran({"--days", "1", "--seeds", "3", "--only", "answer-holds,mute-ends"});
   EXPECT_EQ(seeds.code, kValid);
   EXPECT_THAT(seeds.output, HasSubstr("3 seeds of 1 day, 0 failed. 0 of 2 checks failed."));

@@ -120,7 +120,7 @@ std::multiset<std::string> messages_in(const Story& story) {
 }
 
 TEST(LongRun, RenamesChangeNobodysPages) {
-  for (std::uint64_t seed = 1; seed <= tests::case_count(2, 100); ++seed) {
+  for (std::uint64_t seed = 1; seed <= tests::case_count(2U, 100U); ++seed) {
     Story plain = draw_story(seed, 24h);
     std::erase_if(plain.events, [](const Event& one) {
       return one.verb == Verb::kRename || one.verb == Verb::kApply;

@@ -42,9 +42,8 @@ TEST(Changeover, AnOldKeySendsAlertsToItsServiceAndCanDoNothingElse) {
   const json twice{{"services", {{"other", {{"policy", "checkout"}, {"keys", {kFormerKey}}}}}}};
   EXPECT_THAT(team.call("POST", "//apply", twice).reply.body, HasSubstr("shop"));
   EXPECT_THAT(
-      team.apply({{"services", {{"shop", {{"policy", "checkout"}, {"trial", true}}}}}})["warnings"]
-          .dump(),
-      AllOf(HasSubstr("STOPS ITS PAGES"), HasSubstr("loses a key")));
+      team.apply({{"services", {{"shop", {{"policy", "checkout"}, {"trial", true}}}}}}).dump(),
+      AllOf(HasSubstr("would page nobody"), HasSubstr("loses a key")));
   EXPECT_EQ(enqueue(team, kFormerKey, "Late"), 401);
 }
 

@@ -1,0 +1,70 @@
+// A change is previewed against the stored alerts.
+#include "tests/node/replica/services/shop.h"
+
+namespace tests::paging {
+namespace {
+
+std::vector<std::string> effects_of(Shop& team, const std::string& file, const api::Via& via = {}) {
+  std::vector<std::string> messages;
+  const json plan = team.write("POST", "/configuration?dry_run=true", json::parse(file), via);
+  for (const json& effect : plan.at("effects")) messages.push_back(effect.at("message"));
+  return messages;
+}
+
+std::string shop_with(const std::string& keys) {
+  return R"({"services": {"shop": {"policy": "checkout", )" + keys + "}}}";
+}
+
+TEST(ChangePreview, NamesEachKindOfDifferenceAndNothingElse) {
+  Shop team;
+  team.trigger("Disk");
+  team.recover("Disk");
+  for (const auto& [file, result] : std::vector<std::pair<std::string, std::string>>{
+           {shop_with(R"("trial": true)"), "would page nobody"},
+           {shop_with(R"("urgent": ["critical"])"), "would no longer be urgent, and wake nobody"},
+           {shop_with(R"("routes": [{"match": {}, "policy": "managers"}])"),
+            "would page managers instead of checkout"},
+           {R"({"alerts": {"rules": [{"ignore": true}]}})", "would page nobody"},
+           {R"({"policies": {"checkout": null}, "safeguards": {"fallback": "managers"}})",
+            "would page the fallback managers instead of checkout"},
+           {R"({"policies": {"checkout": {"delay": "2h",
+                "steps": [{"notify": [{"person": "U1"}]}]}}})",
+            "would page nobody for the first 2h"},
+           {R"({"people": {"U1": {"deactivated": "2020-01-01T00:00:00Z"},
+                           "U2": {"deactivated": "2020-01-01T00:00:00Z"}}})",
+            "would page nobody"}}) {
+    EXPECT_THAT(effects_of(team, file), ElementsAre("1 urgent alert of shop, \"Disk\", " + result));
+  }
+  EXPECT_THAT(effects_of(team, shop_with(R"("name": "Shop", "close_after": "1d")")), IsEmpty());
+}
+
+TEST(ChangePreview, StrictRefusesOnlyWhatSilencesAndTheWorstComesFirst) {
+  Shop team;
+  for (const char* key : {"Disk", "Queue"}) team.trigger(key);
+  team.trigger("Down", "critical");
+  const std::string silencing = shop_with(R"("routes": [
+      {"match": {"severity": "critical"}, "notify": false}, {"match": {}, "policy": "managers"}])");
+  EXPECT_THAT(effects_of(team, silencing),
+              ElementsAre(HasSubstr("page nobody"), HasSubstr("2 urgent alerts of shop, such as")));
+  EXPECT_EQ(team.call("POST", "//apply?strict=true", json::parse(silencing)).status, 422);
+  EXPECT_FALSE(team.read("/configuration?section=services")["value"]["shop"].contains("routes"));
+  EXPECT_EQ(
+      team.call("POST", "//apply?strict=true", {{"services", {{"shop", {{"policy", "managers"}}}}}})
+          .status,
+      200);
+}
+
+TEST(ChangePreview, NamesNoPrivateAlertAndHidesItsCountFromAManager) {
+  Shop team(R"({"teams": {"ops": {"managers": ["U2"]}}, "services": {"shop": {"team": "ops"}},
+      "alerts": {"rules": [{"private": true, "lead": "U1"}]}})");
+  team.trigger("Breach");
+  const std::string file =
+      shop_with(R"("team": "ops", "routes": [{"match": {}, "notify": false}])");
+  EXPECT_THAT(effects_of(team, file), ElementsAre("1 urgent alert of shop would page nobody"));
+  EXPECT_THAT(effects_of(team, file, {team.sign_in_from_slack("U2")}), IsEmpty());
+  EXPECT_THAT(effects_of(team, R"({"alerts": {}})"),
+              ElementsAre("1 urgent alert of shop would no longer be private"));
+}
+
+}  // namespace
+}  // namespace tests::paging

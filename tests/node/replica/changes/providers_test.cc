@@ -1,0 +1,99 @@
+// Providers that are set for the whole cluster.
+#include <random>
+
+#include "slack/domain/oncall/provider_form.h"
+#include "tests/node/replica/paging/pager.h"
+
+namespace tests::paging {
+namespace {
+
+// Only the first `count` peers have ntfy in their files.
+std::function<void(slack::AppSettings&)> with_ntfy_on(int count) {
+  return [left = std::make_shared<int>(count)](slack::AppSettings& app) {
+    if (--*left < 0) app.of<slack::oncall::PagingSettings>().providers.erase("ntfy");
+  };
+}
+
+TEST(ClusterProviders, WorkOnTheLastPeerAndTheirSecretAppearsNowhere) {
+  Pager team(json::object(), with_ntfy_on(0));
+  const json set = team.write("PATCH", "/providers/ntfy",
+                              {{"url", " https://ntfy.test/ "}, {"token", "tk_sealed\n"}});
+  team.wait(1s);
+  EXPECT_EQ(set["cluster"]["secrets"], json({"token"}));
+  EXPECT_THAT(set.dump() + team.read("/providers").dump() + team.read("//audit").dump(),
+              Not(HasSubstr("tk_sealed")));
+  EXPECT_EQ(team.stores_with("tk_sealed"), 0);
+  team.split_off(2);
+  team.fire("checkout", 2);
+  team.wait(5s);
+  EXPECT_THAT(team.received(), ElementsAre("ntfy ann"));
+  EXPECT_THAT(testing::PrintToString(team.last("ntfy").call.headers),
+              HasSubstr("Bearer tk_sealed"));
+
+  EXPECT_THAT(team.call("PATCH", "/providers/ntfy", {{"url", "https://other.test"}}).reply.body,
+              HasSubstr("is for another server"));
+  EXPECT_THAT(team.call("PATCH", "/providers/ntfy", {{"token_file", "x"}}).reply.body,
+              HasSubstr("it has url, allow_http, token"));
+  team.write("DELETE", "/providers/ntfy", {});
+  EXPECT_THAT(team.warning("missing-provider"), HasSubstr("ntfy"));
+  EXPECT_EQ(team.write("POST", "/providers/ntfy/test-page", {{"to", "a"}})["results"][0]["error"],
+            "it is not configured");
+}
+
+TEST(ClusterProviders, AnyPeerNamesThoseThatDifferAndAFileComesFirst) {
+  Pager team(json::object(), with_ntfy_on(1));
+  team.wait(3s);
+  EXPECT_THAT(team.warning("missing-provider"), testing::EndsWith("pages: b, c"));
+  EXPECT_THAT(team.read("/health").dump(), HasSubstr("pages: b, c"));
+  team.write("PATCH", "/providers/ntfy", json::object());
+  team.wait(1s);
+  for (const std::size_t peer : {0, 1}) EXPECT_EQ(team.doctor("missing-provider", peer), "");
+  team.write("PATCH", "/providers/ntfy", {{"url", "https://ntfy.test/new"}});
+  team.wait(1s);
+  EXPECT_THAT(team.doctor("different-provider-settings", 2), HasSubstr("the cluster's: a"));
+  team.test_page("/people/U1");
+  EXPECT_THAT(team.last("ntfy").call.url, Not(HasSubstr("/new")));
+}
+
+TEST(ProviderForms, ReadBackAsTheyWereAndShowNoSecret) {
+  const json values = {nullptr,
+                       "",
+                       true,
+                       3,
+                       "3",
+                       "https://a.test/x?key=SECRET",
+                       "smtp://a.test",
+                       "a@a.test",
+                       "+15005550006",
+                       "AC" + std::string(32, '0'),
+                       json::array()};
+  const std::vector<std::string> keys{"url",        "from",       "user",        "token",
+                                      "password",   "auth_token", "account_sid", "max_texts",
+                                      "allow_http", "services.a"};
+  for (const auto* section : slack::oncall::provider_sections()) {
+    std::mt19937 random(section->key.size());
+    json form = json::object();
+    for (int i = 0; i < 300; ++i) {
+      json changes = json::object();
+      for (const std::string& key : keys) {
+        if (is_secret_setting(*section, key)) {
+          changes[key] = "7:SECRET";
+        } else if (std::ranges::count(section->settings, key) > 0 && random() % 2 == 0) {
+          changes[key] = values[random() % values.size()];
+        }
+      }
+      const auto changed = changed_form(*section, form, changes);
+      if (changed) form = *changed;
+      EXPECT_THAT(changed ? describe_form(*section, form).dump() : changed.error().message,
+                  Not(HasSubstr("7:SECRET")));
+      if (!changed) continue;
+      EXPECT_THAT(describe_form(*section, form)["settings"].value("url", ""),
+                  Not(HasSubstr("SECRET")));
+      const auto settings = read_form(*section, form).value();
+      EXPECT_TRUE(read_form(*section, form_of(*section, settings)).value() == settings) << form;
+    }
+  }
+}
+
+}  // namespace
+}  // namespace tests::paging
