@@ -625,6 +625,36 @@ paths:
           content: {application/json: {schema: {$ref: '#/components/schemas/GrantedToken'}}}
         4XX: {$ref: '#/components/responses/Error'}
         '503': {$ref: '#/components/responses/Error'}
+    get:
+      operationId: listServiceTokens
+      summary: List a service's tokens
+      description: For operators and the managers of the service's team.
+      x-roles: [responder, operator]
+      parameters:
+        - $ref: '#/components/parameters/Name'
+      responses:
+        '200':
+          description: The tokens, without their secrets.
+          content: {application/json: {schema: {$ref: '#/components/schemas/Tokens'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+  /services/{name}/tokens/revoke:
+    post:
+      operationId: revokeServiceToken
+      summary: Revoke a service's token permanently
+      description: For operators and the managers of the service's team.
+      x-roles: [responder, operator]
+      parameters:
+        - $ref: '#/components/parameters/Name'
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/TokenName'}}}
+      responses:
+        '200':
+          description: It is revoked.
+          content: {application/json: {schema: {$ref: '#/components/schemas/RevokedToken'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
   /policies:
     get:
       operationId: listPolicies
@@ -661,6 +691,20 @@ paths:
         '201':
           description: The window.
           content: {application/json: {schema: {$ref: '#/components/schemas/MaintenanceWindow'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+  /maintenance/preview:
+    post:
+      operationId: previewMaintenance
+      summary: Count the firing alerts that a window would hold
+      x-roles: [responder, operator]
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/NewMaintenanceWindow'}}}
+      responses:
+        '200':
+          description: Nothing is stored.
+          content: {application/json: {schema: {$ref: '#/components/schemas/WindowPreview'}}}
         4XX: {$ref: '#/components/responses/Error'}
         '503': {$ref: '#/components/responses/Error'}
   /maintenance/{id}:
@@ -1146,7 +1190,7 @@ paths:
           required: true
           schema:
             enum: [settings, playbooks, reviews, alerts, sources, heartbeats, models, people,
-                   teams, schedules, policies, services, rooms, safeguards]
+                   teams, schedules, policies, services, rooms, safeguards, status_page]
       responses:
         '200':
           description: The stored section.
@@ -1166,6 +1210,10 @@ paths:
             differs, the status is 409.
           schema: {type: string}
         - {name: dry_run, in: query, schema: {type: boolean}}
+        - name: strict
+          in: query
+          description: Refuses a change that silences urgent alerts, with the status 422.
+          schema: {type: boolean}
         - name: prune
           in: query
           description: Deletes the named entries that a section of the file lacks.
@@ -1184,6 +1232,66 @@ paths:
         '200':
           description: What has changed, or would change.
           content: {application/json: {schema: {$ref: '#/components/schemas/Applied'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+  /providers:
+    get:
+      operationId: listProviders
+      summary: List the paging providers
+      x-roles: [operator]
+      responses:
+        '200':
+          description: Their settings, without secrets.
+          content: {application/json: {schema: {$ref: '#/components/schemas/Providers'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+  /providers/{name}:
+    patch:
+      operationId: setProvider
+      summary: Set or change a provider for the cluster
+      x-roles: [operator]
+      parameters:
+        - $ref: '#/components/parameters/Name'
+        - $ref: '#/components/parameters/Wait'
+        - $ref: '#/components/parameters/Timeout'
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/ProviderChange'}}}
+      responses:
+        '200':
+          description: The provider.
+          content: {application/json: {schema: {$ref: '#/components/schemas/Provider'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+    delete:
+      operationId: removeProvider
+      summary: Remove the cluster's settings of a provider
+      x-roles: [operator]
+      parameters:
+        - $ref: '#/components/parameters/Name'
+        - $ref: '#/components/parameters/Wait'
+        - $ref: '#/components/parameters/Timeout'
+      responses:
+        '200':
+          description: The provider.
+          content: {application/json: {schema: {$ref: '#/components/schemas/Provider'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+  /providers/{name}/test-page:
+    post:
+      operationId: sendTestPageThroughProvider
+      summary: Send a test page from this peer
+      description: The name can also be one of its channels, such as `voice`.
+      x-roles: [operator]
+      parameters:
+        - $ref: '#/components/parameters/Name'
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/TestAddress'}}}
+      responses:
+        '200':
+          description: What the provider answered.
+          content: {application/json: {schema: {$ref: '#/components/schemas/TestResults'}}}
         4XX: {$ref: '#/components/responses/Error'}
         '503': {$ref: '#/components/responses/Error'}
   /tokens:
@@ -1360,6 +1468,17 @@ paths:
         '200':
           description: They have ended.
           content: {application/json: {schema: {$ref: '#/components/schemas/Revocation'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+  /health:
+    get:
+      operationId: getHealth
+      summary: Show the findings about paging, settings and deliveries
+      x-roles: [reader, responder, operator]
+      responses:
+        '200':
+          description: Those that the caller may read. `/cluster` has the findings about peers.
+          content: {application/json: {schema: {$ref: '#/components/schemas/Health'}}}
         4XX: {$ref: '#/components/responses/Error'}
         '503': {$ref: '#/components/responses/Error'}
   /cluster:
@@ -2061,6 +2180,7 @@ components:
         properties:
           name: {type: string}
           team: {type: [string, 'null']}
+          title: {type: [string, 'null'], description: The entry's free-text `name`.}
           policy: {type: string, description: Of a service.}
           person: {type: [string, 'null'], description: Who is on call for a schedule.}
           people: {type: array, items: {type: string}, description: Everyone who is on call. `person` is the first.}
@@ -2119,6 +2239,7 @@ components:
         policy: {type: string}
         trial: {type: boolean}
         url: {type: string, description: Where monitors reach Muster.}
+        title: {type: [string, 'null'], description: The entry's free-text `name`.}
         may_test: {type: boolean}
         latest_delivery:
           description: With one of its tokens. It is updated once a minute, or when the outcome changes.
@@ -2349,6 +2470,12 @@ components:
               path: {type: string}
               content: {type: string}
         next: {type: [string, 'null']}
+    WindowPreview:
+      type: object
+      required: [scope, firing]
+      properties:
+        scope: {type: string}
+        firing: {type: integer, description: Private alerts count only for operators.}
     NewMaintenanceWindow:
       description: >-
         It needs `match`, `services` or both, and either `duration` or `end`. It lasts at most
@@ -2645,6 +2772,7 @@ components:
               key: {type: string}
               path: {type: string}
               action: {enum: [create, update, delete]}
+              renamed_from: {type: string}
               differences:
                 type: array
                 items:
@@ -2656,11 +2784,68 @@ components:
           type: array
           items: {type: string}
         warnings: {type: array, items: {type: string}}
+        effects:
+          description: The first 50, with the worst first.
+          type: array
+          items: {$ref: '#/components/schemas/Effect'}
+        more_effects: {type: integer}
+        shared_with:
+          description: Those warnings that are about a manager's change to what other teams use.
+          type: array
+          items: {type: string}
         overwrites:
           description: Those warnings that are about replacing an edit made in the console.
           type: array
           items: {type: string}
         wait: {type: object, additionalProperties: true}
+    Effect:
+      description: What a change would do to some of the stored alerts.
+      type: object
+      required: [kind, silences, count, urgent, service, example, before, after, message]
+      properties:
+        kind: {enum: [silenced, quieted, held, published, rerouted, delayed, dropped, woken]}
+        silences: {type: boolean, description: Whether `strict` refuses it.}
+        count: {type: integer}
+        urgent: {type: boolean, description: Before the change.}
+        service: {type: [string, 'null']}
+        example: {type: [string, 'null'], description: The title of an alert that is not private.}
+        before: {type: array, items: {type: string}, description: Policies and schedules.}
+        after: {type: array, items: {type: string}}
+        message: {type: string}
+    Providers:
+      type: object
+      required: [peer, providers]
+      properties:
+        peer: {type: string}
+        providers: {type: array, items: {$ref: '#/components/schemas/Provider'}}
+    Provider:
+      description: The settings in this peer's `file` take precedence over the cluster's.
+      type: object
+      required: [name, channels, cluster, file]
+      properties:
+        name: {type: string}
+        channels: {type: array, items: {type: string}}
+        cluster: {$ref: '#/components/schemas/ProviderSettings'}
+        file: {$ref: '#/components/schemas/ProviderSettings'}
+        wait: {type: object, additionalProperties: true}
+    ProviderSettings:
+      type: [object, 'null']
+      required: [settings, secrets]
+      properties:
+        settings: {type: object, additionalProperties: true}
+        secrets: {type: array, items: {type: string}, description: The keys that have a secret.}
+        set_by: {type: string}
+    ProviderChange:
+      description: >-
+        Keys of the provider's section in `config.json`. A secret is given as its value, under its
+        key without `_file`. Null removes a key, and the other keys stay.
+      type: object
+      additionalProperties: true
+    TestAddress:
+      type: object
+      required: [to]
+      properties:
+        to: {type: string, description: As in a person's contact.}
     TokenRole: {enum: [reader, responder, alerts, operator]}
     Tokens:
       type: object
@@ -2834,6 +3019,11 @@ components:
         status:
           description: The response of GET /status.
           type: object
+        findings: {type: array, items: {$ref: '#/components/schemas/Finding'}}
+    Health:
+      type: object
+      required: [findings]
+      properties:
         findings: {type: array, items: {$ref: '#/components/schemas/Finding'}}
     Finding:
       type: object

@@ -85,7 +85,8 @@ foreach(folder crdt gossip slack)
 endforeach()
 
 # api.openapi and app.payloads check what these suites have sent.
-set(node_traffic MUSTER_API_LOG "^(Api|Schedules|PageContacts|Corrections|AlertRecords|Ways|StatusApi)"
+set(api_suites "Api|Schedules|PageContacts|Corrections|AlertRecords|Ways|StatusApi")
+set(node_traffic MUSTER_API_LOG "^(${api_suites}|References|ClusterProviders|ChangePreview|Renaming)"
                  MUSTER_PAYLOADS "^(Incident|LookBack|Answers|StatusInSlack)")
 muster_tests(node_test node FILES ${node_files} LINK demo fake_providers LABELS quick fast FAST
              RECORD ${node_traffic})
