@@ -9,7 +9,7 @@
 #include "node/admin/service_tokens.h"
 #include "node/findings/peers.h"
 #include "node/findings/status.h"
-#include "node/web/embedded.h"
+#include "node/web/console_site.h"
 #include "node/web/sessions.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/features.h"
@@ -19,28 +19,12 @@ namespace {
 
 using slack::Access;
 
-constexpr std::string_view kConsolePolicy =
-    "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; "
-    "connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
-
-void send_file(AdminContext& context, const AdminRequest& request, std::string_view path) {
-  const EmbeddedFile* file = find_file(console_files(), path);
-  if (file == nullptr) return refuse(context, request, 404, "the console has no such file");
-  context.effects.replies.push_back({request.http.exchange,
-                                     200,
-                                     media_type_of(*file),
-                                     std::string(file->content),
-                                     false,
-                                     {{"Content-Security-Policy", std::string(kConsolePolicy)},
-                                      {"Referrer-Policy", "same-origin"}}});
-}
-
 void serve_console(AdminContext& context, const AdminRequest& request) {
-  send_file(context, request, request.rest.empty() ? "index.html" : request.rest);
+  send_console_file(context, request, request.rest);
 }
 
 void serve_openapi(AdminContext& context, const AdminRequest& request) {
-  send_file(context, request, "openapi.yaml");
+  send_console_file(context, request, "openapi.yaml");
 }
 
 void redirect_to_console(AdminContext& context, const AdminRequest& request) {

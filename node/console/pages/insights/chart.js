@@ -18,7 +18,7 @@ let library = null;
 function loadLibrary() {
   library ??= new Promise((resolve, reject) => {
     const script = document.createElement("script");
-    script.src = "vendor/chart.js";
+    script.src = import.meta.resolve("../../vendor/chart.js");
     script.onload = () => resolve(Reflect.get(window, "Chart"));
     script.onerror = () => {
       library = null;
