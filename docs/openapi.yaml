@@ -996,6 +996,14 @@ paths:
         - {name: state, in: query, schema: {enum: [firing, resolved, closed, all], default: firing}}
         - {name: incident, in: query, schema: {type: string}}
         - {name: service, in: query, schema: {type: string}}
+        - name: mine
+          in: query
+          description: >-
+            Lists the most pressing firing alerts first, with their `total` and without `next`.
+            `pages` are those that wait for the caller's answer. `teams` are the others that are
+            unattended, or belong to one of the caller's teams or to none; without a team, all others.
+            It can be combined only with `limit`.
+          schema: {enum: [pages, teams]}
         - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 20000, default: 20000}}
         - {name: after, in: query, description: The `next` of a page., schema: {type: string}}
       responses:
@@ -2595,6 +2603,7 @@ components:
       type: object
       required: [alerts, next]
       properties:
+        total: {type: integer, description: Only with `mine`.}
         alerts: {type: array, items: {$ref: '#/components/schemas/Alert'}}
         next: {type: [string, 'null']}
     Alert:

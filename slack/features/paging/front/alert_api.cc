@@ -13,9 +13,9 @@
 #include "slack/domain/incident/change/answer_changes.h"
 #include "slack/domain/incident/links/links.h"
 #include "slack/domain/incident/model/audience.h"
-#include "slack/domain/oncall/teams.h"
 #include "slack/domain/people/person_json.h"
 #include "slack/features/paging/front/command_api.h"
+#include "slack/features/paging/front/own_alerts.h"
 #include "slack/features/paging/work/steps.h"
 
 namespace slack::paging {
@@ -34,15 +34,16 @@ struct AlertQuery {
   std::size_t limit = kListedAlertsLimit;
   std::optional<ChannelId> incident{};
   std::string service{};
+  std::optional<OwnAlerts> mine{};
 };
 
 crdt::Result<AlertQuery> read_alert_query(FeatureContext& context, const Form& form) {
   for (const auto& field : form.fields()) {
-    if (std::ranges::count(std::array{"after", "incident", "limit", "service", "state"},
+    if (std::ranges::count(std::array{"after", "incident", "limit", "mine", "service", "state"},
                            field.name) > 0)
       continue;
     return crdt::Error("there is no parameter " + quote_typed(field.name) +
-                       "; use state, incident, service, limit or after");
+                       "; use state, incident, service, mine, limit or after");
   }
   AlertQuery query{to_lower(trim(form.at("state"))), alerts::record_key(form.at("after"))};
   query.service = to_lower(trim(form.at("service")));
@@ -58,6 +59,14 @@ crdt::Result<AlertQuery> read_alert_query(FeatureContext& context, const Form& f
     query.limit = crdt::parse_integer<std::size_t>(form.at("limit")).value_or(0);
   if (query.limit == 0 || query.limit > kListedAlertsLimit)
     return crdt::Error("limit: expected a number from 1 to " + std::to_string(kListedAlertsLimit));
+  if (const std::string mine = to_lower(trim(form.at("mine"))); !mine.empty()) {
+    if (mine != "pages" && mine != "teams")
+      return crdt::Error(R"(mine: expected "pages" or "teams")");
+    if (query.state != "firing" || !query.after.empty() || !query.service.empty() ||
+        !form.at("incident").empty())
+      return crdt::Error("mine: it can be combined only with limit");
+    query.mine = mine == "pages" ? OwnAlerts::kPages : OwnAlerts::kTeams;
+  }
   if (form.at("incident").empty()) return query;
   query.incident = incident_named(context, form.at("incident"));
   if (!query.incident) return crdt::Error("incident: expected the id of an incident");
@@ -87,6 +96,18 @@ class AlertLister {
       body["alerts"].push_back(*std::move(alert));
     }
     return json_response(body);
+  }
+
+  RouteResponse list_own(const OnCallRequest& call, OwnAlerts which, std::size_t limit) {
+    nlohmann::json listed = nlohmann::json::array();
+    std::size_t total = 0;
+    for (const WatchedAlert* one : own_alerts(call, moment_, which)) {
+      if (!is_visible(one->record) || ++total > limit) continue;
+      auto alert = render(one->record.key, false);
+      if (!alert) return repairing();
+      if (!alert->is_null()) listed.push_back(*std::move(alert));
+    }
+    return json_response({{"alerts", listed}, {"next", nullptr}, {"total", total}});
   }
 
   RouteResponse get(std::string_view id) {
@@ -175,22 +196,6 @@ class AlertLister {
                               (!record.is_hidden() && may_see(home_of(record.current().incident))));
   }
 
-  // Those that own its service, or a policy or a schedule that it pages.
-  std::set<std::string> teams_of(const alerts::Routing& routing) {
-    std::set<std::string> teams;
-    const auto add = [&](std::string_view family, const std::string& name) {
-      const auto [known, added] = owners_.try_emplace(std::string(family) + name);
-      if (added) known->second = Teams(moment_.setup()).owner_of(family, name);
-      if (!known->second.empty() && !caller_.guest) teams.insert(known->second);
-    };
-    add(kServiceKeys, routing.service);
-    for (const std::string& policy : routing.policies) {
-      add(kPolicyKeys, policy);
-      add(kScheduleKeys, policy);
-    }
-    return teams;
-  }
-
   // The people whom its unanswered pages have gone to.
   nlohmann::json paged_for(const alerts::Assessment& assessment) {
     nlohmann::json people = nlohmann::json::array();
@@ -259,7 +264,7 @@ class AlertLister {
         {"service", or_null(incident.is_service() ? present_service(incident.channel)
                                                   : alert.routing.value().service)},
         {"token", or_null(record.details->token)},
-        {"teams", teams_of(alert.routing.value())},
+        {"teams", caller_.guest ? std::set<std::string>() : owners_of_(alert.routing.value())},
         {"urgent", alert.routing.value().is_urgent},
         {"paged", paged_for(assessment)},
         {"severity", or_null(alert.routing.value().severity)},
@@ -287,7 +292,7 @@ class AlertLister {
   alerts::Moment moment_;
   users::NameCache names_{context_};
   std::map<ChannelId, bool> visible_;
-  std::map<std::string, std::string> owners_;  // By shared key.
+  AlertOwners owners_of_{moment_.setup()};
 };
 
 }  // namespace
@@ -300,7 +305,9 @@ RouteResponse serve_alerts(const OnCallRequest& call) {
   if (request.route.path == kAlertPath) return lister.get(request.parts.at(0));
   if (request.route.path == kAlertCommandsPath) return lister.run_command(call);
   const auto query = read_alert_query(call.context, request.query);
-  return query ? lister.list(*query) : error_response(400, query.error().message);
+  if (!query) return error_response(400, query.error().message);
+  return query->mine ? lister.list_own(call, query->mine.value(), query->limit)
+                     : lister.list(*query);
 }
 
 }  // namespace slack::paging

@@ -132,6 +132,14 @@ FiringAlerts AlertPager::totals() const {
   return totals;
 }
 
+std::vector<ChannelId> AlertPager::homes_paging(const std::set<std::string>& ids) const {
+  std::vector<ChannelId> homes;
+  for (const auto& [home, item] : queue_.items()) {
+    if (std::ranges::find_first_of(ids, item.state.paged) != ids.end()) homes.push_back(home);
+  }
+  return homes;
+}
+
 void AlertPager::examine(const ChannelId& id) {
   const crdt::Instant now = context_.now().steady;
   if (watch_.config() == nullptr || !context_.document(id.pages_key()))
@@ -140,6 +148,7 @@ void AlertPager::examine(const ChannelId& id) {
   const alerts::IncidentFacts& incident = moment.incident(id.name());
   if (incident.id != id) {
     queue_.at(id).firing = {};
+    queue_.at(id).paged.clear();
     if (on_survey) on_survey(id, {});
     watch_.set_active(id, false);
     watch_.set_active(incident.id, true);
@@ -148,6 +157,8 @@ void AlertPager::examine(const ChannelId& id) {
   const Survey found = survey(id, moment);
   Memory& memory = queue_.at(id);
   memory.firing = found.firing;
+  memory.paged.clear();
+  for (const AssessedAlert& one : found.assessed) memory.paged.merge(people_paged(one.assessment));
   memory.rests_until = now + kRestPerAlert * found.firing.count;
   if (id.is_service()) memory.rests_until += kServiceRest;
   if (found.is_complete && watch_.index().is_complete()) {

@@ -32,6 +32,8 @@ class AlertPager {
 
   // The sums over all incidents. They have no names.
   [[nodiscard]] FiringAlerts totals() const;
+  // Returns the incidents and services with an alert whose pages have gone to one of these ids.
+  [[nodiscard]] std::vector<ChannelId> homes_paging(const std::set<std::string>& ids) const;
 
   // Called after each examination of an incident or a service, with its firing alerts.
   std::function<void(const ChannelId& home, const std::vector<AssessedAlert>& firing)> on_survey;
@@ -39,6 +41,7 @@ class AlertPager {
  private:
   struct Memory {
     FiringAlerts firing;
+    std::set<std::string> paged;
     crdt::Instant rests_until = crdt::Instant::min();
     crdt::Instant scheduled_at;  // For a change, and not for a time.
     bool has_changed = false;    // Its document, since it was last examined.

@@ -1,0 +1,36 @@
+// Selects and orders the firing alerts that concern one person.
+#pragma once
+
+#include <map>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "slack/features/paging/front/request.h"
+
+namespace slack::paging {
+
+// Finds the teams that own an alert's service, or a policy or a schedule that it pages.
+class AlertOwners {
+ public:
+  explicit AlertOwners(OnCallSetup& setup) : setup_(setup) {}
+
+  [[nodiscard]] std::set<std::string> operator()(const alerts::Routing& routing);
+
+ private:
+  OnCallSetup& setup_;
+  std::map<std::string, std::string> owners_;  // By shared key.
+};
+
+enum class OwnAlerts {
+  kPages,  // A page waits for the caller's answer.
+  kTeams,  // The others that are their teams', nobody's or unattended. Without a team, all others.
+};
+
+// The most pressing comes first. Includes alerts that the caller may not see. They are valid until
+// the request is answered.
+[[nodiscard]] std::vector<const WatchedAlert*> own_alerts(const OnCallRequest& call,
+                                                          const alerts::Moment& moment,
+                                                          OwnAlerts which);
+
+}  // namespace slack::paging
