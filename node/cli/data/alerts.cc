@@ -9,6 +9,7 @@
 #include "node/cli/common/admin_client.h"
 #include "node/cli/common/peer_action.h"
 #include "node/cli/common/status_table.h"
+#include "node/cli/data/alert_answers.h"
 #include "node/findings/fields.h"
 #include "node/os/clock.h"
 #include "node/os/named_file.h"
@@ -159,12 +160,13 @@ int print_heartbeats(const HeartbeatListOptions& options, AdminClient& client) {
 
 void add_alerts(CLI::App& app, Action& action) {
   const auto options = std::make_shared<AlertTestOptions>();
-  CLI::App* alerts = app.add_subcommand("alerts", "Try the alert rules, or list the heartbeats");
+  CLI::App* alerts = app.add_subcommand("alerts", "List and answer alerts, or try the alert rules");
   alerts->require_subcommand(1);
   const std::string example =
       "Examples:\n  muster alerts test alertname=DiskFull severity=critical team=db\n"
       "  muster alerts test --file body.json --source grafana";
   alerts->footer(example);
+  add_alert_answers(*alerts, action);
   CLI::App* test =
       alerts->add_subcommand("test", "Show which rule an alert would take, and what would happen");
   CLI::Option* labels = test->add_option("labels", options->labels, "The labels, as NAME=VALUE");
