@@ -5,12 +5,18 @@ import { session } from "./api/session.js";
 import { sleep } from "./api/timing.js";
 import { redraw } from "./ui/dom.js";
 
-/** @import { IncidentList, Summary } from "./api/types.js" */
+/** @import { IncidentList, OwnAlerts, Summary } from "./api/types.js" */
+/** @typedef {{path: string, title: string}} Subject */
+/** @typedef {Subject & {key: string, text: string}} News */
 
 const POLL_MS = 4000;
 const INCIDENTS_READ = 100;
+const ALERTS_READ = 10;
 const SEEN_MAX = 5000;
 const NOTIFICATIONS_AT_ONCE = 3;
+const PAGED = "You are being paged";
+/** @type {OwnAlerts} */
+const NO_ALERTS = { alerts: [], total: 0 };
 
 const sessionChange = () =>
   new Promise((resolve) => session.addEventListener("change", resolve, { once: true }));
@@ -18,8 +24,8 @@ const sessionChange = () =>
 /** @param {Summary} incident */
 const pagesUser = ({ paging = [] }) => paging.some(({ id }) => id === session.current?.user.id);
 
-/** @param {Summary} incident */
-export const isShown = ({ id }) => location.hash.split("?")[0] === `#${incidentPath(id)}`;
+/** @param {Subject} subject */
+export const isShown = ({ path }) => location.hash.split("?")[0] === `#${path}`;
 
 /**
  * Returns what there is to announce about an incident, the most urgent first.
@@ -30,26 +36,23 @@ function newsOf(incident) {
   const news = [{ key: id, text: severity ? `New ${severity.label} incident` : "New incident" }];
   const names = paging.map(({ name }) => name).join(", ");
   if (since) news.unshift({ key: `${id} ${since}`, text: `Paging ${names}` });
-  if (pagesUser(incident)) news.unshift({ key: `${id} ${since} me`, text: "You are being paged" });
-  return news;
+  if (pagesUser(incident)) news.unshift({ key: `${id} ${since} me`, text: PAGED });
+  return news.map((one) => ({ ...one, path: incidentPath(id), title: incident.title }));
 }
 
-/**
- * @param {string} text
- * @param {Summary} incident
- */
-function notify(text, incident) {
+/** @param {News} news */
+function notify({ text, title, path }) {
   if (window.Notification?.permission !== "granted") return;
   try {
     // The tag makes several tabs show one notification.
     const notification = new Notification(text, {
-      body: incident.title,
-      tag: `${incident.id} ${text}`,
-      requireInteraction: pagesUser(incident),
+      body: title,
+      tag: `${path} ${text}`,
+      requireInteraction: text === PAGED,
     });
     notification.onclick = () => {
       window.focus();
-      location.hash = incidentPath(incident.id);
+      location.hash = path;
       notification.close();
     };
   } catch {
@@ -60,15 +63,29 @@ function notify(text, incident) {
 class Announcer {
   /** @type {Summary[]} The incidents whose pages wait for the user. */
   paging = [];
+  /** The first of the alerts that wait for the user, including quiet ones. */
+  alerts = NO_ALERTS;
+  #started = 0;
+  #applied = 0;
   /** @type {Set<string> | null} Null until the first list, which is not news. */
   #seen = null;
   #latest = "";
   #unread = 0;
 
-  /** The tab's title until the user has looked, or "". */
+  /** @returns {Subject[]} What rings the user. */
+  get pages() {
+    const incidents = this.paging.map(({ id, title }) => ({ path: incidentPath(id), title }));
+    const alerts = this.alerts.alerts.filter(
+      ({ urgent, incident }) => urgent && !this.paging.some(({ id }) => id === incident),
+    );
+    return [...incidents, ...alerts.map(({ id, title }) => ({ path: `/alerts/${id}`, title }))];
+  }
+
+  /** The tab's title while a page waits, or until the user has looked. Otherwise "". */
   get headline() {
-    if (this.#unread > 0) return `(${this.#unread}) ${this.#latest}`;
-    return this.paging.length > 0 ? `You are being paged: ${this.paging[0].title}` : "";
+    const [page] = this.pages;
+    const paged = page ? `${PAGED}: ${page.title}` : "";
+    return this.#unread > 0 ? `(${this.#unread}) ${paged || this.#latest}` : paged;
   }
 
   get canAskPermission() {
@@ -77,6 +94,7 @@ class Announcer {
 
   reset() {
     this.paging = [];
+    this.alerts = NO_ALERTS;
     this.#seen = null;
     this.#unread = 0;
   }
@@ -93,30 +111,53 @@ class Announcer {
       });
     }
     for (;;) {
-      await this.#check().catch(asApiError);
+      await this.check();
       await (session.current ? sleep(POLL_MS) : sessionChange());
     }
   }
 
-  async #check() {
+  /** If a request fails, what it said last stays. */
+  async check() {
     const user = session.current?.user.id;
     if (!user) return this.reset();
-    /** @type {IncidentList} */
-    const { incidents, partial } = await request("GET", "/incidents", {
-      query: { state: "open", limit: INCIDENTS_READ },
-    });
-    if (user !== session.current?.user.id || (partial && !this.#seen)) return;
-    const seen = this.#seen ?? new Set(incidents.flatMap(newsOf).map(({ key }) => key));
-    const fresh = incidents.filter((incident) => !seen.has(newsOf(incident)[0].key));
-    const missed = fresh.filter((incident) => !document.hasFocus() || !isShown(incident));
-    missed.sort((a, b) => Number(pagesUser(b)) - Number(pagesUser(a)));
-    for (const each of missed.slice(0, NOTIFICATIONS_AT_ONCE)) notify(newsOf(each)[0].text, each);
-    if (missed.length > 0) this.#latest = `${newsOf(missed[0])[0].text}: ${missed[0].title}`;
-    this.#unread += missed.length;
-    const keys = fresh.flatMap(newsOf).map(({ key }) => key);
-    this.#seen = new Set([...seen, ...keys].slice(-SEEN_MAX));
-    this.paging = incidents.filter(pagesUser);
+    const number = ++this.#started;
+    /** @type {(path: string, query: import("./api/client.js").Query) => Promise<any>} */
+    const read = (path, query) =>
+      request("GET", path, { query }).catch((error) => asApiError(error) && null);
+    /** @type {[IncidentList | null, OwnAlerts | null]} */
+    const [list, alerts] = await Promise.all([
+      read("/incidents", { state: "open", limit: INCIDENTS_READ }),
+      session.isPerson ? read("/alerts", { mine: "pages", limit: ALERTS_READ }) : NO_ALERTS,
+    ]);
+    if (user !== session.current?.user.id || number < this.#applied) return;
+    this.#applied = number;
+    const before = this.alerts.alerts.filter(({ urgent }) => urgent).map(({ id }) => id);
+    this.alerts = alerts ?? this.alerts;
+    this.paging = list?.incidents.filter(pagesUser) ?? this.paging;
+    const rung = this.alerts.alerts
+      .filter(({ id, urgent, incident }) => this.#seen && urgent && !incident && !before.includes(id))
+      .map(({ id, title }) => ({ key: id, text: PAGED, path: `/alerts/${id}`, title }));
+    this.#announce([...rung, ...(list ? this.#newsIn(list) : [])]);
     redraw();
+  }
+
+  /** @param {IncidentList} list */
+  #newsIn({ incidents, partial }) {
+    if (partial && !this.#seen) return [];
+    const seen = this.#seen ?? new Set(incidents.flatMap(newsOf).map(({ key }) => key));
+    const fresh = incidents.map(newsOf).filter(([first]) => !seen.has(first.key));
+    this.#seen = new Set([...seen, ...fresh.flat().map(({ key }) => key)].slice(-SEEN_MAX));
+    return fresh.map(([first]) => first);
+  }
+
+  /** @param {News[]} news */
+  #announce(news) {
+    const missed = news.filter((one) => !document.hasFocus() || !isShown(one));
+    missed.sort((a, b) => Number(b.text === PAGED) - Number(a.text === PAGED));
+    missed.slice(0, NOTIFICATIONS_AT_ONCE).forEach(notify);
+    // The page may have ended by the time that this is the title.
+    if (missed.length > 0) this.#latest = `${missed[0].text.replace(PAGED, "You were paged")}: ${missed[0].title}`;
+    this.#unread += missed.length;
   }
 }
 

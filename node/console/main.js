@@ -37,7 +37,7 @@ async function followAddress() {
   const [first, ...code] = parts;
   if (first === "link") {
     const next = query.get("next") ?? takeReturnPath() ?? "";
-    replaceAddress(/^\/(?!link)/.test(next) ? next : "/incidents");
+    replaceAddress(/^\/(?!link)/.test(next) ? next : "/");
   }
   showPage();
   if (first === "link") await signInWithLink(code.join("/"), true);

@@ -1,8 +1,8 @@
 // The banners above every page: a page that waits for the user, the peer's connections, and Slack.
 
 import { announcer, isShown } from "./announcer.js";
-import { incidentPath } from "./api/client.js";
 import { session } from "./api/session.js";
+import { currentRoute } from "./router.js";
 import { h } from "./ui/dom.js";
 import { plural } from "./ui/format.js";
 import { banner } from "./ui/widgets.js";
@@ -18,8 +18,9 @@ const SLACK_WORK = {
 };
 
 function pagingNotice() {
-  const incident = announcer.paging.find((each) => !isShown(each));
-  const link = incident && h("a", { href: `#${incidentPath(incident.id)}` }, incident.title);
+  const isHome = currentRoute().parts.length === 0;
+  const page = !isHome && announcer.pages.find((each) => !isShown(each));
+  const link = page && h("a", { href: `#${page.path}` }, page.title);
   return link && banner("danger", "bell", "You are being paged:", link);
 }
 

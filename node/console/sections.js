@@ -4,6 +4,7 @@ import { session } from "./api/session.js";
 import { alertPage } from "./pages/alerts/detail.js";
 import { AlertListPage } from "./pages/alerts/list.js";
 import { clusterPage } from "./pages/cluster/page.js";
+import { HomePage } from "./pages/home.js";
 import { IncidentPage } from "./pages/incident/page.js";
 import { IncidentListPage } from "./pages/incident_list.js";
 import { insightsPage } from "./pages/insights/page.js";
@@ -41,6 +42,7 @@ const alertsPage = (signal, { parts: [, id], query }) =>
 
 /** @type {Section[]} */
 const SECTIONS = [
+  { path: "", title: "Home", icon: "home", open: (signal) => new HomePage(signal) },
   { path: "incidents", title: "Incidents", icon: "alert", open: incidentsPage },
   { path: "alerts", title: "Alerts", icon: "bell", open: alertsPage },
   { path: "tasks", title: "Tasks", icon: "ok", open: tasksPage },
@@ -60,7 +62,7 @@ export const sectionsOf = ({ role }) =>
 
 /** @param {Route} route */
 export const sectionAt = ({ parts }) =>
-  SECTIONS.find(({ path }) => path === (parts[0] ?? "incidents"));
+  SECTIONS.find(({ path }) => path === (parts[0] ?? ""));
 
 /**
  * @param {Route} route
@@ -75,7 +77,7 @@ export function openPage(route, user, signal) {
   const text = section
     ? `${section.title} needs the ${section.roles?.join(" or ")} role.`
     : "The console has no page at this address.";
-  const back = () => h("a.button", { href: "#/incidents" }, "Go to incidents");
+  const back = () => h("a.button", { href: "#/" }, "Go to the home screen");
   return {
     title,
     view: () => [

@@ -11,13 +11,17 @@ import { h } from "./ui/dom.js";
 import { hasGuardedText } from "./ui/draft.js";
 import { plural, titleOf } from "./ui/format.js";
 import { icon } from "./ui/icons.js";
+import { pick } from "./ui/picker.js";
 import { toast, toastsView } from "./ui/toasts.js";
 import { avatar, button, iconButton } from "./ui/widgets.js";
 
 /** @import { Session, User } from "./api/types.js" */
 
+/** On a phone, the other sections are in a menu. */
+const PHONE_TABS = ["", "incidents", "alerts", "on-call"];
+
 const SHORTCUTS = [
-  ["1 2 3 4 5 6 7 8", "Go to a section"],
+  ["0 1 2 3 4 5 6 7 8", "Go to a section"],
   ["/", "Search"],
   ["j k", "Next or previous row"],
   ["n", "Declare an incident"],
@@ -66,6 +70,17 @@ async function signOut() {
 function navigation(user) {
   const sections = sectionsOf(user);
   const current = sectionAt(currentRoute());
+  const others = sections.filter(({ path }) => !PHONE_TABS.includes(path));
+  const choices = others.map(({ path, title }) => ({
+    key: path,
+    label: title,
+    choose: () => (location.hash = `/${path}`),
+  }));
+  const menu = {
+    "aria-haspopup": "dialog",
+    "aria-current": current && others.includes(current) ? "true" : null,
+    onclick: (/** @type {Event} */ event) => pick(event, "Menu", choices),
+  };
   return h(
     "nav",
     { "aria-label": "Sections" },
@@ -75,12 +90,14 @@ function navigation(user) {
         {
           href: `#/${section.path}`,
           "aria-current": section === current ? "page" : null,
-          "aria-keyshortcuts": `${index + 1}`,
+          "aria-keyshortcuts": `${index}`,
+          class: others.includes(section) ? "secondary" : null,
         },
         icon(section.icon),
         section.title,
       ),
     ),
+    h("button", menu, icon("menu"), "Menu"),
   );
 }
 
@@ -107,7 +124,7 @@ export function shellView(current, page) {
     h(
       "header.sidebar",
       button("Skip to content", { class: "skip", onclick: skip }),
-      h("a.brand", { href: "#/incidents" }, h("img", { src: "logo.svg", alt: "" }), "Muster"),
+      h("a.brand", { href: "#/" }, h("img", { src: "logo.svg", alt: "" }), "Muster"),
       navigation(user),
       announcer.canAskPermission &&
         button([icon("bell"), "Turn on notifications"], {

@@ -91,6 +91,7 @@ test("sign-in", async () => {
 });
 
 test("incident list", async () => {
+  await tab.go("/incidents");
   await tab.sees(`title ${TAG}`);
   await tab.sees(`summary ${TAG}`);
   await tab.sees("<b>one</b>");

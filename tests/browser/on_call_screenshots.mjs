@@ -16,7 +16,7 @@ const LAST = "Lee Okafor Müller Castellanos-Ruiz Tanaka Novak Haddad Berg Singh
 const ZONES = ["Europe/Berlin", "America/New_York", "Asia/Tokyo"];
 const WIDTHS = { wide: { width: 1280, height: 900 }, phone: { width: 390, height: 800 } };
 const PAGES = [
-  ...["", "/me", "/start", "/people", "/people/p1", "/teams", "/teams/payments-core"],
+  ...["", "/timeline", "/me", "/start", "/people", "/people/p1", "/teams", "/teams/payments-core"],
   ...["/schedules", "/schedules/payments-core", "/policies", "/policies/payments-core"],
   ...["/services", "/services/payments-core-api", "/services/payments-core-api/edit"],
 ].map((path) => `/on-call${path}`);
@@ -76,10 +76,10 @@ try {
     const tab = await world.visit(url, { viewport });
     await tab.press("Sign in");
     await tab.role("button", "Sign out").waitFor();
-    for (const path of [...PAGES, "/alerts", `/incidents/${incident}`, "/page"]) {
+    for (const path of ["/", ...PAGES, "/alerts", `/incidents/${incident}`, "/page"]) {
       await (path === "/page" ? tab.page.goto(mail.Text.match(/http\S+/)[0]) : tab.go(path));
       await tab.page.waitForTimeout(700);
-      const name = path.replace(/(incidents).*/, "$1").slice(1).replaceAll("/", "-");
+      const name = path.replace(/(incidents).*/, "$1").slice(1).replaceAll("/", "-") || "home";
       await tab.page.screenshot({ path: join(process.argv[2], `${name}-${width}.png`) });
       findings.push(...(await tab.accessibilityFindings()).map((text) => `${name}: ${text}`));
       const shown = await tab.page.evaluate(() => document.documentElement.scrollWidth);

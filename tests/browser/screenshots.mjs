@@ -39,7 +39,7 @@ try {
   await fillStatusPage(demo, incident);
   const customers = new Map();
   for (const [screen, options] of Object.entries(SCREENS)) {
-    tabs.set(screen, await world.open(1, "/", options));
+    tabs.set(screen, await world.open(1, "/incidents", options));
     customers.set(screen, await world.visit(demo.statusUrls[1], options));
   }
   await shoot("status-page", () => {}, true, customers);

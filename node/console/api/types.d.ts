@@ -202,6 +202,8 @@ export type Alert = {
   resolved_at: string | null;
 };
 
+export type OwnAlerts = { alerts: Alert[]; total: number };
+
 export type WholeAlert = Alert & {
   source: string;
   labels: Record<string, string>;

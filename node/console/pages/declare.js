@@ -49,7 +49,7 @@ function leadButton() {
 }
 
 /** @param {Resource<Settings>} settings */
-export function openDeclareForm(settings) {
+function openDeclareForm(settings) {
   const draft = draftOf("declare");
   if (!draft.text) choices = noChoices();
   const severities = () =>
@@ -86,3 +86,12 @@ export function openDeclareForm(settings) {
   ];
   openForm({ title: "Declare an incident", action: "Declare", draft, fields, send: declare });
 }
+
+/** @param {Resource<Settings>} settings */
+export const declareButton = (settings) =>
+  session.canWrite &&
+  button([icon("plus"), "Declare incident"], {
+    class: "primary",
+    "aria-keyshortcuts": "n",
+    onclick: () => openDeclareForm(settings),
+  });

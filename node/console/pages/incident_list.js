@@ -23,7 +23,7 @@ import {
   select,
   timeAgo,
 } from "../ui/widgets.js";
-import { openDeclareForm } from "./declare.js";
+import { declareButton } from "./declare.js";
 import {
   channelLabel,
   indexingNotice,
@@ -87,16 +87,7 @@ export class IncidentListPage {
   view() {
     const failure = this.#list.data && !session.outage && this.#list.error;
     return [
-      pageHead(
-        this.title,
-        "Open incidents first, then the most recent.",
-        session.canWrite &&
-          button([icon("plus"), "Declare incident"], {
-            class: "primary",
-            "aria-keyshortcuts": "n",
-            onclick: () => openDeclareForm(this.#settings),
-          }),
-      ),
+      pageHead(this.title, "Open incidents first, then the most recent.", declareButton(this.#settings)),
       this.#toolbar(),
       failure && banner("warning", "alert", "This list may be out of date.", failure.message),
       this.#list.data?.partial && indexingNotice(),

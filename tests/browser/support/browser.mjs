@@ -139,7 +139,7 @@ export class World {
     return tab;
   }
 
-  open(peer, path = "/", options = {}) {
+  open(peer, path = "/incidents", options = {}) {
     return this.visit(`${this.demo.url(peer, HOST)}/ui/#${path}`, options);
   }
 
@@ -153,7 +153,7 @@ export class World {
   async openAsUser(user, peer, options) {
     const link = await this.demo.personalLink(user, peer);
     assert.equal(link.origin + link.pathname, `${this.demo.url(peer)}/ui/`);
-    const tab = await this.open(peer, link.hash.slice(1), options);
+    const tab = await this.open(peer, `${link.hash.slice(1)}?next=/incidents`, options);
     await tab.role("button", "Sign out").waitFor();
     return tab;
   }

@@ -26,7 +26,7 @@ export const alertPath = (id) => `/alerts/${encodeURIComponent(id)}`;
 
 /**
  * Runs a command, and shows the reply or the failure. Returns the response, or null.
- * @param {string} path Of an alert or a person.
+ * @param {string} path Of an alert, a person or an incident.
  * @param {string} text
  * @param {() => Promise<unknown>} reload
  * @returns {ReturnType<Run>}
@@ -37,7 +37,7 @@ export async function runCommand(path, text, reload) {
   sending.add(command);
   try {
     const response = await write("POST", `${path}/commands`, { text });
-    toast(response.reply, { topic: "reply" });
+    toast(response.reply ?? response.remarks.join(" "), { topic: "reply" });
     await reload();
     return response;
   } catch (caught) {

@@ -40,16 +40,22 @@ export const namesOn = (names, duty) =>
   LIST.format(peopleOn(duty).map((id) => nameIn(names, id))) || "Nobody";
 
 /**
+ * @param {string[]} people Those of the schedule.
+ * @param {Duty} duty
+ */
+export const toneOf = (people, { person }) =>
+  person ? TONES[people.indexOf(person) % TONES.length] : "danger";
+
+/**
  * @param {Pick<Schedule, "people" | "names" | "shifts">} schedule
  * @param {Shift} shift
  * @param {Date} day
  */
 function shiftView({ people, names }, shift, day) {
-  const { person, start } = shift;
-  const tone = person ? TONES[people.indexOf(person) % TONES.length] : "danger";
+  const { start } = shift;
   return h(
     "li.shift",
-    { class: tone },
+    { class: toneOf(people, shift) },
     new Date(start) > day && `${clock(start)} `,
     h("bdi", namesOn(names, shift)),
   );

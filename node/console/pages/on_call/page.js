@@ -17,6 +17,7 @@ import { ServicePage } from "../setup/service_page.js";
 import { ContactsCard } from "./contacts.js";
 import { overview } from "./overview.js";
 import { ownTab } from "./own.js";
+import { timelineTab } from "./timeline.js";
 
 /** @import { Directory } from "../../api/types.js" */
 /** @import { Page, Route } from "../../router.js" */
@@ -27,6 +28,7 @@ const POLL_MS = 15_000; // The request reads every person and schedule.
 const links = () =>
   [
     ["/on-call", "Calendar"],
+    ["/on-call/timeline", "Timeline"],
     session.isPerson ? ["/on-call/me", "You"] : [],
     ["/on-call/schedules", "Schedules"],
     ["/on-call/policies", "Policies"],
@@ -46,6 +48,7 @@ const links = () =>
 function openTab(signal, route, team, directory) {
   const [, tab, name, action] = route.parts;
   if (tab === "me" && session.isPerson) return ownTab(signal);
+  if (tab === "timeline") return timelineTab(signal, team, directory);
   if (tab === "start" && session.isOperator) return checklist(signal);
   const kind =
     tab === "services"
