@@ -1482,7 +1482,7 @@ paths:
     get:
       operationId: getHealth
       summary: Show the findings about paging, settings and deliveries
-      x-roles: [reader, responder, operator]
+      x-roles: [reader, operator]
       responses:
         '200':
           description: Those that the caller may read. `/cluster` has the findings about peers.

@@ -5,7 +5,7 @@
 #include "node/admin/config_key.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/typed_text.h"
-#include "slack/domain/oncall/provider_form.h"
+#include "slack/domain/changes/provider_form.h"
 #include "slack/runtime/feature/token_service.h"
 #include "slack/workspace/feature/vault.h"
 

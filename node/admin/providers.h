@@ -1,6 +1,6 @@
 // The paging providers that are set for the whole cluster. See docs/guides/providers.md.
 //
-// The document kSharedProvidersKey has each section's form (slack/domain/oncall/provider_form.h)
+// The document kSharedProvidersKey has each section's form (slack/domain/changes/provider_form.h)
 // under its key, encrypted with the cluster secret.
 #pragma once
 

@@ -17,7 +17,7 @@
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/typed_text.h"
-#include "slack/domain/oncall/provider_form.h"
+#include "slack/domain/changes/provider_form.h"
 
 namespace node::cli {
 namespace {

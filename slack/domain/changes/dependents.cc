@@ -15,10 +15,10 @@ namespace {
 constexpr std::size_t kNamedUsersMax = 10;
 
 bool is_required(const oncall::Reference& one, const Proposal& proposal) {
-  using enum oncall::ReferenceKind::Required;
-  return one.kind->required == kAlways ||
-         (one.kind->required == kInFile && proposal.is_in_file(one.from)) ||
-         (one.kind->required == kInPrivateRule && one.is_in_private_rule);
+  using Required = oncall::ReferenceKind::Required;
+  return one.kind->required == Required::kAlways ||
+         (one.kind->required == Required::kInFile && proposal.is_in_file(one.from)) ||
+         (one.kind->required == Required::kInPrivateRule && one.is_in_private_rule);
 }
 
 crdt::Error missing_entry_error(const oncall::Reference& one, Proposal& proposal) {

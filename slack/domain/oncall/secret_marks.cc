@@ -78,7 +78,7 @@ std::map<std::string, SecretMarks> marks_by_peer(const PeerView& peer,
   return all;
 }
 
-// The peers, by how their settings for one section compare to the cluster's, or else to this peer's.
+// The peers, by how their settings for a section compare to the cluster's, or else to this peer's.
 struct SectionPeers {
   std::vector<std::string> having;
   std::vector<std::string> lacking;

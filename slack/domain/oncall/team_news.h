@@ -1,6 +1,6 @@
 // Tells a team when someone outside it changes whom its alerts wake.
 //
-// The document kTeamNewsKey has the latest TeamNews, each under a hash. Paging sends them as notices.
+// The document kTeamNewsKey has the latest TeamNews, each under a hash. Paging sends them.
 #pragma once
 
 #include <set>

@@ -41,8 +41,8 @@ nlohmann::json window_json(FeatureContext& context, const Window& window) {
           {"by", {{"id", window.by}, {"name", name.empty() ? window.by : name}}}};
 }
 
-// Returns the service of each firing alert that the window matches. Unless `with_private`, it leaves
-// out private alerts, whose labels a count would reveal.
+// Returns the service of each firing alert that the window matches. Unless `with_private`, it
+// leaves out private alerts, whose labels a count would reveal.
 std::vector<std::string> firing_in_scope(const OnCallRequest& call, const Window& window,
                                          bool with_private) {
   std::vector<std::string> services;

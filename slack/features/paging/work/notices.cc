@@ -153,8 +153,10 @@ void queue_team_news(FeatureContext& context, Outboxes& outboxes, std::set<std::
   for (const TeamNews& news : read_news(setup.reader())) {
     const std::string& id = *queued.insert(to_string(crdt::request_id_of({pack(news)}))).first;
     if (earlier.contains(id)) continue;
+    const std::string name = setup.people().name_of(news.by);
     const NoticeContent content{
-        {"A change affects your team's pages", mention(news.by) + ' ' + escape(news.text)},
+        {"A change affects your team's pages",
+         (name.empty() ? mention(news.by) : escape(name)) + ' ' + escape(news.text)},
         "/on-call"};
     for (const std::string& user : people_to_tell(setup, news)) {
       queue_notice(context, outboxes,

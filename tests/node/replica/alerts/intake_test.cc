@@ -107,7 +107,8 @@ TEST(AlertIntake, TakesRulesFromAFileAndWarnsOfUnknownNames) {
               HasSubstr("$.alerts.rules[0].lead: there is no person"));
   EXPECT_THAT(
       desk.post("/apply", R"({"alerts": {"rules": [{"severity": 9, "playbook": "db"}]}})").body,
-      AllOf(HasSubstr("$.alerts.rules[0].severity"), HasSubstr("there is no playbook")));
+      AllOf(HasSubstr("$.alerts.rules[0].severity"),
+            HasSubstr("the playbook db, which does not exist")));
   desk.deliver({desk.alert("web-1", {{"severity", "warning"}})});
   EXPECT_EQ(desk.only().severity, "3");
 }

@@ -1,7 +1,7 @@
 // Providers that are set for the whole cluster.
 #include <random>
 
-#include "slack/domain/oncall/provider_form.h"
+#include "slack/domain/changes/provider_form.h"
 #include "tests/node/replica/paging/pager.h"
 
 namespace tests::paging {

@@ -52,7 +52,8 @@ TEST(ApiHandles, AnUnknownPersonIsRefusedWithTheNearestName) {
 TEST(ApiHandles, WhatIsStillNamedOrTakenIsRefused) {
   Company team;
   EXPECT_THAT(team.refusal_of(R"({"people": {"lou": null}})"), HasSubstr("it still names lou"));
-  EXPECT_THAT(team.refusal_of(R"({"teams": {"web": null}})"), HasSubstr("its team web"));
+  EXPECT_THAT(team.refusal_of(R"({"teams": {"web": null}})"),
+              HasSubstr("still names the team web"));
   EXPECT_THAT(team.refusal_of(R"({"people": {"ann": {"slack": "U1"}}})"),
               HasSubstr("same Slack account"));
   EXPECT_THAT(team.refusal_of(R"({"people": {"l": {"email": "LOU@example.com"}}})"),

@@ -1,4 +1,4 @@
-#include "slack/domain/oncall/provider_form.h"
+#include "slack/domain/changes/provider_form.h"
 
 #include <algorithm>
 #include <nlohmann/json.hpp>

@@ -23,8 +23,8 @@ namespace slack::oncall {
 [[nodiscard]] crdt::Result<ProviderSettings> read_form(const ProviderSection& section,
                                                        const nlohmann::json& form);
 
-// Returns a valid form with the given keys changed. Null and "" remove a key. A secret must be given
-// again for another server.
+// Returns a valid form with the given keys changed. Null and "" remove a key. A secret must be
+// given again for another server.
 [[nodiscard]] crdt::Result<nlohmann::json> changed_form(const ProviderSection& section,
                                                         const nlohmann::json& form,
                                                         const nlohmann::json& changes);
