@@ -81,22 +81,39 @@ std::ptrdiff_t arrival_rank(const PlannedChange& change) {
   return change.after.is_null() ? 2 * std::ssize(kOrder) + 1 - rank : rank;
 }
 
+crdt::Result<crdt::DocumentDelta> planned_delta(
+    AdminContext& context, const AdminRequest& request, const std::string& author,
+    const PlannedChange& change, const std::vector<slack::changes::Rename>& renames) {
+  const std::string key = config_document_key(change.key);
+  const auto document = context.repository.document(key);
+  if (!document) return document.error();
+  auto value =
+      change.after.is_null() ? std::nullopt : std::optional(slack::json_text(change.after));
+  const auto rename = std::ranges::find_if(renames, [&](const slack::changes::Rename& one) {
+    return (value ? one.to : one.from).key() == change.key;
+  });
+  if (rename == renames.end())
+    return config_delta(context, request, author, change.key, **document, std::move(value));
+  const auto former = context.repository.copy_of(config_document_key(rename->from.key()));
+  if (!former) return former.error();
+  crdt::Edit edit = admin_edit(context, request, author, key, **document);
+  value ? slack::move_entry_in(edit, *former, *std::move(value)) : slack::move_entry_out(edit);
+  return crdt::DocumentDelta{key, edit.finish()};
+}
+
 // Returns at least one change. Each fits into one message, so another peer gets a small file at
 // once. This peer stores them all in one transaction.
-crdt::Result<std::vector<crdt::Change>> changes_for(AdminContext& context,
-                                                    const AdminRequest& request,
-                                                    const std::string& author,
-                                                    std::vector<PlannedChange> planned) {
+crdt::Result<std::vector<crdt::Change>> changes_for(
+    AdminContext& context, const AdminRequest& request, const std::string& author,
+    std::vector<PlannedChange> planned, const std::vector<slack::changes::Rename>& renames) {
   constexpr std::size_t kChangeBytesMax = 512 << 10;
   std::ranges::stable_sort(planned, {}, arrival_rank);
   auto deltas = deltas_for_people(context, request, author, planned);
   if (!deltas) return deltas.error();
   for (const PlannedChange& one : planned) {
-    const auto document = context.repository.document(config_document_key(one.key));
-    if (!document) return document.error();
-    auto value = one.after.is_null() ? std::nullopt : std::optional(slack::json_text(one.after));
-    deltas->push_back(
-        config_delta(context, request, author, one.key, **document, std::move(value)));
+    auto delta = planned_delta(context, request, author, one, renames);
+    if (!delta) return delta.error();
+    deltas->push_back(*std::move(delta));
   }
   std::vector<crdt::Change> changes(1);
   std::size_t bytes = 0;
@@ -130,7 +147,8 @@ crdt::Result<std::uint64_t> store_plan(AdminContext& context, const AdminRequest
                                     {"file", request.query.at("file")},
                                     {"message", request.query.at("message")},
                                     {"changed", keys.substr(0, crdt::kValueBytesMax / 2)}}});
-  auto parts = changes_for(context, request, author, std::move(plan.changes));
+  auto parts =
+      changes_for(context, request, author, std::move(plan.changes), plan.proposal->renames);
   if (!parts) return parts.error();
   if (!plan.news.empty()) {
     const std::string key(slack::oncall::kTeamNewsKey);

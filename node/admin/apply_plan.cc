@@ -223,7 +223,7 @@ crdt::Result<void> authorize_entry(const slack::SharedKey& shared, const std::st
   nlohmann::json before = stored_value(name);
   if (slack::member(after, slack::changes::kRenamedFrom) != nullptr) {
     if (before.is_null()) before = stored_value(slack::changes::renamed_from(after));
-    if (after.size() == 1) after = before;
+    after = slack::changes::value_after_rename(after, before);
   }
   return shared.authorize(peer, user, {shared.key, name, before, after});
 }

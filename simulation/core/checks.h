@@ -135,7 +135,7 @@ enum class Check {
   kRemovalWins,
   kOtherEditSurvives,
   kCredentialEndsWithPerson,
-  kRenameKeepsOverride,
+  kRenameKeepsChange,
   kProviderIsOnEveryPeer,
   // Paging
   kPagingRequestIsServed,

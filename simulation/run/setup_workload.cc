@@ -18,7 +18,7 @@ void SetupWorkload::schedule() {
   const auto apply = [](const std::string& name, const nlohmann::json& entry) {
     return AdminClient::Question{"POST", "/apply", {{"schedules", {{name, entry}}}}};
   };
-  for (Schedule& one : schedules_) {
+  for (Entry& one : schedules_) {
     send_at(random_.between(0us, length / 8),
             apply(one.name, {{"layers", nlohmann::json::array()}}), one.is_added);
     const Time at = random_.between(length / 4, length * 7 / 8);
@@ -28,18 +28,28 @@ void SetupWorkload::schedule() {
             {"POST",
              "/api/v1/schedules/" + one.name + "/overrides",
              {{"person", nullptr}, {"end", kSpareOverrideEnd}}},
-            one.has_override);
+            one.is_changed);
   }
   send_at(random_.between(0us, length),
           {"PATCH", "/api/v1/providers/ntfy", {{"url", "https://ntfy.test"}}}, has_provider_);
+  const auto team = [](const char* name, const nlohmann::json& entry) {
+    return AdminClient::Question{"POST", "/apply", {{"teams", {{name, entry}}}}};
+  };
+  const Time at = random_.between(length / 4, length * 7 / 8);
+  send_at(random_.between(0us, length / 8), team("spare", {{"managers", {"U91"}}}), team_.is_added);
+  send_at(at, team("spare-renamed", {{"renamed_from", "spare"}}), team_.is_renamed);
+  // A peer that lacks the team adds it, and removes nobody.
+  send_at(random_.between(at - 1ms, at + 1ms), team("spare", {{"managers", {"U92"}}}),
+          team_.is_changed, "U91");
 }
 
-void SetupWorkload::send_at(Time at, const AdminClient::Question& question, bool& is_confirmed) {
-  context_.scheduler.at(at, [this, question, &is_confirmed] {
+void SetupWorkload::send_at(Time at, const AdminClient::Question& question, bool& is_confirmed,
+                            const char* text) {
+  context_.scheduler.at(at, [this, question, text, &is_confirmed] {
     const NodeIndex peer =
         context_.cluster.placement().route(random_.below(context_.plan.options.nodes));
-    context_.admin.ask(peer, question, [&is_confirmed](const AdminClient::Answer& answer) {
-      is_confirmed = answer.status / 100 == 2;
+    context_.admin.ask(peer, question, [&is_confirmed, text](const AdminClient::Answer& answer) {
+      is_confirmed = answer.status / 100 == 2 && answer.body.dump().find(text) != std::string::npos;
     });
   });
 }
@@ -58,12 +68,15 @@ void SetupWorkload::expect_at(NodeIndex peer, const std::string& target, const c
 void SetupWorkload::audit(const HealedCluster& healed) {
   if (context_.plan.options.pages == 0) return;
   for (const NodeIndex peer : healed.peers) {
+    if (team_.is_renamed && team_.is_changed)
+      expect_at(peer, "/config/incident/teams/spare-renamed", "value", R"(["U92"])",
+                Check::kRenameKeepsChange);
     if (has_provider_)
       expect_at(peer, "/api/v1/directory", "channels", "ntfy", Check::kProviderIsOnEveryPeer);
-    for (const Schedule& one : schedules_) {
-      if (one.is_renamed && one.has_override)
+    for (const Entry& one : schedules_) {
+      if (one.is_renamed && one.is_changed)
         expect_at(peer, "/api/v1/schedules/" + one.name + kRenamedSuffix, "overrides",
-                  kSpareOverrideEnd, Check::kRenameKeepsOverride);
+                  kSpareOverrideEnd, Check::kRenameKeepsChange);
     }
   }
   healed.pass(2s);

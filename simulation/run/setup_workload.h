@@ -1,5 +1,5 @@
-// Renames schedules while another peer adds an override under the old name, and sets a provider on
-// one peer. After healing, every peer must have each change that was confirmed.
+// Renames schedules and a team while another peer adds an override or replaces the manager, and
+// sets a provider on one peer. After healing, every peer must have each change that was confirmed.
 #pragma once
 
 #include <array>
@@ -20,21 +20,24 @@ class SetupWorkload final : public Workload {
 
  private:
   // Each flag says whether a peer has confirmed that change.
-  struct Schedule {
+  struct Entry {
     std::string name;
     bool is_added = false;
     bool is_renamed = false;
-    bool has_override = false;
+    bool is_changed = false;  // Under its first name.
   };
 
-  void send_at(Time at, const AdminClient::Question& question, bool& is_confirmed);
+  // A success confirms it if the response has `text` in it.
+  void send_at(Time at, const AdminClient::Question& question, bool& is_confirmed,
+               const char* text = "");
   // Expects that the member `key` of the response to a GET has `text` in it.
   void expect_at(NodeIndex peer, const std::string& target, const char* key, const char* text,
                  Check check);
 
   WorkloadContext context_;
   RandomStream random_{context_.plan.options.seed, "setup"};
-  std::array<Schedule, 2> schedules_{{{"spare1"}, {"spare2"}}};
+  std::array<Entry, 2> schedules_{{{"spare1"}, {"spare2"}}};
+  Entry team_;
   bool has_provider_ = false;
 };
 

@@ -179,6 +179,13 @@ std::string renamed_from(const nlohmann::json& entry) {
   return to_lower(trim_typed(string_at(entry, kRenamedFrom)));
 }
 
+nlohmann::json value_after_rename(nlohmann::json entry, nlohmann::json stored) {
+  entry.erase(kRenamedFrom);
+  if (!stored.is_object() || entry.size() > entry.count("name")) return entry;
+  stored.update(entry);
+  return stored;
+}
+
 crdt::Result<std::vector<Rename>> take_renames(nlohmann::json& file, users::SharedReader& stored,
                                                std::vector<std::string>& warnings) {
   if (const auto valid = refuse_other_renames(file); !valid) return valid.error();
@@ -194,9 +201,8 @@ crdt::Result<std::vector<Rename>> take_renames(nlohmann::json& file, users::Shar
         from = crdt::Error("another entry is renamed from " + *from + " too");
       if (!from)
         return crdt::Error(entry.path() + '.' + kRenamedFrom + ": " + from.error().message);
-      item.value().erase(kRenamedFrom);
-      if (item.value().empty())
-        item.value() = stored.json(family, from->empty() ? entry.name : *from);
+      item.value() =
+          value_after_rename(item.value(), stored.json(family, from->empty() ? entry.name : *from));
       if (!from->empty()) renames.push_back({{family, *from}, entry});
     }
   }

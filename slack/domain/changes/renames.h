@@ -19,6 +19,8 @@ struct Rename {
 
 // Returns the name that an entry of a file gives, or "".
 [[nodiscard]] std::string renamed_from(const nlohmann::json& entry);
+// Takes an entry with that key. If it has no other besides `name`, the stored keys stay.
+[[nodiscard]] nlohmann::json value_after_rename(nlohmann::json entry, nlohmann::json stored);
 
 // Removes the keys from `file`, and makes it delete the former entries. An entry without another
 // key keeps its stored value. Returns the renames that have not been made yet.

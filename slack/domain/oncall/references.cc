@@ -104,7 +104,8 @@ void review_lost_edits(users::SharedReader& reader, std::string_view family, Fin
     findings.push_back(
         {"concurrent-values",
          escape_control(edit->origin.author) + " changed " + entry.text() +
-             " while it was deleted or renamed on another peer, so that change is lost",
+             " while it was deleted, or renamed and changed, on another peer, so all or part of "
+             "that change is lost",
          "Make the change again if it is still needed. Then run `muster config delete " +
              entry.key() + '`'});
   }

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "crdt/base/deadline.h"
+#include "slack/domain/changes/late_changes.h"
 #include "slack/domain/oncall/maintenance.h"
 #include "slack/domain/oncall/provider.h"
 #include "slack/domain/oncall/secret_marks.h"
@@ -241,6 +242,8 @@ class PagingFeature final : public Feature {
   std::optional<crdt::Instant> tick(FeatureContext& context) override {
     const crdt::Instant now = context.now().steady;
     parts_->accounts.update();
+    for (const std::string& key : std::exchange(changed_settings_, {}))
+      changes::carry_across_renames(context, key);
     if (const auto starts_at = parts_->turns.starts_at())
       return std::min(*starts_at, now + work::kPollEvery / 5);
     if (std::exchange(needs_key_, false)) ensure_ticket_key(context);
@@ -277,6 +280,7 @@ class PagingFeature final : public Feature {
 
   void setup_changed(std::string_view key) {
     parts_->alert_pager.surroundings_changed();
+    if (key.starts_with(kIncidentConfigPrefix)) changed_settings_.emplace(key);
     const bool is_schedule =
         key.starts_with(kScheduleConfigPrefix) || key.starts_with(kScheduleDocuments);
     const std::string name(key.substr(key.rfind('/') + 1));
@@ -297,6 +301,7 @@ class PagingFeature final : public Feature {
   std::shared_ptr<alerts::PageDirectory> directory_;
   std::unique_ptr<PagingParts> parts_;
   std::set<std::string> changed_people_;
+  std::set<std::string> changed_settings_;
   std::set<std::string> queued_news_;
   bool has_news_ = true;
   bool needs_key_ = false;

@@ -22,11 +22,18 @@ namespace {
 constexpr std::string_view kEntryValuePath = "value";
 constexpr std::string_view kEntryDeletionsPath = "deletions";
 constexpr std::string_view kRemovedPartsPath = "removed";
+constexpr std::string_view kEntryEndsPath = "ended";
+constexpr std::string_view kCarriedValuesPath = "carried";
+constexpr const char* kEndedByMove = "moved";
+constexpr const char* kEndedByDeletion = "deleted";
+constexpr std::uint64_t kEntryEndsKept = 100;
 constexpr std::size_t kEarlierRemovalsKept = 500;
 constexpr std::string_view kPermissionFields = "permissions.";
 constexpr const char* kAnyoneItem = "anyone";
 
 using EntryParts = std::map<std::string, std::vector<nlohmann::json>>;  // By field.
+
+using HasVote = std::function<bool(const std::string& path)>;
 
 bool is_permission_field(std::string_view field) {
   return field == "publishers" || field.starts_with(kPermissionFields);
@@ -92,7 +99,7 @@ std::set<std::string> removals_between(const EntryParts& before, EntryParts afte
 }
 
 // `parts` are those of all values, the latest first. Returns null to leave the field out.
-nlohmann::json merged_field(const crdt::Document& document, const std::string& field,
+nlohmann::json merged_field(const HasVote& has_vote, const std::string& field,
                             const std::vector<nlohmann::json>& parts, std::size_t values) {
   if (field == "deactivated") {
     return std::ranges::min(parts, {}, [](const nlohmann::json& time) {
@@ -103,7 +110,7 @@ nlohmann::json merged_field(const crdt::Document& document, const std::string& f
   std::set<std::string> seen;
   for (const nlohmann::json& part : parts) {
     const std::string path = removal_path(field, part);
-    if (document.at(path).empty() && seen.insert(path).second) kept.push_back(part);
+    if (!has_vote(path) && seen.insert(path).second) kept.push_back(part);
   }
   if (is_permission_field(field) && has_part(kept, kAnyoneItem)) return nullptr;
   if (is_list_of_parts(field))
@@ -116,9 +123,12 @@ nlohmann::json merged_field(const crdt::Document& document, const std::string& f
   return parts.size() == values && !grants ? parts.front() : nlohmann::json();
 }
 
-std::string merged_entry(const crdt::Document& document, std::vector<const crdt::Leaf*> values) {
+void sort_latest_first(std::vector<const crdt::Leaf*>& values) {
   std::ranges::sort(values, std::greater(),
                     [](const crdt::Leaf* one) { return std::tie(one->timestamp, one->value); });
+}
+
+std::string merged_entry(const HasVote& has_vote, const std::vector<const crdt::Leaf*>& values) {
   EntryParts all;
   for (const crdt::Leaf* value : values) {
     for (const auto& [field, parts] : parts_of_entry(value->value))
@@ -126,7 +136,7 @@ std::string merged_entry(const crdt::Document& document, std::vector<const crdt:
   }
   nlohmann::json entry = nlohmann::json::object();
   for (const auto& [field, parts] : all) {
-    nlohmann::json merged = merged_field(document, field, parts, values.size());
+    nlohmann::json merged = merged_field(has_vote, field, parts, values.size());
     if (merged.is_null()) continue;
     (field.starts_with(kPermissionFields)
          ? entry["permissions"][field.substr(kPermissionFields.size())]
@@ -150,33 +160,17 @@ void keep_latest_removals(crdt::Edit& edit, std::size_t count) {
   for (; votes.size() > count; votes.erase(votes.begin())) edit.remove(votes.begin()->second);
 }
 
-}  // namespace
-
-std::optional<std::string> read_entry(const crdt::Document& document) {
-  const crdt::Leaf* latest = document.winner(kEntryValuePath);
-  if (latest == nullptr) return std::nullopt;
-  const crdt::Document::Siblings counts = document.at(kEntryDeletionsPath);
-  if (counts.size() <= 1 || crdt::injected(crdt::Bug::kEditRestoresAccess)) return latest->value;
-  std::vector<const crdt::Leaf*> values;
-  for (const crdt::Leaf& value : document.at(kEntryValuePath)) {
-    const auto count = std::ranges::find_if(counts, [&](const crdt::Leaf& one) {
-      return one.dot.replica == value.dot.replica && one.origin == value.origin;
-    });
-    if (count == counts.end()) return latest->value;
-    if (unpack<std::uint64_t>(count->value) == deletions_of_entry(document))
-      values.push_back(&value);
-  }
-  if (values.empty()) return std::nullopt;
-  const auto differs = [&](const crdt::Leaf* one) { return one->value != values.front()->value; };
-  return std::ranges::any_of(values, differs) ? merged_entry(document, values)
-                                              : values.front()->value;
-}
-
-void write_entry(crdt::Edit& edit, std::string json) {
+// `former` is the edit's document, or another one whose value and votes it takes over.
+void replace_entry(crdt::Edit& edit, const crdt::Document& former, std::string json) {
   const crdt::Document& document = edit.document();
   const EntryParts after = parts_of_entry(json);
   std::set<std::string> removals =
       removals_between(parts_of_entry(read_entry(document).value_or("null")), after);
+  if (&former != &document) {
+    removals.merge(removals_between(parts_of_entry(read_entry(former).value_or("null")), after));
+    crdt::for_each_below(former, kRemovedPartsPath,
+                         [&](const auto& path, auto, auto) { removals.emplace(path); });
+  }
   keep_latest_removals(edit, kEarlierRemovalsKept);
   for (const auto& [field, parts] : after) {
     for (const nlohmann::json& part : parts) {
@@ -190,9 +184,134 @@ void write_entry(crdt::Edit& edit, std::string json) {
   edit.write(kEntryValuePath, std::move(json));
 }
 
-void delete_entry(crdt::Edit& edit) {
+std::string entry_end_path(std::uint64_t count) {
+  return crdt::child_path(kEntryEndsPath, std::to_string(count));
+}
+
+void end_entry(crdt::Edit& edit, const char* how) {
+  const std::uint64_t count = deletions_of_entry(edit.document()) + 1;
   keep_latest_removals(edit, 0);
-  edit.write(kEntryDeletionsPath, pack(deletions_of_entry(edit.document()) + 1));
+  if (count > kEntryEndsKept) edit.remove(entry_end_path(count - kEntryEndsKept));
+  if (read_entry(edit.document())) edit.write(entry_end_path(count), how);
+  edit.write(kEntryDeletionsPath, pack(count));
+  edit.remove(kEntryValuePath);
+}
+
+// Returns nothing for a value that an earlier release has stored.
+std::optional<std::uint64_t> deletions_before(const crdt::Document& document,
+                                              const crdt::Leaf& value) {
+  for (const crdt::Leaf& count : document.at(kEntryDeletionsPath)) {
+    if (count.dot.replica == value.dot.replica && count.origin == value.origin)
+      return unpack<std::uint64_t>(count.value);
+  }
+  return std::nullopt;
+}
+
+bool has_ended_by(const crdt::Document& document, std::string_view path, std::string_view how) {
+  return std::ranges::any_of(document.at(path),
+                             [&](const crdt::Leaf& one) { return one.value == how; });
+}
+
+// Returns their paths.
+std::vector<std::string> late_deletions(const crdt::Document& document) {
+  std::vector<std::string> paths;
+  crdt::for_each_below(document, kEntryEndsPath, [&](const auto& path, auto, auto) {
+    if (has_ended_by(document, path, kEndedByMove) &&
+        has_ended_by(document, path, kEndedByDeletion))
+      paths.emplace_back(path);
+  });
+  return paths;
+}
+
+std::vector<const crdt::Leaf*> late_values(const crdt::Document& document) {
+  std::vector<const crdt::Leaf*> values;
+  for (const crdt::Leaf& value : document.at(kEntryValuePath)) {
+    const auto count = deletions_before(document, value);
+    if (count && has_ended_by(document, entry_end_path(*count + 1), kEndedByMove))
+      values.push_back(&value);
+  }
+  sort_latest_first(values);
+  return values;
+}
+
+std::string hash_of_values(const std::vector<const crdt::Leaf*>& values) {
+  std::string all;
+  for (const crdt::Leaf* one : values) all += one->value;
+  return to_string(crdt::request_id_of({all}));
+}
+
+}  // namespace
+
+std::optional<std::string> read_entry(const crdt::Document& document) {
+  const crdt::Leaf* latest = document.winner(kEntryValuePath);
+  if (latest == nullptr) return std::nullopt;
+  const crdt::Document::Siblings counts = document.at(kEntryDeletionsPath);
+  if (counts.size() <= 1 || crdt::injected(crdt::Bug::kEditRestoresAccess)) return latest->value;
+  std::vector<const crdt::Leaf*> values;
+  for (const crdt::Leaf& value : document.at(kEntryValuePath)) {
+    const auto count = deletions_before(document, value);
+    if (!count) return latest->value;
+    if (*count == deletions_of_entry(document)) values.push_back(&value);
+  }
+  if (values.empty()) return std::nullopt;
+  const auto differs = [&](const crdt::Leaf* one) { return one->value != values.front()->value; };
+  if (std::ranges::none_of(values, differs)) return values.front()->value;
+  sort_latest_first(values);
+  return merged_entry([&](const std::string& path) { return !document.at(path).empty(); }, values);
+}
+
+void write_entry(crdt::Edit& edit, std::string json) {
+  replace_entry(edit, edit.document(), std::move(json));
+}
+
+void delete_entry(crdt::Edit& edit) { end_entry(edit, kEndedByDeletion); }
+
+void move_entry_out(crdt::Edit& edit) { end_entry(edit, kEndedByMove); }
+
+void move_entry_in(crdt::Edit& edit, const crdt::Document& former, std::string json) {
+  replace_entry(edit, former, std::move(json));
+}
+
+bool has_late_changes(const crdt::Document& former) {
+  if (!late_deletions(former).empty()) return true;
+  const std::vector<const crdt::Leaf*> values = late_values(former);
+  const crdt::Leaf* carried = former.winner(kCarriedValuesPath);
+  return !values.empty() && (carried == nullptr || carried->value != hash_of_values(values));
+}
+
+bool carry_late_changes(crdt::Edit& edit, const crdt::Document& former) {
+  if (!late_deletions(former).empty()) {
+    delete_entry(edit);
+    return true;
+  }
+  const HasVote has_vote = [&](const std::string& path) {
+    return !former.at(path).empty() || !edit.document().at(path).empty();
+  };
+  crdt::Leaf present;
+  present.value = read_entry(edit.document()).value();
+  std::vector<const crdt::Leaf*> values = late_values(former);
+  values.insert(values.begin(), &present);
+  std::string json = merged_entry(has_vote, values);
+  EntryParts merged = parts_of_entry(json);
+  bool is_whole = json.size() <= crdt::kValueBytesMax;
+  if (!is_whole) json = merged_entry(has_vote, {&present});
+  for (const crdt::Leaf* value : values) {
+    for (const auto& [field, parts] : parts_of_entry(value->value)) {
+      is_whole &= is_list_of_parts(field) || merged[field] == parts ||
+                  has_vote(removal_path(field, parts.front()));
+    }
+  }
+  replace_entry(edit, former, std::move(json));
+  return is_whole;
+}
+
+void settle_late_changes(crdt::Edit& edit, bool is_whole) {
+  const crdt::Document& document = edit.document();
+  for (const std::string& path : late_deletions(document)) edit.write(path, kEndedByDeletion);
+  const std::vector<const crdt::Leaf*> values = late_values(document);
+  if (values.empty()) return;
+  if (!is_whole) return edit.write(kCarriedValuesPath, hash_of_values(values));
+  keep_latest_removals(edit, 0);
   edit.remove(kEntryValuePath);
 }
 

@@ -57,7 +57,9 @@ TEST_F(Renaming, ItCarriesWhatIsStoredAcrossAPartitionAndReportsALostEdit) {
   json edited = stored("schedules");
   edited["days"]["zone"] = "Asia/Tokyo";
   team.split_off(2);
-  rename("schedules", "days", "daytime");
+  json renamed = edited["days"];
+  renamed.update({{"renamed_from", "days"}, {"zone", "Europe/Berlin"}});
+  team.write("POST", "//apply", {{"schedules", {{"daytime", renamed}}}});
   team.write("POST", "/schedules/days/overrides",
              {{"person", "U3"}, {"end", "2099-01-01T00:00:00Z"}}, {.peer = 2});
   team.write("POST", "//apply",
@@ -69,6 +71,45 @@ TEST_F(Renaming, ItCarriesWhatIsStoredAcrossAPartitionAndReportsALostEdit) {
   EXPECT_THAT(team.doctor("concurrent-values"), HasSubstr("the schedule days while it was"));
   team.write("DELETE", "//config/incident/schedules/days", {});
   EXPECT_EQ(team.doctor("concurrent-values"), "");
+}
+
+TEST(RenamingAndRemoval, TheRemovalWinsInBothOrdersAndAfterFurtherRenames) {
+  for (const std::string last : {"sre", "infra", "ops"}) {
+    for (const bool is_removal_first : {false, true}) {
+      SCOPED_TRACE(last + (is_removal_first ? ", removal first" : ""));
+      Shop team(R"({"teams": {"ops": {"managers": ["U1", "U2"]}},
+          "rooms": {"ext": {"mattermost": "https://chat.test/hooks/1"}},
+          "services": {"shop": {"keys": ["0123456789abcdef"]}}})");
+      const auto apply = [&](std::size_t peer, const std::string& file) {
+        team.write("POST", "//apply", json::parse(file), {.peer = peer});
+        team.wait(1s);
+      };
+      const auto stored = [&](const std::string& section) {
+        return team.read("/configuration?section=" + section)["value"];
+      };
+      const std::string removal = R"({"teams": {"ops": {"managers": ["U2", "U3"]}},
+          "rooms": {"ext": null}, "services": {"shop": {"policy": "managers"}}})";
+      team.split_off(2);
+      if (is_removal_first) apply(2, removal);
+      apply(0, R"({"teams": {"sre": {"renamed_from": "ops", "managers": ["U1"]}},
+          "rooms": {"guests": {"renamed_from": "ext"}},
+          "services": {"till": {"renamed_from": "shop", "name": "Till"}}})");
+      apply(0, json{{"teams", {{last, {{"renamed_from", "sre"}}}}}}.dump());
+      if (!is_removal_first) apply(2, removal);
+      team.rejoin();
+      team.wait(2s);
+      EXPECT_EQ(stored("teams").dump(), "{\"" + last + R"(":{"managers":["U3"]}})");
+      EXPECT_EQ(stored("services")["till"].dump(), R"({"name":"Till","policy":"managers"})");
+      EXPECT_THAT(stored("rooms"), IsEmpty());
+      EXPECT_EQ(team.doctor("concurrent-values"), "");
+
+      apply(1, json{{"teams", {{last, {{"managers", {"U1"}}}}}},
+                    {"rooms", {{"guests", {{"mattermost", "https://chat.test/hooks/2"}}}}}}
+                   .dump());
+      EXPECT_THAT(stored("teams")[last]["managers"], ElementsAre("U1"));
+      EXPECT_THAT(stored("rooms"), SizeIs(1));
+    }
+  }
 }
 
 TEST_F(Renaming, AFileWithTheOldReferencesAppliesTwiceAndTheNameCanReturn) {
