@@ -92,6 +92,8 @@ std::optional<AccessRefusal> review_effects(const AdminRequest& request,
       silenced += (count == 1 ? ": " : "; ") + effect.message();
   }
   if (count == 0 || request.query.at("strict") != "true") return std::nullopt;
+  for (std::size_t i = 0; i < std::min(plan.warnings.size(), kRefusedEffectsMax); ++i)
+    silenced += "; warning: " + plan.warnings[i];
   return {{422, "this change would silence urgent alerts" + silenced}};
 }
 

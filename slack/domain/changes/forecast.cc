@@ -8,6 +8,7 @@
 #include "slack/domain/alert/attention.h"
 #include "slack/domain/alert/coverage.h"
 #include "slack/domain/alert/heartbeat_keys.h"
+#include "slack/domain/oncall/provider.h"
 #include "slack/domain/oncall/service_keys.h"
 #include "slack/domain/oncall/shifts.h"
 #include "slack/runtime/feature/token_service.h"
@@ -20,6 +21,23 @@ constexpr std::chrono::weeks kForecastSpan{1};
 bool is_within(const auto& times, crdt::WallTime time) {
   return std::ranges::any_of(
       times, [&](const auto& one) { return one.first <= time && time < one.second; });
+}
+
+// Returns nothing if none of them is a person with a contact.
+std::optional<FirstRing> first_ring_of(const std::vector<std::string>& people,
+                                       oncall::OnCallSetup& setup) {
+  std::optional<FirstRing> first;
+  for (const std::string& user : people) {
+    if (PersonId(user).is_room()) continue;
+    for (const oncall::Contact& contact : setup.contacts(user)) {
+      const oncall::Provider& provider = *contact.provider;
+      const FirstRing ring{
+          provider.section != nullptr && provider.settings_in(setup.peer().settings).url.empty(),
+          contact.after};
+      first = std::min(first.value_or(ring), ring);
+    }
+  }
+  return first;
 }
 
 // Returns ":" and the start of the hash for the sender of a service's key, and otherwise "".
@@ -35,17 +53,21 @@ Forecaster::Forecaster(const ApplyPreview& values, oncall::OnCallSetup& setup)
   for (const std::string_view family : oncall::kTargetKeys) {
     for (const std::string& name : setup.names(family)) {
       if (const auto policy = targets_.contains(name) ? std::nullopt : setup.policy_for(name))
-        targets_[name] = {staffed_times(*policy, setup), policy->delay};
+        targets_[name] = target_of(*policy, setup);
     }
   }
+  const auto times_of = [&](const oncall::Hours& hours) {
+    oncall::Zone zone(hours.zone, setup.peer().utc_offset);
+    return open_intervals(hours.periods, zone, {now_, now_ + kForecastSpan});
+  };
   for (const auto& [name, service] : config_.services) {
     for (const std::string& hash : service.keys)
       senders_[key_suffix_of(oncall::key_sender_name(name, hash))] = {name};
-    if (!service.holds(true)) continue;
-    oncall::Zone zone(service.hours.value().zone, setup.peer().utc_offset);
-    urgent_hours_[name] =
-        open_intervals(service.hours.value().periods, zone, {now_, now_ + kForecastSpan});
+    if (service.holds(true)) urgent_hours_[name] = times_of(service.hours.value());
   }
+  for (const auto& [window, hours] : oncall::declared_windows(setup.reader()))
+    windows_.emplace_back(window,
+                          hours ? times_of(hours.value()) : Times{{window.start, window.end}});
   for (const std::string& name : setup.names(alerts::kHeartbeatKeys)) {
     const nlohmann::json entry = setup.reader().json(alerts::kHeartbeatKeys, name);
     senders_[name] = {to_lower(trim(string_at(entry, "service"))),
@@ -53,37 +75,52 @@ Forecaster::Forecaster(const ApplyPreview& values, oncall::OnCallSetup& setup)
   }
 }
 
-Forecaster::Times Forecaster::staffed_times(const oncall::Policy& policy,
-                                            oncall::OnCallSetup& setup) const {
-  const auto can_be_paged = [&](const std::string& user) {
-    return !PersonId(user).is_room() && !setup.contacts(user).empty();
-  };
-  Times always{{now_, now_ + kForecastSpan}};
-  Times times;
-  for (const oncall::PolicyStep& step : policy.steps) {
-    if (std::ranges::any_of(step.people, can_be_paged)) return always;
-    for (const std::string& name : step.schedules) {
+Forecaster::Target Forecaster::target_of(const oncall::Policy& policy,
+                                         oncall::OnCallSetup& setup) const {
+  const crdt::WallTime end = now_ + kForecastSpan;
+  const auto is_room = [](const std::string& user) { return PersonId(user).is_room(); };
+  Target target{{}, policy.delay};
+  for (const oncall::PolicyStep& given : policy.steps) {
+    Step& step = target.steps.emplace_back(Step{{},
+                                                given.wait,
+                                                given.schedules.empty() && !given.people.empty() &&
+                                                    std::ranges::all_of(given.people, is_room)});
+    if (const auto ring = first_ring_of(given.people, setup)) step.staffed[*ring] = {{now_, end}};
+    for (const std::string& name : given.schedules) {
       for (const oncall::Shift& shift :
            shifts_between(setup.schedule(name).value_or(oncall::Schedule()),
-                          setup.peer().utc_offset, now_, now_ + kForecastSpan)) {
-        if (std::ranges::none_of(shift.people, can_be_paged)) continue;
+                          setup.peer().utc_offset, now_, end)) {
+        const auto ring = first_ring_of(shift.people, setup);
+        if (!ring) continue;
+        Times& times = step.staffed[*ring];
         if (times.empty() || times.back().second != shift.start)
           times.emplace_back(shift.start, shift.end);
         times.back().second = shift.end;
       }
-      if (times == always) return always;
     }
+    // No later step can ring sooner.
+    if (std::ranges::count(step.staffed[FirstRing()], std::pair(now_, end)) > 0) break;
   }
-  return times;
+  return target;
 }
 
 void Forecaster::add_target(Forecast& forecast, const std::string& name,
                             crdt::WallTime time) const {
   const auto found = targets_.find(name);
-  if (found == targets_.end() || !is_within(found->second.staffed, time)) return;
-  const std::chrono::seconds delay = found->second.delay;
-  forecast.delay = forecast.targets.empty() ? delay : std::min(forecast.delay, delay);
-  forecast.targets.insert(name);
+  if (found == targets_.end()) return;
+  std::chrono::seconds elapsed =
+      forecast.is_fallback ? std::chrono::seconds(0) : found->second.delay;
+  for (const Step& step : found->second.steps) {
+    bool waits = step.has_only_rooms;
+    for (const auto& [own, times] : step.staffed) {
+      if (!is_within(times, time)) continue;
+      const FirstRing ring{own.lacks_provider, elapsed + own.delay};
+      forecast.ring = forecast.targets.empty() ? ring : std::min(forecast.ring, ring);
+      forecast.targets.insert(name);
+      waits |= !own.lacks_provider;
+    }
+    if (waits) elapsed += step.wait;
+  }
 }
 
 Forecast Forecaster::operator()(const alerts::AlertRecord& record) const {
@@ -111,12 +148,16 @@ Forecast Forecaster::operator()(const alerts::AlertRecord& record) const {
         ((record.current().first_report() - now_) % kForecastSpan + kForecastSpan) % kForecastSpan;
   for (const std::string& policy : routing.policies) add_target(forecast, policy, time);
   if (forecast.targets.empty()) {
-    add_target(forecast, config_.safeguards.fallback, time);
     forecast.is_fallback = true;
-    forecast.delay = {};
+    add_target(forecast, config_.safeguards.fallback, time);
   }
   const auto hours = urgent_hours_.find(routing.service);
-  forecast.waits_for_hours = hours != urgent_hours_.end() && !is_within(hours->second, time);
+  if (hours != urgent_hours_.end() && !is_within(hours->second, time))
+    forecast.waits_for = "the service's hours";
+  for (const auto& [window, times] : windows_) {
+    if (is_within(times, time) && window.matches(labels, routing.service))
+      forecast.waits_for = "the end of the maintenance window " + window.id;
+  }
   return forecast;
 }
 

@@ -8,9 +8,18 @@
 
 #include "slack/domain/alert/record.h"
 #include "slack/domain/alert/routing.h"
+#include "slack/domain/oncall/maintenance.h"
 #include "slack/domain/oncall/setup.h"
 
 namespace slack::changes {
+
+// How soon the first person is notified. The best is the least.
+struct FirstRing {
+  bool lacks_provider = false;  // This peer can send to none of the contacts.
+  std::chrono::seconds delay{0};
+
+  auto operator<=>(const FirstRing&) const = default;
+};
 
 struct Forecast {
   std::string service{};
@@ -19,8 +28,8 @@ struct Forecast {
   bool is_urgent = false;
   bool is_private = false;
   bool is_dropped = false;  // A rule ignores it, or its key or heartbeat is gone.
-  bool waits_for_hours = false;
-  std::chrono::seconds delay{0};  // The shortest among the targets.
+  std::string waits_for{};  // Such as "the service's hours".
+  FirstRing ring{};
 
   [[nodiscard]] bool wakes() const { return is_urgent && !targets.empty(); }
 };
@@ -40,8 +49,16 @@ class Forecaster {
 
  private:
   using Times = std::vector<std::pair<crdt::WallTime, crdt::WallTime>>;
+  struct Step {
+    std::map<FirstRing, Times> staffed;
+    std::chrono::seconds wait{0};
+    bool has_only_rooms = false;  // It waits although it reaches nobody.
+
+    bool operator==(const Step&) const = default;
+  };
+
   struct Target {
-    Times staffed;
+    std::vector<Step> steps;
     std::chrono::seconds delay{0};
     bool operator==(const Target&) const = default;
   };
@@ -50,13 +67,14 @@ class Forecaster {
     Labels labels{};  // Of a heartbeat.
   };
 
-  [[nodiscard]] Times staffed_times(const oncall::Policy& policy, oncall::OnCallSetup& setup) const;
+  [[nodiscard]] Target target_of(const oncall::Policy& policy, oncall::OnCallSetup& setup) const;
   void add_target(Forecast& forecast, const std::string& name, crdt::WallTime time) const;
 
   crdt::WallTime now_;
   alerts::AlertConfig config_;
   std::map<std::string, Target> targets_;
   std::map<std::string, Times> urgent_hours_;  // By service, for those that hold urgent alerts.
+  std::vector<std::pair<oncall::Window, Times>> windows_;  // The declared ones.
   // The senders that the configuration defines, by a heartbeat's name and by the end of a key's.
   std::map<std::string, Sender, std::less<>> senders_;
 };

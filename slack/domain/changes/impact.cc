@@ -43,11 +43,13 @@ std::vector<Effect> effects_between(const Forecast& was, const Forecast& is) {
                        targets_text(was));
   }
   if (!was.wakes() || !is.wakes()) return effects;
-  if (is.waits_for_hours && !was.waits_for_hours) {
-    add(kHeld, "wait for the service's hours");
-  } else if (is.delay > was.delay) {
-    add(is.delay > kHarmlessDelayMax ? kHeld : kDelayed,
-        "page nobody for the first " + crdt::compact_duration(is.delay));
+  if (is.ring.lacks_provider && !was.ring.lacks_provider) {
+    add(kSilenced, "go only to contacts whose provider is not set up");
+  } else if (was.waits_for.empty() && !is.waits_for.empty()) {
+    add(kHeld, "wait for " + is.waits_for);
+  } else if (is.ring.delay > was.ring.delay) {
+    add(is.ring.delay > kHarmlessDelayMax ? kHeld : kDelayed,
+        "page nobody for the first " + crdt::compact_duration(is.ring.delay));
   }
   return effects;
 }

@@ -38,6 +38,30 @@ TEST(ChangePreview, NamesEachKindOfDifferenceAndNothingElse) {
   EXPECT_THAT(effects_of(team, shop_with(R"("name": "Shop", "close_after": "1d")")), IsEmpty());
 }
 
+TEST(ChangePreview, CountsProvidersWindowsAndTheTimeUntilSomeoneIsRung) {
+  Shop team(R"({"people": {"kim": {"contacts": [{"ntfy": "kim"}]}},
+      "rooms": {"ops": {"mattermost": "https://chat.test/hooks/1"}},
+      "policies": {"checkout": {"steps": [{"notify": [{"person": "kim"}]}]}}})",
+            [](slack::AppSettings& settings) {
+              settings.of<slack::oncall::PagingSettings>().providers.erase("email");
+            });
+  team.trigger("Disk");
+  for (const auto& [file, result] : std::vector<std::pair<std::string, std::string>>{
+           {R"({"people": {"kim": {"email": "kim@example.com"}}})", "provider is not set up"},
+           {R"({"people": {"kim": {"contacts": [{"ntfy": "kim", "after": "1h"}]}}})", "first 1h"},
+           {R"({"policies": {"checkout": {"steps": [{"notify": [{"room": "ops"}], "wait": "12h"},
+                {"notify": [{"person": "kim"}]}]}}})",
+            "first 12h"},
+           {R"({"maintenance": {"nightly": {"services": ["shop"],
+                "hours": {"zone": "UTC", "from": "04:00", "to": "02:00"}}}})",
+            "maintenance window nightly"},
+           {R"({"services": {"shop": {"policy": "chekout"}}})", "chekout"}}) {
+    const api::Answer answer = team.call("POST", "//apply?strict=true", json::parse(file));
+    EXPECT_EQ(answer.status, 422) << file;
+    EXPECT_THAT(answer.reply.body, HasSubstr(result));
+  }
+}
+
 TEST(ChangePreview, StrictRefusesOnlyWhatSilencesAndTheWorstComesFirst) {
   Shop team;
   for (const char* key : {"Disk", "Queue"}) team.trigger(key);
