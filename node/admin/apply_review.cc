@@ -74,7 +74,7 @@ std::optional<AccessRefusal> review_effects(const AdminRequest& request,
   if (request.caller.role != slack::Role::kOperator) {
     if (const auto allowed = authorize_names(proposal, request.caller.user); !allowed)
       return {{403, allowed.error().message}};
-    plan.news = news_for_other_teams(proposal, request.caller.user, plan.shared_with);
+    plan.news = news_for_other_teams(proposal, scan, request.caller.user, plan.shared_with);
   }
   for (const auto& [entry, users] : deleted_in_use(proposal, scan.uses())) {
     if (is_from_console(request))

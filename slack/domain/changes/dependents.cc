@@ -7,7 +7,9 @@
 #include "slack/domain/incident/model/audience.h"
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/domain/oncall/lifetimes.h"
+#include "slack/domain/oncall/overrides.h"
 #include "slack/domain/oncall/review.h"
+#include "slack/domain/oncall/swaps.h"
 
 namespace slack::changes {
 namespace {
@@ -87,10 +89,26 @@ crdt::Result<void> admit_references(Proposal& proposal) {
   return admit_reused_handles(proposal);
 }
 
+bool inherits_shifts(Proposal& proposal, const EntryId& entry) {
+  if (entry.family != oncall::kScheduleKeys || proposal.before_renames(entry) != entry)
+    return false;
+  users::SharedReader& reader = proposal.after.reader();
+  const crdt::Document document = reader.document(oncall::schedule_key(reader, entry.name));
+  const auto lasts = [&](const auto& one) { return one.end > reader.peer().now; };
+  return std::ranges::any_of(oncall::stored_overrides(document), lasts) ||
+         std::ranges::any_of(oncall::stored_swaps(document), lasts);
+}
+
 std::vector<std::string> reference_warnings(Proposal& proposal) {
   std::vector<std::string> warnings;
   for (const Finding& finding : oncall::review_references(proposal.after.reader()))
     warnings.push_back(finding.message);
+  for (const EntryId& entry : proposal.created) {
+    if (inherits_shifts(proposal, entry))
+      warnings.push_back(entry.path() +
+                         ": the overrides and swaps of a deleted schedule of this name apply "
+                         "again; end those that you do not want");
+  }
   if (!oncall::has_peer_without_paging(proposal.new_values)) return warnings;
   for (const oncall::Reference& one : proposal.references) {
     if (one.is_target())

@@ -20,4 +20,7 @@ namespace slack::changes {
 [[nodiscard]] std::map<EntryId, std::string> deleted_in_use(Proposal& proposal,
                                                             std::vector<oncall::StoredUse> uses);
 
+// Takes a created entry. Returns whether it gets the overrides or swaps of a deleted schedule.
+[[nodiscard]] bool inherits_shifts(Proposal& proposal, const EntryId& entry);
+
 }  // namespace slack::changes

@@ -102,7 +102,10 @@ void ImpactScan::add(const std::string& record_key, const ReadDocument& read) {
     const auto may_be_named = [&] {
       return !was.is_private && !is.is_private && is_public(record, read);
     };
-    if (!counts_private_ && !may_be_named()) return;
+    if (!counts_private_ && !may_be_named()) {
+      if (effect.silences()) ++silenced_in_private_;
+      continue;
+    }
     Tally& tally = tallies_[effect];
     ++tally.count;
     if (tally.example.empty() && may_be_named())

@@ -35,7 +35,7 @@ struct Effect {
 // It keeps nothing of the proposal or the store, so a scan can take several transactions.
 class ImpactScan {
  public:
-  // Without `counts_private`, private alerts have no effect at all. A manager could otherwise find
+  // Without `counts_private`, private alerts are in no effect. A manager could otherwise find
   // out their labels by trying routes.
   ImpactScan(Proposal& proposal, bool counts_private);
 
@@ -45,6 +45,8 @@ class ImpactScan {
 
   // The worst and most frequent first.
   [[nodiscard]] std::vector<Effect> effects() const;
+  // How many of the private alerts that it does not count would be silenced.
+  [[nodiscard]] std::size_t silenced_in_private() const { return silenced_in_private_; }
   // The firing alerts that depend on deleted entries.
   [[nodiscard]] const std::vector<oncall::StoredUse>& uses() const { return uses_; }
 
@@ -62,6 +64,7 @@ class ImpactScan {
   std::set<EntryId> deleted_;
   bool counts_private_;
   bool is_needed_;
+  std::size_t silenced_in_private_ = 0;
   std::map<Effect, Tally> tallies_;
   std::map<std::string, bool> public_incidents_;
   std::vector<oncall::StoredUse> uses_;

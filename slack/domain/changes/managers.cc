@@ -4,6 +4,7 @@
 
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/comma_list.h"
+#include "slack/domain/changes/dependents.h"
 #include "slack/domain/oncall/teams.h"
 
 namespace slack::changes {
@@ -35,6 +36,8 @@ std::string why_name_is_taken(Proposal& proposal, const EntryId& entry,
     if (use.entry == entry)
       return crdt::concat("a ", use.noun, " already uses this name; ask an operator");
   }
+  if (inherits_shifts(proposal, entry))
+    return "a deleted schedule of this name still has overrides or swaps; choose another name";
   return "";
 }
 
@@ -54,16 +57,59 @@ std::vector<std::string> changed_keys(Proposal& proposal, const EntryId& entry) 
   return keys;
 }
 
-// Returns the references that lead to the entry, also through a policy.
+// Whether its holder pages whom the named entry says.
+bool pages_through(const oncall::Reference& one) {
+  return one.is_target() || one.kind->to == oncall::kScheduleKeys ||
+         one.kind->path.starts_with("steps/");
+}
+
+// Returns the references that page the entry, also through others.
 std::vector<const oncall::Reference*> users_of(Proposal& proposal, const EntryId& entry) {
   std::vector<const oncall::Reference*> users;
-  for (const oncall::Reference& one : proposal.references) {
-    if (one.name != entry.name || one.resolve(proposal.after.reader()) != entry) continue;
-    users.push_back(&one);
-    if (one.from.family == oncall::kPolicyKeys)
-      std::ranges::move(users_of(proposal, one.from), std::back_inserter(users));
+  std::vector<EntryId> reached{entry};
+  for (std::size_t i = 0; i < reached.size(); ++i) {
+    for (const oncall::Reference& one : proposal.references) {
+      if (one.name != reached[i].name || !pages_through(one) ||
+          one.resolve(proposal.after.reader()) != reached[i])
+        continue;
+      users.push_back(&one);
+      if (std::ranges::count(reached, one.from) == 0) reached.push_back(one.from);
+    }
   }
   return users;
+}
+
+// No reference shows that a label can select a new service, or that a service has private alerts.
+void add_news_of_silence(Proposal& proposal, const ImpactScan& scan, const std::string& manager,
+                         std::vector<oncall::TeamNews>& news, std::vector<std::string>& warnings) {
+  const crdt::WallTime now = proposal.after.peer().now;
+  for (const Effect& effect : scan.effects()) {
+    const EntryId service{oncall::kServiceKeys, effect.service};
+    if (!effect.silences() || !proposal.created.contains(proposal.before_renames(service)))
+      continue;
+    std::set<std::string> owners{""};
+    for (const std::string& target : effect.before) {
+      for (const std::string_view family : oncall::kTargetKeys)
+        owners.insert(oncall::Teams(proposal.after).owner_of(family, target));
+    }
+    warnings.push_back(crdt::concat(service.path(), ": it takes alerts from ",
+                                    comma_list(effect.before),
+                                    ", whose owners are told of this change"));
+    news.push_back({now,
+                    manager,
+                    crdt::concat("has added ", service.text(), ". ", effect.message(), "."),
+                    {owners.begin(), owners.end()}});
+  }
+  if (scan.silenced_in_private() == 0) return;
+  std::vector<std::string> entries;
+  for (const auto* some : {&proposal.created, &proposal.updated, &proposal.deleted})
+    std::ranges::transform(*some, std::back_inserter(entries), &EntryId::text);
+  news.push_back({now,
+                  manager,
+                  "has changed " + comma_list(entries) + ". That would silence " +
+                      std::to_string(scan.silenced_in_private()) +
+                      " of the recent urgent alerts that are private.",
+                  {""}});
 }
 
 }  // namespace
@@ -80,7 +126,8 @@ crdt::Result<void> authorize_names(Proposal& proposal, const std::string& manage
   return {};
 }
 
-std::vector<oncall::TeamNews> news_for_other_teams(Proposal& proposal, const std::string& manager,
+std::vector<oncall::TeamNews> news_for_other_teams(Proposal& proposal, const ImpactScan& scan,
+                                                   const std::string& manager,
                                                    std::vector<std::string>& warnings) {
   std::vector<oncall::TeamNews> all;
   oncall::Teams teams(proposal.after);
@@ -88,9 +135,7 @@ std::vector<oncall::TeamNews> news_for_other_teams(Proposal& proposal, const std
   std::set<EntryId> changed = proposal.updated;
   changed.insert(proposal.created.begin(), proposal.created.end());
   for (const EntryId& entry : changed) {
-    if ((entry.family != oncall::kPolicyKeys && entry.family != oncall::kScheduleKeys) ||
-        !proposal.is_in_file(entry))
-      continue;
+    if (entry.family == oncall::kPeopleKeys || !proposal.is_in_file(entry)) continue;
     std::set<std::string> owners;
     std::set<std::string> holders;
     for (const oncall::Reference* one : users_of(proposal, entry)) {
@@ -109,6 +154,7 @@ std::vector<oncall::TeamNews> news_for_other_teams(Proposal& proposal, const std
                        comma_list(holders) + '.',
                    {owners.begin(), owners.end()}});
   }
+  add_news_of_silence(proposal, scan, manager, all, warnings);
   return all;
 }
 

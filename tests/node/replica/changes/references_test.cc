@@ -65,6 +65,48 @@ TEST_F(References, BothSidesAreToldOfAChangeToASharedPolicy) {
               AllOf(HasSubstr("Mia Roy has changed the policy pay"), HasSubstr("delay: 24h")));
 }
 
+TEST_F(References, AServiceOrATeamThatOthersPageIsSharedToo) {
+  apply(R"({"services": {"till": {"team": "pay", "policy": "pay"},
+                         "web": {"team": "web", "policy": "till"}},
+      "policies": {"web": {"team": "web", "steps": [{"notify": [{"team": "pay"}]}]}}})");
+  for (const char* file : {R"({"schedules": {"pay": {"team": "pay", "layers": []}}})",
+                           R"({"services": {"till": {"team": "pay", "policy": "web"}}})",
+                           R"({"teams": {"pay": {"managers": ["mia"]}}})"})
+    EXPECT_THAT(save("mia", file).body["shared_with"].dump(), HasSubstr("of the team web")) << file;
+}
+
+TEST_F(References, OthersAreToldWhenAManagerSilencesTheirAlertsOrPrivateOnes) {
+  apply(R"({"people": {"oda": {"operator": true, "email": "oda@example.com"}},
+      "safeguards": {"fallback": "web"}, "alerts": {"rules": [
+          {"match": {"team": "sec"}, "private": true, "lead": "cy", "service": "pay"},
+          {"service": {"label": "team"}}]}})");
+  for (const char* name : {"sec", "dba"})
+    team.write("POST", "/alerts/generic", {{"title", name}, {"labels", {{"team", name}}}});
+  team.wait(5s);
+  EXPECT_THAT(save("mia", R"({"services": {"pay": {"team": "pay", "policy": "pay",
+      "routes": [{"match": {}, "notify": false}]}}})")
+                  .body["shared_with"],
+              IsEmpty());
+  team.wait(5s);
+  EXPECT_EQ(team.received().back(), "email oda@example.com");
+  EXPECT_THAT(team.message(), HasSubstr("would silence 1 of"));
+  EXPECT_THAT(save("mia", R"({"services": {"dba": {"team": "pay", "policy": "pay",
+      "routes": [{"match": {}, "notify": false}]}}})")
+                  .body["shared_with"]
+                  .dump(),
+              HasSubstr("takes alerts from web"));
+  team.wait(5s);
+  EXPECT_THAT(team.received(), testing::Contains("email max@example.com"));
+}
+
+TEST_F(References, OnlyAnOperatorBringsBackADeletedSchedulesOverrides) {
+  override_pay("max");
+  apply(R"({"schedules": {"pay": null}})");
+  const char* file = R"({"schedules": {"pay": {"team": "pay", "layers": []}}})";
+  EXPECT_THAT(save("mia", file).reply.body, HasSubstr("still has overrides"));
+  EXPECT_THAT(apply(file)["warnings"].dump(), HasSubstr("apply again"));
+}
+
 TEST_F(References, OwnersAreToldOfAnOutsidersOverrideOrWindow) {
   override_pay("mia", team.as("lou"));
   team.write("POST", "/maintenance", {{"services", {"pay"}}, {"duration", "1h"}}, team.as("lou"));
