@@ -1,5 +1,6 @@
 #include "node/admin/providers.h"
 
+#include <algorithm>
 #include "node/admin/audit.h"
 #include "node/admin/caller.h"
 #include "node/admin/config_key.h"
@@ -18,10 +19,22 @@ std::string sealing_purpose(const ProviderSection& section) {
   return crdt::concat(kSharedProvidersKey, "/", section.key);
 }
 
+bool has_settings(crdt::Document::Siblings values) {
+  return std::ranges::any_of(values, [](const crdt::Leaf& one) { return !one.value.empty(); });
+}
+
+// Returns nullptr if the provider is not set. A removal is an empty value, and wins over others.
+const crdt::Leaf* sealed_settings(const crdt::Document& document, const ProviderSection& section) {
+  for (const crdt::Leaf& one : document.at(section.key)) {
+    if (one.value.empty()) return nullptr;
+  }
+  return document.winner(section.key);
+}
+
 // Returns null if there is none that this peer can decrypt.
 nlohmann::json stored_form(const crdt::Document& document, const ProviderSection& section,
                            const ReplicaConfig& config) {
-  const crdt::Leaf* sealed = document.winner(section.key);
+  const crdt::Leaf* sealed = sealed_settings(document, section);
   if (sealed == nullptr) return nullptr;
   const auto plain =
       slack::Vault(cluster_secret_of(config)).decrypt(sealing_purpose(section), sealed->value);
@@ -39,7 +52,7 @@ nlohmann::json describe_provider(const crdt::Document& document, const ProviderS
   for (const slack::oncall::Provider& provider : slack::oncall::providers()) {
     if (provider.section == &section) out["channels"].push_back(provider.name);
   }
-  if (const crdt::Leaf* sealed = document.winner(section.key)) {
+  if (const crdt::Leaf* sealed = sealed_settings(document, section)) {
     out["cluster"] = describe_form(section, stored_form(document, section, config));
     out["cluster"]["set_by"] = sealed->origin.author;
   }
@@ -85,7 +98,7 @@ void change_provider(AdminContext& context, const AdminRequest& request, bool re
   const std::string key(kSharedProvidersKey);
   const auto document = context.repository.document(key);
   if (!document) return refuse(context, request, 503, document.error().message);
-  if (removes && (*document)->at(section.key).empty())
+  if (removes && !has_settings((*document)->at(section.key)))
     return refuse(context, request, 404, "this provider is not set for the cluster");
   const SealedForm sealed =
       removes ? SealedForm() : sealed_change(context, request, **document, section);
@@ -93,7 +106,7 @@ void change_provider(AdminContext& context, const AdminRequest& request, bool re
 
   crdt::Edit edit = admin_edit(
       context, request, request.caller.name.substr(0, crdt::kAuthorBytesMax), key, **document);
-  removes ? edit.remove(section.key) : edit.write(section.key, *sealed);
+  edit.write(section.key, *sealed);
   const auto row =
       apply_audited(context, request, {{{key, edit.finish()}}, {}},
                     {removes ? "provider.remove" : "provider.set", std::string(section.key)});
@@ -111,7 +124,12 @@ slack::oncall::SharedProviders read_shared_providers(const crdt::Document& docum
   for (const ProviderSection* section : slack::oncall::provider_sections()) {
     const std::string key(section->key);
     const auto values = document.at(key);
-    if (values.empty()) continue;
+    if (!has_settings(values)) continue;
+    if (sealed_settings(document, *section) == nullptr) {
+      shared.problems[key] =
+          "were removed on one peer while another changed them, so they are removed";
+      continue;
+    }
     const nlohmann::json form = stored_form(document, *section, config);
     auto settings = read_form(*section, form);
     if (!settings) {

@@ -112,7 +112,8 @@ int change_provider(const ProviderOptions& options, AdminClient& client, bool re
               << ", which it uses instead, also for tests. Remove it there.\n";
   } else if (removes) {
     std::cerr << "Warning: nobody is paged through " << name
-              << " now. `muster doctor` says whether people depend on it.\n";
+              << " now, except by peers whose files have it. `muster doctor` says whether people "
+                 "depend on it.\n";
   }
   const int tested = options.test_to.empty() ? kDone : send_provider_test(options, client, *answer);
   return tested != kDone ? tested : wait_outcome(wait, options.wait);

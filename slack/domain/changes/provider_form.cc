@@ -58,6 +58,16 @@ std::string host_of_url(const std::string& url) {
   return to_lower(url.substr(start, url.find_first_of(":/?", start) - start));
 }
 
+constexpr const char* kHiddenUrlPath = "/(hidden)";
+
+// A query, or the path of a webhook, is often the credential.
+std::string shown_url(const ProviderSection& section, std::string url) {
+  url.resize(std::min(url.size(), url.find('?')));
+  const std::size_t path = url.find('/', url.find("//") + 2);
+  return section.key == "webhook" && path < url.size() - 1 ? url.substr(0, path) + kHiddenUrlPath
+                                                           : url;
+}
+
 }  // namespace
 
 crdt::Result<const ProviderSection*> find_provider_section(std::string_view name) {
@@ -127,6 +137,8 @@ crdt::Result<nlohmann::json> changed_form(const ProviderSection& section,
     changed[key] = typed_setting(key, item.value());
     if (changed[key].is_null()) changed.erase(key);
   }
+  if (string_at(changed, "url").ends_with(kHiddenUrlPath))
+    return crdt::Error("url: give the whole address");
   const auto after = read_form(section, changed);
   if (!after) return after.error();
   const auto before = read_form(section, form);
@@ -151,7 +163,7 @@ nlohmann::json describe_form(const ProviderSection& section, const nlohmann::jso
     }
   }
   if (const std::string url = string_at(form, "url"); !url.empty())
-    out["settings"]["url"] = url.substr(0, url.find('?'));
+    out["settings"]["url"] = shown_url(section, url);
   return out;
 }
 

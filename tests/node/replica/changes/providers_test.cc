@@ -55,6 +55,22 @@ TEST(ClusterProviders, AnyPeerNamesThoseThatDifferAndAFileComesFirst) {
   EXPECT_THAT(team.last("ntfy").call.url, Not(HasSubstr("/new")));
 }
 
+TEST(ClusterProviders, ARemovalWinsOverAConcurrentChangeWhichIsReported) {
+  Pager team(json::object(), with_ntfy_on(0));
+  team.write("PATCH", "/providers/ntfy", {{"url", "https://ntfy.test"}});
+  team.wait(1s);
+  team.split_off(2);
+  team.write("DELETE", "/providers/ntfy", {});
+  team.write("PATCH", "/providers/ntfy", {{"url", "https://ntfy.test/new"}}, {.peer = 2});
+  team.rejoin();
+  EXPECT_THAT(team.read("/directory", {.peer = 2})["channels"].dump(), Not(HasSubstr("ntfy")));
+  EXPECT_THAT(team.doctor("broken-provider-settings"), HasSubstr("so they are removed"));
+  team.write("DELETE", "/providers/ntfy", {});
+  EXPECT_EQ(team.doctor("broken-provider-settings"), "");
+  const json hook{{"url", "https://hook.test/SECRET"}, {"secret", nullptr}};
+  EXPECT_THAT(team.write("PATCH", "/providers/webhook", hook).dump(), Not(HasSubstr("SECRET")));
+}
+
 TEST(ProviderForms, ReadBackAsTheyWereAndShowNoSecret) {
   const json values = {nullptr,
                        "",
