@@ -68,7 +68,7 @@ export function menu(label, object, key, options) {
 export function byName(nouns, items, write) {
   const section = new Map();
   for (const { name: typed = "", ...rest } of items) {
-    const name = typed.trim().toLowerCase();
+    const name = typed.trim().toLowerCase().replace(/\s+/g, "-");
     if (section.has(name)) throw new ApiError(400, `two ${nouns} have the name ${name}`);
     section.set(name, write(rest, name));
   }

@@ -118,7 +118,10 @@ function heartbeatView(heartbeat, services, tokens) {
       textField("Grace", heartbeat, "grace", { placeholder: "Automatic" }),
       textField("Severity", heartbeat, "severity", { placeholder: "error" }),
     ),
-    menu("Service", heartbeat, "service", [none, ...services.map(({ name }) => [name, name])]),
+    menu("Service", heartbeat, "service", [
+      none,
+      ...services.map(({ name, title }) => [name, title ?? name]),
+    ]),
     textField("Title of the alert", heartbeat, "title", { placeholder: "Optional" }),
     linesField("Labels", heartbeat, "labels", { placeholder: "Optional, as NAME=VALUE" }),
     heartbeat.name && curlView(heartbeat, tokens),

@@ -42,7 +42,7 @@ function readPage({ components, publishers, ...page }) {
 function writeComponents(components) {
   const ids = new Set(components.map(({ id }) => id));
   const unusedId = (/** @type {string} */ name) => {
-    const stem = nameFrom(name).slice(0, 28) || "component";
+    const stem = nameFrom(name, true).slice(0, 28) || "component";
     let id = stem;
     for (let count = 2; ids.has(id); ++count) id = `${stem}-${count}`;
     ids.add(id);

@@ -69,13 +69,13 @@ function inPlainWords(message) {
  * Turns "Ann Lee" into "ann-lee".
  * @param {string} text
  */
-export const nameFrom = (text) =>
+export const nameFrom = (text, isHandle = false) =>
   text
     .normalize("NFKD")
     .toLowerCase()
     .replace(/\p{M}/gu, "")
     .replace(/[^a-z0-9_-]+/g, "-")
-    .replace(/^[^a-z]+|-+$/g, "")
+    .replace(isHandle ? /^[^a-z]+|-+$/g : /^[-_]+|-+$/g, "")
     .slice(0, 30);
 
 export class EntryEditor {
@@ -175,14 +175,19 @@ export class EntryEditor {
     Object.assign(draft, { busy: true, error: "" });
     const { section, noun, suggestName, write, saved } = this.#kind;
     const typed = form.name || (suggestName?.(form) ?? "");
-    const name = this.#name === NEW ? nameFrom(typed) : this.#name;
+    const name = this.#name === NEW ? nameFrom(typed, section === "people") : this.#name;
     try {
       if (!name) throw new ApiError(400, NAME_RULE);
       const entry = value && { ...(write?.(value) ?? value) };
       if (entry && !suggestName && typed.trim() !== name) entry.name = typed.trim();
       const body = { [section]: { [name]: entry } };
       const deleted = value ? "" : `the ${noun} ${name}`;
-      if (!(await saveSettings(body, { if_version: form.version }, deleted))) return;
+      const plan = await saveSettings(body, { if_version: form.version }, deleted);
+      if (!plan) return;
+      const warnings = plan.warnings.filter(
+        (text) => text.startsWith(`$.${section}.${name}:`) && !plan.shared_with?.includes(text),
+      );
+      if (form.isNew && warnings.length > 0) toast(warnings.map(inPlainWords).join(" "), { stays: true });
       this.#forget();
       toast(`The ${noun} ${name} is ${value ? "saved" : "deleted"}.`, { topic: "saved" });
       location.hash = (value && (await saved?.(form, name, directory))) || this.#list;
@@ -258,7 +263,7 @@ export class EntryEditor {
     };
     const nameField = suggestName
       ? textField("Short name, for files and commands", form, "name", {
-          placeholder: nameFrom(suggestName(form)),
+          placeholder: nameFrom(suggestName(form), this.#kind.section === "people"),
           autocapitalize: "off",
         })
       : textField("Name", form, "name", { required: true, autocapitalize: "off" });
