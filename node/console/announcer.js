@@ -135,7 +135,9 @@ class Announcer {
     this.alerts = alerts ?? this.alerts;
     this.paging = list?.incidents.filter(pagesUser) ?? this.paging;
     const rung = this.alerts.alerts
-      .filter(({ id, urgent, incident }) => this.#seen && urgent && !incident && !before.includes(id))
+      .filter(
+        ({ id, urgent, incident }) => this.#seen && urgent && !incident && !before.includes(id),
+      )
       .map(({ id, title }) => ({ key: id, text: PAGED, path: `/alerts/${id}`, title }));
     this.#announce([...rung, ...(list ? this.#newsIn(list) : [])]);
     redraw();
@@ -156,7 +158,8 @@ class Announcer {
     missed.sort((a, b) => Number(b.text === PAGED) - Number(a.text === PAGED));
     missed.slice(0, NOTIFICATIONS_AT_ONCE).forEach(notify);
     // The page may have ended by the time that this is the title.
-    if (missed.length > 0) this.#latest = `${missed[0].text.replace(PAGED, "You were paged")}: ${missed[0].title}`;
+    if (missed.length > 0)
+      this.#latest = `${missed[0].text.replace(PAGED, "You were paged")}: ${missed[0].title}`;
     this.#unread += missed.length;
   }
 }

@@ -65,10 +65,16 @@ for (let run = 1; run <= RUNS; ++run) {
   const preview = peer.call("POST", "/apply?dry_run=true", change);
   await sleep(100);
   const sent = performance.now();
-  await peer.call("POST", "/api/v1/alerts/generic", { title: `Probe ${run}`, labels: { probe: `probe${run}` } });
+  await peer.call("POST", "/api/v1/alerts/generic", {
+    title: `Probe ${run}`,
+    labels: { probe: `probe${run}` },
+  });
   const { effects } = await preview;
   const seconds = (performance.now() - start) / 1000;
-  assert.equal(effects.reduce((sum, { count }) => sum + count, 0), ALERTS / 2);
+  assert.equal(
+    effects.reduce((sum, { count }) => sum + count, 0),
+    ALERTS / 2,
+  );
   const delay = (await until("the page", () => arrivals.get(`t${run}`))) - sent;
   console.log(`preview: ${seconds.toFixed(2)} s; a page meanwhile: ${delay.toFixed(0)} ms`);
 }

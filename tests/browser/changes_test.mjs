@@ -27,8 +27,16 @@ async function save(text) {
 }
 
 before(async () => {
-  [world, ntfy, first] = await Promise.all([World.withoutDemo(), Ntfy.start(), startSinglePeer({})]);
-  receiver = await listen((request, body) => posts.push(body));
+  [world, ntfy, first] = await Promise.all([
+    World.withoutDemo(),
+    Ntfy.start(),
+    startSinglePeer({}),
+  ]);
+  receiver = await listen((request, body, response) => {
+    posts.push(body);
+    response.end(JSON.stringify({ status: 1, receipt: "r1" })); // As Pushover answers.
+    return false;
+  });
   await first.call("POST", "/apply", {
     people: { ann: { name: "Ann Lee", contacts: [{ ntfy: "ann" }] } },
     policies: { web: { steps: [{ notify: [{ person: "ann" }] }] } },

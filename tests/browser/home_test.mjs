@@ -32,7 +32,10 @@ before(async () => {
     services: { shop: { policy: "days" } },
     alerts: { rules: [{ service: "shop" }] },
   });
-  ann = await world.visit((await peer.call("POST", "/api/v1/sign-ins", { user: "ann" })).url, PHONE);
+  ann = await world.visit(
+    (await peer.call("POST", "/api/v1/sign-ins", { user: "ann" })).url,
+    PHONE,
+  );
   await ann.press("Sign in");
 });
 
@@ -93,7 +96,9 @@ test("a second visit loads no script or style, and another version is not kept",
 
 test("the command line shows shifts, and answers an alert by the start of its id", async () => {
   assert.match(await command("oncall"), /days +Ann Lee +\S+Z +Bob Roy/);
-  assert.deepEqual(JSON.parse(await command("oncall", "Days", "--json")).shifts[1].people, ["P-bob"]);
+  assert.deepEqual(JSON.parse(await command("oncall", "Days", "--json")).shifts[1].people, [
+    "P-bob",
+  ]);
   await fire("Queue is stuck");
   const [, id] = await until("its page", async () =>
     (await command("alerts", "list")).match(/(\w+) .* Queue is stuck +escalating, paged Ann Lee/),
@@ -103,6 +108,9 @@ test("the command line shows shifts, and answers an alert by the start of its id
   assert.equal(JSON.parse(await command("alerts", "ack", id, "--json")).changed, true);
   await command("alerts", "close", id.toUpperCase());
   const { alerts } = JSON.parse(await command("alerts", "list", "--state", "closed", "--json"));
-  assert.deepEqual(alerts.map(({ title }) => title), ["Queue is stuck"]);
+  assert.deepEqual(
+    alerts.map(({ title }) => title),
+    ["Queue is stuck"],
+  );
   await assert.rejects(command("alerts", "ack", "queue"), /there is no alert "queue"/);
 });

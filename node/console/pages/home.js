@@ -16,7 +16,8 @@ import { loadSettings, phaseLabel, severityBadge } from "./incident/labels.js";
 import { peopleOn } from "./on_call/calendar.js";
 
 /** @import { Resource } from "../api/resource.js" */
-/** @import { Alert, Directory, IncidentList, OwnAlerts, Summary, TaskPage } from "../api/types.js" */
+/** @import { Alert, Directory, IncidentList, OwnAlerts } from "../api/types.js" */
+/** @import { Summary, TaskPage } from "../api/types.js" */
 /** @import { Child } from "../ui/dom.js" */
 
 const POLL_MS = 5000;
@@ -42,13 +43,18 @@ const moreLink = (path, text) => h("a.small", { href: `#${path}` }, text);
  */
 const listView = (rows, none, total = 0) => [
   rows.length > 0 ? h("ul.items", rows) : h("p.card-body.muted", none),
-  total > rows.length && h("p.card-foot.muted", `And ${(total - rows.length).toLocaleString()} more`),
+  total > rows.length &&
+    h("p.card-foot.muted", `And ${(total - rows.length).toLocaleString()} more`),
 ];
 
 /** @param {TaskPage} page */
 function tasksView({ tasks, total }) {
   const rows = tasks.map(({ text, number, incident }) =>
-    h("li", prose(text), h("p.small", moreLink(incidentPath(incident.id), incident.title), ` #${number}`)),
+    h(
+      "li",
+      prose(text),
+      h("p.small", moreLink(incidentPath(incident.id), incident.title), ` #${number}`),
+    ),
   );
   return listView(rows, "No open task is assigned to you.", total);
 }
@@ -59,7 +65,8 @@ function tasksView({ tasks, total }) {
  */
 function dutiesView(directory) {
   const teams = ownTeams(directory);
-  const rank = (/** @type {string | null} */ team) => Number(teams.some(({ name }) => name === team));
+  const rank = (/** @type {string | null} */ team) =>
+    Number(teams.some(({ name }) => name === team));
   const schedules = directory.schedules.toSorted((a, b) => rank(b.team) - rank(a.team));
   const rows = schedules.slice(0, ROWS).map(({ name, title, until, ...duty }) => {
     const names = peopleOn(duty).map((id) => memberOf(directory, id)?.name ?? id);
@@ -134,7 +141,9 @@ export class HomePage {
 
   #pages() {
     const { alerts, total } = announcer.alerts;
-    const incidents = announcer.paging.filter(({ id }) => !alerts.some((one) => one.incident === id));
+    const incidents = announcer.paging.filter(
+      ({ id }) => !alerts.some((one) => one.incident === id),
+    );
     const rows = [
       ...incidents.map((incident) => this.#incidentRow(incident, true)),
       ...alerts.map((alert) => this.#alertRow(alert, true)),
@@ -154,7 +163,8 @@ export class HomePage {
     const texts = running.map(
       ({ schedule, end }) => `You are on call for ${titleOf(schedule)} until ${nearTime(end)}. `,
     );
-    if (next) texts.push(`Your next shift is ${titleOf(next.schedule)}, at ${nearTime(next.start)}. `);
+    if (next)
+      texts.push(`Your next shift is ${titleOf(next.schedule)}, at ${nearTime(next.start)}. `);
     const link = h("a", { href: "#/on-call/me" }, "Your shifts");
     return texts.length > 0 && banner("info", "calendar", "", texts, link);
   }
@@ -162,13 +172,20 @@ export class HomePage {
   #firing() {
     const none = announcer.alerts.total > 0 ? "Nothing else is firing." : "Nothing is firing.";
     return loaded(this.#alerts, ({ alerts, total }) =>
-      listView(alerts.map((alert) => this.#alertRow(alert, false)), none, total),
+      listView(
+        alerts.map((alert) => this.#alertRow(alert, false)),
+        none,
+        total,
+      ),
     );
   }
 
   #open() {
     return loaded(this.#incidents, ({ incidents, next }) => [
-      listView(incidents.map((one) => this.#incidentRow(one, false)), "No incidents are open."),
+      listView(
+        incidents.map((one) => this.#incidentRow(one, false)),
+        "No incidents are open.",
+      ),
       next && h("p.card-foot", moreLink("/incidents?state=open", "More open incidents")),
     ]);
   }

@@ -87,7 +87,11 @@ export class IncidentListPage {
   view() {
     const failure = this.#list.data && !session.outage && this.#list.error;
     return [
-      pageHead(this.title, "Open incidents first, then the most recent.", declareButton(this.#settings)),
+      pageHead(
+        this.title,
+        "Open incidents first, then the most recent.",
+        declareButton(this.#settings),
+      ),
       this.#toolbar(),
       failure && banner("warning", "alert", "This list may be out of date.", failure.message),
       this.#list.data?.partial && indexingNotice(),

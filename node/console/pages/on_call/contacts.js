@@ -207,7 +207,8 @@ export class ContactsCard {
       h(
         "p.muted.small",
         `Only ${this.#isOwn ? "you" : "they"} and operators see these.`,
-        channels.includes("slack") && ` ${this.#isOwn ? "You" : "They"} also get a message in Slack.`,
+        channels.includes("slack") &&
+          ` ${this.#isOwn ? "You" : "They"} also get a message in Slack.`,
       ),
       h(
         "ul.stack",
@@ -237,7 +238,8 @@ export class ContactsCard {
   }
 
   #calendarView() {
-    const show = async () => (this.#calendarUrl = (await write("POST", `${this.#path}/calendar`)).url);
+    const show = async () =>
+      (this.#calendarUrl = (await write("POST", `${this.#path}/calendar`)).url);
     if (!this.#calendarUrl) {
       return h("div", button("Add my shifts to a calendar", { onclick: () => this.#run(show) }));
     }

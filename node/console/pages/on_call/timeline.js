@@ -21,13 +21,18 @@ const DAY = new Intl.DateTimeFormat(undefined, { weekday: "short", day: "numeric
  */
 function laneView({ name, title, names, people, shifts }, days) {
   /** @type {(from: string | Date, to: string | Date) => string} */
-  const share = (from, to) => `${(100 * (+new Date(to) - +new Date(from))) / (+days[DAYS] - +days[0])}%`;
+  const share = (from, to) =>
+    `${(100 * (+new Date(to) - +new Date(from))) / (+days[DAYS] - +days[0])}%`;
   const texts = shifts.map((shift) => `${namesOn(names, shift)} from ${shiftTime(shift.start)}`);
   // An inner svg cuts off a name that is longer than its shift.
   const bars = shifts.map((shift, index) =>
     h(
       "svg",
-      { x: share(days[0], shift.start), width: share(shift.start, shift.end), class: toneOf(people, shift) },
+      {
+        x: share(days[0], shift.start),
+        width: share(shift.start, shift.end),
+        class: toneOf(people, shift),
+      },
       h("title", texts[index]),
       h("rect", { width: "100%", height: "100%" }),
       h("rect.edge", { width: 2, height: "100%" }),
@@ -49,8 +54,14 @@ function weekView({ days, schedules }) {
   return h(
     "div.lanes",
     { role: "group", "aria-label": "Shifts", tabindex: 0 },
-    h("div.days", days.slice(0, DAYS).map((day) => h("span", DAY.format(day)))),
-    h("ul.stack.tight", schedules.map((schedule) => laneView(schedule, days))),
+    h(
+      "div.days",
+      days.slice(0, DAYS).map((day) => h("span", DAY.format(day))),
+    ),
+    h(
+      "ul.stack.tight",
+      schedules.map((schedule) => laneView(schedule, days)),
+    ),
   );
 }
 
@@ -74,7 +85,11 @@ export function timelineTab(signal, team, directory) {
       ...one,
       ...(await request("GET", `/schedules/${one.name}`, { query, signal })),
     });
-    return { days, schedules: await Promise.all(all.slice(0, shown).map(load)), rest: all.length - shown };
+    return {
+      days,
+      schedules: await Promise.all(all.slice(0, shown).map(load)),
+      rest: all.length - shown,
+    };
   });
   week.poll(POLL_MS);
   /** @param {() => unknown} change */
@@ -92,8 +107,16 @@ export function timelineTab(signal, team, directory) {
         team.view(() => week.load()),
         h(
           "div.row",
-          iconButton("left", "Earlier", reloads(() => (firstDay -= DAYS))),
-          iconButton("right", "Later", reloads(() => (firstDay += DAYS))),
+          iconButton(
+            "left",
+            "Earlier",
+            reloads(() => (firstDay -= DAYS)),
+          ),
+          iconButton(
+            "right",
+            "Later",
+            reloads(() => (firstDay += DAYS)),
+          ),
         ),
       ],
       loaded(week, (data) => [

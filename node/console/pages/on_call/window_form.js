@@ -42,7 +42,10 @@ class Scope {
     if (!this.#service && labels.length === 0) {
       throw new ApiError(400, "enter a label, such as env=staging, or choose a service");
     }
-    return { match: Object.fromEntries(labels), ...(this.#service && { services: [this.#service] }) };
+    return {
+      match: Object.fromEntries(labels),
+      ...(this.#service && { services: [this.#service] }),
+    };
   }
 
   #countView() {

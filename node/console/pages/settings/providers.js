@@ -74,7 +74,10 @@ const KINDS = {
  * @param {object} body
  */
 export async function sendTestPage(path, body) {
-  const error = await request("POST", `${path}/test-page`, { body, timeoutMs: TEST_TIMEOUT_MS }).then(
+  const error = await request("POST", `${path}/test-page`, {
+    body,
+    timeoutMs: TEST_TIMEOUT_MS,
+  }).then(
     ({ results }) => results[0].error,
     (caught) => asApiError(caught).message,
   );

@@ -39,7 +39,11 @@ function questionFor({ effects = [], shared_with = [] }) {
 export async function saveSettings(body, query, deleted = "") {
   /** @type {(more: Query) => Promise<Plan>} */
   const send = (more) =>
-    request("POST", "/configuration", { query: { ...query, ...more }, body, timeoutMs: TIMEOUT_MS });
+    request("POST", "/configuration", {
+      query: { ...query, ...more },
+      body,
+      timeoutMs: TIMEOUT_MS,
+    });
   const tried = await send({ dry_run: "true" });
   const title = deleted ? `Delete ${deleted}?` : questionFor(tried);
   const shared = (tried.shared_with ?? []).map((text) => sentence(text.replace(/^\S+: /, "")));

@@ -187,7 +187,8 @@ export class EntryEditor {
       const warnings = plan.warnings.filter(
         (text) => text.startsWith(`$.${section}.${name}:`) && !plan.shared_with?.includes(text),
       );
-      if (form.isNew && warnings.length > 0) toast(warnings.map(inPlainWords).join(" "), { stays: true });
+      if (form.isNew && warnings.length > 0)
+        toast(warnings.map(inPlainWords).join(" "), { stays: true });
       this.#forget();
       toast(`The ${noun} ${name} is ${value ? "saved" : "deleted"}.`, { topic: "saved" });
       location.hash = (value && (await saved?.(form, name, directory))) || this.#list;
@@ -284,7 +285,9 @@ export class EntryEditor {
       h(
         "div.row.end",
         mayDelete && button("Delete", { onclick: () => this.#store(form, null, directory) }),
-        mayDelete && section !== "people" && button("Rename", { onclick: () => this.#rename(form) }),
+        mayDelete &&
+          section !== "people" &&
+          button("Rename", { onclick: () => this.#rename(form) }),
         h("span.grow"),
         h("a.button", cancel, "Cancel"),
         button("Save", { type: "submit", class: "primary", "aria-disabled": this.#draft.busy }),

@@ -85,7 +85,8 @@ export function serviceKind(signal) {
     noun: "service",
     blank: defaultOwner,
     read: ({ routes = [], ...rest }) => ({ ...rest, routes: routes.map(readRoute) }),
-    write: ({ routes, ...rest }) => (routes[0] ? { ...rest, routes: routes.map(writeRoute) } : rest),
+    write: ({ routes, ...rest }) =>
+      routes[0] ? { ...rest, routes: routes.map(writeRoute) } : rest,
     fields: ({ value }, directory) => [
       h("div.fields.wide", policyField(value, directory), teamField(value, directory)),
       severityChoices("Urgent", value, "urgent", settings, highest(2)),
@@ -111,7 +112,8 @@ export function serviceKind(signal) {
       h(
         "div.fields.wide",
         textField("Close after a silence of", value, "close_after", { placeholder: "Never" }),
-        session.hasSlack && textField("Slack channel ID", value, "channel", { placeholder: "None" }),
+        session.hasSlack &&
+          textField("Slack channel ID", value, "channel", { placeholder: "None" }),
       ),
     ],
     saved: async (_, name) => `/on-call/services/${name}`,
