@@ -85,6 +85,8 @@ void serve_new_service_token(AdminContext& context, const AdminRequest& request)
 }
 
 void serve_revoke_service_token(AdminContext& context, const AdminRequest& request) {
+  if (const auto why = why_unwritable(context); !why.empty())
+    return refuse(context, request, 503, why);
   const auto rows = tokens_of_service(context, request);
   if (!rows) return;
   const auto is_named = [&](const nlohmann::json& row) {
