@@ -46,6 +46,7 @@ function company() {
     for (const part of ["api", "jobs"]) file.services[`${team}-${part}`] = { team, policy: team };
   });
   file.people.p0.operator = true;
+  file.policies["payments-core"].steps[0].notify.push({ person: "p0" });
   return file;
 }
 
@@ -79,6 +80,11 @@ try {
     for (const path of ["/", ...PAGES, "/alerts", `/incidents/${incident}`, "/page"]) {
       await (path === "/page" ? tab.page.goto(mail.Text.match(/http\S+/)[0]) : tab.go(path));
       await tab.page.waitForTimeout(700);
+      await tab.page.locator(".skeleton").first().waitFor({ state: "hidden" });
+      if (path.endsWith("timeline")) {
+        await tab.role("combobox", "Team").selectOption("All teams");
+        await tab.sees("Show more");
+      }
       const name = path.replace(/(incidents).*/, "$1").slice(1).replaceAll("/", "-") || "home";
       await tab.page.screenshot({ path: join(process.argv[2], `${name}-${width}.png`) });
       findings.push(...(await tab.accessibilityFindings()).map((text) => `${name}: ${text}`));

@@ -20,13 +20,13 @@ std::set<std::string> teams_of_member(OnCallSetup& setup, const std::string& use
   return names;
 }
 
-// Those that ring come first, then the unanswered, the urgent, and the latest.
+// Those that ring come first, then the unanswered, the urgent, the most severe, and the latest.
 auto need_of(const AssessedAlert& one) {
   const bool is_urgent = one.alert->routing.value().is_urgent;
   return std::tuple(
       is_urgent && !one.assessment.silence,
       one.assessment.by.empty() && one.assessment.attention != alerts::Attention::kNone, is_urgent,
-      one.alert->record.current().first_report());
+      ~one.alert->record.details.value().rank, one.alert->record.current().first_report());
 }
 
 }  // namespace
