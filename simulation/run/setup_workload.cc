@@ -1,7 +1,9 @@
 #include "simulation/run/setup_workload.h"
 
+#include <algorithm>
 #include <nlohmann/json.hpp>
 
+#include "simulation/plan/operator_steps.h"
 #include "slack/base/json/json_reader.h"
 
 namespace simulation {
@@ -9,6 +11,13 @@ namespace {
 
 constexpr const char* kRenamedSuffix = "-renamed";
 constexpr const char* kSpareOverrideEnd = "2099-01-01T00:00:00Z";
+
+// A change is lost with its only copy. A clone's disk is always discarded.
+bool keeps_its_disk(const Plan& plan, NodeIndex peer) {
+  return peer < plan.options.nodes && std::ranges::none_of(plan.faults, [&](const auto& fault) {
+           return loses_disk(fault.kind) && std::ranges::count(fault.nodes, peer) > 0;
+         });
+}
 
 }  // namespace
 
@@ -48,9 +57,12 @@ void SetupWorkload::send_at(Time at, const AdminClient::Question& question, bool
   context_.scheduler.at(at, [this, question, text, &is_confirmed] {
     const NodeIndex peer =
         context_.cluster.placement().route(random_.below(context_.plan.options.nodes));
-    context_.admin.ask(peer, question, [&is_confirmed, text](const AdminClient::Answer& answer) {
-      is_confirmed = answer.status / 100 == 2 && answer.body.dump().find(text) != std::string::npos;
-    });
+    const bool lasts = keeps_its_disk(context_.plan, peer);
+    context_.admin.ask(peer, question,
+                       [&is_confirmed, text, lasts](const AdminClient::Answer& answer) {
+                         is_confirmed = lasts && answer.status / 100 == 2 &&
+                                        answer.body.dump().find(text) != std::string::npos;
+                       });
   });
 }
 
