@@ -43,6 +43,7 @@ void Ledger::begin_firing(AlertFacts& alert, bool is_rise, Time at) {
   alert.first_told_at.reset();
   alert.repeats = 0;
   alert.fired_at = at;
+  if (!alert.is_firing || !is_rise || !alert.route.rings()) alert.urgent_since = at;
   alert.pause = alert.is_firing ? Duration() : at - alert.ended_at;
   if (alert.pause <= kResumePauseMax) alert.touched_at = at;
   // A severity that falls and soon returns is a flap too.
@@ -106,7 +107,8 @@ void Ledger::report(const std::string& problem, const std::string& severity,
     return one.kind == Answer::Kind::kClosure && one.at >= alert.reported_at;
   });
   // Its delay begins again.
-  if (alert.may_have_expired || was_closed) alert.fired_at = alert.touched_at = at;
+  if (alert.may_have_expired || was_closed)
+    alert.fired_at = alert.urgent_since = alert.touched_at = at;
   alert.is_firing = true;
   alert.may_have_expired = alert.may_have_expired_unheard = alert.was_dropped = false;
   alert.group_ended_at.reset();

@@ -66,6 +66,7 @@ struct AlertFacts {
   Version version{};
 
   Time fired_at = kLongAgo;
+  Time urgent_since = kLongAgo;  // Like `fired_at`, but a rise of an urgent alert keeps it.
   Time reported_at = kLongAgo;
   Time ended_at = kLongAgo;
   Time dated = kLongAgo;       // The start of the failure, by its latest report.

@@ -116,7 +116,7 @@ void SilenceChecker::check_loudness(const std::string& problem, const AlertFacts
   };
   const auto was_told = [&](const std::string& place) {
     const auto post = posts_.find({problem, place});
-    return post != posts_.end() && post->second >= alert.fired_at - kResumePauseMax;
+    return post != posts_.end() && post->second >= alert.urgent_since - kResumePauseMax;
   };
   if (peer_.call("GET", "/api/v1/on-call/warnings").text.find("unattended") == std::string::npos)
     complain("`doctor` does not say so");
