@@ -38,7 +38,7 @@ test("a visitor takes the tour and then uses the fake Slack", async (t) => {
     const opened = action === "Open the console" && tab.page.context().waitForEvent("page");
     await tab.press(action);
     if (opened) {
-      await (await opened).getByRole("link", { name: /HighErrorRate/ }).waitFor();
+      await (await opened).getByRole("link", { name: /HighErrorRate \(/ }).first().waitFor();
       await (await opened).close();
     }
   }

@@ -154,6 +154,7 @@ test("a link is requested without learning whether the address is known", async 
   assert.deepEqual(await tab.accessibilityFindings(), []);
   await tab.page.goto(await signInLinkFor("dana@example.com"));
   await tab.press("Sign in");
+  await tab.role("link", "All incidents").click();
   await tab.rowLink(TITLE).waitFor();
   const recipients = (await mailpit.messages()).map(({ To }) => To[0].Address);
   assert.deepEqual(recipients.sort(), ["bob@example.com", "dana@example.com"]);
@@ -173,7 +174,7 @@ test("a hidden tab announces a new incident and a page", async () => {
     };
   });
   const firstList = tab.page.waitForResponse(/incidents\?state=open/);
-  await tab.go(hash.slice(1));
+  await tab.go(`${hash.slice(1)}?next=/incidents`);
   await tab.sees("This link is personal");
   await tab.press("Sign in");
   await firstList;

@@ -44,7 +44,7 @@ TEST(CommandLine, TheHelpOfApplyNamesEverySectionAndAllThatPruneDeletes) {
     const std::string rest = help.substr(help.find(from));
     return rest.substr(0, rest.find(to));
   };
-  const std::string prune = part("--prune", "--message");
+  const std::string prune = part("--prune", "--strict");
   const std::string sections = part("The file can have", "For example");
   for (const slack::SharedKey& shared : slack::app_hooks().shared_keys) {
     const std::string section(shared.section);

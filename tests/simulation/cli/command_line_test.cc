@@ -266,7 +266,8 @@ TEST_F(CommandLine, ALongRunTellsItsStoryAndRefusesWhatDoesNotApply) {
 #ifdef MUSTER_PLANTED
   const std::string story =
       tests::source_dir() + "/tests/simulation/long_run/injected/mute-ends.snooze-never-ends.yaml";
-  const Ended failed = ran({"--story", story, "--inject", "snooze-never-ends"});
+  const Ended failed =
+      ran({"--story", story, "--inject", "snooze-never-ends", "--only", "mute-ends"});
   EXPECT_EQ(failed.code, kInvalid);
   EXPECT_THAT(failed.output, HasSubstr("  mute-ends: Disk is broken"));
   EXPECT_EQ(ran({"--story", story, "--inject", "snooze-never-ends", "--except",
