@@ -73,6 +73,6 @@ test("a visitor takes the tour and then uses the fake Slack", async (t) => {
 
   const opened = tab.page.context().waitForEvent("page");
   await tab.role("link", "Console of peer 3").click();
-  await (await opened).getByRole("link", { name: /HighErrorRate/ }).waitFor();
+  await (await opened).getByRole("link", { name: /HighErrorRate \(/ }).first().waitFor();
   assert.deepEqual(world.problems, []);
 });
