@@ -102,7 +102,7 @@ libclang-rt-dev: libFuzzer and the sanitizers'
 
 lint_packages='
 clang-format: checks formatting
-clang-tidy-22|clang-tidy: static analysis of C++
+clang-tidy-22: static analysis of C++
 shellcheck: static analysis of scripts
 git: lists the source files'
 
