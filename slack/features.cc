@@ -8,6 +8,7 @@
 #include "slack/domain/people/oidc_settings.h"
 #include "slack/features/alerts/feature.h"
 #include "slack/features/api/feature.h"
+#include "slack/features/history/feature.h"
 #include "slack/features/models/feature.h"
 #include "slack/features/paging/feature.h"
 #include "slack/features/paging/front/answers.h"
@@ -78,6 +79,7 @@ Features make_features(const AppSettings& settings) {
   features.push_back(alerts::make_alert_feature());
   webhooks::add_features(features, settings.of<WebhookEndpoints>());
   features.push_back(paging::make_feature(pages));
+  features.push_back(history::make_feature(pages));
   features.push_back(direct_pages::make_feature(paging::answer_as));
   alert_messages::add_features(features, std::move(open_incidents));
   features.push_back(directory::make_feature());

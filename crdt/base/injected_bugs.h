@@ -103,6 +103,8 @@ enum class Bug {
   kHighestSeverityStays,
   kQuietAlertRaisesAlarm,
   kRefusalWaits,
+  kHistoryMissesLaterSteps,
+  kInsightsCountMessages,
   kReplyHidesOtherPolicies,
   kSenderNeverStops,
   kMoveRingsAgain,

@@ -370,6 +370,18 @@ std::string to_markdown(std::string_view markup, const NameOf& name_of) {
   return markup_detail::convert_lines(markup, name_of, markup_detail::markdown_line, "<br>");
 }
 
+std::string to_prose(std::string_view markup, const NameOf& name_of) {
+  using namespace markup_detail;
+  std::string out;
+  while (!markup.empty()) {
+    const Piece piece = take_piece(markup);
+    const bool is_named = piece.kind == Piece::Kind::kMention && piece.target.starts_with('@') &&
+                          !name_of(piece.id).empty();
+    out += named_text(piece, name_of).substr(is_named ? 1 : 0);
+  }
+  return out;
+}
+
 std::string to_named_lines(std::string_view markup, const NameOf& name_of) {
   return markup_detail::convert_lines(markup, name_of, to_named_text, "\n");
 }

@@ -41,6 +41,8 @@ using NameOf = std::function<std::string(std::string_view id)>;
 
 // Like plain_text(), but mentions become names.
 [[nodiscard]] std::string to_named_text(std::string_view markup, const NameOf& name_of);
+// The same, without the "@" before a known name.
+[[nodiscard]] std::string to_prose(std::string_view markup, const NameOf& name_of);
 // The same, but it keeps line breaks.
 [[nodiscard]] std::string to_named_lines(std::string_view markup, const NameOf& name_of);
 

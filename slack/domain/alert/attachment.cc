@@ -2,6 +2,7 @@
 
 #include <array>
 
+#include "slack/domain/alert/history_events.h"
 #include "slack/domain/alert/incident_facts.h"
 #include "slack/domain/alert/wording.h"
 #include "slack/domain/incident/change/apply.h"
@@ -56,6 +57,7 @@ crdt::Result<void> attach_alert(const AlertRequest& request, const AlertRecord& 
       context.update(record.key, context.cluster_time(),
                      [&](crdt::Edit& edit) { write_listing(edit, record, listing); });
   if (!stored) return crdt::Error(std::string(kAlertNotStored));
+  note_move(context, record, listing, request.actor);
   return {};
 }
 

@@ -4,8 +4,10 @@
 #include <utility>
 
 #include "crdt/base/injected_bugs.h"
+#include "slack/base/markup/markup.h"
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/comma_list.h"
+#include "slack/domain/alert/history_events.h"
 #include "slack/domain/incident/change/answer_changes.h"
 #include "slack/domain/incident/change/apply.h"
 #include "slack/domain/incident/model/audience.h"
@@ -17,9 +19,9 @@ namespace {
 
 constexpr std::string_view kAlertVerbs =
     "An alert takes `ack`, `unack`, `snooze 30m`, `escalate`, `escalate to NAME`, `reassign NAME`, "
-    "`cancel`, `resolve`, `declare` and `attach INCIDENT`. NAME is a person, a policy, a schedule "
-    "or "
-    "a service. Check its spelling, and write a person as @ and their id.";
+    "`cancel`, `resolve`, `declare`, `attach INCIDENT` and `note TEXT`. NAME is a person, a "
+    "policy, "
+    "a schedule or a service. Check its spelling, and write a person as @ and their id.";
 
 struct FiringAlert {
   AlertRecord record;
@@ -41,6 +43,21 @@ std::string who_else_is_paged(const std::vector<Page>& answered) {
   if (others.empty() || crdt::injected(crdt::Bug::kReplyHidesOtherPolicies))
     return "Nobody else will be paged for this.";
   return "This also pages " + comma_list(others) + ", which goes on until they answer.";
+}
+
+AlertReply add_alert_note(const AlertRequest& request, const std::vector<AlertRecord>& records,
+                          std::string_view text) {
+  if (text.empty()) return refuse_alert_command("Write the note's text after `note`.");
+  const HistoryEvent note{.type = HistoryType::kNoted,
+                          .id = request.id.high,
+                          .at = request.context.cluster_time(),
+                          .actor = request.actor,
+                          .text = std::string(text)};
+  for (const AlertRecord& record : records) {
+    if (!append_history(request.context, alert_id(record.key), {note}))
+      return refuse_alert_command(kAlertNotStored);
+  }
+  return {.text = "Added the note to the alert's history.", .changed = true};
 }
 
 class AlertCommand {
@@ -132,7 +149,10 @@ class AlertCommand {
                return other.given.at > one.given.at && other.policy == one.policy;
              });
     });
-    return !own.empty() && context_.update(alert.record.key, around_.now, [&](crdt::Edit& edit) {
+    if (own.empty()) return false;
+    append_history(context_, alert_id(alert.record.key),
+                   {event_of_renewal(request_.actor, around_.now)});
+    return context_.update(alert.record.key, around_.now, [&](crdt::Edit& edit) {
       for (RecordedAnswer& one : own) {
         one.renewed_at = around_.now;
         write_answer(edit, one);
@@ -149,7 +169,13 @@ class AlertCommand {
     if (earlier != nullptr && earlier->origin.request == request_.id) return true;
     write_answer(*edit, {version_of(record, alert.routing), record.next_number(), given});
     if (closes) write_end(*edit, record, request_.actor, around_.now);
-    return context_.commit({{{record.key, edit->finish()}}, {}});
+    if (!context_.commit({{{record.key, edit->finish()}}, {}})) return false;
+    if (closes) {
+      note_end(context_, record.key);
+    } else {
+      append_history(context_, alert_id(record.key), {event_of_answer(given)});
+    }
+    return true;
   }
 
   void note_on_timeline(const FiringAlert& alert, const Answer& given) {
@@ -265,7 +291,12 @@ Command parse_answer(const AlertRequest& request, std::string_view text) {
 AlertReply run_alert_command(const AlertRequest& request, const Moment& moment,
                              const std::vector<AlertRecord>& records, std::string_view text,
                              const IncidentFinder& find) {
-  return AlertCommand(request, moment, records).run(trim(text), find);
+  text = trim(text);
+  const std::string_view verb = text.substr(0, text.find_first_of(" :\n"));
+  if (equal_ignoring_case(verb, "note"))
+    return add_alert_note(request, records,
+                          trim(text.substr(std::min(verb.size() + 1, text.size()))));
+  return AlertCommand(request, moment, records).run(text, find);
 }
 
 }  // namespace slack::alerts

@@ -22,9 +22,9 @@ struct AlertReply {
 // Returns the incident with this name if the actor may see it.
 using IncidentFinder = std::function<std::optional<ChannelId>(std::string_view name)>;
 
-// Takes the answers to a page, such as `ack` or `snooze 30m`, and `resolve`, `declare` and `attach
-// INCIDENT`. `text` is markup. Skips the alerts that do not fire. REQUIRES records with details,
-// which the actor may see. Invalidates document pointers.
+// Takes the answers to a page, such as `ack` or `snooze 30m`, and `resolve`, `declare`, `attach
+// INCIDENT` and `note TEXT`. `text` is markup. Only a note applies to an alert that does not fire.
+// REQUIRES records with details, which the actor may see. Invalidates document pointers.
 [[nodiscard]] AlertReply run_alert_command(const AlertRequest& request, const Moment& moment,
                                            const std::vector<AlertRecord>& records,
                                            std::string_view text, const IncidentFinder& find);

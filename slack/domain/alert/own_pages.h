@@ -12,10 +12,14 @@ namespace slack::alerts {
 
 inline constexpr std::string_view kNoOwnPage = "You have no page that this applies to.";
 
-// Shared by the features of one replica. The paging feature sets it when it starts.
+// Shared by the features of one replica. Those that have the data set it when they start.
 struct PageDirectory {
   // Returns the incidents and services that may have a page to answer.
   std::function<std::set<ChannelId>()> homes = [] { return std::set<ChannelId>(); };
+  // Returns the id of the alert that has last paged one of a person's ids, or "".
+  std::function<std::string(const std::set<std::string>&)> last_alert_of = [](const auto&) {
+    return "";
+  };
 };
 
 // Selects among the pages of an incident or a service.

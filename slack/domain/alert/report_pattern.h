@@ -66,13 +66,14 @@ struct ReportPattern {
   std::uint32_t equal_gaps = 0;    // How many in a row have had about that length.
   std::int64_t interval_ms = 0;    // Of the sender's repeats, once they have been regular.
   std::uint64_t group_source = 0;  // Identifies the group and the server that lists all of it.
+  std::uint64_t reports = 0;       // Of the present firing.
 
   static auto fields(auto& self) {
     return std::tie(self.is_from_start, self.arrived, self.failed_anew, self.widened, self.relisted,
                     self.fell_at, self.failing_since, self.members, self.former_members,
                     self.member_left_at, self.is_repeated, self.flaps, self.flapped_from,
                     self.gap_ms, self.equal_gaps, self.interval_ms, self.group_source, self.joined,
-                    self.failed_before);
+                    self.failed_before, self.reports);
   }
 
   [[nodiscard]] ReportPattern after(const ReportedChange& change) const;

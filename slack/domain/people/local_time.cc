@@ -1,5 +1,6 @@
 #include "slack/domain/people/local_time.h"
 
+#include "slack/base/text/calendar.h"
 #include "slack/domain/people/people.h"
 #include "slack/domain/people/people_list.h"
 
@@ -34,6 +35,17 @@ std::string zone_of(FeatureContext& context, const std::string& user) {
     if (zone.empty()) zone = person.time_zone;
   }
   return zone;
+}
+
+std::string zoned_text(const FeatureContext& context, const std::string& zone,
+                       crdt::WallTime time) {
+  const auto offset = zone.empty() || zone == "UTC" ? std::nullopt : context.utc_offset(zone, time);
+  const auto local =
+      std::chrono::floor<std::chrono::seconds>(time + offset.value_or(std::chrono::seconds()))
+          .time_since_epoch();
+  const std::chrono::sys_days day(std::chrono::floor<std::chrono::days>(local));
+  return crdt::concat(date_text(day), " ", clock_text(local - day.time_since_epoch()).substr(0, 5),
+                      offset ? " (" + zone + ')' : " UTC");
 }
 
 crdt::WallTime LocalClocks::local(const std::string& user, crdt::WallTime time) {

@@ -23,6 +23,10 @@ namespace slack::users {
 // Returns the time zone in the person's entry, or else the one in Slack, or "".
 [[nodiscard]] std::string zone_of(FeatureContext& context, const std::string& user);
 
+// "2026-03-02 09:14 (Europe/Berlin)". An empty or unknown zone counts as UTC.
+[[nodiscard]] std::string zoned_text(const FeatureContext& context, const std::string& zone,
+                                     crdt::WallTime time);
+
 // Reads each user's time zone once. The context must outlive it.
 class LocalClocks {
  public:

@@ -5,8 +5,10 @@
 #include <set>
 #include "crdt/base/hash64.h"
 #include "crdt/base/injected_bugs.h"
+#include "slack/base/markup/mrkdwn.h"
 #include "slack/base/text/utf8.h"
 #include "slack/domain/alert/attention.h"
+#include "slack/domain/alert/history_events.h"
 #include "slack/domain/incident/vocabulary/alert_source.h"
 #include "slack/features/alerts/show/demands.h"
 #include "slack/features/alerts/store/report_writer.h"
@@ -149,6 +151,7 @@ crdt::Result<Receipt> receive_resolution(const Intake& intake, const AlertEvent&
   const bool stored = intake.recording.context.update(
       record.key, intake.arrival(),
       [&](crdt::Edit& edit) { write_resolution(edit, record, record.end); });
+  if (was_firing) note_end(intake.recording.context, record.key);
   return stored ? receipt : alerts_not_stored();
 }
 
@@ -193,6 +196,7 @@ crdt::Result<Receipt> receive_answer(const Intake& intake, const AlertRecord& ow
                                   [&](crdt::Edit& edit) { write_answer(edit, answer); })) {
     return alerts_not_stored();
   }
+  if (!dry_run) append_history(context, alert_id(record->key), {event_of_answer(answer.given)});
   if (!record->pages.empty()) receipt.action = IntakeAction::kUpdated;
   return receipt;
 }
@@ -216,6 +220,14 @@ crdt::Result<Receipt> receive_amendment(const Intake& intake, const AlertEvent& 
         write_details(edit, details, false);
       })) {
     return alerts_not_stored();
+  }
+  if (!event.note.empty()) {
+    append_history(intake.recording.context, alert_id(record.key),
+                   {{.type = HistoryType::kNoted,
+                     .id = history_id({amended}),
+                     .at = intake.arrival(),
+                     .actor = intake.recording.actor,
+                     .text = escape(cut(event.note))}});
   }
   receipt.action = IntakeAction::kUpdated;
   return receipt;

@@ -7,6 +7,7 @@
 
 #include "crdt/base/injected_bugs.h"
 #include "slack/domain/alert/attention.h"
+#include "slack/domain/alert/history_events.h"
 #include "slack/domain/alert/index.h"
 #include "slack/features/alerts/store/report_writer.h"
 
@@ -51,9 +52,12 @@ bool store_resolution(const Intake& intake, const AlertRecord& record, const Ale
   FeatureContext& context = intake.recording.context;
   const Resolution end{std::max({intake.arrival(), record.reported() + kTick, record.end.at}),
                        sent_end, intake.arrival()};
-  return intake.recording.dry_run ||
-         context.update(record.key, context.cluster_time(),
-                        [&](crdt::Edit& edit) { write_resolution(edit, record, end); });
+  if (intake.recording.dry_run) return true;
+  const bool is_stored = context.update(record.key, context.cluster_time(), [&](crdt::Edit& edit) {
+    write_resolution(edit, record, end);
+  });
+  if (record.firing()) note_end(context, record.key);
+  return is_stored;
 }
 
 // Two servers can share a token and a group's key, and know nothing of each other's alerts.

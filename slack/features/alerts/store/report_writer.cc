@@ -6,6 +6,7 @@
 #include "crdt/base/injected_bugs.h"
 #include "slack/domain/alert/attachment.h"
 #include "slack/domain/alert/attention.h"
+#include "slack/domain/alert/history_events.h"
 #include "slack/domain/alert/trial.h"
 #include "slack/features/alerts/show/demands.h"
 #include "slack/features/alerts/store/inherited.h"
@@ -195,6 +196,11 @@ bool ReportWriter::add_pattern(Listing& listing, const AlertRecord& record,
   pattern = before.after(change);
   pattern.group_source = facts.group_source;
   if (record.omission) pattern.relisted = change.reported;
+  const bool is_first = change.kind == ReportedChange::Kind::kFirst ||
+                        record.state() != AlertState::kFiring ||
+                        (pattern.failed_anew == change.reported &&
+                         change.kind == ReportedChange::Kind::kRepeat && facts.members.empty());
+  pattern.reports = is_first ? 1 : std::max<std::uint64_t>(before.reports, 1) + 1;
   // Its pages must not get the ids of those from before the record expired.
   if (record.listings.empty() && record.end.at == crdt::WallTime() &&
       context_.is_stored(record.key))
@@ -262,17 +268,20 @@ bool ReportWriter::store(AlertRecord record, const Alert& alert, const Placement
       is_tried && service != nullptr && service->is_trial
           ? try_alert(context_, intake_.config, intake_.route(alert.labels), alert.labels)
           : std::nullopt;
-  return context_.update(record.key, context_.cluster_time(), [&](crdt::Edit& edit) {
-    if (is_tried) write_trial(edit, trial);
-    write_details(edit, details, !record.firing() || closure);
-    write_omission(edit, std::nullopt);
-    write_listing(edit, record, listing);
-    if (closure) return write_closure(edit, *closure, has_older_peer_);
-    for (PageEntry& entry : inherited.value_or(std::vector<PageEntry>())) {
-      entry.version = {listing.triggered, listing.sent_start, listing.severity};
-      write_page_entry(edit, record, entry);
-    }
-  });
+  const bool is_stored =
+      context_.update(record.key, context_.cluster_time(), [&](crdt::Edit& edit) {
+        if (is_tried) write_trial(edit, trial);
+        write_details(edit, details, !record.firing() || closure);
+        write_omission(edit, std::nullopt);
+        write_listing(edit, record, listing);
+        if (closure) return write_closure(edit, *closure, has_older_peer_);
+        for (PageEntry& entry : inherited.value_or(std::vector<PageEntry>())) {
+          entry.version = {listing.triggered, listing.sent_start, listing.severity};
+          write_page_entry(edit, record, entry);
+        }
+      });
+  if (is_stored) note_report(context_, intake_.config, record, details, listing);
+  return is_stored;
 }
 
 bool ReportWriter::move(const AlertRecord& record, const Placement& placement) {
@@ -281,6 +290,7 @@ bool ReportWriter::move(const AlertRecord& record, const Placement& placement) {
   listing.pattern = record.pattern();
   // This is no report, so it must not outdate a resolution that is still on its way to this peer.
   if (listing.triggered > record.reported()) listing.began = listing.triggered = record.reported();
+  note_move(context_, record, listing, "");
   return context_.update(record.key, context_.cluster_time(),
                          [&](crdt::Edit& edit) { write_listing(edit, record, listing); });
 }

@@ -9,6 +9,7 @@
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/calendar.h"
 #include "slack/base/text/typed_text.h"
+#include "slack/domain/alert/access.h"
 #include "slack/domain/alert/wording.h"
 #include "slack/domain/incident/change/answer_changes.h"
 #include "slack/domain/incident/links/links.h"
@@ -102,7 +103,7 @@ class AlertLister {
     nlohmann::json listed = nlohmann::json::array();
     std::size_t total = 0;
     for (const WatchedAlert* one : own_alerts(call, moment_, which)) {
-      if (!is_visible(one->record) || ++total > limit) continue;
+      if (!access_.may_see(one->record) || ++total > limit) continue;
       auto alert = render(one->record.key, false);
       if (!alert) return repairing();
       if (!alert->is_null()) listed.push_back(*std::move(alert));
@@ -123,13 +124,13 @@ class AlertLister {
     const std::string key = alerts::record_key(call.request.parts.at(0));
     auto record = key.empty() ? alerts::AlertRecord() : alerts::load_record(context_, key);
     if (!record) return repairing();
-    if (!is_visible(*record)) return no_such_alert();
+    if (!access_.may_see(*record)) return no_such_alert();
     if (caller_.guest && !is_own_answer(call, *text))
       return error_response(403, "a guest can only acknowledge or snooze an alert");
     const Settings settings = settings_for(context_, caller_);
     const auto find = [this](std::string_view name) {
       const auto id = incident_named(context_, name);
-      return id && may_see(home_of(id->name())) ? id : std::nullopt;
+      return id && access_.may_see(id->name()) ? id : std::nullopt;
     };
     return reply_response(context_, run_alert_command(request_of(call, settings), moment_,
                                                       {*std::move(record)}, *text, find));
@@ -174,26 +175,6 @@ class AlertLister {
       }
     }
     return {keys.upper_bound(query.after), keys.end()};
-  }
-
-  bool may_see(const ChannelId& id) {
-    const auto [known, added] = visible_.try_emplace(id, false);
-    if (!added) return known->second;
-    if (id.is_service())
-      return known->second = !caller_.guest && moment_.setup().admits(caller_.actor());
-    const auto document = context_.copy_of(id.incident_key());
-    const auto notices = context_.copy_of(id.notice_key());
-    if (!document || !notices) return known->second = caller_.role == Role::kOperator;
-    const Incident incident = read_incident(*document, id);
-    return known->second = is_visible_to(caller_, privacy_of(*document, incident, *notices),
-                                         incident.channel.value_or(id).installation,
-                                         join_names(audience_of(*document, incident, *notices)),
-                                         context_.settings());
-  }
-
-  bool is_visible(const alerts::AlertRecord& record) {
-    return record.details && (caller_.role == Role::kOperator ||
-                              (!record.is_hidden() && may_see(home_of(record.current().incident))));
   }
 
   // The people whom its unanswered pages have gone to.
@@ -242,7 +223,7 @@ class AlertLister {
     if (!loaded) return loaded.error();
     WatchedAlert alert{*std::move(loaded), {}};
     const alerts::AlertRecord& record = alert.record;
-    if (!is_visible(record)) return nlohmann::json();
+    if (!access_.may_see(record)) return nlohmann::json();
     const alerts::Listing& listing = record.current();
     const ChannelId& incident = home_of(listing.incident);
     const alerts::Assessment assessment = alert.assess(moment_);
@@ -291,7 +272,7 @@ class AlertLister {
   const Caller& caller_;
   alerts::Moment moment_;
   users::NameCache names_{context_};
-  std::map<ChannelId, bool> visible_;
+  alerts::AlertAccess access_{context_, caller_};
   AlertOwners owners_of_{moment_.setup()};
 };
 

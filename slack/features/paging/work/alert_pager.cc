@@ -9,6 +9,7 @@
 #include "slack/domain/incident/model/audience.h"
 #include "slack/domain/incident/model/seen_flags.h"
 #include "slack/domain/incident/vocabulary/alert_source.h"
+#include "slack/features/paging/work/page_history.h"
 #include "slack/features/paging/work/steps.h"
 
 namespace slack::paging {
@@ -117,6 +118,7 @@ std::optional<crdt::Instant> AlertPager::tick() {
   if (std::chrono::abs(clock_offset - std::exchange(clock_offset_, clock_offset)) > kClockJumpMin)
     surroundings_changed();
   auto deadline = queue_.run([this](const ChannelId& id) { examine(id); });
+  keep_earliest(deadline, history_.tick());
   if (deadline) keep_earliest(deadline, context_.now().steady + kPageRecheckEvery);
   if (!watch_.index().is_complete())
     keep_earliest(deadline, context_.now().steady + work::kSlicePause);
@@ -167,6 +169,7 @@ void AlertPager::examine(const ChannelId& id) {
   } else {
     queue_.wait_until(id, now + work::kPollEvery);
   }
+  history_.surveyed(incident, found.assessed, found.closed);
   start_pages(incident, found, moment.setup());
   if (on_survey) on_survey(id, found.assessed);
   const bool is_paging = found.firing.count > 0 || !found.kept.empty();
@@ -208,6 +211,7 @@ AlertPager::Survey AlertPager::survey(const ChannelId& id, const alerts::Moment&
     for (const alerts::KeptPage& page : assessment.kept) found.keep(page);
     add_needs(found, *alert, assessment);
     if (assessment.changes_at) found.look_again_at(*assessment.changes_at);
+    if (assessment.state == alerts::AlertState::kClosed) found.closed.push_back(alert);
     if (assessment.state != alerts::AlertState::kFiring) continue;
     if (const auto closes = closes_at(*alert, assessment, moment.around())) {
       if (*closes <= moment.around().now) {
@@ -428,6 +432,8 @@ void AlertPager::start_page_for(const ChannelId& id, const Batch& batch, const S
     start_page(draft, start, [&](const Page& page) { return survey.uses.contains(page.id); });
     if (draft.changed()) prepare_alert_page(draft, ref.page, named, common, need);
   });
+  for (const WatchedAlert* alert : batch.alerts)
+    note_page_start(context_, alert->record, need, named);
   begin_page(store_, ref, need.hold, setup);
 }
 

@@ -14,6 +14,7 @@
 #include <functional>
 #include "slack/domain/incident/model/firing_alerts.h"
 #include "slack/features/paging/work/alert_watch.h"
+#include "slack/features/paging/work/history_keeper.h"
 #include "slack/features/paging/work/turns.h"
 #include "slack/features/paging/work/upkeep.h"
 #include "slack/runtime/work/queue.h"
@@ -68,6 +69,7 @@ class AlertPager {
     std::map<std::string, Batch> batches;
     std::map<std::string, alerts::KeptPage> kept;  // By page.
     std::vector<AssessedAlert> assessed;
+    std::vector<const WatchedAlert*> closed;
     std::vector<WatchedAlert*> unsaved;
     PageUses uses;
     std::vector<WatchedAlert*> silent;  // For longer than their service allows.
@@ -107,6 +109,7 @@ class AlertPager {
   FeatureContext& context_;
   AlertWatch& watch_;
   const Turns& turns_;
+  HistoryKeeper history_{context_, turns_};
   work::Queue<ChannelId, Memory> queue_;
   std::optional<crdt::Instant> started_at_;
   crdt::Instant cut_off_at_ = crdt::Instant::min();  // When a peer was last out of reach.

@@ -2,7 +2,10 @@
 
 #include <algorithm>
 
+#include "crdt/base/injected_bugs.h"
+#include "slack/domain/incident/render/phrases.h"
 #include "slack/features/paging/work/outboxes.h"
+#include "slack/features/paging/work/page_history.h"
 #include "slack/features/paging/work/sent_message.h"
 #include "slack/runtime/feature/packed.h"
 
@@ -14,6 +17,18 @@ constexpr std::uint32_t kUnansweredRepeatsMax = 1;
 ContactStatus status_after(const Sending& sending, const SendResult& result) {
   return {std::chrono::floor<std::chrono::seconds>(sending.started),
           result.error.empty() ? DeliveryState::kAccepted : DeliveryState::kFailed, result.error};
+}
+
+// Retries that fail in the same way make one event.
+alerts::HistoryEvent event_of_attempt(HistoryType type, const std::string& route,
+                                      const PageOutcome& attempt, crdt::WallTime at,
+                                      const std::string& error = {}) {
+  return {.type = type,
+          .id = alerts::history_id({route, pack(attempt.steps), pack(attempt.repeats), error}),
+          .at = at,
+          .subject = route.substr(0, route.find(' ')),
+          .value = std::string(provider_name_in(route)),
+          .text = escaped(error, 200)};
 }
 
 PageRef ref_of(const FoundPage& found) { return {found.incident, found.page.value().id}; }
@@ -48,12 +63,16 @@ void Outcomes::record_acceptance(const Sending& sending, const SendResult& resul
       result.external_id.empty() ? "" : pack(SentMessage::of(result.external_id, content));
   std::optional<PageReceipt> receipt;
   if (contact.provider->poll != nullptr && !message.empty()) receipt = {route, now, message};
+  alerts::HistoryEvent sent = event_of_attempt(HistoryType::kSent, route, {}, sending.started);
+  sent.id = sent.number = context_.unique_id().high;
   for (std::size_t i = 0; i < content.pages.size(); ++i) {
     PageOutcome outcome = content.attempts.at(i);
     outcome.at = now;
     outcome.bundled = content.pages.size() > 1;
     outcome.external_id = contact.provider->revise == nullptr ? result.external_id : message;
     store_.record_sent(ref_of(content.pages[i]), route, outcome);
+    if (outcome.steps == 1 || !crdt::injected(crdt::Bug::kHistoryMissesLaterSteps))
+      note_for_page(context_, content.pages[i].page.value(), sent);
     if (receipt) store_.record_receipt(ref_of(content.pages[i]), *receipt);
   }
   // Where a report follows, only that shows that a contact works again.
@@ -83,6 +102,9 @@ void Outcomes::record_failure(const Sending& sending, const std::string& error, 
     outcome.final = final;
     store_.record_failure(ref_of(sending.content.pages[i]), sending.recipient.route(), outcome,
                           error);
+    note_for_page(context_, sending.content.pages[i].page.value(),
+                  event_of_attempt(HistoryType::kFailed, sending.recipient.route(), outcome,
+                                   context_.cluster_time(), error));
   }
 }
 
@@ -115,12 +137,19 @@ void Outcomes::record_report(const Ticket& ticket, const std::string& route,
   for (std::size_t i = 0; i < ticket.pages.size(); ++i) {
     const PageRef& ref = ticket.pages[i];
     PageOutcome outcome = i < named.size() ? named[i] : PageOutcome();
+    const auto found = store_.find(ref);
     // Release 0.3.0 does not name the attempts.
-    if (const auto found = store_.find(ref); named.empty() && found && found->page) {
+    if (named.empty() && found && found->page) {
       const auto sent = found->page->sent.find(route);
       if (sent != found->page->sent.end()) outcome.steps = sent->second.steps;
     }
     if (outcome.steps == 0) continue;
+    if (found && found->page) {
+      const auto type =
+          state == DeliveryState::kDelivered ? HistoryType::kDelivered : HistoryType::kFailed;
+      note_for_page(context_, *found->page,
+                    event_of_attempt(type, route, outcome, context_.cluster_time(), error));
+    }
     if (state == DeliveryState::kDelivered) {
       store_.record_arrival(ref, route, outcome.steps);
       continue;

@@ -5,6 +5,7 @@
 #include "crdt/base/injected_bugs.h"
 #include "slack/base/ids/person_id.h"
 #include "slack/domain/incident/model/audience.h"
+#include "slack/domain/incident/render/phrases.h"
 #include "slack/domain/oncall/provider.h"
 
 namespace slack::paging {
@@ -84,6 +85,13 @@ std::set<std::string> people_of_next_step(const Page& page, const Policy& policy
   if (people.empty()) people = setup.people_to_notify(step, time);
   people.merge(untried_people(page, policy, setup, time));
   return people;
+}
+
+std::string why_step_is_empty(const Policy& policy, std::size_t index) {
+  if (policy.steps.empty()) return "there is no such policy";
+  const std::vector<std::string>& schedules = policy.step(index).schedules;
+  return schedules.empty() ? "it has nobody who can be notified"
+                           : "nobody is on call for " + listed(schedules);
 }
 
 }  // namespace slack::paging

@@ -28,4 +28,7 @@ namespace slack::paging {
 [[nodiscard]] std::set<std::string> people_of_next_step(const Page& page, const Policy& policy,
                                                         OnCallSetup& setup, crdt::WallTime time);
 
+// Says why the step with this index notifies nobody.
+[[nodiscard]] std::string why_step_is_empty(const Policy& policy, std::size_t index);
+
 }  // namespace slack::paging

@@ -7,6 +7,7 @@
 #include "slack/base/text/calendar.h"
 #include "slack/domain/incident/model/audience.h"
 #include "slack/domain/incident/render/phrases.h"
+#include "slack/features/paging/work/page_history.h"
 #include "slack/features/paging/work/step_people.h"
 #include "slack/runtime/feature/packed.h"
 
@@ -45,7 +46,7 @@ std::set<std::string> write_next_step(Draft& draft, const Page& page, const Poli
     if (!has_told) record_for_page(draft, page, EventType::kPageUnanswered);
   };
   if (policy.steps.empty())
-    record_for_page(draft, page, EventType::kPageStepSkipped, "there is no such policy");
+    record_for_page(draft, page, EventType::kPageStepSkipped, why_step_is_empty(policy, number));
   const bool runs_once = page.alerts.is_quiet || page.alerts.is_handover;
   const bool is_done = has_told && !crdt::injected(crdt::Bug::kQuietPageEscalates);
   const bool is_past_end = number >= (runs_once ? policy.steps.size() : policy.total_steps());
@@ -72,9 +73,7 @@ std::set<std::string> write_next_step(Draft& draft, const Page& page, const Poli
       page_path(page.id, "step", std::to_string(number)),
       pack(PageStep{time, static_cast<std::uint32_t>(wait.count()), join_names(people)}));
   if (!people.empty()) return people;
-  record_for_page(draft, page, EventType::kPageStepSkipped,
-                  step.schedules.empty() ? "it has nobody who can be notified"
-                                         : "nobody is on call for " + listed(step.schedules));
+  record_for_page(draft, page, EventType::kPageStepSkipped, why_step_is_empty(policy, number));
   if (is_empty_round && page.has_alerts) run_out();
   return {};
 }
@@ -142,9 +141,15 @@ void begin_next_step(PageStore& store, const ChannelId& incident, const Page& pa
                      const Policy& policy, OnCallSetup& setup, crdt::WallTime time) {
   const std::size_t number = page.steps.size();
   std::set<std::string> people;
+  bool is_skipped = false;
   const bool is_stored = store.change(
-      incident, page_path(page.id, "step", std::to_string(number)), kPagerActor,
-      [&](Draft& draft) { people = write_next_step(draft, page, policy, setup, time); });
+      incident, page_path(page.id, "step", std::to_string(number)), kPagerActor, [&](Draft& draft) {
+        people = write_next_step(draft, page, policy, setup, time);
+        is_skipped = std::ranges::count(draft.activity().events, EventType::kPageStepSkipped,
+                                        &Event::type) > 0;
+      });
+  if (is_stored && (is_skipped || !people.empty()))
+    note_step(store.context(), page, policy, people, setup, time);
   if (is_stored && !people.empty()) store_turn(store.context(), policy.step(number), people);
 }
 

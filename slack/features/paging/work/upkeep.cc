@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "crdt/base/injected_bugs.h"
+#include "slack/domain/alert/history_events.h"
 #include "slack/domain/incident/change/page_changes.h"
 #include "slack/domain/incident/vocabulary/alert_source.h"
 #include "slack/features/paging/work/outboxes.h"
@@ -66,6 +67,7 @@ void close_silent_alerts(FeatureContext& context, const std::vector<WatchedAlert
     context.update(alert->record.key, now, [&](crdt::Edit& edit) {
       write_end(edit, alert->record, std::string(kPagerActor), now);
     });
+    alerts::note_end(context, alert->record.key);
   }
 }
 

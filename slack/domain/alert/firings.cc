@@ -1,0 +1,104 @@
+#include "slack/domain/alert/firings.h"
+
+#include <algorithm>
+
+#include "slack/domain/alert/history_events.h"
+
+namespace slack::alerts {
+namespace {
+
+// The record knows the latest firing even if an earlier release took its reports.
+void complete_from_record(std::vector<AlertFiring>& firings, const AlertRecord& record) {
+  if (record.details && firings.empty()) firings.push_back({.started = start_of_firing(record)});
+  if (firings.empty()) return;
+  AlertFiring& last = firings.back();
+  if (!record.details) {
+    last.ended = last.ended.value_or(last.events.back().at);
+    return;
+  }
+  if (last.number == 0) last.started = std::min(last.started, start_of_firing(record));
+  last.adopt(heading_of(record));
+  if (record.state() == AlertState::kFiring) {
+    last.ended.reset();
+    last.ended_by.clear();
+  } else if (!last.ended) {
+    last.add(end_event(record));
+  }
+}
+
+// A page goes on for its other alerts after one has ended.
+void drop_later_steps(AlertFiring& firing) {
+  if (!firing.ended || firing.ended_by.empty()) return;
+  std::set<std::string> shared;
+  for (const HistoryEvent& one : firing.events) {
+    if (one.type == HistoryType::kPageStarted && one.number > 1) shared.insert(one.page);
+  }
+  // An incident's closure is dated in whole seconds.
+  std::erase_if(firing.events,
+                [&, end = *firing.ended + std::chrono::seconds(1)](const HistoryEvent& one) {
+                  return one.at > end && one.type >= HistoryType::kStep &&
+                         one.type <= HistoryType::kFailed && shared.contains(one.page);
+                });
+}
+
+crdt::Result<void> add_shared_pages(FeatureContext& context, AlertHistory& history) {
+  std::map<std::string, std::pair<AlertFiring*, std::uint64_t>>
+      starts;  // With their order, by page.
+  for (AlertFiring& firing : history.firings) {
+    for (const HistoryEvent& event : firing.events) {
+      if (event.type != HistoryType::kPageStarted || event.value.empty()) continue;
+      starts[event.page] = {&firing, event.order};
+      history.first_alerts.insert(event.value);
+    }
+  }
+  for (const std::string& alert : history.first_alerts) {
+    const auto document = context.copy_of(history_key(alert));
+    if (!document) return document.error();
+    for (HistoryEvent& event : read_history(*document)) {
+      const auto start = starts.find(event.page);
+      if (start == starts.end() || event.type == HistoryType::kPageStarted) continue;
+      event.order += start->second.second;
+      start->second.first->events.push_back(std::move(event));
+    }
+  }
+  for (AlertFiring& firing : history.firings) {
+    if (!starts.empty()) sort_events(firing.events);
+    drop_later_steps(firing);
+  }
+  return {};
+}
+
+}  // namespace
+
+bool is_purged_firing(const std::set<std::string>& homes, crdt::WallTime started,
+                      const crdt::RetentionCutoff& cutoff) {
+  return !cutoff.documents().empty() && std::ranges::any_of(homes, [&](const std::string& name) {
+    const auto home = ChannelId::from_name(name);
+    return home && cutoff.documents().contains(home->incident_key()) &&
+           std::chrono::floor<std::chrono::seconds>(started) <= cutoff.of(home->incident_key());
+  });
+}
+
+crdt::Result<AlertHistory> load_alert_history(FeatureContext& context, const std::string& alert,
+                                              SharedPages shared, crdt::WallTime kept_from) {
+  auto record = load_record(context, record_key(alert));
+  const auto document = context.copy_of(history_key(alert));
+  if (!record || !document) return record ? document.error() : record.error();
+  AlertHistory history{*std::move(record), split_firings(read_history(*document))};
+  complete_from_record(history.firings, history.record);
+
+  std::erase_if(history.firings, [&](const AlertFiring& firing) {
+    const bool is_old =
+        firing.ended && *firing.ended < std::max(kept_from, context.cutoff().before());
+    // Without a heading, it is not known who may see the firing.
+    if (!is_old && !is_purged_firing(firing.homes, firing.started, context.cutoff()))
+      return firing.homes.empty();
+    for (const HistoryEvent& event : firing.events) history.outdated.insert(event.id);
+    return true;
+  });
+  if (shared == SharedPages::kOnce) return history;
+  if (const auto added = add_shared_pages(context, history); !added) return added.error();
+  return history;
+}
+
+}  // namespace slack::alerts

@@ -1,0 +1,34 @@
+// Reads an alert's firings from its history, its record, and the pages that it shares.
+#pragma once
+
+#include <set>
+#include <string>
+#include <vector>
+
+#include "slack/domain/alert/history.h"
+#include "slack/domain/alert/record.h"
+
+namespace slack::alerts {
+
+struct AlertHistory {
+  AlertRecord record;
+  std::vector<AlertFiring> firings{};  // The oldest first.
+  // The alerts in whose histories this one's pages are recorded.
+  std::set<std::string> first_alerts{};
+  std::set<std::uint64_t> outdated{};  // The events that were left out, and should be removed.
+};
+
+// Whether `muster forget` has purged an incident that showed the firing.
+[[nodiscard]] bool is_purged_firing(const std::set<std::string>& homes, crdt::WallTime started,
+                                    const crdt::RetentionCutoff& cutoff);
+
+// Whether a page's steps, messages and answers are read for all of its alerts, or for its first.
+enum class SharedPages { kForEachAlert, kOnce };
+
+// Leaves out the firings that have been purged, and those that ended before `kept_from`. Fails while
+// a document is corrupt. Leaves document pointers valid. REQUIRES a valid id.
+[[nodiscard]] crdt::Result<AlertHistory> load_alert_history(
+    FeatureContext& context, const std::string& alert,
+    SharedPages shared = SharedPages::kForEachAlert, crdt::WallTime kept_from = {});
+
+}  // namespace slack::alerts

@@ -1,0 +1,146 @@
+#include "slack/features/history/feature.h"
+
+#include <algorithm>
+#include <deque>
+#include <nlohmann/json.hpp>
+
+#include "slack/base/text/calendar.h"
+#include "slack/domain/alert/history_text.h"
+#include "slack/domain/people/people_list.h"
+#include "slack/features/history/query.h"
+
+namespace slack::history {
+namespace {
+
+constexpr std::string_view kAlertHistoryPath = "/api/v1/alerts/{}/history";
+constexpr std::string_view kFiringsPath = "/api/v1/firings";
+constexpr std::string_view kKeepEndedDocument = "config/incident/safeguards";
+constexpr std::size_t kWaitingQueriesMax = 64;
+constexpr std::chrono::seconds kIndexPatience{1};
+constexpr std::size_t kRecentFiringsMax = 5000;  // Slack's `why` must answer at once.
+
+RouteResponse serve_history(FeatureContext& context, const RouteRequest& request) {
+  const std::string alert(request.parts.at(0));
+  auto history = alerts::record_key(alert).empty() ? alerts::AlertHistory()
+                                                   : alerts::load_alert_history(context, alert);
+  if (!history) return error_response(503, "this peer is repairing an alert; try another peer");
+  alerts::AlertAccess access(context, request.caller);
+  std::erase_if(history->firings, [&](const alerts::AlertFiring& one) {
+    return !access.may_see(one.homes, one.heading.is_hidden);
+  });
+  if (history->firings.empty() && !access.may_see(history->record))
+    return error_response(404, "there is no such alert, or you may not see it");
+
+  const std::string& reader = request.caller.user;
+  const alerts::HistoryNarrator narrator(context, reader);
+  nlohmann::json body{{"events", narrator.json_of(*history)}, {"why", nullptr}};
+  const auto ids =
+      reader.empty() ? std::set<std::string>() : users::PeopleList(context).ids_of(reader);
+  for (const alerts::AlertFiring& firing : history->firings) {
+    if (const auto step = latest_step_for(firing.events, ids))
+      body["why"] = {{"time", timestamp_text(step->at)},
+                     {"text", narrator.plain(why_chosen(*step, "were"))}};
+  }
+  return json_response(body);
+}
+
+class HistoryFeature final : public Feature {
+ public:
+  explicit HistoryFeature(std::shared_ptr<alerts::PageDirectory> directory)
+      : directory_(std::move(directory)) {}
+
+  [[nodiscard]] Manifest manifest() const override {
+    return {.name = "history",
+            .routes = {{"GET", kAlertHistoryPath, Access::kViewer, "Read an alert's history"},
+                       {"GET", kFiringsPath, Access::kViewer,
+                        "Search the alerts' firings; ?person=me&since=TIME"},
+                       {"GET", "/api/v1/insights/alerts", Access::kViewer,
+                        "Figures about noise and pages"}},
+            .key_prefixes = {alerts::kHistoryPrefix, alerts::kEventRecordPrefix,
+                             alerts::kGroupedRecordPrefix, crdt::kCutoffKey, kKeepEndedDocument}};
+  }
+
+  void start(FeatureContext& context) override {
+    context_ = &context;
+    index_ = std::make_unique<FiringIndex>(context);
+    directory_->last_alert_of = std::bind_front(&HistoryFeature::last_alert_of, this);
+  }
+
+  void serve(const RouteRequest& request, const Respond& respond) override {
+    if (request.route.path == kAlertHistoryPath) return respond(serve_history(*context_, request));
+    auto query = (request.route.path == kFiringsPath ? make_search : make_insights)(*context_,
+                                                                                    request.caller);
+    if (const auto read = query->read_parameters(request.query); !read)
+      return respond(error_response(400, read.error().message));
+    if (context_->read_only() || waiting_.size() == kWaitingQueriesMax)
+      return respond(error_response(503, "this peer cannot search now; try another peer"));
+    waiting_.push_back({std::move(query), respond, context_->now().steady + kIndexPatience});
+  }
+
+  bool changed(FeatureContext&, std::string_view key, std::uint64_t row) override {
+    if (alerts::is_record_key(key)) {
+      index_->changed(alerts::alert_id(key), row);
+    } else if (key.starts_with(alerts::kHistoryPrefix)) {
+      index_->changed(std::string(key.substr(alerts::kHistoryPrefix.size())), row);
+    } else {
+      index_->retention_changed();
+      index_->hurry();
+    }
+    return true;
+  }
+
+  [[nodiscard]] std::optional<std::uint64_t> oldest_pending_row() const override {
+    return index_->oldest_row();
+  }
+
+  std::optional<crdt::Instant> tick(FeatureContext& context) override {
+    if (waiting_.empty()) return index_->tick();
+    const crdt::Instant now = context.now().steady;
+    Waiting& first = waiting_.front();
+    if (!first.is_partial) {
+      index_->hurry();
+      std::ignore = index_->tick();
+      if (index_->is_current() || now >= first.starts_by) first.is_partial = !index_->is_current();
+    }
+    if (first.is_partial && first.query->read(*index_)) {
+      nlohmann::json body = first.query->answer();
+      body["partial"] = *first.is_partial;
+      first.respond(json_response(body));
+      waiting_.pop_front();
+    }
+    return now + work::kSlicePause;
+  }
+
+ private:
+  struct Waiting {
+    std::unique_ptr<FiringQuery> query;
+    Respond respond;
+    crdt::Instant starts_by;
+    std::optional<bool> is_partial{};  // Set when it begins to read.
+  };
+
+  std::string last_alert_of(const std::set<std::string>& ids) {
+    index_->hurry();
+    if (!context_->read_only()) std::ignore = index_->tick();
+    std::pair<crdt::WallTime, std::string> latest;
+    for (const auto& [position, row] : index_->read("", kRecentFiringsMax)) {
+      for (const PagedOne& one : row.paged) {
+        if (ids.contains(one.person) && one.at > latest.first) latest = {one.at, row.alert};
+      }
+    }
+    return latest.second;
+  }
+
+  std::shared_ptr<alerts::PageDirectory> directory_;
+  FeatureContext* context_ = nullptr;
+  std::unique_ptr<FiringIndex> index_;
+  std::deque<Waiting> waiting_;
+};
+
+}  // namespace
+
+std::unique_ptr<Feature> make_feature(std::shared_ptr<alerts::PageDirectory> directory) {
+  return std::make_unique<HistoryFeature>(std::move(directory));
+}
+
+}  // namespace slack::history

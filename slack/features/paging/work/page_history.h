@@ -1,0 +1,33 @@
+// Records in the alerts' histories why a page began, and whom each step chose.
+//
+// Each alert's history has the page's start. Only the first alert's has the rest, so that a step
+// costs the same for any number of alerts.
+#pragma once
+
+#include <optional>
+#include <set>
+#include <string>
+
+#include "slack/domain/alert/attention.h"
+#include "slack/domain/alert/history.h"
+#include "slack/domain/oncall/setup.h"
+#include "slack/features/paging/scope.h"
+
+namespace slack::paging {
+
+// These do nothing for a page without alerts, and invalidate document pointers.
+void note_for_page(FeatureContext& context, const Page& page, alerts::HistoryEvent event);
+// `page` does not have the step yet. Without `people`, the step has been skipped.
+void note_step(FeatureContext& context, const Page& page, const Policy& policy,
+               const std::set<std::string>& people, OnCallSetup& setup, crdt::WallTime time);
+
+// REQUIRES that the record's last page is the one for `need`.
+void note_page_start(FeatureContext& context, const alerts::AlertRecord& record,
+                     const alerts::PageNeed& need, const PageAlerts& named);
+
+// Returns the latest kStep of the page that chose the person. Leaves document pointers valid.
+[[nodiscard]] std::optional<alerts::HistoryEvent> step_that_chose(FeatureContext& context,
+                                                                  const Page& page,
+                                                                  const std::string& person);
+
+}  // namespace slack::paging
