@@ -1,6 +1,7 @@
 #include "node/admin/incident_events.h"
 
 #include <algorithm>
+#include <nlohmann/json.hpp>
 #include <set>
 #include <utility>
 
@@ -8,6 +9,8 @@
 #include "node/admin/streams.h"
 #include "node/feed/event_json.h"
 #include "node/state/parameters.h"
+#include "slack/base/json/json_reader.h"
+#include "slack/domain/alert/history_text.h"
 #include "slack/domain/incident/model/history.h"
 #include "slack/runtime/feature/timeline_key.h"
 
@@ -17,17 +20,19 @@ namespace {
 namespace incident = slack::incident;
 
 struct EventFilter {
-  std::set<incident::EventType> types;  // Empty selects all.
-  std::int64_t since = 0;               // Unix seconds.
+  std::set<std::string_view> types;  // Empty selects all of the incidents'.
+  std::int64_t since = 0;            // Unix seconds.
+  std::string incident;
 };
 
 // Parses a list such as "task.added,incident.*".
-crdt::Result<std::set<incident::EventType>> parse_event_types(std::string_view list) {
-  std::set<incident::EventType> types;
+crdt::Result<std::set<std::string_view>> parse_event_types(std::string_view list) {
+  std::set<std::string_view> types;
   for (std::size_t at = 0; at <= list.size();) {
     const std::string_view word = list.substr(at, list.find(',', at) - at);
     at += word.size() + 1;
-    const auto matching = incident::event_types_matching(word);
+    std::vector<std::string_view> matching = incident::history_types_matching(word);
+    for (const auto type : incident::event_types_matching(word)) matching.push_back(name_of(type));
     types.insert(matching.begin(), matching.end());
     if (matching.empty()) {
       return crdt::Error("there is no event type \"" + std::string(word) +
@@ -67,8 +72,32 @@ crdt::Result<std::vector<FeedMessage>> read_incident_events(crdt::ReadView& repo
   if (!activity) return activity.error();
   if (!*activity) return messages;
   for (std::size_t i = 0; i < (*activity)->events.size(); ++i) {
-    if (!filter.types.empty() && !filter.types.contains((*activity)->events[i].type)) continue;
+    if (!filter.types.empty() && !filter.types.contains(name_of((*activity)->events[i].type)))
+      continue;
     messages.push_back({kIncidentMessage, event_json(key, **activity, i)});
+  }
+  return messages;
+}
+
+crdt::Result<std::vector<FeedMessage>> read_alert_events(crdt::ReadView& repository,
+                                                         const std::string& key,
+                                                         const EventFilter& filter,
+                                                         slack::alerts::HistoryCursor& cursor) {
+  const auto document = repository.copy_of(key);
+  if (!document) return document.error();
+  const std::set<std::uint64_t> fresh = cursor.advance(key, *document);
+  const std::string alert = key.substr(slack::alerts::kHistoryPrefix.size());
+  std::vector<FeedMessage> messages;
+  for (const auto& firing : split_firings(slack::alerts::read_history(*document))) {
+    if (!filter.incident.empty() && !firing.homes.contains(filter.incident)) continue;
+    for (const auto& event : firing.events) {
+      if (!fresh.contains(event.id) || !filter.types.contains(name_of(event.type)) ||
+          incident::unix_seconds(event.at) < filter.since)
+        continue;
+      nlohmann::json data = slack::alerts::HistoryNarrator().json_of(alert, event);
+      data["alert"] = heading_json(alert, firing.heading);
+      messages.push_back({kAlertMessage, slack::json_text(data)});
+    }
   }
   return messages;
 }
@@ -92,12 +121,19 @@ crdt::Result<Feed> incident_feed(const slack::Form& query) {
       return crdt::Error("an incident is named by its workspace and channel, as in T012AB/C034CD");
     }
     prefix = slack::timeline_prefix(id->incident_key());
+    filter.incident = id->name();
   }
+  const bool has_alerts =
+      query.at("type").find(incident::kHistoryTypePrefix) != std::string_view::npos;
   return Feed{Feed::Kind::kRecords, std::move(prefix),
               std::to_string(filter.since).append(" ").append(query.at("type")),
-              [filter](FeedSource& source, const std::string& key, std::uint64_t) {
-                return read_incident_events(source.repository, key, filter);
-              }};
+              [filter, cursor = slack::alerts::HistoryCursor()](
+                  FeedSource& source, const std::string& key, std::uint64_t) mutable {
+                return key.starts_with(slack::kTimelineKind)
+                           ? read_incident_events(source.repository, key, filter)
+                           : read_alert_events(source.repository, key, filter, cursor);
+              },
+              std::string(has_alerts ? slack::alerts::kHistoryPrefix : "")};
 }
 
 }  // namespace

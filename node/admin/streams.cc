@@ -8,6 +8,7 @@
 #include "node/admin/grants.h"
 #include "node/admin/revocation.h"
 #include "slack/base/json/json_reader.h"
+#include "slack/domain/alert/history.h"
 #include "slack/runtime/feature/timeline_key.h"
 
 namespace node {
@@ -101,6 +102,7 @@ bool AdminStreams::scan_new_rows() {
   const auto scanned = repository_.scan_log(after, [&](std::uint64_t seq, const crdt::LogRow& row) {
     for (const std::string& key : row.documents) {
       if (key.starts_with(kConfigDocumentPrefix)) wake_idle(Feed::Kind::kDocuments, seq - 1);
+      if (key.starts_with(slack::alerts::kHistoryPrefix)) wake_idle(Feed::Kind::kRecords, seq - 1);
       grants_changed = grants_changed || key == kGrantsKey;
     }
     for (const crdt::Bytes& key : row.records) {

@@ -15,6 +15,7 @@ namespace node {
 inline constexpr std::string_view kSetMessage = "set";
 inline constexpr std::string_view kDeleteMessage = "delete";
 inline constexpr std::string_view kIncidentMessage = "incident";
+inline constexpr std::string_view kAlertMessage = "alert";
 inline constexpr std::string_view kSyncedMessage = "synced";
 inline constexpr std::string_view kEndMessage = "end";
 
@@ -42,6 +43,7 @@ struct Feed {
   std::function<crdt::Result<std::vector<FeedMessage>>(FeedSource& source, const std::string& key,
                                                        std::uint64_t seq)>
       read;
+  std::string document_prefix{};  // If set, a feed of records also reads these documents.
 };
 
 }  // namespace node

@@ -65,6 +65,10 @@ crdt::Result<void> FeedReader::load_log_row(crdt::ReadView& repository, FeedSlic
     for (const std::string& key : kind() == Feed::Kind::kDocuments ? row.documents : row.records) {
       if (key.starts_with(feed_.prefix)) pending_.push_back(key);
     }
+    for (const std::string& key : row.documents) {
+      if (!feed_.document_prefix.empty() && key.starts_with(feed_.document_prefix))
+        pending_.push_back(key);
+    }
     ++slice.reads;
     if (pending_.empty() && !slice.full()) return true;
     reached = seq;

@@ -42,10 +42,12 @@ crdt::Result<std::string> events_target(const EventsOptions& options) {
 
 void print_event_line(const nlohmann::json& event) {
   const auto text = [&](const char* name) { return escape_control(slack::string_at(event, name)); };
-  std::cout << text("time") << '\t' << text("incident") << '\t'
+  const std::string alert = slack::string_at(slack::child(event, "alert"), "id");
+  const char* value = event.contains("command") ? "command" : "new";
+  std::cout << text("time") << '\t' << (alert.empty() ? text("incident") : alert) << '\t'
             << escape_control(slack::string_at(slack::child(event, "actor"), "id")) << '\t'
             << text("type") << '\t' << text("number") << '\t' << text("subject") << '\t'
-            << text(event.contains("command") ? "command" : "new") << '\n';
+            << text(alert.empty() ? value : "text") << '\n';
 }
 
 int print_events(const EventsOptions& options) {
@@ -53,7 +55,7 @@ int print_events(const EventsOptions& options) {
   if (!target) return failed(target.error(), kUnusable);
   RecentIds printed(kEventIdsRemembered);
   const auto on_message = [&](std::string_view name, const nlohmann::json& event) {
-    if (name != kIncidentMessage) return;
+    if (name != kIncidentMessage && name != kAlertMessage) return;
     if (!printed.insert(slack::string_at(event, "id") + slack::string_at(event, "version"))) return;
     if (!options.json) return print_event_line(event);
     std::cout << slack::exact_json_text(event) << '\n';
@@ -75,7 +77,8 @@ void add_events(CLI::App& app, Action& action) {
   command->add_flag("--json", options->json, "Print one JSON object per line");
   command->footer(
       "Columns are time, incident, actor, type, task number, subject and new value, separated by\n"
-      "tabs. Events contain the text of private incidents, so this needs an operator's token.\n\n" +
+      "tabs. Events contain the text of private incidents, so this needs an operator's token.\n"
+      "--type 'history.*' prints the events of alerts, with the alert's id and a sentence.\n\n" +
       std::string(failover_help()) + "Example:\n  muster events --since 2026-01-31 --follow");
   command->callback([options, &action] {
     require_peer(options->stream.admin);

@@ -70,6 +70,17 @@ crdt::Result<void> add_shared_pages(FeatureContext& context, AlertHistory& histo
 
 }  // namespace
 
+Privacy privacy_of_firing(FeatureContext& context, const AlertFiring& firing) {
+  Privacy strictest = firing.heading.is_hidden ? Privacy::kPrivate : Privacy::kPublic;
+  for (const std::string& name : firing.homes) {
+    const ChannelId home = ChannelId::from_name(name).value_or(ChannelId());
+    if (home.is_service() || strictest == Privacy::kPrivate) continue;
+    if (const Privacy privacy = privacy_of(context, home); privacy != Privacy::kPublic)
+      strictest = privacy;
+  }
+  return strictest;
+}
+
 bool is_purged_firing(const std::set<std::string>& homes, crdt::WallTime started,
                       const crdt::RetentionCutoff& cutoff) {
   return !cutoff.documents().empty() && std::ranges::any_of(homes, [&](const std::string& name) {

@@ -7,6 +7,7 @@
 
 #include "slack/domain/alert/history.h"
 #include "slack/domain/alert/record.h"
+#include "slack/domain/incident/model/audience.h"
 
 namespace slack::alerts {
 
@@ -17,6 +18,9 @@ struct AlertHistory {
   std::set<std::string> first_alerts{};
   std::set<std::uint64_t> outdated{};  // The events that were left out, and should be removed.
 };
+
+// Returns the strictest of the incidents that have shown it. Leaves document pointers valid.
+[[nodiscard]] Privacy privacy_of_firing(FeatureContext& context, const AlertFiring& firing);
 
 // Whether `muster forget` has purged an incident that showed the firing.
 [[nodiscard]] bool is_purged_firing(const std::set<std::string>& homes, crdt::WallTime started,

@@ -6,6 +6,8 @@
 #include <vector>
 
 #include "crdt/base/injected_bugs.h"
+#include "slack/domain/alert/history.h"
+#include "slack/features/models/alert_fold.h"
 #include "slack/runtime/feature/packed.h"
 #include "slack/runtime/feature/timeline_key.h"
 
@@ -116,6 +118,7 @@ crdt::Result<Work> Replayer::step_fold() {
     for (auto& [name, build] : state_.builds) build.complete = false;
     restart_back_fill();
   }
+  if (work) queue_alerts_of(context_.local_rows(), fold_->id());
   fold_.reset();
   save();
   return work;
@@ -130,6 +133,16 @@ crdt::Result<Work> Replayer::step_back_fill() {
   }
   const auto next = next_incident_key(context_, state_.back_filled);
   if (!next) return next.error();
+  if (next->empty() && reads_alerts(*catalog_)) {
+    // The keys of histories sort after those of incidents.
+    const auto keys = context_.document_keys(alerts::kHistoryPrefix, state_.back_filled, 1);
+    if (!keys.empty()) {
+      auto work = fold_alert(context_, *catalog_, state_, keys.front());
+      if (work) state_.back_filled = keys.front();
+      save();
+      return work;
+    }
+  }
   if (next->empty()) {
     for (auto& [name, build] : state_.builds) build.complete = true;
     covered_.reset();  // The back-fill may have queued incidents.
@@ -159,6 +172,8 @@ crdt::Result<Work> Replayer::step_round() {
   if (next.empty()) {
     covered_ = round_->target;
     round_.reset();
+  } else if (next.starts_with(row_of(kQueueRows, alerts::kHistoryPrefix))) {
+    return fold_alert(context_, *catalog_, state_, next.substr(kQueueRows.size()));
   } else if (const auto id = ChannelId::from_name(next.substr(kQueueRows.size()))) {
     fold_.emplace(catalog_, *id);
   } else {
@@ -170,13 +185,16 @@ crdt::Result<Work> Replayer::step_round() {
 crdt::Result<Work> Replayer::queue_changed() {
   std::set<std::string, std::less<>> incidents;
   std::size_t keys_read = 0;
+  const bool has_alerts = reads_alerts(*catalog_);
   std::uint64_t last = round_->target;
   const auto read = context_.scan_log(state_.log_row, [&](std::uint64_t seq, const auto& row) {
     if (seq > round_->target) return false;
     for (const auto* keys : {&row.documents, &row.records}) {
       if (crdt::injected(crdt::Bug::kLateRecordsNotFolded) && keys == &row.records) continue;
       for (const std::string& key : *keys) {
-        const std::string_view name = incident_named_by(key);
+        const std::string_view name = has_alerts && key.starts_with(alerts::kHistoryPrefix)
+                                          ? std::string_view(key)
+                                          : incident_named_by(key);
         if (!name.empty() && !incidents.contains(name)) incidents.emplace(name);
       }
     }

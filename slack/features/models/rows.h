@@ -4,6 +4,7 @@
 //   p <generation> <incident>  who may see one incident, then its share of one model's result
 //   i <incident>               a FoldMark
 //   q <incident>               present while the incident waits to be folded again
+//   a <incident> <history>     present if the incident has shown that alert
 #pragma once
 
 #include <cstdint>
@@ -23,6 +24,7 @@ inline constexpr std::string_view kStateRow = "s";
 inline constexpr std::string_view kShareRows = "p";
 inline constexpr std::string_view kMarkRows = "i";
 inline constexpr std::string_view kQueueRows = "q";
+inline constexpr std::string_view kShownAlertRows = "a";
 
 [[nodiscard]] inline crdt::Bytes row_of(std::string_view rows, std::string_view incident) {
   return crdt::Bytes(rows).append(incident);

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "crdt/base/deadline.h"
+#include "slack/features/webhooks/alert_events.h"
 #include "slack/features/webhooks/collector.h"
 #include "slack/features/webhooks/hooks.h"
 #include "slack/features/webhooks/listing.h"
@@ -68,7 +69,8 @@ class EndpointFeature final : public Feature {
   [[nodiscard]] Manifest manifest() const override {
     return {.name = feature_name_,
             .version = 2,  // Version 1 ignores hand-overs, so it must not be an owner.
-            .key_prefixes = {kIncidentRecordPrefix, ledger_key_, receipt_prefix_}};
+            .key_prefixes = {kIncidentRecordPrefix, alerts::kHistoryPrefix, ledger_key_,
+                             receipt_prefix_}};
   }
 
   void start(FeatureContext& context) override {
@@ -82,6 +84,8 @@ class EndpointFeature final : public Feature {
     if (key.starts_with(kIncidentRecordPrefix)) {
       return refresh(context) && collector_->collect(key, row);
     }
+    if (key.starts_with(alerts::kHistoryPrefix))
+      return refresh(context) && collect_alert_events(*pipeline_, cursor_, std::string(key), row);
     if (key == ledger_key_) subscribed_ = false;  // Another peer may have subscribed earlier.
     if (key.starts_with(receipt_prefix_)) pipeline_->outbox.receipt_stored(key);
     return true;
@@ -135,6 +139,7 @@ class EndpointFeature final : public Feature {
   ListingFeature& listing_;
   std::optional<Pipeline> pipeline_;
   std::optional<Collector> collector_;
+  alerts::HistoryCursor cursor_;
   bool subscribed_ = false;
   bool settled_ = false;
 };

@@ -18,7 +18,7 @@
 namespace slack::webhooks {
 namespace {
 
-constexpr std::size_t kWebhookPatternsMax = 64;  // More than there are event types.
+constexpr std::size_t kWebhookPatternsMax = 64;
 
 std::vector<std::string> load_webhook_events(ValueReader& section) {
   std::vector<std::string> patterns = section.trimmed_list("events");

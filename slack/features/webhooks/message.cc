@@ -1,4 +1,5 @@
 #include "slack/features/webhooks/message.h"
+#include "slack/domain/incident/vocabulary/history_type.h"
 
 #include <map>
 #include <string>
@@ -7,7 +8,7 @@
 namespace slack::webhooks {
 
 std::vector<std::string_view> types_matching(std::string_view pattern) {
-  std::vector<std::string_view> types;
+  std::vector<std::string_view> types = history_types_matching(pattern);
   for (const EventType type : event_types_matching(pattern)) types.push_back(name_of(type));
   const std::string_view prefix = pattern.substr(0, pattern.size() - 1);
   for (const std::string_view type : {kFollowUpFinished, kFollowUpReopened}) {

@@ -64,8 +64,11 @@ std::string payload_of(const Message& message, const Snapshot& snapshot) {
 
 HttpCall request_for(const WebhookEndpoint& endpoint, const Message& message,
                      const Snapshot& snapshot, crdt::WallTime now) {
-  std::string body = payload_of(message, snapshot);
-  const std::string id = id_text(message);
+  return signed_request(endpoint, id_text(message), payload_of(message, snapshot), now);
+}
+
+HttpCall signed_request(const WebhookEndpoint& endpoint, const std::string& id, std::string body,
+                        crdt::WallTime now) {
   const std::int64_t second = unix_seconds(now);
   std::string signature = work::signature_header(endpoint.secrets, id, second, body);
   return {endpoint.url,

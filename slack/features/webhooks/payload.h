@@ -24,6 +24,8 @@ struct Snapshot {
   return "msg_" + to_string(message.id);
 }
 
+[[nodiscard]] HttpCall signed_request(const WebhookEndpoint& endpoint, const std::string& id,
+                                      std::string body, crdt::WallTime now);
 [[nodiscard]] HttpCall request_for(const WebhookEndpoint& endpoint, const Message& message,
                                    const Snapshot& snapshot, crdt::WallTime now);
 

@@ -15,14 +15,15 @@
 #include "slack/base/text/comma_list.h"
 #include "slack/domain/incident/fold/facts.h"
 #include "slack/domain/incident/settings/settings.h"
+#include "slack/domain/incident/vocabulary/history_type.h"
 
 namespace slack::incident {
 namespace {
 
 // Each is indexed by its enum.
-constexpr std::array<std::string_view, 13> kDimensionNames{
-    "type",  "workspace", "incident", "severity", "phase", "person", "actor",
-    "value", "task",      "hour",     "day",      "week",  "month"};
+constexpr std::array<std::string_view, 15> kDimensionNames{
+    "type", "workspace", "incident", "severity", "phase", "person",  "actor", "value",
+    "task", "hour",      "day",      "week",     "month", "service", "alert"};
 constexpr std::array<std::string_view, 4> kMeasureNames{"since_declared", "task_age", "duration",
                                                         "since_started"};
 constexpr std::array<std::string_view, 6> kFunctionNames{"count", "distinct", "sum",
@@ -53,6 +54,7 @@ Names fact_types_matching(std::string_view pattern) {
   Names types;
   if (pattern == kAcknowledged || pattern == kPhaseEnded) types.emplace(pattern);
   for (const EventType type : event_types_matching(pattern)) types.emplace(name_of(type));
+  for (const std::string_view type : history_types_matching(pattern)) types.emplace(type);
   return types;
 }
 
@@ -63,6 +65,7 @@ void read_event_types(const ValueReader& item, Names& events) {
   Names all = fact_types_matching("*");
   all.insert({std::string(kAcknowledged), std::string(kPhaseEnded)});
   Names family = all;
+  family.insert(kHistoryTypeNames.begin(), kHistoryTypeNames.end());
   const std::string start = word.substr(0, word.find_first_of("._ "));
   std::erase_if(family, [&](const std::string& type) { return !type.starts_with(start); });
   item.fail("unknown event type \"" + word + "\"; use " +

@@ -35,6 +35,8 @@ enum class Dimension {
   kDay,
   kWeek,
   kMonth,
+  kService,
+  kAlert,
 };
 enum class Measure { kSinceDeclared, kTaskAge, kDuration, kSinceStarted };
 enum class Function { kCount, kDistinct, kSum, kMin, kMax, kMean, kPercentile };

@@ -20,7 +20,8 @@ namespace slack::incident {
 inline constexpr std::string_view kAcknowledged = "incident.acknowledged";
 inline constexpr std::string_view kPhaseEnded = "phase.ended";
 
-// Holds no text that users wrote, other than the name of a role. Valid only during the callback.
+// Holds no text that users wrote, other than the name of a role and the title of an alert. Valid
+// only during the callback.
 struct Fact {
   std::string_view type;
   std::int64_t time = 0;  // Unix seconds.
@@ -36,6 +37,9 @@ struct Fact {
   std::optional<std::int64_t> task_age{};
   std::optional<std::int64_t> duration{};
   std::optional<std::int64_t> since_started{};
+  // These are set for the events of an alert's history.
+  std::string_view service{};
+  std::string_view alert{};  // Its title.
 };
 
 class FactFold {

@@ -41,6 +41,10 @@ std::string dimension_value(const Model& model, const Fact& fact, Dimension dime
       return std::string(fact.actor);
     case Dimension::kValue:
       return std::string(fact.value);
+    case Dimension::kService:
+      return std::string(fact.service);
+    case Dimension::kAlert:
+      return std::string(fact.alert);
     case Dimension::kTask:
       return fact.task == nullptr ? "" : std::string(fact.incident) + '#' + fact.task->label();
     default:
