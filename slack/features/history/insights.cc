@@ -1,8 +1,8 @@
 // Figures about noise and pages. docs/guides/reports.md defines them.
 #include <algorithm>
+#include <map>
 #include <nlohmann/json.hpp>
-#include <unordered_map>
-#include <unordered_set>
+#include <set>
 
 #include "slack/base/text/calendar.h"
 #include "slack/base/text/typed_text.h"
@@ -22,7 +22,7 @@ constexpr std::chrono::minutes kSuggestedDelayMax{15};
 // The firings of the alerts with one title and one service.
 struct Noise {
   struct Span {
-    std::size_t alert = 0;  // A hash.
+    std::uint64_t alert = 0;  // A hash.
     crdt::WallTime start;
     crdt::WallTime end;
 
@@ -132,7 +132,7 @@ class AlertInsights final : public FiringQuery {
                             (!row.ended || row.ended_by == alerts::kEndedBySender);
     if (noise.ends_by_itself)
       noise.spans.push_back(
-          {std::hash<std::string>()(row.alert), row.started, row.ended.value_or(now_)});
+          {alerts::history_id({row.alert}), row.started, row.ended.value_or(now_)});
     if (is_in_period(row.started)) {
       firings_ += row.count;
       noise.firings += row.count;
@@ -162,8 +162,8 @@ class AlertInsights final : public FiringQuery {
   crdt::WallTime now_ = context.cluster_time();
   users::LocalClocks clocks_{context};
   std::uint64_t firings_ = 0;
-  std::unordered_map<std::string, Noise> noise_;
-  std::unordered_set<std::uint64_t> counted_;  // A page can have several alerts.
+  std::map<std::string, Noise> noise_;
+  std::set<std::uint64_t> counted_;  // A page can have several alerts.
   std::map<std::string, PageLoad> loads_;
   std::vector<std::int64_t> to_acknowledge_;  // In seconds.
 };
