@@ -150,6 +150,21 @@ std::string acknowledgement_link_in(const std::string& text) {
   return std::regex_search(text, found, kLink) ? found.str() : "";
 }
 
+std::string ProviderRequest::text() const {
+  if (call.mail) {
+    const std::string& mail = call.body;
+    const std::size_t subject = mail.find("Subject: ") + 9;
+    std::string body = mail.substr(mail.find("\r\n\r\n"));
+    std::erase_if(body, [](char c) { return c == '\r' || c == '\n'; });
+    return mail.substr(subject, mail.find("\r\nMessage-ID") - subject) + '\n' +
+           slack::from_base64(body);
+  }
+  for (const nlohmann::json* part : {&fields, &slack::child(fields, "data")}) {
+    if (part->contains("title")) return slack::string_at(*part, "title") + '\n' + fields.dump();
+  }
+  return fields.contains("Body") ? slack::string_at(fields, "Body") : fields.dump();
+}
+
 std::string ProviderRequest::link() const {
   std::string found = acknowledgement_link_in(fields.dump());
   CHECK(!found.empty());

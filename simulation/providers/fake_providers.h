@@ -39,6 +39,12 @@ struct ProviderRequest {
 
   // The path and query of the acknowledgement link. REQUIRES that the request has one.
   [[nodiscard]] std::string link() const;
+  // Returns a mail's subject and decoded body, or else the fields. A title comes first.
+  [[nodiscard]] std::string text() const;
+  // Whether it tells its reader where to choose such notices.
+  [[nodiscard]] bool is_personal_notice() const {
+    return text().find("Choose your notices") != std::string::npos;
+  }
 };
 
 class FakeProviders {

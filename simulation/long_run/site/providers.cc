@@ -2,7 +2,6 @@
 
 #include "simulation/long_run/story/calendar.h"
 #include "slack/base/json/json_reader.h"
-#include "slack/base/text/base64.h"
 
 namespace simulation::long_run {
 namespace {
@@ -23,26 +22,8 @@ std::string without_escapes(std::string text) {
   return text;
 }
 
-std::string text_of_mail(const std::string& mail) {
-  const std::size_t subject = mail.find("Subject: ") + 9;
-  std::string body = mail.substr(mail.find("\r\n\r\n"));
-  std::erase_if(body, [](char c) { return c == '\r' || c == '\n'; });
-  return mail.substr(subject, mail.find("\r\nMessage-ID") - subject) + '\n' +
-         slack::from_base64(body);
-}
-
-// The title comes first.
-std::string text_of_page(const ProviderRequest& request) {
-  if (request.call.mail) return text_of_mail(request.call.body);
-  const json& fields = request.fields;
-  for (const json* part : {&fields, &slack::child(fields, "data")}) {
-    if (part->contains("title")) return slack::string_at(*part, "title") + '\n' + fields.dump();
-  }
-  return fields.contains("Body") ? slack::string_at(fields, "Body") : fields.dump();
-}
-
 // A reminder or a list of stale alerts is no page. Most providers show that only in the title.
-bool is_personal_notice(const std::string& text) {
+bool is_reminder(const std::string& text) {
   return text.find("you acknowledged ") != std::string::npos ||
          text.find(" stale alert") != std::string::npos;
 }
@@ -80,7 +61,7 @@ node::PostAnswer Providers::answer(const node::PostCall& call, Time now) {
   ProviderRequest request{.call = call.request};
   slack::HttpResult result = fakes_.serve(request);
   if (request.to.empty()) return {call.call, std::move(result)};
-  const std::string text = text_of_page(request);
+  const std::string text = request.text();
   Message message{now,
                   request.channel,
                   request.to,
@@ -97,7 +78,10 @@ node::PostAnswer Providers::answer(const node::PostCall& call, Time now) {
     message.result = Message::Result::kAddressRefused;
     if (result.status / 100 == 2) result = {is_mail ? 550 : 400};
   }
-  if (!is_personal_notice(text) || message.volume == Volume::kRing)
+  const bool is_notice_by_text = message.provider == "sms" && message.link.empty() &&
+                                 text.find(" unattended") == std::string::npos;
+  if (!(is_reminder(text) || request.is_personal_notice() || is_notice_by_text) ||
+      message.volume == Volume::kRing)
     messages_.push_back(std::move(message));
   return {call.call, std::move(result)};
 }

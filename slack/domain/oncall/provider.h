@@ -83,7 +83,8 @@ struct Provider {
   bool opens_alert = false;
   // It has no quiet form, so its contacts are by default only for urgent pages.
   bool rings = false;
-  bool takes_notices = true;  // See Notification::notice.
+  bool takes_notices = true;        // See Notification::notice.
+  bool is_read_by_program = false;  // That may ring for anything, so it gets no personal notices.
 
   // --- Withdrawing a message that has an external id, when its page ends ---
 

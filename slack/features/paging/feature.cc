@@ -26,6 +26,8 @@
 #include "slack/features/paging/front/swap_api.h"
 #include "slack/features/paging/hooks.h"
 #include "slack/features/paging/work/alert_notices.h"
+#include "slack/features/paging/work/appointments.h"
+#include "slack/features/paging/work/end_notices.h"
 #include "slack/features/paging/work/handoffs.h"
 #include "slack/features/paging/work/provider_setup.h"
 #include "slack/features/paging/work/tickets.h"
@@ -86,6 +88,10 @@ constexpr OnCallRoute kOnCallRoutes[] = {
      get_warnings},
     {{"GET", "/api/v1/people/{}/contacts", Access::kResponder, "Read contacts"}, get_contacts},
     {{"PUT", "/api/v1/people/{}/contacts", Access::kResponder, "Replace contacts"}, put_contacts},
+    {{"GET", "/api/v1/people/{}/notices", Access::kResponder, "Read which notices are on"},
+     serve_notice_choices},
+    {{"PATCH", "/api/v1/people/{}/notices", Access::kResponder, "Turn notices on or off"},
+     serve_notice_choices},
     {{"POST", "/api/v1/people/{}/commands", Access::kResponder, "Answer all of a person's pages"},
      post_own_command},
     {{"POST", kTestPagePath, Access::kResponder, "Send a test page"}},
@@ -128,10 +134,16 @@ struct PagingParts {
         escalator(store, dispatcher, turns),
         handoffs(watch, dispatcher.outboxes()),
         alert_notices(watch, dispatcher.outboxes(), turns),
+        end_notices(context, dispatcher.outboxes()),
+        appointments(context, dispatcher.outboxes()),
         provider_setup(context, dispatcher.outboxes()),
         test_pages(dispatcher.outboxes(), dispatcher.outcomes()),
         link_requests(context, addresses) {
-    alert_pager.on_survey = std::bind_front(&AlertNotices::surveyed, &alert_notices);
+    alert_pager.on_survey = [this](const ChannelId& home,
+                                   const std::vector<AssessedAlert>& firing) {
+      alert_notices.surveyed(home, firing);
+      end_notices.surveyed(home, firing);
+    };
   }
 
   PageStore store;
@@ -144,6 +156,8 @@ struct PagingParts {
   Escalator escalator;
   Handoffs handoffs;
   AlertNotices alert_notices;
+  EndNotices end_notices;
+  Appointments appointments;
   ProviderSetup provider_setup;
   TestPages test_pages;
   LinkRequests link_requests;
@@ -163,7 +177,7 @@ class PagingFeature final : public Feature {
                          alerts::kEventRecordPrefix, alerts::kGroupedRecordPrefix,
                          kScheduleDocuments, kPersonDocuments, kPagingReceiptPrefix,
                          kMaintenanceKey, kTeamNewsKey, kSecretMarksKey, users::kPersonKeyPrefix,
-                         users::kAccountDocuments},
+                         users::kAccountDocuments, kActivityPrefix},
         .initial_rows = 10'000,  // As for boards.
         .counters = {kPageMessagesSent, kPageAttemptsFailed},
         .hooks = paging_hooks()};
@@ -221,6 +235,8 @@ class PagingFeature final : public Feature {
       if (id) parts_->escalator.changed(*id, row);
     } else if (alerts::is_record_key(key)) {
       parts_->alert_pager.record_changed(std::string(key));
+    } else if (key.starts_with(kActivityPrefix)) {
+      parts_->appointments.stored(key, row);
     } else if (key == kSecretMarksKey) {
       parts_->provider_setup.marks_changed();
     } else if (key == kTeamNewsKey) {
@@ -236,7 +252,9 @@ class PagingFeature final : public Feature {
   }
 
   [[nodiscard]] std::optional<std::uint64_t> oldest_pending_row() const override {
-    return parts_->escalator.oldest_row();
+    const auto paged = parts_->escalator.oldest_row();
+    const auto appointed = parts_->appointments.oldest_row();
+    return paged && appointed ? std::min(paged, appointed) : std::max(paged, appointed);
   }
 
   std::optional<crdt::Instant> tick(FeatureContext& context) override {
@@ -255,6 +273,8 @@ class PagingFeature final : public Feature {
     keep_earliest(deadline, parts_->escalator.tick());
     keep_earliest(deadline, parts_->handoffs.tick());
     keep_earliest(deadline, parts_->alert_notices.tick());
+    keep_earliest(deadline, parts_->end_notices.tick());
+    keep_earliest(deadline, parts_->appointments.tick());
     if (std::exchange(has_news_, false))
       queue_team_news(context, parts_->dispatcher.outboxes(), queued_news_);
     keep_earliest(deadline, parts_->link_requests.tick());

@@ -106,6 +106,14 @@ struct Event {
   // The field that the event changed, if any.
   [[nodiscard]] std::optional<FieldId> field() const;
 
+  // The user or group whom it gives a task or a role, or "".
+  [[nodiscard]] std::string_view appointee() const {
+    if (type == EventType::kTaskAssigned) return subject;
+    const bool is_role = type == EventType::kLeadChanged || type == EventType::kRoleChanged;
+    return is_role ? std::string_view(after) : std::string_view();
+  }
+  // For an appointee: which of users::kNoticeKinds tells them.
+  [[nodiscard]] std::string_view notice_kind() const { return task.empty() ? "role" : "task"; }
   bool operator==(const Event&) const = default;
 };
 

@@ -8,7 +8,9 @@
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/calendar.h"
+#include "slack/base/text/comma_list.h"
 #include "slack/domain/oncall/values.h"
+#include "slack/domain/people/notice_choices.h"
 #include "slack/features/paging/work/allowance.h"
 #include "slack/features/paging/work/transmit.h"
 
@@ -94,6 +96,31 @@ boost::system::result<std::string, RouteResponse> own_user_in(const OnCallReques
 RouteResponse get_contacts(const OnCallRequest& call) {
   const auto user = own_user_in(call);
   return user ? contacts_response(call, *user) : user.error();
+}
+
+RouteResponse serve_notice_choices(const OnCallRequest& call) {
+  const auto user = own_user_in(call);
+  if (!user) return user.error();
+  const auto chosen = parse_input(
+      call.request.route.method == "GET" ? "{}" : call.request.body, [](const ValueReader& body) {
+        std::map<std::string, bool> kinds;
+        if (!body.json().is_object()) body.fail(R"(expected an object such as {"swap": false})");
+        for (const auto& one : body.json().items()) {
+          if (std::ranges::count(users::kNoticeKinds, one.key()) == 0)
+            body[one.key()].fail("there is no such kind; use " + comma_list(users::kNoticeKinds));
+          kinds[one.key()] = body[one.key()].boolean();
+        }
+        return kinds;
+      });
+  if (!chosen) return error_response(400, chosen.error().message);
+  for (const auto& [kind, is_wanted] : *chosen) {
+    if (!users::choose_notice(call.context, *user, kind, is_wanted))
+      return error_response(503, "this peer could not store the change; try another peer");
+  }
+  nlohmann::json kinds;
+  for (const std::string_view kind : users::kNoticeKinds)
+    kinds[std::string(kind)] = users::wants_notice(call.context, *user, kind);
+  return json_response(kinds);
 }
 
 RouteResponse put_contacts(const OnCallRequest& call) {

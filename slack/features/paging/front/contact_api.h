@@ -19,6 +19,8 @@ inline constexpr std::string_view kProviderTestPath = "/api/v1/providers/{}/test
 
 [[nodiscard]] RouteResponse get_contacts(const OnCallRequest& call);
 [[nodiscard]] RouteResponse put_contacts(const OnCallRequest& call);
+// Takes GET and PATCH.
+[[nodiscard]] RouteResponse serve_notice_choices(const OnCallRequest& call);
 
 // Sends from this peer alone and without delays, so that the response can have the results. It does
 // so during a pause too, which is how a corrected account is tried.

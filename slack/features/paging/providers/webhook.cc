@@ -80,7 +80,8 @@ Provider webhook_provider() {
   return {.name = "webhook",
           .read_address = read_webhook_label,
           .section = &kSection,
-          .send = send_request<page_webhook_call>};
+          .send = send_request<page_webhook_call>,
+          .is_read_by_program = true};
 }
 
 }  // namespace slack::paging

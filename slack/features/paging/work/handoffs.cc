@@ -5,11 +5,11 @@
 #include <utility>
 
 #include "crdt/document/path.h"
+#include "shift_notices.h"
 #include "slack/base/text/comma_list.h"
 #include "slack/domain/incident/model/audience.h"
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/domain/oncall/review.h"
-#include "slack/domain/oncall/swaps.h"
 #include "slack/features/paging/work/notices.h"
 #include "slack/runtime/feature/packed.h"
 #include "slack/runtime/feature/shared_config.h"
@@ -21,7 +21,7 @@ constexpr std::string_view kHandoffPath = "handoff";  // In the schedule's docum
 // In the schedule's document, "left/<user>" holds the time at which a peer noticed the leaver.
 constexpr std::string_view kLeaversPath = "left";
 constexpr std::chrono::hours kHandoffNewsFor{1};
-constexpr std::chrono::hours kRotaNewsFor{20};          // Less than an outbox keeps a message.
+
 constexpr std::chrono::hours kScheduleRecheckEvery{1};  // For deactivations and clock changes.
 // A handoff that is dated further in the future comes from a wrong clock.
 constexpr std::chrono::minutes kHandoffClockLeadMax{15};
@@ -29,16 +29,15 @@ constexpr std::chrono::minutes kHandoffClockLeadMax{15};
 std::string mention_of(const std::string& user) { return mention(user); }
 
 std::string shift_ended_text(const std::string& schedule, const People& people) {
-  return "Your shift for *" + schedule + "* has ended. " +
+  return "Your shift for " + schedule + " has ended. " +
          (people.empty() ? "Nobody" : comma_list(people, mention_of)) +
          (people.size() > 1 ? " are" : " is") + " on call now.";
 }
 
 // `people` are the others who are on call.
-std::string shift_began_text(const std::string& schedule, std::optional<crdt::WallTime> until,
+std::string shift_began_text(const std::string& schedule, const std::string& until,
                              const People& people, bool has_phone) {
-  return "📟 You are on call for *" + schedule + '*' +
-         (until ? " until " + local_time(*until) : "") +
+  return "📟 You are on call for " + schedule + until +
          (people.empty() ? "" : ", with " + comma_list(people, mention_of)) + '.' +
          (has_phone ? ""
                     : " You cannot be paged while Slack is down. Add a contact on the console's "
@@ -53,14 +52,13 @@ std::string still_open_text(const std::vector<std::string>& alerts) {
   return alerts.size() > kShownMax ? text + "\nThe console's Alerts page has the rest." : text;
 }
 
-std::string leaver_text(const std::string& schedule, const std::string& leaver,
+std::string leaver_text(const Addressee& to, const std::string& schedule, const std::string& leaver,
                         const std::vector<Shift>& turns) {
   const auto hole = std::ranges::find(turns, People(), &Shift::people);
-  return "⚠️ " + mention(leaver) + " is deactivated, and still has turns in *" + schedule +
-         "*. " +
+  return "⚠️ " + mention(leaver) + " is deactivated, and still has turns in " +
+         to.bold(schedule) + ". " +
          (hole == turns.end() ? "Others in the schedule now get them."
-                              : "Nobody is on call from " + local_time(hole->start) + " until " +
-                                    local_time(hole->end) + '.') +
+                              : "Nobody is on call" + to.span(hole->start, hole->end) + '.') +
          " Add an override, or ask an operator to change the rotation.";
 }
 
@@ -88,42 +86,6 @@ void Handoffs::person_changed(const std::string& user) {
   for (const std::string& schedule : named->second) changed(schedule);
 }
 
-void Handoffs::tell(const std::string& user, const crdt::RequestId& id, crdt::WallTime at,
-                    std::chrono::hours news_for, std::string markup,
-                    std::function<bool()> is_replaced) {
-  const auto compose = [content = NoticeContent{{std::move(markup)}},
-                        is_replaced = std::move(is_replaced)](const WasTold&) {
-    return is_replaced && is_replaced() ? std::nullopt : std::optional(content);
-  };
-  queue_notice(context_, outboxes_,
-               {"handoff", user, Notice::Via::kDirectMessage, {at, id}, at + news_for, compose});
-}
-
-void Handoffs::announce_swaps(OnCallSetup& setup, const std::string& name,
-                              const Schedule& schedule) {
-  const Swaps swaps(context_, setup, name, schedule);
-  for (const Swap& swap : swaps.all()) {
-    const std::string time =
-        " of *" + name + "* from " + local_time(swap.start) + " until " + local_time(swap.end);
-    for (const std::string& user : swap.is_open() ? schedule.people() : People()) {
-      if (user == swap.person || !setup.may_override(user, schedule)) continue;
-      tell(user, crdt::request_id_of({"swap", swap.id, user}), swap.asked_at, kRotaNewsFor,
-           crdt::concat("🔁 ", mention(swap.person), " asks who can take their shifts", time,
-                        ". To take them, reply `oncall accept ", name, "`."));
-    }
-    for (const Override& one : swap.acceptances) {
-      const std::string& first = swap.acceptances.front().person;
-      const bool is_first = &one == &swap.acceptances.front();
-      if (!is_first && one.person == first) continue;
-      tell(is_first ? swap.person : one.person, crdt::request_id_of({"swapped", one.id, first}),
-           crdt::WallTime(std::chrono::microseconds(one.order)), kRotaNewsFor,
-           mention(first) +
-               (is_first ? " has taken your shifts" : " was first to take the shifts") + time +
-               (is_first ? "." : ", so you are not on call for them."));
-    }
-  }
-}
-
 void Handoffs::announce_handoff(OnCallSetup& setup, const std::string& name,
                                 const Schedule& schedule, const Handoff& handoff) {
   const crdt::WallTime now = setup.peer().now;
@@ -137,18 +99,23 @@ void Handoffs::announce_handoff(OnCallSetup& setup, const std::string& name,
     if (setup.contacts(user).empty()) continue;
     People others(after.begin(), after.end());
     std::erase(others, user);
-    std::string text = shift_ended_text(name, others);
+    const Addressee to(context_, outboxes_, user);
+    std::string text = shift_ended_text(to.bold(name), others);
     if (after.contains(user)) {
       const auto own = shifts_of(user, schedule, setup.peer().utc_offset, now, now + kLookAhead);
       const bool ends = !own.empty() && own.front().end < now + kLookAhead;
-      text = shift_began_text(name, ends ? std::optional(own.front().end) : std::nullopt, others,
-                              setup.contacts(user).size() > 1) +
+      text = shift_began_text(to.bold(name), ends ? " until " + to.time(own.front().end) : "",
+                              others, !to.is_in_slack() || setup.contacts(user).size() > 1) +
              still_open_text(watch_.firing_for(name));
     }
     const auto latest = announced_.insert_or_assign({name, user}, handoff.number).first;
-    tell(user, crdt::request_id_of({"handoff", first, std::to_string(handoff.number), user}),
-         handoff.at, kHandoffNewsFor, std::move(text),
-         [latest, number = handoff.number] { return latest->second > number; });
+    to.tell({.kind = "handoff",
+             .occasion = {handoff.at, crdt::request_id_of({"handoff", first,
+                                                           std::to_string(handoff.number), user})},
+             .title = after.contains(user) ? "Your shift has begun" : "Your shift has ended",
+             .text = std::move(text),
+             .news_for = kHandoffNewsFor,
+             .is_outdated = [latest, number = handoff.number] { return latest->second > number; }});
   }
 }
 
@@ -183,8 +150,11 @@ void Handoffs::announce_leavers(OnCallSetup& setup, const std::string& name,
     const std::string occasion = std::to_string(at.time_since_epoch().count());
     for (const std::string& other : people) {
       if (schedule.deactivated.contains(other) && schedule.deactivated.at(other) <= now) continue;
-      tell(other, crdt::request_id_of({"leaver", first, user, occasion, other}), at, kRotaNewsFor,
-           leaver_text(name, user, turns));
+      const Addressee to(context_, outboxes_, other);
+      to.tell({"leaver",
+               {at, crdt::request_id_of({"leaver", first, user, occasion, other})},
+               "Someone has left your schedule",
+               leaver_text(to, name, user, turns)});
     }
   }
 }
@@ -212,7 +182,7 @@ void Handoffs::examine(const std::string& name) {
   const crdt::WallTime recheck = now + kScheduleRecheckEvery;
   queue_.wait_until(name, steady + (std::min(duty.until.value_or(recheck), recheck) - now));
   announce_leavers(setup, name, *schedule, *document);
-  announce_swaps(setup, name, *schedule);
+  announce_coming_shifts(context_, outboxes_, setup, name, *schedule);
 
   const std::set<std::string> on_call(duty.people.begin(), duty.people.end());
   if (last.number == 0 || last.to != join_names(on_call)) {

@@ -1,5 +1,5 @@
-// Tells people in Slack when their shift begins and ends, when a colleague asks for a swap, and
-// when someone with turns in their schedule has left.
+// Tells people when their shift begins and ends, and when someone with turns in their schedule has
+// left.
 #pragma once
 
 #include <functional>
@@ -38,13 +38,9 @@ class Handoffs {
 
  private:
   void examine(const std::string& name);
-  // Sends a direct message once for each `id`, unless it is no news any more.
-  void tell(const std::string& user, const crdt::RequestId& id, crdt::WallTime at,
-            std::chrono::hours news_for, std::string markup,
-            std::function<bool()> is_replaced = {});
   void announce_handoff(OnCallSetup& setup, const std::string& name, const Schedule& schedule,
                         const Handoff& handoff);
-  void announce_swaps(OnCallSetup& setup, const std::string& name, const Schedule& schedule);
+
   // `stored` is the document at schedule_key().
   void announce_leavers(OnCallSetup& setup, const std::string& name, const Schedule& schedule,
                         const crdt::Document& stored);

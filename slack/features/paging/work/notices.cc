@@ -5,8 +5,11 @@
 #include <utility>
 
 #include "slack/base/markup/mrkdwn.h"
+#include "slack/domain/incident/grammar/verbs.h"
 #include "slack/domain/oncall/setup.h"
 #include "slack/domain/oncall/team_news.h"
+#include "slack/domain/people/local_time.h"
+#include "slack/domain/people/notice_choices.h"
 #include "slack/features/paging/work/allowance.h"
 #include "slack/features/paging/work/transmit.h"
 #include "slack/runtime/feature/packed.h"
@@ -21,6 +24,9 @@ std::vector<Contact> contacts_for_notice(OnCallSetup& setup, const Notice& notic
   std::vector<Contact> contacts = setup.contacts(notice.to);
   std::erase_if(contacts, [&](const Contact& contact) {
     if (notice.via == Notice::Via::kDirectMessage) return contact.provider != direct;
+    if (notice.via == Notice::Via::kOutsideSlack &&
+        (contact.provider == direct || contact.provider->is_read_by_program))
+      return true;
     return contact.is_urgent_only() || !contact.provider->takes_notices;
   });
   return contacts;
@@ -145,6 +151,39 @@ bool queue_notice(FeatureContext& context, Outboxes& outboxes, const Notice& not
     outboxes.add(*contact.provider, lane, notice.occasion.at, id, std::move(message));
   }
   return has_news;
+}
+
+Addressee::Addressee(FeatureContext& context, Outboxes& outboxes, std::string user,
+                     bool may_use_slack)
+    : context_(context),
+      outboxes_(outboxes),
+      user_(std::move(user)),
+      is_in_slack_(may_use_slack && PersonId(user_).is_slack_user() &&
+                   context.settings().has_slack) {}
+
+std::string Addressee::time(crdt::WallTime time) const {
+  return is_in_slack_ ? local_time(time)
+                      : users::zoned_text(context_, users::zone_of(context_, user_), time);
+}
+
+void Addressee::tell(const PersonalNotice& notice) const {
+  const crdt::WallTime expires = notice.occasion.at + notice.news_for;
+  if (expires < context_.cluster_time() || !users::wants_notice(context_, user_, notice.kind))
+    return;
+  NoticeContent content{{notice.text}};
+  if (!is_in_slack_) {
+    content = {{notice.title}, notice.console_path};
+    for (const std::string_view line : grammar::split(notice.text, '\n'))
+      content.markup.emplace_back(line);
+    content.markup.emplace_back("Choose your notices in the console, under On-call.");
+  }
+  const auto compose = [content, is_outdated = notice.is_outdated](const WasTold&) {
+    return is_outdated && is_outdated() ? std::nullopt : std::optional(content);
+  };
+  queue_notice(
+      context_, outboxes_,
+      {notice.kind, user_, is_in_slack_ ? Notice::Via::kDirectMessage : Notice::Via::kOutsideSlack,
+       notice.occasion, expires, compose});
 }
 
 void queue_team_news(FeatureContext& context, Outboxes& outboxes, std::set<std::string>& queued) {

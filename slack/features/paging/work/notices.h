@@ -37,6 +37,7 @@ struct Notice {
   enum class Via {
     kContacts,       // Those of a person or a room that take quiet pages.
     kDirectMessage,  // Only the one in Slack.
+    kOutsideSlack,   // The others of kContacts that a person reads.
     kChannel,        // `to` is a channel in Slack.
   };
 
@@ -53,6 +54,43 @@ struct Notice {
 // Queues the notice for each contact that has not had it. Returns whether `compose` had news for
 // any contact. Invalidates document pointers.
 bool queue_notice(FeatureContext& context, Outboxes& outboxes, const Notice& notice);
+
+// Its texts are markup. A person can turn off the kinds in users::kNoticeKinds.
+struct PersonalNotice {
+  std::string_view kind;
+  Occasion occasion;
+  std::string title;  // Slack does not show it.
+  std::string text;
+  std::chrono::hours news_for{20};  // Less than an outbox keeps a message.
+  std::string console_path = "/on-call/me";
+  std::function<bool()> is_outdated{};
+};
+
+// Words and queues the notices for one person. They go to Slack if the person has an account, and
+// otherwise to their quiet contacts. Invalidates document pointers.
+class Addressee {
+ public:
+  Addressee(FeatureContext& context, Outboxes& outboxes, std::string user,
+            bool may_use_slack = true);
+
+  [[nodiscard]] bool is_in_slack() const { return is_in_slack_; }
+  [[nodiscard]] std::string time(crdt::WallTime time) const;
+  [[nodiscard]] std::string span(crdt::WallTime start, crdt::WallTime end) const {
+    return " from " + time(start) + " until " + time(end);
+  }
+  [[nodiscard]] std::string bold(const std::string& name) const {
+    return is_in_slack_ ? '*' + name + '*' : name;
+  }
+  // Does nothing if the person has turned that kind off.
+  void tell(const PersonalNotice& notice) const;
+
+ private:
+  FeatureContext& context_;
+  Outboxes& outboxes_;
+  std::string user_;
+
+  bool is_in_slack_;
+};
 
 // Queues the notices for each oncall::TeamNews whose id is not in `queued`, and updates that.
 void queue_team_news(FeatureContext& context, Outboxes& outboxes, std::set<std::string>& queued);

@@ -101,11 +101,11 @@ std::string attempts_text(const std::vector<PageOutcome>& attempts) {
 
 // Sets the title and the text from the markup.
 void derive_plain_text(Notification& notification, const NameOf& name_of) {
-  notification.title = to_named_text(notification.markup.at(0), name_of);
+  notification.title = to_prose(notification.markup.at(0), name_of);
   std::ranges::replace_if(
       notification.title, [](char c) { return is_control(c); }, ' ');
   for (const std::string& line : std::span(notification.markup).subspan(1)) {
-    notification.text.append(notification.text.empty() ? "" : "\n") += to_named_text(line, name_of);
+    notification.text.append(notification.text.empty() ? "" : "\n") += to_prose(line, name_of);
   }
 }
 

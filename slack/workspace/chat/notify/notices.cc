@@ -10,6 +10,7 @@
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/domain/incident/render/postmortem.h"
 #include "slack/domain/incident/render/task_lines.h"
+#include "slack/domain/people/notice_choices.h"
 #include "slack/workspace/chat/notify/announcer.h"
 #include "slack/workspace/chat/notify/courier.h"
 #include "slack/workspace/chat/notify/notice_phrases.h"
@@ -47,13 +48,6 @@ bool write_for_thread(ReplyBuilder& out, const Turn& turn, const Activity& activ
     if (!out.line(std::move(line))) return false;
   }
   return true;
-}
-
-// The user or group whom the event gives something to do.
-std::string_view appointee_of(const Event& event) {
-  if (event.type == EventType::kTaskAssigned) return event.subject;
-  const bool role = event.type == EventType::kLeadChanged || event.type == EventType::kRoleChanged;
-  return role ? std::string_view(event.after) : std::string_view();
 }
 
 // Returns the emoji of an event that the channel is told about, or "".
@@ -185,10 +179,16 @@ bool write_collision(ReplyBuilder& out, const Turn& turn, const Collision& colli
   return true;
 }
 
+bool is_appointment_for(const Turn& turn, const Event& event, const std::string& user) {
+  return event.appointee() == user &&
+         users::wants_notice(turn.handle.context, user, event.notice_kind());
+}
+
 bool write_for_user(ReplyBuilder& out, const Turn& turn, const Activity& activity,
                     const std::string& user, bool is_public) {
   for (const Event& event : activity.events) {
-    if (appointee_of(event) == user && !write_appointment(out, turn, activity, event, is_public)) {
+    if (is_appointment_for(turn, event, user) &&
+        !write_appointment(out, turn, activity, event, is_public)) {
       return false;
     }
     if (event.displaced != user || !event.field()) continue;
@@ -206,6 +206,17 @@ std::optional<Activity> load_activity(FeatureContext& context, const crdt::Bytes
   if (!value || !*value) return std::nullopt;
   auto activity = decode_activity(**value);
   return activity ? std::optional(*std::move(activity)) : std::nullopt;
+}
+
+// Whether the user has turned off every notice that the activity has for them.
+bool is_unwanted(const Turn& turn, const crdt::Bytes& key, const std::string& user) {
+  FeatureContext& context = turn.handle.context;
+  if (!PersonId(user).is_slack_user() || !context.is_stored(users::notice_choices_key(user)))
+    return false;
+  const auto activity = load_activity(context, key);
+  return activity && std::ranges::none_of(activity->events, [&](const Event& event) {
+           return event.displaced == user || is_appointment_for(turn, event, user);
+         });
 }
 
 // Completes the notice about the activity at `key`. Returns false if it has to wait.
@@ -280,7 +291,7 @@ std::set<std::string> audiences_of(const Activity& activity) {
   for (const Event& event : activity.events) {
     if (!channel_emoji(event).empty()) audiences.insert("");
     if (is_news_for_thread(activity, event)) audiences.insert(kSummaryThread);
-    for (const std::string_view user : {appointee_of(event), std::string_view(event.displaced)}) {
+    for (const std::string_view user : {event.appointee(), std::string_view(event.displaced)}) {
       if (PersonId(user).is_slack_user() && user != activity.actor) audiences.emplace(user);
     }
   }
@@ -301,7 +312,8 @@ void collect_activities(Turn& turn, std::vector<Notice>& notices) {
       return pending.request.high ^ notice_id({to});
     };
     std::erase_if(pending.audiences, [&](const std::string& to) {
-      return delivered.contains(id_for(to)) || (to == kSummaryThread && !is_announced(turn)) ||
+      return delivered.contains(id_for(to)) || is_unwanted(turn, entry->first, to) ||
+             (to == kSummaryThread && !is_announced(turn)) ||
              (to.empty() && (turn.incident.direct || turn.incident.deleted));
     });
     // The record is gone if the channel has been purged.

@@ -51,7 +51,7 @@ void Pager::take(std::size_t peer, const node::PostCall& call) {
   request.accepted = result.status / 100 == 2;
   const crdt::Instant at = request.time + (result.status == 0 ? call.request.timeout : 0ms);
   answers_.emplace(at, std::pair(peer, node::PostAnswer{call.call, result}));
-  requests.push_back(std::move(request));
+  (request.is_personal_notice() ? notices : requests).push_back(std::move(request));
 }
 
 std::string Pager::fire(const std::string& group, std::size_t peer, const json& labels) {

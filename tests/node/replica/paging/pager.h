@@ -73,6 +73,7 @@ class Pager : public alerts::Desk {
   std::function<slack::HttpResult(const slack::HttpCall&)> identity_provider;  // At id.test.
   FakeProviders providers;
   std::vector<Request> requests;
+  std::vector<Request> notices;  // Personal ones by push or mail. They are not in `requests`.
 
  private:
   void take(std::size_t peer, const node::PostCall& call);

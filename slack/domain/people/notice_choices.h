@@ -1,0 +1,28 @@
+// The kinds of notice that a person can turn off.
+//
+// The document notices/<user> has a path for each kind that the person has turned off.
+#pragma once
+
+#include <array>
+#include <string>
+#include <string_view>
+
+#include "slack/runtime/feature/context.h"
+
+namespace slack::users {
+
+inline constexpr std::array<std::string_view, 7> kNoticeKinds{
+    "shift_ahead", "handoff", "swap", "override", "role", "task", "alert_ended"};
+
+[[nodiscard]] inline std::string notice_choices_key(const std::string& user) {
+  return "notices/" + user;
+}
+
+// Is true for any other kind. Leaves document pointers valid.
+[[nodiscard]] bool wants_notice(FeatureContext& context, const std::string& user,
+                                std::string_view kind);
+// Returns false if the store failed.
+[[nodiscard]] bool choose_notice(FeatureContext& context, const std::string& user,
+                                 std::string_view kind, bool is_wanted);
+
+}  // namespace slack::users

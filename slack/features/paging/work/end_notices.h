@@ -1,0 +1,46 @@
+// Tells people that an alert which woke them has ended. In Slack, the page's own message says so.
+#pragma once
+
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "slack/features/paging/work/alert_watch.h"
+#include "slack/features/paging/work/outboxes.h"
+#include "slack/runtime/work/queue.h"
+
+namespace slack::paging {
+
+class EndNotices {
+ public:
+  EndNotices(FeatureContext& context, Outboxes& outboxes)
+      : context_(context),
+        outboxes_(outboxes),
+        gone_(context, {.items_per_pass = 32, .rests = true}) {}
+
+  // See AlertPager::on_survey.
+  void surveyed(const ChannelId& home, const std::vector<AssessedAlert>& firing);
+  [[nodiscard]] std::optional<crdt::Instant> tick();
+
+ private:
+  // The alerts that woke one person, and ended in one period of the clock.
+  struct Bundle {
+    std::string first_alert;
+    std::string first_title;
+    std::string lines;
+    std::size_t count = 0;
+    crdt::Instant due;
+  };
+
+  void examine(const std::string& key);
+
+  FeatureContext& context_;
+  Outboxes& outboxes_;
+  std::map<ChannelId, std::set<std::string>> paged_;  // Keys of the firing alerts that have pages.
+  work::Queue<std::string> gone_;
+  std::map<std::pair<crdt::WallTime, std::string>, Bundle> bundles_;  // By period and person.
+};
+
+}  // namespace slack::paging
