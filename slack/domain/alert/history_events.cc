@@ -118,6 +118,14 @@ HistoryEvent event_of_renewal(const std::string& person, crdt::WallTime at) {
           .actor = person};
 }
 
+HistoryEvent event_of_silence(const Silence& silence) {
+  return {.type = HistoryType::kSilenced,
+          .actor = silence.by,
+          .subject = silence.entry,
+          .value = std::string(name_of(silence.reason)),
+          .time = silence.until};
+}
+
 void note_report(FeatureContext& context, const AlertConfig& config, const AlertRecord& before,
                  const AlertDetails& details, const Listing& listing) {
   const bool was_firing = before.details && before.state() == AlertState::kFiring;

@@ -15,6 +15,8 @@ namespace slack::alerts {
 
 [[nodiscard]] HistoryEvent event_of_answer(const Answer& answer);
 [[nodiscard]] HistoryEvent event_of_renewal(const std::string& person, crdt::WallTime at);
+// It has neither an id nor a time.
+[[nodiscard]] HistoryEvent event_of_silence(const Silence& silence);
 
 // The following add to the history. A failure is ignored, because it must not stop a page. They
 // invalidate document pointers.

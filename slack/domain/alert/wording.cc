@@ -68,6 +68,35 @@ std::string link_markup(const AlertLink& link) {
   return url.size() > kAlertUrlBytesMax ? "" : '<' + url + '|' + link.label + '>';
 }
 
+void add_labeled(std::string& text, std::string_view label, std::string_view plain) {
+  if (!plain.empty())
+    append_part(text, "\n", std::string(label) + inert_line(plain, kDetailCharsMax));
+}
+
+// The name, and then what the sender has written about the alert.
+std::string described(const Alert& alert) {
+  std::string text = alert_name(alert);
+  const std::string_view description = label_value(alert.annotations, "description");
+  if (alert.title.size() > kAlertNameCharsMax)
+    append_part(text, "\n", inert_line(alert.title, kAnnotationCharsMax));
+  append_part(text, "\n", inert_line(summary_of(alert), kAnnotationCharsMax));
+  if (description != summary_of(alert))
+    append_part(text, "\n", inert_line(description, kAnnotationCharsMax));
+  add_labeled(text, "note: ", label_value(alert.annotations, "note"));
+  add_labeled(text, "error: ", label_value(alert.annotations, "error"));
+  add_labeled(text, "values: ", alert.values);
+  return text;
+}
+
+std::string label_line(const Alert& alert, std::initializer_list<std::string_view> left_out) {
+  std::string labels;
+  for (const auto& [name, value] : alert.labels) {
+    if (std::ranges::count(left_out, name) == 0)
+      append_part(labels, ", ", crdt::concat(name, "=", value));
+  }
+  return inert_line(labels, kLabelListCharsMax);
+}
+
 }  // namespace
 
 std::string group_title(const Labels& group_labels, AlertList alerts) {
@@ -102,29 +131,33 @@ std::string alert_name(const Alert& alert) {
 }
 
 std::string alert_text(const Alert& alert, std::string_view token) {
-  std::string text = alert_name(alert);
-  const std::string_view description = label_value(alert.annotations, "description");
-  if (alert.title.size() > kAlertNameCharsMax)
-    append_part(text, "\n", inert_line(alert.title, kAnnotationCharsMax));
-  append_part(text, "\n", inert_line(summary_of(alert), kAnnotationCharsMax));
-  if (description != summary_of(alert)) {
-    append_part(text, "\n", inert_line(description, kAnnotationCharsMax));
-  }
-  const auto add_labeled = [&](std::string_view label, std::string_view plain) {
-    if (plain.empty()) return;
-    append_part(text, "\n", std::string(label) + inert_line(plain, kDetailCharsMax));
-  };
-  add_labeled("note: ", label_value(alert.annotations, "note"));
-  add_labeled("error: ", label_value(alert.annotations, "error"));
-  add_labeled("values: ", alert.values);
+  std::string text = described(alert);
   append_part(text, "\n", "since " + utc_text(alert.since.value_or(alert.id.start)) + " UTC");
-  std::string labels;
-  for (const auto& [name, value] : alert.labels) {
-    if (name != "alertname") append_part(labels, ", ", std::string(name).append("=").append(value));
-  }
-  append_part(text, "\n", inert_line(labels, kLabelListCharsMax));
+  append_part(text, "\n", label_line(alert, {"alertname"}));
   for (const AlertLink& link : alert.links) append_part(text, "\n", link_markup(link));
-  if (token != "operator") add_labeled("sent by ", token);
+  if (token != "operator") add_labeled(text, "sent by ", token);
+  return text;
+}
+
+std::string alert_place(const Alert& alert) {
+  const std::string name = plain_text(alert_name(alert));
+  std::string places;
+  for (const char* label :
+       {"service", "instance", "pod", "node", "host", "namespace", "cluster", "env"}) {
+    const std::string_view value = label_value(alert.labels, label);
+    if (!name.ends_with(crdt::concat(" ", value))) append_part(places, ", ", value);
+  }
+  return places;
+}
+
+std::string page_text_of(const Alert& alert) {
+  std::string text = described(alert);
+  if (text.find('\n') == text.npos) {
+    append_part(text, "\n", label_line(alert, {"alertname", "severity"}));
+  } else {
+    add_labeled(text, "Where: ", alert_place(alert));
+  }
+  for (const AlertLink& link : alert.links) append_part(text, "\n", link_markup(link));
   return text;
 }
 

@@ -20,4 +20,11 @@ using AlertList = std::span<const Alert* const>;
 // the labels, the links and the name of the sender's `token`.
 [[nodiscard]] std::string alert_text(const Alert& alert, std::string_view token = {});
 
+// The values of the labels that say where, other than those in the alert's name. Plain text.
+[[nodiscard]] std::string alert_place(const Alert& alert);
+
+// Like alert_text(), for a page: without the start and the token, and with the place. It has the
+// labels only if nothing else describes the alert.
+[[nodiscard]] std::string page_text_of(const Alert& alert);
+
 }  // namespace slack::alerts

@@ -202,7 +202,7 @@ class PagingFeature final : public Feature {
 
   void serve(const RouteRequest& request, const Respond& respond) override {
     const std::string_view path = request.route.path;
-    if (path == kAcknowledgePath) return respond(serve_link(parts_->store, request));
+    if (path == kAcknowledgePath) return respond(serve_link(parts_->store, parts_->watch, request));
     if (path == kSignInPath) return respond(serve_sign_in_link(parts_->store.context(), request));
     if (path == kSignInRequestPath) return respond(parts_->link_requests.serve(request));
     for (const Provider& provider : providers()) {

@@ -21,11 +21,29 @@ struct PageFact {
   std::string url{};  // If it is a web address, the text links to it.
 };
 
-// All texts are plain. `facts` come before the buttons, and `details` after them.
+// A line above the title, in one of the console's colors.
+struct PageBanner {
+  enum class Tone { kDanger, kWarning, kSuccess };
+
+  Tone tone = Tone::kDanger;
+  std::string text{};
+};
+
+// In the order in which they are shown. All texts are plain.
+struct WebPage {
+  PageBanner banner{};
+  std::string title{};
+  std::vector<std::string> badges{};
+  std::string text{};
+  std::vector<PageFact> facts{};
+  std::string reply{};  // To the button that was pressed.
+  std::vector<PageButton> buttons{};
+  std::vector<PageFact> details{};  // Folded.
+};
+
+[[nodiscard]] RouteResponse web_page(int status, const WebPage& page);
 [[nodiscard]] RouteResponse web_page(int status, std::string_view title, std::string_view text,
-                                     const std::vector<PageButton>& buttons = {},
-                                     const std::vector<PageFact>& facts = {},
-                                     std::string_view details = {});
+                                     const std::vector<PageButton>& buttons = {});
 
 // Sends the browser on to `url` with a GET.
 [[nodiscard]] RouteResponse redirect_to(std::string url);

@@ -5,6 +5,8 @@
 
 #include "slack/base/ids/person_id.h"
 #include "slack/base/markup/markup.h"
+#include "slack/base/text/comma_list.h"
+#include "slack/domain/alert/history_text.h"
 #include "slack/domain/alert/own_pages.h"
 #include "slack/domain/incident/change/answer_changes.h"
 #include "slack/domain/incident/render/phrases.h"
@@ -32,8 +34,8 @@ std::optional<Ticket> valid_ticket(FeatureContext& context, std::string_view tok
 struct TicketState {
   bool waiting = false;
   std::string heading = "This page has ended";
-  std::string titles{};
-  std::optional<FoundPage> shown{};  // The first that waits, or else the first.
+  std::map<std::string, std::string> titles{};  // By page.
+  std::optional<FoundPage> shown{};             // The first that waits, or else the first.
   std::vector<Page> pages{};
   bool is_renewable = false;  // The holder has acknowledged alerts that still fire.
 };
@@ -63,7 +65,7 @@ bool is_renewable_by(FeatureContext& context, const Page& page, const std::strin
 }
 
 TicketState state_of(PageStore& store, const Ticket& ticket) {
-  if (ticket.pages.empty()) return {true, {}, "This is a test page."};
+  if (ticket.pages.empty()) return {true};
   users::NameCache names(store.context());
   const NameOf name_of = [&names](std::string_view user) { return names(user); };
   TicketState state;
@@ -75,9 +77,9 @@ TicketState state_of(PageStore& store, const Ticket& ticket) {
     state.pages.push_back(*found->page);
     state.is_renewable |=
         !found->is_closed && is_renewable_by(store.context(), *found->page, ticket.user);
-    const std::string title = to_named_text(found->title, name_of) + '\n';
+
     const bool is_hidden = !may_read_page(store.context(), *found, ticket.user);
-    if (!is_hidden && state.titles.find(title) == std::string::npos) state.titles += title;
+    if (!is_hidden) state.titles[ref.page] = to_named_text(found->title, name_of);
     if (!is_hidden && (!state.shown || (!state.shown->waiting() && found->waiting())))
       state.shown = *found;
     if (const auto& answers = found->page->acknowledgements; !answers.empty()) {
@@ -120,52 +122,69 @@ std::string steer_ticket(FeatureContext& context, const Ticket& ticket, std::str
   return reply ? reply->text : "This page has ended, or has been answered.";
 }
 
+// Shows the ticket's pages as they are now. `query` has its token.
+WebPage page_for_ticket(PageStore& store, AlertWatch& watch, const Ticket& ticket,
+                        const std::string& query) {
+  const TicketState state = state_of(store, ticket);
+  PageBriefing briefing{{.title = state.waiting ? "You are being paged" : state.heading},
+                        state.waiting};
+  if (state.shown) briefing = briefing_of(watch, *state.shown, ticket.user);
+  WebPage& page = briefing.page;
+  if (ticket.pages.empty()) page.text = "This is a test page.";
+  std::set<std::string> others;
+  for (const auto& [id, title] : state.titles) others.insert(title);
+  if (state.shown) others.erase(state.titles.at(state.shown->page.value().id));
+  if (!others.empty()) page.facts.push_back({"Also", comma_list(others)});
+
+  const bool can_steer = !ticket.pages.empty() && PersonId(ticket.user).is_person();
+  if (state.waiting || briefing.needs_answer) {
+    page.buttons.push_back({"Acknowledge", "ack" + query, !briefing.needs_answer});
+  } else if (state.is_renewable) {
+    page.buttons.push_back({"I am still on it", "ack" + query});
+  }
+  if (can_steer && state.waiting && briefing.needs_answer)
+    page.buttons.push_back({"Snooze 30 min", "ack" + query + "&do=snooze", true});
+  if (can_steer && briefing.can_escalate)
+    page.buttons.push_back({"Escalate", "ack" + query + "&do=escalate", true});
+  if (!ticket.pages.empty()) {
+    const bool has_incident = !ticket.pages.front().incident.is_service();
+    page.buttons.push_back(
+        {has_incident ? "Open the incident" : "Open the console", "sign-in" + query, true});
+  }
+  return std::move(page);
+}
+
 }  // namespace
 
-RouteResponse serve_link(PageStore& store, const RouteRequest& request) {
+RouteResponse serve_link(PageStore& store, AlertWatch& watch, const RouteRequest& request) {
   FeatureContext& context = store.context();
   const auto ticket = valid_ticket(context, request.query.at("t"));
   if (!ticket) return web_page(404, "This link does not work", kInvalidTicket);
-  const TicketState state = state_of(store, *ticket);
   const std::string query = '?' + form_encode("t", request.query.at("t"));
-  const PageButton acknowledge{"Acknowledge", "ack" + query};
-  const PageBriefing briefing =
-      state.shown ? briefing_of(context, *state.shown, ticket->user) : PageBriefing();
-  const bool can_steer = !ticket->pages.empty() && PersonId(ticket->user).is_person();
-  std::vector<PageButton> buttons;
-  const auto respond = [&](const std::string& heading, bool has_answered) {
-    if (!ticket->pages.empty())
-      buttons.push_back(
-          {ticket->pages.front().incident.is_service() ? "Open the alerts" : "Open the incident",
-           "sign-in" + query, true});
-    std::vector<PageFact> facts = briefing.facts;
-    if (has_answered)
-      std::erase_if(facts, [](const PageFact& fact) { return fact.label == "Next"; });
-    return web_page(200, heading, state.titles, buttons, facts, briefing.details);
-  };
-  if (request.route.method == "GET") {
-    if (state.waiting) buttons.push_back(acknowledge);
-    if (!state.waiting && state.is_renewable)
-      buttons.push_back({"I am still on it", acknowledge.action});
-    if (state.waiting && can_steer)
-      buttons.push_back({"Snooze 30 min", "ack" + query + "&do=snooze", true});
-    if (can_steer && briefing.can_escalate)
-      buttons.push_back({"Escalate", "ack" + query + "&do=escalate", true});
-    return respond(state.waiting ? "You are being paged" : state.heading, false);
+  if (request.route.method == "GET")
+    return web_page(200, page_for_ticket(store, watch, *ticket, query));
+
+  std::optional<std::string> reply;
+  if (const std::string_view verb = request.query.at("do"); verb.empty()) {
+    reply = answer_ticket(store, *ticket);
+  } else if (!ticket->pages.empty() && PersonId(ticket->user).is_person() &&
+             (verb == "snooze" || verb == "escalate")) {
+    reply = alerts::HistoryNarrator(context, "")
+                .plain(steer_ticket(context, *ticket, verb == "snooze" ? "snooze 30m" : verb,
+                                    context.unique_id()));
+  } else {
+    return web_page(400, "This link does not work", kInvalidTicket);
   }
-  if (const std::string_view verb = request.query.at("do"); !verb.empty()) {
-    if (!can_steer || (verb != "snooze" && verb != "escalate"))
-      return web_page(400, "This link does not work", kInvalidTicket);
-    const std::string reply =
-        steer_ticket(context, *ticket, verb == "snooze" ? "snooze 30m" : verb, context.unique_id());
-    users::NameCache names(context);
-    buttons.push_back({acknowledge.label, acknowledge.action, true});
-    return respond(to_named_text(reply, [&](std::string_view user) { return names(user); }), true);
+  WebPage page = page_for_ticket(store, watch, *ticket, query);
+  page.reply = reply.value_or(std::string(kAcknowledgementFailed));
+  if (!reply) page.banner = {PageBanner::Tone::kDanger, "Not acknowledged"};
+  // A test has no state, and a page that has not reached this peer has none yet.
+  if (page.banner.text.empty()) {
+    page.title = std::exchange(page.reply, "");
+    std::erase_if(page.buttons,
+                  [](const PageButton& one) { return one.action.starts_with("ack"); });
   }
-  const auto answer = answer_ticket(store, *ticket);
-  RouteResponse response =
-      answer ? respond(*answer, true)
-             : web_page(503, "Not acknowledged", kAcknowledgementFailed, {acknowledge});
+  RouteResponse response = web_page(reply ? 200 : 503, page);
   // ntfy's web app posts from its own origin. The token is the only credential.
   response.headers.emplace_back("Access-Control-Allow-Origin", "*");
   return response;

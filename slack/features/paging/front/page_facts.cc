@@ -3,13 +3,18 @@
 #include <algorithm>
 
 #include "slack/base/markup/markup.h"
+#include "slack/base/markup/mrkdwn.h"
 #include "slack/base/text/comma_list.h"
+#include "slack/domain/alert/history_events.h"
+#include "slack/domain/alert/history_text.h"
 #include "slack/domain/alert/incident_facts.h"
 #include "slack/domain/alert/record.h"
 #include "slack/domain/alert/wording.h"
 #include "slack/domain/incident/change/answer_changes.h"
 #include "slack/domain/incident/model/audience.h"
 #include "slack/domain/incident/render/phrases.h"
+#include "slack/domain/people/local_time.h"
+#include "slack/features/paging/work/page_history.h"
 #include "slack/features/paging/work/steps.h"
 
 namespace slack::paging {
@@ -23,27 +28,29 @@ std::string rough_duration(crdt::WallClock::duration length) {
              : duration_text(std::chrono::floor<std::chrono::minutes>(length));
 }
 
-void add_alert(PageBriefing& briefing, const alerts::Alert& alert, std::size_t count) {
-  const auto add = [&](const char* label, const std::string& text, const std::string& url = {}) {
-    if (!text.empty())
-      briefing.facts.push_back({label, shorten(text, kBriefedCharsMax, 4 * kBriefedCharsMax), url});
+void add_alert(WebPage& page, const alerts::Alert& alert, std::size_t count) {
+  const auto brief = [](std::string_view text) {
+    return plain_text(escaped(text, kBriefedCharsMax));
   };
-  const std::string summary(label_value(alert.annotations, "summary"));
-  const std::string description(label_value(alert.annotations, "description"));
-  add("What", summary.empty() ? description : summary);
-  std::vector<std::string_view> places;
-  for (const char* label :
-       {"service", "instance", "pod", "node", "host", "namespace", "cluster", "env"}) {
-    if (!label_value(alert.labels, label).empty())
-      places.push_back(label_value(alert.labels, label));
+  const std::string_view summary = label_value(alert.annotations, "summary");
+  page.title = plain_text(alerts::alert_name(alert));
+  page.text = brief(summary.empty() ? label_value(alert.annotations, "description") : summary);
+  const std::string place = alerts::alert_place(alert);
+  if (!place.empty()) page.facts.push_back({"Where", brief(place)});
+  if (count > 1) page.facts.push_back({"With", count_of(count - 1, "other alert")});
+  for (const alerts::AlertLink& link : alert.links) {
+    const bool is_runbook = link.label == "Runbook";
+    (is_runbook ? page.facts : page.details)
+        .push_back({link.label, is_runbook ? "Open the runbook" : brief(link.url), link.url});
   }
-  add("Where", comma_list(places));
-  if (count > 1) add("With", count_of(count - 1, "other alert"));
-  const auto runbook = std::ranges::find(alert.links, "Runbook", &alerts::AlertLink::label);
-  if (runbook != alert.links.end()) add("Runbook", "Open the runbook", runbook->url);
-  const std::string text =
-      to_named_lines(alerts::alert_text(alert, "operator"), [](std::string_view) { return ""; });
-  briefing.details = text.substr(std::min(text.find('\n'), text.size() - 1) + 1);
+  for (const Labels* pairs : {&alert.annotations, &alert.labels}) {
+    for (const auto& [name, value] : *pairs) {
+      const bool is_shown = value == page.text || name == "alertname" || name == "severity" ||
+                            std::ranges::count(alert.links, value, &alerts::AlertLink::url) > 0;
+      if (!is_shown && !value.empty()) page.details.push_back({name, value});
+    }
+  }
+  if (!alert.values.empty()) page.details.push_back({"values", alert.values});
 }
 
 bool may_read_incident(FeatureContext& context, const ChannelId& id, const std::string& reader) {
@@ -68,6 +75,146 @@ bool may_read_alert(FeatureContext& context, const alerts::AlertRecord& record,
   return home == found.incident || may_read_incident(context, home, reader);
 }
 
+class Briefer {
+ public:
+  Briefer(AlertWatch& watch, const FoundPage& found, const std::string& reader)
+      : watch_(watch),
+        context_(watch.context()),
+        found_(found),
+        page_(found.page.value()),
+        reader_(reader) {}
+
+  PageBriefing write() {
+    shown_.title = narrator_.plain(found_.title);
+    show_state_of_page();
+    crdt::WallTime since = page_.start.at;
+    if (const auto record = leading_alert()) {
+      add_alert(shown_, record->details.value().alert, page_.alerts.count);
+      if (watch_.config() != nullptr) show_state_of(*record);
+      since = start_of_firing(*record);
+    } else if (!page_.has_alerts && !found_.title.ends_with(found_.text)) {
+      shown_.text = to_named_lines(found_.text, [&](std::string_view user) {
+        return setup_.people().name_of(std::string(user));
+      });
+    }
+    if (!found_.call.empty()) shown_.facts.push_back({"Call", "Join the call", found_.call});
+    shown_.facts.push_back({"Since", time_text(since)});
+    shown_.facts.push_back({"Why", narrator_.plain(why_paged(context_, page_, reader_, "were"))});
+    if (briefing_.needs_answer && found_.waiting()) show_next_turn();
+    return std::move(briefing_);
+  }
+
+ private:
+  using Tone = PageBanner::Tone;
+
+  [[nodiscard]] std::string time_text(crdt::WallTime time) const {
+    return users::zoned_text(context_, users::zone_of(context_, reader_), time);
+  }
+
+  [[nodiscard]] std::string by_text(const std::string& user) const {
+    return " by " + (user == reader_ ? "you" : narrator_.plain(alerts::party_text(user)));
+  }
+
+  // Returns the first that fires, or else the first.
+  [[nodiscard]] std::optional<alerts::AlertRecord> leading_alert() const {
+    std::optional<alerts::AlertRecord> leading;
+    for (const PagedAlert& named : page_.alerts.first) {
+      auto record = alerts::load_record(context_, alerts::record_key(named.id));
+      if (!record || !record->details || !may_read_alert(context_, *record, found_, reader_))
+        continue;
+      if (record->firing()) return *std::move(record);
+      if (!leading) leading = *std::move(record);
+    }
+    return leading;
+  }
+
+  void show_state_of_page() {
+    const std::optional<Answer> answer = page_.latest_answer();
+    briefing_.needs_answer = page_.waiting();
+    if (page_.waiting()) {
+      shown_.banner = {Tone::kDanger, "You are being paged"};
+      if (page_.alerts.is_quiet) shown_.banner = {Tone::kWarning, "This is not urgent"};
+    } else if (answer && page_.is_snoozed(now_)) {
+      shown_.banner = {Tone::kWarning, "Snoozed" + by_text(answer->by) + " until " +
+                                           time_text(answer->at + answer->duration)};
+    } else if (!page_.acknowledgements.empty()) {
+      shown_.banner = {Tone::kSuccess, "Acknowledged" + by_text(page_.acknowledgements.front().by)};
+    } else {
+      const bool is_passed_on =
+          answer && !answer->mutes() && answer->kind != Answer::Kind::kUnacknowledge;
+      shown_.banner = {Tone::kWarning,
+                       is_passed_on ? "Passed on" + by_text(answer->by) : "This page has ended"};
+    }
+  }
+
+  // The alert can have gone on to other pages, and to other answers.
+  void show_state_of(const alerts::AlertRecord& record) {
+    const alerts::Moment moment = watch_.moment();
+    const alerts::Routing routing = routing_of(record, moment.around().config);
+    if (!routing.severity.empty())
+      shown_.badges.emplace_back(moment.around().config.settings.severity_label(routing.severity));
+    if (!routing.service.empty())
+      shown_.badges.push_back(display_name(setup_.reader(), kServiceKeys, routing.service));
+    if (page_.waiting() && !page_.hold) return;
+
+    const alerts::Assessment now = moment.assess(record, routing);
+    const auto entry = std::ranges::find(record.pages, page_.id, &alerts::PageEntry::page);
+    if (now.state != alerts::AlertState::kFiring) {
+      if (page_.alerts.count > page_.alerts.first.size()) return;
+      const bool is_resolved = now.state == alerts::AlertState::kResolved;
+      shown_.banner = {Tone::kSuccess,
+                       is_resolved ? "Resolved at " + time_text(record.end.at) : "Closed"};
+    } else if (now.silence) {
+      show_silence(*now.silence);
+    } else if (entry == record.pages.end() || !record.is_this_firing(entry->version) ||
+               !covers_severity(entry->version, routing, moment.around().config.settings)) {
+      if (entry != record.pages.end() || record.reported() > page_.start.at)
+        shown_.banner = {Tone::kDanger,
+                         "It has a newer page. Answer that one, or open the console."};
+    } else if (!page_.waiting() && people_paged(now).contains(reader_) &&
+               entry->policy == record.pages.back().policy &&
+               entry->page != record.pages.back().page) {
+      shown_.banner = {Tone::kDanger, "You are being paged again"};
+      briefing_.needs_answer = true;
+    }
+  }
+
+  void show_silence(const alerts::Silence& silence) {
+    using Reason = alerts::Silence::Reason;
+    const std::string until = silence.until ? " until " + time_text(*silence.until) : "";
+    if (silence.reason == Reason::kAcknowledged) {
+      shown_.banner = {Tone::kSuccess, "Acknowledged" + by_text(silence.by)};
+    } else if (silence.reason == Reason::kSnoozed) {
+      shown_.banner = {Tone::kWarning, "Snoozed" + by_text(silence.by) + until};
+    } else {
+      shown_.banner = {Tone::kWarning,
+                       narrator_.plain(narrator_.markup_of(event_of_silence(silence)))};
+    }
+  }
+
+  void show_next_turn() {
+    const auto next = next_turn(page_, setup_);
+    const auto label = [&](const std::string& user) { return setup_.label(user); };
+    shown_.facts.push_back(
+        {"Next", next ? comma_list(next->people, label) + ", in " + rough_duration(next->at - now_)
+                      : "Nobody else is paged"});
+    briefing_.can_escalate =
+        has_further_step(page_) ||
+        (page_.has_alerts && !page_.alerts.is_fallback && !setup_.safeguards().fallback.empty());
+  }
+
+  AlertWatch& watch_;
+  FeatureContext& context_;
+  const FoundPage& found_;
+  const Page& page_;
+  const std::string& reader_;
+  crdt::WallTime now_ = context_.cluster_time();
+  OnCallSetup setup_{context_};
+  alerts::HistoryNarrator narrator_{context_, reader_};
+  PageBriefing briefing_;
+  WebPage& shown_ = briefing_.page;
+};
+
 }  // namespace
 
 // The step that has paged the reader may not have reached this peer yet.
@@ -76,40 +223,8 @@ bool may_read_page(FeatureContext& context, const FoundPage& found, const std::s
   return found.waiting() || may_read_incident(context, found.incident, reader);
 }
 
-PageBriefing briefing_of(FeatureContext& context, const FoundPage& found,
-                         const std::string& reader) {
-  const Page& page = found.page.value();
-  const crdt::WallTime now = context.cluster_time();
-  OnCallSetup setup(context);
-  PageBriefing briefing;
-  crdt::WallTime since = page.start.at;
-  for (const PagedAlert& named : page.alerts.first) {
-    const auto record = alerts::load_record(context, alerts::record_key(named.id));
-    if (!record || !record->details || !record->firing() ||
-        !may_read_alert(context, *record, found, reader))
-      continue;
-    add_alert(briefing, record->details->alert, page.alerts.count);
-    since = record->details->alert.since.value_or(record->current().first_report());
-    break;
-  }
-  if (!page.has_alerts) {
-    briefing.facts.push_back({"From", setup.label(page.start.by)});
-    briefing.details = to_named_lines(found.text, [&](std::string_view user) {
-      return setup.people().name_of(std::string(user));
-    });
-  }
-  if (!found.call.empty()) briefing.facts.push_back({"Call", "Join the call", found.call});
-  briefing.facts.push_back({"Since", rough_duration(now - since) + " ago"});
-  if (!found.waiting()) return briefing;
-  const auto next = next_turn(page, setup);
-  briefing.facts.push_back(
-      {"Next",
-       next ? comma_list(next->people, [&](const std::string& user) { return setup.label(user); }) +
-                  ", in " + rough_duration(next->at - now)
-            : "Nobody else is paged"});
-  briefing.can_escalate = has_further_step(page) || (page.has_alerts && !page.alerts.is_fallback &&
-                                                     !setup.safeguards().fallback.empty());
-  return briefing;
+PageBriefing briefing_of(AlertWatch& watch, const FoundPage& found, const std::string& reader) {
+  return Briefer(watch, found, reader).write();
 }
 
 }  // namespace slack::paging

@@ -1,23 +1,23 @@
-// What the web page behind a page's link says about it: where, since when, and who is next.
+// What the web page behind a page's link says about it: what is wrong, why, and its state now.
 #pragma once
 
 #include <string>
 #include <vector>
 
+#include "slack/features/paging/work/alert_watch.h"
 #include "slack/features/paging/work/page_store.h"
 #include "slack/runtime/feature/web_page.h"
 
 namespace slack::paging {
 
-// All texts are plain.
 struct PageBriefing {
-  std::vector<PageFact> facts;
-  std::string details;
+  WebPage page{};  // Without buttons.
+  bool needs_answer = false;
   bool can_escalate = false;
 };
 
 // REQUIRES found.page.
-[[nodiscard]] PageBriefing briefing_of(FeatureContext& context, const FoundPage& found,
+[[nodiscard]] PageBriefing briefing_of(AlertWatch& watch, const FoundPage& found,
                                        const std::string& reader);
 
 // Whether the person or the room that has a link to the page may see it now.

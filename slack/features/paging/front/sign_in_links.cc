@@ -74,7 +74,11 @@ RouteResponse serve_sign_in_link(FeatureContext& context, const RouteRequest& re
                     {{"Sign in"}});
   }
   std::string next = ticket->sign_in_minutes == kInvitationMinutes ? "/on-call/me" : "";
-  if (!ticket->pages.empty()) next = console_path_of(ticket->pages.front().incident);
+  if (!ticket->pages.empty()) {
+    const auto found = PageStore(context).find(ticket->pages.front());
+    next = found && ticket->pages.size() == 1 ? found->console_path()
+                                              : console_path_of(ticket->pages.front().incident);
+  }
   if (ticket->sign_in_minutes == 0)
     return redirect_to(context.settings().console_url + "/ui/#" + next);
   const auto refuse = [](const crdt::Error& error, int status) {

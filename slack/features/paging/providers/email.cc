@@ -117,7 +117,7 @@ std::string mail_body(const Notification& notification) {
     text += "\nSign in: " + notification.link(kSignInPath) +
             "\nThe links are personal. Do not forward this message.\n";
   }
-  if (!notification.subjects.empty()) text += "\nIncident: " + notification.incident_url + '\n';
+  if (!notification.subjects.empty()) text += "\nDetails: " + notification.incident_url + '\n';
   std::string canonical;
   for (const char c : text) canonical += c == '\n' ? std::string("\r\n") : std::string(1, c);
   std::string body;

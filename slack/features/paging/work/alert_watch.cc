@@ -225,7 +225,7 @@ std::string text_of_alerts(FeatureContext& context, const std::vector<WatchedAle
   std::string text = names.front();
   const auto first = alerts::load_record(context, alerts.front()->record.key);
   if (first && first->details && !(is_public && first->is_hidden()))
-    text = alerts::alert_text(first->details->alert, first->details->token);
+    text = alerts::page_text_of(first->details->alert);
   if (std::max(alerts.size(), total) == 1) return text;
   // The others have ended, unless this peer lacks them. An answer covers them, so they are counted.
   const std::string count = total > alerts.size()

@@ -17,13 +17,7 @@ constexpr std::chrono::seconds kHistoryTurn{2};
 
 // Returns nothing while the alert escalates, which its pages show.
 std::optional<HistoryEvent> event_of_state(const alerts::Assessment& assessment) {
-  if (const std::optional<alerts::Silence>& silence = assessment.silence) {
-    return HistoryEvent{.type = HistoryType::kSilenced,
-                        .actor = silence->by,
-                        .subject = silence->entry,
-                        .value = std::string(name_of(silence->reason)),
-                        .time = silence->until};
-  }
+  if (assessment.silence) return event_of_silence(*assessment.silence);
   if (assessment.attention != alerts::Attention::kUnattended) return std::nullopt;
   return HistoryEvent{.type = HistoryType::kUnattended};
 }

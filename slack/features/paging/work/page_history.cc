@@ -156,14 +156,20 @@ void note_page_start(FeatureContext& context, const alerts::AlertRecord& record,
                            .reason = why_page_begins(record, need)}});
 }
 
-std::optional<alerts::HistoryEvent> step_that_chose(FeatureContext& context, const Page& page,
-                                                    const std::string& person) {
-  if (page.alerts.first.empty()) return std::nullopt;
+std::string why_paged(FeatureContext& context, const Page& page, const std::string& reader,
+                      std::string_view verb) {
+  const std::string through =
+      PersonId(page.start.target).is_person() ? "" : " through " + page_target(page.start.target);
+  if (page.alerts.first.empty())
+    return "Paged by " + alerts::party_text(page.start.by) + through + '.';
   const auto document = context.copy_of(alerts::history_key(page.alerts.first.front().id));
-  if (!document) return std::nullopt;
-  alerts::HistoryEvents events = alerts::read_history(*document);
+  alerts::HistoryEvents events =
+      document ? alerts::read_history(*document) : alerts::HistoryEvents();
   std::erase_if(events, [&](const alerts::HistoryEvent& one) { return one.page != page.id; });
-  return latest_step_for(events, {person});
+  const auto step = latest_step_for(events, {reader});
+  return step && PersonId(reader).is_person()
+             ? why_chosen(*step, verb)
+             : "This page is for " + page_target(page.start.target) + '.';
 }
 
 }  // namespace slack::paging

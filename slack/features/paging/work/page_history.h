@@ -4,7 +4,6 @@
 // costs the same for any number of alerts.
 #pragma once
 
-#include <optional>
 #include <set>
 #include <string>
 
@@ -25,9 +24,9 @@ void note_step(FeatureContext& context, const Page& page, const Policy& policy,
 void note_page_start(FeatureContext& context, const alerts::AlertRecord& record,
                      const alerts::PageNeed& need, const PageAlerts& named);
 
-// Returns the latest kStep of the page that chose the person. Leaves document pointers valid.
-[[nodiscard]] std::optional<alerts::HistoryEvent> step_that_chose(FeatureContext& context,
-                                                                  const Page& page,
-                                                                  const std::string& person);
+// Says why the page has gone to the reader, in markup. `verb` is "are" or "were". Leaves document
+// pointers valid.
+[[nodiscard]] std::string why_paged(FeatureContext& context, const Page& page,
+                                    const std::string& reader, std::string_view verb);
 
 }  // namespace slack::paging

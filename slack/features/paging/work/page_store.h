@@ -59,6 +59,11 @@ struct FoundPage {
   crdt::WallTime reported{};  // The latest report of its alerts, or zero.
 
   [[nodiscard]] bool waiting() const { return page && page->waiting(); }
+  // Like console_path_of(), but a service's page for one alert leads to that alert.
+  [[nodiscard]] std::string console_path() const {
+    const bool is_alone = incident.is_service() && page && page->alerts.first.size() == 1;
+    return is_alone ? "/alerts/" + page->alerts.first.front().id : console_path_of(incident);
+  }
 };
 
 // Whether it may be about a private incident or alert. Anyone can be in a room.

@@ -9,8 +9,11 @@
 #include "slack/base/markup/markup.h"
 #include "slack/base/markup/mrkdwn.h"
 #include "slack/base/text/typed_text.h"
+#include "slack/domain/incident/grammar/verbs.h"
 #include "slack/domain/incident/render/phrases.h"
+#include "slack/domain/people/local_time.h"
 #include "slack/domain/people/people.h"
+#include "slack/features/paging/work/page_history.h"
 #include "slack/features/paging/work/tickets.h"
 
 namespace slack::paging {
@@ -41,45 +44,65 @@ std::vector<PagedAlert> alerts_of(const std::vector<FoundPage>& pages) {
   return alerts;
 }
 
-// What an answer covers comes before the details, which a provider may cut.
-PageWording wording_of(const MessageContent& content, users::SharedReader& reader) {
-  const crdt::WallTime now = reader.peer().now;
+std::vector<std::string> age_lines(FeatureContext& context, const MessageContent& content,
+                                   const std::string& user) {
+  const crdt::WallTime now = context.cluster_time();
+  const FoundPage& first = content.pages.front();
+  const auto is_old = [&](crdt::WallTime time) {
+    return time != crdt::WallTime() && time + kStatedAgeMin < now && content.endings.empty();
+  };
+  std::vector<std::string> lines;
+  if (is_old(first.began)) {
+    lines.push_back("This began " + duration_text(now - first.began) + " ago.");
+  } else if (!first.alerts.empty()) {
+    lines.push_back("Since " +
+                    users::zoned_text(context, users::zone_of(context, user), first.began) + '.');
+  }
+  if (content.pages.size() == 1 && is_old(first.reported))
+    lines.push_back("It was last reported " + duration_text(now - first.reported) + " ago.");
+  return lines;
+}
+
+// A provider may cut the end. What an answer covers comes first, then what is wrong, and why the
+// page has come.
+PageWording wording_of(FeatureContext& context, const MessageContent& content,
+                       const std::string& user) {
   const std::vector<FoundPage>& pages = content.pages;
   if (pages.empty()) return {"Test page", {"Pages will reach you here. Try to acknowledge it."}};
   const FoundPage& first = pages.front();
   PageWording wording{first.title, {}};
-  if (first.began + kStatedAgeMin < now && content.endings.empty())
-    wording.lines.push_back("This began " + duration_text(now - first.began) + " ago.");
-  if (pages.size() == 1 && first.reported != crdt::WallTime() &&
-      first.reported + kStatedAgeMin < now && content.endings.empty()) {
-    wording.lines.push_back("It was last reported " + duration_text(now - first.reported) +
-                            " ago.");
-  }
-  if (!content.unanswered.empty())
-    wording.lines.push_back("Still unanswered: " + names_of_alerts(alerts_of(content.unanswered)));
+  std::vector<std::string>& lines = wording.lines;
+  std::vector<std::string> background = age_lines(context, content, user);
+  if (first.page)
+    background.insert(background.begin(), why_paged(context, *first.page, user,
+                                                    content.endings.empty() ? "are" : "were"));
+
   if (pages.size() > 1) {
     wording.title = count_of(pages.size(), "page") + ", starting with " + first.title;
     for (const FoundPage& one : pages) {
       const std::string names = names_of_alerts(one.alerts);
       const bool is_plain = names.empty() || one.title.find(names) != std::string::npos;
-      wording.lines.push_back("• " + (is_plain ? one.title : names + " (" + one.title + ')'));
+      lines.push_back("• " + (is_plain ? one.title : names + " (" + one.title + ')'));
     }
-    return wording;
+    lines.insert(lines.end(), background.begin(), background.end());
+  } else {
+    // The title has the name of the alert.
+    for (const std::string_view line : grammar::split(first.text, '\n')) {
+      if (line.empty() || !first.title.ends_with(line)) lines.emplace_back(line);
+    }
+    if (!first.call.empty()) background.push_back("Call: <" + escape(first.call) + '>');
+    const std::size_t leading =
+        first.alerts.empty() ? lines.size() : std::min<std::size_t>(first.alerts.size(), 2);
+    lines.insert(lines.begin() + static_cast<std::ptrdiff_t>(std::min(leading, lines.size())),
+                 background.begin(), background.end());
+    users::SharedReader reader(view_of(context));
+    if (first.incident.is_service())
+      wording.title +=
+          " (" + escape(display_name(reader, kServiceKeys, first.incident.channel)) + ')';
   }
-  if (!first.call.empty()) wording.lines.push_back("Call: <" + escape(first.call) + '>');
-  // The title has the name of the alert.
-  for (std::string_view rest = first.text; !rest.empty();) {
-    const std::string_view line = rest.substr(0, rest.find('\n'));
-    rest.remove_prefix(std::min(line.size() + 1, rest.size()));
-    if (line.empty() || !first.title.ends_with(line)) wording.lines.emplace_back(line);
-  }
-  const PageStart start = first.page.value_or(Page()).start;
-  if (first.incident.is_service())
-    wording.title +=
-        " (" + escape(display_name(reader, kServiceKeys, first.incident.channel)) + ')';
-  wording.lines.push_back(
-      "Paged by " + mention(start.by) +
-      (PersonId(start.target).is_person() ? "" : " through " + page_target(start.target)) + '.');
+  if (!content.unanswered.empty())
+    lines.insert(lines.begin(),
+                 "Still unanswered: " + names_of_alerts(alerts_of(content.unanswered)));
   return wording;
 }
 
@@ -139,7 +162,9 @@ Notification notification_of(FeatureContext& context, const std::string& id,
   notification.base_url = public_base_url(context.settings());
   if (!pages.empty()) {
     notification.incident_url =
-        context.settings().console_url + "/ui/#" + console_path_of(pages.front().incident);
+        context.settings().console_url + "/ui/#" +
+        (ticket.pages.size() == 1 ? pages.front().console_path()
+                                  : console_path_of(pages.front().incident));
     const ChannelId channel = content.channel();
     notification.installation = channel.installation;
     notification.channel = channel.channel;
@@ -155,7 +180,7 @@ Notification notification_of(FeatureContext& context, const std::string& id,
   const PageWording wording =
       recipient.contact.provider->is_room && has_private_page(context, content)
           ? PageWording{"A page about a private incident", {"Its details are in the console."}}
-          : wording_of(content, reader);
+          : wording_of(context, content, recipient.user);
   notification.markup = wording.lines;
   notification.markup.insert(notification.markup.begin(), wording.title);
   derive_plain_text(notification, name_of);
