@@ -83,9 +83,11 @@ std::function<OnCallNames()> on_call_names_for(FeatureContext& context, std::str
     oncall::OnCallSetup setup(context);
     if (!setup.admits(actor)) return OnCallNames();
     return OnCallNames{setup.names(oncall::kPolicyKeys), setup.names(oncall::kScheduleKeys),
-                       setup.names(oncall::kServiceKeys), [&context](std::string_view typed) {
+                       setup.names(oncall::kServiceKeys),
+                       [&context](std::string_view typed) {
                          return users::PeopleList(context).find_listed(typed);
-                       }};
+                       },
+                       setup.names(oncall::kTeamKeys)};
   };
 }
 

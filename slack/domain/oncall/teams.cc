@@ -134,6 +134,20 @@ std::set<std::string> Teams::owned_by(const std::string& team) {
   return owned;
 }
 
+std::set<std::string> Teams::targets_of(const std::string& team) {
+  for (const std::string_view family : {kServiceKeys, kPolicyKeys, kScheduleKeys}) {
+    std::set<std::string> targets;
+    for (const std::string& name : setup_.names(family)) {
+      if (owner_of(family, name) == team)
+        targets.insert(family == kServiceKeys ? setup_.service(name).value_or(Service()).policy
+                                              : name);
+    }
+    targets.erase("");
+    if (!targets.empty()) return targets;
+  }
+  return find(team).value_or(Team()).members;
+}
+
 std::set<std::string> Teams::managed_by(const std::string& user) {
   std::set<std::string> managed;
   for (const std::string& name : setup_.names(kTeamKeys)) {

@@ -36,6 +36,9 @@ class Teams {
   // former names.
   [[nodiscard]] std::set<std::string> owned_by(const std::string& team);
   [[nodiscard]] std::set<std::string> managed_by(const std::string& user);
+  // Returns what a page for the team can start: its services' policies, or else its policies, or
+  // else its schedules, or else its members.
+  [[nodiscard]] std::set<std::string> targets_of(const std::string& team);
   // Whether the caller is an operator, or manages the team that owns the value.
   [[nodiscard]] bool may_edit(const Caller& caller, std::string_view family,
                               const std::string& name);

@@ -35,6 +35,7 @@ constexpr ApiRoute kApiRoutes[] = {
     {"GET", "/api/v1/incidents/{}/{}", "Read an incident; ?at=TIME", get_incident},
     {"PATCH", "/api/v1/incidents/{}/{}", "Change an incident", patch_incident},
     {"POST", "/api/v1/incidents/{}/{}/commands", "Run an /ir command", post_command},
+    {"POST", "/api/v1/incidents/{}/{}/pages", "Page someone: {to, reason}", post_page},
     {"POST", "/api/v1/incidents/{}/{}/conflicts", "Settle a conflict", settle_conflict},
     {"GET", "/api/v1/incidents/{}/{}/postmortem", "Read the postmortem; ?format=md|json|sections",
      get_postmortem},

@@ -9,6 +9,7 @@
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/calendar.h"
 #include "slack/base/text/comma_list.h"
+#include "slack/base/text/typed_text.h"
 #include "slack/base/text/unicode.h"
 #include "slack/domain/incident/grammar/command.h"
 #include "slack/domain/oncall/teams.h"
@@ -145,6 +146,25 @@ std::vector<std::string> Inputs::people(const ValueReader& value) const {
     if (std::ranges::count(people, user) == 0) people.push_back(user);
   }
   return people;
+}
+
+std::optional<StartPage> Inputs::page(const ValueReader& value) const {
+  const Text typed = text(value, kTitleCharsMax);
+  if (!typed) return std::nullopt;
+  oncall::OnCallSetup setup(call_.context);
+  const std::string name = to_lower(trim(*typed));
+  const bool is_target = is_name(name) && setup.policy_for(name);
+  if (!is_target && is_name(name) && oncall::Teams(setup).find(name))
+    return StartPage{.name = name};
+  const auto target = is_target ? name : setup.people().find(*typed);
+  if (!target) {
+    value.fail("there is no person, team, service, policy or schedule " + quote_typed(*typed));
+    return std::nullopt;
+  }
+  if (!setup.reaches_anyone(*target))
+    value.fail(is_target ? "nobody is on call for " + name + " right now"
+                         : "this person has no contact, or has left");
+  return is_target ? StartPage{.name = name} : StartPage{{*target}};
 }
 
 std::optional<TeamFilter> Inputs::team(const ValueReader& value) const {

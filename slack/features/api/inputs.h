@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "slack/base/json/value_reader.h"
+#include "slack/domain/incident/grammar/command.h"
 #include "slack/domain/incident/model/click.h"
 #include "slack/features/api/call.h"
 
@@ -45,6 +46,8 @@ class Inputs {
   [[nodiscard]] Text status(const ValueReader& value) const;
   [[nodiscard]] Text person(const ValueReader& value) const;
   [[nodiscard]] std::vector<std::string> people(const ValueReader& value) const;
+  // Takes a person, a policy, a schedule, a service or a team that can be reached now.
+  [[nodiscard]] std::optional<StartPage> page(const ValueReader& value) const;
   [[nodiscard]] std::optional<TeamFilter> team(const ValueReader& value) const;
 
   // Returns a 400 response if anything read so far was invalid.

@@ -11,6 +11,7 @@
 #include "slack/domain/incident/change/apply.h"
 #include "slack/domain/incident/change/channel_request.h"
 #include "slack/domain/incident/change/lifecycle.h"
+#include "slack/domain/incident/change/page_changes.h"
 #include "slack/domain/incident/change/task_commands.h"
 #include "slack/features/api/corrections.h"
 #include "slack/features/api/inputs.h"
@@ -126,9 +127,28 @@ Tenant tenant_for(const ApiRequest& call, const ValueReader& workspace) {
 
 }  // namespace
 
+RouteResponse post_page(const ApiRequest& call) {
+  const auto incident = open_incident(call);
+  if (!incident) return incident.error();
+  if (call.request.caller.guest)
+    return error_response(403, "on-call is only for members of the team");
+  const Inputs in(call, kFromBody, {"to", "reason"});
+  StartPage page = in.page(in.required("to")).value_or(StartPage());
+  page.text = markup_from_plain(Inputs::text(in["reason"], kPageTextCharsMax).value_or(""));
+  if (auto refusal = in.refusal()) return *refusal;
+
+  ApiTransaction transaction(call);
+  const auto failure = transaction.run(*incident, [&](Draft& draft) {
+    run_page_command(draft, page);
+    return std::nullopt;
+  });
+  return failure ? *failure : transaction.result(201);
+}
+
 RouteResponse post_incident(const ApiRequest& call) {
   if (call.request.caller.guest) return error_response(403, "a guest cannot declare an incident");
-  const Inputs in(call, kFromBody, {"title", "severity", "lead", "private", "workspace"});
+  const Inputs in(call, kFromBody, {"title", "severity", "lead", "private", "workspace", "page"});
+  const std::optional<StartPage> page = in.page(in["page"]);
   const Declare declare{markup_from_plain(title_in(in.required("title")).value_or("")),
                         in.severity(in["severity"])};
   FieldWrites writes;
@@ -154,6 +174,7 @@ RouteResponse post_incident(const ApiRequest& call) {
           return error_response(422, "this Idempotency-Key was used for an earlier incident");
         declare_incident(draft, declare);
         request_channel(draft, is_private, tenant);
+        if (page) run_page_command(draft, *page);
         return apply_fields(draft, writes);
       });
   if (failure) return *failure;

@@ -6,6 +6,7 @@
 namespace slack::api {
 
 [[nodiscard]] RouteResponse post_incident(const ApiRequest& call);
+[[nodiscard]] RouteResponse post_page(const ApiRequest& call);
 [[nodiscard]] RouteResponse patch_incident(const ApiRequest& call);
 [[nodiscard]] RouteResponse post_update(const ApiRequest& call);
 [[nodiscard]] RouteResponse post_task(const ApiRequest& call);

@@ -16,6 +16,7 @@
 #include "slack/domain/incident/settings/store.h"
 #include "slack/domain/incident/vocabulary/alert_source.h"
 #include "slack/domain/oncall/setup.h"
+#include "slack/domain/oncall/teams.h"
 
 namespace slack::incident {
 
@@ -38,6 +39,13 @@ Situation situation_of(FeatureContext& context, ChannelId id, const Settings& se
           },
       .nearest_person =
           [&context](std::string_view typed) { return users::PeopleList(context).nearest(typed); },
+      .page_targets =
+          [&context](const std::string& name) {
+            oncall::OnCallSetup setup(context);
+            oncall::Teams teams(setup);
+            return setup.policy_for(name) || !teams.find(name) ? std::set{name}
+                                                               : teams.targets_of(name);
+          },
       .reaches_anyone =
           [&context](const std::string& name) {
             return oncall::OnCallSetup(context).reaches_anyone(name);

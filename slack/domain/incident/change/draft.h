@@ -8,6 +8,7 @@
 #include <functional>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -43,6 +44,9 @@ struct Situation {
   // See PeopleList::find_listed() and PeopleList::nearest().
   std::function<std::string(std::string_view)> find_person = [](std::string_view) { return ""; };
   std::function<std::string(std::string_view)> nearest_person = [](std::string_view) { return ""; };
+  // Returns the name itself, unless only a team has it. See Teams::targets_of().
+  std::function<std::set<std::string>(const std::string& name)> page_targets =
+      [](const std::string& name) { return std::set{name}; };
   // Whether any step of the policy or schedule has someone to notify now.
   std::function<bool(const std::string& name)> reaches_anyone = [](const auto&) { return true; };
   // Whether one of them could notify this user now.

@@ -5,6 +5,7 @@
 #include "crdt/document/path.h"
 #include "slack/base/ids/person_id.h"
 #include "slack/base/markup/markup.h"
+#include "slack/base/text/comma_list.h"
 #include "slack/domain/incident/change/lifecycle.h"
 #include "slack/domain/incident/change/task_commands.h"
 #include "slack/domain/incident/model/incident.h"
@@ -25,6 +26,27 @@ bool has_started(const Draft& draft, const std::string& target) {
 }
 
 bool is_open_in(const Draft& draft) { return draft.value({FieldKind::kPhase}) != kResolved; }
+
+// Paging each policy of a team would wake its second and third line at once.
+void page_by_name(Draft& draft, StartPage command) {
+  const std::string name = command.name;
+  const std::set<std::string> targets = draft.situation().page_targets(name);
+  const bool are_members = targets.empty() || PersonId(*targets.begin()).is_person();
+  if (are_members && (targets.empty() || targets.size() > kUsersMax))
+    return draft.refuse(
+        {"The team " + name + " has no policy or schedule. Page a person instead."});
+  if (!are_members && targets.size() > 1) {
+    Question question{"The team " + name + " has " + comma_list(targets) + ". Page one of those."};
+    for (const std::string& target : targets) {
+      command.name = target;
+      question.offers.push_back(offer_command("Page " + target, to_text(command)));
+    }
+    return draft.refuse(std::move(question));
+  }
+  for (const std::string& target : targets) start_page(draft, {target, command.text});
+  if (std::ranges::none_of(targets, draft.situation().reaches_anyone))
+    draft.tell("Nobody is on call for " + name + " right now. Page a person instead.");
+}
 
 }  // namespace
 
@@ -77,12 +99,7 @@ void run_page_command(Draft& draft, const StartPage& command) {
   if (std::ranges::count_if(read_pages(draft.document()), is_running) >= kEscalatingPagesMax) {
     return draft.refuse({"Too many pages are running here. Acknowledge them first."});
   }
-  if (!command.name.empty()) {
-    start_page(draft, {command.name, command.text});
-    if (!draft.situation().reaches_anyone(command.name)) {
-      draft.tell("Nobody is on call for " + command.name + " right now. Page a person instead.");
-    }
-  }
+  if (!command.name.empty()) page_by_name(draft, command);
   for (const std::string& user : command.users) {
     const auto id = require_user(draft, user);
     if (!id) return;

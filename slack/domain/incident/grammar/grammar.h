@@ -20,6 +20,7 @@ struct OnCallNames {
   std::vector<std::string> services{};  // Paging one pages its policy.
   // Returns the id of the person in `people` who has the handle or the address, or "".
   std::function<std::string(std::string_view)> find_person{};
+  std::vector<std::string> teams{};  // Only `page` takes them.
 
   // The schedules, policies and services, in that order and each name once.
   [[nodiscard]] std::vector<std::string> all() const;

@@ -90,7 +90,14 @@ Reading ask_whom(const Input& input, Command command, std::vector<std::string> n
 // near miss of a service is a task, as in release 0.3.0.
 Match read_page(const Call& call) {
   OnCallNames known = call.input.vocabulary.on_call_names();
-  Match match = read_known_targets(call, known.all());
+  std::vector<std::string> pageable = known.all();
+  for (const std::string& team : known.teams) {
+    if (!known.find_person || known.find_person(team).empty()) pageable.push_back(team);
+  }
+  Match match = read_known_targets(call, pageable);
+  if (!match)
+    match = read_known_targets(
+        {call.input, call.verb, skip(call.arguments, "the team service"), call.marked}, pageable);
   if (match && (call.input.from_person() || !match->asks())) return match;
   if (!call.input.from_person()) known.services.clear();
   const std::vector<std::string> names = known.all();
