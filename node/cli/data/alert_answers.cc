@@ -6,10 +6,13 @@
 #include <memory>
 
 #include "node/cli/common/peer_action.h"
+#include "node/cli/common/since_option.h"
 #include "node/cli/common/status_table.h"
 #include "node/findings/fields.h"
+#include "node/os/clock.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/ascii.h"
+#include "slack/base/text/calendar.h"
 #include "slack/base/text/form.h"
 #include "slack/base/text/typed_text.h"
 
@@ -27,7 +30,11 @@ struct AlertAnswerOptions {
   std::string service;
   std::string id;
   std::string verb;
-  std::string duration;
+  std::string argument;
+  std::string person;
+  std::string since;
+  std::string until;
+  std::string limit = "100";
   bool json = false;
 };
 
@@ -112,6 +119,37 @@ int list_alerts(const AlertAnswerOptions& options, AdminClient& client) {
   return kDone;
 }
 
+int search_firings(const AlertAnswerOptions& options, AdminClient& client) {
+  std::string query = slack::encode_form({{"q", options.argument},
+                                          {"service", options.service},
+                                          {"person", options.person},
+                                          {"limit", options.limit}});
+  for (const auto& [name, typed] :
+       {std::pair("&since=", options.since), std::pair("&until=", options.until)}) {
+    if (typed.empty()) continue;
+    const auto time = parse_since(typed, read_clock().wall);
+    if (!time) return failed(time.error(), kUnusable);
+    query.append(name) += slack::timestamp_text(*time);
+  }
+  const auto found = client.ask("GET", "/api/v1/firings?" + query);
+  if (!found) return failed(found.error(), client.failure());
+  std::vector<std::vector<std::string>> rows{
+      {"id", "started", "ended", "service", "title", "paged"}};
+  for (const nlohmann::json& firing : slack::child(*found, "firings")) {
+    const nlohmann::json& alert = slack::child(firing, "alert");
+    rows.push_back({fields::text_at(alert, "id").substr(0, kShownIdChars),
+                    fields::text_at(firing, "started_at"), fields::text_at(firing, "ended_at"),
+                    fields::text_at(alert, "service"), fields::text_at(alert, "title"),
+                    names_at(firing, "paged")});
+  }
+  std::string text = rows.size() == 1 ? "There are no such alerts.\n" : draw_rows(rows);
+  if (!fields::text_at(*found, "next").empty()) text += "There are more. Use --until or --limit.\n";
+  if (slack::true_at(*found, "partial"))
+    text += "This peer is still reading its alerts, so some may be missing.\n";
+  std::cout << (options.json ? slack::json_text(*found) + '\n' : text);
+  return kDone;
+}
+
 std::string whole_alert_text(const nlohmann::json& alert) {
   std::vector<std::vector<std::string>> rows{{"status", alert_status_text(alert)}};
   if (const nlohmann::json& next = slack::child(alert, "next"); next.is_object())
@@ -127,14 +165,21 @@ std::string whole_alert_text(const nlohmann::json& alert) {
   }
   for (const nlohmann::json& link : slack::child(alert, "links"))
     rows.push_back({fields::text_at(link, "label"), fields::text_at(link, "url")});
-  return fields::text_at(alert, "title") + '\n' + draw_rows(rows);
+  std::string text = fields::text_at(alert, "title") + '\n' + draw_rows(rows) + '\n';
+  for (const nlohmann::json& event : slack::child(alert, "history"))
+    text +=
+        crdt::concat(fields::text_at(event, "time"), "  ", fields::text_at(event, "text"), "\n");
+  return text;
 }
 
 int show_alert(const AlertAnswerOptions& options, AdminClient& client) {
   const auto path = path_of_alert(client, options.id);
   if (!path) return failed(path.error(), client.failure());
-  const auto alert = client.ask("GET", *path);
+  auto alert = client.ask("GET", *path);
   if (!alert) return failed(alert.error(), client.failure());
+  // A peer of an earlier release has none.
+  if (const auto history = client.ask("GET", *path + "/history"))
+    (*alert)["history"] = slack::child(*history, "events");
   std::cout << (options.json ? slack::json_text(*alert) + '\n' : whole_alert_text(*alert));
   return kDone;
 }
@@ -143,7 +188,7 @@ int answer_alert(const AlertAnswerOptions& options, AdminClient& client) {
   const auto path = path_of_alert(client, options.id);
   if (!path) return failed(path.error(), client.failure());
   const auto answer =
-      client.ask("POST", *path + "/commands", {{"text", options.verb + ' ' + options.duration}});
+      client.ask("POST", *path + "/commands", {{"text", options.verb + ' ' + options.argument}});
   if (!answer) return failed(answer.error(), client.failure());
   std::cout << (options.json ? slack::json_text(*answer) : fields::text_at(*answer, "reply"))
             << "\n";
@@ -158,7 +203,7 @@ void add_alert_answers(CLI::App& alerts, Action& action) {
     const auto options = std::make_shared<AlertAnswerOptions>();
     options->verb = name == "close" ? "resolve" : name;
     CLI::App* command = alerts.add_subcommand(name, what);
-    if (run != list_alerts)
+    if (run != list_alerts && run != search_firings)
       command->add_option("id", options->id, "The alert's id, or its start")->required();
     add_peer_action(*command, options, action, run);
     command->add_flag("--json", options->json, "Print the result as JSON");
@@ -169,11 +214,23 @@ void add_alert_answers(CLI::App& alerts, Action& action) {
       add("list", "List the firing alerts, the latest last", "--service checkout", list_alerts);
   list->add_option("--state", listing->state, "firing (default), resolved, closed or all");
   list->add_option("--service", listing->service, "List only this service's alerts");
-  add("show", "Show an alert, with its labels and whom it pages", "a5d41402", show_alert);
+  const auto [search, searching] = add("search", "Search past and present alerts, the latest first",
+                                       "--person ann --since 12h", search_firings);
+  search->add_option("words", searching->argument, "Of the title or the service");
+  search->add_option("--service", searching->service, "Only this service's alerts");
+  search->add_option("--person", searching->person, "Only alerts that have paged this person");
+  search->add_option("--since", searching->since, std::string("Only alerts since ") + kSinceForms);
+  search->add_option("--until", searching->until, "Only alerts before this time");
+  search->add_option("--limit", searching->limit, "How many to list, up to 1000 (default: 100)");
+  add("show", "Show an alert, with its history: whom it has paged, and why", "a5d41402",
+      show_alert);
   add("ack", "Acknowledge an alert", "a5d41402", answer_alert);
   const auto [snooze, snoozing] =
       add("snooze", "Pause an alert's pages", "a5d41402 1h", answer_alert);
-  snooze->add_option("duration", snoozing->duration, "Such as 30m")->required();
+  snooze->add_option("duration", snoozing->argument, "Such as 30m")->required();
+  const auto [note, noting] =
+      add("note", "Add a note to an alert's history", "a5d41402 'Freed 20 GB'", answer_alert);
+  note->add_option("text", noting->argument, "Up to 495 characters")->required();
   add("close", "Close an alert until its monitor reports it again", "a5d41402", answer_alert);
 }
 
