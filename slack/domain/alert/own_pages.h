@@ -7,6 +7,8 @@
 #include <string>
 
 #include "slack/domain/alert/commands.h"
+#include "slack/domain/incident/render/reply.h"
+#include "slack/runtime/feature/caller.h"
 
 namespace slack::alerts {
 
@@ -16,6 +18,9 @@ inline constexpr std::string_view kNoOwnPage = "You have no page that this appli
 struct PageDirectory {
   // Returns the incidents and services that may have a page to answer.
   std::function<std::set<ChannelId>()> homes = [] { return std::set<ChannelId>(); };
+  // Repeating a request changes nothing. Invalidates document pointers.
+  std::function<Reply(const Caller&, const PagerCommand&, const crdt::RequestId&)> run =
+      [](auto&&...) { return Reply(); };
   // Returns the id of the alert that has last paged one of a person's ids, or "".
   std::function<std::string(const std::set<std::string>&)> last_alert_of = [](const auto&) {
     return "";

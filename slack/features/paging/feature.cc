@@ -21,6 +21,7 @@
 #include "slack/features/paging/front/directory_api.h"
 #include "slack/features/paging/front/hours_report.h"
 #include "slack/features/paging/front/maintenance_api.h"
+#include "slack/features/paging/front/pager_commands.h"
 #include "slack/features/paging/front/schedule_api.h"
 #include "slack/features/paging/front/sign_in_links.h"
 #include "slack/features/paging/front/swap_api.h"
@@ -198,6 +199,13 @@ class PagingFeature final : public Feature {
         homes.insert(some.begin(), some.end());
       return homes;
     };
+    const ServeRoute serve_now = [this](const RouteRequest& request) {
+      RouteResponse result;
+      serve(request, [&result](RouteResponse response) { result = std::move(response); });
+      return result;
+    };
+    directory_->run =
+        std::bind_front(run_pager_command, std::ref(context), std::cref(*directory_), serve_now);
   }
 
   void serve(const RouteRequest& request, const Respond& respond) override {

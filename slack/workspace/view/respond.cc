@@ -67,7 +67,8 @@ void ask_before_resolving(Draft& draft, const std::vector<Command>& commands) {
 }  // namespace
 
 Outcome change_outcome(const SlashCommand& sender, const Situation& situation, crdt::Edit edit,
-                       std::string_view verb, const std::function<void(Draft&)>& write) {
+                       std::string_view verb, const std::function<void(Draft&)>& write,
+                       std::string_view afterword) {
   Draft draft(edit, situation);
   const Activity& activity = draft.activity();
   if (crdt::is_handled(edit.document(), activity.request)) {
@@ -79,6 +80,7 @@ Outcome change_outcome(const SlashCommand& sender, const Situation& situation, c
   }
   ReplyBuilder out = begin_reply(edit.document(), situation);
   write_result(out, draft);
+  if (draft.changed() && !afterword.empty()) out.last_line(std::string(afterword));
   Outcome outcome{.reply = finish_reply(out, situation), .verb = verb};
   if (!draft.changed()) return outcome;
   const std::string key = situation.id.incident_key();
@@ -93,7 +95,8 @@ Outcome change_outcome(const SlashCommand& sender, const Situation& situation, c
 }
 
 Outcome command_outcome(const SlashCommand& sender, const Situation& situation, crdt::Edit edit,
-                        const std::vector<Command>& commands, bool asks_first) {
+                        const std::vector<Command>& commands, bool asks_first,
+                        std::string_view afterword) {
   const std::string_view verb = verb_of(commands.front());
   // A retry can read differently from its original, which may have added the task that it names.
   if (!crdt::is_handled(edit.document(), edit.origin().request)) {
@@ -104,7 +107,7 @@ Outcome command_outcome(const SlashCommand& sender, const Situation& situation, 
       return {.reply = finish_reply(out, situation), .verb = verb};
     }
   }
-  return change_outcome(sender, situation, std::move(edit), verb, [&](Draft& draft) {
+  const auto write = [&](Draft& draft) {
     for (std::size_t i = 0; i < commands.size() && !draft.refusal(); ++i) {
       apply_command(draft, commands[i], i);
     }
@@ -113,7 +116,8 @@ Outcome command_outcome(const SlashCommand& sender, const Situation& situation, 
     if (!asks_first) return;
     ask_before_resolving(draft, commands);
     if (std::ranges::any_of(commands, typed_time_in)) ask_about_distant_time(draft, commands);
-  });
+  };
+  return change_outcome(sender, situation, std::move(edit), verb, write, afterword);
 }
 
 Outcome reply_with(std::string markup) {

@@ -44,6 +44,11 @@ struct VerbNamer {
   std::string_view operator()(const StartPage&) const { return "page"; }
   std::string_view operator()(const Acknowledge&) const { return "ack"; }
   std::string_view operator()(const OnCall&) const { return "oncall"; }
+  std::string_view operator()(const PagerCommand& command) const {
+    constexpr std::string_view kVerbs[] = {"alerts", "alert",       "why",
+                                           "shifts", "maintenance", "maintenance"};
+    return kVerbs[static_cast<std::size_t>(command.kind)];
+  }
   std::string_view operator()(const List&) const { return "list"; }
   std::string_view operator()(const ShowTask&) const { return "show"; }
   std::string_view operator()(const ShowPast&) const { return "at"; }

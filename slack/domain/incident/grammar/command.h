@@ -263,6 +263,18 @@ struct OnCall {
   bool operator==(const OnCall&) const = default;
 };
 
+// `alerts`, `alert`, `why`, `shifts` and `maintenance`. Only people can give these.
+struct PagerCommand {
+  enum class Kind { kAlerts, kAnswer, kWhy, kShifts, kMaintenance, kEndMaintenance };
+
+  Kind kind = Kind::kAlerts;
+  std::string name{};                // The start of an alert's id, a service, or a window's id.
+  std::string text{};                // Of kAnswer: the command for the alert.
+  std::chrono::minutes duration{0};  // Of a new window. Without it, kMaintenance lists the windows.
+
+  bool operator==(const PagerCommand&) const = default;
+};
+
 // Previews a change to the status page. Only the preview's button makes it.
 struct Publish {
   enum class Kind { kPreview, kForm, kWithdraw };
@@ -375,8 +387,8 @@ struct Ask {
 using Command =
     std::variant<Show, Add, Update, TaskAction, Note, RunPlaybook, Undo, Declare, SetIncident,
                  ReopenIncident, SetTime, SetMark, ChangeNote, AddToPostmortem, SetRole, SetCall,
-                 Snooze, StartPage, Acknowledge, SteerPage, OnCall, Publish, List, ShowTask,
-                 ShowTimeline, ShowPast, ShowStats, OpenForm, Export, Help, Ask>;
+                 Snooze, StartPage, Acknowledge, SteerPage, OnCall, PagerCommand, Publish, List,
+                 ShowTask, ShowTimeline, ShowPast, ShowStats, OpenForm, Export, Help, Ask>;
 
 [[nodiscard]] std::string to_text(const TaskRef& task);
 [[nodiscard]] std::string to_text(const TypedTime& time);

@@ -117,6 +117,10 @@ struct Labeler {
     return "S" + to_text(Command(snooze)).substr(1);
   }
   std::string operator()(const ShowPast& show) const { return "Show the board " + to_text(show); }
+  std::string operator()(const PagerCommand& command) const {
+    return command.name.empty() ? "Show " + to_text(command)
+                                : "Run " + std::string(verb_of(command));
+  }
   std::string operator()(const ShowStats& show) const { return "Show " + to_text(show); }
   std::string operator()(const ShowTask& show) const { return "Show " + numbers_of({show.task}); }
   std::string operator()(const SetRole& role) const { return "Set the role “" + role.role + "”"; }

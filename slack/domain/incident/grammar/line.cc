@@ -341,6 +341,8 @@ std::string_view inside_formatting(std::string_view line) {
 }  // namespace
 
 Match read_command(const Input& input, Tokens tokens) {
+  if (Match match = input.from_person() ? read_pager_command(input, tokens) : std::nullopt)
+    return match;
   if (Match match = read_correction(input, tokens)) return match;
   // A phrase with task numbers comes next: "resolve 3" finishes a task.
   const Phrase phrase = scan_phrase(tokens, input.vocabulary.statuses);

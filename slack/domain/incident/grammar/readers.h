@@ -65,6 +65,9 @@ struct Call {
 // least one token.
 [[nodiscard]] Match read_steering(const Input& input, Tokens tokens);
 
+// Reads a PagerCommand. REQUIRES at least one token, from a person.
+[[nodiscard]] Match read_pager_command(const Input& input, Tokens tokens);
+
 // --- paging_guesses.cc ---
 
 // Returns a question if a person's text asks for people, answers a page or changes a shift.

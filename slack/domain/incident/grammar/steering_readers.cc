@@ -46,6 +46,11 @@ Match read_steering_words(const Input& input, Tokens tokens) {
     if (!adds_nothing(input, rest, "this it that the my page alert")) return std::nullopt;
     return Reading{SteerPage{kUnacknowledge}};
   }
+  if (is(verb, "unpage") && input.from_person()) {
+    if (adds_nothing(input, rest, "now all")) return Reading{SteerPage{kCancel}};
+    return ask_or_add(input, {SteerPage{kCancel}},
+                      "`unpage` takes no name. It ends all pages that you have started here.");
+  }
   if (!is(verb, "cancel stop") || rest.empty()) return std::nullopt;
   const bool cancels = is(verb, "cancel");
   if (cancels && is(rest[0], input.from_person() ? "the this that my" : "the"))

@@ -255,6 +255,15 @@ struct CommandWriter {
     return (show.task ? "history " + to_text(*show.task) : "timeline") + written_page(show.page);
   }
   std::string operator()(const ShowPast& show) const { return "at " + to_text(show.time); }
+  std::string operator()(const PagerCommand& command) const {
+    std::string out(verb_of(command));
+    if (command.kind == PagerCommand::Kind::kEndMaintenance) out += " end";
+    if (!command.name.empty()) out += ' ' + command.name;
+    if (!command.text.empty()) out += ' ' + command.text;
+    return command.duration.count() == 0
+               ? out
+               : out + ' ' + std::to_string(command.duration.count()) + 'm';
+  }
   std::string operator()(const ShowStats& show) const {
     return "stats " +
            (show.period.count() == 0 ? "all" : std::to_string(show.period.count()) + 'd');

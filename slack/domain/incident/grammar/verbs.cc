@@ -142,7 +142,7 @@ constexpr Verb kVerbTable[] = {
      "Page someone else instead.",
      "Name a person, a policy, a schedule or a service. If they do not answer, the policy begins "
      "again."},
-    {Section::kPaging, Shape::kSteering, "cancel", "", "cancel page;stop paging",
+    {Section::kPaging, Shape::kSteering, "cancel unpage", "", "cancel page;stop paging;unpage",
      "End a page that a person started.",
      "An alert that still fires is only muted for `safeguards.mute_after_resolve`."},
     {Section::kPaging, Shape::kOnCall, "oncall on-call", "",
@@ -154,6 +154,15 @@ constexpr Verb kVerbTable[] = {
      "its first step would page. `oncall swap` asks your colleagues to take your current or next "
      "shift."},
 
+    {Section::kPaging, Shape::kPager, "alerts", "", "alerts [NAME]",
+     "List the firing alerts, with buttons.",
+     "Name a service to list only its alerts. `alert ID COMMAND` answers one, closes it or adds a "
+     "note."},
+    {Section::kPaging, Shape::kPager, "why", "", "why", "Show why you were last paged.",
+     "With an alert's id, it shows that alert's history."},
+    {Section::kPaging, Shape::kPager, "shifts", "", "shifts", "List your next shifts."},
+    {Section::kPaging, Shape::kPager, "maintenance", "", "maintenance;maintenance NAME 1h",
+     "List the maintenance windows, or hold a service's pages."},
     {Section::kOther, Shape::kUndo, "undo", "", "undo", "Revert your latest change.",
      "After a page, it cancels that page."},
     {Section::kOther, Shape::kIncidents, "incidents", "", "incidents", "List the open incidents."},

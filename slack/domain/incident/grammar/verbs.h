@@ -42,6 +42,7 @@ enum class Shape {
   kMoment,
   kPage,
   kOnCall,
+  kPager,       // See read_pager_command().
   kSteering,    // See read_steering().
   kCorrection,  // See read_correction().
   kPrevious,    // See after_previous().

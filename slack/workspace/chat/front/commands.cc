@@ -3,11 +3,13 @@
 #include <algorithm>
 
 #include "crdt/types/idempotency.h"
+#include "slack/base/text/ascii.h"
 #include "slack/domain/incident/change/answer_changes.h"
 #include "slack/domain/incident/links/series.h"
 #include "slack/domain/incident/on_call_command.h"
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/domain/incident/render/settings_report.h"
+#include "slack/domain/people/people_list.h"
 #include "slack/workspace/chat/front/follow_ups.h"
 #include "slack/workspace/chat/front/look_back.h"
 #include "slack/workspace/chat/front/modals.h"
@@ -85,6 +87,26 @@ bool answers_across_channels(Session& session, const Command& command, std::stri
   return true;
 }
 
+// While Slack cannot say who is asking, an entry in `people` vouches for them.
+Outcome ask_pager(Session& session, const PagerCommand& command) {
+  std::optional<Caller> caller = sender_as_caller(session);
+  if (!caller) return defer_reply();
+  if (!session.look_up_sender()->membership)
+    caller->guest = !users::PeopleList(session.context()).profile(caller->user).is_listed;
+  return {.reply = to_message(
+              session.services().shared.pages->run(*caller, command, session.sender().id)),
+          .verb = verb_of(command)};
+}
+
+// Returns a line for the reply if the text has become a task only because it is no command.
+std::string_view remark_on_bare_task(const std::vector<Command>& commands, std::string_view text) {
+  const std::string start = to_lower(trim(text).substr(0, 4));
+  const bool has_verb =
+      start.starts_with('+') || start == "add " || start == "add:" || start == "add\n";
+  if (has_verb || commands.size() > 1 || !std::holds_alternative<Add>(commands.front())) return "";
+  return "That is not a command, so I added it as a task and did nothing else.";
+}
+
 bool needs_time_zone(const Command& command) {
   const TypedTime* time = typed_time_in(command);
   return time != nullptr && time->needs_zone();
@@ -138,6 +160,7 @@ Outcome run_text(Session& session, std::string_view text, Source source, bool qu
   if (const auto* command = std::get_if<Export>(&first); command && calls_slack) {
     return start_export(session, *command);
   }
+  if (const auto* pager = std::get_if<PagerCommand>(&first)) return ask_pager(session, *pager);
   if (const auto* on_call = std::get_if<OnCall>(&first)) {
     return {.reply = to_message(
                 run_on_call(session.context(), *on_call, sender.user_id, sender.id).reply),
@@ -148,8 +171,10 @@ Outcome run_text(Session& session, std::string_view text, Source source, bool qu
   }
   if (const auto* past = std::get_if<ShowPast>(&first)) return show_past(session, *past);
   if (const auto* stats = std::get_if<ShowStats>(&first)) return show_stats(session, *stats);
-  return command_outcome(sender, situation, session.edit(), commands,
-                         source != Source::kProgram && !session.is_confirmed);
+  return command_outcome(
+      sender, situation, session.edit(), commands,
+      source != Source::kProgram && !session.is_confirmed,
+      source == Source::kProgram ? "" : remark_on_bare_task(commands, earlier ? *earlier : text));
 }
 
 }  // namespace slack::chat

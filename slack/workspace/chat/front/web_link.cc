@@ -26,16 +26,22 @@ bool store_link(Session& session, const Credential& link, const Caller& caller) 
 
 }  // namespace
 
-Outcome offer_web_link(Session& session) {
-  FeatureContext& context = session.context();
+std::optional<Caller> sender_as_caller(Session& session) {
   const SlashCommand& sender = session.sender();
   const auto lookup = session.look_up_sender();
-  if (!lookup) return defer_reply();
+  if (!lookup) return std::nullopt;
   const std::optional<users::Membership>& member = lookup->membership;
   const std::string& name = lookup->person.name.empty() ? sender.user_name : lookup->person.name;
-  const Caller caller{Role::kResponder,     name.empty() ? sender.user_id : name,
-                      sender.user_id,       sender.team_id,
-                      sender.enterprise_id, !member || member->is_outsider(sender.tenant())};
+  return Caller{Role::kResponder,     name.empty() ? sender.user_id : name,
+                sender.user_id,       sender.team_id,
+                sender.enterprise_id, !member || member->is_outsider(sender.tenant())};
+}
+
+Outcome offer_web_link(Session& session) {
+  FeatureContext& context = session.context();
+  const std::optional<Caller> known = sender_as_caller(session);
+  if (!known) return defer_reply();
+  const Caller& caller = *known;
   const Credential link{subject_of(caller), context.draw_secret()};
   if (!store_link(session, link, caller)) {
     return reply_with("I couldn't make you a link. Please try again.");
@@ -48,8 +54,9 @@ Outcome offer_web_link(Session& session) {
            duration_text(kLinkLifetime) + ". You then stay signed in for " +
            count_of(kSessionLifetime.count(), "day") + ", even while Slack is down.");
   if (caller.guest) {
-    out.footer(std::string(!member ? "Slack did not confirm that you are a full member"
-                                   : "You are a guest in this workspace") +
+    out.footer(std::string(!session.look_up_sender()->membership
+                               ? "Slack did not confirm that you are a full member"
+                               : "You are a guest in this workspace") +
                ", so you will see only the incidents that you take part in.");
   }
   return {.reply = to_message(out.finish()), .verb = "web"};
