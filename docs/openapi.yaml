@@ -285,6 +285,23 @@ paths:
           content: {application/json: {schema: {$ref: '#/components/schemas/CommandReply'}}}
         4XX: {$ref: '#/components/responses/Error'}
         '503': {$ref: '#/components/responses/Error'}
+  /incidents/{workspace}/{key}/pages:
+    parameters:
+      - $ref: '#/components/parameters/Workspace'
+      - $ref: '#/components/parameters/Key'
+    post:
+      operationId: startPage
+      summary: Page a person, a team, a service, a policy or a schedule
+      x-roles: [responder, operator]
+      parameters:
+        - $ref: '#/components/parameters/IdempotencyKey'
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/NewPage'}}}
+      responses:
+        '201': {$ref: '#/components/responses/Result'}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
   /incidents/{workspace}/{key}/postmortem:
     parameters:
       - $ref: '#/components/parameters/Workspace'
@@ -885,6 +902,32 @@ paths:
           content: {application/json: {schema: {$ref: '#/components/schemas/Contacts'}}}
         4XX: {$ref: '#/components/responses/Error'}
         '503': {$ref: '#/components/responses/Error'}
+  /people/{user}/notices:
+    parameters:
+      - $ref: '#/components/parameters/User'
+    get:
+      operationId: getNoticeChoices
+      summary: Read which kinds of notice a person gets
+      x-roles: [responder, operator]
+      responses:
+        '200':
+          description: Each kind.
+          content: {application/json: {schema: {$ref: '#/components/schemas/NoticeChoices'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+    patch:
+      operationId: changeNoticeChoices
+      summary: Turn some kinds of notice on or off
+      x-roles: [responder, operator]
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/NoticeChoices'}}}
+      responses:
+        '200':
+          description: Each kind.
+          content: {application/json: {schema: {$ref: '#/components/schemas/NoticeChoices'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
   /people/{user}/commands:
     post:
       operationId: answerOwnPages
@@ -1012,13 +1055,63 @@ paths:
           content: {application/json: {schema: {$ref: '#/components/schemas/Alerts'}}}
         4XX: {$ref: '#/components/responses/Error'}
         '503': {$ref: '#/components/responses/Error'}
+  /alerts/{id}/history:
+    get:
+      operationId: getAlertHistory
+      summary: Read an alert's history, the oldest event first
+      x-roles: [reader, responder, operator]
+      parameters:
+        - {name: id, in: path, required: true, schema: {type: string}}
+      responses:
+        '200':
+          description: The events of the firings that the caller may see.
+          content: {application/json: {schema: {$ref: '#/components/schemas/AlertHistory'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+  /firings:
+    get:
+      operationId: listFirings
+      summary: Search the times at which alerts have fired, the latest first
+      x-roles: [reader, responder, operator]
+      parameters:
+        - {name: q, in: query, schema: {type: string}}
+        - {name: service, in: query, schema: {type: string}}
+        - {name: team, in: query, schema: {type: string}}
+        - {name: person, in: query, schema: {type: string}}
+        - {name: since, in: query, schema: {type: string}}
+        - {name: until, in: query, schema: {type: string}}
+        - {name: after, in: query, schema: {type: string}}
+        - {name: state, in: query, schema: {enum: [all, ended, firing]}}
+        - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 1000, default: 50}}
+      responses:
+        '200':
+          description: One page of firings.
+          content: {application/json: {schema: {$ref: '#/components/schemas/Firings'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+  /insights/alerts:
+    get:
+      operationId: getAlertInsights
+      summary: Figures about noise and pages, with or without incidents
+      x-roles: [reader, responder, operator]
+      parameters:
+        - {name: service, in: query, schema: {type: string}}
+        - {name: team, in: query, schema: {type: string}}
+        - {name: since, in: query, schema: {type: string}}
+        - {name: until, in: query, schema: {type: string}}
+      responses:
+        '200':
+          description: The figures.
+          content: {application/json: {schema: {$ref: '#/components/schemas/AlertInsights'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
   /alerts/{id}/commands:
     post:
       operationId: runAlertCommand
       summary: Run a command on one alert
       description: >-
         Takes `ack`, `unack`, `snooze 30m`, `escalate`, `escalate to NAME`, `reassign NAME`,
-        `cancel`, `resolve`, `declare` and `attach INCIDENT`.
+        `cancel`, `resolve`, `declare`, `attach INCIDENT` and `note TEXT`.
       x-roles: [responder, operator]
       parameters:
         - {name: id, in: path, required: true, schema: {type: string}}
@@ -2031,9 +2124,110 @@ components:
         severity: {type: string}
         lead: {$ref: '#/components/schemas/PersonId'}
         private: {type: boolean}
+        page: {type: string, description: "Whom to page: a person, team, service, policy or schedule."}
         workspace:
           description: The id of the workspace for the channel, if there are several.
           type: string
+    NewPage:
+      type: object
+      required: [to]
+      properties:
+        to: {type: string}
+        reason: {type: string, maxLength: 1000}
+    NoticeChoices:
+      type: object
+      properties:
+        shift_ahead: {type: boolean}
+        handoff: {type: boolean}
+        swap: {type: boolean}
+        override: {type: boolean}
+        role: {type: boolean}
+        task: {type: boolean}
+        alert_ended: {type: boolean}
+    AlertHistory:
+      type: object
+      required: [events, why]
+      properties:
+        events: {type: array, items: {$ref: '#/components/schemas/HistoryEvent'}}
+        why:
+          description: Why this alert last paged the caller.
+          type: [object, 'null']
+          properties:
+            time: {type: string, format: date-time}
+            text: {type: string}
+    HistoryEvent:
+      type: object
+      required: [type, time, text]
+      properties:
+        id: {type: string}
+        type: {type: string}
+        time: {type: string, format: date-time}
+        text: {type: string}
+        actor: {type: object, properties: {id: {type: string}}}
+        subject: {type: string}
+        value: {type: string}
+        page: {type: string}
+        until: {type: string, format: date-time}
+        message: {type: string}
+        urgent: {type: boolean}
+        count: {type: integer}
+    AlertHeading:
+      type: object
+      required: [id, title, service, severity, incident]
+      properties:
+        id: {type: string}
+        title: {type: string}
+        service: {type: [string, 'null']}
+        severity: {type: [string, 'null']}
+        incident: {type: [string, 'null']}
+    Firings:
+      type: object
+      required: [firings, next, partial]
+      properties:
+        firings: {type: array, items: {$ref: '#/components/schemas/Firing'}}
+        next: {type: [string, 'null']}
+        partial: {type: boolean, description: The peer is still reading its alerts.}
+    Firing:
+      type: object
+      required: [alert, started_at, ended_at, paged, acknowledged_by]
+      properties:
+        alert: {$ref: '#/components/schemas/AlertHeading'}
+        started_at: {type: string, format: date-time}
+        ended_at: {type: [string, 'null'], format: date-time}
+        paged: {type: array, items: {$ref: '#/components/schemas/Person'}}
+        acknowledged_by: {oneOf: [{$ref: '#/components/schemas/Person'}, {type: 'null'}]}
+    AlertNoise:
+      type: object
+      required: [alert, firings, pages]
+      properties:
+        alert: {$ref: '#/components/schemas/AlertHeading'}
+        firings: {type: integer}
+        pages: {type: integer}
+        delay: {type: string, description: The policy's delay that would have spared these pages.}
+    AlertInsights:
+      type: object
+      required: [since, firings, pages, time_to_acknowledge, noisiest, self_ending, people, partial]
+      properties:
+        since: {type: string, format: date-time}
+        firings: {type: integer}
+        pages: {type: integer}
+        time_to_acknowledge:
+          type: object
+          properties:
+            firings: {type: integer}
+            median_seconds: {type: [integer, 'null']}
+            p90_seconds: {type: [integer, 'null']}
+        noisiest: {type: array, items: {$ref: '#/components/schemas/AlertNoise'}}
+        self_ending: {type: array, items: {$ref: '#/components/schemas/AlertNoise'}}
+        people:
+          type: array
+          items:
+            type: object
+            properties:
+              person: {$ref: '#/components/schemas/Person'}
+              pages: {type: integer}
+              at_night: {type: integer}
+        partial: {type: boolean}
     IncidentChange:
       type: object
       properties:

@@ -3,6 +3,7 @@
 import { session } from "./api/session.js";
 import { alertPage } from "./pages/alerts/detail.js";
 import { AlertListPage } from "./pages/alerts/list.js";
+import { pastAlertsPage } from "./pages/alerts/past.js";
 import { clusterPage } from "./pages/cluster/page.js";
 import { HomePage } from "./pages/home.js";
 import { IncidentPage } from "./pages/incident/page.js";
@@ -37,8 +38,10 @@ function incidentsPage(signal, { parts: [, ...id], query }) {
 }
 
 /** @type {Section["open"]} */
-const alertsPage = (signal, { parts: [, id], query }) =>
-  id ? alertPage(signal, id) : new AlertListPage(signal, query);
+const alertsPage = (signal, { parts: [, id], query }) => {
+  if (id === "past") return pastAlertsPage(signal, query);
+  return id ? alertPage(signal, id) : new AlertListPage(signal, query);
+};
 
 /** @type {Section[]} */
 const SECTIONS = [

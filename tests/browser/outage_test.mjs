@@ -185,7 +185,8 @@ test("a hidden tab announces a new incident and a page", async () => {
   await hasTitle("(1) New SEV2 incident: Cache is cold · Muster");
   await lee.go(next);
   await lee.press("Page");
-  await lee.press("The policy disks");
+  await lee.role("combobox", "Whom").selectOption("disks");
+  await lee.press("Page now");
   await hasTitle("(2) You are being paged: Cache is cold · Muster");
   assert.deepEqual(await tab.page.evaluate(() => window.shown), [
     "New SEV2 incident: Cache is cold",

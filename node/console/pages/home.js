@@ -10,10 +10,12 @@ import { h } from "../ui/dom.js";
 import { nearTime, secondsBetween } from "../ui/format.js";
 import { banner, button, card, loaded, pageHead, prose, timeAgo } from "../ui/widgets.js";
 import { alertButtons, alertPath, runCommand } from "./alerts/commands.js";
+import { firingRow } from "./alerts/past.js";
 import { attentionView, factsView } from "./alerts/status.js";
 import { declareButton } from "./declare.js";
 import { loadSettings, phaseLabel, severityBadge } from "./incident/labels.js";
 import { peopleOn } from "./on_call/calendar.js";
+import { pageSomeoneButton } from "./page_someone.js";
 
 /** @import { Resource } from "../api/resource.js" */
 /** @import { Alert, Directory, IncidentList, OwnAlerts } from "../api/types.js" */
@@ -23,6 +25,9 @@ import { peopleOn } from "./on_call/calendar.js";
 const POLL_MS = 5000;
 const SETUP_POLL_MS = 60_000; // These requests read every schedule.
 const ROWS = 6;
+const RECENT_ROWS = 3;
+const RECENT_MS = 7 * 86_400_000;
+const RECENT_POLL_MS = 30_000;
 
 /**
  * @param {string} path
@@ -98,6 +103,8 @@ export class HomePage {
   #directory;
   /** @type {Resource<{shifts: import("./on_call/own.js").OwnShift[]}>} */
   #shifts;
+  /** @type {Resource<import("./alerts/past.js").Firings>} */
+  #recent;
   #reload = () => Promise.all([announcer.check(), this.#alerts.load()]);
 
   /** @param {AbortSignal} signal */
@@ -108,24 +115,32 @@ export class HomePage {
     this.#tasks = resourceAt(signal, "/tasks", () => ({ assignee: "me", limit: ROWS }));
     this.#directory = resourceAt(signal, "/directory");
     this.#shifts = resourceAt(signal, "/people/me/shifts");
+    this.#recent = resourceAt(signal, "/firings", () => ({
+      person: "me",
+      state: "ended",
+      since: new Date(Date.now() - RECENT_MS).toJSON(),
+      limit: RECENT_ROWS,
+    }));
     this.#alerts.poll(POLL_MS);
     this.#incidents.follow(async ({ partial, version }) => (partial ? null : { version }));
     this.#directory.poll(SETUP_POLL_MS);
     if (!session.isPerson) return;
     this.#tasks.poll(POLL_MS);
     this.#shifts.poll(SETUP_POLL_MS);
+    this.#recent.poll(RECENT_POLL_MS);
   }
 
   view() {
     const failure = this.#alerts.data && !session.outage && this.#alerts.error;
     return [
-      pageHead(this.title, "", declareButton(this.#settings)),
+      pageHead(this.title, "", pageSomeoneButton(), declareButton(this.#settings)),
       failure && banner("warning", "alert", "This page may be out of date.", failure.message),
       this.#pages(),
       this.#shift(),
       h(
         "div.card-grid.home",
         card("Firing for your teams", moreLink("/alerts", "All alerts"), this.#firing()),
+        this.#recentPages(),
         card("Open incidents", moreLink("/incidents", "All incidents"), this.#open()),
         session.isPerson &&
           card("Your tasks", moreLink("/tasks", "All tasks"), loaded(this.#tasks, tasksView)),
@@ -151,6 +166,12 @@ export class HomePage {
     const onclick = firstClick(() => runCommand("/people/me", "ack", this.#reload));
     const all = rows.length > 1 && button("Acknowledge all", { onclick });
     return rows.length > 0 && card("Your pages", all, listView(rows, "", total + incidents.length));
+  }
+
+  #recentPages() {
+    const rows = this.#recent.data?.firings.map(firingRow) ?? [];
+    const all = moreLink("/alerts/past?person=me", "All your pages");
+    return rows.length > 0 && card("Paged you lately", all, h("ul.items", rows));
   }
 
   #shift() {

@@ -25,7 +25,7 @@ const SNOOZES = [
  * @param {(name: string) => unknown} choose
  * @returns {Promise<Choice[] | null>}
  */
-export async function policyChoices(choose) {
+async function policyChoices(choose) {
   try {
     /** @type {Record<string, {name: string}[]>[]} */
     const [{ policies }, { schedules }] = await Promise.all(

@@ -9,6 +9,7 @@ import { banner, card, loaded, verbatim } from "../../ui/widgets.js";
 import { loadSettings } from "../incident/labels.js";
 import { briefingView } from "./briefing.js";
 import { alertButtons, alertPath } from "./commands.js";
+import { AlertHistory } from "./history.js";
 import { attentionView, factsView } from "./status.js";
 
 /** @import { Resource } from "../../api/resource.js" */
@@ -66,6 +67,7 @@ export function alertPage(signal, id) {
   /** @type {Resource<WholeAlert>} */
   const live = resourceAt(signal, alertPath(id));
   live.poll(POLL_MS);
+  const history = new AlertHistory(signal, id);
 
   /** @param {WholeAlert} alert */
   const alertView = (alert) => [
@@ -81,8 +83,10 @@ export function alertPage(signal, id) {
         briefingView(alert),
         h("div", { role: "status" }, attentionView(alert)),
       ),
-      alertButtons(alert, () => live.load()),
+      alertButtons(alert, () => Promise.all([live.load(), history.load()])),
     ),
+    history.banners(),
+    history.view(),
     reportView(alert),
   ];
   return {

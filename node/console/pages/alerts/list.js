@@ -11,6 +11,7 @@ import { TeamChoice } from "../../ui/team_choice.js";
 import { banner, button, checkbox, empty, loaded, pageHead, searchBox } from "../../ui/widgets.js";
 import { loadSettings } from "../incident/labels.js";
 import { alertButtons, alertPath, runCommand, runOnEach } from "./commands.js";
+import { alertTabs } from "./past.js";
 import { attentionView, byNeed, factsView, needsSomeone, waitsForUser } from "./status.js";
 
 /** @import { Query } from "../../api/client.js" */
@@ -77,6 +78,7 @@ export class AlertListPage {
       : "";
     return [
       pageHead(this.#scope ? `Alerts of ${this.#scope}` : "Alerts", counts),
+      alertTabs("/alerts"),
       failure && banner("warning", "alert", "This page may be out of date.", failure.message),
       this.#ownPages(data ?? []),
       h(

@@ -16,7 +16,7 @@ import { severityBadge } from "../incident/labels.js";
 export const isUser = ({ id }) => id === session.current?.user.id;
 
 /** @param {Person} who */
-const nameOf = (who) => (isUser(who) ? "you" : who.name);
+export const nameOf = (who) => (isUser(who) ? "you" : who.name);
 
 /** @param {Alert} alert */
 export const needsSomeone = ({ attention, urgent }) =>

@@ -7,9 +7,9 @@ import { clock, date, titleOf } from "../../ui/format.js";
 import { icon } from "../../ui/icons.js";
 import { pick, pickPerson } from "../../ui/picker.js";
 import { button, card, field, person } from "../../ui/widgets.js";
+import { pageSomeoneButton } from "../page_someone.js";
 import { editTime, pickMark } from "./corrections.js";
 import { MARK_NAMES, phaseLabel, severityBadge } from "./labels.js";
-import { pageButton } from "./pages.js";
 
 /** @import { Incident, Person } from "../../api/types.js" */
 /** @import { Child } from "../../ui/dom.js" */
@@ -187,7 +187,7 @@ export function detailsView(store, incident) {
     "div.details",
     card(
       "Details",
-      store.editable && [incident.state === "open" && pageButton(store), addRoleButton(store)],
+      store.editable && [incident.state === "open" && pageSomeoneButton(store), addRoleButton(store)],
       h(
         "dl.properties",
         mainProperties(store, incident),

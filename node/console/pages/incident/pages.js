@@ -1,30 +1,15 @@
-// The pages of an incident: starting one, answering those that wait, and the latest answer.
+// The pages of an incident: answering those that wait, and the latest answer.
 
 import { session } from "../../api/session.js";
-import { answerButtons, policyChoices } from "../../ui/answers.js";
+import { answerButtons } from "../../ui/answers.js";
 import { h } from "../../ui/dom.js";
 import { nearTime } from "../../ui/format.js";
-import { icon } from "../../ui/icons.js";
-import { pick } from "../../ui/picker.js";
-import { toast } from "../../ui/toasts.js";
-import { button, timeAgo } from "../../ui/widgets.js";
+import { timeAgo } from "../../ui/widgets.js";
 
 /** @import { Incident, IncidentPage } from "../../api/types.js" */
 /** @import { Verb } from "../../ui/answers.js" */
 /** @import { Child } from "../../ui/dom.js" */
 /** @import { IncidentStore } from "./store.js" */
-
-/** @param {IncidentStore} store */
-export function pageButton(store) {
-  /** @param {Event} event */
-  const onclick = async ({ currentTarget }) => {
-    const choices = await policyChoices((name) => store.command(`page ${name}`));
-    if (choices?.length) pick({ currentTarget }, "Whom to page", choices);
-    else if (choices) toast("There is no escalation policy or schedule yet.");
-  };
-  const look = { class: "quiet compact", "aria-haspopup": "dialog" };
-  return button([icon("bell"), "Page"], { ...look, onclick });
-}
 
 /**
  * @param {IncidentStore} store

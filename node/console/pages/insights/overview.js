@@ -123,7 +123,7 @@ function weeksView(weeks, configured, chart) {
  * @param {Child[][]} rows
  * @param {string} none
  */
-const ranking = (title, headings, rows, none) =>
+export const ranking = (title, headings, rows, none) =>
   card(
     title,
     null,
@@ -152,8 +152,8 @@ export function overviewView(insights, severities, chart) {
     weeksView(insights.weeks, severities, chart),
     h(
       "div.card-grid",
-      ranking("Noisiest alerts", ["Alert", "Firings", "Incidents"], alerts, "No alert has fired."),
-      ranking("Pages per person", ["Person", "Pages", "At night"], pages, "Nobody was paged."),
+      ranking("Alerts in incidents", ["Alert", "Firings", "Incidents"], alerts, "None."),
+      ranking("Pages in incidents", ["Person", "Pages", "At night"], pages, "None."),
     ),
   ];
 }

@@ -1,12 +1,14 @@
-// Figures about the incidents that the user may see.
+// Figures about the alerts and incidents that the user may see.
 
 import { request } from "../../api/client.js";
 import { Resource } from "../../api/resource.js";
 import { session } from "../../api/session.js";
 import { replaceAddress } from "../../router.js";
+import { h } from "../../ui/dom.js";
 import { TeamChoice } from "../../ui/team_choice.js";
 import { loaded, pageHead, select } from "../../ui/widgets.js";
 import { indexingNotice, loadSettings } from "../incident/labels.js";
+import { alertsView } from "./alerts.js";
 import { ChartView } from "./chart.js";
 import { modelsSection } from "./models.js";
 import { overviewView } from "./overview.js";
@@ -15,6 +17,7 @@ import { overviewView } from "./overview.js";
 
 const POLL_MS = 15_000; // Each answer costs a scan of the index.
 const DEFAULT_WEEKS = "12";
+const WEEK_MS = 7 * 86_400_000;
 const PERIODS = ["4", DEFAULT_WEEKS, "26", "52"].map((weeks) => [weeks, `Last ${weeks} weeks`]);
 
 /**
@@ -31,6 +34,16 @@ export function insightsPage(signal, route) {
     request("GET", "/insights", { query: { team: await team.load(), weeks }, signal }),
   );
   insights.poll(POLL_MS);
+  /** @type {Resource<import("./alerts.js").AlertInsights>} */
+  const alerts = new Resource(signal, async () => {
+    const since = new Date(Date.now() - Number(weeks) * WEEK_MS).toJSON();
+    return request("GET", "/insights/alerts", {
+      query: { team: await team.load(), since },
+      signal,
+    });
+  });
+  alerts.poll(POLL_MS);
+  const reload = () => Promise.all([insights.load(), alerts.load()]);
   const chart = new ChartView();
   signal.addEventListener("abort", () => chart.destroy());
   const isResponder = session.current?.user.role === "responder";
@@ -40,17 +53,20 @@ export function insightsPage(signal, route) {
   function setPeriod(value) {
     weeks = value;
     replaceAddress("/insights", { weeks });
-    return Promise.all([insights.load(), models?.reload()]);
+    return Promise.all([reload(), models?.reload()]);
   }
 
   const view = () => [
     pageHead(
       "Insights",
-      "The incidents that you may see. Each figure links to its incidents.",
-      team.view(() => insights.load()),
+      "The alerts and incidents that you may see.",
+      team.view(reload),
       select(PERIODS, weeks, setPeriod, { "aria-label": "Period" }),
     ),
-    insights.data?.partial && indexingNotice(),
+    (insights.data?.partial || alerts.data?.partial) && indexingNotice(),
+    h("h2", "Alerts"),
+    loaded(alerts, alertsView),
+    h("h2", "Incidents"),
     loaded(insights, (data) => overviewView(data, settings.data?.severities ?? [], chart)),
     models?.view(),
   ];

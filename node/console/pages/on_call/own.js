@@ -1,14 +1,15 @@
-// The signed-in person's next shifts and contacts.
+// The signed-in person's next shifts, open swaps, contacts and notices.
 
-import { resourceAt } from "../../api/resource.js";
+import { request } from "../../api/client.js";
+import { Resource, resourceAt } from "../../api/resource.js";
 import { h } from "../../ui/dom.js";
 import { duration, secondsBetween, shiftTime } from "../../ui/format.js";
 import { badge, card, loaded } from "../../ui/widgets.js";
 import { ContactsCard } from "./contacts.js";
-import { askButton } from "./swaps.js";
+import { noticesCard } from "./notices.js";
+import { askButton, swapsView } from "./swaps.js";
 
-/** @import { Resource } from "../../api/resource.js" */
-/** @import { Shift } from "../../api/types.js" */
+/** @import { Schedule, Shift } from "../../api/types.js" */
 /** @typedef {Shift & {schedule: string}} OwnShift */
 
 const POLL_MS = 30_000;
@@ -42,8 +43,24 @@ const shiftsView = ({ shifts }) =>
 export function ownTab(signal) {
   /** @type {Resource<{shifts: OwnShift[]}>} */
   const shifts = resourceAt(signal, "/people/me/shifts");
-  shifts.poll(POLL_MS);
+  /** @type {Resource<Schedule[]>} */
+  const schedules = new Resource(signal, async () => {
+    const names = new Set((await shifts.load())?.shifts.map(({ schedule }) => schedule));
+    return Promise.all([...names].map((name) => request("GET", `/schedules/${name}`, { signal })));
+  });
+  schedules.poll(POLL_MS);
+  const notices = noticesCard(signal);
   const contacts = new ContactsCard(signal);
-  return () =>
-    h("div.card-grid", contacts.view(), card("Your shifts", null, loaded(shifts, shiftsView)));
+  return () => [
+    h(
+      "div.stack",
+      schedules.data?.map((one) => swapsView(one, () => schedules.load())),
+    ),
+    h(
+      "div.card-grid",
+      contacts.view(),
+      card("Your shifts", null, loaded(shifts, shiftsView)),
+      notices(),
+    ),
+  ];
 }

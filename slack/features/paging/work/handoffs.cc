@@ -5,12 +5,12 @@
 #include <utility>
 
 #include "crdt/document/path.h"
-#include "shift_notices.h"
 #include "slack/base/text/comma_list.h"
 #include "slack/domain/incident/model/audience.h"
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/domain/oncall/review.h"
 #include "slack/features/paging/work/notices.h"
+#include "slack/features/paging/work/shift_notices.h"
 #include "slack/runtime/feature/packed.h"
 #include "slack/runtime/feature/shared_config.h"
 
