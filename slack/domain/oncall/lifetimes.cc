@@ -5,6 +5,7 @@
 #include "slack/base/text/sha256.h"
 #include "slack/domain/oncall/overrides.h"
 #include "slack/domain/oncall/swaps.h"
+#include "slack/domain/people/notice_choices.h"
 #include "slack/runtime/feature/sign_in.h"
 #include "slack/runtime/feature/token_service.h"
 
@@ -80,6 +81,11 @@ DocumentWrites writes_for_people(OnCallSetup& before, OnCallSetup& after,
     const bool has_account = who.is_slack_user() && (before.lists(id) || after.lists(id));
     const bool is_deleted = erases && !after.lists(id);
     if (erases && is_reused_handle(before, after, std::string(who.name()))) reused.push_back(id);
+    if (is_deleted) {
+      writes[users::notice_choices_key(id)] = [](crdt::Edit& edit) {
+        for (const crdt::Leaf& leaf : edit.document().leaves()) edit.remove(leaf.path);
+      };
+    }
     writes[person_key(id)] = [=](crdt::Edit& edit) {
       if (erases) erase_own_contacts(edit);
       if (is_deleted) edit.write(kLastHolderPath, address_mark(email));
