@@ -30,10 +30,7 @@ std::optional<FirstRing> first_ring_of(const std::vector<std::string>& people,
   for (const std::string& user : people) {
     if (PersonId(user).is_room()) continue;
     for (const oncall::Contact& contact : setup.contacts(user)) {
-      const oncall::Provider& provider = *contact.provider;
-      const FirstRing ring{
-          provider.section != nullptr && provider.settings_in(setup.peer().settings).url.empty(),
-          contact.after};
+      const FirstRing ring{!is_set_up(setup.peer().settings, contact), contact.after};
       first = std::min(first.value_or(ring), ring);
     }
   }

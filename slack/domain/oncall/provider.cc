@@ -47,11 +47,15 @@ bool can_send(FeatureContext& context, const Provider& provider) {
   return !provider.settings_in(context.settings()).url.empty();
 }
 
-bool can_send(FeatureContext& context, const Contact& contact) {
+bool is_set_up(const AppSettings& settings, const Contact& contact) {
   const Provider& provider = *contact.provider;
-  return can_send(context, provider) &&
-         (provider.knows_address == nullptr ||
-          provider.knows_address(provider.settings_in(context.settings()), contact.address));
+  const ProviderSettings& own = provider.settings_in(settings);
+  return (provider.section == nullptr || !own.url.empty()) &&
+         (provider.knows_address == nullptr || provider.knows_address(own, contact.address));
+}
+
+bool can_send(FeatureContext& context, const Contact& contact) {
+  return can_send(context, *contact.provider) && is_set_up(context.settings(), contact);
 }
 
 bool is_personal(const Contact& contact) {

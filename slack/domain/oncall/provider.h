@@ -130,6 +130,8 @@ inline constexpr std::string_view kOutboxKeyPrefix = "paging/outbox/";
 // Those that people can have as contacts.
 [[nodiscard]] std::vector<const Provider*> contact_providers();
 
+// Whether the settings have what the contact needs. A provider without a section needs none.
+[[nodiscard]] bool is_set_up(const AppSettings& settings, const Contact& contact);
 // Whether this peer has the settings to send through the provider, or to the contact.
 [[nodiscard]] bool can_send(FeatureContext& context, const Provider& provider);
 [[nodiscard]] bool can_send(FeatureContext& context, const Contact& contact);
