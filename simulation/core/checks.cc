@@ -236,6 +236,8 @@ constexpr std::array<CheckInfo, kChecks> kCheckInfos{{
      "an alert that nobody answers pages the fallback, and then its policy again"},
     {Check::kOnlyRightPersonIsPaged, kSafety, "only-right-person-is-paged",
      "a person is paged only when it is their turn"},
+    {Check::kHistoryNamesMessages, kSafety, "history-names-messages",
+     "an alert's history has the messages of its pages, and no others"},
     {Check::kPageIsSentOnce, kSafety, "page-is-sent-once",
      "a page is sent once, and under faults about once for each peer at most"},
     {Check::kSilenceHasAReason, kSafety, "silence-has-a-reason",

@@ -142,6 +142,7 @@ enum class Check {
   kDuePageIsSent,
   kUnansweredAlertPagesAgain,
   kOnlyRightPersonIsPaged,
+  kHistoryNamesMessages,
   kPageIsSentOnce,
   kSilenceHasAReason,
   kNoPageAfterAcknowledgement,

@@ -9,6 +9,7 @@
 #include "simulation/long_run/actors/operator.h"
 #include "simulation/long_run/actors/shifts.h"
 #include "simulation/long_run/check/api_checker.h"
+#include "simulation/long_run/check/history_checker.h"
 #include "simulation/long_run/check/preview_checker.h"
 #include "simulation/long_run/check/reach_checker.h"
 #include "simulation/long_run/check/ring_checker.h"
@@ -35,6 +36,7 @@ class LongRun {
   crdt::Result<Outcome> run() {
     if (const auto ready = operator_.set_up(); !ready) return ready.error();
     while (peer_.now() < story_.length && !has_found_it()) step();
+    history_.check();
     outcome_.breaches = verdict_.breaches();
     for (const auto& [problem, alert] : ledger_.known.alerts)
       outcome_.firings += static_cast<std::uint64_t>(alert.version.firing);
@@ -92,6 +94,9 @@ class LongRun {
       case Verb::kFailProvider:
       case Verb::kRefuseAddress:
         return fail_provider(event);
+      case Verb::kRestore:
+        history_.skip_to_now();
+        return operator_.act(event);
       default:
         return operator_.act(event);
     }
@@ -125,6 +130,10 @@ class LongRun {
     reach_.look(peer_.now());
     if (!peer_.is_running()) return;
     if (ledger_.changed_at == peer_.now()) check_covers(ledger_, rota_, peer_.now(), verdict_);
+    if (peer_.now() >= checks_history_at_) {
+      checks_history_at_ = peer_.now() + kListAlertsEvery;
+      history_.check();
+    }
     if (peer_.now() < lists_at_) return;
     lists_at_ = peer_.now() + kListAlertsEvery;
     check_listed_alerts(ledger_, peer_, verdict_);
@@ -136,6 +145,7 @@ class LongRun {
       const std::vector<std::string> named = ledger_.problems_in(message.text);
       const std::string recipient = ledger_.staff.owner_of(message.contact());
       rings_.check(message, named);
+      history_.note(message);
       for (const std::string& problem : ledger_.note_message(message, recipient, named)) {
         silence_.note(problem, message);
         reach_.note(problem, message);
@@ -179,6 +189,8 @@ class LongRun {
   SilenceChecker silence_{ledger_, peer_, rota_, verdict_};
   ReachChecker reach_{ledger_, providers_, rota_, verdict_};
   RingChecker rings_{ledger_, rota_, verdict_};
+  HistoryChecker history_{ledger_, peer_, verdict_};
+  Time checks_history_at_ = kListAlertsEvery;
 };
 
 }  // namespace

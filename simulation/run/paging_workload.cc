@@ -7,6 +7,7 @@
 
 #include "simulation/paging/alert_story.h"
 #include "simulation/paging/escalation_checks.h"
+#include "simulation/paging/history_checks.h"
 #include "simulation/paging/message_checks.h"
 #include "simulation/plan/paging.h"
 #include "slack/base/json/json_reader.h"
@@ -66,6 +67,26 @@ std::optional<Failure> PagingWorkload::check_listing(const HealedCluster& healed
   return check_listed_alerts(senders_.alerts(), ledger_, peer, listed, context_.coverage);
 }
 
+std::optional<Failure> PagingWorkload::check_histories(const HealedCluster& healed) {
+  constexpr std::size_t kHistoriesMax = 20;  // A storm has hundreds.
+  const auto answers = std::make_shared<std::map<std::string, nlohmann::json>>();
+  for (const PageMessage& message : ledger_.messages) {
+    if (message.alerts.size() != 1 || answers->size() == kHistoriesMax) continue;
+    const std::string alert = *message.alerts.begin()->second.begin();
+    if (!answers->try_emplace(alert).second) continue;
+    context_.admin.ask(
+        healed.peers.front(), {"GET", crdt::concat("/api/v1/alerts/", alert, "/history"), nullptr},
+        [answers, alert](const AdminClient::Answer& given) { (*answers)[alert] = given.body; });
+  }
+  healed.pass(1s);
+  for (const auto& [alert, body] : *answers) {
+    if (auto failure = check_alert_history(ledger_, healed.peers, alert,
+                                           slack::child(body, "events"), context_.coverage))
+      return failure;
+  }
+  return std::nullopt;
+}
+
 void PagingWorkload::end_all(NodeIndex peer) {
   const Time now = context_.scheduler.now();
   nlohmann::json settings{{"heartbeats", nlohmann::json::object()}};
@@ -94,6 +115,7 @@ void PagingWorkload::audit(const HealedCluster& healed) {
   for (const PagingStep& step : context_.plan.paging) end = std::max(end, step.at);
   healed.pass(end - context_.scheduler.now() + kLastSilence + send_bound(context_.cluster.size()));
   const std::optional<Failure> listing = check_listing(healed);
+  const std::optional<Failure> histories = check_histories(healed);
   // A peer that is cut off for good would page forever.
   for (NodeIndex peer = 0; peer < context_.cluster.size(); ++peer) {
     const bool broken = std::ranges::count(healed.peers, peer) == 0 &&
@@ -105,7 +127,7 @@ void PagingWorkload::audit(const HealedCluster& healed) {
   std::optional<Failure> earliest;
   for (const auto& failure :
        {check_escalations(senders_.alerts(), ledger_, context_.coverage),
-        check_page_messages(senders_.alerts(), ledger_, context_.coverage), listing}) {
+        check_page_messages(senders_.alerts(), ledger_, context_.coverage), listing, histories}) {
     if (failure && (!earliest || failure->at < earliest->at)) earliest = failure;
   }
   if (earliest) context_.verdict.fail(*std::move(earliest));

@@ -26,6 +26,7 @@ class PagingWorkload final : public Workload {
  private:
   void beat_again(const HealedCluster& healed);
   [[nodiscard]] std::optional<Failure> check_listing(const HealedCluster& healed);
+  [[nodiscard]] std::optional<Failure> check_histories(const HealedCluster& healed);
   void end_all(NodeIndex peer);
 
   WorkloadContext context_;

@@ -48,6 +48,10 @@ constexpr PromiseInfo kPromises[] = {
     {Promise::kStepRingsOnce, "step-rings-once", "A contact is not rung twice within one wait."},
     {Promise::kRingGoesToTheResponsible, "ring-goes-to-the-responsible",
      "Only people whom the alert's policies or the fallback name are rung."},
+    {Promise::kHistoryIsTrue, "history-is-true",
+     "The histories name exactly the pages' messages that providers received."},
+    {Promise::kInsightsAreTrue, "insights-are-true",
+     "Insights agrees with a count of those messages' pages."},
 };
 
 }  // namespace

@@ -35,6 +35,9 @@ enum class Promise {
   kAnswerOutlastsFlap,
   kStepRingsOnce,
   kRingGoesToTheResponsible,
+  // Every page can say why it came.
+  kHistoryIsTrue,
+  kInsightsAreTrue,
 };
 
 struct PromiseInfo {

@@ -186,6 +186,7 @@ nlohmann::json HistoryNarrator::json_of(const std::string& alert, const HistoryE
   if (!event.page.empty()) out["page"] = event.page;
   if (!event.value.empty() && event.type != HistoryType::kPageStarted) out["value"] = event.value;
   if (event.time && event.type != HistoryType::kEnded) out["until"] = timestamp_text(*event.time);
+  if (event.type == HistoryType::kPageStarted) out["count"] = event.number;
   if (event.type == HistoryType::kSent)
     out.update(
         {{"message", crdt::to_hex(crdt::big_endian(event.number))}, {"urgent", !event.is_quiet}});

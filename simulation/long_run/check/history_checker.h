@@ -1,0 +1,37 @@
+// Compares the alerts' histories with what the providers have received, and Insights with a count.
+#pragma once
+
+#include <set>
+#include <string>
+#include <tuple>
+
+#include "simulation/long_run/check/verdict.h"
+#include "simulation/long_run/site/peer.h"
+
+namespace simulation::long_run {
+
+class HistoryChecker {
+ public:
+  HistoryChecker(const Ledger& ledger, Peer& peer, Verdict& verdict)
+      : ledger_(ledger), peer_(peer), verdict_(verdict) {}
+
+  void note(const Message& message);
+  // Checks the time since the last call, as far as ended alerts are kept.
+  void check();
+  // A restore takes the histories back to the time of the backup.
+  void skip_to_now();
+
+ private:
+  // The second, the provider, and the id of a person or "".
+  using Sent = std::tuple<std::chrono::seconds, std::string, std::string>;
+
+  void compare(const std::multiset<Sent>& named, std::chrono::seconds until);
+
+  const Ledger& ledger_;
+  Peer& peer_;
+  Verdict& verdict_;
+  std::chrono::seconds since_{0};
+  std::multiset<Sent> received_;
+};
+
+}  // namespace simulation::long_run
