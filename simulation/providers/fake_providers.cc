@@ -7,6 +7,7 @@
 #include <regex>
 
 #include "crdt/base/check.h"
+#include "slack/base/json/json_reader.h"
 #include "slack/base/text/base64.h"
 #include "slack/base/text/form.h"
 #include "slack/base/text/utf8.h"
@@ -246,8 +247,8 @@ slack::HttpResult FakeProviders::serve(ProviderRequest& request) {
     return {250};
   }
   request.fields = json::parse(call.body);
-  request.channel = "webhook";
-  request.to = request.fields["data"]["person"];
+  request.channel = request.fields["data"].contains("event") ? "event" : "webhook";
+  request.to = slack::string_at(request.fields["data"], "person");
   return {204};
 }
 

@@ -12,9 +12,9 @@ export class Child {
   #closed;
   #running = true;
 
-  spawn(program, args) {
+  spawn(program, args, env = {}) {
     if (!this.#process) process.on("exit", () => this.#process.kill());
-    this.#process = spawn(program, args);
+    this.#process = spawn(program, args, { env: { ...process.env, ...env } });
     this.#running = true;
     for (const stream of [this.#process.stdout, this.#process.stderr]) {
       stream.setEncoding("utf8").on("data", (text) => (this.output += text));
