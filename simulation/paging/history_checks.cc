@@ -16,7 +16,9 @@ std::optional<Failure> check_alert_history(const PagingLedger& ledger,
   std::set<std::string> own_pages;
   for (const nlohmann::json& event : events) {
     const std::string page = slack::string_at(event, "page");
-    if (event.at("type") == "history.sent") named.emplace(page, event.at("subject"));
+    // The ledger has no direct messages.
+    if (event.at("type") == "history.sent" && event.at("value") == "webhook")
+      named.emplace(page, event.at("subject"));
     if (event.at("type") == "history.page_started" && event.at("count") == 1)
       own_pages.insert(page);
   }

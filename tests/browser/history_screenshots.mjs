@@ -33,13 +33,15 @@ function setMinutesAgo(minutes) {
 }
 
 setMinutesAgo((FIRINGS + 1) * MINUTES_APART);
+const library = execFileSync("faketime", ["-m", "now", "printenv", "LD_PRELOAD"]).toString().trim();
 const links = [];
 const ntfy = await listen((request, body) =>
   links.push(...(body.match(/http[^"]*\/paging\/ack[^"]*/) ?? [])),
 );
 const world = await World.withoutDemo();
 const peer = await startSinglePeer({ ntfy: { url: ntfy.url } }, undefined, {
-  LD_PRELOAD: execFileSync("faketime", ["-m", "now", "printenv", "LD_PRELOAD"]).toString().trim(),
+  // The standard allocators displace jemalloc, which reads the clock before libfaketime is ready.
+  LD_PRELOAD: `${library} libstdc++.so.6 libc.so.6`,
   FAKETIME_TIMESTAMP_FILE: clock,
   FAKETIME_NO_CACHE: "1",
   FAKETIME_DONT_FAKE_MONOTONIC: "1",

@@ -29,8 +29,8 @@ struct AlertHistory {
 // Whether a page's steps, messages and answers are read for all of its alerts, or for its first.
 enum class SharedPages { kForEachAlert, kOnce };
 
-// Leaves out the firings that have been purged, and those that ended before `kept_from`. Fails while
-// a document is corrupt. Leaves document pointers valid. REQUIRES a valid id.
+// Leaves out the firings that have been purged, and those that ended before `kept_from`. Fails
+// while a document is corrupt. Leaves document pointers valid. REQUIRES a valid id.
 [[nodiscard]] crdt::Result<AlertHistory> load_alert_history(
     FeatureContext& context, const std::string& alert,
     SharedPages shared = SharedPages::kForEachAlert, crdt::WallTime kept_from = {});

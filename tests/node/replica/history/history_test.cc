@@ -43,7 +43,8 @@ TEST(ApiHistory, SaysWhyEachPersonWasPagedAndKeepsThatAfterAnEdit) {
 
 TEST(ApiHistory, NamesTheRuleTheRouteAndTheSilence) {
   Shop team(R"({"alerts": {"rules": [{"match": {"severity": "error"}, "severity": "2"}]},
-                "services": {"shop": {"routes": [{"match": {"severity": "e*"}, "notify": false}]}}})");
+                "services": {"shop": {"routes": [
+                  {"match": {"severity": "e*"}, "notify": false}]}}})");
   team.trigger("Disk");
   EXPECT_THAT(story_of(team, "Disk"),
               AllOf(HasSubstr("Rule 1 matched (severity=error)."),
@@ -117,7 +118,7 @@ TEST(ApiHistory, TheSuggestedDelaySparesThePagesAndThoseFlapsAreFolded) {
 }
 
 TEST(AlertHistoryRoutes, AHeartbeatCanBeCalledHistory) {
-  Shop team(R"({"heartbeats": {"history": {"interval": "1h", "service": "shop"}}})");
+  Shop team(R"({"heartbeats": {"history": {"every": "1h", "service": "shop"}}})");
   EXPECT_EQ(team.call("GET", "/alerts/heartbeats/history", {}, {team.token}).status, 200);
 }
 

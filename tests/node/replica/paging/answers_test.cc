@@ -49,7 +49,7 @@ TEST(Answers, DoNotCoverAHigherSeverityOnTheOtherSide) {
     team.open("POST", team.last("ntfy").link());
     team.cluster.heal();
     team.wait(30s);
-    EXPECT_THAT(last_text(team), HasSubstr("severity=critical"));
+    EXPECT_THAT(last_text(team), HasSubstr("SEV1: "));
     EXPECT_THAT(team.attentions(), Contains("escalating"));
   }
 }

@@ -56,7 +56,7 @@ TEST(CommandHelp, ShowsOnlyFormsThatWork) {
                                                                   {"POLICY", "comms"}};
   const Vocabulary vocabulary{.on_call_names =
                                   [] {
-                                    return OnCallNames{{"comms"}, {"comms"}};
+                                    return OnCallNames{{"comms"}, {"comms"}, {"comms"}};
                                   },
                               .source = Source::kSlashCommand};
   for (const grammar::Verb& verb : grammar::verbs()) {
