@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "crdt/base/check.h"
+#include "slack/base/ids/person_id.h"
 #include "slack/base/ids/slack_id.h"
 #include "slack/base/markup/mrkdwn.h"
 #include "slack/base/text/ascii.h"
@@ -370,6 +371,25 @@ std::string to_markdown(std::string_view markup, const NameOf& name_of) {
   return markup_detail::convert_lines(markup, name_of, markup_detail::markdown_line, "<br>");
 }
 
+namespace {
+
+// A person without a Slack account is mentioned as "@handle".
+std::string with_names_for_handles(std::string text, const NameOf& name_of) {
+  for (std::size_t at = 0; (at = text.find('@', at)) != text.npos; ++at) {
+    std::string handle = text.substr(at + 1, text.find_first_of(" ,:)", at) - at - 1);
+    if (handle.ends_with('.')) handle.pop_back();
+    const std::string id = PersonId::of_handle(handle);
+    if ((at > 0 && text[at - 1] != ' ') || !is_slack_id(id)) continue;
+    const std::string name = plain_text(escape(name_of(id)));
+    if (name.empty() || name == handle) continue;
+    text.replace(at, handle.size() + 1, name);
+    at += name.size() - 1;
+  }
+  return text;
+}
+
+}  // namespace
+
 std::string to_prose(std::string_view markup, const NameOf& name_of) {
   using namespace markup_detail;
   std::string out;
@@ -379,7 +399,7 @@ std::string to_prose(std::string_view markup, const NameOf& name_of) {
                           !name_of(piece.id).empty();
     out += named_text(piece, name_of).substr(is_named ? 1 : 0);
   }
-  return out;
+  return with_names_for_handles(std::move(out), name_of);
 }
 
 std::string to_named_lines(std::string_view markup, const NameOf& name_of) {

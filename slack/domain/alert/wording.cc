@@ -153,7 +153,7 @@ std::string alert_place(const Alert& alert) {
 std::string page_text_of(const Alert& alert) {
   std::string text = described(alert);
   if (text.find('\n') == text.npos) {
-    append_part(text, "\n", label_line(alert, {"alertname", "severity"}));
+    append_part(text, "\n", label_line(alert, {"alertname", "severity", "integration"}));
   } else {
     add_labeled(text, "Where: ", alert_place(alert));
   }
