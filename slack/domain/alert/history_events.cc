@@ -5,6 +5,7 @@
 #include "slack/base/markup/mrkdwn.h"
 #include "slack/base/text/comma_list.h"
 #include "slack/domain/alert/attention.h"
+#include "slack/domain/alert/incident_facts.h"
 #include "slack/domain/alert/wording.h"
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/runtime/feature/packed.h"
@@ -62,6 +63,11 @@ std::string explain_route(const AlertConfig& config, const AlertDetails& details
       routing.is_urgent ? ", it is urgent, and pages "
                         : ", it is not urgent, and quietly notifies ",
       comma_list(routing.policies, [](const std::string& one) { return page_target(one); }), ".");
+}
+
+// A repeat or an end must not bring back what `muster forget` has removed.
+bool is_forgotten(FeatureContext& context, const Listing& listing) {
+  return !context.cutoff().documents().empty() && closures_of(context)(listing.incident).is_purged;
 }
 
 HistoryEvent move_event(const AlertDetails& details, const Listing& listing, crdt::WallTime now) {
@@ -128,12 +134,14 @@ HistoryEvent event_of_silence(const Silence& silence) {
 
 void note_report(FeatureContext& context, const AlertConfig& config, const AlertRecord& before,
                  const AlertDetails& details, const Listing& listing) {
+  if (is_forgotten(context, listing)) return;
   const bool was_firing = before.details && before.state() == AlertState::kFiring;
   const bool fires = !was_firing || listing.pattern.reports == 1;
   const crdt::WallTime now = context.cluster_time();
   HistoryEvents events;
   // The peer that took the resolution may not have had the firing.
-  if (before.details && !was_firing && now < end_event(before).at + config.safeguards.keep_ended)
+  if (before.details && !was_firing && !is_forgotten(context, before.current()) &&
+      now < end_event(before).at + config.safeguards.keep_ended)
     events.push_back(end_event(before));
   if (fires || details.alert.labels != before.details.value().alert.labels) {
     const Routing routing = routing_of(details, config);
@@ -163,7 +171,7 @@ void note_move(FeatureContext& context, const AlertRecord& before, const Listing
 
 void note_end(FeatureContext& context, const std::string& key) {
   const auto record = load_record(context, key);
-  if (record && record->details && !record->firing())
+  if (record && record->details && !record->firing() && !is_forgotten(context, record->current()))
     append_history(context, alert_id(key), {end_event(*record)});
 }
 

@@ -21,7 +21,7 @@ nlohmann::json text_or_nothing(std::string_view text) {
 
 std::string why_silent(const HistoryEvent& event) {
   const std::string owner =
-      event.actor.empty() ? "the setting " + escape(event.subject) : party_text(event.actor);
+      event.subject.empty() ? party_text(event.actor) : "the setting " + escape(event.subject);
   const std::map<std::string_view, std::string> clauses{
       {"acknowledged", owner + " has acknowledged it"},
       {"snoozed", owner + " has snoozed it"},

@@ -71,6 +71,7 @@ HistoryKeeper::Unwritten& HistoryKeeper::schedule(const std::string& alert) {
 void HistoryKeeper::surveyed(const alerts::IncidentFacts& home,
                              const std::vector<AssessedAlert>& firing,
                              const std::vector<const WatchedAlert*>& closed) {
+  if (home.is_purged) return;
   std::set<std::uint64_t>& seen = seen_[home.id];
   const std::set<std::uint64_t> before = std::exchange(seen, {});
   const auto is_new = [&](std::string_view what) {
@@ -98,7 +99,7 @@ void HistoryKeeper::surveyed(const alerts::IncidentFacts& home,
   for (const WatchedAlert* alert : closed) {
     HistoryEvent end = end_event(alert->record);
     end.heading.title = alert->name;
-    if (!home.is_purged && is_new(alert->record.key + pack(end.id)))
+    if (is_new(alert->record.key + pack(end.id)))
       schedule(alerts::alert_id(alert->record.key)).events.push_back(std::move(end));
   }
   if (firing.empty() && !home.id.is_service()) seen_.erase(home.id);
