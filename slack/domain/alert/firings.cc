@@ -34,11 +34,10 @@ void drop_later_steps(AlertFiring& firing) {
     if (one.type == HistoryType::kPageStarted && one.number > 1) shared.insert(one.page);
   }
   // An incident's closure is dated in whole seconds.
-  std::erase_if(firing.events,
-                [&, end = *firing.ended + std::chrono::seconds(1)](const HistoryEvent& one) {
-                  return one.at > end && one.type >= HistoryType::kStep &&
-                         one.type <= HistoryType::kFailed && shared.contains(one.page);
-                });
+  std::erase_if(
+      firing.events, [&, end = *firing.ended + std::chrono::seconds(1)](const HistoryEvent& one) {
+        return one.at > end && one.type != HistoryType::kPageStarted && shared.contains(one.page);
+      });
 }
 
 crdt::Result<void> add_shared_pages(FeatureContext& context, AlertHistory& history) {
@@ -57,7 +56,8 @@ crdt::Result<void> add_shared_pages(FeatureContext& context, AlertHistory& histo
     for (HistoryEvent& event : read_history(*document)) {
       const auto start = starts.find(event.page);
       if (start == starts.end() || event.type == HistoryType::kPageStarted) continue;
-      event.order += start->second.second;
+      // An answer precedes the silence that it causes.
+      event.order = start->second.second + (event.is_answer() ? 0 : event.order);
       start->second.first->events.push_back(std::move(event));
     }
   }

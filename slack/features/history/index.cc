@@ -51,6 +51,21 @@ FiringRow row_of_firing(const std::string& alert, const alerts::AlertFiring& fir
   return row;
 }
 
+// An alert keeps its pages when their first alert's firing is removed.
+void copy_shared_events(FeatureContext& context, const std::string& alert,
+                        const std::set<std::uint64_t>& ids, crdt::WallTime kept_from) {
+  const auto history =
+      load_alert_history(context, alert, alerts::SharedPages::kForEachAlert, kept_from);
+  if (!history) return;
+  alerts::HistoryEvents events;
+  for (const alerts::AlertFiring& firing : history->firings) {
+    std::ranges::copy_if(firing.events, std::back_inserter(events), [&](const auto& one) {
+      return !one.page.empty() && ids.contains(one.id);
+    });
+  }
+  if (!events.empty()) append_history(context, alert, std::move(events));
+}
+
 }  // namespace
 
 void FiringIndex::changed(const std::string& alert, std::uint64_t row) {
@@ -80,6 +95,15 @@ std::vector<std::pair<std::string, FiringRow>> FiringIndex::read(const std::stri
   return rows;
 }
 
+std::set<std::string> FiringIndex::sharers_of(const std::string& alert) const {
+  std::set<std::string> sharers;
+  context_.local_rows().scan('p' + alert, {}, [&](crdt::BytesView key, const auto&) {
+    sharers.emplace(key.substr(1 + alert.size()));
+    return true;
+  });
+  return sharers;
+}
+
 void FiringIndex::refresh(const std::string& alert) {
   if (alerts::record_key(alert).empty()) return;
   // A peer that is cut off has no majority to correct its clock.
@@ -89,6 +113,8 @@ void FiringIndex::refresh(const std::string& alert) {
       load_alert_history(context_, alert, alerts::SharedPages::kForEachAlert, kept_from);
   if (!history) return;  // The log reports the repair.
   if (!history->outdated.empty()) {
+    for (const std::string& other : sharers_of(alert))
+      copy_shared_events(context_, other, history->outdated, kept_from);
     context_.update(alerts::history_key(alert), context_.cluster_time(),
                     [&](crdt::Edit& edit) { alerts::remove_events(edit, history->outdated); });
   }
@@ -150,10 +176,7 @@ crdt::Instant FiringIndex::tick() {
     stale_row_ = std::exchange(changed_row_, std::nullopt);
     for (const std::string& alert : std::exchange(changed_, {})) {
       stale_.insert(alert);
-      context_.local_rows().scan('p' + alert, {}, [&](crdt::BytesView key, const auto&) {
-        stale_.emplace(key.substr(1 + alert.size()));
-        return true;
-      });
+      stale_.merge(sharers_of(alert));
     }
   }
   for (std::size_t i = 0; i < kAlertsPerRefresh && !stale_.empty(); ++i)

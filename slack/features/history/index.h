@@ -73,6 +73,8 @@ class FiringIndex {
   void back_fill();
   void sweep();
   void refresh(const std::string& alert);
+  // Returns the alerts that read a page from this one's history.
+  [[nodiscard]] std::set<std::string> sharers_of(const std::string& alert) const;
 
   FeatureContext& context_;
   // A round takes the changed alerts, and adds those that share their pages. Each set has the

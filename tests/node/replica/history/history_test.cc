@@ -77,6 +77,26 @@ TEST(ApiHistory, EachAlertOfASharedPageHasItsMessages) {
   EXPECT_EQ(team.read("/insights/alerts")["pages"], 2);
 }
 
+TEST(ApiHistory, ASharedPageOutlastsEitherOfItsAlerts) {
+  for (const std::size_t ending : {0, 1}) {
+    Shop team(R"({"safeguards": {"keep_ended": "1h"}})");
+    std::vector<json> both{team.alert("0", {{"severity", "error"}}),
+                           team.alert("1", {{"severity", "error"}})};
+    team.send_group(both);
+    both[ending] = team.ended(both[ending]);
+    team.send_group(both);
+    team.wait(2s);
+    team.open("POST", team.last("ntfy").link());
+    team.wait(70s);
+    EXPECT_THAT(story_of(team, "HighErrorRate on " + std::to_string(ending)),
+                Not(HasSubstr("acknowledged")));
+    team.stop_until(team.now() + 2h);
+    team.wait(70s);
+    EXPECT_THAT(found_titles(team, "person=U1"),
+                ElementsAre("HighErrorRate on " + std::to_string(1 - ending)));
+  }
+}
+
 TEST(ApiHistory, SearchesByServicePersonWordsAndTime) {
   Shop team;
   team.trigger("Disk Füll");
