@@ -89,7 +89,8 @@ PageList pages_to_answer_in(const Draft& draft, const std::vector<Page>& pages,
   }
   // Whoever has paged someone by mistake means that page, and not the alerts'.
   const auto is_others = [&](const Page* page) { return page->start.by != draft.actor(); };
-  if (kind == AnswerKind::kCancel && !std::ranges::all_of(chosen, is_others))
+  if (kind == AnswerKind::kCancel &&
+      (std::get<SteerPage>(command).is_for_own || !std::ranges::all_of(chosen, is_others)))
     std::erase_if(chosen, is_others);
   return chosen;
 }

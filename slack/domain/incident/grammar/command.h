@@ -244,6 +244,8 @@ struct SteerPage {
   // Whom to page. Reassigning has one of them, and escalating has at most one.
   std::string user{};
   std::string name{};  // Of a policy, a schedule or a service.
+  bool is_for_own =
+      false;  // `unpage`: only the pages that the sender has started in this incident.
 
   bool operator==(const SteerPage&) const = default;
 };

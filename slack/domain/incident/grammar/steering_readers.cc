@@ -47,8 +47,9 @@ Match read_steering_words(const Input& input, Tokens tokens) {
     return Reading{SteerPage{kUnacknowledge}};
   }
   if (is(verb, "unpage") && input.from_person()) {
-    if (adds_nothing(input, rest, "now all")) return Reading{SteerPage{kCancel}};
-    return ask_or_add(input, {SteerPage{kCancel}},
+    const SteerPage unpage{.kind = kCancel, .is_for_own = true};
+    if (adds_nothing(input, rest, "now all")) return Reading{unpage};
+    return ask_or_add(input, {unpage},
                       "`unpage` takes no name. It ends all pages that you have started here.");
   }
   if (!is(verb, "cancel stop") || rest.empty()) return std::nullopt;

@@ -228,7 +228,7 @@ struct CommandWriter {
   }
 
   std::string operator()(const SteerPage& steer) const {
-    if (steer.kind == SteerPage::Kind::kCancel) return "cancel page";
+    if (steer.kind == SteerPage::Kind::kCancel) return steer.is_for_own ? "unpage" : "cancel page";
     const std::string whom = steer.user.empty() ? steer.name : written_user(steer.user);
     return std::string(verb_of(steer)) + (whom.empty() ? "" : " to " + whom);
   }

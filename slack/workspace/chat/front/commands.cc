@@ -44,6 +44,8 @@ Outcome offer_form(const OpenForm& form, std::string_view command_name) {
 std::optional<Outcome> answer_own_pages(Session& session, const Command& command) {
   const auto* snooze = std::get_if<Snooze>(&command);
   if (snooze != nullptr && snooze->subject == Snooze::Subject::kReminders) return std::nullopt;
+  if (const auto* steer = std::get_if<SteerPage>(&command); steer != nullptr && steer->is_for_own)
+    return std::nullopt;
   const auto* acknowledge = std::get_if<Acknowledge>(&command);
   const bool is_declared = read_incident(session.document(), session.situation().id).declared;
   if (acknowledge == nullptr || !acknowledge->everywhere) {

@@ -48,6 +48,9 @@ TEST(AnswersInSlack, ATeamIsPagedAndUnpagedAndATaskSaysThatItIsOne) {
   team.wait(2s);
   EXPECT_THAT(team.news(), ElementsAre("ntfy ann"));
   EXPECT_THAT(team.ir("unpage", "U3"), HasSubstr("canceled"));
+  team.trigger("Disk");
+  team.ir("unpage");
+  EXPECT_EQ(team.listed("Disk")["attention"], "escalating");
   EXPECT_THAT(team.ir("restart the database"),
               AllOf(HasSubstr("not a command, so I added it as a task"), HasSubstr("Undo")));
   EXPECT_THAT(team.ir("add restart the cache"), Not(HasSubstr("not a command")));
