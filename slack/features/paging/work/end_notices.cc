@@ -36,9 +36,11 @@ void EndNotices::examine(const std::string& key) {
   const alerts::AlertFiring& firing = history->firings.back();
   std::set<std::string> woken;
   std::string how;
+  std::uint64_t together = 0;
   for (const alerts::HistoryEvent& event : firing.events) {
     if (event.type == HistoryType::kSent && !event.is_quiet && PersonId(event.subject).is_person())
       woken.insert(event.subject);
+    if (event.type == HistoryType::kPageStarted) together = event.number;
     if (event.type != HistoryType::kEnded) continue;
     woken.erase(event.actor);
     how = alerts::HistoryNarrator().markup_of(event);
@@ -47,36 +49,44 @@ void EndNotices::examine(const std::string& key) {
   const bool is_public = privacy_of_firing(context_, firing) == Privacy::kPublic;
   const std::string title = is_public ? firing.heading.title : "A private alert";
   for (const std::string& user : woken) {
-    const Bundle first{alert, title, "", 0, context_.now().steady + EndPeriods(1)};
+    const Bundle first{context_.now().steady + EndPeriods(1)};
     Bundle& bundle =
         bundles_.try_emplace({std::chrono::floor<EndPeriods>(ended), user}, first).first->second;
+    bundle.paged_together = std::max(bundle.paged_together, together);
     if (++bundle.count > kEndedAlertsNamedMax) continue;
-    bundle.lines +=
-        crdt::concat(title, " ended at ", Addressee(context_, outboxes_, user, false).time(ended),
-                     ". ", is_public ? how : "", "\n");
+    const std::string time = Addressee(context_, outboxes_, user, false).time(ended);
+    bundle.named.push_back(
+        {alert, title, crdt::concat(title, " ended at ", time, ". ", is_public ? how : "")});
   }
+}
+
+void EndNotices::tell(crdt::WallTime period, const std::string& user, const Bundle& bundle) {
+  // Behind the new page of an alert that has returned, the notice would be a false all-clear.
+  const auto has_returned = [&context = context_, named = bundle.named] {
+    return std::ranges::any_of(named, [&](const EndedAlert& one) {
+      const auto record = alerts::load_record(context, alerts::record_key(one.id));
+      return record && record->state() == alerts::AlertState::kFiring;
+    });
+  };
+  std::string text;
+  for (const EndedAlert& one : bundle.named) text.append(one.line) += '\n';
+  if (bundle.paged_together > bundle.count) text += "Other alerts of that page may still fire.";
+  const EndedAlert& first = bundle.named.front();
+  Addressee(context_, outboxes_, user, false)
+      .tell({"alert_ended",
+             {period, crdt::request_id_of({"ended", pack(period), user})},
+             "Ended: " + listed_some({first.title}, bundle.count),
+             text,
+             std::chrono::hours(1),
+             bundle.count == 1 ? "/alerts/" + first.id : "/alerts/past?person=me",
+             has_returned});
 }
 
 std::optional<crdt::Instant> EndNotices::tick() {
   auto deadline = gone_.run([this](const std::string& key) { examine(key); });
   while (!bundles_.empty() && bundles_.begin()->second.due <= context_.now().steady) {
     const auto node = bundles_.extract(bundles_.begin());
-    const auto& [period, user] = node.key();
-    const Bundle& bundle = node.mapped();
-    // After it has returned, the notice would arrive behind its new page.
-    const auto has_returned = [&context = context_, key = alerts::record_key(bundle.first_alert),
-                               count = bundle.count] {
-      const auto record = alerts::load_record(context, key);
-      return count == 1 && record && record->state() == alerts::AlertState::kFiring;
-    };
-    Addressee(context_, outboxes_, user, false)
-        .tell({"alert_ended",
-               {period, crdt::request_id_of({"ended", pack(period), user})},
-               "Ended: " + listed_some({bundle.first_title}, bundle.count),
-               bundle.lines,
-               std::chrono::hours(1),
-               bundle.count == 1 ? "/alerts/" + bundle.first_alert : "/alerts/past?person=me",
-               has_returned});
+    tell(node.key().first, node.key().second, node.mapped());
   }
   if (!bundles_.empty()) keep_earliest(deadline, bundles_.begin()->second.due);
   return deadline;

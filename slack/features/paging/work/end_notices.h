@@ -25,15 +25,21 @@ class EndNotices {
   [[nodiscard]] std::optional<crdt::Instant> tick();
 
  private:
-  // The alerts that woke one person, and ended in one period of the clock.
-  struct Bundle {
-    std::string first_alert;
-    std::string first_title;
-    std::string lines;
-    std::size_t count = 0;
-    crdt::Instant due;
+  struct EndedAlert {
+    std::string id;
+    std::string title;  // Both are markup.
+    std::string line;
   };
 
+  // The alerts that woke one person, and ended in one period of the clock.
+  struct Bundle {
+    crdt::Instant due;
+    std::vector<EndedAlert> named{};
+    std::size_t count = 0;
+    std::uint64_t paged_together = 0;  // The most alerts that one of their pages had.
+  };
+
+  void tell(crdt::WallTime period, const std::string& user, const Bundle& bundle);
   void examine(const std::string& key);
 
   FeatureContext& context_;

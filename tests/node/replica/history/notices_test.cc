@@ -83,6 +83,14 @@ TEST_F(ApiNotices, OnlyAnAlertThatWokeSomeoneTellsThemOfItsEnd) {
   EXPECT_THAT(told(25s), ElementsAre(to("lou", "Ended: Disk\n")));
 }
 
+TEST_F(ApiNotices, AlertsThatHaveReturnedAreNotCalledEnded) {
+  for (const char* key : {"Disk", "Slow"}) team.trigger(key);
+  for (const char* key : {"Disk", "Slow"}) team.recover(key);
+  team.wait(8s);
+  for (const char* key : {"Disk", "Slow"}) team.trigger(key);
+  EXPECT_THAT(told(25s), IsEmpty());
+}
+
 TEST_F(ApiNotices, APersonATeamOrAServiceIsPagedWithAReason) {
   EXPECT_EQ(team.call("POST", "/incidents", {{"title", "Down"}, {"page", "paay"}}).status, 400);
   EXPECT_THAT(team.titles(), IsEmpty());
