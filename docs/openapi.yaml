@@ -2125,6 +2125,7 @@ components:
         lead: {$ref: '#/components/schemas/PersonId'}
         private: {type: boolean}
         page: {type: string, description: "Whom to page: a person, team, service, policy or schedule."}
+        reason: {type: string, maxLength: 1000, description: For that page.}
         workspace:
           description: The id of the workspace for the channel, if there are several.
           type: string

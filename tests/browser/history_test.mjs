@@ -132,7 +132,7 @@ test("he turns a notice off, and people page with a reason", async () => {
   await bob.role("textbox", "Reason").fill("Refunds fail");
   await bob.press("Page now");
   await pushAbout("Refunds fail");
-  assert.match(await command("page", "Shop", "Login", "fails"), /Paging Shop/);
+  assert.match(await command("page", "Shop", "Login", "fails. ".repeat(40)), /Paging Shop/);
   await pushAbout("Login fails");
   await assert.rejects(command("page", "shpo", "Login fails"), /there is no person, team/);
 });

@@ -6,8 +6,10 @@
 #include "node/cli/common/peer_action.h"
 #include "node/findings/fields.h"
 #include "slack/base/json/json_reader.h"
+#include "slack/base/markup/mrkdwn.h"
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/typed_text.h"
+#include "slack/domain/incident/render/phrases.h"
 
 namespace node::cli {
 namespace {
@@ -27,11 +29,12 @@ int send_page(const PageOptions& options, AdminClient& client) {
   if (!incident.empty() && (std::ranges::count(incident, '/') != 1 ||
                             incident.find_first_of(" ?#\r\n") != incident.npos))
     return failed(crdt::Error("--incident: expected an id from `muster ir list`"), kUnusable);
-  const auto result =
-      incident.empty()
-          ? client.ask("POST", "/api/v1/incidents", {{"title", reason}, {"page", options.to}})
-          : client.ask("POST", "/api/v1/incidents/" + incident + "/pages",
-                       {{"to", options.to}, {"reason", reason}});
+  const std::string title = slack::plain_text(slack::incident::excerpt(slack::escape(reason)));
+  const auto result = incident.empty()
+                          ? client.ask("POST", "/api/v1/incidents",
+                                       {{"title", title}, {"reason", reason}, {"page", options.to}})
+                          : client.ask("POST", "/api/v1/incidents/" + incident + "/pages",
+                                       {{"to", options.to}, {"reason", reason}});
   if (!result) return failed(result.error(), client.failure());
   std::string text = "Paging " + options.to + ", in the incident " +
                      fields::text_at(slack::child(*result, "incident"), "id") + ".\n";

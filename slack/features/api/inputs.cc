@@ -154,8 +154,12 @@ std::optional<StartPage> Inputs::page(const ValueReader& value) const {
   oncall::OnCallSetup setup(call_.context);
   const std::string name = to_lower(trim(*typed));
   const bool is_target = is_name(name) && setup.policy_for(name);
-  if (!is_target && is_name(name) && oncall::Teams(setup).find(name))
+  if (!is_target && is_name(name) && oncall::Teams(setup).find(name)) {
+    const auto is_reached = [&](const std::string& one) { return setup.reaches_anyone(one); };
+    if (std::ranges::none_of(oncall::Teams(setup).targets_of(name), is_reached))
+      value.fail("nobody in the team " + name + " can be paged right now");
     return StartPage{.name = name};
+  }
   const auto target = is_target ? name : setup.people().find(*typed);
   if (!target) {
     value.fail("there is no person, team, service, policy or schedule " + quote_typed(*typed));

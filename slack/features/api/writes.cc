@@ -125,6 +125,10 @@ Tenant tenant_for(const ApiRequest& call, const ValueReader& workspace) {
   return {named};
 }
 
+std::string reason_in(const Inputs& in) {
+  return markup_from_plain(Inputs::text(in["reason"], kPageTextCharsMax).value_or(""));
+}
+
 }  // namespace
 
 RouteResponse post_page(const ApiRequest& call) {
@@ -134,7 +138,7 @@ RouteResponse post_page(const ApiRequest& call) {
     return error_response(403, "on-call is only for members of the team");
   const Inputs in(call, kFromBody, {"to", "reason"});
   StartPage page = in.page(in.required("to")).value_or(StartPage());
-  page.text = markup_from_plain(Inputs::text(in["reason"], kPageTextCharsMax).value_or(""));
+  page.text = reason_in(in);
   if (auto refusal = in.refusal()) return *refusal;
 
   ApiTransaction transaction(call);
@@ -147,8 +151,10 @@ RouteResponse post_page(const ApiRequest& call) {
 
 RouteResponse post_incident(const ApiRequest& call) {
   if (call.request.caller.guest) return error_response(403, "a guest cannot declare an incident");
-  const Inputs in(call, kFromBody, {"title", "severity", "lead", "private", "workspace", "page"});
-  const std::optional<StartPage> page = in.page(in["page"]);
+  const Inputs in(call, kFromBody,
+                  {"title", "severity", "lead", "private", "workspace", "page", "reason"});
+  std::optional<StartPage> page = in.page(in["page"]);
+  if (page) page->text = reason_in(in);
   const Declare declare{markup_from_plain(title_in(in.required("title")).value_or("")),
                         in.severity(in["severity"])};
   FieldWrites writes;

@@ -43,9 +43,13 @@ void page_by_name(Draft& draft, StartPage command) {
     }
     return draft.refuse(std::move(question));
   }
-  for (const std::string& target : targets) start_page(draft, {target, command.text});
-  if (std::ranges::none_of(targets, draft.situation().reaches_anyone))
-    draft.tell("Nobody is on call for " + name + " right now. Page a person instead.");
+  for (const std::string& target : targets) {
+    start_page(draft, {target, command.text});
+    if (draft.situation().reaches_anyone(target)) continue;
+    draft.tell(are_members ? PersonId(target).mention() + " cannot be reached."
+                           : crdt::concat("Nobody is on call for ", name,
+                                          " right now. Page a person instead."));
+  }
 }
 
 }  // namespace

@@ -34,9 +34,10 @@ struct ApiNotices : testing::Test {
 
   Shop team{R"({
     "people": {"lou": {"name": "Lou", "contacts": [{"ntfy": "lou"}, {"sms": "+15005550101"}]},
+               "ned": {"name": "Ned"},
                "mia": {"name": "Mia", "zone": "Asia/Tokyo",
                        "contacts": [{"email": "mia@example.com"}, {"webhook": true}]}},
-    "teams": {"pay": {"members": ["lou", "mia"]}},
+    "teams": {"pay": {"members": ["lou", "mia"]}, "mute": {"members": ["ned"]}},
     "schedules": {"days": {"layers": [
       {"start": "2026-01-01", "period": {"months": 100}, "participants": ["lou", "mia"]}]}},
     "services": {"shop": {"policy": "days"}}})"};
@@ -92,7 +93,8 @@ TEST_F(ApiNotices, AlertsThatHaveReturnedAreNotCalledEnded) {
 }
 
 TEST_F(ApiNotices, APersonATeamOrAServiceIsPagedWithAReason) {
-  EXPECT_EQ(team.call("POST", "/incidents", {{"title", "Down"}, {"page", "paay"}}).status, 400);
+  for (const char* whom : {"paay", "mute", "ned"})
+    EXPECT_EQ(team.call("POST", "/incidents", {{"title", "Down"}, {"page", whom}}).status, 400);
   EXPECT_THAT(team.titles(), IsEmpty());
   const std::string incident = team.declare({{"title", "Refunds fail"}, {"page", "Shop"}});
   team.write("POST", incident + "/pages", {{"to", "mia"}, {"reason", "You know the queue"}});
