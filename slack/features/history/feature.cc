@@ -125,7 +125,9 @@ class HistoryFeature final : public Feature {
     std::pair<crdt::WallTime, std::string> latest;
     for (const auto& [position, row] : index_->read("", kRecentFiringsMax)) {
       for (const PagedOne& one : row.paged) {
-        if (ids.contains(one.person) && one.at > latest.first) latest = {one.at, row.alert};
+        // What has woken someone matters more than that day's quiet pages.
+        const crdt::WallTime rank = one.is_quiet ? one.at - std::chrono::days(1) : one.at;
+        if (ids.contains(one.person) && rank > latest.first) latest = {rank, row.alert};
       }
     }
     return latest.second;

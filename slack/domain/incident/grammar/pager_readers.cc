@@ -9,7 +9,7 @@ namespace {
 
 using PagerKind = PagerCommand::Kind;
 
-constexpr std::size_t kAlertIdStartMin = 8;
+constexpr std::size_t kAlertIdStartMin = 4;
 constexpr std::size_t kPagerNameBytesMax = 100;
 
 bool starts_with_alert_id(Tokens tokens) {
@@ -17,7 +17,7 @@ bool starts_with_alert_id(Tokens tokens) {
   const std::string& key = tokens[0].key;
   return key.size() >= kAlertIdStartMin && key.size() <= kPagerNameBytesMax &&
          (key[0] == 'a' || key[0] == 'k') &&
-         key.find_first_not_of("0123456789abcdef", 1) == key.npos;
+         key.find_first_not_of("0123456789abcdef", 1) == key.npos && key != "added";
 }
 
 bool starts_with_service(const Input& input, Tokens tokens) {
@@ -55,6 +55,13 @@ Match read_pager_command(const Input& input, Tokens tokens) {
     return Reading{
         PagerCommand{PagerKind::kAnswer, tokens[1].key, std::string(text_of(tokens.subspan(2)))}};
   }
+  // The forms of `muster alerts`.
+  if (tokens.size() > 2 && is(tokens[0], "alerts alert") &&
+      is(tokens[1], "show ack snooze close note") && starts_with_alert_id(tokens.subspan(2))) {
+    if (is(tokens[1], "show")) return Reading{PagerCommand{PagerKind::kWhy, tokens[2].key}};
+    const std::string rest = tokens.size() > 3 ? ' ' + std::string(text_of(tokens.subspan(3))) : "";
+    return Reading{PagerCommand{PagerKind::kAnswer, tokens[2].key, tokens[1].key + rest}};
+  }
   if (const Tokens started = skip(tokens, "start");
       !started.empty() && is(started[0], "maintenance"))
     return read_maintenance(input, started.subspan(1));
@@ -62,12 +69,14 @@ Match read_pager_command(const Input& input, Tokens tokens) {
   // The list has a button that closes each alert.
   const Tokens noun = skip(tokens, "show list close my all firing");
   if (noun.empty()) return std::nullopt;
-  const Tokens rest = skip(noun.subspan(1));
+  const Tokens rest = skip(noun.subspan(1), "list");
   if (is(noun[0], "shifts") && rest.empty()) return Reading{PagerCommand{PagerKind::kShifts}};
   if (!is(noun[0], "alerts alert")) return std::nullopt;
   if (rest.empty()) return Reading{PagerCommand{}};
-  if (!is(noun[0], "alerts") || rest.size() > 1 || !starts_with_service(input, rest))
-    return std::nullopt;
+  if (!is(noun[0], "alerts") || rest.size() > 1) return std::nullopt;
+  if (!starts_with_service(input, rest))
+    return ask_or_add(input, {PagerCommand{}},
+                      "There is no service " + in_quotes(rest[0].raw) + '.');
   return Reading{PagerCommand{PagerKind::kAlerts, rest[0].key}};
 }
 

@@ -16,6 +16,7 @@
 namespace slack::paging {
 namespace {
 
+constexpr std::string_view kWindowListPath = "/api/v1/maintenance";
 constexpr std::size_t kRepliedRowsMax = 10;
 constexpr std::size_t kRepliedEventsMax = 25;
 constexpr std::size_t kRepliedIdChars = 12;
@@ -132,6 +133,8 @@ struct PagerDesk {
          std::span(firing.events).last(std::min(firing.events.size(), kRepliedEventsMax)))
       out.line(crdt::concat("• ", local_time(event.at), ": ", narrator.markup_of(event)));
     link_to("/alerts/" + alert, "The whole history");
+    if (wants_own)
+      out.footer("This covers alerts. A page from a person is on its incident's timeline.");
   }
 
   void list_shifts() {
@@ -153,17 +156,34 @@ struct PagerDesk {
     out.offer({offer_command("End it", "maintenance end " + string_at(window, "id"))});
   }
 
+  // Takes a window's id, or the service of running windows. Others may still hold the same pages.
+  void end_maintenance(const std::string& name) {
+    const nlohmann::json found = call({"GET", kWindowListPath}, "");
+    if (found.is_null()) return;
+    std::size_t ended = 0;
+    for (const nlohmann::json& window : found.at("windows")) {
+      const bool is_meant =
+          window.at("id") == name ||
+          (window.at("active") == true && window.at("services") == nlohmann::json::array({name}));
+      if (is_meant && !call({"DELETE", "/api/v1/maintenance/{}"}, window.at("id")).is_null())
+        ++ended;
+    }
+    out.line(ended == 0 ? "I ended no window." : "The maintenance has ended.");
+    if (ended == found.at("windows").size()) return;
+    out.line("These windows remain:");
+    maintain({});
+  }
+
   void maintain(const PagerCommand& command) {
-    constexpr std::string_view kPath = "/api/v1/maintenance";
     if (!command.name.empty()) {
       const nlohmann::json window =
-          call({"POST", kPath}, "", "",
+          call({"POST", kWindowListPath}, "", "",
                {{"services", nlohmann::json::array({command.name})},
                 {"duration", std::to_string(command.duration.count()) + 'm'}});
       if (!window.is_null()) write_window(window);
       return;
     }
-    const nlohmann::json found = call({"GET", kPath}, "");
+    const nlohmann::json found = call({"GET", kWindowListPath}, "");
     if (found.is_null()) return;
     const nlohmann::json& windows = found.at("windows");
     if (windows.empty())
@@ -196,8 +216,8 @@ Reply run_pager_command(FeatureContext& context, const alerts::PageDirectory& di
     desk.list_shifts();
   } else if (command.kind == Kind::kMaintenance) {
     desk.maintain(command);
-  } else if (!desk.call({"DELETE", "/api/v1/maintenance/{}"}, command.name).is_null()) {
-    desk.out.line("The maintenance has ended. Alerts that still fire page now.");
+  } else {
+    desk.end_maintenance(command.name);
   }
   return desk.out.finish();
 }

@@ -8,14 +8,15 @@ TEST(AnswersInSlack, AlertsAreListedExplainedAndClosed) {
   Shop team(kNamedPeople);
   EXPECT_THAT(team.ir("why"), HasSubstr("No alert that you may see has paged you"));
   team.trigger("Disk <!channel>");
-  for (const char* text :
-       {"alerts", "list alerts", "show firing alerts", "alerts shop", "close all alerts"})
+  for (const char* text : {"alerts", "alerts list", "list alerts", "show firing alerts",
+                           "alerts shop", "close all alerts"})
     EXPECT_THAT(team.ir(text), HasSubstr("Disk &lt;!channel&gt; (shop): escalating, paged Ann"))
         << text;
   EXPECT_THAT(team.ir("why was I paged?"),
               HasSubstr("You were named in the policy (step 1 of checkout)."));
   EXPECT_THAT(team.ir("alerts", "U4"), Not(HasSubstr("Disk")));
   const std::string id = team.listed("Disk <!channel>").at("id");
+  EXPECT_THAT(team.ir("alerts note " + id.substr(0, 4) + " Seen"), HasSubstr("Added the note"));
   EXPECT_THAT(team.ir("alert " + id + " reassign <@U3>"), HasSubstr("Paging"));
   EXPECT_THAT(team.press(team.ir("alerts"), "Acknowledge"), HasSubstr("Acknowledged."));
   EXPECT_THAT(team.press(team.ir("alerts"), "Why"), HasSubstr("<@U1> acknowledged it."));
@@ -33,7 +34,9 @@ TEST(AnswersInSlack, MaintenanceHoldsAServiceUntilItIsEnded) {
               HasSubstr("holds the pages of all alerts of shop"));
   team.trigger("Disk");
   EXPECT_THAT(team.news(), IsEmpty());
-  EXPECT_THAT(team.press(team.ir("maintenance"), "End it"), HasSubstr("has ended"));
+  EXPECT_THAT(team.press(team.ir("maintenance shop 2h"), "End it"), HasSubstr("windows remain"));
+  EXPECT_THAT(team.ir("maintenance end shop"),
+              AllOf(HasSubstr("has ended"), Not(HasSubstr("remain"))));
   team.wait(2s);
   EXPECT_THAT(team.last("ntfy").text(), HasSubstr("Maintenance has ended."));
   EXPECT_THAT(team.read("//audit").dump(), HasSubstr("maintenance.start"));
