@@ -2782,6 +2782,7 @@ components:
           type: array
           items: {$ref: '#/components/schemas/ContactStatus'}
         channels: {type: array, items: {type: string}, description: Those that this peer can use.}
+        ntfy_server: {type: [string, 'null']}
         urgent_only_by_default: {type: array, items: {type: string}}
     TestResults:
       type: object

@@ -121,6 +121,9 @@ test("the search, Insights and the command line have it too", async () => {
 
 test("he turns a notice off, and people page with a reason", async () => {
   await bob.go("/on-call/me");
+  await bob.sees(`with the server ${ntfy.url}`);
+  await bob.press("Add a contact");
+  assert.match(await bob.role("textbox", "Topic").last().inputValue(), /^muster-\w{24}$/);
   await bob.role("checkbox", "When I get a task").uncheck();
   await until(
     "the choice",
@@ -132,6 +135,9 @@ test("he turns a notice off, and people page with a reason", async () => {
   await bob.role("textbox", "Reason").fill("Refunds fail");
   await bob.press("Page now");
   await pushAbout("Refunds fail");
+  await bob.fill("New task", "Roll back @ann");
+  await bob.press("Add");
+  await until("her task", async () => (await peer.call("GET", "/api/v1/tasks?assignee=ann")).total);
   assert.match(await command("page", "Shop", "Login", "fails. ".repeat(40)), /Paging Shop/);
   await pushAbout("Login fails");
   await assert.rejects(command("page", "shpo", "Login fails"), /there is no person, team/);

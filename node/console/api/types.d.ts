@@ -366,6 +366,7 @@ export type Contacts = {
   contacts: Contact[];
   statuses?: (ContactStatus | null)[]; // An older peer has none.
   channels: string[];
+  ntfy_server?: string | null;
   urgent_only_by_default?: string[]; // An older peer has none.
 };
 

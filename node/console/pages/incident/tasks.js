@@ -74,7 +74,12 @@ export class TaskList {
 
   #addForm() {
     const draft = this.#store.draft("task");
-    const onsubmit = draft.submit((text) => this.#store.send("POST", "/tasks", { text }));
+    const onsubmit = draft.submit((text) =>
+      // The command assigns the people whom the text names.
+      /(^|\s)@\w/.test(text)
+        ? this.#store.send("POST", "/commands", { text: `add ${text}` })
+        : this.#store.send("POST", "/tasks", { text }),
+    );
     return h(
       "form.add-task.stack.tight",
       { onsubmit },

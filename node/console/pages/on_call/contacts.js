@@ -46,6 +46,33 @@ const CHANNELS = {
 /** @param {string} channel */
 export const channelTitle = (channel) => CHANNELS[channel]?.[0] ?? titleOf(channel);
 
+const SECRET_TOPIC_CHARS_MIN = 20;
+
+/**
+ * Anyone who knows an ntfy topic can read it, so it is generated.
+ * @param {string} channel
+ */
+function firstAddress(channel) {
+  if (channel !== "ntfy") return "";
+  const bytes = [...crypto.getRandomValues(new Uint8Array(12))];
+  return `muster-${bytes.map((byte) => byte.toString(16).padStart(2, "0")).join("")}`;
+}
+
+/**
+ * @param {string} server
+ * @param {string} topic
+ */
+function topicHint(server, topic) {
+  const href = `${server.replace(/\/$/, "")}/${encodeURIComponent(topic)}`;
+  return h(
+    "p.hint.muted.small",
+    h("a", { href, target: "_blank", rel: "noopener noreferrer" }, "Subscribe"),
+    ` to this topic in the ntfy app, with the server ${server}.`,
+    topic.length < SECRET_TOPIC_CHARS_MIN &&
+      " A topic this short can be guessed, so its pages sign nobody in.",
+  );
+}
+
 /**
  * @param {Contact} contact
  * @returns {Row}
@@ -156,7 +183,7 @@ export class ContactsCard {
    * @param {number} index
    * @param {Contacts} stored
    */
-  #rowView(rows, index, { channels: available, urgent_only_by_default: ringing }) {
+  #rowView(rows, index, { channels: available, urgent_only_by_default: ringing, ntfy_server }) {
     const row = rows[index];
     const [, label, placeholder] = CHANNELS[row.channel];
     /** @param {Partial<Row>} change */
@@ -176,13 +203,16 @@ export class ContactsCard {
       "li.contact",
       field(
         "Channel",
-        select(choices, row.channel, (channel) => edit({ channel, urgentOnly: undefined })),
+        select(choices, row.channel, (channel) =>
+          edit({ channel, address: firstAddress(channel), urgentOnly: undefined }),
+        ),
       ),
       label ? field(label, h("input.input", { ...bound("address"), placeholder })) : h("p.field"),
       field("After", h("input.input", { ...bound("after"), placeholder: "5m" })),
       iconButton("trash", `Remove contact ${index + 1}`, {
         onclick: () => (this.#edited = rows.filter((each) => each !== row)),
       }),
+      row.channel === "ntfy" && ntfy_server && topicHint(ntfy_server, row.address.trim()),
       ringing &&
         checkbox("Urgent pages only", row.urgentOnly ?? ringing.includes(row.channel), (checked) =>
           edit({ urgentOnly: checked }),
@@ -195,7 +225,8 @@ export class ContactsCard {
     const { contacts, channels } = stored;
     const rows = this.#edited ?? contacts.map(rowOf);
     const channel = Object.keys(CHANNELS).find((name) => channels.includes(name)) ?? "slack";
-    const add = () => (this.#edited = [...rows, { channel, address: "", after: "0s" }]);
+    const add = () =>
+      (this.#edited = [...rows, { channel, address: firstAddress(channel), after: "0s" }]);
     /** @param {Event} event */
     const onsubmit = (event) => {
       event.preventDefault();

@@ -41,12 +41,17 @@ RouteResponse contacts_response(const OnCallRequest& call, const std::string& us
     const bool needs_slack = provider->name == kDirectMessages && PersonId(user).is_local();
     if (can_send(call.context, *provider) && !needs_slack) available.push_back(provider->name);
   }
+  // People subscribe there. An address with credentials is not shown.
+  const std::string& ntfy = find_provider("ntfy")->settings_in(call.context.settings()).url;
   const std::vector<Contact> contacts = call.setup.person(user).contacts;
-  return json_response({{"person", user},
-                        {"contacts", to_json(contacts)},
-                        {"statuses", statuses_of(call, user, contacts)},
-                        {"channels", std::move(available)},
-                        {"urgent_only_by_default", std::move(ringing)}});
+  return json_response(
+      {{"person", user},
+       {"contacts", to_json(contacts)},
+       {"statuses", statuses_of(call, user, contacts)},
+       {"channels", std::move(available)},
+       {"ntfy_server",
+        text_or_null(ntfy.find('@') == ntfy.npos ? ntfy.substr(0, ntfy.find('?')) : "")},
+       {"urgent_only_by_default", std::move(ringing)}});
 }
 
 // Answers the request when the last result is in.
