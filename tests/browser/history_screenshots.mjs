@@ -1,5 +1,5 @@
 // Saves pictures of the pages about a month of alerts, at two widths, and checks each with axe-core.
-// libfaketime takes the peer through that month.
+// libfaketime takes the peer through the coming month. In the past, its timers would not fire.
 //
 //   tests/browser/run.sh history_screenshots MUSTER FOLDER
 import assert from "node:assert/strict";
@@ -24,15 +24,16 @@ const PROBLEMS = [
 ];
 const FIRINGS = 60;
 const MINUTES_APART = 690;
+const MONTH_MINUTES = (FIRINGS + 1) * MINUTES_APART;
 
 const folder = process.argv[2];
 const clock = join(folder, "clock");
 function setMinutesAgo(minutes) {
-  writeFileSync(`${clock}.next`, `-${minutes}m`);
+  writeFileSync(`${clock}.next`, `+${MONTH_MINUTES - minutes}m`);
   renameSync(`${clock}.next`, clock);
 }
 
-setMinutesAgo((FIRINGS + 1) * MINUTES_APART);
+setMinutesAgo(MONTH_MINUTES);
 const library = execFileSync("faketime", ["-m", "now", "printenv", "LD_PRELOAD"]).toString().trim();
 const links = [];
 const ntfy = await listen((request, body) =>
@@ -59,7 +60,8 @@ async function report([title, service], status) {
     severity: "error",
     status,
   });
-  await (status === "firing" ? until("a page", () => links[0]) : sleep(100));
+  if (status === "firing") await until("a page", () => links[0]);
+  await sleep(300); // A jump of the clock restarts the replica, which would lose the provider's answer.
 }
 
 async function liveThroughMonth() {
@@ -108,6 +110,7 @@ try {
   for (const [width, viewport] of Object.entries(WIDTHS)) {
     const { url } = await peer.call("POST", "/api/v1/sign-ins", { user: paged[0].id });
     const tab = await world.visit(url, { viewport });
+    await tab.page.clock.setSystemTime(Date.now() + MONTH_MINUTES * 60_000);
     await tab.press("Sign in");
     await tab.sees("Your pages");
     for (const [name, path] of Object.entries(pages)) {

@@ -130,7 +130,7 @@ test("he turns a notice off, and people page with a reason", async () => {
     async () => !(await peer.call("GET", "/api/v1/people/bob/notices")).task,
   );
   await bob.go("/");
-  await bob.press("Page someone");
+  await bob.press("Page");
   await bob.role("combobox", "Whom").selectOption("night");
   await bob.role("textbox", "Reason").fill("Refunds fail");
   await bob.press("Page now");

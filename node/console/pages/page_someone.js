@@ -78,8 +78,5 @@ export function pageSomeoneButton(store) {
       (caught) => toast(asApiError(caught).message, { failed: true }),
     );
   const look = { class: store && "quiet compact", "aria-haspopup": "dialog" };
-  return (
-    session.canWrite &&
-    button([icon("bell"), store ? "Page" : "Page someone"], { ...look, onclick })
-  );
+  return session.canWrite && button([icon("bell"), "Page"], { ...look, onclick });
 }

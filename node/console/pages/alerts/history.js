@@ -17,7 +17,7 @@ import { alertPath } from "./commands.js";
  */
 
 const POLL_MS = 3000;
-const EVENTS_PER_STEP = 25;
+const EVENTS_SHOWN = 40;
 const NOTE_CHARS_MAX = 495;
 const FAILURES_SHOWN = 3;
 /** @type {Record<string, Tone>} */
@@ -51,7 +51,7 @@ export class AlertHistory {
   #path;
   /** @type {Resource<History>} */
   #history;
-  #shown = EVENTS_PER_STEP;
+  #showsAll = false;
 
   /**
    * @param {AbortSignal} signal
@@ -89,18 +89,24 @@ export class AlertHistory {
 
   /** @param {Entry[]} events */
   #list(events) {
-    const earlier = events.length - this.#shown;
-    const onclick = () => (this.#shown *= 4);
-    const rows = events
-      .slice(-this.#shown)
-      .map(({ type, time, text }) =>
-        h(
-          "li",
-          { class: TONES[type] ?? "neutral", "data-start": type === "history.fired" },
-          h("time.muted.small", { datetime: time, title: dateTime(time) }, nearTime(time)),
-          verbatim(text),
-        ),
-      );
+    // At first, it has the latest firing, and the notes that people have left for it.
+    const start = Math.max(
+      events.findLastIndex(({ type }) => type === "history.fired"),
+      events.length - EVENTS_SHOWN,
+    );
+    const shown = events.filter(
+      ({ type }, index) => this.#showsAll || index >= start || type === "history.noted",
+    );
+    const earlier = events.length - shown.length;
+    const onclick = () => (this.#showsAll = true);
+    const rows = shown.map(({ type, time, text }) =>
+      h(
+        "li",
+        { class: TONES[type] ?? "neutral", "data-start": type === "history.fired" },
+        h("time.muted.small", { datetime: time, title: dateTime(time) }, nearTime(time)),
+        verbatim(text),
+      ),
+    );
     return h(
       "div.card-body.stack",
       earlier > 0 && h("div", button(`Show earlier (${earlier.toLocaleString()})`, { onclick })),

@@ -78,8 +78,8 @@ export function alertsView({ since, firings, pages, time_to_acknowledge: time, .
     ),
     lists.self_ending.length > 0 &&
       ranking(
-        "Alerts that end by themselves",
-        ["Alert", "Firings", "Pages", "Delay that spares them"],
+        "Alerts that end by themselves, and the delay that would spare their pages",
+        ["Alert", "Firings", "Pages", "Delay"],
         lists.self_ending.map((one) => [...noiseCells(one), h("code", one.delay)]),
         "",
       ),

@@ -52,15 +52,12 @@ export function ownTab(signal) {
   const notices = noticesCard(signal);
   const contacts = new ContactsCard(signal);
   return () => [
-    h(
-      "div.stack",
-      schedules.data?.map((one) => swapsView(one, () => schedules.load())),
-    ),
+    schedules.data?.map((one) => swapsView(one, () => schedules.load())),
     h(
       "div.card-grid",
-      contacts.view(),
+      { key: "own" },
+      h("div.stack", contacts.view(), notices()),
       card("Your shifts", null, loaded(shifts, shiftsView)),
-      notices(),
     ),
   ];
 }
