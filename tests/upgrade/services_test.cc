@@ -173,6 +173,9 @@ TEST_P(UpgradeServices, ABackupKeepsAnswersClosuresAndTheNextStep) {
   EXPECT_EQ(alert("by link")["silence"]["reason"], "acknowledged");
   EXPECT_TRUE(alert("by link")["silence"]["until"].is_string());
   EXPECT_EQ(alert("unrouted")["silence"]["reason"], "stale");
+  const std::string id = alert("by link")["id"];
+  EXPECT_EQ(api(0, "GET", "/alerts/" + id + "/history")["events"][0]["type"], "history.fired");
+  EXPECT_EQ(api(0, "GET", "/firings?q=by+link")["firings"][0]["alert"]["id"], id);
 }
 
 INSTANTIATE_TEST_SUITE_P(Severities, UpgradeServices, testing::Values("error", "critical"));
