@@ -36,7 +36,9 @@ void drop_later_steps(AlertFiring& firing) {
   // An incident's closure is dated in whole seconds.
   std::erase_if(
       firing.events, [&, end = *firing.ended + std::chrono::seconds(1)](const HistoryEvent& one) {
-        return one.at > end && one.type != HistoryType::kPageStarted && shared.contains(one.page);
+        const crdt::WallTime began =
+            one.type == HistoryType::kSent ? one.time.value_or(one.at) : one.at;
+        return began > end && one.type != HistoryType::kPageStarted && shared.contains(one.page);
       });
 }
 

@@ -48,7 +48,7 @@ struct AlertHeading {
 //   kFired                                                      of the firing
 //   kPageStarted    the policy     its first alert, if another  of its alerts
 //   kStep           the person     the policy                   of the step
-//   kSent, kFailed  the person     the provider                 a message's id
+//   kSent, kFailed  the person     the provider                 a message's id  its attempt's start
 //   an answer       whom it pages                                               its end
 //   kSilenced       the entry      the reason                                   its end
 //   kEnded                         one of kEndedBy*             of reports      the firing's start

@@ -185,7 +185,8 @@ nlohmann::json HistoryNarrator::json_of(const std::string& alert, const HistoryE
   if (!event.subject.empty()) out["subject"] = event.subject;
   if (!event.page.empty()) out["page"] = event.page;
   if (!event.value.empty() && event.type != HistoryType::kPageStarted) out["value"] = event.value;
-  if (event.time && event.type != HistoryType::kEnded) out["until"] = timestamp_text(*event.time);
+  if (event.time && (event.is_answer() || event.type == HistoryType::kSilenced))
+    out["until"] = timestamp_text(*event.time);
   if (event.type == HistoryType::kPageStarted) out["count"] = event.number;
   if (event.type == HistoryType::kSent)
     out.update(

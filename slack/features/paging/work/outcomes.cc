@@ -63,7 +63,8 @@ void Outcomes::record_acceptance(const Sending& sending, const SendResult& resul
       result.external_id.empty() ? "" : pack(SentMessage::of(result.external_id, content));
   std::optional<PageReceipt> receipt;
   if (contact.provider->poll != nullptr && !message.empty()) receipt = {route, now, message};
-  alerts::HistoryEvent sent = event_of_attempt(HistoryType::kSent, route, {}, sending.started);
+  alerts::HistoryEvent sent = event_of_attempt(HistoryType::kSent, route, {}, now);
+  sent.time = sending.started;
   sent.id = sent.number = context_.unique_id().high;
   for (std::size_t i = 0; i < content.pages.size(); ++i) {
     PageOutcome outcome = content.attempts.at(i);
