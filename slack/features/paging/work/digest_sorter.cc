@@ -96,7 +96,7 @@ class DigestSorter {
     const alerts::Routing& routing = one.alert->route(config_);
     if (!routing.is_urgent || crdt::injected(crdt::Bug::kUnattendedIsQuiet)) return;
     const alerts::AlertRecord& record = one.alert->record;
-    crdt::WallTime began = record.current().first_report();
+    crdt::WallTime began = std::max(record.current().first_report(), record.pattern().failed_anew);
     if (const alerts::Closure* closure = record.overruled_closure())
       began = std::max(began, closure->version.reported);
     const Candidate candidate{
