@@ -20,8 +20,9 @@ crdt::Result<void> FiringQuery::read_parameters(const Form& form) {
     if (name == "service") {
       service_ = present_service_(to_lower(value));
     } else if (name == "team") {
-      if (caller.guest || !oncall::Teams(setup).find(to_lower(value)))
-        return crdt::Error("team: there is no team " + quote_typed(value));
+      const auto team = oncall::Teams(setup).find(to_lower(value));
+      if (caller.guest || !team) return crdt::Error("team: there is no team " + quote_typed(value));
+      members_ = team->members;
       owned_ = oncall::Teams(setup).owned_by(to_lower(value));
     } else if (name == "since" || name == "until") {
       // An offset's plus sign arrives as a space unless it is encoded.
@@ -40,7 +41,9 @@ crdt::Result<void> FiringQuery::read_parameters(const Form& form) {
 bool FiringQuery::is_in_scope(const FiringRow& row) const {
   if (row.started >= until || (row.ended && *row.ended < since)) return false;
   if (!service_.empty() && row.heading.service != service_) return false;
-  return !owned_ || owned_->contains(row.heading.service) ||
+  const auto is_member = [this](const PagedOne& one) { return members_.contains(one.person); };
+  return !owned_ || std::ranges::any_of(row.paged, is_member) ||
+         owned_->contains(row.heading.service) ||
          std::ranges::any_of(*owned_, [&](const std::string& name) {
            return incident::has_name(row.policies, name);
          });

@@ -49,6 +49,7 @@ class FiringQuery {
   oncall::NameMap present_service_;
   std::string service_;
   std::optional<std::set<std::string>> owned_;  // By the team.
+  std::set<std::string> members_;
 };
 
 [[nodiscard]] std::unique_ptr<FiringQuery> make_search(FeatureContext& context,
