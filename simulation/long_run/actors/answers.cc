@@ -89,7 +89,9 @@ Answers::Effect Answers::press_link(const Event& event) {
   const Told& told = found->second;
   const Reply reply =
       peer_.call("POST", told.link + (event.with == "ack" ? "" : "&do=" + verb_of(event)), {}, "");
-  Effect effect{between(reply.text, "<h1>", "</h1>")};
+  // A page that its reader may not see has the reply as its heading.
+  Effect effect{says(reply.text, "<output>") ? between(reply.text, "<output>", "</output>")
+                                             : between(reply.text, "<h1>", "</h1>")};
   if (!reply.is_ok()) return effect;
   const bool is_confirmed = says(effect.reply, "Acknowledged. ") || says(effect.reply, "Snoozed");
   // The link covers all alerts of its message. Its page shows those that a text has no room for.

@@ -95,7 +95,7 @@ RouteResponse web_page(int status, const WebPage& page) {
           "text/html; charset=utf-8",
           crdt::concat(kPageHead, "<main>", banner, html_element("h1", escape_xml(page.title)),
                        html_element("div", badges), html_element("p", escape_xml(page.text)),
-                       facts_html(page.facts), html_element("p", escape_xml(page.reply)),
+                       facts_html(page.facts), html_element("output", escape_xml(page.reply)),
                        html_element("div", forms), html_element("details", details), "</main>\n"),
           {{"Content-Security-Policy",
             "default-src 'none'; style-src 'unsafe-inline'; frame-ancestors 'none'"},

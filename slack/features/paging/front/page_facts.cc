@@ -28,7 +28,7 @@ std::string rough_duration(crdt::WallClock::duration length) {
              : duration_text(std::chrono::floor<std::chrono::minutes>(length));
 }
 
-void add_alert(WebPage& page, const alerts::Alert& alert, std::size_t count) {
+void add_alert(WebPage& page, const alerts::Alert& alert) {
   const auto brief = [](std::string_view text) {
     return plain_text(escaped(text, kBriefedCharsMax));
   };
@@ -37,7 +37,7 @@ void add_alert(WebPage& page, const alerts::Alert& alert, std::size_t count) {
   page.text = brief(summary.empty() ? label_value(alert.annotations, "description") : summary);
   const std::string place = alerts::alert_place(alert);
   if (!place.empty()) page.facts.push_back({"Where", brief(place)});
-  if (count > 1) page.facts.push_back({"With", count_of(count - 1, "other alert")});
+
   for (const alerts::AlertLink& link : alert.links) {
     const bool is_runbook = link.label == "Runbook";
     (is_runbook ? page.facts : page.details)
@@ -89,7 +89,8 @@ class Briefer {
     show_state_of_page();
     crdt::WallTime since = page_.start.at;
     if (const auto record = leading_alert()) {
-      add_alert(shown_, record->details.value().alert, page_.alerts.count);
+      add_alert(shown_, record->details.value().alert);
+      show_others(alerts::alert_id(record->key));
       if (watch_.config() != nullptr) show_state_of(*record);
       since = start_of_firing(*record);
     } else if (!page_.has_alerts && !found_.title.ends_with(found_.text)) {
@@ -126,6 +127,17 @@ class Briefer {
       if (!leading) leading = *std::move(record);
     }
     return leading;
+  }
+
+  // An answer covers them too.
+  void show_others(const std::string& leading) {
+    constexpr std::size_t kOthersNamedMax = 4;
+    std::vector<std::string> names;
+    for (const PagedAlert& one : page_.alerts.first) {
+      if (one.id != leading && names.size() < kOthersNamedMax) names.push_back(one.name);
+    }
+    if (!names.empty())
+      shown_.facts.push_back({"With", plain_text(listed_some(names, page_.alerts.count - 1))});
   }
 
   void show_state_of_page() {

@@ -11,7 +11,7 @@ TEST(HistoryLimits, FlapsDisplaceNeitherAPageNorTheirOwnCount) {
   team.trigger("Blip");
   team.say("Blip", "note Seen");
   team.recover("Blip");
-  team.apply(json::parse(R"({"services": {"shop": {"notify": false}}})"));
+  team.apply(json::parse(R"({"alerts": {"rules": [{"notify": false}]}})"));
   for (int i = 0; i < 600; ++i) {
     for (const char* status : {"firing", "resolved"})
       team.write("POST", "/alerts/generic",
