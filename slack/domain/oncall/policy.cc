@@ -16,10 +16,13 @@ PolicyStep read_policy_step(const ValueReader& item) {
   item.expect_keys({"notify", "take_turns", "wait"});
   PolicyStep step;
   for (const ValueReader& target : item["notify"].items(1, kStepTargetsMax)) {
-    target.expect_keys({"pagerduty", "person", "room", "schedule", "team"});
+    target.expect_keys({"next", "pagerduty", "person", "room", "schedule", "team"});
     if (std::ranges::count_if(target.keys(),
                               [&](const std::string& key) { return target[key].present(); }) != 1) {
-      target.fail(R"(expected one of "person", "schedule", "team", "room" and "pagerduty")");
+      target.fail(R"(expected one of "person", "schedule", "team", "room" and "pagerduty", )"
+                  R"(or {next: SCHEDULE} for the next person of a rotation)");
+    } else if (target["next"].present()) {
+      step.schedules.push_back(read_name(target["next"]).append(kNextInRotation));
     } else if (target["pagerduty"].present()) {
       step.people.push_back(PersonId::of_pagerduty_service(read_name(target["pagerduty"])));
     } else if (target["room"].present()) {

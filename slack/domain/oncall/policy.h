@@ -15,6 +15,14 @@ namespace slack::oncall {
 
 inline constexpr std::int64_t kPolicyRepeatsMax = 20;
 
+// Follows a schedule's name in a step that notifies the next people of its rotation. OnCallSetup
+// takes such a name for a schedule in which they are on call.
+inline constexpr std::string_view kNextInRotation = " (next)";
+
+[[nodiscard]] inline std::string without_next(const std::string& schedule) {
+  return schedule.substr(0, schedule.find(kNextInRotation));
+}
+
 struct PolicyStep {
   std::vector<std::string> people{};  // Each a PersonId of a person, a room or a PagerDuty service.
   std::vector<std::string> schedules{};

@@ -35,6 +35,7 @@ constexpr ReferenceKind kReferenceKinds[] = {
     {kScheduleKeys, "team", kTeamKeys, Required::kAlways},
     {kPolicyKeys, "steps/notify/person", kPeopleKeys, Required::kAlways},
     {kPolicyKeys, "steps/notify/schedule", kScheduleKeys, Required::kNever, "unknown-schedule"},
+    {kPolicyKeys, "steps/notify/next", kScheduleKeys, Required::kInFile, "unknown-schedule"},
     {kPolicyKeys, "steps/notify/team", kTeamKeys, Required::kAlways},
     {kPolicyKeys, "steps/notify/room", kRoomKeys, Required::kNever, "unknown-room"},
     {kPolicyKeys, "team", kTeamKeys, Required::kAlways},

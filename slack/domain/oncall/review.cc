@@ -17,6 +17,7 @@
 #include "slack/domain/oncall/secret_marks.h"
 #include "slack/domain/oncall/user_group.h"
 #include "slack/runtime/feature/packed.h"
+#include "slack/runtime/feature/token_service.h"
 #include "slack/runtime/work/ledger.h"
 
 namespace slack::oncall {
@@ -339,6 +340,14 @@ crdt::Result<void> require_services(const ApplyPreview& preview, const std::stri
   return crdt::Error(path +
                      ": some peers run a release that does not understand this, and would page "
                      "nobody; upgrade them first");
+}
+
+crdt::Result<void> require_upgrade(const ApplyPreview& preview, const std::string& path) {
+  const PeerView* peer = preview.peer;
+  if (peer == nullptr || !peer->has_older_peer || !peer->has_older_peer("alerts", kSilencesVersion))
+    return {};
+  return crdt::Error(path +
+                     ": some peers run a release that would ignore this; upgrade them first");
 }
 
 crdt::Result<void> require_zone(const ApplyPreview& preview, const std::string& path,

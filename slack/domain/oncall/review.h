@@ -34,6 +34,10 @@ inline constexpr std::uint16_t kServicesVersion = 4;
 [[nodiscard]] crdt::Result<void> require_services(const ApplyPreview& preview,
                                                   const std::string& path);
 
+// The same for a key that release 0.4.0 would skip.
+[[nodiscard]] crdt::Result<void> require_upgrade(const ApplyPreview& preview,
+                                                 const std::string& path);
+
 // For SharedKey::admit, because only a running peer knows the zones. `path` has the key "zone".
 [[nodiscard]] crdt::Result<void> require_zone(const ApplyPreview& preview, const std::string& path,
                                               const std::string& zone);

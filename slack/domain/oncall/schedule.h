@@ -79,6 +79,7 @@ struct Schedule {
   std::map<std::string, crdt::WallTime> deactivated{};  // By person.
   std::string persona{};      // The emoji whose pair the person on call shows.
   std::string slack_group{};  // The id or the handle of a user group that follows it.
+  bool is_of_next = false;    // Its shifts have the next people of the rotation instead.
 
   // Everyone whom its layers and overrides name, without repeats.
   [[nodiscard]] std::vector<std::string> people() const;

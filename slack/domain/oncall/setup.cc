@@ -112,8 +112,11 @@ std::set<std::string> OnCallSetup::named_people() {
 }
 
 std::optional<Schedule> OnCallSetup::schedule(const std::string& name) {
-  auto schedule = parse_stored(value(kScheduleKeys, name), read_schedule);
-  return schedule ? std::optional(complete(*std::move(schedule), name)) : std::nullopt;
+  const std::string own = without_next(name);
+  auto schedule = parse_stored(value(kScheduleKeys, own), read_schedule);
+  if (!schedule) return std::nullopt;
+  schedule->is_of_next = own != name;
+  return complete(*std::move(schedule), own);
 }
 
 Schedule OnCallSetup::complete(Schedule schedule, const std::string& name) {

@@ -51,6 +51,13 @@ class Coverage {
     }
   }
 
+  void remove_all(const Coverage& other) {
+    for (const Shift& shift : other.shifts()) {
+      for (const std::string& person : shift.people)
+        change({shift.start, shift.end}, [&](People& people) { std::erase(people, person); });
+    }
+  }
+
   void clear() { people_ = {{range_.first, {}}, {range_.second, {}}}; }
 
   [[nodiscard]] std::vector<Shift> shifts() const {
@@ -141,15 +148,15 @@ class Rotation {
             {layer.skip_idle_turns ? turns_.start_of(0) : range.first, range.second})),
         people_(&layer.participants) {}
 
-  // `overrides` are those of this layer.
-  void cover(Coverage& coverage, const std::vector<const Override*>& overrides) {
+  // `overrides` are those of this layer. Each turn goes to the participant `ahead` places later.
+  void cover(Coverage& coverage, const std::vector<const Override*>& overrides, std::size_t ahead) {
     auto edit = layer_.edits.begin();
     for (WallTime time = range_.first; time < range_.second;) {
       for (; edit != layer_.edits.end() && edit->at <= time; ++edit) apply(*edit);
       const std::int64_t turn = turns_.at(time);
       WallTime end = std::min(turns_.start_of(turn + 1), range_.second);
       if (edit != layer_.edits.end()) end = std::min(end, edit->at);
-      const People& people = people_->at(position_in(turn));
+      const People& people = people_->at((position_in(turn) + ahead) % people_->size());
       const WallTime duty_end = std::min(end, turns_.end_of(turn));
       for (auto open = first_open_after(time); open != open_.end() && open->first < duty_end;
            ++open) {
@@ -221,25 +228,26 @@ std::vector<const Override*> overrides_for(const Schedule& schedule, const std::
   return found;
 }
 
-Coverage coverage_of(const Layer& layer, const Schedule& schedule, Zone& zone, Interval range) {
+Coverage coverage_of(const Layer& layer, const Schedule& schedule, Zone& zone, Interval range,
+                     std::size_t ahead) {
   Coverage coverage(schedule, range);
   const LocalTime begins = std::max(layer.start, layer.effective_from.value_or(layer.start));
   range.first = std::max(range.first, zone.instant(begins));
   if (layer.end) range.second = std::min(range.second, zone.instant(*layer.end));
   if (range.first >= range.second) return coverage;
   Rotation(layer, zone, range)
-      .cover(coverage, layer.name.empty() ? std::vector<const Override*>()
-                                          : overrides_for(schedule, layer.name));
+      .cover(
+          coverage,
+          layer.name.empty() ? std::vector<const Override*>() : overrides_for(schedule, layer.name),
+          ahead);
   return coverage;
 }
 
-}  // namespace
-
-std::vector<Shift> shifts_between(const Schedule& schedule, const ZoneLookup& zones, WallTime from,
-                                  WallTime to) {
+Coverage coverage_of(const Schedule& schedule, const ZoneLookup& zones, Interval range,
+                     std::size_t ahead) {
   std::map<std::string, Zone> known;
-  Coverage all(schedule, {from, to});
-  Coverage level(schedule, {from, to});  // Of the layers that are on call together.
+  Coverage all(schedule, range);
+  Coverage level(schedule, range);  // Of the layers that are on call together.
   for (const Layer& layer : schedule.layers) {
     if (!layer.with_previous) {
       all.cover_with(level);
@@ -247,11 +255,41 @@ std::vector<Shift> shifts_between(const Schedule& schedule, const ZoneLookup& zo
     }
     const std::string& name = layer.zone.empty() ? schedule.zone : layer.zone;
     Zone& zone = known.try_emplace(name, name, zones).first->second;
-    level.add_all(coverage_of(layer, schedule, zone, {from, to}));
+    level.add_all(coverage_of(layer, schedule, zone, range, ahead));
   }
   all.cover_with(level);
-  for (const Override* one : overrides_for(schedule, "")) all.apply(*one, {from, to});
-  return all.shifts();
+  for (const Override* one : overrides_for(schedule, "")) all.apply(*one, range);
+  return all;
+}
+
+// Takes the first of the following participants who is active and not on call already. An override
+// that replaces a named person also replaces them here, because they are away.
+std::vector<Shift> shifts_of_next(Schedule schedule, const ZoneLookup& zones, Interval range) {
+  const Coverage on_call = coverage_of(schedule, zones, range, 0);
+  std::erase_if(schedule.overrides, [](const Override& one) { return one.replaces.empty(); });
+  std::size_t longest = 0;
+  for (const Layer& layer : schedule.layers) {
+    longest = std::max(longest, layer.participants.size());
+    for (const RotationEdit& edit : layer.edits)
+      longest = std::max(longest, edit.participants.size());
+  }
+  Coverage next(schedule, range);
+  for (std::size_t ahead = 1; ahead <= longest; ++ahead) {
+    Coverage further = coverage_of(schedule, zones, range, ahead);
+    further.remove_all(on_call);
+    further.cover_with(next);
+    next.cover_with(further);
+    if (std::ranges::none_of(next.shifts(), &People::empty, &Shift::people)) break;
+  }
+  return next.shifts();
+}
+
+}  // namespace
+
+std::vector<Shift> shifts_between(const Schedule& schedule, const ZoneLookup& zones, WallTime from,
+                                  WallTime to) {
+  return schedule.is_of_next ? shifts_of_next(schedule, zones, {from, to})
+                             : coverage_of(schedule, zones, {from, to}, 0).shifts();
 }
 
 std::vector<Shift> shifts_by_person(const std::vector<Shift>& shifts) {

@@ -109,6 +109,13 @@ crdt::Result<void> admit_policies(const ApplyPreview& preview) {
   constexpr std::size_t kReleasedStepsMax = 10;
   constexpr std::size_t kReleasedTargetsMax = 20;
   for (const nlohmann::json& policy : child(preview.file, "policies")) {
+    for (const nlohmann::json& step : child(policy, "steps")) {
+      const auto is_next = [](const nlohmann::json& target) { return target.contains("next"); };
+      if (std::ranges::any_of(child(step, "notify"), is_next))
+        return require_upgrade(preview, "$.policies[].steps[].notify[].next");
+    }
+  }
+  for (const nlohmann::json& policy : child(preview.file, "policies")) {
     if (member(policy, "delay") != nullptr) return require_services(preview, "$.policies[].delay");
     for (const nlohmann::json& step : child(policy, "steps")) {
       if (child(policy, "steps").size() > kReleasedStepsMax ||

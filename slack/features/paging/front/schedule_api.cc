@@ -300,10 +300,15 @@ RouteResponse get_policies(const OnCallRequest& call) {
     const Policy policy = call.setup.policy(name).value_or(Policy());
     nlohmann::json steps = nlohmann::json::array();
     for (const PolicyStep& step : policy.steps) {
+      std::vector<std::string> schedules;
+      std::vector<std::string> next;
+      for (const std::string& one : step.schedules)
+        (one.ends_with(kNextInRotation) ? next : schedules).push_back(without_next(one));
       steps.push_back({{"people", step.people},
-                       {"schedules", step.schedules},
+                       {"schedules", schedules},
                        {"take_turns", step.takes_turns},
                        {"wait", crdt::compact_duration(step.wait)}});
+      if (!next.empty()) steps.back()["next"] = next;
       people.insert(people.end(), step.people.begin(), step.people.end());
     }
     policies.push_back(

@@ -81,7 +81,8 @@ std::map<std::string, std::string> roles_in(const PolicyStep& step, OnCallSetup&
       const auto cover = std::ranges::find_if(schedule.overrides, [&](const Override& one) {
         return one.person == user && one.start <= time && time < one.end;
       });
-      std::string role = "on call for " + escape(display_name(setup.reader(), kScheduleKeys, name));
+      std::string role = (schedule.is_of_next ? "next in the rotation of " : "on call for ") +
+                         escape(display_name(setup.reader(), kScheduleKeys, without_next(name)));
       if (cover != schedule.overrides.end()) {
         role += cover->replaces.empty() ? " through an override"
                                         : " in place of " + mention(cover->replaces);
