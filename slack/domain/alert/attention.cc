@@ -81,16 +81,16 @@ bool Reach::has_anyone() const {
   return std::ranges::any_of(people, [](const auto& step) { return !step.empty(); });
 }
 
-Routing routing_of(const AlertDetails& details, const AlertConfig& config) {
+Routing routing_of(const AlertDetails& details, const AlertConfig& config, crdt::WallTime began) {
   std::set<std::string> fixed;
   for (const std::string& policy : details.fixed_policies)
     fixed.insert(config.renames.present_target(policy));
   if (!fixed.empty()) return {details.severity, std::move(fixed)};
-  Routing routing = config.route(details.alert.labels, details.token_service);
+  Routing routing = config.route(details.alert.labels, details.token_service, began);
   if (routing.policies.empty() && routing.service.empty() && !details.last_service.empty())
-    routing = config.route(details.alert.labels, details.last_service);
+    routing = config.route(details.alert.labels, details.last_service, began);
   for (const Labels& labels : details.other_labels) {
-    Routing other = config.route(labels, details.token_service);
+    Routing other = config.route(labels, details.token_service, began);
     routing.is_urgent |= other.is_urgent && !other.policies.empty();
     routing.policies.merge(other.policies);
   }
@@ -100,7 +100,7 @@ Routing routing_of(const AlertDetails& details, const AlertConfig& config) {
 
 // Up to release 0.4.0, an alert without a route paged only the fallback, at the first severity.
 Routing routing_of(const AlertRecord& record, const AlertConfig& config) {
-  Routing routing = routing_of(record.details.value(), config);
+  Routing routing = routing_of(record.details.value(), config, record.current().routed_at());
   const bool did_page = !routing.policies.empty() ||
                         (routing.has_first_severity && !config.safeguards.fallback.empty());
   if (!routing.silence && !did_page && !record.pattern().is_from_start)

@@ -133,7 +133,8 @@ struct Assessment {
   std::optional<crdt::WallTime> changes_at{};  // The result is valid until then.
 };
 
-[[nodiscard]] Routing routing_of(const AlertDetails& details, const AlertConfig& config);
+[[nodiscard]] Routing routing_of(const AlertDetails& details, const AlertConfig& config,
+                                 crdt::WallTime began);
 // These REQUIRE the record's details.
 [[nodiscard]] Routing routing_of(const AlertRecord& record, const AlertConfig& config);
 [[nodiscard]] AlertVersion version_of(const AlertRecord& record, const Routing& routing);

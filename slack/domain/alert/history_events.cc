@@ -34,14 +34,14 @@ std::string service_sentences(const AlertConfig& config, const AlertDetails& det
   const oncall::Service* service = config.service(routing.service);
   if (service == nullptr) return "";
   std::string text = crdt::concat(details.token_service.empty() ? "It" : "Its token",
-                                  " belongs to the service ", routing.service, ". ");
-  for (std::size_t i = 0; i < service->routes.size(); ++i) {
-    const oncall::Matcher& match = service->routes[i].match;
-    if (!match.matches(details.alert.labels)) continue;
-    return crdt::concat(text, "Route ", std::to_string(i + 1), " matched",
-                        matched_labels(match, details.alert.labels), ". ");
-  }
-  return text;
+                                  " belongs to the service ", routing.passed_on_by,
+                                  routing.passed_on_by.empty() ? "" : ", which passed it on to ",
+                                  routing.service, ". ");
+  if (!routing.route) return text;
+  const oncall::ServiceRoute& route = service->routes.at(*routing.route);
+  return crdt::concat(text, "Route ", std::to_string(*routing.route + 1), " matched",
+                      matched_labels(route.match, details.alert.labels),
+                      route.hours ? " within its hours. " : ". ");
 }
 
 std::string explain_route(const AlertConfig& config, const AlertDetails& details,
@@ -144,7 +144,7 @@ void note_report(FeatureContext& context, const AlertConfig& config, const Alert
       now < end_event(before).at + config.safeguards.keep_ended)
     events.push_back(end_event(before));
   if (fires || details.alert.labels != before.details.value().alert.labels) {
-    const Routing routing = routing_of(details, config);
+    const Routing routing = routing_of(details, config, listing.routed_at());
     HistoryEvent event{.type = fires ? HistoryType::kFired : HistoryType::kChanged,
                        .id = history_id({before.key, pack(fires ? listing.start : now)}),
                        .at = now,

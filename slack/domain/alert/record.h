@@ -24,6 +24,7 @@
 #include <tuple>
 #include <vector>
 
+#include <algorithm>
 #include <memory>
 #include "slack/domain/alert/alert.h"
 #include "slack/domain/alert/progress.h"
@@ -121,6 +122,10 @@ struct Listing {
   }
   [[nodiscard]] crdt::WallTime first_report() const {
     return began == crdt::WallTime() ? start : began;
+  }
+  // When it last began to page. That selects among the routes that have hours.
+  [[nodiscard]] crdt::WallTime routed_at() const {
+    return std::max({first_report(), pattern.failed_anew, pattern.relisted});
   }
 };
 

@@ -111,7 +111,8 @@ std::set<std::string> AlertConfig::policies_for(const Rule& rule, const Severity
   return policies;
 }
 
-Routing AlertConfig::route(const Labels& labels, const std::string& token_service) const {
+Routing AlertConfig::route(const Labels& labels, const std::string& token_service,
+                           crdt::WallTime began) const {
   const Rule rule = rules.rule_for(labels);
   const Severity* severity = severity_for(settings, rule, labels);
   Routing routing{.severity = severity == nullptr ? "" : severity->name,
@@ -126,15 +127,27 @@ Routing AlertConfig::route(const Labels& labels, const std::string& token_servic
   if (owner == nullptr && routing.policies.empty() && !routing.silence)
     route_by_default(routing, *this, severity, name);
   if (owner == nullptr) return routing;
-  if (const std::string& policy = owner->policy_for(labels); !policy.empty() && rule.notifies)
-    routing.policies.insert(policy);
+  const oncall::ServiceRoute* taken = owner->route_for(labels, zones, began);
+  bool is_trial = owner->is_trial;
+  // An alert is passed on only once, so that services cannot form a loop.
+  if (const oncall::Service* other = taken == nullptr ? nullptr : service(taken->service)) {
+    routing.passed_on_by = std::exchange(name, renames.present_service(taken->service));
+    owner = other;
+    taken = owner->route_for(labels, zones, began);
+    is_trial |= owner->is_trial;
+  }
+  if (taken != nullptr) routing.route = static_cast<std::size_t>(taken - owner->routes.data());
+  routing.close_after =
+      taken != nullptr && taken->close_after ? taken->close_after : owner->close_after;
+  const std::string& policy = taken == nullptr ? owner->policy : taken->policy;
+  if (!policy.empty() && rule.notifies) routing.policies.insert(policy);
   routing.service = std::move(name);
   routing.is_urgent = is_urgent(*owner, severity);
   // Only an incident can limit who sees an alert.
   routing.opens_incident =
       rule.is_private ||
       (severity != nullptr && is_among(owner->incident, kOpeningByDefault, *severity, settings));
-  if (owner->is_trial) routing.on_trial = std::exchange(routing.policies, {});
+  if (is_trial) routing.on_trial = std::exchange(routing.policies, {});
   if (!routing.policies.empty()) return routing;
   if (!routing.silence) silence_on_purpose(routing, "services/" + routing.service);
   routing.opens_incident = rule.is_private;
@@ -165,6 +178,7 @@ crdt::Result<AlertConfig> load_alert_config(FeatureContext& context, Settings se
                  rules.error().message);
   }
   oncall::OnCallSetup setup(context);
+  config.zones = setup.peer().utc_offset;
   config.safeguards = setup.safeguards();
   config.maintenance = oncall::declared_windows(setup.people().reader());
   for (const std::string& name : setup.names(oncall::kServiceKeys)) {
@@ -175,7 +189,7 @@ crdt::Result<AlertConfig> load_alert_config(FeatureContext& context, Settings se
 }
 
 AlertConfig alert_config_of(const ApplyPreview& preview) {
-  AlertConfig config;
+  AlertConfig config{.zones = preview.peer->utc_offset};
   if (auto read = parse_stored(preview.value(kSettingsKey), read_settings))
     config.settings = *std::move(read);
   if (auto read = parse_stored(preview.value(kRulesKey), read_rules))

@@ -28,8 +28,11 @@ struct Routing {
   bool opens_incident = true;
   // Set if the service is on trial. It has the policies that `policies` would have.
   std::optional<std::set<std::string>> on_trial{};
-  std::optional<Silence> silence{};  // If set, it has no policy.
-  bool is_private = false;           // By the rules.
+  std::optional<Silence> silence{};    // If set, it has no policy.
+  bool is_private = false;             // By the rules.
+  std::optional<std::size_t> route{};  // The position of the service's route that took it.
+  std::string passed_on_by{};          // Another service, one of whose routes names `service`.
+  std::optional<std::chrono::seconds> close_after{};
 
   [[nodiscard]] bool rings() const { return is_urgent && !silence; }
 
@@ -46,10 +49,13 @@ struct AlertConfig {
   std::map<std::string, oncall::Service, std::less<>> services{};
   std::vector<oncall::DeclaredWindow> maintenance{};
   oncall::Renames renames{};
+  ZoneLookup zones{};
 
   // The policies are those of the service, the rule and the severity, and of the playbooks that
-  // run. The service of the sender's token comes before that of a rule.
-  [[nodiscard]] Routing route(const Labels& labels, const std::string& token_service = {}) const;
+  // run. The service of the sender's token comes before that of a rule. `began` selects among the routes
+  // that have hours.
+  [[nodiscard]] Routing route(const Labels& labels, const std::string& token_service = {},
+                              crdt::WallTime began = {}) const;
   // `severity` may be null.
   [[nodiscard]] bool is_urgent(const oncall::Service& owner, const Severity* severity) const;
   // Also takes a former name. Returns nullptr if there is none.

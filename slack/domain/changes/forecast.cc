@@ -131,8 +131,9 @@ Forecast Forecaster::operator()(const alerts::AlertRecord& record) const {
   const Labels& labels = is_heartbeat ? sender->second.labels : details.alert.labels;
   const alerts::Routing routing =
       details.fixed_policies.empty()
-          ? config_.route(labels, name.empty() ? details.token_service : sender->second.service)
-          : routing_of(details, config_);
+          ? config_.route(labels, name.empty() ? details.token_service : sender->second.service,
+                          record.current().routed_at())
+          : routing_of(details, config_, record.current().routed_at());
   Forecast forecast{.service = routing.service,
                     .is_urgent = routing.is_urgent,
                     .is_private = routing.is_private,

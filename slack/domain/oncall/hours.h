@@ -40,6 +40,9 @@ struct Hours {
 
   // Returns `time` if they are open then.
   [[nodiscard]] crdt::WallTime next_opening(const ZoneLookup& zones, crdt::WallTime time) const;
+  [[nodiscard]] bool is_open(const ZoneLookup& zones, crdt::WallTime time) const {
+    return next_opening(zones, time) == time;
+  }
 };
 
 // Reads "zone", and either "periods" or the keys of one period. The caller refuses other keys.

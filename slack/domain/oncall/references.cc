@@ -41,6 +41,7 @@ constexpr ReferenceKind kReferenceKinds[] = {
     {kPolicyKeys, "team", kTeamKeys, Required::kAlways},
     {kServiceKeys, "policy", kPolicyKeys},
     {kServiceKeys, "routes/policy", kPolicyKeys},
+    {kServiceKeys, "routes/service", kServiceKeys, Required::kInFile},
     {kServiceKeys, "rooms", kRoomKeys, Required::kNever, "unknown-room"},
     {kServiceKeys, "team", kTeamKeys, Required::kAlways},
     {kOfRules, "rules/page", kPolicyKeys},

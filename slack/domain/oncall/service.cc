@@ -1,6 +1,7 @@
 #include "slack/domain/oncall/service.h"
 
 #include <algorithm>
+#include <array>
 #include <nlohmann/json.hpp>
 
 #include "slack/base/ids/person_id.h"
@@ -27,17 +28,46 @@ SeverityNames read_severity_names(const ValueReader& list) {
   return names;
 }
 
-std::vector<ServiceRoute> read_routes(const ValueReader& list) {
+std::optional<std::chrono::seconds> read_close_after(const ValueReader& value) {
+  if (!value.present()) return std::nullopt;
+  return read_delay(value, std::chrono::seconds(1), kCloseAfterMax);
+}
+
+ServiceRoute read_route(const ValueReader& item, const std::string& own_policy) {
+  item.expect_keys({"close_after", "hours", "match", "notify", "policy", "service"});
+  if (!item["match"].present() && !item["hours"].present())
+    item["match"].fail("is missing; expected labels such as {env: staging}, or {} for all");
+  ServiceRoute route{read_matcher(item["match"]), ""};
+  route.close_after = read_close_after(item["close_after"]);
+  const bool notifies = !item["notify"].present() || item["notify"].boolean();
+  const auto targets = std::ranges::count(
+      std::array{!notifies, item["policy"].present(), item["service"].present()}, true);
+  if (targets > 1 || (targets == 0 && !route.close_after))
+    item.fail("expected either `policy` or `notify: false`, or else `service`");
+  if (notifies) route.policy = item["policy"].present() ? read_name(item["policy"]) : own_policy;
+  if (item["service"].present()) route.service = read_name(item["service"]);
+  if (route.close_after && !route.service.empty())
+    item["close_after"].fail("belongs in the service that takes these alerts");
+  if (const ValueReader hours = item["hours"]; hours.present()) {
+    hours.expect_keys({"days", "from", "periods", "to", "to_day", "zone"});
+    route.hours = read_hours(hours);
+  }
+  route.match.lacks_part |= item["hours"].has_skipped_part();
+  return route;
+}
+
+std::vector<ServiceRoute> read_routes(const ValueReader& list, const std::string& own_policy) {
   std::vector<ServiceRoute> routes;
+  bool has_hours = false;
   for (const ValueReader& item : optional_items(list, kServiceRoutesMax)) {
-    item.expect_keys({"match", "notify", "policy"});
-    if (!item["match"].present())
-      item["match"].fail("is missing; expected labels such as {env: staging}, or {} for all");
-    ServiceRoute route{read_matcher(item["match"]), ""};
-    const bool notifies = !item["notify"].present() || item["notify"].boolean();
-    if (notifies != item["policy"].present())
-      item.fail("expected either `policy` or `notify: false`");
-    if (notifies) route.policy = read_name(item["policy"]);
+    ServiceRoute route = read_route(item, own_policy);
+    has_hours |= route.hours.has_value();
+    if (has_hours && route.policy.empty()) {
+      item["notify"].fail(
+          "an alert that begins at the wrong time would stay silent for as long as it fires. Put "
+          "this route before those with `hours`. To make alerts wait, use the service's `hours` or "
+          "a maintenance window");
+    }
     if (!route.match.lacks_part) routes.push_back(std::move(route));
   }
   // The alerts of a route that is not understood must not end in one that pages nobody.
@@ -48,10 +78,12 @@ std::vector<ServiceRoute> read_routes(const ValueReader& list) {
 
 }  // namespace
 
-const std::string& Service::policy_for(const Labels& labels) const {
-  const auto found = std::ranges::find_if(
-      routes, [&](const ServiceRoute& route) { return route.match.matches(labels); });
-  return found == routes.end() ? policy : found->policy;
+const ServiceRoute* Service::route_for(const Labels& labels, const ZoneLookup& zones,
+                                       crdt::WallTime time) const {
+  const auto found = std::ranges::find_if(routes, [&](const ServiceRoute& route) {
+    return route.match.matches(labels) && (!route.hours || route.hours->is_open(zones, time));
+  });
+  return found == routes.end() ? nullptr : &*found;
 }
 
 std::set<std::string> Service::policies() const {
@@ -79,11 +111,10 @@ Service read_service(const ValueReader& root) {
     service.hours = read_hours(hours);
     service.holds_urgent = hours["hold_urgent"].present() && hours["hold_urgent"].boolean();
   }
-  service.routes = read_routes(root["routes"]);
+  service.routes = read_routes(root["routes"], service.policy);
   service.keys = read_service_keys(root["keys"]);
   service.is_trial = root["trial"].present() && root["trial"].boolean();
-  if (root["close_after"].present())
-    service.close_after = read_delay(root["close_after"], std::chrono::seconds(1), kCloseAfterMax);
+  service.close_after = read_close_after(root["close_after"]);
   if (const ValueReader rooms = root["rooms"]; rooms.present()) {
     for (const ValueReader& room :
          rooms.json().is_string() ? std::vector{rooms} : rooms.items(0, kServiceRoomsMax)) {

@@ -17,10 +17,14 @@ namespace slack::oncall {
 
 inline constexpr std::string_view kServiceKeys = "incident/services/";
 
-// Sends some of a service's alerts to another policy.
+// Sends some of a service's alerts to another policy or service.
 struct ServiceRoute {
   Matcher match;
   std::string policy;  // Or a schedule. Empty if they page nobody.
+  std::string
+      service{};  // If set, it takes the alerts, and `policy` stands in while it is missing.
+  std::optional<Hours> hours{};  // The route takes only the alerts that begin within them.
+  std::optional<std::chrono::seconds> close_after{};  // Replaces that of the service.
 };
 
 // Names or labels of severities, in lower case. Absent for the default.
@@ -40,8 +44,9 @@ struct Service {
   std::set<std::string> keys{};  // See service_keys.h.
   bool is_trial = false;         // Its alerts only record whom they would page.
 
-  // Returns that of the first route that matches, or else its own.
-  [[nodiscard]] const std::string& policy_for(const Labels& labels) const;
+  // Returns the first route that takes an alert that began at `time`, or nullptr.
+  [[nodiscard]] const ServiceRoute* route_for(const Labels& labels, const ZoneLookup& zones,
+                                              crdt::WallTime time) const;
   // Whether an alert waits for `hours`.
   [[nodiscard]] bool holds(bool is_urgent) const { return hours && (!is_urgent || holds_urgent); }
   // Its own, and those of its routes.

@@ -263,6 +263,19 @@ void review_services(const ApplyPreview& preview, std::vector<std::string>& warn
   }
 }
 
+crdt::Result<void> admit_service(const ApplyPreview& preview, const std::string& path,
+                                 const oncall::Service& service) {
+  crdt::Result<void> result;
+  if (service.hours) result = oncall::require_zone(preview, path + ".hours", service.hours->zone);
+  for (const oncall::ServiceRoute& route : service.routes) {
+    if (result && route.hours)
+      result = oncall::require_zone(preview, path + ".routes[].hours", route.hours->zone);
+    if (result && (route.hours || route.close_after || !route.service.empty()))
+      result = oncall::require_upgrade(preview, path + ".routes");
+  }
+  return result;
+}
+
 crdt::Result<void> admit_services(const ApplyPreview& preview) {
   const nlohmann::json& listed = child(preview.file, "services");
   if (listed.empty()) return {};
@@ -270,9 +283,8 @@ crdt::Result<void> admit_services(const ApplyPreview& preview) {
   const AlertConfig config = alert_config_of(preview);
   for (const auto& [name, service] : config.services) {
     const std::string path = "$.services." + name;
-    if (service.hours && listed.contains(name)) {
-      const auto known = oncall::require_zone(preview, path + ".hours", service.hours->zone);
-      if (!known) return known;
+    if (listed.contains(name)) {
+      if (const auto admitted = admit_service(preview, path, service); !admitted) return admitted;
     }
     for (const std::string& key : service.keys) {
       const auto [owner, added] = owners.try_emplace(key, name);

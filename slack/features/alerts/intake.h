@@ -45,7 +45,13 @@ struct Intake {
   Allowance* allowance = nullptr;                        // Null for no limit.
   mutable std::map<std::string, std::string> on_call{};  // Caches lead_of(), by schedule.
 
-  [[nodiscard]] Routing route(const Labels& labels) const { return config.route(labels, service); }
+  [[nodiscard]] Routing route(const Labels& labels) const {
+    return config.route(labels, service, arrival());
+  }
+  // A firing alert keeps its route when the hours of that route end.
+  [[nodiscard]] crdt::WallTime routed_at(const AlertRecord& record) const {
+    return record.firing() ? record.current().routed_at() : arrival();
+  }
   // The time of the delivery, in whole milliseconds.
   [[nodiscard]] crdt::WallTime arrival() const;
   // Counts a report or a resolution that adds an alert. Returns false if it is beyond the limit.

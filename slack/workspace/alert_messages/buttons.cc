@@ -57,7 +57,7 @@ std::vector<alerts::AlertRecord> pressed_alerts(FeatureContext& context,
   for (const std::string& id : ids) {
     auto record = alerts::load_record(context, alerts::record_key(id));
     if (!record || !record->details || record->details->is_private) continue;
-    const alerts::Routing routing = routing_of(*record->details, moment.around().config);
+    const alerts::Routing routing = routing_of(*record, moment.around().config);
     if (!press.has(stamp_of(*record, routing.severity))) continue;
     const ChannelId& home = moment.incident(record->current().incident).id;
     if (!visible.contains(home))

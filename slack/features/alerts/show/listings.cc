@@ -10,7 +10,8 @@ namespace slack::alerts {
 
 std::optional<Placement> place_without_group(const Intake& intake, const AlertRecord& record,
                                              const Alert& alert) {
-  const Routing routing = intake.route(alert.labels);
+  const Routing routing =
+      intake.config.route(alert.labels, intake.service, intake.routed_at(record));
   if (routing.service.empty()) return std::nullopt;
   const bool is_private = intake.config.rules.rule_for(alert.labels).is_private ||
                           (record.firing() && record.details && record.details->is_private);

@@ -16,9 +16,10 @@ namespace slack::alerts {
 namespace {
 
 // A report of a key can add a policy or make it urgent. Only a fall in severity takes that away.
-void keep_route(AlertDetails& details, const Labels& labels, const AlertConfig& config) {
-  const Routing paged = routing_of(details, config);
-  const Routing other = config.route(labels, details.token_service);
+void keep_route(AlertDetails& details, const Labels& labels, const AlertConfig& config,
+                crdt::WallTime began) {
+  const Routing paged = routing_of(details, config, began);
+  const Routing other = config.route(labels, details.token_service, began);
   if (!std::ranges::includes(paged.policies, other.policies) ||
       (other.is_urgent && !paged.is_urgent && !other.policies.empty())) {
     details.other_labels.push_back(labels);
@@ -27,7 +28,7 @@ void keep_route(AlertDetails& details, const Labels& labels, const AlertConfig& 
 
 // The urgency_rank() of the latest report.
 std::size_t rank_of(const AlertDetails& details, const AlertConfig& config) {
-  return urgency_rank(config.settings, routing_of(details, config).severity);
+  return urgency_rank(config.settings, routing_of(details, config, {}).severity);
 }
 
 ReportedChange::Kind kind_of_report(const AlertRecord& record, const Listing& listing,
@@ -61,10 +62,10 @@ bool is_being_paged(AlertRecord record, const Intake& intake) {
 }
 
 // Only the texts at the end may be cut. If the labels do not fit either, their route is stored.
-AlertDetails within_limit(AlertDetails details, const AlertConfig& config) {
+AlertDetails within_limit(AlertDetails details, const AlertConfig& config, crdt::WallTime began) {
   Labels annotations = std::exchange(details.alert.annotations, {});
   if (pack(details).size() > kDetailBytesMax) {
-    const Routing routing = routing_of(details, config);
+    const Routing routing = routing_of(details, config, began);
     details.alert = {.id = details.alert.id,
                      .labels = decode_labels(encode_labels(details.alert.labels))};
     details.fixed_policies = {routing.policies.begin(), routing.policies.end()};
@@ -132,6 +133,7 @@ Listing ReportWriter::listing_for(const AlertRecord& record, const Placement& pl
 AlertDetails ReportWriter::details_for(const AlertRecord& record, const Alert& alert,
                                        const Placement& placement, const ReportFacts& facts) const {
   const AlertConfig& config = intake_.config;
+  const crdt::WallTime began = intake_.routed_at(record);
   AlertDetails details{alert,         payload_.group_key,   payload_.group_labels,
                        intake_.token, placement.is_private, placement.severity};
   details.token_service = intake_.service;
@@ -141,7 +143,7 @@ AlertDetails ReportWriter::details_for(const AlertRecord& record, const Alert& a
     details.last_service = record.details->last_service;
   details.rank = static_cast<std::uint32_t>(config.settings.severity_position(details.severity));
   if (payload_.repeats || !record.firing() || !record.details)
-    return within_limit(std::move(details), config);
+    return within_limit(std::move(details), config, began);
   const AlertDetails& stored = *record.details;
   const bool is_new = placement.id.start != record.current().start;
   const Routing own = intake_.route(alert.labels);
@@ -167,11 +169,11 @@ AlertDetails ReportWriter::details_for(const AlertRecord& record, const Alert& a
   }
   details.other_labels.clear();
   if (!keeps_highest && !own.rings() && rank_of(details, config) > rank_of(stored, config))
-    return within_limit(std::move(details), config);
-  for (const Labels& labels : stored.other_labels) keep_route(details, labels, config);
-  keep_route(details, stored.alert.labels, config);
-  keep_route(details, alert.labels, config);
-  return within_limit(std::move(details), config);
+    return within_limit(std::move(details), config, began);
+  for (const Labels& labels : stored.other_labels) keep_route(details, labels, config, began);
+  keep_route(details, stored.alert.labels, config, began);
+  keep_route(details, alert.labels, config, began);
+  return within_limit(std::move(details), config, began);
 }
 
 bool ReportWriter::add_pattern(Listing& listing, const AlertRecord& record,

@@ -213,7 +213,7 @@ AlertPager::Survey AlertPager::survey(const ChannelId& id, const alerts::Moment&
     if (assessment.changes_at) found.look_again_at(*assessment.changes_at);
     if (assessment.state == alerts::AlertState::kClosed) found.closed.push_back(alert);
     if (assessment.state != alerts::AlertState::kFiring) continue;
-    if (const auto closes = closes_at(*alert, assessment, moment.around())) {
+    if (const auto closes = closes_at(*alert, assessment)) {
       if (*closes <= moment.around().now) {
         found.silent.push_back(alert);
       } else {

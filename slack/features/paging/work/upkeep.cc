@@ -36,14 +36,13 @@ std::vector<std::string> surplus_pages(const std::vector<Page>& pages, std::size
 }  // namespace
 
 std::optional<crdt::WallTime> closes_at(const WatchedAlert& alert,
-                                        const alerts::Assessment& assessment,
-                                        const alerts::Surroundings& around) {
+                                        const alerts::Assessment& assessment) {
   // No monitor will resolve a test.
   if (alert.record.current().actor == kTestAlertActor && assessment.answer &&
       !assessment.answer->mutes())
     return assessment.answer->at + kAnsweredTestLasts;
-  const Service* service = around.config.service(alert.routing.value().service);
-  if (service == nullptr || !service->close_after) return std::nullopt;
+  const std::optional<std::chrono::seconds>& close_after = alert.routing.value().close_after;
+  if (!close_after) return std::nullopt;
   const bool is_unheard = alert.routing.value().rings() && !assessment.is_heard_of &&
                           (!alert.record.omission || alert.record.omission->is_hasty()) &&
                           !crdt::injected(crdt::Bug::kUnheardAlertClosed);
@@ -56,7 +55,7 @@ std::optional<crdt::WallTime> closes_at(const WatchedAlert& alert,
       since = std::max(since, kept.progress->started_at);
   }
   if (is_held_back || !assessment.needs.empty()) return std::nullopt;
-  return since + *service->close_after;
+  return since + *close_after;
 }
 
 void close_silent_alerts(FeatureContext& context, const std::vector<WatchedAlert*>& silent,

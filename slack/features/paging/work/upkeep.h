@@ -23,8 +23,7 @@ using PageUses = std::map<std::string, std::vector<PageUse>>;  // By page.
 // Returns when the alert's service closes it, unless it is reported before. Returns nothing while
 // Muster holds its page back, and for an urgent alert of which nobody has heard.
 [[nodiscard]] std::optional<crdt::WallTime> closes_at(const WatchedAlert& alert,
-                                                      const alerts::Assessment& assessment,
-                                                      const alerts::Surroundings& around);
+                                                      const alerts::Assessment& assessment);
 // `running_for` is the time since this peer started.
 void close_silent_alerts(FeatureContext& context, const std::vector<WatchedAlert*>& silent,
                          crdt::Instant::duration running_for);
