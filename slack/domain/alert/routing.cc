@@ -79,6 +79,7 @@ void use_present_names(AlertConfig& config, users::SharedReader& reader) {
 
 // A name that is mistyped or out of date may have meant any severity.
 bool AlertConfig::is_urgent(const oncall::Service& owner, const Severity* severity) const {
+  if (owner.urgent && owner.urgent->empty()) return false;
   if (severity == nullptr || is_among(owner.urgent, kUrgentByDefault, *severity, settings))
     return true;
   return owner.urgent && std::ranges::any_of(*owner.urgent, [&](const std::string& name) {
