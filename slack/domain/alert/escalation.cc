@@ -357,16 +357,22 @@ void Escalation::resume_earlier_firing(PageNeed& need) const {
   resume_step(page, around_.reach(need.target), around_.now, need);
 }
 
-// A first page waits for its policy's delay, and a quiet one for the service's hours.
+// A first page waits for its policy's delay and its group's turn, and a quiet one for the service's hours.
 std::optional<Silence> Escalation::wait_before(const PageNeed& need) {
   if (need.is_requested || need.is_handover || (need.earlier && need.earlier->sends_step))
     return std::nullopt;
   Silence wait{Silence::Reason::kDelay, "", "policies/" + need.target};
   const std::optional<oncall::Policy>& policy = around_.policy(need.target);
-  if (!need.is_fallback && !need.begins_again && !has_own_page_ && policy &&
-      policy->delay.count() > 0)
+  const bool is_first = !need.is_fallback && !need.begins_again && !has_own_page_;
+  if (is_first && policy && policy->delay.count() > 0)
     wait.until = around_.past(firing_since(alert_.record, policy->delay)) + policy->delay;
   const oncall::Service* service = around_.config.service(alert_.routing.service);
+  const std::optional<GroupTurn>& turn = alert_.record.turn;
+  if (is_first && service != nullptr && service->group_by && turn && turn->waits) {
+    const std::chrono::seconds interval = service->group_interval;
+    if (const crdt::WallTime due = around_.past(turn->at - interval) + interval; due > wait.until)
+      wait = {Silence::Reason::kDelay, "", "services/" + alert_.routing.service, due};
+  }
   if (service != nullptr && service->holds(!need.is_quiet) &&
       !crdt::injected(crdt::Bug::kQuietPageIgnoresHours)) {
     if (const crdt::WallTime opens = around_.next_opening(service->hours.value());

@@ -193,6 +193,10 @@ AlertRecord read_record(const std::string& key, const crdt::Document& document) 
     return std::pair(one.triggered, one.pattern.arrived);
   });
   if (!record.listings.empty()) record.details = read_details(document);
+  for (const crdt::Leaf& leaf : document.at("turn")) {
+    const auto turn = unpack<GroupTurn>(leaf.value);
+    if (!record.turn || turn.at < record.turn->at) record.turn = turn;
+  }
   if (const crdt::Leaf* trial = document.winner("trial"))
     record.trial = unpack<TrialResult>(trial->value);
   crdt::for_each_below(document, "p", [&](auto&, auto leaves, std::string_view page) {
@@ -278,6 +282,11 @@ void write_closure(crdt::Edit& edit, const Closure& closure, bool has_older_peer
 
 void write_omission(crdt::Edit& edit, const std::optional<Omission>& omission) {
   omission ? edit.write("omitted", pack(*omission)) : remove_if_present(edit, "omitted");
+}
+
+void write_turn(crdt::Edit& edit, const std::optional<GroupTurn>& turn) {
+  if (turn) return edit.write("turn", pack(*turn));
+  remove_if_present(edit, "turn");
 }
 
 void write_trial(crdt::Edit& edit, const std::optional<TrialResult>& trial) {

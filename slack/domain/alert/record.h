@@ -12,6 +12,7 @@
 //   closed        a Closure. Release 0.4.0 has its first fields at `again`, once it is reported.
 //   omitted       an Omission
 //   trial         a TrialResult
+//   turn          a GroupTurn
 //
 // Release 0.3.0 writes only `l` and `end`, and only for keys. Times are in whole milliseconds, and
 // a report or a resolution is dated after all those that its peer has seen.
@@ -250,6 +251,16 @@ enum class AlertState {
   kClosed,    // By a person or after a silence, and not reported since.
 };
 
+// When an alert of a service with `group_by` may begin to page.
+struct GroupTurn {
+  std::uint64_t group = 0;  // Stands for the group, the severity and the policies.
+  crdt::WallTime at{};
+  bool waits = false;  // The time was still to come when the alert arrived.
+
+  static auto fields(auto& self) { return std::tie(self.group, self.at, self.waits); }
+  bool operator==(const GroupTurn&) const = default;
+};
+
 // Whom the latest firing would have paged, had its service not been on trial.
 struct TrialResult {
   struct Step {
@@ -275,6 +286,7 @@ struct AlertRecord {
   std::optional<Closure> closure{};
   std::optional<Omission> omission{};  // Only while it holds.
   std::optional<TrialResult> trial{};
+  std::optional<GroupTurn> turn{};
 
   [[nodiscard]] crdt::WallTime reported() const {
     return listings.empty() ? crdt::WallTime() : listings.back().triggered;
@@ -325,6 +337,7 @@ void write_answer(crdt::Edit& edit, const RecordedAnswer& answer);
 void write_closure(crdt::Edit& edit, const Closure& closure, bool has_older_peer = false);
 void write_omission(crdt::Edit& edit, const std::optional<Omission>& omission);
 void write_trial(crdt::Edit& edit, const std::optional<TrialResult>& trial);
+void write_turn(crdt::Edit& edit, const std::optional<GroupTurn>& turn);
 // Ends the reports that the record has, and none that arrives later or elsewhere.
 void write_end(crdt::Edit& edit, const AlertRecord& record, std::string by, crdt::WallTime now);
 

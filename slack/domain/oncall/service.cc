@@ -16,6 +16,8 @@ namespace {
 constexpr std::size_t kSeverityNamesMax = 20;
 constexpr std::size_t kServiceRoomsMax = 5;
 constexpr std::size_t kServiceRoutesMax = 100;
+constexpr std::size_t kGroupLabelsMax = 20;
+constexpr std::chrono::hours kGroupIntervalMax{1};
 constexpr std::chrono::days kCloseAfterMax{365};
 
 SeverityNames read_severity_names(const ValueReader& list) {
@@ -76,6 +78,25 @@ std::vector<ServiceRoute> read_routes(const ValueReader& list, const std::string
   return routes;
 }
 
+void read_grouping(const ValueReader& root, Service& service) {
+  const ValueReader list = root["group_by"];
+  if (const ValueReader interval = root["group_interval"]; interval.present()) {
+    if (!list.present()) interval.fail("needs `group_by`");
+    service.group_interval = read_delay(interval, std::chrono::seconds(0), kGroupIntervalMax);
+  }
+  if (!list.present()) return;
+  std::set<std::string> names;
+  for (const ValueReader& item :
+       list.json().is_string() ? std::vector{list} : list.items(0, kGroupLabelsMax)) {
+    const std::string name = to_lower(item.text(1, 200));
+    // To Alertmanager, "..." means no grouping. Here it would put all alerts into one group.
+    if (!is_plain_label_name(name) || name == "..." || name.find_first_of(",*") != name.npos)
+      item.fail("expected a list of labels' names, such as [cluster, env]");
+    names.insert(name);
+  }
+  if (!list.has_skipped_part()) service.group_by = std::move(names);
+}
+
 }  // namespace
 
 const ServiceRoute* Service::route_for(const Labels& labels, const ZoneLookup& zones,
@@ -94,8 +115,8 @@ std::set<std::string> Service::policies() const {
 }
 
 Service read_service(const ValueReader& root) {
-  root.expect_keys({"channel", "close_after", "hours", "incident", "keys", "name", "policy",
-                    "rooms", "routes", "team", "trial", "urgent"});
+  root.expect_keys({"channel", "close_after", "group_by", "group_interval", "hours", "incident",
+                    "keys", "name", "policy", "rooms", "routes", "team", "trial", "urgent"});
   check_name_and_team(root);
   if (!root["policy"].present())
     root["policy"].fail("is missing; name the policy or schedule that its alerts page");
@@ -112,6 +133,7 @@ Service read_service(const ValueReader& root) {
     service.holds_urgent = hours["hold_urgent"].present() && hours["hold_urgent"].boolean();
   }
   service.routes = read_routes(root["routes"], service.policy);
+  read_grouping(root, service);
   service.keys = read_service_keys(root["keys"]);
   service.is_trial = root["trial"].present() && root["trial"].boolean();
   service.close_after = read_close_after(root["close_after"]);

@@ -43,6 +43,10 @@ struct Service {
   std::vector<ServiceRoute> routes{};
   std::set<std::string> keys{};  // See service_keys.h.
   bool is_trial = false;         // Its alerts only record whom they would page.
+  // Alerts with equal values of these labels share an incident, and begin to page at most once in
+  // each `group_interval`.
+  std::optional<std::set<std::string>> group_by{};
+  std::chrono::seconds group_interval = std::chrono::minutes(5);
 
   // Returns the first route that takes an alert that began at `time`, or nullptr.
   [[nodiscard]] const ServiceRoute* route_for(const Labels& labels, const ZoneLookup& zones,

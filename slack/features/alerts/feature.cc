@@ -149,6 +149,7 @@ class AlertFeature final : public Feature {
     if (!record) return true;
     if (record->details && !record->current().home().is_service())
       index_->add({record->current().incident, key});
+    setup_->turns().note(*record);
     if (record->details && record->pattern().group_source != 0)
       index_->set_in_group(record->pattern().group_source, key, record->firing());
     return may_need_repair(*record, closures_of(*context_));

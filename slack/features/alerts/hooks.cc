@@ -267,6 +267,7 @@ crdt::Result<void> admit_service(const ApplyPreview& preview, const std::string&
                                  const oncall::Service& service) {
   crdt::Result<void> result;
   if (service.hours) result = oncall::require_zone(preview, path + ".hours", service.hours->zone);
+  if (result && service.group_by) result = oncall::require_upgrade(preview, path + ".group_by");
   for (const oncall::ServiceRoute& route : service.routes) {
     if (result && route.hours)
       result = oncall::require_zone(preview, path + ".routes[].hours", route.hours->zone);

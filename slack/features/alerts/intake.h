@@ -8,6 +8,7 @@
 
 #include "slack/domain/alert/record.h"
 #include "slack/domain/alert/routing.h"
+#include "slack/features/alerts/grouping.h"
 #include "slack/runtime/feature/token_service.h"
 
 namespace slack::alerts {
@@ -43,6 +44,7 @@ struct Intake {
   std::string token;      // The name of the sender's token. Each sender has groups of its own.
   std::string service{};  // To which the token is bound.
   Allowance* allowance = nullptr;                        // Null for no limit.
+  GroupTurns* turns = nullptr;                           // Null if no alert waits for its group.
   mutable std::map<std::string, std::string> on_call{};  // Caches lead_of(), by schedule.
 
   [[nodiscard]] Routing route(const Labels& labels) const {

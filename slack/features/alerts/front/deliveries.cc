@@ -72,6 +72,7 @@ class DeliveryRequest {
                   *config,
                   token.empty() ? request_.caller.name : std::string(token)};
     intake.service = service_of_token(context_, intake.token);
+    intake.turns = &setup_.turns();
     const std::size_t per_hour = config->safeguards.alerts_per_hour;
     if (!dry_run_) intake.allowance = &setup_.allowance_of(intake.token, per_hour);
     const auto receipt = receive(intake);

@@ -22,6 +22,8 @@ class IntakeSetup {
   // Returns what is left of the token's limit. It grows back evenly within an hour.
   [[nodiscard]] Allowance& allowance_of(const std::string& token, std::size_t per_hour);
 
+  [[nodiscard]] GroupTurns& turns() { return turns_; }
+
  private:
   struct Bucket {
     Allowance allowance;
@@ -31,6 +33,7 @@ class IntakeSetup {
 
   FeatureContext& context_;
   AlertConfigCache config_;
+  GroupTurns turns_;
   std::map<std::string, Bucket> buckets_;
 };
 

@@ -130,9 +130,14 @@ void HeartbeatMonitor::examine(const std::string& name) {
   queue_.wait_until(name, now + kHeartbeatRecheckEvery);
   const auto config = setup_.config();
   if (!config || (raises && !reported && !store_missed(context_, name, state->beat))) return;
-  const auto receipt = receive_event(
-      {{context_, (*config)->settings, event_actor("heartbeat")}, **config, "", service},
-      raises ? missing_event(name, *state) : AlertEvent{EventAction::kResolve, name});
+  const auto receipt =
+      receive_event({{context_, (*config)->settings, event_actor("heartbeat")},
+                     **config,
+                     "",
+                     service,
+                     nullptr,
+                     &setup_.turns()},
+                    raises ? missing_event(name, *state) : AlertEvent{EventAction::kResolve, name});
   if (!receipt) context_.warn("the heartbeat " + name + ": " + receipt.error().message);
 }
 

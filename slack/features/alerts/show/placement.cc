@@ -21,19 +21,23 @@ using Alerts = std::vector<const Alert*>;
 struct Batch {
   std::string workspace;
   bool is_private = false;
+  std::optional<ServiceGroup> group{};  // It replaces the group of the sender.
   Alerts firing{};
   Alerts resolved{};
 };
 
-std::vector<Batch> split_by_destination(const Rules& rules, const Payload& payload) {
+std::vector<Batch> split_by_destination(const Intake& intake, const Payload& payload) {
   std::vector<Batch> batches;
   for (const Alert& alert : payload.alerts) {
-    const Rule& rule = rules.rule_for(alert.labels);
+    const Rule& rule = intake.config.rules.rule_for(alert.labels);
     if (rule.ignore) continue;
+    const auto group = service_group_of(intake.config, intake.route(alert.labels), alert.labels);
     auto batch = std::ranges::find_if(batches, [&](const Batch& one) {
-      return one.workspace == rule.workspace && one.is_private == rule.is_private;
+      return one.workspace == rule.workspace && one.is_private == rule.is_private &&
+             one.group == group;
     });
-    if (batch == batches.end()) batch = batches.insert(batch, {rule.workspace, rule.is_private});
+    if (batch == batches.end())
+      batch = batches.insert(batch, {rule.workspace, rule.is_private, group});
     (alert.end ? batch->resolved : batch->firing).push_back(&alert);
   }
   return batches;
@@ -52,6 +56,8 @@ crdt::Result<Group> find_group(const Intake& intake, const Payload& payload, con
   FeatureContext& context = intake.recording.context;
   const std::string& actor = intake.recording.actor;
   const std::string_view visibility = batch.is_private ? "private" : "";
+  if (batch.group)
+    return load_group(context, group_key({batch.group->key, batch.workspace, visibility}));
   const auto knows_any = [&](const Group& group) {
     return std::ranges::any_of(payload.alerts,
                                [&](const Alert& one) { return group.knows(one.id); });
@@ -149,6 +155,10 @@ class BatchIntake {
     return ranked;
   }
 
+  [[nodiscard]] std::string title_of(const Alerts& alerts) const {
+    return group_title(batch_.group ? batch_.group->labels : payload_.group_labels, alerts);
+  }
+
   Demand highest_demand(const Alerts& alerts) { return rank(alerts).front().second; }
 
   // Only those that can fit on the timeline get a text.
@@ -239,8 +249,8 @@ class BatchIntake {
   }
 
   void open(const Alerts& alerts, const Demand& demand) {
-    Episode& episode = writer_.open({alerts.front()->id, "", demand},
-                                    group_title(payload_.group_labels, alerts), ids_of(alerts));
+    Episode& episode =
+        writer_.open({alerts.front()->id, "", demand}, title_of(alerts), ids_of(alerts));
     list(episode, alerts);
     list(episode, batch_.firing);  // Including those that have been firing since an earlier one.
     if (!writer_.opened() || intake_.recording.dry_run) return;
@@ -271,7 +281,7 @@ class BatchIntake {
   [[nodiscard]] std::string summary_text(const Alerts& alerts) const {
     const std::string first = alert_text(*alerts.front(), intake_.token);
     const std::size_t count = alerts.size() + payload_.truncated;
-    return group_title(payload_.group_labels, alerts) + '\n' +
+    return title_of(alerts) + '\n' +
            (count > 1 ? "first of " + count_of(count, "alert") + ": " : "") + first;
   }
 
@@ -285,7 +295,8 @@ class BatchIntake {
       const Episode* episode = known_in_ ? nullptr : episode_covering(alert->id);
       if (episode != nullptr) known_in_ = episode->incident;
     }
-    if (batch_.firing.empty() && payload_.truncated == 0) note_group_resolved(last_end);
+    if (batch_.firing.empty() && payload_.truncated == 0 && !batch_.group)
+      note_group_resolved(last_end);
   }
 
   void note_group_resolved(crdt::WallTime end) {
@@ -328,7 +339,7 @@ crdt::Result<Placed> place_alerts(const Intake& intake, Payload& payload) {
     return static_cast<std::size_t>(alert - payload.alerts.data());
   };
   Placed placed;
-  for (const Batch& batch : split_by_destination(intake.config.rules, payload)) {
+  for (const Batch& batch : split_by_destination(intake, payload)) {
     auto group = find_group(intake, payload, batch);
     if (!group) return group.error();
     for (const Alert* alert : batch.firing)

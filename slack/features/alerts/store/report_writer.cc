@@ -270,9 +270,16 @@ bool ReportWriter::store(AlertRecord record, const Alert& alert, const Placement
       is_tried && service != nullptr && service->is_trial
           ? try_alert(context_, intake_.config, intake_.route(alert.labels), alert.labels)
           : std::nullopt;
+  std::optional<GroupTurn> turn;
+  if (intake_.turns != nullptr && service != nullptr && service->group_by) {
+    turn = intake_.turns->take(intake_.config,
+                               routing_of(details, intake_.config, listing.routed_at()),
+                               alert.labels, record, intake_.arrival());
+  }
   const bool is_stored =
       context_.update(record.key, context_.cluster_time(), [&](crdt::Edit& edit) {
         if (is_tried) write_trial(edit, trial);
+        if (turn != record.turn) write_turn(edit, turn);
         write_details(edit, details, !record.firing() || closure);
         write_omission(edit, std::nullopt);
         write_listing(edit, record, listing);
