@@ -1,4 +1,5 @@
 // The paging providers of this release. To add one, include its header and list it here.
+#include <algorithm>
 #include "slack/domain/oncall/provider.h"
 #include "slack/features/paging/providers/email.h"
 #include "slack/features/paging/providers/ntfy.h"
@@ -31,6 +32,17 @@ const std::vector<oncall::Provider>& oncall::providers() {
   };
   // clang-format on
   return kProviders;
+}
+
+std::vector<const oncall::ProviderSection*> oncall::provider_sections() {
+  std::vector<const ProviderSection*> sections;
+  for (const Provider& provider : providers()) {
+    for (const ProviderSection* section : {provider.section, provider.alternative}) {
+      if (section != nullptr && std::ranges::count(sections, section) == 0)
+        sections.push_back(section);
+    }
+  }
+  return sections;
 }
 
 }  // namespace slack

@@ -49,8 +49,9 @@ nlohmann::json form_in_file(const ProviderSection& section, const ReplicaConfig&
 nlohmann::json describe_provider(const crdt::Document& document, const ProviderSection& section,
                                  const ReplicaConfig& config) {
   nlohmann::json out{{"name", section.key}, {"cluster", nullptr}, {"file", nullptr}};
+  out["channels"] = nlohmann::json::array();
   for (const slack::oncall::Provider& provider : slack::oncall::providers()) {
-    if (provider.section == &section) out["channels"].push_back(provider.name);
+    if (provider.has_section(section.key)) out["channels"].push_back(provider.name);
   }
   if (const crdt::Leaf* sealed = sealed_settings(document, section)) {
     out["cluster"] = describe_form(section, stored_form(document, section, config));

@@ -173,8 +173,9 @@ void add_providers(CLI::App& app, Action& action) {
     CLI::App* command = group->add_subcommand(name, what);
     if (run != list_providers)
       command
-          ->add_option("provider", options->name,
-                       "ntfy, pushover, email, twilio, telegram, webhook or pagerduty")
+          ->add_option(
+              "provider", options->name,
+              "ntfy, pushover, email, twilio, sms_gateway, telegram, webhook, pagerduty or mailbox")
           ->required();
     add_admin_options(*command, options->admin);
     command->add_flag("--json", options->json, "Print the result as JSON");

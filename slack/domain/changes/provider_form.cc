@@ -71,11 +71,13 @@ std::string shown_url(const ProviderSection& section, std::string url) {
 }  // namespace
 
 crdt::Result<const ProviderSection*> find_provider_section(std::string_view name) {
-  const std::string wanted = to_lower(trim(name));
-  for (const Provider& provider : providers()) {
-    if (provider.section != nullptr && (provider.section->key == wanted || provider.name == wanted))
-      return provider.section;
+  std::string wanted = to_lower(trim(name));
+  std::ranges::replace(wanted, '-', '_');
+  for (const ProviderSection* section : provider_sections()) {
+    if (section->key == wanted) return section;
   }
+  const Provider* provider = find_provider(wanted);
+  if (provider != nullptr && provider->section != nullptr) return provider->section;
   return crdt::Error("there is no such provider; expected one of " +
                      comma_list(provider_sections(), &ProviderSection::key));
 }

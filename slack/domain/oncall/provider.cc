@@ -13,8 +13,19 @@ nlohmann::json ProviderSection::copy_of(const ProviderSettings& provider) const 
   return section;
 }
 
+const ProviderSection* Provider::section_in(const AppSettings& app) const {
+  const bool is_replaced =
+      alternative != nullptr && !app.of<PagingSettings>().section(alternative->key).url.empty();
+  return is_replaced ? alternative : section;
+}
+
+bool Provider::has_section(std::string_view key) const {
+  return (section != nullptr && section->key == key) ||
+         (alternative != nullptr && alternative->key == key);
+}
+
 const ProviderSettings& Provider::settings_in(const AppSettings& app) const {
-  return app.of<PagingSettings>().section(section == nullptr ? "" : section->key);
+  return app.of<PagingSettings>().section(section == nullptr ? "" : section_in(app)->key);
 }
 
 std::string Provider::outbox_key() const { return std::string(kOutboxKeyPrefix).append(name); }
@@ -22,15 +33,6 @@ std::string Provider::outbox_key() const { return std::string(kOutboxKeyPrefix).
 const Provider* find_provider(std::string_view name) {
   const auto found = std::ranges::find(providers(), name, &Provider::name);
   return found == providers().end() ? nullptr : &*found;
-}
-
-std::vector<const ProviderSection*> provider_sections() {
-  std::vector<const ProviderSection*> sections;
-  for (const Provider& provider : providers()) {
-    if (provider.section != nullptr && std::ranges::count(sections, provider.section) == 0)
-      sections.push_back(provider.section);
-  }
-  return sections;
 }
 
 std::vector<const Provider*> contact_providers() {

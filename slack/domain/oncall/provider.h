@@ -61,6 +61,7 @@ struct Provider {
   // --- Settings ---
 
   const ProviderSection* section = nullptr;
+  const ProviderSection* alternative = nullptr;     // Replaces `section` if it is set up.
   bool (*is_available)(FeatureContext&) = nullptr;  // Without a section. Null if always.
   // For a provider whose addresses need settings that its section may lack.
   bool (*knows_address)(const ProviderSettings&, std::string_view address) = nullptr;
@@ -114,6 +115,9 @@ struct Provider {
   // Returns the request that tells the provider where these routes are, if it should be made.
   std::optional<HttpCall> (*registration)(const AppSettings&) = nullptr;
 
+  // Returns `section` or `alternative`, whichever is in use.
+  [[nodiscard]] const ProviderSection* section_in(const AppSettings& app) const;
+  [[nodiscard]] bool has_section(std::string_view key) const;
   // Returns empty settings for a provider without a section.
   [[nodiscard]] const ProviderSettings& settings_in(const AppSettings& app) const;
   // The document of its outbox.

@@ -242,7 +242,7 @@ class OnCallReview {
     std::set<std::string> sections;
     for (const Provider& provider : providers()) {
       if (provider.section != nullptr && used_.contains(provider.name))
-        sections.insert("paging." + std::string(provider.section->key));
+        sections.insert("paging." + std::string(provider.section_in(peer_.settings)->key));
     }
     for (Finding& finding : review_secret_marks(peer_, sections)) add(std::move(finding));
     for (const auto& [key, problem] : peer_.settings.of<PagingSettings>().shared.problems) {

@@ -8,6 +8,7 @@
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/comma_list.h"
+#include "slack/base/text/placeholders.h"
 #include "slack/base/text/typed_text.h"
 #include "slack/base/text/utf8.h"
 
@@ -17,22 +18,6 @@ namespace {
 constexpr std::size_t kTemplatesMax = 10;  // For one field.
 constexpr std::size_t kTemplateCharsMax = 500;
 constexpr std::size_t kPlaceholderBytesMax = 4096;  // A longer value is cut.
-
-// Calls `visit` with the text before each placeholder and its path, and last with the rest and an
-// empty path. Returns false for a placeholder that is empty or not closed.
-template <class Visit>
-bool for_each_placeholder(std::string_view text, Visit visit) {
-  for (std::size_t open = 0; (open = text.find("${")) != text.npos;) {
-    const std::size_t close = text.find('}', open);
-    if (close == text.npos) return false;
-    const std::string_view path = trim(text.substr(open + 2, close - open - 2));
-    if (path.empty()) return false;
-    visit(text.substr(0, open), path);
-    text.remove_prefix(close + 1);
-  }
-  visit(text, std::string_view());
-  return true;
-}
 
 std::vector<std::string> read_templates(const ValueReader& value) {
   std::vector<std::string> templates;

@@ -176,9 +176,10 @@ void TestPages::serve(const OnCallRequest& call, const Respond& respond) {
 }
 
 void TestPages::serve_provider_test(const OnCallRequest& call, const Respond& respond) {
-  const std::string name = to_lower(call.request.parts.at(0));
+  std::string name = to_lower(call.request.parts.at(0));
+  std::ranges::replace(name, '-', '_');
   const auto provider = std::ranges::find_if(providers(), [&](const Provider& one) {
-    return one.section != nullptr && (one.name == name || one.section->key == name);
+    return one.section != nullptr && (one.name == name || one.has_section(name));
   });
   if (provider == providers().end())
     return respond(error_response(404, "there is no such provider"));

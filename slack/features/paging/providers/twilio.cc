@@ -10,6 +10,7 @@
 #include "slack/base/text/typed_text.h"
 #include "slack/features/paging/providers/phone_number.h"
 #include "slack/features/paging/providers/readers.h"
+#include "slack/features/paging/providers/sms_gateway.h"
 #include "slack/features/paging/providers/twilio_callbacks.h"
 
 namespace slack::paging {
@@ -200,6 +201,13 @@ void send_with_callbacks(FeatureContext& context, const Notification& notificati
                          std::move(on_result));
 }
 
+void send_text(FeatureContext& context, const Notification& notification, OnSendResult on_result) {
+  const bool has_gateway =
+      notification.contact.provider->section_in(context.settings()) == sms_gateway_section();
+  (has_gateway ? send_by_gateway : send_with_callbacks<text_request>)(context, notification,
+                                                                      std::move(on_result));
+}
+
 }  // namespace
 
 Provider sms_provider() {
@@ -208,7 +216,8 @@ Provider sms_provider() {
           .is_personal = [](std::string_view) { return true; },
           .sign_in_method = "sms",
           .section = twilio_section(),
-          .send = send_with_callbacks<text_request>,
+          .alternative = sms_gateway_section(),
+          .send = send_text,
           .cap = [](const ProviderSettings& settings) { return kTextsMax.in(settings); },
           .rings = true,
           .routes = text_routes(),

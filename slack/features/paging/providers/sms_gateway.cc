@@ -1,0 +1,212 @@
+#include "slack/features/paging/providers/sms_gateway.h"
+
+#include <algorithm>
+#include <array>
+#include <nlohmann/json.hpp>
+#include <set>
+
+#include "crdt/base/parse_integer.h"
+#include "slack/base/json/json_reader.h"
+#include "slack/base/json/value_reader.h"
+#include "slack/base/text/base64.h"
+#include "slack/base/text/form.h"
+#include "slack/base/text/placeholders.h"
+#include "slack/base/text/typed_text.h"
+#include "slack/features/paging/providers/readers.h"
+
+namespace slack::paging {
+namespace {
+
+constexpr std::size_t kGatewayLengthStandard = 459;  // Three parts of a long text.
+constexpr std::size_t kGatewayTitleBytesMin = 40;
+constexpr std::size_t kGatewayTitleBytesMax = 168;
+constexpr std::array kGatewayTexts{"method", "body", "header", "success"};
+
+using GatewayValues = std::map<std::string_view, std::string>;
+
+struct GatewayEncoding {
+  const char* content_type;
+  std::string (*escape)(std::string_view value);
+};
+
+// "%20" is a space in a path, a query and a form, and "+" only in the last two.
+std::string escape_for_url(std::string_view value) {
+  std::string out;
+  for (const char c : form_encode("", value).substr(1)) out += c == '+' ? "%20" : std::string(1, c);
+  return out;
+}
+
+std::string escape_for_json(std::string_view value) {
+  const std::string quoted = json_text(value);
+  return quoted.substr(1, quoted.size() - 2);
+}
+
+GatewayEncoding encoding_of_body(std::string_view body) {
+  if (body.find_first_of("{[") == 0) return {"application/json", escape_for_json};
+  if (body.starts_with('<')) return {"application/xml", escape_xml};
+  return {"application/x-www-form-urlencoded", escape_for_url};
+}
+
+GatewayValues gateway_values(const ProviderSettings& gateway, const std::string& to,
+                             std::string text, std::string id) {
+  return {{"to", to},
+          {"digits", to.substr(to.starts_with('+') ? 1 : 0)},
+          {"text", std::move(text)},
+          {"id", std::move(id)},
+          {"secret", gateway.secret}};
+}
+
+std::string fill_in(std::string_view pattern, const GatewayValues& values,
+                    decltype(GatewayEncoding::escape) escape) {
+  std::string out;
+  for_each_placeholder(pattern, [&](std::string_view before, std::string_view name) {
+    out += before;
+    if (const auto value = values.find(name); value != values.end()) out += escape(value->second);
+  });
+  return out;
+}
+
+// Returns the names of the placeholders that the request uses.
+std::set<std::string> check_gateway_templates(ValueReader& section,
+                                              const ProviderSettings& gateway) {
+  const GatewayValues sample = gateway_values(gateway, "+15005550001", "text", "id");
+  const std::string body = gateway.at("body");
+  std::set<std::string> used;
+  for (const auto& setting :
+       GatewayValues{{"url", gateway.url}, {"body", body}, {"header", gateway.at("header")}}) {
+    bool is_known = true;
+    const auto note = [&](std::string_view, std::string_view name) {
+      is_known &= name.empty() || sample.contains(name);
+      used.emplace(name);
+    };
+    if (!for_each_placeholder(setting.second, note) || !is_known)
+      section.fail(setting.first,
+                   "the placeholders are ${to}, ${digits}, ${text}, ${id} and ${secret}");
+  }
+  if (!used.contains("text") || !(used.contains("to") || used.contains("digits"))) {
+    section.fail(
+        "url",
+        "it or `body` must have ${to} and ${text}. In a shell, put the setting in single quotes");
+  }
+  if (encoding_of_body(body).escape == escape_for_json &&
+      !parse_json(fill_in(body, sample, escape_for_json)))
+    section.fail("body", R"(expected JSON with quoted placeholders, such as {"to": "${to}"})");
+  return used;
+}
+
+void check_gateway_url(ValueReader& section, ConfigServices& services, const std::string& url,
+                       bool allows_http) {
+  if (url.find("${") < url.find_first_of("/?", url.find("//") + 2))
+    section.fail("url", "the host cannot have a placeholder");
+  const nlohmann::json plain{{"url", fill_in(url, {}, escape_for_url)},
+                             {"allow_http", allows_http}};
+  std::optional<crdt::Error> error;
+  ValueReader reader(plain, error, "");
+  std::ignore = services.url(reader);
+  if (error) section.fail("url", trim(error->message.substr(error->message.find(':') + 1)));
+}
+
+void load_gateway(ValueReader& section, ConfigServices& services, ProviderSettings& gateway) {
+  gateway.url = section.trimmed_or("url", "");
+  const bool allows_http = section.flag_or("allow_http", false);
+  gateway.user = section.trimmed_or("user", "");
+  for (const char* key : kGatewayTexts) gateway.more[key] = section.trimmed_or(key, "");
+  gateway.more["max_length"] =
+      std::to_string(section.number_or("max_length", kGatewayLengthStandard, 70, 1600));
+  gateway.more["max_texts"] = std::to_string(section.number_or("max_texts", 5, 1, 100));
+  bool needs_secret = !gateway.user.empty();
+  if (section.present()) {
+    if (gateway.url.empty()) section.fail("url", "is missing");
+    needs_secret |= check_gateway_templates(section, gateway).contains("secret");
+    check_gateway_url(section, services, gateway.url, allows_http);
+  }
+  std::string& method = gateway.more["method"];
+  std::ranges::transform(method, method.begin(),
+                         [](char c) { return is_lower(c) ? c - 'a' + 'A' : c; });
+  if (!method.empty() && method != "GET" && method != "POST" && method != "PUT")
+    section.fail("method", "expected GET, POST or PUT");
+  const std::string header = gateway.at("header");
+  const std::size_t colon = header.find(':');
+  if (!header.empty() && (colon == header.npos || !consists_of(header.substr(0, colon), "-_") ||
+                          std::ranges::any_of(header, is_control)))
+    section.fail("header", "expected one line such as \"Authorization: Bearer ${secret}\"");
+  load_provider_secret(section, services, "secret", needs_secret, gateway);
+}
+
+std::size_t gateway_number(const ProviderSettings& gateway, const char* key) {
+  return crdt::parse_integer<std::size_t>(gateway.at(key)).value_or(0);
+}
+
+void copy_gateway(const ProviderSettings& gateway, nlohmann::json& out) {
+  if (!gateway.user.empty()) out["user"] = gateway.user;
+  for (const char* key : kGatewayTexts) {
+    if (!gateway.at(key).empty()) out[key] = gateway.at(key);
+  }
+  for (const char* key : {"max_length", "max_texts"}) out[key] = gateway_number(gateway, key);
+  copy_secret(gateway, "secret", out);
+}
+
+// A gateway cuts a long text without an error, which would break the link at its end.
+std::string gateway_text(const Notification& notification, std::size_t length_max) {
+  std::string link = '\n' + (notification.is_only_sign_in() ? notification.link(kSignInPath)
+                                                            : notification.action_url());
+  if (link.size() + kGatewayTitleBytesMin > length_max) link.clear();
+  return cut_to_bytes("Muster: " + notification.title,
+                      std::min(length_max - link.size(), kGatewayTitleBytesMax)) +
+         link;
+}
+
+}  // namespace
+
+const ProviderSection* sms_gateway_section() {
+  static const ProviderSection kSection{
+      "sms_gateway",
+      {"url", "allow_http", "method", "body", "header", "user", "secret_file", "secret_env",
+       "success", "max_length", "max_texts"},
+      load_gateway,
+      copy_gateway};
+  return &kSection;
+}
+
+HttpCall gateway_request(const Outgoing& outgoing) {
+  const auto& [notification, gateway, app, now] = outgoing;
+  const GatewayValues values = gateway_values(
+      gateway, notification.contact.address,
+      gateway_text(notification, gateway_number(gateway, "max_length")), notification.id);
+  const std::string body = gateway.at("body");
+  const GatewayEncoding encoding = encoding_of_body(body);
+  HttpCall call{.url = fill_in(gateway.url, values, escape_for_url),
+                .body = fill_in(body, values, encoding.escape),
+                .method = gateway.at("method"),
+                .content_type = encoding.content_type};
+  if (call.method.empty()) call.method = body.empty() ? "GET" : "POST";
+  if (const std::string header = fill_in(gateway.at("header"), values, escape_control);
+      !header.empty()) {
+    const std::size_t colon = header.find(':');
+    call.headers.emplace_back(header.substr(0, colon), trim(header.substr(colon + 1)));
+  }
+  if (!gateway.user.empty())
+    call.headers.emplace_back("Authorization",
+                              "Basic " + to_base64(gateway.user + ':' + gateway.secret));
+  return call;
+}
+
+// Many gateways answer 200 or 202 for a text that they have not sent.
+void send_by_gateway(FeatureContext& context, const Notification& notification,
+                     OnSendResult on_result) {
+  const Outgoing outgoing = outgoing_of(context, notification);
+  request_provider(context, gateway_request(outgoing),
+                   [notification, success = outgoing.settings.at("success"),
+                    on_result = std::move(on_result)](const HttpResult& response) {
+                     SendResult result = read_response<read_http_status>(notification, response);
+                     if (result.error.empty() && response.body.find(success) == std::string::npos) {
+                       result = {
+                           .error = "HTTP " + std::to_string(response.status) +
+                                    ", but the response lacks the text of the setting `success`",
+                           .retry_in = kRefusedRetryIn};
+                     }
+                     on_result(result);
+                   });
+}
+
+}  // namespace slack::paging
