@@ -12,7 +12,10 @@ constexpr int kDiscordNoPreviews = 1 << 2;
 
 HttpCall discord_call(const Outgoing& outgoing) {
   const Notification& notification = outgoing.notification;
-  const std::string& url = notification.contact.address;
+  std::string url = notification.contact.address;
+  // Discord hands out addresses without a version, and those count Retry-After in milliseconds.
+  if (const std::size_t at = url.find("/api/webhooks/"); at != url.npos)
+    url.replace(at, 4, "/api/v10");
   // Without "wait", Discord answers before it knows whether it can post the message.
   return {.url = url + (url.find('?') == url.npos ? '?' : '&') + "wait=true",
           .body = json_text({{"content", markdown_message(notification, kDiscordCharsMax)},

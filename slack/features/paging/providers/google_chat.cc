@@ -38,8 +38,17 @@ HttpCall google_chat_call(const Outgoing& outgoing) {
           .body = json_text(message)};
 }
 
+// A space takes one message a second. The pause doubles if that was not the limit.
+SendResult read_google_chat_result(const Notification& notification, const HttpResult& response) {
+  SendResult result = read_room_result(notification, response);
+  if (response.status == 429) result.backoff = std::chrono::seconds(1);
+  return result;
+}
+
 }  // namespace
 
-Provider google_chat_provider() { return room_provider<google_chat_call>("google_chat"); }
+Provider google_chat_provider() {
+  return room_provider<google_chat_call, read_google_chat_result>("google_chat");
+}
 
 }  // namespace slack::paging

@@ -13,12 +13,12 @@ namespace slack::paging {
 [[nodiscard]] SendResult read_room_result(const Notification& notification,
                                           const HttpResult& response);
 
-template <auto kWrite>
+template <auto kWrite, auto kRead = read_room_result>
 [[nodiscard]] Provider room_provider(std::string_view name) {
   return {.name = name,
           .is_room = true,
           .failure_advice = "Check the room's address under `rooms`, then send it a test page",
-          .send = send_request<kWrite, read_room_result>,
+          .send = send_request<kWrite, kRead>,
           .limits_each_address = true};
 }
 
