@@ -125,6 +125,8 @@ struct Provider {
 };
 
 inline constexpr std::string_view kOutboxKeyPrefix = "paging/outbox/";
+// In an outbox: why the provider has refused Provider::registration, until it accepts one.
+inline constexpr std::string_view kUnregisteredPath = "unregistered";
 
 // All providers. Pointers to them are stable, and compare in the order of this list.
 [[nodiscard]] const std::vector<Provider>& providers();

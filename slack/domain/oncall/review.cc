@@ -230,6 +230,15 @@ class OnCallReview {
                std::string(provider.section->key) + '`'});
     }
     const auto ledger = peer_.document(provider.outbox_key());
+    const crdt::Leaf* refusal = ledger ? ledger->winner(kUnregisteredPath) : nullptr;
+    if (refusal != nullptr && provider.registration != nullptr &&
+        provider.registration(peer_.settings)) {
+      add({"failing-provider",
+           "Pages by " + name +
+               " have no button, because it refuses Muster's address for answers: " +
+               escape_control(refusal->value),
+           "Correct paging.public_url. Until then, people acknowledge with the link"});
+    }
     const auto status = ledger ? work::read_destination_status(*ledger) : work::DestinationStatus();
     if (status.failed_at <= status.succeeded_at) return;
     add({"failing-provider",

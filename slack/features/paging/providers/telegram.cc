@@ -67,6 +67,7 @@ std::optional<HttpCall> telegram_registration(const AppSettings& app) {
 
 // Without a parse mode, the text stays text. A button has room for 64 bytes, but a press brings the
 // message with it, so the token is read from the link at its end.
+template <bool kIsRegistered>
 HttpCall telegram_message(const Outgoing& outgoing) {
   const auto& [notification, settings, app, now] = outgoing;
   nlohmann::json message{{"chat_id", notification.contact.address},
@@ -75,7 +76,7 @@ HttpCall telegram_message(const Outgoing& outgoing) {
                                       notification.action_url()},
                          {"link_preview_options", {{"is_disabled", true}}}};
   if (notification.is_notice()) message["disable_notification"] = true;
-  if (notification.can_acknowledge() && takes_updates(app)) {
+  if (kIsRegistered && notification.can_acknowledge() && takes_updates(app)) {
     message["reply_markup"]["inline_keyboard"][0][0] = {{"text", notification.action_label()},
                                                         {"callback_data", "ack"}};
   }
@@ -94,6 +95,15 @@ SendResult read_telegram_result(const Notification& notification, const HttpResu
   if (const auto seconds = number_at(child(body, "parameters"), "retry_after"))
     result.retry_after = std::chrono::seconds(std::clamp<std::int64_t>(*seconds, 0, 86'400));
   return result;
+}
+
+void send_by_telegram(FeatureContext& context, const Notification& notification,
+                      OnSendResult on_result) {
+  const auto outbox = context.copy_of(notification.contact.provider->outbox_key());
+  const bool is_refused = outbox && outbox->winner(kUnregisteredPath) != nullptr;
+  const auto send = is_refused ? send_request<telegram_message<false>, read_telegram_result>
+                               : send_request<telegram_message<true>, read_telegram_result>;
+  send(context, notification, std::move(on_result));
 }
 
 // Telegram runs the method that a response names.
@@ -154,7 +164,7 @@ Provider telegram_provider() {
           .is_personal = [](std::string_view) { return true; },
           .needs_upgrade = true,
           .section = &kSection,
-          .send = send_request<telegram_message, read_telegram_result>,
+          .send = send_by_telegram,
           .limits_each_address = true,
           .routes = {{"POST", kTelegramUpdatePath, Access::kPublic,
                       "Receive an update from Telegram", kTelegramBodyBytesMax, kTelegramHeaders}},

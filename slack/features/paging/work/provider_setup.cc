@@ -1,8 +1,10 @@
 #include "slack/features/paging/work/provider_setup.h"
 
 #include <algorithm>
+#include <nlohmann/json.hpp>
 
 #include "crdt/base/deadline.h"
+#include "slack/base/json/json_reader.h"
 #include "slack/domain/oncall/secret_marks.h"
 #include "slack/features/paging/providers/http.h"
 
@@ -10,6 +12,18 @@ namespace slack::paging {
 namespace {
 
 constexpr std::chrono::minutes kRegistrationRetryMax{15};
+
+constexpr std::size_t kRefusalBytesMax = 200;
+
+// An empty `refusal` removes the stored one.
+void store_refusal(FeatureContext& context, const Provider& provider, const std::string& refusal) {
+  const auto outbox = context.document(provider.outbox_key());
+  const crdt::Leaf* stored = outbox ? (*outbox)->winner(kUnregisteredPath) : nullptr;
+  if (stored == nullptr ? refusal.empty() : stored->value == refusal) return;
+  context.update(provider.outbox_key(), context.cluster_time(), [&](crdt::Edit& edit) {
+    refusal.empty() ? edit.remove(kUnregisteredPath) : edit.write(kUnregisteredPath, refusal);
+  });
+}
 
 }  // namespace
 
@@ -57,6 +71,7 @@ std::optional<crdt::Instant> ProviderSetup::keep_registered(const Provider& prov
                           call = *registration.wanted](const HttpResult& response) {
     if (response.status / 100 == 2) {
       if (registration.attempts.failures > 0) outboxes_.record_test(provider, {});
+      store_refusal(context_, provider, "");
       registration.attempts = {};
       if (registration.wanted == call) registration.wanted.reset();
       return;
@@ -68,6 +83,12 @@ std::optional<crdt::Instant> ProviderSetup::keep_registered(const Provider& prov
     const std::string error =
         "the provider has not taken Muster's address for answers: " + result.error;
     context_.warn("paging by " + std::string(provider.name) + ": " + error);
+    if (result.permanent) {
+      const std::string reason =
+          string_at(parse_json(response.body).value_or(nullptr), "description");
+      store_refusal(context_, provider,
+                    reason.empty() ? result.error : cut_to_bytes(reason, kRefusalBytesMax));
+    }
     outboxes_.record_test(provider, {error});
   };
   request_provider(context_, *registration.wanted, on_result);
