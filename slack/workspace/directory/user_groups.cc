@@ -9,6 +9,7 @@
 #include "slack/base/text/ascii.h"
 #include "slack/domain/oncall/setup.h"
 #include "slack/domain/oncall/user_group.h"
+#include "slack/domain/people/people.h"
 #include "slack/runtime/feature/packed.h"
 #include "slack/workspace/users/lookup.h"
 
@@ -18,6 +19,11 @@ namespace {
 constexpr std::string_view kUserGroupsOwnerKey = "user-groups";
 constexpr std::chrono::hours kGroupRenewedEvery{6};  // Undoes what someone has changed in Slack.
 constexpr std::chrono::minutes kGroupRecheckEvery{15};
+
+std::string arguments_for_team(const std::string& team, nlohmann::json arguments) {
+  if (!team.empty()) arguments["team_id"] = team;
+  return json_text(arguments);
+}
 
 }  // namespace
 
@@ -47,18 +53,25 @@ void UserGroups::examine(const std::string& group) {
   work::Attempts& attempts = queue_.at(group);
   if (attempts.running) return queue_.wait_for_answer(group);
   oncall::OnCallSetup setup(context_);
+  const auto account_of = [&](const std::string& user) {
+    return users::account_in(users::find_person_entries(context_, user));
+  };
   std::set<std::string> people;
   for (const auto& [schedule, named] : groups_) {
     if (named != group) continue;
     queue_.wait_until(group, now + kGroupRecheckEvery);
     for (const std::string& user : setup.on_call(schedule, setup.peer().now)) {
-      if (PersonId(user).is_slack_user()) people.insert(user);
+      // One guest would make Slack refuse the whole list.
+      if (PersonId(user).is_slack_user() &&
+          account_of(user).account_status != users::AccountStatus::kGuest)
+        people.insert(user);
     }
   }
   const auto statuses = context_.copy_of(oncall::kUserGroupsKey);
   // Slack refuses to empty a group.
   if (people.empty() || !statuses || setup.incomplete()) return;
   Update update{group, "", users::installation_for(context_, *people.begin())};
+  if (update.installation.starts_with('E')) update.team = account_of(*people.begin()).team;
   for (const std::string& user : people)
     update.members.append(update.members.empty() ? "" : ",").append(user);
   // After a partition, either side may have written to Slack last.
@@ -77,7 +90,8 @@ void UserGroups::examine(const std::string& group) {
 }
 
 void UserGroups::find_id(const Update& update) {
-  context_.slack().call_soon({update.installation, kListUserGroups}, "{}",
+  context_.slack().call_soon({update.installation, kListUserGroups},
+                             arguments_for_team(update.team, nlohmann::json::object()),
                              [=, this](const ApiOutcome& outcome) {
                                if (outcome.verdict != ApiVerdict::kDone)
                                  return finish(update, outcome);
@@ -91,9 +105,10 @@ void UserGroups::find_id(const Update& update) {
 }
 
 void UserGroups::set_members(const Update& update, const std::string& id) {
-  context_.slack().call_soon({update.installation, kSetGroupMembers},
-                             json_text({{"usergroup", id}, {"users", update.members}}),
-                             [=, this](const ApiOutcome& outcome) { finish(update, outcome); });
+  context_.slack().call_soon(
+      {update.installation, kSetGroupMembers},
+      arguments_for_team(update.team, {{"usergroup", id}, {"users", update.members}}),
+      [=, this](const ApiOutcome& outcome) { finish(update, outcome); });
 }
 
 // A request without an answer may have taken effect, so the members are then unknown.

@@ -27,6 +27,7 @@ class UserGroups {
     std::string group;    // An id or a handle.
     std::string members;  // Separated by commas.
     std::string installation;
+    std::string team{};  // Set if the installation is that of an organization.
   };
 
   void examine(const std::string& group);
