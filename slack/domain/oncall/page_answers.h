@@ -53,6 +53,9 @@ class PageAnswers {
   [[nodiscard]] virtual std::string title_of(const WaitingPage& page) = 0;
   // Returns false if the change could not be stored.
   [[nodiscard]] virtual bool acknowledge(const WaitingPage& page) = 0;
+  // Passes the pages on to their next steps. Returns plain text. REQUIRES at least one.
+  [[nodiscard]] virtual std::string escalate(const std::vector<WaitingPage>& pages,
+                                             std::string_view message_id) = 0;
 };
 
 }  // namespace slack::oncall

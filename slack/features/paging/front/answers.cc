@@ -5,6 +5,7 @@
 
 #include "slack/base/ids/person_id.h"
 #include "slack/base/markup/markup.h"
+#include "slack/base/markup/mrkdwn.h"
 #include "slack/base/text/comma_list.h"
 #include "slack/domain/alert/history_text.h"
 #include "slack/domain/alert/own_pages.h"
@@ -267,6 +268,18 @@ std::string ProviderAnswers::title_of(const WaitingPage& page) {
 
 bool ProviderAnswers::acknowledge(const WaitingPage& page) {
   return store_.acknowledge({ChannelId::from_key(page.incident).value(), page.page}, page.user);
+}
+
+std::string ProviderAnswers::escalate(const std::vector<WaitingPage>& pages,
+                                      std::string_view message_id) {
+  FeatureContext& context = store_.context();
+  Ticket ticket;
+  ticket.user = pages.front().user;
+  for (const WaitingPage& one : pages)
+    ticket.pages.push_back({ChannelId::from_key(one.incident).value(), one.page});
+  const crdt::RequestId id =
+      message_id.empty() ? context.unique_id() : crdt::request_id_of({"text", message_id});
+  return plain_text(steer_ticket(context, ticket, "escalate", id));
 }
 
 }  // namespace slack::paging

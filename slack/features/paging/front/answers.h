@@ -30,6 +30,7 @@ class ProviderAnswers final : public PageAnswers {
   std::vector<WaitingPage> waiting_for(const Provider& provider, std::string_view address) override;
   std::string title_of(const WaitingPage& page) override;
   bool acknowledge(const WaitingPage& page) override;
+  std::string escalate(const std::vector<WaitingPage>& pages, std::string_view message_id) override;
 
  private:
   PageStore& store_;

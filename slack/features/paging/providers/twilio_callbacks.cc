@@ -74,8 +74,13 @@ RouteResponse twiml_response(std::string_view verb, std::string_view text) {
   return {200, kTwimlType, document + "</Response>"};
 }
 
-// Accepts "ack", "OK 1234", "1234" and the like. Returns the code, which may be empty.
-std::optional<std::string> read_text_reply(std::string_view body) {
+struct TextReply {
+  std::optional<std::string> code;  // Absent if the reply is not understood. It may be empty.
+  bool escalates = false;
+};
+
+// Accepts "ack", "OK 1234", "1234", "escalate" and the like.
+TextReply read_text_reply(std::string_view body) {
   std::string word;
   std::string code;
   for (const char c : to_lower(body.substr(0, 100))) {
@@ -84,7 +89,8 @@ std::optional<std::string> read_text_reply(std::string_view body) {
   }
   constexpr std::array kWords{"a", "ack", "acked", "acknowledge", "acknowledged", "ok", "okay"};
   const bool meant = word.empty() ? !code.empty() : std::ranges::count(kWords, word) > 0;
-  return meant ? std::optional(code) : std::nullopt;
+  const bool escalates = word == "escalate" || word == "esc";
+  return {meant || escalates ? std::optional(code) : std::nullopt, escalates};
 }
 
 // Twilio itself answers these, and blocks texts from STOP until START.
@@ -118,7 +124,8 @@ std::string waiting_titles(PageAnswers& answers, const std::vector<WaitingPage>&
 RouteResponse serve_text_reply(PageAnswers& answers, const Form& form) {
   const Provider& sms = *find_provider("sms");
   if (serve_opt_out(answers, sms, form)) return twiml_response("Message", "");
-  const auto code = read_text_reply(form.at("Body"));
+  const TextReply reply = read_text_reply(form.at("Body"));
+  const std::optional<std::string>& code = reply.code;
   std::vector<WaitingPage> waiting = answers.waiting_for(sms, form.at("From"));
   if (waiting.empty()) {
     const bool is_test = code && answers.is_test_code(*code) &&
@@ -129,6 +136,8 @@ RouteResponse serve_text_reply(PageAnswers& answers, const Form& form) {
   std::ranges::copy_if(waiting, std::back_inserter(answered), [&](const WaitingPage& one) {
     return code && (code->empty() ? one.was_sent : *code == one.code || *code == one.external_id);
   });
+  if (reply.escalates && !answered.empty())
+    return twiml_response("Message", answers.escalate(answered, form.at("MessageSid")));
   for (const WaitingPage& one : answered) {
     if (!answers.acknowledge(one)) return error_response(503, kAcknowledgementFailed);
     std::erase_if(waiting, [&](const WaitingPage& other) { return other.page == one.page; });
