@@ -46,8 +46,9 @@ pkg_check_modules(JEMALLOC REQUIRED IMPORTED_TARGET jemalloc)
 pkg_check_modules(SODIUM REQUIRED IMPORTED_TARGET libsodium)
 pkg_check_modules(UTF8PROC REQUIRED IMPORTED_TARGET libutf8proc)
 pkg_check_modules(RE2 REQUIRED IMPORTED_TARGET re2)
-# With its -pthread, the targets that link it could not share the precompiled header.
-set_target_properties(PkgConfig::RE2 PROPERTIES INTERFACE_COMPILE_OPTIONS "")
+pkg_check_modules(GMIME REQUIRED IMPORTED_TARGET gmime-3.0)
+# With their -pthread, the targets that link them could not share the precompiled header.
+set_target_properties(PkgConfig::RE2 PkgConfig::GMIME PROPERTIES INTERFACE_COMPILE_OPTIONS "")
 pkg_check_modules(YAML REQUIRED IMPORTED_TARGET yaml-0.1)
 pkg_check_modules(CMARK REQUIRED IMPORTED_TARGET libcmark-gfm)
 pkg_check_modules(EDIT REQUIRED IMPORTED_TARGET libedit)
@@ -100,14 +101,22 @@ muster_sources(gossip_sources gossip)
 muster_library(gossip "${gossip_sources}" crdt)
 muster_schemas(gossip gossip/protocol)
 
+include(node/web/embed.cmake)
+muster_embed(monitor_files slack/features/alerts/monitors)
+
+# The only file that sees GMime, and with it the macros of GLib.
+set(mime_source ${CMAKE_CURRENT_SOURCE_DIR}/slack/features/alerts/mail/mime.cc)
+muster_library(mime_reader ${mime_source})
+target_link_libraries(mime_reader PRIVATE PkgConfig::GMIME)
+
 muster_sources(slack_sources slack)
 muster_sources(fake_slack_sources slack/fake)
-list(REMOVE_ITEM slack_sources ${fake_slack_sources})
+list(REMOVE_ITEM slack_sources ${fake_slack_sources} ${mime_source})
 muster_library(slack "${slack_sources}" crdt OpenSSL::Crypto nlohmann_json::nlohmann_json
-               PkgConfig::CMARK PkgConfig::RE2 PkgConfig::UTF8PROC PkgConfig::YAML)
+               PkgConfig::CMARK PkgConfig::RE2 PkgConfig::UTF8PROC PkgConfig::YAML mime_reader
+               monitor_files)
 muster_library(fake_slack "${fake_slack_sources}" slack)
 
-include(node/web/embed.cmake)
 include(node/console/files.cmake)
 
 # The replica and the engine that drives it, without sockets or files.

@@ -167,6 +167,12 @@ void serve_caller(AdminContext& context, const HttpRequest& http, RouteMatch mat
     return refuse(context.effects, http, 405, "this path accepts " + match.allowed + " only");
   }
   const slack::Caller& caller = identity.caller;
+  if (!permits(route->access, caller.role) && caller.role == AdminRole::kAlerts &&
+      http.method == "GET" && route->path == "/api/v1/alerts/{}") {
+    return refuse(
+        context.effects, http, 403,
+        "send alerts with POST; a sender's token has the role alerts, which cannot read them");
+  }
   if (!permits(route->access, caller.role)) {
     return refuse(context.effects, http, 403,
                   '"' + caller.name + "\" has the role " + std::string(to_string(caller.role)) +

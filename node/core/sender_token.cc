@@ -33,8 +33,10 @@ std::string_view routing_key_in(std::string_view body) {
 
 std::string token_in_query(std::string_view query) {
   const auto form = slack::Form::parse(query);
-  if (!form) return {};
-  return std::string(form->at(form->has("token") ? "token" : "apiKey"));
+  for (const std::string_view name : slack::kTokenParameters) {
+    if (form && form->has(name)) return std::string(form->at(name));
+  }
+  return {};
 }
 
 std::string token_in_header(std::string_view header) {

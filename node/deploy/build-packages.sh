@@ -23,6 +23,7 @@ liblmdb-dev: the store
 nlohmann-json3-dev: JSON
 libyaml-dev: YAML in files that people edit
 libre2-dev: regular expressions in alert rules
+libgmime-3.0-dev: alerts by e-mail
 libcmark-gfm-dev: Markdown in postmortems
 libcmark-gfm-extensions-dev: tables in Markdown
 libutf8proc-dev: Unicode normalization of commands
@@ -87,6 +88,10 @@ postgresql: the database of Zabbix
 php-cli: serves that API
 php-pgsql: connects it to the database
 icinga2-bin: sends alerts
+postfix: delivers alerts by e-mail
+dovecot-imapd: has their mailbox
+kannel: an SMS gateway
+kannel-extras: a carrier for it
 glewlwyd: an identity provider
 sqlite3: the database of Glewlwyd'
 

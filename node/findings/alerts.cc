@@ -25,7 +25,8 @@ std::string delivery_advice(const std::string& cause) {
   if (cause == "too_large") return "Check the sender's token, and lower its maximum of alerts";
   if (cause == "timeout") return "Check the network between the sender and this peer";
   if (cause == "unavailable") return "Make sure that the sender also reaches other peers";
-  return "Use the sender's default body. Try a saved body with `muster alerts test --file`";
+  return "Send it to /api/v1/alerts/generic, or write a mapping. The service's page in the console "
+         "shows the body, and `muster alerts test --file` tries a saved one";
 }
 
 void add_refused_deliveries(const nlohmann::json& status, Findings& findings) {

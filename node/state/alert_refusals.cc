@@ -1,9 +1,11 @@
 #include "node/state/alert_refusals.h"
 
+#include <algorithm>
 #include <nlohmann/json.hpp>
 
 #include "node/core/sender_token.h"
 #include "slack/base/json/json_reader.h"
+#include "slack/base/text/ascii.h"
 #include "slack/base/text/utf8.h"
 #include "slack/runtime/feature/route.h"
 
@@ -44,7 +46,11 @@ void AlertRefusals::watch(const HttpRequest& http) {
                : http.method == "GET" || authorization.empty())
     return;
   // SNS sends its credentials only after a 401, and perhaps to another peer.
-  if (authorization.empty() && slack::route_path(http.target) == kSnsDeliveryPath) return;
+  const bool is_sns = slack::route_path(http.target) == kSnsDeliveryPath ||
+                      std::ranges::any_of(http.other_headers, [](const auto& header) {
+                        return slack::equal_ignoring_case(header.first, "x-amz-sns-message-type");
+                      });
+  if (authorization.empty() && is_sns) return;
   watched_.emplace(http.exchange, Watched{std::move(authorization),
                                           on_route && http.listener == Listener::kAdmin});
 }

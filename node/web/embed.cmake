@@ -2,11 +2,16 @@
 #
 #   muster_embed(NAME FOLDER [PATH=FILE...])
 #
-# defines the library NAME with the function `std::span<const node::EmbeddedFile> node::NAME()`. It
-# returns the web files below FOLDER, and each further FILE under its PATH.
+# defines the library NAME with the function `std::span<const EmbeddedFile> NAME()`, in the
+# namespace `slack` for a folder below slack/, and otherwise in `node`. It returns the web files
+# below FOLDER, and each further FILE under its PATH.
 
 if(NOT CMAKE_SCRIPT_MODE_FILE)
   function(muster_embed name folder)
+    set(namespace node)
+    if(folder MATCHES "^slack/")
+      set(namespace slack)
+    endif()
     set(folder ${CMAKE_SOURCE_DIR}/${folder})
     set(patterns *.html *.css *.js *.svg *.yaml)
     list(TRANSFORM patterns PREPEND ${folder}/)
@@ -18,7 +23,7 @@ if(NOT CMAKE_SCRIPT_MODE_FILE)
     add_custom_command(
       OUTPUT ${output}
       COMMAND ${CMAKE_COMMAND} -DNAME=${name} "-DENTRIES=${entries}" -DOUTPUT=${output}
-              -P ${CMAKE_CURRENT_FUNCTION_LIST_FILE}
+              -DNAMESPACE=${namespace} -P ${CMAKE_CURRENT_FUNCTION_LIST_FILE}
       DEPENDS ${inputs} ${CMAKE_CURRENT_FUNCTION_LIST_FILE}
       VERBATIM)
     add_library(${name} STATIC ${output})
@@ -37,7 +42,7 @@ foreach(entry ${ENTRIES})
   string(APPEND rows "    {\"${path}\", {\"${escaped}\", ${size}}},\n")
 endforeach()
 file(WRITE ${OUTPUT} "#include \"node/web/embedded.h\"
-namespace node {
+namespace ${NAMESPACE} {
 std::span<const EmbeddedFile> ${NAME}() {
   static constexpr EmbeddedFile kFiles[] = {
 ${rows}  };

@@ -3,13 +3,11 @@
 
 #include <span>
 #include <string_view>
+#include "slack/base/text/embedded_file.h"
 
 namespace node {
 
-struct EmbeddedFile {
-  std::string_view path;  // Relative to its folder.
-  std::string_view content;
-};
+using slack::EmbeddedFile;
 
 // The files of node/console.
 [[nodiscard]] std::span<const EmbeddedFile> console_files();

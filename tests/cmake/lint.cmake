@@ -6,7 +6,7 @@ endif()
 set(lint_folders crdt gossip slack node simulation tests)
 
 # The settings of Muster's libraries. Linking the libraries instead would build them.
-foreach(library demo simulation maelstrom test_support rapidcheck_gtest)
+foreach(library demo simulation maelstrom test_support rapidcheck_gtest PkgConfig::GMIME)
   list(APPEND lint_includes $<TARGET_PROPERTY:${library},INTERFACE_INCLUDE_DIRECTORIES>)
   list(APPEND lint_definitions $<TARGET_PROPERTY:${library},INTERFACE_COMPILE_DEFINITIONS>)
 endforeach()
@@ -35,6 +35,7 @@ include(${CMAKE_CURRENT_LIST_DIR}/headers_alone.cmake)
 # first pattern that matches its path. File-local names must be unique within a unit.
 set(tidy_unit_patterns
     "tests/support/power_loss"  # Redefines functions of the C library.
+    "slack/features/alerts/mail/mime"  # Has the macros of GLib.
     "tests/simulation/maelstrom"
     "tests/[^/.]+"
     "simulation/maelstrom"

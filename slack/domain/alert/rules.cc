@@ -165,6 +165,7 @@ std::optional<std::size_t> Rules::position_for(const Labels& labels) const {
     const Rule& rule = rules[i];
     if (rule.understood == Rule::Understood::kTooLittle) continue;
     if (chosen && !overrules(rule, rules[*chosen], labels)) continue;
+    if ((rule.ignore || !rule.notifies) && !rule.match.may_silence(labels)) continue;
     if (rule.match.matches(labels)) chosen = i;
   }
   return chosen;

@@ -29,19 +29,6 @@ std::vector<std::string> read_patterns(const ValueReader& value) {
   return patterns;
 }
 
-std::shared_ptr<const re2::RE2> read_regex(const ValueReader& value) {
-  re2::RE2::Options options(re2::RE2::Quiet);
-  options.set_case_sensitive(false);
-  options.set_dot_nl(true);
-  options.set_max_mem(kRegexMemoryMax);
-  auto regex = std::make_shared<const re2::RE2>(value.text(1, kRegexCharsMax), options);
-  if (!regex->ok()) {
-    value.fail(R"(expected a regular expression in RE2's syntax, such as "db-[0-9]+": )" +
-               escape_control(regex->error()));
-  }
-  return regex;
-}
-
 void read_label_tests(const std::string& label, const ValueReader& value, Matcher& matcher) {
   value.expect_keys({"is", "not", "not_regex", "regex"});
   if (value.keys().empty())
@@ -58,6 +45,19 @@ void read_label_tests(const std::string& label, const ValueReader& value, Matche
 
 }  // namespace
 
+std::shared_ptr<const re2::RE2> read_regex(const ValueReader& value) {
+  re2::RE2::Options options(re2::RE2::Quiet);
+  options.set_case_sensitive(false);
+  options.set_dot_nl(true);
+  options.set_max_mem(kRegexMemoryMax);
+  auto regex = std::make_shared<const re2::RE2>(value.text(1, kRegexCharsMax), options);
+  if (!regex->ok()) {
+    value.fail(R"(expected a regular expression in RE2's syntax, such as "db-[0-9]+": )" +
+               escape_control(regex->error()));
+  }
+  return regex;
+}
+
 bool LabelTest::holds(const Labels& labels) const {
   if (regex == nullptr) return matches_labels({{label, patterns}}, labels) != is_negated;
   std::vector<std::string_view> values = label_values(labels, label);
@@ -70,6 +70,12 @@ bool LabelTest::holds(const Labels& labels) const {
 bool Matcher::matches(const Labels& labels) const {
   return matches_labels(patterns, labels) &&
          std::ranges::all_of(tests, [&](const LabelTest& test) { return test.holds(labels); });
+}
+
+bool Matcher::may_silence(const Labels& labels) const {
+  const std::string_view source = label_value(labels, "integration");
+  return (source != kUnreadableSource && source != kMailboxSource) ||
+         patterns.contains("integration");
 }
 
 LabelPatterns read_label_patterns(const ValueReader& value) {

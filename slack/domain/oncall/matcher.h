@@ -3,6 +3,7 @@
 
 #include <memory>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "slack/base/json/value_reader.h"
@@ -13,6 +14,10 @@ class RE2;
 }
 
 namespace slack::oncall {
+
+// The sources of alerts that stand in for others, whose labels are unknown.
+inline constexpr std::string_view kUnreadableSource = "unreadable";
+inline constexpr std::string_view kMailboxSource = "mailbox";
 
 // A test of one label that plain patterns cannot express.
 struct LabelTest {
@@ -31,9 +36,13 @@ struct Matcher {
   bool lacks_part = false;  // It is stored, and has a condition that is not understood.
 
   [[nodiscard]] bool matches(const Labels& labels) const;
+  // Only a condition on the source may silence an alert that stands in for others.
+  [[nodiscard]] bool may_silence(const Labels& labels) const;
   [[nodiscard]] bool takes_all() const { return patterns.empty() && tests.empty(); }
 };
 
+// The result ignores case, and its dot matches a line break.
+[[nodiscard]] std::shared_ptr<const re2::RE2> read_regex(const ValueReader& value);
 // Reads an object with a pattern, or a list of them, for each label.
 [[nodiscard]] LabelPatterns read_label_patterns(const ValueReader& value);
 // A label can also have an object with "is", "not", "regex" and "not_regex".

@@ -102,6 +102,7 @@ void read_grouping(const ValueReader& root, Service& service) {
 const ServiceRoute* Service::route_for(const Labels& labels, const ZoneLookup& zones,
                                        crdt::WallTime time) const {
   const auto found = std::ranges::find_if(routes, [&](const ServiceRoute& route) {
+    if (route.policy.empty() && !route.match.may_silence(labels)) return false;
     return route.match.matches(labels) && (!route.hours || route.hours->is_open(zones, time));
   });
   return found == routes.end() ? nullptr : &*found;

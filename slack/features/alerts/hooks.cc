@@ -306,6 +306,26 @@ crdt::Result<void> admit_heartbeats(const ApplyPreview& preview) {
   return {};
 }
 
+// Release 0.4.0 would read such a mapping in part, and give the same alert another key.
+bool extends_released_mappings(const Mapping& mapping) {
+  const auto extends = [](const MappedField& field) {
+    return std::ranges::any_of(field, [&](const FieldRule& rule) {
+      return rule.regex || rule.decodes_html || (field.size() > 1 && !rule.map.empty());
+    });
+  };
+  return !mapping.when.empty() || extends(mapping.title) || extends(mapping.key) ||
+         extends(mapping.status) || extends(mapping.severity);
+}
+
+crdt::Result<void> admit_sources(const ApplyPreview& preview) {
+  for (const auto& entry : child(preview.file, "sources").items()) {
+    const auto mapping = parse_stored(json_text(entry.value()), read_mapping);
+    if (mapping && extends_released_mappings(*mapping))
+      return oncall::require_upgrade(preview, "$.sources." + entry.key());
+  }
+  return {};
+}
+
 crdt::Result<void> validate_source(std::string_view name, std::string_view json) {
   for (const std::string_view taken :
        {"alertmanager", "grafana", "heartbeat", "heartbeats", "opsgenie", "pagerduty"}) {
@@ -343,7 +363,8 @@ Hooks alert_hooks() {
                            .validate = validate_source,
                            .read = read_mapping,
                            .section = "sources",
-                           .count_max = kSourcesMax},
+                           .count_max = kSourcesMax,
+                           .admit = admit_sources},
                           {.key = kHeartbeatKeys,
                            .validate = validate_named<read_heartbeat>,
                            .read = read_heartbeat,

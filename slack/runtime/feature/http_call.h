@@ -1,4 +1,4 @@
-// An HTTP request, an e-mail or a request to S3, at an address that the operator has configured,
+// An HTTP request, an e-mail, or a request to a mailbox or to S3, at an address that the operator has configured,
 // and its result.
 #pragma once
 
@@ -28,6 +28,20 @@ struct MailEnvelope {
 // HttpResult::error has one of these beside the status of SMTP.
 inline constexpr std::string_view kMailLoginRefused = "the login was refused";
 inline constexpr std::string_view kMailSenderRefused = "the sender was refused";
+
+// These mark Muster's own messages, so that they and their replies do not come back as alerts. Some
+// relays replace the Message-ID, and keep the header.
+inline constexpr std::string_view kOwnMailIdSuffix = ".muster@";
+inline constexpr std::string_view kOwnMailHeader = "X-Muster-Message";
+
+struct MailboxLogin {
+  std::string user;
+  std::string secret;
+  bool is_oauth = false;  // The secret is an access token, and not a password.
+  MailTls tls = MailTls::kRequired;
+
+  bool operator==(const MailboxLogin&) const = default;
+};
 
 // Gets an object, or lists one page of objects, with the peer's S3 settings.
 struct BucketRead {
@@ -69,6 +83,9 @@ struct HttpCall {
   std::optional<MailEnvelope> mail{};
   std::optional<BucketRead> read{};  // If set, only `response_bytes_max` also applies.
   std::optional<BucketWrite> write{};
+  // If set, `url` is an IMAP URL, and `body` is a command, or empty to fetch the URL's message. The
+  // result's status is 200, 401 for a refused login, or 404 for a refused command or message.
+  std::optional<MailboxLogin> mailbox{};
 
   [[nodiscard]] bool is_for_s3() const { return read || write; }
   bool operator==(const HttpCall&) const = default;

@@ -19,6 +19,8 @@ namespace slack {
 
 inline constexpr std::string_view kApiPrefix = "/api/v1/";
 inline constexpr std::string_view kPagerDutyEventsPath = "/v2/enqueue";
+// A sender of alerts can put its token into the query under one of these names.
+inline constexpr std::string_view kTokenParameters[] = {"token", "apiKey", "auth_token"};
 
 // Whether the path is for senders of alerts. Peers report every such request that they refuse.
 [[nodiscard]] inline bool is_delivery_path(std::string_view target) {

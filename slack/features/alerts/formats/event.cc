@@ -44,7 +44,11 @@ void add_tag(Labels& labels, const nlohmann::json& tag) {
     for (const char* key : {"name", "key", "tag"}) {
       if (name.empty()) name = scalar_text(child(tag, key));
     }
-    value = scalar_text(child(tag, "value"));
+    // OpenTelemetry wraps a value in an object that names its type.
+    const nlohmann::json& given = child(tag, "value");
+    const bool is_wrapped =
+        given.is_object() && given.size() == 1 && given.begin().key().ends_with("Value");
+    value = scalar_text(is_wrapped ? given.front() : given);
   }
   add_label(labels, name, trim(value).empty() ? "true" : value);
 }
@@ -109,6 +113,7 @@ void add_labels(Labels& labels, const nlohmann::json& value) {
 Alert alert_of(const AlertEvent& event, std::string_view source) {
   Alert alert{.id = {}, .labels = event.labels, .title = event.title};
   set_label(alert.labels, "integration", std::string(source));
+  if (event.is_also_generic) insert_label(alert.labels, "integration", "generic");
   if (!event.severity.empty()) set_label(alert.labels, "severity", cut_label(event.severity));
   if (label_value(alert.labels, "alertname").empty())
     set_label(alert.labels, "alertname", cut_label(event.title));

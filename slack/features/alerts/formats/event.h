@@ -34,6 +34,8 @@ struct AlertEvent {
   // If the key stands for a group of alerts: a text that identifies each one that fires.
   std::vector<std::string> members{};
   bool has_members_severity = false;  // The event has none of its own.
+  // Release 0.4.0 read this monitor's body as a generic one, and rules may rely on that label.
+  bool is_also_generic = false;
 };
 
 // Replaces each escape of half a surrogate pair, which the parser refuses, with U+FFFD. JavaScript

@@ -3,23 +3,18 @@
 #pragma once
 
 #include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "slack/base/json/read_value.h"
 #include "slack/features/alerts/formats/event.h"
+#include "slack/features/alerts/formats/field.h"
 
 namespace slack::alerts {
 
 inline constexpr std::string_view kSourceKeys = "incident/sources/";
-
-struct MappedField {
-  // Texts with placeholders such as "${monitor.name}". The first in which all have a value is used.
-  std::vector<std::string> templates{};
-  // Replacements for the result, by its lower-case form. "*" stands for any other.
-  std::map<std::string, std::string> map{};
-};
 
 struct Mapping {
   MappedField title{};
@@ -29,12 +24,18 @@ struct Mapping {
   MappedField description{};
   MappedField url{};
   MappedField time{};
-  std::map<std::string, MappedField> labels{};
-  std::vector<std::string> label_paths{};  // Of objects or lists, for add_labels().
-  // A built-in source can add what no placeholder expresses.
-  void (*complete)(const nlohmann::json& body, AlertEvent& event) = nullptr;
+  MappedField failing_since{};
+  std::multimap<std::string, MappedField> labels{};
+  MappedField labels_from{};            // Each rule gives a value for add_labels().
+  std::vector<oncall::Matcher> when{};  // It recognizes a body that matches any of these.
+
+  [[nodiscard]] bool recognizes(BodyReader& body) const;
 };
 
+// Understands the usual words of monitors, such as "down" and "Recovered".
+[[nodiscard]] std::optional<EventAction> action_of_status(std::string_view status);
+
+[[nodiscard]] std::vector<oncall::Matcher> read_when(const ValueReader& value);
 [[nodiscard]] Mapping read_mapping(const ValueReader& root);
 
 // Without a key in the body, the title and the labels make one.

@@ -174,11 +174,8 @@ crdt::Result<AlertEvent> read_opsgenie_alert(const nlohmann::json& body) {
   add_labels(event.labels, child(body, "tags"));
   add_label(event.labels, "entity", scalar_text(child(body, "entity")));
   const std::string source = scalar_text(child(body, "source"));
-  if (source.starts_with("http://") || source.starts_with("https://")) {
-    event.url = source;
-  } else {
-    add_label(event.labels, "source", source);
-  }
+  if (source.starts_with("http://") || source.starts_with("https://")) event.url = source;
+  add_label(event.labels, "source", source);
   const std::vector<ListedAlert> alerts = read_described_alerts(event.description);
   event.members = listed_members(alerts);
   // The details have only the labels that all alerts of the group share.

@@ -114,7 +114,8 @@ crdt::Result<Payload> parse_payload(std::string_view body) {
     const bool legacy = member(*parsed, "ruleName") != nullptr;
     return crdt::Error(
         std::string(R"($: expected Alertmanager's or Grafana's format, with an "alerts" array)") +
-        (legacy ? "; this is the format of Grafana's legacy alerting, which is not supported"
+        (legacy ? "; this is the format of Grafana's legacy alerting, which /api/v1/alerts/generic "
+                  "reads"
                 : ""));
   }
   std::optional<crdt::Error> error;

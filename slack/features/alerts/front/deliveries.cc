@@ -6,25 +6,20 @@
 #include <set>
 
 #include "slack/base/json/json_reader.h"
-#include "slack/base/text/comma_list.h"
+#include "slack/base/text/ascii.h"
 #include "slack/base/text/typed_text.h"
-#include "slack/domain/incident/vocabulary/alert_source.h"
-#include "slack/features/alerts/formats/built_in.h"
-#include "slack/features/alerts/formats/mapping.h"
-#include "slack/features/alerts/formats/pager_formats.h"
 #include "slack/features/alerts/front/dry_run.h"
 #include "slack/features/alerts/front/opsgenie.h"
-#include "slack/features/alerts/front/senders.h"
+#include "slack/features/alerts/front/reception.h"
 #include "slack/features/alerts/hooks.h"
 #include "slack/features/alerts/store/events.h"
-#include "slack/features/alerts/store/groups.h"
-#include "slack/runtime/feature/shared_config.h"
 
 namespace slack::alerts {
 namespace {
 
 constexpr std::string_view kAlertmanagerPath = "/api/v1/alerts/alertmanager";
 constexpr std::string_view kGrafanaPath = "/api/v1/alerts/grafana";
+constexpr std::string_view kMailPath = "/api/v1/alerts/email";
 constexpr std::string_view kSourcePath = "/api/v1/alerts/{}";
 constexpr std::string_view kDryRunPath = "/api/v1/alert-rules/test";
 // Grafana's default body repeats every alert in its message, and takes up to 8 KiB for each.
@@ -36,6 +31,17 @@ constexpr std::size_t kRetryAfterSecondsMin = 5;
 crdt::Result<Rules> parse_tried_rules(const std::string& json) {
   const auto valid = alert_hooks().validate(kRulesKey, json);
   return valid ? parse_input(json, read_rules) : valid.error();
+}
+
+// Some monitors put their fields into the query. Returns them as a form if there is no body.
+std::string fields_in_query(const RouteRequest& request) {
+  if (!trim(request.body).empty() && trim(request.body) != "{}") return "";
+  std::vector<std::pair<std::string_view, std::string>> fields;
+  for (const auto& [name, value] : request.query.fields()) {
+    if (std::ranges::count(kTokenParameters, name) == 0 && name != "wait" && name != "timeout")
+      fields.emplace_back(name, value);
+  }
+  return encode_form(fields);
 }
 
 // One request to any of the routes.
@@ -50,12 +56,10 @@ class DeliveryRequest {
         source_(find_source()) {}
 
   RouteResponse serve() {
-    if (const auto read = read_body(); !read) {
-      if (!dry_run_ && refusal_status_ == 400) context_.count("alert_deliveries_invalid");
-      return refuse(refusal_status_, read.error().message);
-    }
     const auto stored = setup_.config();
     if (!stored) return refuse(503, stored.error().message);
+    if (setup_.sources().corrupt.contains(source_))
+      return refuse(503, "the mapping of this source is corrupt on this peer; try another one");
     const AlertConfig* config = *stored;
     std::optional<AlertConfig> with_tried_rules;
     // A dry run can bring rules that are not stored yet.
@@ -68,28 +72,69 @@ class DeliveryRequest {
       config = &*with_tried_rules;
     }
     const std::string_view token = dry_run_ ? request_.query.at("token") : "";
-    Intake intake{{context_, config->settings, actor(), dry_run_},
+    Intake intake{{context_, config->settings, "", dry_run_},
                   *config,
                   token.empty() ? request_.caller.name : std::string(token)};
     intake.service = service_of_token(context_, intake.token);
     intake.turns = &setup_.turns();
     const std::size_t per_hour = config->safeguards.alerts_per_hour;
     if (!dry_run_) intake.allowance = &setup_.allowance_of(intake.token, per_hour);
-    const auto receipt = receive(intake);
-    if (!receipt) return refuse(503, receipt.error().message);
+    const SentBody sent = read_body();
+    const bool is_addressed = intake.service.empty() && !sent.recipients.empty();
+    for (const std::string& service :
+         is_addressed ? services_addressed(*config, sent, "") : std::set{intake.service}) {
+      intake.service = service;
+      if (const auto done = receive_all(intake, sent, is_addressed); !done)
+        return refuse(503, done.error().message);
+    }
     if (!dry_run_ && intake.allowance->refused > 0) return refuse_excess(per_hour);
-    return accept(intake, *receipt);
+    if (sent.error.empty()) return accept();
+    if (!dry_run_ && refusal_status_ == 400) context_.count("alert_deliveries_invalid");
+    return refuse(refusal_status_, sent.error);
   }
 
  private:
-  // Sets `intake.token` to the name under which the alerts are stored.
-  crdt::Result<Receipt> receive(Intake& intake) const {
-    const auto sender = is_group() ? sender_for(intake, payload_) : sender_for(intake, event_);
-    if (!sender) return sender.error();
-    intake.token = *sender;
-    if (is_group()) return receive_group(intake, payload_);
-    if (path_ == kOpsgeniePriorityPath) return receive_opsgenie_priority(intake, event_);
-    return receive_event(intake, event_);
+  crdt::Result<void> receive_all(const Intake& intake, const SentBody& sent, bool is_addressed) {
+    for (const SentItem& item : sent.items) {
+      const auto done =
+          is_addressed ? receive(intake, item_for_service(item, intake)) : receive(intake, item);
+      if (!done) return done;
+    }
+    // An operator who tries a body sees the error.
+    if (sent.error.empty() || request_.caller.role != Role::kAlerts || is_opsgenie_action())
+      return {};
+    std::vector<std::string> secrets{std::string(request_.bearer_token)};
+    for (const std::string_view name : kTokenParameters)
+      secrets.emplace_back(request_.query.at(name));
+    const auto raised = receive_unreadable(setup_, intake, sent, secrets);
+    if (!raised) return raised.error();
+    stand_in_ = *raised;
+    return {};
+  }
+
+  crdt::Result<void> receive(Intake intake, const SentItem& item) {
+    const auto receipt = path_ == kOpsgeniePriorityPath
+                             ? receive_opsgenie_priority(intake, item.event)
+                             : receive_item(intake, item);
+    if (!receipt) return receipt.error();
+    if (dry_run_) {
+      for (nlohmann::json& one : item.group ? explain_alerts(intake, *item.group)
+                                            : explain_event(intake, item.event, item.source))
+        explained_.push_back(std::move(one));
+    }
+    if (receipt->action < action_) return {};
+    action_ = receipt->action;
+    key_ = item.event.key;
+    place_ = {{"incident", nullptr}};
+    const std::optional<ChannelId>& home = receipt->incident;
+    if (home && home->is_service()) {
+      place_["service"] = intake.config.renames.present_service(home->channel);
+      if (!item.group)
+        place_["alert"] = alert_id(key_state_key(intake.recording.actor, intake.token, key_));
+    } else if (home) {
+      place_["incident"] = home->name();
+    }
+    return {};
   }
 
   [[nodiscard]] RouteResponse refuse_excess(std::size_t per_hour) const {
@@ -111,63 +156,34 @@ class DeliveryRequest {
     return named.empty() ? "alertmanager" : named;
   }
 
-  // Whether the body is a group of alerts, and not an event.
-  [[nodiscard]] bool is_group() const { return source_ == "alertmanager" || source_ == "grafana"; }
-
-  [[nodiscard]] std::string actor() const {
-    if (!is_group()) return event_actor(source_);
-    return std::string(source_ == "grafana" ? kGrafanaActor : kAlertmanagerActor);
+  [[nodiscard]] bool is_opsgenie_action() const {
+    return path_.starts_with(kOpsgenieCreatePath) && path_ != kOpsgenieCreatePath;
   }
 
-  crdt::Result<void> read_body() {
-    if (is_group()) {
-      auto payload = parse_payload(request_.body);
-      if (!payload) return payload.error();
-      payload_ = *std::move(payload);
-      return {};
+  SentBody read_body() {
+    if (is_opsgenie_action()) {
+      const auto event = read_opsgenie_action(request_);
+      return event ? SentBody{{{source_, *event}}} : SentBody{.error = event.error().message};
     }
-    auto event = read_event();
-    if (!event) return event.error();
-    event_ = *std::move(event);
-    if (event_.key.empty()) event_.key = to_string(context_.unique_id());
-    return {};
-  }
-
-  crdt::Result<AlertEvent> read_event() {
-    if (path_.starts_with(kOpsgenieCreatePath) && path_ != kOpsgenieCreatePath)
-      return read_opsgenie_action(request_);
-    const bool is_pager = source_ == "pagerduty" || source_ == "opsgenie";
-    const auto mapping = is_pager ? Mapping() : find_mapping();
-    if (!mapping) return mapping.error();
-    const auto body = parse_event_body(request_.body);
-    if (!body) return body.error();
-    if (!is_pager) return apply_mapping(*mapping, *body);
-    return source_ == "pagerduty" ? read_pagerduty_event(*body) : read_opsgenie_alert(*body);
-  }
-
-  // A declared source replaces a built-in one of the same name.
-  crdt::Result<Mapping> find_mapping() {
-    const std::string prefix = std::string(kSharedKeyPrefix).append(kSourceKeys);
-    const auto document =
-        is_setting_name(source_) ? context_.copy_of(prefix + source_) : crdt::Document();
-    if (!document) {
-      refusal_status_ = 503;
-      return document.error();
+    if (setup_.sources().find(source_) == nullptr) {
+      refusal_status_ = dry_run_ ? 400 : 404;
+      return {.error = "there is no source " + quote_typed(source_) +
+                       "; use generic, which recognizes monitors such as alertmanager and "
+                       "uptime-kuma, or declare one under \"sources\" with `muster apply`",
+              .unread = std::string(request_.body)};
     }
-    if (config_value(*document) != "null")
-      return parse_stored(config_value(*document), read_mapping);
-    const auto built_in = built_in_mappings().find(source_);
-    if (built_in != built_in_mappings().end()) return built_in->second;
-    std::set<std::string> known{"alertmanager", "grafana", "opsgenie", "pagerduty"};
-    for (const auto& [name, mapping] : built_in_mappings()) known.emplace(name);
-    refusal_status_ = dry_run_ ? 400 : 404;
-    return crdt::Error("there is no source " + quote_typed(source_) + "; use " + comma_list(known) +
-                       ", or declare one under \"sources\" with `muster apply`");
+    const std::string in_query = path_ == kSourcePath ? fields_in_query(request_) : "";
+    SentBody sent = setup_.sources().read(source_, in_query.empty() ? request_.body : in_query);
+    for (SentItem& item : sent.items) {
+      if (!item.group && item.event.key.empty()) item.event.key = to_string(context_.unique_id());
+    }
+    return sent;
   }
 
   // PagerDuty's and Opsgenie's clients read their own keys.
   [[nodiscard]] RouteResponse refuse(int status, const std::string& error) const {
     nlohmann::json body{{"error", error}};
+    if (!stand_in_.empty()) body["alert"] = stand_in_;
     if (path_ == kPagerDutyEventsPath) {
       body.update({{"status", status == 400 ? "invalid event" : "error"},
                    {"message", error},
@@ -178,31 +194,22 @@ class DeliveryRequest {
     return json_response(body, status);
   }
 
-  RouteResponse accept(const Intake& intake, const Receipt& receipt) {
-    nlohmann::json body{{"action", action_name(receipt.action)}, {"incident", nullptr}};
-    if (receipt.incident && receipt.incident->is_service()) {
-      body["service"] = intake.config.renames.present_service(receipt.incident->channel);
-      if (!is_group())
-        body["alert"] = alert_id(key_state_key(intake.recording.actor, intake.token, event_.key));
-    } else if (receipt.incident) {
-      body["incident"] = receipt.incident->name();
-    }
+  RouteResponse accept() {
+    nlohmann::json body = place_;
+    body["action"] = action_name(action_);
     if (dry_run_) {
-      body["alerts"] =
-          is_group() ? explain_alerts(intake, payload_) : explain_event(intake, event_, source_);
+      body["alerts"] = explained_;
       return json_response(body);
     }
     context_.count("alert_deliveries");
-    if (receipt.action == IntakeAction::kIgnored) context_.count("alert_deliveries_ignored");
-    if (receipt.action == IntakeAction::kCapped) context_.count("alert_deliveries_capped");
+    if (action_ == IntakeAction::kIgnored) context_.count("alert_deliveries_ignored");
+    if (action_ == IntakeAction::kCapped) context_.count("alert_deliveries_capped");
     if (path_ == kPagerDutyEventsPath) {
-      body.update(
-          {{"status", "success"}, {"message", "Event processed"}, {"dedup_key", event_.key}});
+      body.update({{"status", "success"}, {"message", "Event processed"}, {"dedup_key", key_}});
     } else if (path_.starts_with(kOpsgenieCreatePath)) {
-      body.update(
-          {{"result", "Request will be processed"}, {"took", 0}, {"requestId", event_.key}});
+      body.update({{"result", "Request will be processed"}, {"took", 0}, {"requestId", key_}});
     } else {
-      if (!is_group()) body["key"] = event_.key;
+      if (!key_.empty()) body["key"] = key_;
       return json_response(body);
     }
     return json_response(body, 202);
@@ -214,8 +221,12 @@ class DeliveryRequest {
   std::string_view path_;  // The route's pattern.
   bool dry_run_;
   std::string source_;
-  Payload payload_;
-  AlertEvent event_;
+  // These three describe the most important of the items.
+  IntakeAction action_ = IntakeAction::kIgnored;
+  std::string key_;
+  nlohmann::json place_{{"incident", nullptr}};
+  nlohmann::json explained_ = nlohmann::json::array();
+  std::string stand_in_;      // The id of the alert that was raised for an unreadable body.
   int refusal_status_ = 400;  // For an error of read_body().
 };
 
@@ -227,8 +238,10 @@ std::vector<Route> delivery_routes() {
        kAlertBodyBytesMax},
       {"POST", kGrafanaPath, Access::kAlerts, "Receive alerts from Grafana", kAlertBodyBytesMax},
       {"PUT", kGrafanaPath, Access::kAlerts, "Receive alerts from Grafana", kAlertBodyBytesMax},
+      {"POST", kMailPath, Access::kAlerts, "Receive an e-mail message as an alert",
+       kAlertBodyBytesMax},
       {"POST", kSourcePath, Access::kAlerts,
-       "Receive an alert as generic JSON, or from a named source", kEventBodyBytesMax},
+       "Receive an alert from any monitor, or from a named source", kEventBodyBytesMax},
       {"POST", kPagerDutyEventsPath, Access::kAlerts, "Receive a PagerDuty event",
        kPagerBodyBytesMax},
       {"POST", kDryRunPath, Access::kOperator,

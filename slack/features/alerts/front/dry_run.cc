@@ -3,11 +3,14 @@
 #include <nlohmann/json.hpp>
 #include <set>
 
+#include "slack/base/json/json_file.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/base/markup/mrkdwn.h"
 #include "slack/base/text/comma_list.h"
 #include "slack/domain/alert/coverage.h"
 #include "slack/domain/alert/wording.h"
+#include "slack/features/alerts/formats/body.h"
+#include "slack/features/alerts/formats/mapping.h"
 
 namespace slack::alerts {
 
@@ -56,6 +59,32 @@ nlohmann::json explain_event(const Intake& intake, const AlertEvent& event,
     if (event.action == EventAction::kResolve) alert.end = alert.id.start;
   }
   return explain_alerts(intake, payload);
+}
+
+RouteResponse try_mapping(std::string_view request) {
+  constexpr std::size_t kMappingBytesMax = 4096;  // Each regular expression takes time to compile.
+  const nlohmann::json given = parse_json(request).value_or(nullptr);
+  const auto written = parse_edited_file(string_at(given, "mapping"));
+  if (!written) return error_response(400, "mapping: " + written.error().message);
+  const std::string text = json_text(*written);
+  if (text.size() > kMappingBytesMax)
+    return error_response(400, "mapping: it can have 4096 bytes here");
+  const auto mapping = parse_input(text, read_mapping);
+  if (!mapping) return error_response(400, "mapping" + mapping.error().message.substr(1));
+  const auto parsed = parse_sent_body(string_at(given, "body"));
+  if (!parsed) return error_response(400, "body: " + parsed.error().message);
+  const nlohmann::json& body = parsed->is_array() && !parsed->empty() ? parsed->front() : *parsed;
+  const auto event = apply_mapping(*mapping, body);
+  if (!event) return error_response(400, event.error().message);
+  BodyReader reader(body);
+  const char* status = event->action == EventAction::kResolve ? "resolved" : "firing";
+  return json_response({{"status", event->action == EventAction::kIgnore ? "ignore" : status},
+                        {"title", event->title},
+                        {"key", event->key},
+                        {"severity", event->severity},
+                        {"labels", joined_labels(event->labels)},
+                        {"recognized", mapping->recognizes(reader)},
+                        {"mapping", *written}});
 }
 
 }  // namespace slack::alerts

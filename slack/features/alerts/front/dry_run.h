@@ -5,6 +5,7 @@
 
 #include "slack/features/alerts/formats/event.h"
 #include "slack/features/alerts/show/placement.h"
+#include "slack/runtime/feature/route.h"
 
 namespace slack::alerts {
 
@@ -15,5 +16,8 @@ namespace slack::alerts {
 // Lists nothing for an event that is no trigger or resolution, or that has no title.
 [[nodiscard]] nlohmann::json explain_event(const Intake& intake, const AlertEvent& event,
                                            std::string_view source);
+
+// Serves a request with the texts "mapping" and "body". Stores nothing.
+[[nodiscard]] RouteResponse try_mapping(std::string_view request);
 
 }  // namespace slack::alerts

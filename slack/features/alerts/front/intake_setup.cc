@@ -1,12 +1,31 @@
 #include "slack/features/alerts/front/intake_setup.h"
+#include "slack/runtime/feature/shared_config.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace slack::alerts {
 
 const Settings& IntakeSetup::settings() {
   const AlertConfig* config = config_.latest();
   return config == nullptr ? Settings::standard() : config->settings;
+}
+
+const Sources& IntakeSetup::sources() {
+  if (std::exchange(sources_generation_, config_.generation()) == config_.generation() &&
+      sources_.corrupt.empty())
+    return sources_;
+  sources_ = {};
+  const std::string prefix = std::string(kSharedKeyPrefix).append(kSourceKeys);
+  for (const std::string& key : context_.document_keys(prefix, {}, SIZE_MAX)) {
+    const auto document = context_.copy_of(key);
+    if (!document) {
+      sources_.corrupt.insert(key.substr(prefix.size()));
+    } else if (auto mapping = parse_stored(config_value(*document), read_mapping)) {
+      sources_.declared.emplace(key.substr(prefix.size()), *std::move(mapping));
+    }
+  }
+  return sources_;
 }
 
 Allowance& IntakeSetup::allowance_of(const std::string& token, std::size_t per_hour) {

@@ -5,6 +5,7 @@
 #include <string>
 
 #include "slack/domain/alert/config_cache.h"
+#include "slack/features/alerts/formats/sources.h"
 #include "slack/features/alerts/show/placement.h"
 
 namespace slack::alerts {
@@ -18,6 +19,9 @@ class IntakeSetup {
   [[nodiscard]] crdt::Result<const AlertConfig*> config() { return config_.current(); }
   // Returns the standard ones until a configuration could be read.
   [[nodiscard]] const Settings& settings();
+
+  // As of the last call of config().
+  [[nodiscard]] const Sources& sources();
 
   // Returns what is left of the token's limit. It grows back evenly within an hour.
   [[nodiscard]] Allowance& allowance_of(const std::string& token, std::size_t per_hour);
@@ -34,6 +38,8 @@ class IntakeSetup {
   FeatureContext& context_;
   AlertConfigCache config_;
   GroupTurns turns_;
+  Sources sources_;
+  std::uint64_t sources_generation_ = 0;
   std::map<std::string, Bucket> buckets_;
 };
 

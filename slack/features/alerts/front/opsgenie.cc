@@ -7,6 +7,7 @@
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/utf8.h"
 #include "slack/features/alerts/formats/pager_formats.h"
+#include "slack/features/alerts/front/senders.h"
 #include "slack/features/alerts/store/events.h"
 
 namespace slack::alerts {
@@ -64,7 +65,11 @@ crdt::Result<AlertEvent> read_opsgenie_action(const RouteRequest& request) {
   return event;
 }
 
-crdt::Result<Receipt> receive_opsgenie_priority(const Intake& intake, const AlertEvent& change) {
+crdt::Result<Receipt> receive_opsgenie_priority(Intake& intake, const AlertEvent& change) {
+  intake.recording.actor = event_actor("opsgenie");
+  const auto sender = sender_for(intake, change);
+  if (!sender) return sender.error();
+  intake.token = *sender;
   const auto record = load_record(intake.recording.context,
                                   key_state_key(intake.recording.actor, intake.token, change.key));
   if (!record) return record.error();

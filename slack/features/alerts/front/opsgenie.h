@@ -19,8 +19,9 @@ inline constexpr std::string_view kOpsgenieRequestPath = "/v2/alerts/requests/";
 // REQUIRES one of those routes that has an alias.
 [[nodiscard]] crdt::Result<AlertEvent> read_opsgenie_action(const RouteRequest& request);
 
-// Reports the stored alert again with the severity of `change`, unless it has ended.
-[[nodiscard]] crdt::Result<Receipt> receive_opsgenie_priority(const Intake& intake,
+// Reports the stored alert again with the severity of `change`, unless it has ended. Changes `intake` as
+// receive_item() does.
+[[nodiscard]] crdt::Result<Receipt> receive_opsgenie_priority(Intake& intake,
                                                               const AlertEvent& change);
 
 // Muster has processed a request when it answers it, and gives it the alert's alias as its id.

@@ -9,6 +9,9 @@
 #include "slack/base/text/utf8.h"
 #include "slack/domain/incident/vocabulary/alert_source.h"
 #include "slack/domain/oncall/teams.h"
+#include "slack/features/alerts/formats/monitors.h"
+#include "slack/features/alerts/front/dry_run.h"
+#include "slack/features/alerts/front/reception.h"
 #include "slack/features/alerts/store/events.h"
 #include "slack/runtime/feature/packed.h"
 
@@ -17,6 +20,9 @@ namespace {
 
 constexpr std::string_view kServiceRoute = "/api/v1/services/{}";
 constexpr std::string_view kTestAlertRoute = "/api/v1/services/{}/test-alert";
+constexpr std::string_view kTryMappingRoute = "/api/v1/services/{}/try-mapping";
+constexpr std::string_view kMonitorsRoute = "/api/v1/monitors";
+constexpr std::size_t kTriedMappingBytesMax = 64 << 10;
 constexpr std::string_view kLatestDeliveryPath = "delivery";
 constexpr std::string_view kTestedPath = "tested";
 constexpr const char* kTestAlertToken = "operator";  // Texts do not name this sender.
@@ -31,8 +37,6 @@ struct LatestDelivery {
 
   static auto fields(auto& self) { return std::tie(self.at, self.token, self.error); }
 };
-
-std::string status_key_of(const std::string& service) { return "service-status/" + service; }
 
 nlohmann::json status_json(const crdt::Document& status, const std::string& service) {
   nlohmann::json out{{"latest_delivery", nullptr}, {"test", nullptr}};
@@ -53,14 +57,19 @@ nlohmann::json status_json(const crdt::Document& status, const std::string& serv
 
 std::vector<Route> ServiceDesk::routes() {
   return {{"GET", kServiceRoute, Access::kViewer, "Show a service's latest delivery and test"},
-          {"POST", kTestAlertRoute, Access::kResponder, "Send a test alert to a service"}};
+          {"POST", kTestAlertRoute, Access::kResponder, "Send a test alert to a service"},
+          {"POST", kTryMappingRoute, Access::kResponder, "Show what a mapping reads from a body",
+           kTriedMappingBytesMax},
+          {"GET", kMonitorsRoute, Access::kViewer, "List the monitors that Muster knows"}};
 }
 
 bool ServiceDesk::serves(const Route& route) {
-  return route.path == kServiceRoute || route.path == kTestAlertRoute;
+  return route.path == kServiceRoute || route.path == kTestAlertRoute ||
+         route.path == kTryMappingRoute || route.path == kMonitorsRoute;
 }
 
 RouteResponse ServiceDesk::serve(const RouteRequest& request) {
+  if (request.route.path == kMonitorsRoute) return json_response(monitors_json());
   const Caller& caller = request.caller;
   oncall::OnCallSetup on_call(context_);
   if (caller.guest || !on_call.admits(caller.actor()))
@@ -75,9 +84,10 @@ RouteResponse ServiceDesk::serve(const RouteRequest& request) {
   const auto team = teams.find(teams.owner_of(oncall::kServiceKeys, name));
   const bool may_test =
       caller.role == Role::kOperator || (team && team->members.contains(caller.user));
-  if (request.route.path == kTestAlertRoute) {
-    return may_test ? send_test(name, caller)
-                    : error_response(403, "only an operator or the service's team can test it");
+  if (request.route.method == "POST") {
+    if (!may_test) return error_response(403, "only an operator or the service's team can test it");
+    return request.route.path == kTestAlertRoute ? send_test(name, caller)
+                                                 : try_mapping(request.body);
   }
   const auto status = context_.copy_of(status_key_of(first));
   nlohmann::json out = status_json(status ? *status : crdt::Document(), first);
@@ -87,6 +97,13 @@ RouteResponse ServiceDesk::serve(const RouteRequest& request) {
               {"trial", service->is_trial},
               {"url", context_.settings().console_url},
               {"may_test", may_test}});
+  if (const crdt::Leaf* leaf = status && may_test ? status->winner(kUnreadableBodyPath) : nullptr) {
+    const auto body = unpack<UnreadableBody>(leaf->value);
+    if ((!body.may_be_private || caller.role == Role::kOperator) &&
+        context_.cluster_time() < body.at + on_call.safeguards().keep_ended)
+      out["unreadable"] = {
+          {"at", timestamp_text(body.at)}, {"error", body.error}, {"body", body.sample}};
+  }
   return json_response(out);
 }
 

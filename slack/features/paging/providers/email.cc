@@ -146,12 +146,15 @@ Provider email_provider() {
 HttpCall mail_call(const Outgoing& outgoing) {
   const auto& [notification, email, app, now] = outgoing;
   const std::string& to = notification.contact.address;
+  const std::string id = '<' + notification.id + std::string(kOwnMailIdSuffix) +
+                         email.from.substr(email.from.find('@') + 1) + '>';
   const std::vector<std::pair<std::string_view, std::string>> headers{
       {"Date", mail_date(now)},
       {"From", "Muster <" + email.from + '>'},
       {"To", to},
       {"Subject", mail_subject(notification.title)},
-      {"Message-ID", '<' + notification.id + email.from.substr(email.from.find('@')) + '>'},
+      {"Message-ID", id},
+      {kOwnMailHeader, id},
       {"Auto-Submitted", "auto-generated"},
       {"Importance", notification.is_urgent ? "high" : "normal"},
       {"MIME-Version", "1.0"},

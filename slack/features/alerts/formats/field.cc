@@ -1,0 +1,197 @@
+#include "slack/features/alerts/formats/field.h"
+
+#include <re2/re2.h>
+#include <algorithm>
+
+#include "crdt/base/parse_integer.h"
+#include "slack/base/json/json_reader.h"
+#include "slack/base/text/ascii.h"
+#include "slack/base/text/html.h"
+#include "slack/base/text/placeholders.h"
+#include "slack/base/text/utf8.h"
+#include "slack/features/alerts/formats/event.h"
+
+namespace slack::alerts {
+namespace {
+
+constexpr std::size_t kTemplatesMax = 10;  // In one list.
+constexpr std::size_t kTemplateCharsMax = 500;
+constexpr std::size_t kPlaceholderBytesMax = 4096;  // A longer value is cut.
+
+std::vector<std::string> read_templates(const ValueReader& value) {
+  std::vector<std::string> templates;
+  for (const ValueReader& item :
+       value.json().is_array() ? value.items(1, kTemplatesMax) : std::vector{value}) {
+    templates.push_back(item.text(1, kTemplateCharsMax));
+    const std::string& text = templates.back();
+    // The syntax of another tool would be a constant, and give all alerts the same key.
+    bool is_foreign = text.find("{{") != text.npos ||
+                      (text.size() > 1 && text[0] == '$' && (text[1] == '.' || is_letter(text[1])));
+    const auto check_path = [&](std::string_view, std::string_view path) {
+      is_foreign |= path.starts_with('$') || path.find('[') != path.npos;
+    };
+    if (!for_each_placeholder(text, check_path) || is_foreign) {
+      item.fail("expected placeholders such as ${monitor.name} or ${items.0.id}");
+    }
+  }
+  return templates;
+}
+
+FieldRule read_field_rule(const ValueReader& value, void (*check)(const ValueReader&)) {
+  if (!value.json().is_object()) return {read_templates(value)};
+  value.expect_keys({"as", "decode", "from", "map", "regex"});
+  FieldRule rule{read_templates(value["from"]), value["decode"].present()};
+  if (rule.decodes_html && to_lower(value["decode"].text(1, kTemplateCharsMax)) != "html")
+    value["decode"].fail("expected html");
+  if (value["regex"].present()) {
+    rule.regex = oncall::read_regex(value["regex"]);
+    rule.rewrite = rule.regex->NumberOfCapturingGroups() > 0 ? "\\1" : "\\0";
+  }
+  if (value["as"].present()) {
+    rule.rewrite = value["as"].text(1, kTemplateCharsMax);
+    std::string error;
+    const bool is_foreign = rule.rewrite.find("$1") != std::string::npos ||
+                            rule.rewrite.find("${") != std::string::npos;
+    if (!rule.regex || is_foreign || !rule.regex->CheckRewriteString(rule.rewrite, &error))
+      value["as"].fail(R"(expected a text in which \1, \2 and so on are the groups of `regex`)");
+  }
+  for (const std::string& key : value["map"].keys()) {
+    rule.map[to_lower(trim(key))] = value["map"][key].text(0, kTemplateCharsMax);
+    if (check != nullptr) check(value["map"][key]);
+  }
+  return rule;
+}
+
+// An equal key comes first, and then the longest pattern that matches.
+std::string replacement_in(const std::map<std::string, std::string>& map, std::string text) {
+  const std::string lower = to_lower(text);
+  auto best = map.find(lower);
+  if (best != map.end()) return best->second;
+  for (auto one = map.begin(); one != map.end(); ++one) {
+    if (matches_pattern(one->first, lower) &&
+        (best == map.end() || one->first.size() > best->first.size()))
+      best = one;
+  }
+  if (best != map.end()) text = best->second;
+  return text;
+}
+
+const nlohmann::json* step_into(const nlohmann::json& value, std::string_view name) {
+  if (value.is_array()) {
+    const auto index = crdt::parse_integer<std::size_t>(name);
+    return index && *index < value.size() ? &value[*index] : nullptr;
+  }
+  const nlohmann::json* exact = member(value, name);
+  if (exact != nullptr || !value.is_object()) return exact;
+  for (auto item = value.begin(); item != value.end(); ++item) {
+    if (equal_ignoring_case(trim(item.key()), name)) return &*item;
+  }
+  return nullptr;
+}
+
+}  // namespace
+
+std::string_view FieldRule::only_path() const {
+  if (templates.size() != 1 || regex || decodes_html || !map.empty()) return {};
+  const std::string_view text = templates.front();
+  const bool is_one = text.starts_with("${") && text.find('}') + 1 == text.size();
+  return is_one ? trim(text.substr(2, text.size() - 3)) : std::string_view();
+}
+
+MappedField read_mapped_field(const ValueReader& value, void (*check)(const ValueReader&)) {
+  if (!value.present()) return {};
+  if (!value.json().is_array()) return {read_field_rule(value, check)};
+  MappedField field;
+  for (const ValueReader& item : value.items(1, kTemplatesMax)) {
+    if (!item.present() && !item.is_stored()) item.fail_type("a string");
+    std::ranges::move(read_mapped_field(item, check), std::back_inserter(field));
+  }
+  return field;
+}
+
+std::vector<std::string> templates_of(const MappedField& field) {
+  std::vector<std::string> all;
+  for (const FieldRule& rule : field)
+    all.insert(all.end(), rule.templates.begin(), rule.templates.end());
+  return all;
+}
+
+const nlohmann::json& BodyReader::find(std::string_view path) {
+  const nlohmann::json* value = &body_;
+  while (!path.empty()) {
+    value = &unwrap(*value);
+    std::size_t end = path.find('.');
+    while (end != path.npos && step_into(*value, path.substr(0, end)) == nullptr)
+      end = path.find('.', end + 1);
+    value = step_into(*value, path.substr(0, end));
+    if (value == nullptr) return null_;
+    path.remove_prefix(end == path.npos ? path.size() : end + 1);
+  }
+  return *value;
+}
+
+const nlohmann::json& BodyReader::unwrap(const nlohmann::json& value) {
+  if (!value.is_string()) return value;
+  const auto [entry, added] = unwrapped_.try_emplace(&value);
+  const auto& text = value.get_ref<const std::string&>();
+  if (added && !json_limit_exceeded(text, kEventValuesMax)) {
+    entry->second = parse_json(without_lone_surrogates(text)).value_or(nullptr);
+  }
+  return entry->second.is_structured() ? entry->second : value;
+}
+
+std::string BodyReader::text_at(std::string_view path) {
+  const nlohmann::json& found = find(path);
+  std::string value = scalar_text(found);
+  // A map's "1" must also match a sender that writes 1.0.
+  if (found.is_number_float() && value.ends_with(".0")) value.resize(value.size() - 2);
+  return to_valid_utf8(std::string_view(value).substr(0, kPlaceholderBytesMax));
+}
+
+std::string BodyReader::expand(std::string_view one) {
+  std::string text;
+  bool complete = true;
+  for_each_placeholder(one, [&](std::string_view before, std::string_view path) {
+    text += before;
+    if (path.empty()) return;
+    const std::string value = text_at(path);
+    complete &= !value.empty();
+    text += value;
+  });
+  return complete ? text : "";
+}
+
+std::string BodyReader::read(const FieldRule& rule) {
+  std::string text;
+  for (const std::string& one : rule.templates) {
+    if (text.empty()) text = expand(one);
+  }
+  if (rule.decodes_html) text = std::string(trim(decode_entities(text)));
+  if (rule.regex) {
+    std::string found;
+    re2::RE2::Extract(text, *rule.regex, rule.rewrite, &found);
+    text = to_valid_utf8(trim(found));
+  }
+  return rule.map.empty() ? text : replacement_in(rule.map, text);
+}
+
+std::string BodyReader::read(const MappedField& field) {
+  for (const FieldRule& rule : field) {
+    if (std::string text = read(rule); !text.empty()) return text;
+  }
+  return "";
+}
+
+bool BodyReader::matches(const oncall::Matcher& condition) {
+  const auto value_at = [&](const std::string& path) {
+    const std::string text = text_at(path);
+    return text.empty() ? Labels() : Labels{{path, text}};
+  };
+  return !condition.lacks_part && std::ranges::all_of(condition.patterns, [&](const auto& one) {
+    return matches_labels({one}, value_at(one.first));
+  }) && std::ranges::all_of(condition.tests, [&](const oncall::LabelTest& test) {
+    return test.holds(value_at(test.label));
+  });
+}
+
+}  // namespace slack::alerts

@@ -1,0 +1,98 @@
+#include "slack/features/alerts/formats/salvage.h"
+
+#include <re2/re2.h>
+#include <nlohmann/json.hpp>
+
+#include "slack/base/json/json_reader.h"
+#include "slack/base/text/ascii.h"
+#include "slack/base/text/typed_text.h"
+#include "slack/base/text/utf8.h"
+#include "slack/features/alerts/formats/body.h"
+#include "slack/features/alerts/formats/event.h"
+
+namespace slack::alerts {
+namespace {
+
+constexpr const char* kHiddenValue = "(hidden)";
+constexpr const char* kSecretName =
+    R"((?:token|secret|passw|pwd|authoriz|credential|signature|cookie|)"
+    R"((?:api|access|private|routing|service|integration|license)[_-]?key)[\w-]*)";
+constexpr std::size_t kSampleStringBytesMax = 1000;
+constexpr std::size_t kSampleItemsMax = 5;
+constexpr std::size_t kSampleValuesMax = 1000;
+constexpr std::size_t kGuessedTitleBytesMax = 150;
+
+class Redactor {
+ public:
+  explicit Redactor(const std::vector<std::string>& secrets) : secrets_(secrets) {}
+
+  // The text is cut last, so that no part of a secret remains.
+  [[nodiscard]] std::string redact(std::string_view whole, std::size_t bytes_max) const {
+    static const re2::RE2 kNamed(
+        std::string("(?i)(") + kSecretName +
+        R"(\\?["']?\s*(?:[:=>]|%3D)\s*)(?:\\?"[^"]*"?|'[^']*'?|[^&,<\n"]*))");
+    static const re2::RE2 kInAddress(R"((://)[^/@\s]*@)");
+    static const re2::RE2 kBare(R"((?i)\b(?:bearer|basic|geniekey) [\w.+/=-]{16,}|[0-9a-f]{32,})");
+    std::string text = to_valid_utf8(whole.substr(0, 2 * bytes_max));
+    for (const std::string& secret : secrets_) {
+      for (std::size_t at = 0; !secret.empty() && (at = text.find(secret, at)) != text.npos;
+           at += std::string_view(kHiddenValue).size())
+        text.replace(at, secret.size(), kHiddenValue);
+    }
+    re2::RE2::GlobalReplace(&text, kInAddress, "\\1");
+    re2::RE2::GlobalReplace(&text, kNamed, std::string("\\1") + kHiddenValue);
+    re2::RE2::GlobalReplace(&text, kBare, kHiddenValue);
+    return to_valid_utf8(text.substr(0, bytes_max));
+  }
+
+  [[nodiscard]] nlohmann::json redact(const nlohmann::json& value) {
+    static const re2::RE2 kName(std::string("(?i)^auth$|") + kSecretName);
+    if (value.is_string())
+      return redact(value.get_ref<const std::string&>(), kSampleStringBytesMax);
+    if (!value.is_structured()) return value;
+    nlohmann::json out(value.type());
+    for (const auto& item : value.items()) {
+      if (++values_ > kSampleValuesMax || (out.is_array() && out.size() == kSampleItemsMax)) break;
+      if (out.is_array()) {
+        out.push_back(redact(item.value()));
+      } else {
+        out[redact(item.key(), kSampleStringBytesMax)] = re2::RE2::PartialMatch(item.key(), kName)
+                                                             ? nlohmann::json(kHiddenValue)
+                                                             : redact(item.value());
+      }
+    }
+    return out;
+  }
+
+ private:
+  const std::vector<std::string>& secrets_;
+  std::size_t values_ = 0;
+};
+
+}  // namespace
+
+std::string sample_of_body(std::string_view body, const std::vector<std::string>& secrets) {
+  Redactor redactor(secrets);
+  const auto parsed = parse_sent_body(body.substr(0, kEventBodyBytesMax));
+  if (!parsed) return redactor.redact(trim(body), kSampleBytesMax);
+  return to_valid_utf8(json_text(redactor.redact(*parsed)).substr(0, kSampleBytesMax));
+}
+
+std::string guess_title(const std::string& sample) {
+  const auto field = [](const char* names) {
+    return std::string("(?i)(?:") + names +
+           R"re()["']?\s*[:=>]\s*(?:"((?:[^"\\]|\\.)+)|'([^']+)|(\w[^<&,}\n]*)))re";
+  };
+  static const re2::RE2 kGuesses[] = {
+      re2::RE2(field("title|subject|summary|alertname")), re2::RE2(field(R"(message|msg|\btext)")),
+      re2::RE2(field("name|description")), re2::RE2(R"(^([^{[<\n][^\n]*)()())")};
+  std::string title;
+  for (const re2::RE2& guess : kGuesses) {
+    if (re2::RE2::Extract(sample, guess, R"(\1\2\3)", &title)) break;
+  }
+  if (const auto unescaped = parse_json('"' + title + '"')) title = scalar_text(*unescaped);
+  std::ranges::replace_if(title, is_control, ' ');
+  return to_valid_utf8(trim(title).substr(0, kGuessedTitleBytesMax));
+}
+
+}  // namespace slack::alerts

@@ -1,0 +1,117 @@
+#include "slack/features/alerts/front/reception.h"
+
+#include <algorithm>
+
+#include "slack/base/text/ascii.h"
+#include "slack/base/text/utf8.h"
+#include "slack/domain/incident/vocabulary/alert_source.h"
+#include "slack/features/alerts/formats/salvage.h"
+#include "slack/features/alerts/front/senders.h"
+#include "slack/features/alerts/store/events.h"
+#include "slack/features/alerts/store/groups.h"
+#include "slack/runtime/feature/packed.h"
+
+namespace slack::alerts {
+namespace {
+
+constexpr std::size_t kUnreadableAlertsPerHour =
+    3;  // For each token. Further ones share one alert.
+constexpr std::size_t kSamplesPerHour = 60;
+constexpr std::size_t kQuotedBodyBytesMax = 500;
+constexpr std::size_t kQuotedErrorBytesMax = 300;
+
+// Its labels are unknown, so a private rule may apply if the body has the values that it asks for.
+bool may_be_private(const Rules& rules, std::string_view body) {
+  const std::string text = to_lower(body.substr(0, kEventBodyBytesMax));
+  const auto may_hold = [&](const auto& condition) {
+    return condition.first == "integration" ||
+           std::ranges::any_of(condition.second, [&](const std::string& pattern) {
+             return matches_pattern('*' + pattern + '*', text);
+           });
+  };
+  return std::ranges::any_of(rules.rules, [&](const Rule& rule) {
+    return rule.is_private && std::ranges::all_of(rule.match.patterns, may_hold);
+  });
+}
+
+AlertEvent event_for_unreadable(const Intake& intake, const UnreadableBody& body) {
+  const std::string guess = body.may_be_private ? "" : guess_title(body.sample);
+  AlertEvent event{
+      .key = intake.service + ' ' + guess,
+      .title =
+          guess.empty() ? "Unreadable alert from " + intake.token : guess + " (unreadable alert)",
+      .description = "Muster could not read this alert, so it will not resolve by itself. ",
+      .labels = {{"alertname", "UnreadableAlert"}}};
+  event.description +=
+      body.may_be_private
+          ? "It may be private. Look in the monitor."
+          : "It says: " + to_valid_utf8(body.sample.substr(0, kQuotedBodyBytesMax)) +
+                "\nThe error is: " + body.error;
+  return event;
+}
+
+}  // namespace
+
+std::string actor_of(const SentItem& item) {
+  if (!item.group) return event_actor(item.source);
+  return std::string(item.source == "grafana" ? kGrafanaActor : kAlertmanagerActor);
+}
+
+// An address such as support@ in Cc may name a service by chance, so tags come first.
+std::set<std::string> services_addressed(const AlertConfig& config, const SentBody& sent,
+                                         const std::string& otherwise) {
+  std::set<std::string> tagged;
+  std::set<std::string> plain;
+  for (const std::string& address : sent.recipients) {
+    const std::string local = address.substr(0, address.find('@'));
+    const std::string name = config.renames.present_service(local.substr(local.find('+') + 1));
+    if (config.service(name) != nullptr)
+      (local.find('+') == local.npos ? plain : tagged).insert(name);
+  }
+  if (plain.empty()) plain.insert(otherwise);
+  return tagged.empty() ? plain : tagged;
+}
+
+SentItem item_for_service(SentItem item, const Intake& intake) {
+  const oncall::Renames& renames = intake.config.renames;
+  item.event.key += " for " + renames.first_service(renames.present_service(intake.service));
+  return item;
+}
+
+crdt::Result<Receipt> receive_item(Intake& intake, const SentItem& item) {
+  intake.recording.actor = actor_of(item);
+  const auto sender = item.group ? sender_for(intake, *item.group) : sender_for(intake, item.event);
+  if (!sender) return sender.error();
+  intake.token = *sender;
+  return item.group ? receive_group(intake, *item.group) : receive_event(intake, item.event);
+}
+
+crdt::Result<std::string> receive_unreadable(IntakeSetup& setup, Intake intake,
+                                             const SentBody& sent,
+                                             const std::vector<std::string>& secrets) {
+  const UnreadableBody body{
+      intake.arrival(),
+      to_valid_utf8(sample_of_body(sent.error, secrets).substr(0, kQuotedErrorBytesMax)),
+      sample_of_body(sent.unread, secrets), may_be_private(intake.config.rules, sent.unread)};
+  AlertEvent event = event_for_unreadable(intake, body);
+  intake.recording.actor = event_actor(oncall::kUnreadableSource);
+  intake.allowance = &setup.allowance_of("unreadable " + intake.token, kUnreadableAlertsPerHour);
+  auto receipt = receive_event(intake, event);
+  if (std::exchange(intake.allowance, nullptr)->refused > 0) {
+    event.key = intake.service + "/more";
+    event.title = "More unreadable alerts from " + intake.token;
+    receipt = receive_event(intake, event);
+  }
+  if (!receipt) return receipt.error();
+  Allowance& samples = setup.allowance_of("sample " + intake.token, kSamplesPerHour);
+  if (!intake.service.empty() && samples.left >= 1) {
+    --samples.left;
+    setup.context().update(status_key_of(intake.config.renames.first_service(
+                               intake.config.renames.present_service(intake.service))),
+                           body.at,
+                           [&](crdt::Edit& edit) { edit.write(kUnreadableBodyPath, pack(body)); });
+  }
+  return alert_id(key_state_key(intake.recording.actor, intake.token, event.key));
+}
+
+}  // namespace slack::alerts

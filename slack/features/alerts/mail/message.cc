@@ -1,0 +1,70 @@
+#include "slack/features/alerts/mail/message.h"
+
+#include "slack/base/json/json_reader.h"
+#include "slack/base/text/ascii.h"
+#include "slack/base/text/comma_list.h"
+#include "slack/base/text/html.h"
+#include "slack/base/text/typed_text.h"
+#include "slack/base/text/utf8.h"
+#include "slack/features/alerts/mail/mime.h"
+#include "slack/runtime/feature/http_call.h"
+
+namespace slack::alerts {
+namespace {
+
+constexpr std::size_t kMailTextBytesMax = 256 << 10;
+constexpr std::size_t kMailRecipientsMax = 100;
+
+std::string header_line(std::string text) {
+  std::ranges::replace_if(text, is_control, ' ');
+  return to_valid_utf8(trim(text));
+}
+
+// A monitor of the mail server can quote one of Muster's ids, so the text counts only in a bounce.
+bool is_own_mail(const nlohmann::json& headers, std::string_view from, std::string_view bytes) {
+  const auto has_id = [](std::string_view text) {
+    return text.find(kOwnMailIdSuffix) != text.npos;
+  };
+  const bool is_bounce = string_at(headers, "return-path") == "<>" ||
+                         from.starts_with("mailer-daemon") || from.starts_with("postmaster@");
+  return (is_bounce && has_id(bytes)) || headers.contains(to_lower(kOwnMailHeader)) ||
+         has_id(string_at(headers, "message-id")) || has_id(string_at(headers, "in-reply-to")) ||
+         has_id(string_at(headers, "references"));
+}
+
+}  // namespace
+
+crdt::Result<MailMessage> read_mail(std::string_view bytes) {
+  bytes = without_padding(bytes.substr(0, kMailReadBytesMax));
+  // A mail server's pipe can put this line before the headers.
+  if (bytes.starts_with("From ")) bytes.remove_prefix(bytes.find('\n') + 1);
+  const auto mime = decode_mime(bytes);
+  nlohmann::json headers = nlohmann::json::object();
+  for (std::size_t i = 0; mime && i < mime->headers.size(); ++i)
+    headers.emplace(to_lower(header_line(mime->headers[i].first)),
+                    header_line(mime->headers[i].second));
+  if (!mime ||
+      !(headers.contains("from") || headers.contains("subject") || !mime->recipients.empty()))
+    return crdt::Error("expected an e-mail message that begins with headers such as Subject");
+  MailMessage message;
+  for (const std::string& one : mime->recipients) {
+    const std::string address = to_lower(header_line(one));
+    if (message.recipients.size() < kMailRecipientsMax &&
+        std::ranges::count(message.recipients, address) == 0)
+      message.recipients.push_back(address);
+  }
+  std::string text = to_valid_utf8(trim(mime->text).substr(0, kMailTextBytesMax));
+  if (text.empty()) text = text_of_html(to_valid_utf8(mime->html.substr(0, kMailTextBytesMax)));
+  std::erase(text, '\r');
+  const std::string from = to_lower(header_line(mime->from));
+  message.is_own = is_own_mail(headers, from, bytes);
+  message.fields = {{"subject", string_at(headers, "subject")},
+                    {"from", from},
+                    {"to", comma_list(message.recipients)},
+                    {"text", text},
+                    {"attachments", header_line(comma_list(mime->attachments))},
+                    {"headers", headers}};
+  return message;
+}
+
+}  // namespace slack::alerts

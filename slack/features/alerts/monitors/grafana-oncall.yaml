@@ -1,0 +1,16 @@
+title: A script for Grafana OnCall's formatted webhook
+hint: Replace the integration's URL.
+mapping:
+  when:
+    - {alert_uid: "*"}
+    - {state: [alerting, ok], ruleId: "", ruleName: "", alerts.0.startsAt: ""}
+  title: ["${title}", "${message}", "Alert ${alert_uid}", Alert without a title]
+  key: ${alert_uid}
+  status: {from: "${state}", map: {ok: resolved, "*": firing}}
+  description: ["${message}", "${description}"]
+  url: ["${link_to_upstream_details}", "${url}"]
+tests:
+  - body: {alert_uid: u1, title: Shop is down, state: alerting}
+    title: Shop is down
+    other: {alert_uid: u2}
+    recovery: {state: ok, title: null}

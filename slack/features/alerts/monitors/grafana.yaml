@@ -1,0 +1,19 @@
+title: Grafana
+hint: Add a contact point with the Webhook integration, and use it in a notification policy.
+path: /api/v1/alerts/grafana
+snippet: |-
+  URL: ${url}
+  Authentication Header Scheme: Bearer
+  Authentication Header Credentials: ${token}
+when: {alerts.0.startsAt: "*", orgId: "*"}
+tests:
+  - body:
+      groupKey: shop
+      orgId: 1
+      status: firing
+      state: alerting
+      title: "[FIRING:1] ShopDown"
+      alerts: [{labels: {alertname: ShopDown}, startsAt: "2026-03-01T14:00:00Z"}]
+    title: ShopDown
+    other: {groupKey: mail}
+    recovery: {status: resolved, state: ok, title: "[RESOLVED] ShopDown"}

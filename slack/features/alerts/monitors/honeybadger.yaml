@@ -1,0 +1,36 @@
+title: Honeybadger
+hint: Add a Webhook integration to the project.
+mapping:
+  when:
+    - {event: "*", fault.id: "*"}
+    - {event: "*", site.id: "*", title: ""}
+    - {event: "*", check_in.id: "*"}
+    - {event: "*", message: "*", project.id: "*", title: ""}
+  title: ${message}
+  key:
+    - {from: "${event} ${site.id}", regex: ^cert_.+}
+    - fault-${fault.id}
+    - site-${site.id}
+    - check-in-${check_in.id}
+  status:
+    from: ${event}
+    map:
+      resolved: resolved
+      up: resolved
+      check_in_reporting: resolved
+      assigned: ignore
+      commented: ignore
+      deployed: ignore
+      "*": firing
+  severity: {from: "${event}", map: {cert_will_expire: warning, "*": ""}}
+  url: ["${fault.url}", "${site.details_url}", "${check_in.details_url}"]
+  labels: {project: "${project.name}", environment: "${fault.environment}"}
+tests:
+  - body: {event: occurred, message: KeyError in checkout, fault: {id: 7}}
+    title: KeyError in checkout
+    other: {fault: {id: 8}}
+    recovery: {event: resolved, message: Ann has resolved it}
+  - body: {event: down, message: Shop is down, site: {id: s1}}
+    title: Shop is down
+    other: {event: cert_will_expire}
+    recovery: {event: up}

@@ -1,0 +1,15 @@
+title: Kapacitor
+hint: Add .post('URL') to the alert node. Give each task's alerts an id of their own.
+mapping:
+  when: {level: [ok, info, warn*, crit*], id: "*", message: "*", project_slug: "", title: ""}
+  title: ${message}
+  key: ${id}
+  status: {from: "${level}", map: {ok: resolved, "*": firing}}
+  severity: ${level}
+  labels_from: ${data.series.0.tags}
+tests:
+  - body: {id: "cpu:host=a", message: CPU is busy, level: CRITICAL}
+    title: CPU is busy
+    severity: CRITICAL
+    other: {id: "cpu:host=b"}
+    recovery: {level: OK, message: CPU is fine}

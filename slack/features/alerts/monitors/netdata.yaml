@@ -1,0 +1,32 @@
+title: Netdata Cloud
+hint: Add a Webhook configuration. Its test arrives as a quiet alert with the verification token.
+mapping:
+  when:
+    - {chart: "*", alert: "*", severity: "*"}
+    - {status.reachable: "*", host: "*"}
+    - {token: "*", message: "*test*", title: ""}
+  title: ["${message}", "${alert}", "${host} is unreachable"]
+  # Without a host, the end of the message names the node.
+  key:
+    - ${host} ${chart} ${alert}
+    - {from: "${chart} ${alert}\n${message}", regex: '^([^\n]+)\n.* on (\S+)$', as: '\2 \1'}
+    - ${chart} ${alert}
+    - ${host}
+  status:
+    from: ["${status.reachable}", "${severity}"]
+    map: {"true": resolved, clear: resolved, "*": firing}
+  severity: [{from: "${token}", regex: ., as: info}, "${severity}"]
+  description: ["The verification token is ${token}", "${info}"]
+  url: ["${alert_url}", "${url}"]
+  labels: {host: "${host}", chart: "${chart}", space: "${space}"}
+tests:
+  - body: {message: Disk is full on db-1, alert: disk, chart: disk.root, severity: critical}
+    title: Disk is full on db-1
+    severity: critical
+    other: {message: Disk is full on db-2}
+    recovery: {message: Disk has recovered on db-1, severity: clear}
+  - body: {message: db-1 is unreachable, host: db-1, severity: critical, status: {reachable: false}}
+    title: db-1 is unreachable
+    severity: critical
+    other: {host: db-2}
+    recovery: {severity: info, status: {reachable: true}}

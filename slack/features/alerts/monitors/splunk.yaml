@@ -1,0 +1,14 @@
+title: Splunk
+hint: Add the Webhook action to an alert. Splunk sends no resolutions, so set the service's close_after.
+mapping:
+  when: {sid: "*", search_name: "*"}
+  title: ${search_name}
+  key: ["${app} ${search_name}", "${search_name}"]
+  description: ["${result._raw}", {from: "${result}", map: {"{}": ""}}]
+  url: ${results_link}
+  labels: {app: "${app}"}
+tests:
+  - body: {sid: run-1, search_name: Failed orders, result: {}}
+    title: Failed orders
+    repeat: {sid: run-2}
+    other: {search_name: Failed logins}

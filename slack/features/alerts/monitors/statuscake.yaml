@@ -1,0 +1,16 @@
+title: StatusCake
+hint: Enter this as the webhook URL of a contact group, with the method POST.
+mapping:
+  when:
+    - {TestID: "*", Status: "*"}
+    - {Status: [up, down], Name: "*", URL: "*"}
+  title: ${Name} is down
+  key: ["${TestID}", "${Name} ${URL}"]
+  status: {from: "${Status}", map: {up: resolved, "*": firing}}
+  description: The status code is ${StatusCode}.
+  labels_from: ${Tags}
+tests:
+  - body: Name=Shop&URL=https%3A%2F%2Fexample.com&Status=Down&StatusCode=503&Token=abc
+    title: Shop is down
+    other: TestID=7&Name=Shop&Status=Down
+    recovery: Name=Shop&URL=https%3A%2F%2Fexample.com&Status=Up&StatusCode=200&Token=abc
