@@ -108,7 +108,8 @@ void respell_times(nlohmann::json& value) {
   for (auto item = value.begin(); item != value.end(); ++item) {
     const std::string key = value.is_object() ? item.key() : "";
     if (key != "labels" && key != "match") respell_times(*item);
-    if (key == "days" && (item->is_array() || (item->is_string() && value.contains("from"))))
+    if (key == "days" && (item->is_array() || (item->is_string() && (value.contains("from") ||
+                                                                     value.contains("every")))))
       *item = respelled_days(*item);
     if (!item->is_string()) continue;
     const std::string text = *item;

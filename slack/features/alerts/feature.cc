@@ -36,6 +36,8 @@ std::vector<Route> alert_routes() {
   for (const char* method : {"POST", "GET"}) {
     routes.push_back(
         {method, kBeatPath, Access::kAlerts, "Receive a heartbeat", kEventBodyBytesMax});
+    routes.push_back({method, kBeatResultPath, Access::kAlerts,
+                      "Receive the result of a heartbeat's job", kEventBodyBytesMax});
   }
   for (const char* method : {"POST", "GET", "PUT", "PATCH"}) {
     routes.push_back({method, kOpsgeniePingPath, Access::kAlerts, "Receive an Opsgenie heartbeat",
@@ -82,7 +84,8 @@ class AlertFeature final : public Feature {
   }
 
   void serve(const RouteRequest& request, const Respond& respond) override {
-    if (request.route.path == kBeatPath || request.route.path == kOpsgeniePingPath)
+    if (request.route.path == kBeatPath || request.route.path == kBeatResultPath ||
+        request.route.path == kOpsgeniePingPath)
       return respond(serve_beat(*context_, request));
     if (request.route.path == kHeartbeatListPath)
       return respond(list_heartbeats(*context_, request));

@@ -298,6 +298,14 @@ crdt::Result<void> admit_services(const ApplyPreview& preview) {
 
 crdt::Result<void> admit_heartbeats(const ApplyPreview& preview) {
   for (const auto& entry : child(preview.file, "heartbeats").items()) {
+    const auto declared =
+        parse_stored(preview.value(std::string(kHeartbeatKeys) + entry.key()), read_heartbeat);
+    if (declared && declared->days) {
+      auto ready = oncall::require_upgrade(preview, "$.heartbeats." + entry.key() + ".days");
+      if (ready)
+        ready = oncall::require_zone(preview, "$.heartbeats." + entry.key(), declared->zone);
+      if (!ready) return ready;
+    }
     const std::string service = to_lower(trim(string_at(entry.value(), "service")));
     const std::string path = "$.heartbeats." + entry.key() + ".service";
     if (service.empty()) continue;

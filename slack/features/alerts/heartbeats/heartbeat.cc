@@ -18,8 +18,8 @@ constexpr std::size_t kHeartbeatTextCharsMax = 1000;
 
 Heartbeat read_heartbeat(const ValueReader& root) {
   using std::chrono::seconds;
-  root.expect_keys(
-      {"description", "every", "grace", "labels", "service", "severity", "title", "url"});
+  root.expect_keys({"days", "description", "every", "grace", "labels", "service", "severity",
+                    "title", "url", "zone"});
   const auto text = [&](const char* key) {
     return root[key].present() ? root[key].text(1, kHeartbeatTextCharsMax) : "";
   };
@@ -34,6 +34,14 @@ Heartbeat read_heartbeat(const ValueReader& root) {
                      .description = text("description"),
                      .url = text("url")};
   if (root["service"].present()) heartbeat.service = oncall::read_name(root["service"]);
+  if (root["days"].present()) {
+    heartbeat.days = oncall::read_weekdays(root["days"]);
+    heartbeat.zone = oncall::read_zone(root, "UTC");
+    if (heartbeat.every > std::chrono::days(1))
+      root["days"].fail("`every` counts only the time on these days, so it can be at most 1d");
+  } else if (root["zone"].present()) {
+    root["zone"].fail("needs `days`");
+  }
   for (const std::string& name : root["labels"].keys()) {
     const ValueReader value = root["labels"][name];
     if (value.json().is_structured()) value.fail_type("a string");
@@ -42,8 +50,30 @@ Heartbeat read_heartbeat(const ValueReader& root) {
   return heartbeat;
 }
 
-crdt::WallTime HeartbeatState::due() const {
-  return std::max(beat, declared_at) + heartbeat.value_or(Heartbeat()).silence_max();
+// Days are counted by the clocks of the zone, as cron does.
+crdt::WallTime HeartbeatState::due(const ZoneLookup& zones) const {
+  const Heartbeat& declared = heartbeat.value();
+  const crdt::WallTime since = std::max(beat, declared_at);
+  if (!declared.days || declared.days->none()) return since + declared.every + declared.grace;
+  oncall::Zone zone(declared.zone, zones);
+  oncall::LocalTime time = zone.local_time(since);
+  const auto counts = [&](oncall::LocalTime at) {
+    return declared.days->test(
+        std::chrono::weekday(std::chrono::floor<std::chrono::days>(at)).c_encoding());
+  };
+  // A job that ran on Friday at midnight is next due on Monday, and not on Saturday.
+  const bool began_on_day = counts(time);
+  for (std::chrono::seconds left = declared.every;;) {
+    const oncall::LocalTime next =
+        std::chrono::floor<std::chrono::days>(time) + std::chrono::days(1);
+    if (counts(time)) {
+      if (time + left < next || (time + left == next && !began_on_day))
+        return std::max<crdt::WallTime>(zone.instant(time + left), since + declared.every) +
+               declared.grace;
+      left -= next - time;
+    }
+    time = next;
+  }
 }
 
 crdt::Result<HeartbeatState> load_heartbeat(FeatureContext& context, const std::string& name) {
@@ -62,6 +92,8 @@ crdt::Result<HeartbeatState> load_heartbeat(FeatureContext& context, const std::
     state.beat = std::max(state.beat, unpack<crdt::WallTime>(leaf.value));
   for (const crdt::Leaf& leaf : beats->at("missed"))
     state.missed.insert(unpack<crdt::WallTime>(leaf.value));
+  for (const crdt::Leaf& leaf : beats->at("failed"))
+    state.has_failed |= unpack<crdt::WallTime>(leaf.value) == state.beat;
   return state;
 }
 
@@ -71,10 +103,15 @@ std::vector<std::string> heartbeat_names(FeatureContext& context) {
   return names;
 }
 
-bool store_beat(FeatureContext& context, const std::string& name, const std::string& token) {
+bool store_beat(FeatureContext& context, const std::string& name, const std::string& token,
+                bool has_failed) {
   const crdt::WallTime now = context.cluster_time();
   return context.update(std::string(kBeatKeyPrefix) + name, now, [&](crdt::Edit& edit) {
     edit.write("at", pack(now));
+    if (has_failed) {
+      edit.write("failed", pack(now));
+      edit.write("missed", pack(now));  // Release 0.4.0 would resolve the alert without it.
+    }
     const crdt::Leaf* sender = edit.document().winner(kBeatSenderPath);
     if (sender == nullptr || sender->value != token) edit.write(kBeatSenderPath, token);
   });

@@ -5,8 +5,10 @@
 //   at      the time of the latest beat
 //   by      the name of the token that sent it. Release 0.4.0 does not write this.
 //   missed  the value of `at` for which an alert was last raised
+//   failed  the value of `at` for which the job last reported a failure
 #pragma once
 
+#include <bitset>
 #include <chrono>
 #include <optional>
 #include <set>
@@ -16,6 +18,7 @@
 
 #include "slack/base/json/read_value.h"
 #include "slack/domain/alert/heartbeat_keys.h"
+#include "slack/domain/oncall/zone.h"
 #include "slack/features/alerts/formats/event.h"
 #include "slack/runtime/feature/context.h"
 
@@ -29,8 +32,13 @@ struct Heartbeat {
   std::chrono::seconds grace{0};
   AlertEvent alert{};  // Without a key. Its title may be empty.
   std::string service{};
+  // If set, `every` counts only the time on these days. The first is Sunday.
+  std::optional<std::bitset<7>> days{};
+  std::string zone{};
 
-  [[nodiscard]] std::chrono::seconds silence_max() const { return every + grace; }
+  [[nodiscard]] std::chrono::seconds silence_max() const {
+    return every + grace + std::chrono::days(days ? 7 : 0);
+  }
 };
 
 [[nodiscard]] Heartbeat read_heartbeat(const ValueReader& root);
@@ -41,9 +49,10 @@ struct HeartbeatState {
   crdt::WallTime declared_at{};          // Of the latest change to the declaration.
   crdt::WallTime beat{};                 // The epoch if there has been none.
   std::set<crdt::WallTime> missed{};
+  bool has_failed = false;  // The latest beat says so.
 
   // When it counts as missing. REQUIRES `heartbeat`.
-  [[nodiscard]] crdt::WallTime due() const;
+  [[nodiscard]] crdt::WallTime due(const ZoneLookup& zones) const;
 };
 
 // Fails while a document is corrupt.
@@ -54,7 +63,7 @@ struct HeartbeatState {
 
 // Both return false if the change could not be stored.
 [[nodiscard]] bool store_beat(FeatureContext& context, const std::string& name,
-                              const std::string& token);
+                              const std::string& token, bool has_failed);
 [[nodiscard]] bool store_missed(FeatureContext& context, const std::string& name,
                                 crdt::WallTime beat);
 

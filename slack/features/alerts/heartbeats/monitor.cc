@@ -8,6 +8,7 @@
 #include "slack/domain/alert/collect.h"
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/domain/oncall/values.h"
+#include "slack/domain/people/people_list.h"
 #include "slack/features/alerts/show/demands.h"
 #include "slack/features/alerts/store/events.h"
 
@@ -45,8 +46,10 @@ bool HeartbeatMonitor::is_missing(const std::string& name, const HeartbeatState&
     watch = {state.beat, state.declared_at, now};
   }
   if (!state.heartbeat) return false;
+  if (state.has_failed) return true;
   const std::chrono::seconds silence = state.heartbeat->silence_max();
-  const Duration left = std::clamp<Duration>(state.due() - context_.cluster_time(), {}, silence);
+  const Duration left = std::clamp<Duration>(
+      state.due(users::view_of(context_).utc_offset) - context_.cluster_time(), {}, silence);
   const crdt::Instant due =
       std::min<crdt::Instant>(now + left, watch.since.value_or(now) + silence);
   const crdt::Instant settled = started_.value_or(now) + std::min(silence, kGraceAfterStartMax);
@@ -85,13 +88,17 @@ AlertEvent HeartbeatMonitor::missing_event(const std::string& name,
   const Heartbeat heartbeat = state.heartbeat.value_or(Heartbeat());
   AlertEvent event = heartbeat.alert;
   event.key = name;
-  if (event.title.empty()) event.title = "The heartbeat " + name + " is missing";
+  if (event.title.empty())
+    event.title =
+        "The heartbeat " + name + (state.has_failed ? " reports a failure" : " is missing");
   add_heartbeat_labels(event.labels, name);
   std::string text =
       "It is expected every " + crdt::compact_duration(heartbeat.every) +
       (state.beat == crdt::WallTime() ? ", and has never arrived."
                                       : ", and last arrived at " + utc_text(state.beat) + " UTC.");
-  if (const ClusterView cluster = context_.cluster(); cluster.partitioned()) {
+  if (state.has_failed) {
+    text = "Its job reported a failure at " + utc_text(state.beat) + " UTC.";
+  } else if (const ClusterView cluster = context_.cluster(); cluster.partitioned()) {
     text += " It may have gone to a peer that is out of reach (" +
             std::to_string(cluster.peers - cluster.reachable) + " of " +
             std::to_string(cluster.peers) + ").";

@@ -3,15 +3,43 @@
 #include <nlohmann/json.hpp>
 
 #include "crdt/base/duration.h"
+#include "crdt/base/parse_integer.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/calendar.h"
 #include "slack/base/text/typed_text.h"
 #include "slack/domain/oncall/setup.h"
 #include "slack/domain/oncall/values.h"
+#include "slack/features/alerts/formats/body.h"
 #include "slack/features/alerts/heartbeats/heartbeat.h"
 
 namespace slack::alerts {
+
+namespace {
+
+enum class BeatKind { kSuccess, kFailure, kNone };
+
+// Jobs that were written for Healthchecks add "/fail", "/start" or their exit code to the path,
+// and those for Uptime Kuma add "?status=down". Returns nothing for another path.
+std::optional<BeatKind> kind_of_beat(const RouteRequest& request) {
+  if (request.route.path == kBeatResultPath) {
+    const std::string result = to_lower(request.parts.at(1));
+    if (result == "start" || result == "log") return BeatKind::kNone;
+    const auto code = crdt::parse_integer<std::int64_t>(result);
+    if (!code && result != "fail") return std::nullopt;
+    return code == 0 ? BeatKind::kSuccess : BeatKind::kFailure;
+  }
+  const auto body = parse_sent_body(request.body);
+  const std::string in_body = body ? to_lower(string_at(*body, "status")) : "";
+  for (const std::string_view word : {"down", "fail", "failed", "failure", "error"}) {
+    if (in_body == word || equal_ignoring_case(request.query.at("status"), word))
+      return BeatKind::kFailure;
+  }
+  // Alertmanager reports the end of its Watchdog alert when Prometheus has stopped.
+  return in_body == "resolved" ? BeatKind::kNone : BeatKind::kSuccess;
+}
+
+}  // namespace
 
 RouteResponse serve_beat(FeatureContext& context, const RouteRequest& request) {
   const std::string name = to_lower(request.parts.at(0));
@@ -21,10 +49,12 @@ RouteResponse serve_beat(FeatureContext& context, const RouteRequest& request) {
     return error_response(404, "there is no heartbeat " + quote_typed(name) +
                                    "; declare it under \"heartbeats\" with `muster apply`");
   }
-  // Alertmanager reports the end of its Watchdog alert when Prometheus has stopped.
-  const auto body = parse_event_body(request.body);
-  const bool counts = !body || to_lower(string_at(*body, "status")) != "resolved";
-  if (counts && !store_beat(context, name, request.caller.name)) {
+  const auto kind = kind_of_beat(request);
+  if (!kind)
+    return error_response(404,
+                          "a heartbeat's name can be followed by /fail, /start or an exit code");
+  const bool counts = kind == BeatKind::kSuccess;
+  if (kind != BeatKind::kNone && !store_beat(context, name, request.caller.name, !counts)) {
     return error_response(503, "this peer could not store the heartbeat; try another one");
   }
   if (counts) context.count("heartbeats_received");
@@ -44,9 +74,9 @@ RouteResponse list_heartbeats(FeatureContext& context, const RouteRequest& reque
     if (!state) return error_response(503, state.error().message);
     const std::optional<Heartbeat>& heartbeat = state->heartbeat;
     if (!heartbeat) continue;
+    const crdt::WallTime due = state->due(oncall::view_of(context).utc_offset);
     const bool seen = state->beat != crdt::WallTime();
-    const bool missing =
-        state->missed.contains(state->beat) || state->due() <= context.cluster_time();
+    const bool missing = state->missed.contains(state->beat) || due <= context.cluster_time();
     all.push_back(
         {{"name", name},
          {"state", missing ? "missing"
@@ -55,7 +85,7 @@ RouteResponse list_heartbeats(FeatureContext& context, const RouteRequest& reque
          {"every", crdt::compact_duration(heartbeat->every)},
          {"grace", crdt::compact_duration(heartbeat->grace)},
          {"last_at", seen ? nlohmann::json(timestamp_text(state->beat)) : nlohmann::json()},
-         {"due_at", timestamp_text(state->due())}});
+         {"due_at", timestamp_text(due)}});
   }
   return json_response({{"heartbeats", std::move(all)}});
 }

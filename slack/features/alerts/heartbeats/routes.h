@@ -7,6 +7,7 @@
 namespace slack::alerts {
 
 inline constexpr std::string_view kBeatPath = "/api/v1/alerts/heartbeats/{}";
+inline constexpr std::string_view kBeatResultPath = "/api/v1/alerts/heartbeats/{}/{}";
 inline constexpr std::string_view kOpsgeniePingPath = "/v2/heartbeats/{}/ping";
 inline constexpr std::string_view kHeartbeatListPath = "/api/v1/heartbeats";
 
