@@ -1,6 +1,7 @@
 // The paging providers of this release. To add one, include its header and list it here.
 #include <algorithm>
 #include "slack/domain/oncall/provider.h"
+#include "slack/features/alerts/mail/settings.h"
 #include "slack/features/paging/providers/email.h"
 #include "slack/features/paging/providers/ntfy.h"
 #include "slack/features/paging/providers/pagerduty.h"
@@ -42,6 +43,7 @@ std::vector<const oncall::ProviderSection*> oncall::provider_sections() {
         sections.push_back(section);
     }
   }
+  sections.push_back(alerts::mailbox_section());
   return sections;
 }
 

@@ -1,19 +1,17 @@
 #include "node/server/mail_client.h"
 
 #include <curl/curl.h>
-#include <sys/socket.h>
-#include <unistd.h>
 
 #include <algorithm>
 #include <array>
 #include <boost/asio/post.hpp>
 #include <memory>
-#include <set>
 #include <string_view>
 #include <utility>
 
 #include "node/net/curl_multi.h"
 #include "node/os/clock.h"
+#include "node/server/blocking_transfer.h"
 
 namespace node {
 namespace {
@@ -22,8 +20,6 @@ constexpr std::size_t kMailThreads = 5;  // A full outbox and a test page.
 
 // A server that is still deciding would get the message twice if this peer gave up and tried again.
 constexpr std::chrono::seconds kMailConfirmWait{60};
-constexpr const char* kSimpleLogins = "AUTH=PLAIN;AUTH=LOGIN";
-constexpr const char* kAnyLogin = "AUTH=*";
 constexpr std::string_view kNoUsableLogin = "the server offers no login that works with a password";
 
 long curl_tls_mode(slack::MailTls tls) {
@@ -40,7 +36,9 @@ class MailTransfer {
         mail_(call.mail.value_or(slack::MailEnvelope{})),
         unsent_(call.body),
         deadline_(deadline),
-        stopping_(stopping) {}
+        guard_([this, &stopping] {
+          return stopping || (!unsent_.empty() && read_clock().steady >= deadline_);
+        }) {}
 
   // `logins` are the mechanisms among which libcurl chooses one.
   slack::HttpResult run(const TlsTrust& trust, const Proxy& proxy, const char* logins) {
@@ -51,7 +49,6 @@ class MailTransfer {
     CURL* easy = handle.get();
     curl_easy_setopt(easy, CURLOPT_URL, call_.url.c_str());
     set_curl_option(easy, CURLOPT_PROTOCOLS_STR, "smtp,smtps");
-    set_curl_option(easy, CURLOPT_NOSIGNAL, 1L);
     set_curl_option(easy, CURLOPT_ERRORBUFFER, detail_.data());
     set_curl_option(easy, CURLOPT_USE_SSL, curl_tls_mode(mail_.tls));
     set_curl_proxy(easy, proxy);
@@ -70,8 +67,7 @@ class MailTransfer {
     const CURLcode code = curl_easy_perform(easy);
     long status = 0;
     curl_easy_getinfo(easy, CURLINFO_RESPONSE_CODE, &status);
-    // libcurl would wait that long for the answer to QUIT too.
-    for (const curl_socket_t socket : sockets_) ::shutdown(socket, SHUT_RD);
+    guard_.stop_reading();
     return result_of(code, static_cast<int>(status));
   }
 
@@ -83,13 +79,7 @@ class MailTransfer {
     set_curl_option(easy, CURLOPT_CONNECTTIMEOUT_MS, left.count());
     set_curl_option(easy, CURLOPT_TIMEOUT_MS, (left + kMailConfirmWait).count());
     set_curl_option(easy, CURLOPT_SERVER_RESPONSE_TIMEOUT, kMailConfirmWait.count());
-    set_curl_option(easy, CURLOPT_NOPROGRESS, 0L);
-    set_curl_option(easy, CURLOPT_XFERINFOFUNCTION, &check_progress);
-    set_curl_option(easy, CURLOPT_XFERINFODATA, this);
-    set_curl_option(easy, CURLOPT_SOCKOPTFUNCTION, &note_socket);
-    set_curl_option(easy, CURLOPT_SOCKOPTDATA, this);
-    set_curl_option(easy, CURLOPT_CLOSESOCKETFUNCTION, &close_socket);
-    set_curl_option(easy, CURLOPT_CLOSESOCKETDATA, this);
+    guard_.watch(easy);
   }
 
   // libcurl's detailed message can quote the recipient.
@@ -103,7 +93,7 @@ class MailTransfer {
       const bool is_sender = std::string_view(detail_.data()).starts_with("MAIL failed");
       return {status, {}, std::string(is_sender ? slack::kMailSenderRefused : "")};
     }
-    if (is_abandoned_) code = CURLE_OPERATION_TIMEDOUT;
+    if (guard_.has_abandoned()) code = CURLE_OPERATION_TIMEDOUT;
     return {.error = code == CURLE_USE_SSL_FAILED ? "the server does not offer STARTTLS"
                                                   : curl_easy_strerror(code)};
   }
@@ -115,34 +105,12 @@ class MailTransfer {
     return copied;
   }
 
-  // Closing the sockets keeps libcurl from saying goodbye to a server that hangs.
-  static int check_progress(void* transfer, curl_off_t, curl_off_t, curl_off_t, curl_off_t) {
-    auto& self = *static_cast<MailTransfer*>(transfer);
-    self.is_abandoned_ |=
-        self.stopping_ || (!self.unsent_.empty() && read_clock().steady >= self.deadline_);
-    if (!self.is_abandoned_) return 0;
-    for (const curl_socket_t socket : self.sockets_) ::shutdown(socket, SHUT_RDWR);
-    return 1;
-  }
-
-  static int note_socket(void* transfer, curl_socket_t socket, curlsocktype) {
-    static_cast<MailTransfer*>(transfer)->sockets_.insert(socket);
-    return CURL_SOCKOPT_OK;
-  }
-
-  static int close_socket(void* transfer, curl_socket_t socket) {
-    static_cast<MailTransfer*>(transfer)->sockets_.erase(socket);
-    return ::close(socket);
-  }
-
   const slack::HttpCall& call_;
   slack::MailEnvelope mail_;
   std::string_view unsent_;
   crdt::Instant deadline_;
-  const std::atomic<bool>& stopping_;
-  std::set<curl_socket_t> sockets_;
+  TransferGuard guard_;
   std::array<char, CURL_ERROR_SIZE> detail_{};
-  bool is_abandoned_ = false;
 };
 
 // libcurl tries only the strongest mechanism that a server lists, and many list one that cannot

@@ -15,12 +15,14 @@ PostClient::PostClient(boost::asio::io_context& io, TlsTrust trust, Proxy proxy,
       web_(io, {trust_, proxy_, active_max}) {}
 
 void PostClient::call(PostCall call) {
-  if (call.request.mail) {
-    if (!mail_) mail_.emplace(io_, trust_, proxy_);
-    return mail_->send(std::move(call.request), [this, id = call.call](const auto& result) {
+  const auto send_with = [&](auto& client) {
+    if (!client) client.emplace(io_, trust_, proxy_);
+    client->send(std::move(call.request), [this, id = call.call](const auto& result) {
       on_answer_({id, result});
     });
-  }
+  };
+  if (call.request.mail) return send_with(mail_);
+  if (call.request.mailbox) return send_with(mailbox_);
   WebRequest request;
   request.method = std::move(call.request.method);
   request.url = std::move(call.request.url);

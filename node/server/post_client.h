@@ -10,6 +10,7 @@
 #include "node/core/effects.h"
 #include "node/net/web_client.h"
 #include "node/server/mail_client.h"
+#include "node/server/mailbox_client.h"
 
 namespace node {
 
@@ -30,6 +31,7 @@ class PostClient {
   Proxy proxy_;
   WebClient web_;
   std::optional<MailClient> mail_;  // It has threads, so it starts with the first message.
+  std::optional<MailboxClient> mailbox_;
 };
 
 }  // namespace node

@@ -13,6 +13,7 @@
 #include "slack/features/alerts/heartbeats/routes.h"
 #include "slack/features/alerts/heartbeats/sender.h"
 #include "slack/features/alerts/hooks.h"
+#include "slack/features/alerts/mail/mailbox.h"
 #include "slack/features/alerts/show/auto_resolve.h"
 #include "slack/features/alerts/show/duplicates.h"
 #include "slack/features/alerts/store/expiry.h"
@@ -44,6 +45,8 @@ std::vector<Route> alert_routes() {
                       kEventBodyBytesMax});
   }
   routes.push_back({"GET", kHeartbeatListPath, Access::kViewer, "List the heartbeats"});
+  routes.push_back(
+      {"GET", kMailboxPath, Access::kViewer, "Show whether the mailbox is being read"});
   std::ranges::move(ServiceDesk::routes(), std::back_inserter(routes));
   return routes;
 }
@@ -78,6 +81,7 @@ class AlertFeature final : public Feature {
     context_ = &context;
     monitor_.emplace(setup_.emplace(context));
     sender_.emplace(context);
+    mailbox_.emplace(*setup_);
     services_.emplace(*setup_);
     expiry_.emplace(*setup_, index_.emplace(context));
     repairs_.emplace(context, work::QueuePolicy{.size_max = kRepairsWaitingMax});
@@ -89,6 +93,7 @@ class AlertFeature final : public Feature {
       return respond(serve_beat(*context_, request));
     if (request.route.path == kHeartbeatListPath)
       return respond(list_heartbeats(*context_, request));
+    if (request.route.path == kMailboxPath) return respond(mailbox_->serve_status());
     if (ServiceDesk::serves(request.route)) return respond(services_->serve(request));
     RouteResponse response = serve_delivery(*setup_, request);
     services_->note_delivery(request, response);
@@ -136,6 +141,7 @@ class AlertFeature final : public Feature {
     if (!index_->is_complete()) keep_earliest(deadline, context_->now().steady + work::kSlicePause);
     keep_earliest(deadline, monitor_->tick());
     keep_earliest(deadline, sender_->tick());
+    keep_earliest(deadline, mailbox_->tick());
     keep_earliest(deadline, expiry_->tick());
     return deadline;
   }
@@ -230,6 +236,7 @@ class AlertFeature final : public Feature {
   std::optional<IntakeSetup> setup_;
   std::optional<HeartbeatMonitor> monitor_;
   std::optional<HeartbeatSender> sender_;
+  std::optional<Mailbox> mailbox_;
   std::optional<ServiceDesk> services_;
   std::optional<AlertIndex> index_;
   std::optional<AlertExpiry> expiry_;

@@ -22,6 +22,7 @@
 #include "slack/features/alerts/heartbeats/heartbeat.h"
 #include "slack/features/alerts/heartbeats/routes.h"
 #include "slack/features/alerts/heartbeats/sender.h"
+#include "slack/features/alerts/mail/mailbox.h"
 #include "slack/features/alerts/show/placement.h"
 #include "slack/runtime/feature/shared_config.h"
 
@@ -383,8 +384,9 @@ Hooks alert_hooks() {
                            .admit = admit_heartbeats}},
           .config_sections = {heartbeat_config_section()},
           .health_checks = {{"/config?prefix=incident/alerts", check_stored_rules},
-                            {kHeartbeatListPath, check_heartbeats}},
-          .requests_max = 1};
+                            {kHeartbeatListPath, check_heartbeats},
+                            {kMailboxPath, check_mailbox_status}},
+          .requests_max = 2};
 }
 
 }  // namespace slack::alerts

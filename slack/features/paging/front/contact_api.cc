@@ -182,7 +182,7 @@ void TestPages::serve_provider_test(const OnCallRequest& call, const Respond& re
     return one.section != nullptr && (one.name == name || one.has_section(name));
   });
   if (provider == providers().end())
-    return respond(error_response(404, "there is no such provider"));
+    return respond(error_response(404, "there is no such provider of pages"));
   const auto address = parse_input(call.request.body, [&](const ValueReader& body) {
     body.expect_keys({"to"});
     return (provider->read_address != nullptr ? provider->read_address

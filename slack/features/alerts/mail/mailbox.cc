@@ -1,0 +1,171 @@
+#include "slack/features/alerts/mail/mailbox.h"
+
+#include <algorithm>
+
+#include "slack/base/json/json_reader.h"
+#include "slack/base/text/calendar.h"
+#include "slack/base/text/typed_text.h"
+#include "slack/features/alerts/front/reception.h"
+#include "slack/features/alerts/mail/settings.h"
+#include "slack/features/alerts/store/events.h"
+#include "slack/runtime/feature/packed.h"
+
+namespace slack::alerts {
+namespace {
+
+constexpr const char* kMailboxSender = "(mailbox)";  // No token can have this name.
+// These count intervals between passes.
+constexpr int kMarkedEvery = 3;
+constexpr int kTakenOverAfter = 5;
+constexpr int kReportedAfter = 12;
+constexpr std::size_t kTakeoverTurnsMax = 4;
+
+std::string leaf_text(const crdt::Document& document, std::string_view path) {
+  const crdt::Leaf* leaf = document.winner(path);
+  return leaf == nullptr ? "" : leaf->value;
+}
+
+}  // namespace
+
+crdt::Document Mailbox::status() const {
+  auto document = context_.copy_of(key_);
+  return document ? *std::move(document) : crdt::Document();
+}
+
+std::optional<crdt::Instant> Mailbox::tick() {
+  if (folder_ && folder_->is_reading()) return std::nullopt;
+  const auto& settings = context_.settings().of<oncall::PagingSettings>().section(kMailboxSection);
+  if (folder_ ? folder_->settings() != settings : !settings.url.empty()) adopt(settings);
+  if (!folder_) return std::nullopt;
+  if (next_pass_ <= context_.now().steady) start_pass_if_due();
+  return next_pass_;
+}
+
+void Mailbox::adopt(const oncall::ProviderSettings& settings) {
+  if (settings.url.empty()) {
+    report_outage("");
+    return folder_.reset();
+  }
+  folder_.emplace(
+      context_, settings, [this](std::string_view message) { return store(message); },
+      [this](const std::string& error, bool has_more) { end_pass(error, has_more); });
+  key_ = "mailbox/" +
+         to_string(crdt::request_id_of({settings.url, settings.user, settings.at("folder")}));
+  every_ = poll_interval(settings);
+  next_pass_ = marked_at_ = context_.now().steady;
+  is_own_mark_ = false;
+}
+
+// The first live peer may lack the settings or the route, so another takes over if nobody reads.
+void Mailbox::start_pass_if_due() {
+  const crdt::Instant now = context_.now().steady;
+  next_pass_ = now + every_;
+  if (!context_.takes_alerts()) return;
+  const crdt::Document document = status();
+  if (std::string mark = leaf_text(document, "read"); mark != mark_) {
+    mark_ = std::move(mark);
+    marked_at_ = now;
+    is_own_mark_ = false;
+  }
+  const auto rank = static_cast<int>(std::min(context_.live_rank(key_).index, kTakeoverTurnsMax));
+  if (rank > 0 && !is_own_mark_ && now < marked_at_ + every_ * (kTakenOverAfter + rank)) return;
+  crdt::WallTime since = context_.cluster_time();
+  for (const crdt::Leaf& leaf : document.at("since"))
+    since = std::min(since, unpack<crdt::WallTime>(leaf.value));
+  if (leaf_text(document, "since") != pack(since))
+    context_.update(key_, since, [&](crdt::Edit& edit) { edit.write("since", pack(since)); });
+  folder_.value().read(since);
+}
+
+crdt::Result<void> Mailbox::store(std::string_view message) {
+  const auto config = setup_.config();
+  if (!config) return config.error();
+  if (!setup_.sources().corrupt.empty())
+    return crdt::Error("a source's mapping is corrupt on this peer");
+  const SentBody sent = setup_.sources().read(kMailSource, message);
+  Allowance& allowance = setup_.allowance_of(kMailboxSender, (*config)->safeguards.alerts_per_hour);
+  for (const std::string& service :
+       services_addressed(**config, sent, folder_.value().settings().at("service"))) {
+    Intake intake{{context_, (*config)->settings, ""},
+                  **config,
+                  kMailboxSender,
+                  service,
+                  &allowance,
+                  &setup_.turns()};
+    for (const SentItem& item : sent.items) {
+      if (const auto done = receive_item(intake, item_for_service(item, intake)); !done)
+        return done.error();
+    }
+    if (sent.error.empty()) continue;
+    if (const auto done = receive_unreadable(setup_, intake, sent, {}); !done) return done.error();
+  }
+  if (allowance.refused > 0)
+    return crdt::Error("its messages exceed safeguards.alerts_per_hour, so further ones wait");
+  context_.count("alert_deliveries");
+  return {};
+}
+
+void Mailbox::end_pass(const std::string& error, bool has_more) {
+  const crdt::Instant now = context_.now().steady;
+  const crdt::WallTime time = context_.cluster_time();
+  next_pass_ = has_more ? now : now + every_;
+  const bool is_news = std::exchange(error_, error) != error;
+  if (!error.empty()) {
+    const bool is_outage =
+        now >= marked_at_ + every_ * kReportedAfter && leaf_text(status(), "read") == mark_;
+    if (is_news) context_.warn("could not read the mailbox: " + error);
+    if ((is_news || is_outage) && leaf_text(status(), "error") != error)
+      context_.update(key_, time, [&](crdt::Edit& edit) { edit.write("error", error); });
+    if (is_outage) report_outage(error);
+    return;
+  }
+  if (!is_news && is_own_mark_ && now < marked_at_ + every_ * kMarkedEvery) return;
+  mark_ = pack(time);
+  marked_at_ = now;
+  is_own_mark_ = context_.update(key_, time, [&](crdt::Edit& edit) {
+    edit.write("read", mark_);
+    if (edit.document().winner("error") != nullptr) edit.remove("error");
+  });
+  report_outage("");
+}
+
+void Mailbox::report_outage(const std::string& error) {
+  const oncall::ProviderSettings& settings = folder_.value().settings();
+  const std::string actor = event_actor(oncall::kMailboxSource);
+  const AlertEvent event{.action = error.empty() ? EventAction::kResolve : EventAction::kTrigger,
+                         .key = "outage",
+                         .title = "Muster cannot read its mailbox",
+                         .description = "Alerts by e-mail to " + settings.user +
+                                        " wait there, and page nobody. The error is: " + error,
+                         .labels = {{"alertname", "MailboxUnreachable"}}};
+  const auto config = setup_.config();
+  const auto record = load_record(context_, key_state_key(actor, "", event.key));
+  if (!config || !record || (error.empty() && !record->firing())) return;
+  const auto done = receive_event(
+      {{context_, (*config)->settings, actor}, **config, "", settings.at("service")}, event);
+  if (!done) context_.warn("the mailbox: " + done.error().message);
+}
+
+RouteResponse Mailbox::serve_status() {
+  const crdt::Document document = folder_ ? status() : crdt::Document();
+  const std::string read = leaf_text(document, "read");
+  std::string error = leaf_text(document, "error");
+  const auto config = setup_.config();
+  const std::string service = folder_ ? folder_->settings().at("service") : "";
+  if (error.empty() && config && !service.empty() && (*config)->service(service) == nullptr)
+    error = "its service " + service + " does not exist";
+  return json_response(
+      {{"configured", folder_.has_value()},
+       {"read_at", text_or_null(read.empty() ? "" : timestamp_text(unpack<crdt::WallTime>(read)))},
+       {"error", text_or_null(error)}});
+}
+
+Findings check_mailbox_status(const nlohmann::json& response) {
+  const std::string error = string_at(response, "error");
+  if (error.empty()) return {};
+  return {
+      {"failing-mailbox", "The mailbox for alerts has a problem: " + escape_control(error),
+       "Check its server, and its settings under Settings > Providers or with `muster providers`"}};
+}
+
+}  // namespace slack::alerts
