@@ -153,7 +153,7 @@ json SlackWebApi::answer(crdt::WallTime now, const std::string& method, const To
   if (method == "files.getUploadURLExternal") return uploads_.start(arguments);
   if (method == "files.completeUploadExternal") return uploads_.complete(now, arguments);
   if (method == "emoji.list") return emoji_.list(flag_argument(arguments, "include_categories"));
-  if (method.starts_with("usergroups.")) return user_groups_.call(method, arguments);
+  if (method.starts_with("usergroups.")) return user_groups_.call(method, arguments, users_);
   if (method == "users.list") return users_.list(arguments, grant.allows("users:read.email"));
   if (method == "users.info") return users_.info(arguments, grant.allows("users:read.email"));
   if (method.starts_with("users.")) return users_.call(now, method, grant.user, arguments, image);

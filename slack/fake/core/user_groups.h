@@ -5,6 +5,7 @@
 #include <nlohmann/json_fwd.hpp>
 #include <string>
 #include <string_view>
+#include "slack/fake/core/users.h"
 
 namespace slack::fake {
 
@@ -16,7 +17,8 @@ struct UserGroups {
 
   std::map<std::string, Group> by_id = {{"S0ONCALL1", {"oncall"}}};
 
-  [[nodiscard]] nlohmann::json call(std::string_view method, const nlohmann::json& arguments);
+  [[nodiscard]] nlohmann::json call(std::string_view method, const nlohmann::json& arguments,
+                                    const Users& users);
 };
 
 }  // namespace slack::fake
