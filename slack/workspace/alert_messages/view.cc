@@ -60,6 +60,7 @@ std::string silence_text(const alerts::Silence& silence) {
     case kMaintenance:
       return "Held for maintenance" + by + entry + until;
     case kDelay:
+      if (silence.entry.starts_with("services/")) return "Waits for its group's next page" + until;
       return "Waits for its policy's delay" + entry + until;
     case kHours:
       return "Waits for its service's hours" + until;

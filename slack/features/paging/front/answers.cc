@@ -279,7 +279,8 @@ std::string ProviderAnswers::escalate(const std::vector<WaitingPage>& pages,
     ticket.pages.push_back({ChannelId::from_key(one.incident).value(), one.page});
   const crdt::RequestId id =
       message_id.empty() ? context.unique_id() : crdt::request_id_of({"text", message_id});
-  return plain_text(steer_ticket(context, ticket, "escalate", id));
+  const std::string reply = steer_ticket(context, ticket, "escalate", id);
+  return to_prose(reply, users::NameCache(context));
 }
 
 }  // namespace slack::paging
