@@ -59,6 +59,21 @@ void read_mapped_labels(const ValueReader& root, Mapping& mapping) {
   }
 }
 
+// Returns the plain values at the top of the body that no field of the mapping names.
+nlohmann::json unmapped_values(const Mapping& mapping, const nlohmann::json& body) {
+  std::string named;
+  for (const MappedField* field :
+       {&mapping.title, &mapping.key, &mapping.status, &mapping.description, &mapping.url,
+        &mapping.time, &mapping.labels_from})
+    named += to_lower(comma_list(templates_of(*field)));
+  nlohmann::json rest = nlohmann::json::object();
+  for (const auto& item : body.items()) {
+    if (item.value().is_primitive() && named.find("${" + to_lower(item.key()) + '}') == named.npos)
+      rest[item.key()] = item.value();
+  }
+  return rest;
+}
+
 // A tag does not add to a label that the mapping sets. Returns the labels that identify an alert
 // without a key. Lists in objects are not among them, because senders resolve with other lists.
 Labels add_mapped_labels(const Mapping& mapping, BodyReader& reader, Labels& labels) {
@@ -66,14 +81,18 @@ Labels add_mapped_labels(const Mapping& mapping, BodyReader& reader, Labels& lab
   const Labels mapped = labels;
   Labels identifying = labels;
   for (const FieldRule& rule : mapping.labels_from) {
-    const nlohmann::json found = rule.regex ? reader.read(rule) : "";
-    const nlohmann::json& given = rule.regex ? found : reader.unwrap(reader.find(rule.only_path()));
+    const bool is_rest = rule.only_path() == "*";
+    nlohmann::json made;
+    if (is_rest) made = unmapped_values(mapping, reader.find(""));
+    if (rule.regex) made = reader.read(rule);
+    const nlohmann::json& given =
+        made.is_null() ? reader.unwrap(reader.find(rule.only_path())) : made;
     Labels tags;
     add_labels(tags, given);
     for (const auto& [name, value] : tags) {
       if (mapped.contains(name)) continue;
       add_label(labels, name, value);
-      if (!child(given, name).is_array()) add_label(identifying, name, value);
+      if (!is_rest && !child(given, name).is_array()) add_label(identifying, name, value);
     }
   }
   return identifying;

@@ -18,12 +18,14 @@ mapping:
     regex: '^(?:\[P\d\] )?\[([a-z-]+)'
     map: {recovered: resolved, "*": firing}
   severity:
+    - ${severity}
     - {from: "${title}", regex: '^(?:\[P\d\] )?\[(?:re-)?warn', as: warning}
     - {from: "${title}", regex: '^\[(P\d)\]'}
     - error
   description: {from: "${body}", regex: '^(?:%%%)?(.*?)(?:%%%)?$'}
   url: ["${link}", "${url}"]
   labels_from:
+    - ${labels}
     - ${tags}
     - {from: "${title}", regex: '^(?:\[P\d\] )?\[[a-z -]+ on \{(.*?)\}\]'}
 tests:

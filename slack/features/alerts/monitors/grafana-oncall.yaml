@@ -9,8 +9,13 @@ mapping:
   status: {from: "${state}", map: {ok: resolved, "*": firing}}
   description: ["${message}", "${description}"]
   url: ["${link_to_upstream_details}", "${url}"]
+  severity: ${severity}
+  # OnCall's routes can test any field.
+  labels_from: ["${labels}", "${*}"]
 tests:
-  - body: {alert_uid: u1, title: Shop is down, state: alerting}
+  - body: {alert_uid: u1, title: Shop is down, state: alerting, severity: critical, team: web}
     title: Shop is down
+    severity: critical
+    labels: {team: web}
     other: {alert_uid: u2}
     recovery: {state: ok, title: null}

@@ -9,12 +9,13 @@ mapping:
   status:
     from: ["${state}", "${current_state}"]
     map: {closed: resolved, acknowledged: ignore, "*": firing}
-  severity: ["${priority}", "${severity}"]
+  severity: ["${severity}", "${priority}"]
   description: ["${details}", "${description}"]
   url: ["${issueUrl}", "${incident_url}"]
   labels:
     entity: ${impactedEntities.0}
     policy: ["${alertPolicyNames.0}", "${policy_name}"]
+  labels_from: ${labels}
 tests:
   - body:
       id: i1
