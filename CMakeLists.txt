@@ -142,13 +142,15 @@ set(completion ${CMAKE_SOURCE_DIR}/node/cli/program)
 muster_embed(completion_scripts node/cli/program bash=${completion}/bash.sh
              zsh=${completion}/muster.zsh fish=${completion}/muster.fish)
 
+muster_embed(vendor_fields node/migrate/fields)
+
 muster_sources(node_sources node)
 muster_sources(bench_sources node/bench)
 muster_sources(demo_sources node/demo)
 list(REMOVE_ITEM node_sources ${replica_sources} ${lmdb_sources} ${codec_sources} ${bench_sources}
                               ${demo_sources} ${CMAKE_CURRENT_SOURCE_DIR}/node/main.cc)
 muster_library(node "${node_sources}" lmdb_store CLI11::CLI11 CURL::libcurl OpenSSL::SSL
-               picture_codec completion_scripts)
+               picture_codec completion_scripts vendor_fields)
 set_source_files_properties(node/net/asio_impl.cc node/socket/web_socket.cc
                             PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 # Asio and Beast are compiled once, in one file of node; every user must see the same definitions.

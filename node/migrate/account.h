@@ -47,6 +47,19 @@ struct Entry {
   void put(nlohmann::json candidate);
 };
 
+// An alert that the product has handled. The ids are the product's.
+struct RecentAlert {
+  std::string title;
+  crdt::WallTime at;
+  std::string service;
+  std::string source;  // Muster's name for the format of `body`.
+  nlohmann::json body;
+  // What is absent, the API does not tell.
+  std::optional<std::set<std::string>> notified{};
+  std::optional<bool> was_urgent{};
+  std::optional<std::string> policy{};  // Empty for none.
+};
+
 class Account {
  public:
   using Convert = std::function<void(Entry&, const nlohmann::json& item)>;
@@ -85,6 +98,9 @@ class Account {
   }
   // By name.
   [[nodiscard]] std::map<std::string, Entry>& entries(Section section) { return entries_[section]; }
+
+  std::size_t recent_alerts_max = 0;
+  std::vector<RecentAlert> recent_alerts;
 
  private:
   std::string product_;

@@ -1,5 +1,6 @@
 #include "node/migrate/migration.h"
 
+#include "node/migrate/replay.h"
 #include "node/migrate/report.h"
 #include "slack/base/json/json_file.h"
 #include "slack/base/json/json_reader.h"
@@ -55,14 +56,18 @@ std::string file_text(Account& account) {
 
 crdt::Result<Migration> migrate(const Product& product, Fetch fetch,
                                 const MigrationOptions& options) {
-  Reader api(std::move(fetch));
+  FieldAudit audit(product.word);
+  Reader api(std::move(fetch), audit);
   Account account(std::string(product.name), options.range, options.since, options.on_progress);
+  account.recent_alerts_max = options.alerts;
   product.import(api, account);
   if (api.error()) return *api.error();
   for (const auto& [feature, status] : api.unread()) {
     account.note("The API refused to show " + feature + " (HTTP " + std::to_string(status) +
                  "). If you use them, run this again with a key that can read them.");
   }
+  for (std::string& note : audit.notes()) account.note(std::move(note));
+  const Verdict replayed = replay_alerts(account);  // A trial would page nobody.
   for (auto& [name, service] : account.entries(Section::kServices)) {
     if (options.is_trial && !service.value.is_null()) service.value["trial"] = true;
   }
@@ -78,8 +83,8 @@ crdt::Result<Migration> migrate(const Product& product, Fetch fetch,
   const auto applied = slack::parse_edited_file(migration.file);
   if (!applied) return crdt::Error("the file would be refused: " + applied.error().message);
   const Verdict verdict = compare_schedules(account, slack::child(*applied, "schedules"));
-  migration.report = summary_text(account) + notes_text(account) + verdict.text;
-  migration.is_proven = verdict.is_proven;
+  migration.report = summary_text(account) + notes_text(account) + verdict.text + replayed.text;
+  migration.is_proven = verdict.is_proven && replayed.is_proven;
   return migration;
 }
 

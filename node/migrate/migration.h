@@ -13,12 +13,14 @@ struct MigrationOptions {
   crdt::WallTime since;  // What has ended by then is left out.
   bool is_trial = false;
   Account::OnProgress on_progress{};
+  std::size_t alerts = 50;  // How many recent ones are compared.
 };
 
 struct Migration {
   std::string file;
   std::string report;
-  bool is_proven = false;  // Every schedule was compared, and none differs.
+  // Every schedule was compared, none differs, and no recent alert would now wake nobody.
+  bool is_proven = false;
 };
 
 // Fails if the account cannot be read whole.

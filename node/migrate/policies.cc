@@ -25,6 +25,11 @@ void PolicyDraft::notify_named(seconds at, Section section, const std::string& n
   if (std::count(list.begin(), list.end(), target) == 0) list.push_back(target);
 }
 
+void PolicyDraft::notify_next(seconds at, const std::string& schedule_id) {
+  const std::string name = account_.need(Section::kSchedules, schedule_id, entry_);
+  if (!name.empty()) targets_[{at, 0}].push_back({{"next", name}});
+}
+
 std::string PolicyDraft::delay_text(seconds delay) {
   const seconds kept = std::clamp<seconds>(delay, seconds(1), std::chrono::days(1));
   if (kept != delay) {

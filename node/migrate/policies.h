@@ -22,6 +22,7 @@ class PolicyDraft {
               std::size_t turns = 0);
   void notify_named(std::chrono::seconds at, Section section, const std::string& name,
                     std::size_t turns = 0);
+  void notify_next(std::chrono::seconds at, const std::string& schedule_id);
   // The first round ends at `end`, and `repeat` more follow.
   void put(std::chrono::seconds end, std::int64_t repeat, const std::string& team_id);
 

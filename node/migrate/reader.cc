@@ -21,7 +21,9 @@ constexpr std::size_t kReasonBytesMax = 200;
 
 std::string without_query(const std::string& target) { return target.substr(0, target.find('?')); }
 
-bool is_refused_feature(int status) { return (status >= 402 && status <= 404) || status == 422; }
+bool is_refused_feature(int status) {
+  return (status >= 402 && status <= 404) || status == 410 || status == 422;
+}
 
 std::string refusal_text(const HttpAnswer& answer) {
   const json body = slack::parse_json(answer.body).value_or(nullptr);
@@ -76,6 +78,7 @@ json Reader::get(const std::string& target, const std::string& feature) {
   } else if (answer->status / 100 != 2) {
     fail(target, refusal_text(*answer));
   } else if (auto body = slack::parse_json(answer->body); body && body->is_object()) {
+    audit_.check(without_query(target), *body);
     return *std::move(body);
   } else {
     fail(target, "the response is not a JSON object. Check that --url is the address of the API");

@@ -11,6 +11,7 @@
 
 #include "crdt/base/instant.h"
 #include "crdt/base/result.h"
+#include "node/migrate/field_audit.h"
 #include "node/net/web_request.h"
 
 namespace node::migrate {
@@ -25,7 +26,7 @@ using Fetch = std::function<crdt::Result<HttpAnswer>(const std::string& target)>
 // it is refused, the result is empty and unread() has the feature.
 class Reader {
  public:
-  explicit Reader(Fetch fetch) : fetch_(std::move(fetch)) {}
+  Reader(Fetch fetch, FieldAudit& audit) : fetch_(std::move(fetch)), audit_(audit) {}
 
   [[nodiscard]] nlohmann::json get(const std::string& target, const std::string& feature = "");
   // Returns the items under `key` of all pages.
@@ -40,6 +41,7 @@ class Reader {
   void fail(const std::string& target, const std::string& reason);
 
   Fetch fetch_;
+  FieldAudit& audit_;
   std::optional<crdt::Error> error_;
   std::map<std::string, int> unread_;
 };

@@ -49,12 +49,15 @@ json Conditions::match() const {
 }
 
 void ServiceDraft::add_route(const std::string& title, const std::optional<Conditions>& conditions,
-                             const std::optional<std::string>& policy) {
+                             const std::optional<std::string>& policy, const json& more) {
   if (is_complete_) return;
   const bool is_silent = policy && policy->empty();
   if (policy && !is_silent) policy_ = *policy;
   json route{{"match", conditions ? conditions->match() : json()}};
   route[is_silent ? "notify" : "policy"] = is_silent ? json(false) : json(policy.value_or(""));
+  route.update(more);
+  if (more.contains("service")) route.erase("policy");
+  if (is_silent) route["confirmed"] = false;
   if (!policy || !conditions || (is_silent && conditions->may_take_more()) ||
       !entry_.check({{"policy", "any"}, {"routes", json::array({route})}})) {
     entry_.note("The route " + slack::quote_typed(title) +
@@ -71,8 +74,14 @@ void ServiceDraft::add_route(const std::string& title, const std::optional<Condi
                   " tests a label that some monitors fill differently. Check it during the trial.");
       lacks_route_ |= !is_silent;
     }
-    is_complete_ = route["match"].empty();
-    if (!is_complete_ || is_silent) routes_.push_back(std::move(route));
+    if (is_silent) {
+      entry_.note("The route " + slack::quote_typed(title) +
+                  " pages nobody. Critical alerts, errors and those without a severity pass it and "
+                  "page, until you delete its `confirmed: false`.");
+    }
+    lacks_route_ |= more.contains("hours");
+    is_complete_ = route["match"].empty() && !more.contains("hours");
+    if (!is_complete_ || is_silent || !more.empty()) routes_.push_back(std::move(route));
   }
 }
 
@@ -96,13 +105,21 @@ void ServiceDraft::put(json value) {
   if (!routes_.empty()) value["routes"] = routes_;
   std::sort(keys_.begin(), keys_.end());
   if (!keys_.empty()) value["keys"] = keys_;
-  entry_.put(std::move(value));
+  json named = value;
+  named["name"] = entry_.title;
+  entry_.put(entry_.title != entry_.name && entry_.check(named) ? std::move(named)
+                                                                : std::move(value));
 }
 
 void make_all_urgent(Entry& entry, json& value) {
   value["urgent"] = {"critical", "error", "warning", "info"};
   entry.remarks.emplace_back(
       "Every alert pages, as before. Delete `urgent` to let minor ones be quiet.");
+}
+
+std::string advice_for_mail(const Entry& service) {
+  return "takes e-mail. Set up a mailbox, and have its senders write to NAME+" + service.name +
+         "@DOMAIN.";
 }
 
 std::optional<std::string> route_target(Account& account, Section section, const std::string& id,

@@ -45,9 +45,13 @@ class ServiceDraft {
   explicit ServiceDraft(Entry& entry) : entry_(entry) {}
 
   // Add routes in their order. Without `conditions`, the route cannot be expressed. An empty
-  // `policy` pages nobody, and a missing one is a policy that is not in the file.
+  // `policy` pages nobody, and a missing one is a policy that is not in the file. `more` can have
+  // "hours" and "service".
   void add_route(const std::string& title, const std::optional<Conditions>& conditions,
-                 const std::optional<std::string>& policy);
+                 const std::optional<std::string>& policy,
+                 const nlohmann::json& more = nlohmann::json::object());
+  // For a product that changes alerts before its routes see them, so that any route may miss.
+  void doubt_routes() { lacks_route_ = true; }
   void add_key(const std::string& integration, const std::string& key);
   // `value` has the other keys.
   void put(nlohmann::json value);
@@ -64,6 +68,8 @@ class ServiceDraft {
 // The products page for every alert, unless they are told otherwise.
 void make_all_urgent(Entry& entry, nlohmann::json& value);
 
+// Ends a sentence about an integration that receives e-mail.
+[[nodiscard]] std::string advice_for_mail(const Entry& service);
 // Returns the name of a policy or a schedule for add_route().
 [[nodiscard]] std::optional<std::string> route_target(Account& account, Section section,
                                                       const std::string& id, Entry& user);

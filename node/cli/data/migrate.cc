@@ -35,6 +35,7 @@ struct MigrateOptions {
   std::string file;
   std::string from;
   int days = 90;
+  std::size_t alerts = migrate::MigrationOptions().alerts;
   bool is_trial = false;
   bool allows_http = false;
   std::string grafana_url;
@@ -83,8 +84,11 @@ crdt::Result<migrate::MigrationOptions> migration_options(const MigrateOptions& 
   const auto from = options.from.empty() ? today : slack::parse_rfc3339(slack::trim(options.from));
   if (!from || *from + std::chrono::days(options.days) >= slack::oncall::kLatestTime)
     return crdt::Error("--from: expected a date such as 2027-03-01, or a time with its offset");
-  return migrate::MigrationOptions{
-      {*from, *from + std::chrono::days(options.days)}, std::min(*from, today), options.is_trial};
+  return migrate::MigrationOptions{{*from, *from + std::chrono::days(options.days)},
+                                   std::min(*from, today),
+                                   options.is_trial,
+                                   {},
+                                   options.alerts};
 }
 
 // An import can take many minutes, so this runs before it too.
@@ -131,7 +135,7 @@ int run_migration(const MigrateOptions& options) {
   if (!written) return failed(written.error());
   std::cout << migration->report << "Wrote " << options.file
             << (migration->is_proven ? ". Next: muster apply --dry-run " + options.file + '\n'
-                                     : ". Correct those schedules before you apply it.\n");
+                                     : ". Correct those differences before you apply it.\n");
   return migration->is_proven ? kDone : kFailed;
 }
 
@@ -153,6 +157,9 @@ void add_migrate(CLI::App& app, Action& action) {
   command->add_option("--from", options->from, "The first day to compare (default: today)");
   command->add_option("--days", options->days, "How many days to compare (default: 90)")
       ->check(CLI::Range(1, kComparedDaysMax));
+  command
+      ->add_option("--alerts", options->alerts, "How many recent alerts to compare (default: 50)")
+      ->check(CLI::Range(0, 100));
   command->add_flag("--trial", options->is_trial, "Put every service in trial mode, so none pages");
   command->add_option("--grafana-url", options->grafana_url,
                       "Grafana's address, for the token of a service account");
@@ -160,7 +167,8 @@ void add_migrate(CLI::App& app, Action& action) {
   command->add_flag("--allow-http", options->allows_http, "Allow http:// beyond this machine");
   command->footer(
       "It only reads, and needs no running peer. It exits 1 if it cannot read the account, or if\n"
-      "Muster would have other people on call than that product has.\n\n"
+      "Muster would have other people on call than that product has, or would wake nobody for a\n"
+      "recent alert that woke someone.\n\n"
       "The API is at https://api.pagerduty.com or https://api.opsgenie.com (api.eu. for accounts "
       "in\n"
       "the EU). OnCall shows its own under Settings.\n\n"

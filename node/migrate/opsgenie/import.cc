@@ -28,28 +28,45 @@ Notice notice_for(const json& contact) {
   return notice;
 }
 
-// A person has one list of contacts here. It gets the steps of the rule for all alerts, or else
-// those of the first rule.
-json steps_for_new_alerts(Reader& api, Entry& entry, const std::string& path) {
-  json chosen;
-  const auto is_for_all = [](const json& rule) {
-    return child(child(rule, "criteria"), "conditions").empty() &&
-           child(rule, "timeRestriction").empty();
-  };
+constexpr std::size_t kRepeatedNoticesMax = 6;  // A person has up to ten contacts.
+
+std::vector<Notice> notices_of_rule(Entry& entry, const json& rule) {
+  std::vector<Notice> notices;
+  std::chrono::seconds last{0};
+  for (const json& step : child(rule, "steps")) {
+    if (is_disabled(step)) continue;
+    Notice& notice = notices.emplace_back(notice_for(child(step, "contact")));
+    notice.after = duration_at(child(step, "sendAfter"));
+    last = std::max(last, notice.after);
+  }
+  const auto pause = duration_at(child(rule, "repeat"), "loopAfter");
+  if (notices.empty() || pause.count() == 0 || is_disabled(child(rule, "repeat"))) return notices;
+  entry.note(
+      "Their notification steps repeat without end. Here they repeat a few times, and the policy's "
+      "`repeat` does the rest.");
+  for (std::size_t i = 0; notices.size() < kRepeatedNoticesMax; ++i)
+    notices.emplace_back(Notice(notices[i])).after += last + pause;
+  return notices;
+}
+
+// There, the first rule that matches wins. A person has one list here, so it gets the steps of
+// every rule that can match.
+std::vector<Notice> notices_for_new_alerts(Reader& api, Entry& entry, const std::string& path) {
+  std::vector<Notice> notices;
   for (const json& item : sorted_by(api.list(path, "data", "notification rules"), "order")) {
     if (string_at(item, "actionType") != "create-alert" || is_disabled(item)) continue;
     json rule = child(api.get(path_of(path, item)), "data");
     if (!rule.is_object()) continue;
     if (!rule.contains("steps")) rule["steps"] = api.list(path_of(path, item) + "/steps", "data");
-    if (!is_for_all(rule)) {
-      entry.note(
-          "Their notification rules have conditions. The contacts are those of one rule. Use "
-          "`urgent_only` for what minor alerts should not use.");
-    }
-    if (chosen.is_null() || is_for_all(rule)) chosen = std::move(rule);
-    if (is_for_all(chosen)) break;
+    std::ranges::move(notices_of_rule(entry, rule), std::back_inserter(notices));
+    if (child(child(rule, "criteria"), "conditions").empty() &&
+        child(rule, "timeRestriction").empty())
+      break;
+    entry.note(
+        "Their notification rules have conditions. The contacts are those of all rules, so every "
+        "urgent alert gets their calls and texts. Shorten the service's `urgent` to spare them.");
   }
-  return child(chosen, "steps");
+  return notices;
 }
 
 void convert_user(Reader& api, Entry& entry, const json& user) {
@@ -68,10 +85,8 @@ void convert_user(Reader& api, Entry& entry, const json& user) {
       person.mobile = notice.address;
     }
   }
-  for (const json& step : steps_for_new_alerts(api, entry, path + "/notification-rules")) {
-    Notice notice = notice_for(child(step, "contact"));
-    notice.after = duration_at(child(step, "sendAfter"));
-    if (!is_disabled(step) && !disabled.contains({notice.kind, notice.address}))
+  for (Notice& notice : notices_for_new_alerts(api, entry, path + "/notification-rules")) {
+    if (!disabled.contains({notice.kind, notice.address}))
       person.notices.push_back(std::move(notice));
   }
   put_person(entry, std::move(person));
@@ -99,6 +114,8 @@ void add_rule(Account& account, Entry& entry, PolicyDraft& draft, const json& ru
         "`ack_timeout`.");
   if (type == "user") {
     draft.notify(at, Section::kPeople, id);
+  } else if (type == "schedule" && whom == "next") {
+    draft.notify_next(at, id);
   } else if (type == "schedule") {
     draft.notify(at, Section::kSchedules, id);
     if (is_default) return;
@@ -142,6 +159,29 @@ void convert_escalation(Account& account, Entry& entry, const json& item, TeamSc
             id_at(item, "ownerTeam"));
 }
 
+void add_recent_alerts(Reader& api, Account& account) {
+  const std::string feature = "recent alerts";
+  const json listed = api.get(
+      "/v2/alerts?sort=createdAt&order=desc&limit=" + std::to_string(account.recent_alerts_max),
+      feature);
+  for (const json& item : child(listed, "data")) {
+    const std::string path = path_of("/v2/alerts", item);
+    const json body = child(api.get(path, feature), "data");
+    const json recipients = child(api.get(path + "/recipients", feature), "data");
+    const auto at = instant_at(item, "createdAt");
+    if (!at || !body.is_object() || !recipients.is_array()) continue;
+    RecentAlert alert{string_at(body, "message"), *at, string_at(item, "ownerTeamId"), "opsgenie",
+                      body};
+    for (const json& one : child(body, "responders")) {
+      if (alert.service.empty() && string_at(one, "type") == "team")
+        alert.service = string_at(one, "id");
+    }
+    std::set<std::string>& notified = alert.notified.emplace();
+    for (const json& one : recipients) notified.insert(id_at(one, "user"));
+    account.recent_alerts.push_back(std::move(alert));
+  }
+}
+
 }  // namespace
 }  // namespace opsgenie
 
@@ -160,6 +200,10 @@ void import_opsgenie(Reader& api, Account& account) {
               });
   opsgenie::add_services(api, account, teams);
   opsgenie::add_heartbeats(api, account);
+  if (account.recent_alerts_max > 0) opsgenie::add_recent_alerts(api, account);
+  account.note(
+      "The API does not show central notification templates, which replace people's own rules. If "
+      "you use them, check the contacts.");
 }
 
 }  // namespace node::migrate

@@ -35,16 +35,6 @@ bool add_period(json& list, const json& period, bool is_daily) {
   return true;
 }
 
-bool add_periods(json& list, const json& restriction) {
-  if (restriction.is_null()) return true;
-  const bool is_daily = string_at(restriction, "type") == "time-of-day";
-  if (child(restriction, "restriction").is_object())
-    return add_period(list, child(restriction, "restriction"), is_daily);
-  const json& periods = child(restriction, "restrictions");
-  return std::all_of(periods.begin(), periods.end(),
-                     [&](const json& period) { return add_period(list, period, is_daily); });
-}
-
 class Converter {
  public:
   Converter(Account& account, Entry& entry, const json& schedule)
@@ -184,6 +174,16 @@ void convert_schedule(Reader& api, Account& account, Entry& entry, const json& s
 }
 
 }  // namespace
+
+bool add_periods(json& list, const json& restriction) {
+  if (restriction.is_null()) return true;
+  const bool is_daily = string_at(restriction, "type") == "time-of-day";
+  if (child(restriction, "restriction").is_object())
+    return add_period(list, child(restriction, "restriction"), is_daily);
+  const json& periods = child(restriction, "restrictions");
+  return std::all_of(periods.begin(), periods.end(),
+                     [&](const json& period) { return add_period(list, period, is_daily); });
+}
 
 TeamSchedules add_schedules(Reader& api, Account& account) {
   const json forwardings = api.list("/v2/forwarding-rules", "data", "forwarding rules");

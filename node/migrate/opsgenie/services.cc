@@ -1,12 +1,15 @@
 #include "node/migrate/opsgenie/services.h"
 
+#include <array>
 #include "crdt/base/duration.h"
+#include "node/migrate/opsgenie/schedules.h"
 #include "node/migrate/services.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/form.h"
 #include "slack/base/text/labels.h"
 #include "slack/base/text/typed_text.h"
+#include "slack/domain/alert/rules.h"
 
 namespace node::migrate::opsgenie {
 namespace {
@@ -38,6 +41,14 @@ bool add_condition(Conditions& conditions, const json& item) {
       field == "extra-properties" || field == "details" ? string_at(item, "key") : "";
   if (kLabels.contains(field)) label = kLabels.at(field);
   if (label.empty() || !kTests.contains(operation)) return false;
+  // Opsgenie's integrations turn words such as Zabbix's "disaster" into priorities.
+  if (field == "priority" && operation == "equals" && (text == "P1" || text == "P2")) {
+    std::string words;
+    for (const std::string_view word : slack::alerts::severity_words_at(text == "P1" ? 0 : 1))
+      words.append(words.empty() ? "" : "|").append(word);
+    conditions.add(label, kMatches, words, is_negated);
+    return true;
+  }
   // An alert's details can have a name. One without a priority is P3 only in Opsgenie.
   if (field == "message" || (field == "priority" && (operation != "equals" || text == "P3"))) {
     conditions.add_similar(label, kTests.at(operation), text, is_negated);
@@ -51,7 +62,6 @@ bool add_condition(Conditions& conditions, const json& item) {
 std::vector<std::optional<Conditions>> conditions_of(const json& rule) {
   const json& criteria = child(rule, "criteria");
   const std::string type = string_at(criteria, "type");
-  if (!child(rule, "timeRestriction").empty()) return {std::nullopt};
   std::vector<std::optional<Conditions>> all;
   if (type != "match-any-condition") all.emplace_back(std::in_place);
   if (type == "match-all") return all;
@@ -63,23 +73,84 @@ std::vector<std::optional<Conditions>> conditions_of(const json& rule) {
   return all;
 }
 
-void note_policies(Reader& api, const std::string& query,
+// Returns whether one of them changes alerts.
+bool note_policies(Reader& api, const std::string& query,
                    const std::function<void(std::string)>& note) {
+  bool changes = false;
   for (const std::string kind : {"alert", "notification"}) {
     if (kind == "notification" && query.empty()) continue;
     for (const json& policy :
          api.list(("/v2/policies/" + kind).append(query), "data", kind + " policies")) {
       if (is_disabled(policy)) continue;
+      changes |= kind == "alert";
       note("The " + kind + " policy " + slack::quote_typed(string_at(policy, "name")) +
            " is left out. Use alert rules, a policy's `delay` or a service's `hours` and "
            "`close_after`.");
     }
   }
+  return changes;
+}
+
+// A default action copies each field, as in "priority": "{{priority}}".
+bool changes_alerts(const json& action) {
+  const auto is_set = [&](const std::string& key) {
+    const std::string text = string_at(action, key);
+    return !text.empty() && text != "{{" + (key == "customPriority" ? "priority" : key) + "}}";
+  };
+  return std::ranges::any_of(
+             std::array{"priority", "customPriority", "message", "entity", "source"}, is_set) ||
+         !child(action, "tags").empty() || !child(action, "extraProperties").empty() ||
+         slack::true_at(action, "ignoreTagsFromPayload") ||
+         slack::true_at(action, "ignoreExtraPropertiesFromPayload");
+}
+
+// A default filter asks only whether the request is one to create an alert.
+bool takes_all_alerts(const json& action) {
+  const json& conditions = child(child(action, "filter"), "conditions");
+  return std::all_of(conditions.begin(), conditions.end(), [](const json& one) {
+    return string_at(one, "field") == "eventType" || string_at(one, "field") == "action";
+  });
+}
+
+void add_integration(Reader& api, Entry& entry, ServiceDraft& draft, const json& item) {
+  const std::string path = path_of("/v2/integrations", item);
+  const std::string name = string_at(item, "name");
+  const json settings = child(api.get(path, "integrations"), "data");
+  const json actions = child(api.get(path + "/actions", "the actions of integrations"), "data");
+  const json& creates = child(actions, "create");
+  const auto note = [&](const std::string& text) {
+    entry.note("The integration " + slack::quote_typed(name) + ' ' + text);
+  };
+  if (string_at(item, "type") == "Email") {
+    note(advice_for_mail(entry));
+  } else {
+    draft.add_key(name, string_at(settings, "apiKey"));
+  }
+  if (slack::true_at(settings, "suppressNotifications"))
+    note(
+        "suppresses its notifications, and Muster pages for its alerts. Give its key to a service "
+        "with `urgent: []`.");
+  if (!child(actions, "ignore").empty() ||
+      (!creates.empty() && std::none_of(creates.begin(), creates.end(), takes_all_alerts)))
+    note(
+        "ignores some alerts by a filter, and Muster pages for them. Add a route with `notify: "
+        "false`.");
+  const bool changes = std::any_of(creates.begin(), creates.end(), changes_alerts);
+  if (changes)
+    note(
+        "sets the priority, the tags or other fields of its alerts. Muster routes them as they are "
+        "sent. Add alert rules or routes for them.");
+  if (changes || actions.is_null()) draft.doubt_routes();
 }
 
 void convert_routing(Reader& api, Account& account, Entry& entry, const json& team,
-                     const std::vector<json>& integrations) {
+                     const std::vector<json>& integrations, bool has_global_policy) {
   ServiceDraft draft(entry);
+  for (const json& one : integrations) add_integration(api, entry, draft, one);
+  const bool has_policy =
+      note_policies(api, '?' + slack::form_encode("teamId", string_at(team, "id")),
+                    [&](std::string text) { entry.note(std::move(text)); });
+  if (has_policy || has_global_policy) draft.doubt_routes();
   json rules = sorted_by(
       api.list(path_of("/v2/teams", team) + "/routing-rules", "data", "routing rules"), "order");
   std::stable_partition(rules.begin(), rules.end(),
@@ -91,22 +162,15 @@ void convert_routing(Reader& api, Account& account, Entry& entry, const json& te
             ? ""
             : route_target(account, type == "schedule" ? Section::kSchedules : Section::kPolicies,
                            id_at(rule, "notify"), entry);
-    for (const std::optional<Conditions>& one : conditions_of(rule))
-      draft.add_route(string_at(rule, "name"), one, policy);
-  }
-  for (const json& one : integrations) {
-    const std::string path = path_of("/v2/integrations", one);
-    const std::string name = string_at(one, "name");
-    draft.add_key(name, string_at(child(api.get(path, "integrations"), "data"), "apiKey"));
-    if (!child(child(api.get(path + "/actions", "the actions of integrations"), "data"), "ignore")
-             .empty()) {
-      entry.note(
-          "The integration " + slack::quote_typed(name) +
-          " ignores some alerts, and Muster pages for them. Add a route with `notify: false`.");
+    json more = json::object();
+    bool is_understood = true;
+    if (const json& times = child(rule, "timeRestriction"); !times.empty()) {
+      more["hours"] = {{"zone", string_at(rule, "timezone")}, {"periods", json::array()}};
+      is_understood = add_periods(more["hours"]["periods"], times);
     }
+    for (const std::optional<Conditions>& one : conditions_of(rule))
+      draft.add_route(string_at(rule, "name"), is_understood ? one : std::nullopt, policy, more);
   }
-  note_policies(api, '?' + slack::form_encode("teamId", string_at(team, "id")),
-                [&](std::string text) { entry.note(std::move(text)); });
   json value = json::object();
   account.set_owner(value, string_at(team, "id"));
   make_all_urgent(entry, value);
@@ -153,10 +217,11 @@ void add_services(Reader& api, Account& account, const json& teams) {
         " belongs to no team, and Muster ignores an alert's `responders`. Copy its key into "
         "the `keys` of a service, and choose among policies with `routes`.");
   }
+  const bool has_policy =
+      note_policies(api, "", [&](std::string text) { account.note(std::move(text)); });
   account.add(Section::kServices, teams, "name", [&](Entry& entry, const json& team) {
-    convert_routing(api, account, entry, team, integrations[string_at(team, "id")]);
+    convert_routing(api, account, entry, team, integrations[string_at(team, "id")], has_policy);
   });
-  note_policies(api, "", [&](std::string text) { account.note(std::move(text)); });
   for (const json& one : api.list("/v1/maintenance?type=non-expired", "data", "maintenance")) {
     account.note("The maintenance " + slack::quote_typed(string_at(one, "description")) +
                  " is left out, because it applies to integrations and policies. Add it under "

@@ -29,6 +29,9 @@ void convert_user(Reader& api, Entry& entry, const json& user) {
   std::map<std::string, json> methods;
   for (const json& method : child(user, "contact_methods")) {
     methods[string_at(method, "id")] = method;
+    if (is_disabled(method) || slack::true_at(method, "blacklisted"))
+      entry.note(
+          "PagerDuty has disabled or blocked one of their contacts, and Muster uses it. Check it.");
     if (const Notice notice = notice_for(method); notice.kind == "sms")
       person.mobile = notice.address;
   }
@@ -71,6 +74,37 @@ void convert_policy(Account& account, Entry& entry, const json& policy) {
             teams.is_array() && !teams.empty() ? string_at(teams[0], "id") : "");
 }
 
+// The API does not tell by which key an event came, so it begins at the service that got it.
+void add_recent_alerts(Reader& api, Account& account) {
+  const std::string feature = "recent incidents";
+  const json listed = api.get(
+      "/incidents?sort_by=created_at%3Adesc&limit=" + std::to_string(account.recent_alerts_max),
+      feature);
+  for (const json& item : child(listed, "incidents")) {
+    const std::string path = path_of("/incidents", item);
+    const json alerts = child(api.get(path + "/alerts?limit=1", feature), "alerts");
+    const json log = api.list(path + "/log_entries?limit=100", "log_entries", feature);
+    const auto at = instant_at(item, "created_at");
+    if (!at || !alerts.is_array() || alerts.empty() || log.empty()) continue;
+    const std::string title = string_at(item, "title");
+    const json payload{{"summary", title},
+                       {"severity", child(alerts[0], "severity")},
+                       {"custom_details", child(child(alerts[0], "body"), "details")}};
+    std::set<std::string> notified;
+    for (const json& one : log) {
+      if (string_at(one, "type").starts_with("notify_log_entry"))
+        notified.insert(id_at(one, "user"));
+    }
+    account.recent_alerts.push_back({title,
+                                     *at,
+                                     id_at(item, "service"),
+                                     "pagerduty",
+                                     {{"event_action", "trigger"}, {"payload", payload}},
+                                     notified,
+                                     string_at(item, "urgency") != "low"});
+  }
+}
+
 }  // namespace
 }  // namespace pagerduty
 
@@ -91,6 +125,7 @@ void import_pagerduty(Reader& api, Account& account) {
       [&](Entry& entry, const json& item) { pagerduty::convert_policy(account, entry, item); });
   pagerduty::add_services(api, account);
   pagerduty::add_maintenance(api, account);
+  if (account.recent_alerts_max > 0) pagerduty::add_recent_alerts(api, account);
 }
 
 }  // namespace node::migrate

@@ -36,7 +36,8 @@ json support_hours(const json& hours) {
           {"hold_urgent", true}};
 }
 
-void set_urgency(Entry& entry, const json& service, json& value) {
+// Rules can raise a severity, so with `has_rules`, that of the sender does not make an alert quiet.
+void set_urgency(Entry& entry, const json& service, bool has_rules, json& value) {
   const json& rule = child(service, "incident_urgency_rule");
   std::string urgency = string_at(rule, "urgency");
   if (string_at(rule, "type") == "use_support_hours") {
@@ -58,8 +59,42 @@ void set_urgency(Entry& entry, const json& service, json& value) {
   }
   if (urgency == "low") {
     value["urgent"] = json::array();
-  } else if (urgency != "severity_based") {
+  } else if (urgency != "severity_based" || has_rules) {
     make_all_urgent(entry, value);
+  } else {
+    entry.note(
+        "Alertmanager sends every alert to PagerDuty as an error by default, which rings. Muster "
+        "uses the alert's own label, so a warning is quiet. To keep it ringing, set `urgent: "
+        "[critical, error, warning]`.");
+  }
+}
+
+void set_grouping(Entry& entry, const json& service, json& value) {
+  const json& grouping = child(service, "alert_grouping_parameters");
+  const std::string type = grouping.contains("type") ? string_at(grouping, "type")
+                                                     : string_at(service, "alert_grouping");
+  const json& config = child(grouping, "config");
+  if (type == "time") value["group_by"] = json::array();
+  if (type == "content_based" && string_at(config, "aggregate") != "any") {
+    for (const json& field : child(config, "fields")) {
+      const std::string name = field.is_string() ? field.get<std::string>() : "summary";
+      value["group_by"].push_back(name == "summary" ? "alertname"
+                                                    : name.substr(name.find('.') + 1));
+    }
+  }
+  if (value.contains("group_by")) {
+    entry.note(
+        "With its alert grouping, PagerDuty pages once for a group. Muster pages again for new "
+        "alerts, at most every 5m. See `group_interval`.");
+  } else if (!type.empty()) {
+    entry.note("Its alert grouping " + slack::quote_typed(type) +
+               " is left out, so its alerts page apart. Set `group_by`.");
+  }
+  if (const json& pause = child(service, "auto_pause_notifications_parameters");
+      slack::true_at(pause, "enabled")) {
+    entry.note("Its auto-pause is left out, so transient alerts page. Give its policy `delay: " +
+               crdt::compact_duration(seconds(count_at(pause, "timeout", 300))) +
+               "` to hold all of its alerts.");
   }
 }
 
@@ -74,13 +109,17 @@ void set_ack_timeout(Entry& entry, Entry& policy, seconds timeout) {
 
 bool has_rules(const json& answer) {
   const json& sets = child(child(answer, "orchestration_path"), "sets");
-  return std::any_of(sets.begin(), sets.end(),
+  const json& actions = child(child(child(answer, "orchestration_path"), "catch_all"), "actions");
+  const auto is_set = [](const json& action) { return !action.empty() && action != false; };
+  return std::any_of(actions.begin(), actions.end(), is_set) ||
+         std::any_of(sets.begin(), sets.end(),
                      [](const json& set) { return !child(set, "rules").empty(); });
 }
 
 void note_rules(Entry& entry) {
   entry.note(
-      "Its orchestration rules, which can change or suppress events, are left out. Write `routes` "
+      "Its orchestration rules or event rules, which can change or suppress events, are left out. "
+      "Write `routes` "
       "or alert rules for them.");
 }
 
@@ -95,7 +134,15 @@ void convert_service(Reader& api, Account& account, Entry& entry, const json& se
   for (const json& team : child(service, "teams")) {
     if (!value.contains("team")) account.set_owner(value, string_at(team, "id"));
   }
-  set_urgency(entry, service, value);
+  const bool is_ruled =
+      has_rules(
+          api.get(path_of("/event_orchestrations/services", service), "event orchestrations")) ||
+      !child(api.get(path_of("/services", service) + "/rules", "the event rules of services"),
+             "rules")
+           .empty();
+  if (is_ruled) note_rules(entry);
+  set_urgency(entry, service, is_ruled, value);
+  set_grouping(entry, service, value);
   const seconds timeout(count_at(service, "acknowledgement_timeout"));
   if (Entry* found = account.find(Section::kPolicies, policy);
       found != nullptr && timeout > seconds(0))
@@ -105,15 +152,16 @@ void convert_service(Reader& api, Account& account, Entry& entry, const json& se
   for (const json& one : child(service, "integrations")) {
     const std::string type = string_at(one, "type");
     const std::string name = string_at(one, one.contains("name") ? "name" : "summary");
-    if (type.find("email") == type.npos) draft.add_key(name, string_at(one, "integration_key"));
+    if (type.find("email") != type.npos) {
+      entry.note("The integration " + slack::quote_typed(name) + ' ' + advice_for_mail(entry));
+      continue;
+    }
+    draft.add_key(name, string_at(one, "integration_key"));
     if (!type.starts_with("events_api_v2")) {
       entry.note("The integration " + slack::quote_typed(name) +
                  " does not use the Events API v2. Connect its monitor as a new source.");
     }
   }
-  if (has_rules(
-          api.get(path_of("/event_orchestrations/services", service), "event orchestrations")))
-    note_rules(entry);
   draft.put(std::move(value));
 }
 
@@ -121,7 +169,7 @@ void convert_service(Reader& api, Account& account, Entry& entry, const json& se
 std::optional<Conditions> conditions_in(const std::string& expression) {
   static const re2::RE2 kCondition(
       R"(\s*(not\s+)?event\.(summary|severity|source|component|group|class|custom_details\.\w+))"
-      R"(\s+matches\s+(part|regex)?\s*'([^']*)'\s*(and\s|$))");
+      R"(\s+matches\s+(part|regex)?\s*'((?:[^'\\]|\\.)*)'\s*(and\s|$))");
   Conditions conditions;
   re2::StringPiece rest(expression);
   std::string negation;
@@ -132,16 +180,18 @@ std::optional<Conditions> conditions_in(const std::string& expression) {
   while (!joint.empty()) {
     if (!re2::RE2::Consume(&rest, kCondition, &negation, &field, &kind, &text, &joint))
       return std::nullopt;
+    re2::RE2::GlobalReplace(&text, R"(\\([\\']))", R"(\1)");
     using Test = Conditions::Test;
     const auto test = kind.empty()     ? Test::kEquals
                       : kind == "part" ? Test::kContains
                                        : Test::kHasMatch;
-    // Alertmanager's own labels take the place of these two.
-    if (field == "summary" || field == "severity") {
-      conditions.add_similar(field == "summary" ? "alertname" : field, test, text,
-                             !negation.empty());
+    // Alertmanager's own labels take the place of the first two. A detail that is a list, is long or
+    // lists Alertmanager's alerts does not become a label as it is.
+    if (field == "summary" || field == "severity" || field.starts_with("custom_details.")) {
+      conditions.add_similar(field == "summary" ? "alertname" : field.substr(field.find('.') + 1),
+                             test, text, !negation.empty());
     } else {
-      conditions.add(field.substr(field.find('.') + 1), test, text, !negation.empty());
+      conditions.add(field, test, text, !negation.empty());
     }
   }
   return conditions;
@@ -152,31 +202,34 @@ void convert_orchestration(Reader& api, Account& account, Entry& entry, const js
   ServiceDraft draft(entry);
   json value = json::object();
   make_all_urgent(entry, value);
-  const auto policy_of = [&](const json& rule) -> std::optional<std::string> {
+  const bool is_ruled = has_rules(api.get(path + "/global", "event orchestrations"));
+  if (is_ruled) {
+    note_rules(entry);
+    draft.doubt_routes();
+  }
+  const auto add_route = [&](const std::string& title, const std::optional<Conditions>& conditions,
+                             const json& rule) {
     const std::string id = string_at(child(rule, "actions"), "route_to");
-    if (id == "unrouted") return "";
-    const Entry* service = account.find(Section::kServices, id);
-    if (service == nullptr) return std::nullopt;
-    entry.note(
-        "Its routes page the policies of other services, and always urgently. Their hours, "
-        "maintenance "
-        "and `close_after` do not apply. To keep those, give each monitor a key of its service.");
-    return string_at(service->value, "policy");
+    if (id == "unrouted") return draft.add_route(title, conditions, "");
+    Entry* service = account.find(Section::kServices, id);
+    if (service == nullptr) return draft.add_route(title, conditions, std::nullopt);
+    if (is_ruled && !service->value.contains("urgent")) make_all_urgent(*service, service->value);
+    draft.add_route(title, conditions, string_at(service->value, "policy"),
+                    {{"service", service->name}});
   };
   const json router = child(api.get(path + "/router"), "orchestration_path");
   for (const json& set : child(router, "sets")) {
     for (const json& rule : child(set, "rules")) {
       if (slack::true_at(rule, "disabled")) continue;
       const std::string title = string_at(rule, rule.contains("label") ? "label" : "id");
-      if (child(rule, "conditions").empty()) draft.add_route(title, Conditions(), policy_of(rule));
+      if (child(rule, "conditions").empty()) add_route(title, Conditions(), rule);
       for (const json& one : child(rule, "conditions"))
-        draft.add_route(title, conditions_in(string_at(one, "expression")), policy_of(rule));
+        add_route(title, conditions_in(string_at(one, "expression")), rule);
     }
   }
-  draft.add_route("catch-all", Conditions(), policy_of(child(router, "catch_all")));
+  add_route("catch-all", Conditions(), child(router, "catch_all"));
   for (const json& one : api.list(path + "/integrations", "integrations"))
     draft.add_key(string_at(one, "label"), string_at(child(one, "parameters"), "routing_key"));
-  if (has_rules(api.get(path + "/global", "event orchestrations"))) note_rules(entry);
   account.set_owner(value, id_at(item, "team"));
   draft.put(std::move(value));
 }

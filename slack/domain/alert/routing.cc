@@ -128,13 +128,14 @@ Routing AlertConfig::route(const Labels& labels, const std::string& token_servic
   if (owner == nullptr && routing.policies.empty() && !routing.silence)
     route_by_default(routing, *this, severity, name);
   if (owner == nullptr) return routing;
-  const oncall::ServiceRoute* taken = owner->route_for(labels, zones, began);
+  const bool is_minor = !is_urgent({}, severity);
+  const oncall::ServiceRoute* taken = owner->route_for(labels, zones, began, is_minor);
   bool is_trial = owner->is_trial;
   // An alert is passed on only once, so that services cannot form a loop.
   if (const oncall::Service* other = taken == nullptr ? nullptr : service(taken->service)) {
     routing.passed_on_by = std::exchange(name, renames.present_service(taken->service));
     owner = other;
-    taken = owner->route_for(labels, zones, began);
+    taken = owner->route_for(labels, zones, began, is_minor);
     is_trial |= owner->is_trial;
   }
   if (taken != nullptr) routing.route = static_cast<std::size_t>(taken - owner->routes.data());

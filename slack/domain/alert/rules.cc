@@ -218,6 +218,14 @@ Rules read_rules(const ValueReader& root) {
   return rules;
 }
 
+std::vector<std::string_view> severity_words_at(std::size_t position) {
+  std::vector<std::string_view> words;
+  for (const auto& [word, own] : kSeverityWords) {
+    if (own == position) words.push_back(word);
+  }
+  return words;
+}
+
 const Severity* severity_of_word(const Settings& settings, const std::string& word) {
   if (const Severity* named = find_severity(settings, word)) return named;
   const auto position = position_of_word(word);

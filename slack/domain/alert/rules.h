@@ -72,4 +72,7 @@ struct Rules {
 [[nodiscard]] const Severity* severity_for(const Settings& settings, const Rule& rule,
                                            const Labels& labels);
 
+// Returns the usual words for the severity at this position, such as "critical" and "p1" for 0.
+[[nodiscard]] std::vector<std::string_view> severity_words_at(std::size_t position);
+
 }  // namespace slack::alerts

@@ -36,7 +36,7 @@ std::optional<std::chrono::seconds> read_close_after(const ValueReader& value) {
 }
 
 ServiceRoute read_route(const ValueReader& item, const std::string& own_policy) {
-  item.expect_keys({"close_after", "hours", "match", "notify", "policy", "service"});
+  item.expect_keys({"close_after", "confirmed", "hours", "match", "notify", "policy", "service"});
   if (!item["match"].present() && !item["hours"].present())
     item["match"].fail("is missing; expected labels such as {env: staging}, or {} for all");
   ServiceRoute route{read_matcher(item["match"]), ""};
@@ -47,6 +47,9 @@ ServiceRoute read_route(const ValueReader& item, const std::string& own_policy) 
   if (targets > 1 || (targets == 0 && !route.close_after))
     item.fail("expected either `policy` or `notify: false`, or else `service`");
   if (notifies) route.policy = item["policy"].present() ? read_name(item["policy"]) : own_policy;
+  route.is_confirmed = !item["confirmed"].present() || item["confirmed"].boolean();
+  if (notifies && !route.is_confirmed)
+    item["confirmed"].fail("applies only to a route with `notify: false`");
   if (item["service"].present()) route.service = read_name(item["service"]);
   if (route.close_after && !route.service.empty())
     item["close_after"].fail("belongs in the service that takes these alerts");
@@ -100,9 +103,10 @@ void read_grouping(const ValueReader& root, Service& service) {
 }  // namespace
 
 const ServiceRoute* Service::route_for(const Labels& labels, const ZoneLookup& zones,
-                                       crdt::WallTime time) const {
+                                       crdt::WallTime time, bool is_minor) const {
   const auto found = std::ranges::find_if(routes, [&](const ServiceRoute& route) {
     if (route.policy.empty() && !route.match.may_silence(labels)) return false;
+    if (!route.is_confirmed && !is_minor) return false;
     return route.match.matches(labels) && (!route.hours || route.hours->is_open(zones, time));
   });
   return found == routes.end() ? nullptr : &*found;

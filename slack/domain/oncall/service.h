@@ -25,6 +25,7 @@ struct ServiceRoute {
       service{};  // If set, it takes the alerts, and `policy` stands in while it is missing.
   std::optional<Hours> hours{};  // The route takes only the alerts that begin within them.
   std::optional<std::chrono::seconds> close_after{};  // Replaces that of the service.
+  bool is_confirmed = true;                           // Otherwise it silences only minor alerts.
 };
 
 // Names or labels of severities, in lower case. Absent for the default.
@@ -50,7 +51,7 @@ struct Service {
 
   // Returns the first route that takes an alert that began at `time`, or nullptr.
   [[nodiscard]] const ServiceRoute* route_for(const Labels& labels, const ZoneLookup& zones,
-                                              crdt::WallTime time) const;
+                                              crdt::WallTime time, bool is_minor) const;
   // Whether an alert waits for `hours`.
   [[nodiscard]] bool holds(bool is_urgent) const { return hours && (!is_urgent || holds_urgent); }
   // Its own, and those of its routes.
