@@ -111,6 +111,8 @@ enum class Bug {
   kOnlyCriticalFallsBack,
   kUnattendedIsQuiet,
   kSendersShareAlerts,
+  kFirstOfGroupWaits,
+  kRouteIgnoresHours,
   kNoTakeover,
   kRetryReachesNextIncident,
   kUndoMovesResolution,

@@ -41,6 +41,10 @@ std::span<const InjectedBug> long_run_bugs() {
                   "an alert without a route pages only at the first severity", "--days"},
       InjectedBug{Bug::kUnattendedIsQuiet, "unattended-is-quiet", "slack",
                   "channels and rooms are not told of an unattended alert", "--days"},
+      InjectedBug{Bug::kFirstOfGroupWaits, "first-of-group-waits", "slack",
+                  "the first alert of a group waits too", "--days"},
+      InjectedBug{Bug::kRouteIgnoresHours, "route-ignores-hours", "slack",
+                  "a route takes alerts outside its hours", "--days"},
       InjectedBug{Bug::kSendersShareAlerts, "senders-share-alerts", "slack",
                   "two senders that use the same key share an alert", "--days"}};
   return kAll;

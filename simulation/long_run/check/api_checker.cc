@@ -49,7 +49,9 @@ bool has_cause(const ListedAlert& listed, const std::string& problem, const Ledg
     const Policy* policy = ledger.staff.policy(name);
     return policy != nullptr && *listed.until <= now + policy->delay;
   };
-  if (reason == "delay") return std::ranges::any_of(alert.policies, has_delay);
+  if (reason == "delay")
+    return *listed.until <= alert.behind_group_until + 1s ||
+           std::ranges::any_of(alert.policies, has_delay);
   const auto is_window = [&](const Window& window) {
     return window.by == by && window.covers(alert.labels, alert.route.service, now) &&
            *listed.until <= window.end;

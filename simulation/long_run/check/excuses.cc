@@ -31,6 +31,7 @@ bool acknowledgement_covers(const Answer& answer, const AlertFacts& alert, const
 }
 
 bool is_delayed(const AlertFacts& alert, const Staff& staff, Time now) {
+  if (now < alert.behind_group_until) return true;
   // An alert that a later report leaves without a policy keeps the earlier one.
   const auto& policies = alert.route.policies.empty() ? alert.policies : alert.route.policies;
   return std::ranges::any_of(policies, [&](const std::string& name) {

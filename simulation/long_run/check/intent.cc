@@ -43,13 +43,21 @@ slack::oncall::Hours hours_of(json hours) {
   return read;
 }
 
-void add_service(Route& route, const json& service, const slack::Labels& labels) {
-  std::string policy = string_at(service, "policy");
+// Returns null if no route takes the alert.
+json route_taken(const json& service, const slack::Labels& labels, Rank rank, Time began) {
   for (const json& one : child(service, "routes")) {
-    if (!matcher_of(child(one, "match")).matches(labels)) continue;
-    policy = string_at(one, "policy");
-    break;
+    if (child(one, "confirmed") == false && rank <= Rank::kUnknown) continue;
+    if (one.contains("hours") && next_opening(hours_of(one["hours"]), began) != began) continue;
+    if (matcher_of(child(one, "match")).matches(labels)) return one;
   }
+  return nullptr;
+}
+
+void add_service(Route& route, const json& service, const slack::Labels& labels, Time began) {
+  const json taken = route_taken(service, labels, route.rank, began);
+  const std::string policy = child(taken, "notify") == false
+                                 ? ""
+                                 : string_at(taken.contains("policy") ? taken : service, "policy");
   if (!policy.empty()) route.policies.insert(policy);
   if (route.policies.empty()) route.silenced_by = "notify: false";
   if (slack::true_at(service, "trial")) route.silenced_by = "trial";
@@ -59,7 +67,14 @@ void add_service(Route& route, const json& service, const slack::Labels& labels)
   route.is_urgent = route.rank == Rank::kUnknown ||
                     (service.contains("urgent") ? std::ranges::any_of(service["urgent"], is_own)
                                                 : route.rank < Rank::kUnknown);
-  route.close_after = duration_at(service, "close_after");
+  route.is_urgent &= child(service, "urgent") != json::array();
+  route.close_after = duration_at(taken, "close_after", duration_at(service, "close_after"));
+  if (service.contains("group_by")) {
+    route.group = route.service;
+    for (const json& name : service["group_by"])
+      route.group.append(" ").append(slack::label_value(labels, name.get<std::string>()));
+    route.group_interval = duration_at(service, "group_interval", 5min);
+  }
   if (slack::true_at(child(service, "hours"), "hold_urgent"))
     route.urgent_hours = hours_of(service["hours"]);
 }
@@ -115,7 +130,8 @@ const json& Intent::rule_for(const slack::Labels& labels) const {
   return kNone;
 }
 
-Route Intent::route(const slack::Labels& labels, const std::string& bound_service) const {
+Route Intent::route(const slack::Labels& labels, const std::string& bound_service,
+                    Time began) const {
   const json& rule = rule_for(labels);
   Route route{.rank = rank_of(rule.contains("severity") ? string_at(rule, "severity")
                                                         : slack::label_value(labels, "severity")),
@@ -128,8 +144,11 @@ Route Intent::route(const slack::Labels& labels, const std::string& bound_servic
     service = slack::label_value(labels, string_at(child(rule, "service"), "label"));
   service = present(service);
   if (const json* entry = slack::member(child(file_, "services"), service)) {
-    route.service = service;
-    add_service(route, *entry, labels);
+    const std::string other =
+        present(string_at(route_taken(*entry, labels, route.rank, began), "service"));
+    route.service = file_["services"].contains(other) ? other : service;
+    add_service(route, file_["services"][route.service], labels, began);
+    if (slack::true_at(*entry, "trial")) route.silenced_by = "trial";
   }
   if (child(rule, "notify") == false) route.silenced_by = "notify: false";
   const bool pages_at_all = !child(file_, "policies").empty() || !child(file_, "services").empty();

@@ -28,6 +28,8 @@ struct Route {
 
   Duration close_after{0};
   std::optional<slack::oncall::Hours> urgent_hours{};
+  std::string group{};  // Equal for the alerts that `group_by` joins.
+  Duration group_interval{0};
 
   [[nodiscard]] bool rings() const { return is_urgent && silenced_by.empty(); }
 };
@@ -58,7 +60,8 @@ class Intent {
 
   [[nodiscard]] const nlohmann::json& file() const { return file_; }
   // `labels` include the severity. `bound_service` is that of the sender's token, or "".
-  [[nodiscard]] Route route(const slack::Labels& labels, const std::string& bound_service) const;
+  [[nodiscard]] Route route(const slack::Labels& labels, const std::string& bound_service,
+                            Time began) const;
 
   std::vector<Window> windows;
   std::string fallback;

@@ -2,8 +2,10 @@
 
 #include <algorithm>
 
+#include "simulation/long_run/story/calendar.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/ascii.h"
+#include "slack/base/text/calendar.h"
 
 namespace simulation::long_run {
 namespace {
@@ -12,6 +14,23 @@ constexpr std::size_t kAnswersKept = 20;
 
 const nlohmann::json& heartbeat_in(const nlohmann::json& file, const std::string& name) {
   return slack::child(slack::child(file, "heartbeats"), name);
+}
+
+// Only the time on the job's days counts.
+Time expected_at(const nlohmann::json& heartbeat, Time beat) {
+  Duration left = duration_at(heartbeat, "every");
+  if (!heartbeat.contains("days")) return beat + left;
+  for (Time at = beat;;) {
+    const Time local = at + zone_offset(heartbeat.value("zone", "UTC"), wall_time(at)).value();
+    const auto day = std::chrono::floor<std::chrono::days>(local);
+    const Duration span = std::min<Duration>(day + 24h - local, 1h);
+    if (std::ranges::count(heartbeat["days"],
+                           nlohmann::json(slack::weekday_text(std::chrono::Monday + day))) > 0) {
+      if (left <= span) return at + left;
+      left -= span;
+    }
+    at += span;
+  }
 }
 
 }  // namespace
@@ -30,12 +49,22 @@ Ledger::Ledger(const Story& told) : story(told) {
 }
 
 void Ledger::route(AlertFacts& alert, Time at) const {
-  alert.route = intent.route(alert.labels, alert.bound_service);
+  alert.route = intent.route(alert.labels, alert.bound_service, alert.fired_at);
   alert.policies.insert(alert.route.policies.begin(), alert.route.policies.end());
   alert.version.rank = alert.route.rank;
   alert.version.highest = std::min(alert.version.highest, alert.route.rank);
   alert.version.is_urgent = alert.route.rings();
   if (alert.route.rings()) alert.urgent_at = at;
+}
+
+// The other alert can itself have waited for one interval.
+void Ledger::queue_behind_group(AlertFacts& alert, Time at) const {
+  const Duration interval = alert.route.group_interval;
+  for (const auto& [name, other] : known.alerts) {
+    if (&other != &alert && other.route.group == alert.route.group &&
+        at < other.fired_at + 2 * interval)
+      alert.behind_group_until = at + interval;
+  }
 }
 
 void Ledger::begin_firing(AlertFacts& alert, bool is_rise, Time at) {
@@ -79,7 +108,7 @@ void Ledger::report(const std::string& problem, const std::string& severity,
     for (const auto& label : slack::child(entry, "labels").items())
       labels.emplace(label.key(), slack::string_at(entry["labels"], label.key()));
   }
-  const Route next = intent.route(labels, bound_service);
+  const Route next = intent.route(labels, bound_service, alert.is_firing ? alert.fired_at : at);
   if (next.silenced_by == "ignore") return;
   const bool is_on_time =
       std::chrono::abs(at - alert.reported_at - story.sender_of(problem).repeat) < 5s;
@@ -115,8 +144,8 @@ void Ledger::report(const std::string& problem, const std::string& severity,
   alert.labels = std::move(labels);
   alert.bound_service = bound_service;
   alert.reported_at = at;
-
   route(alert, at);
+  if (alert.fired_at == at) queue_behind_group(alert, at);
 }
 
 void Ledger::resolve(const std::string& problem, Time at) {
@@ -134,8 +163,9 @@ void Ledger::report_if_missing(const std::string& problem, Time now) {
     return;
   }
   const Duration every = duration_at(entry, "every");
-  const Time due =
-      alert.beat_at + every + duration_at(entry, "grace", std::max<Duration>(1min, every / 10));
+  const Duration grace = duration_at(entry, "grace", std::max<Duration>(1min, every / 10));
+  if (now + 1s < alert.beat_at + every + grace) return;
+  const Time due = expected_at(entry, alert.beat_at) + grace;
   if (due <= now + 1s)
     report(problem, entry.value("severity", "error"), entry.value("service", ""), false, due);
 }

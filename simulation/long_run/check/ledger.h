@@ -66,7 +66,8 @@ struct AlertFacts {
   Version version{};
 
   Time fired_at = kLongAgo;
-  Time urgent_since = kLongAgo;  // Like `fired_at`, but a rise of an urgent alert keeps it.
+  Time urgent_since = kLongAgo;        // Like `fired_at`, but a rise of an urgent alert keeps it.
+  Time behind_group_until = kLongAgo;  // It began soon after another alert of its group.
   Time reported_at = kLongAgo;
   Time ended_at = kLongAgo;
   Time dated = kLongAgo;       // The start of the failure, by its latest report.
@@ -157,6 +158,7 @@ class Ledger {
 
  private:
   void route(AlertFacts& alert, Time at) const;
+  void queue_behind_group(AlertFacts& alert, Time at) const;
   void begin_firing(AlertFacts& alert, bool is_rise, Time at);
   void join_group(const std::string& problem, Time at);
   void report_if_missing(const std::string& problem, Time now);

@@ -44,8 +44,8 @@ bool PreviewChecker::can_go_to(const std::string& problem, const Targets& target
         slack::Labels labels = alert.labels;
         labels.erase("severity");
         labels.emplace("severity", severity);
-        return std::ranges::includes(ledger_.intent.route(labels, alert.bound_service).policies,
-                                     targets);
+        return std::ranges::includes(
+            ledger_.intent.route(labels, alert.bound_service, alert.fired_at).policies, targets);
       });
 }
 

@@ -12,9 +12,15 @@ void Rota::read_shifts() {
   boundaries_ = {peer_.now()};
   const std::string range =
       "?from=" + instant_text(peer_.now()) + "&to=" + instant_text(ledger_.story.length + 1h);
-  for (const std::string& name : ledger_.staff.schedules) {
-    const std::string path = "/api/v1/schedules/" + name;
-    const nlohmann::json body = peer_.call("GET", path + range).body();
+  std::set<std::string> names = ledger_.staff.schedules;
+  for (const auto& [name, policy] : ledger_.staff.policies) {
+    for (const Step& step : policy.steps)
+      names.insert(step.schedules.begin(), step.schedules.end());
+  }
+  for (const std::string& name : names) {
+    const std::string path = "/api/v1/schedules/" + name.substr(0, name.find('/')) + range;
+    const nlohmann::json body =
+        peer_.call("GET", path + (name.ends_with(kNextOf) ? "&next=true" : "")).body();
     for (const nlohmann::json& one : slack::child(body, "shifts")) {
       Shift shift{parse_instant(one.at("start")).value(), parse_instant(one.at("end")).value(), {}};
       for (const nlohmann::json& id : one.at("people"))

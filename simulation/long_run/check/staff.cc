@@ -44,8 +44,8 @@ Step read_listed_step(const json& item, const json& file) {
   for (const json& target : child(item, "notify")) {
     const std::string kind = target.begin().key();
     const std::string name = string_at(target, kind);
-    if (kind == "schedule") {
-      step.schedules.push_back(name);
+    if (kind == "schedule" || kind == "next") {
+      step.schedules.push_back(kind == "next" ? name + kNextOf : name);
     } else if (kind == "team") {
       for (const char* list : {"members", "managers"}) {
         for (const json& member : child(child(child(file, "teams"), name), list))

@@ -33,6 +33,9 @@ struct Responder {
   Time leaves_at = Time::max();
 };
 
+// Follows the name of a schedule whose next people a step notifies.
+inline constexpr const char* kNextOf = "/next";
+
 struct Step {
   std::vector<std::string> responders{};  // Names in Staff::responders.
   std::vector<std::string> schedules{};

@@ -270,6 +270,36 @@ json SetupDrawer::settings(const json& setup) {
   return entry;
 }
 
+json SetupDrawer::further_route(const json& setup) {
+  json route = sets(2) ? json{{"hours", hours()}} : json{{"match", {{"env", environment_test()}}}};
+  if (sets(3)) {
+    route["service"] = random_.pick(entry_names(setup, "services"));
+    return route;
+  }
+  route["policy"] = random_.pick(entry_names(setup, "policies"));
+  if (sets(3)) route["close_after"] = one_of({"10m", "2h"});
+  return route;
+}
+
+void SetupDrawer::add_rarer_keys(json& setup) {
+  for (json& policy : setup["policies"]) {
+    if (sets(4))
+      policy["steps"].back()["notify"][0] = {
+          {"next", random_.pick(entry_names(setup, "schedules"))}};
+  }
+  for (json& service : setup["services"]) {
+    if (service.contains("/routes/0/notify"_json_pointer) && sets(2))
+      service["routes"][0]["confirmed"] = false;
+    if (sets(3)) service["routes"].push_back(further_route(setup));
+    if (sets(3)) service["group_by"] = sets(2) ? json::array() : json{"env"};
+    if (service.contains("group_by") && sets(2)) service["group_interval"] = one_of({"0s", "30m"});
+    if (sets(20)) service["urgent"] = json::array();
+  }
+  if (setup.contains("heartbeats") && sets(2))
+    setup["heartbeats"].front().update(
+        {{"days", {"mon", "wed", "thu"}}, {"zone", one_of(some_zones())}});
+}
+
 json SetupDrawer::setup() {
   json file;
   for (const std::string& name : people_) file["people"][name] = person(name);
@@ -292,6 +322,7 @@ json SetupDrawer::setup() {
   if (sets(2)) file["maintenance"]["planned"] = window(file);
   if (json entry = safeguards(file); !entry.empty()) file["safeguards"] = std::move(entry);
   if (json entry = settings(file); !entry.empty()) file["settings"] = std::move(entry);
+  SetupDrawer(*this).add_rarer_keys(file);  // A copy leaves the draws of later edits as they are.
   return file;
 }
 

@@ -60,6 +60,9 @@ class SetupDrawer {
   [[nodiscard]] Json safeguards(const Json& setup);
   [[nodiscard]] Json settings(const Json& setup);
 
+  [[nodiscard]] Json further_route(const Json& setup);
+  void add_rarer_keys(Json& setup);
+
   RandomStream random_;
   bool keeps_defaults_;
   bool has_slack_;

@@ -9,8 +9,8 @@ namespace simulation::long_run {
 namespace {
 
 void replace_references(nlohmann::json& value, const std::string& from, const std::string& to) {
-  static const std::set<std::string> kReferences{"fallback", "page", "policy", "schedule",
-                                                 "service"};
+  static const std::set<std::string> kReferences{"fallback", "next",     "page",
+                                                 "policy",   "schedule", "service"};
   if (!value.is_structured()) return;
   for (const auto& item : value.items()) {
     if (item.value() == from && kReferences.contains(item.key())) item.value() = to;

@@ -4,6 +4,7 @@
 #include <array>
 #include <nlohmann/json.hpp>
 
+#include "crdt/base/injected_bugs.h"
 #include "slack/base/ids/person_id.h"
 #include "slack/base/ids/slack_id.h"
 #include "slack/base/text/ascii.h"
@@ -107,7 +108,9 @@ const ServiceRoute* Service::route_for(const Labels& labels, const ZoneLookup& z
   const auto found = std::ranges::find_if(routes, [&](const ServiceRoute& route) {
     if (route.policy.empty() && !route.match.may_silence(labels)) return false;
     if (!route.is_confirmed && !is_minor) return false;
-    return route.match.matches(labels) && (!route.hours || route.hours->is_open(zones, time));
+    return route.match.matches(labels) &&
+           (!route.hours || crdt::injected(crdt::Bug::kRouteIgnoresHours) ||
+            route.hours->is_open(zones, time));
   });
   return found == routes.end() ? nullptr : &*found;
 }

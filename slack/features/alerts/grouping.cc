@@ -1,5 +1,6 @@
 #include "slack/features/alerts/grouping.h"
 
+#include "crdt/base/injected_bugs.h"
 #include "crdt/base/request_id.h"
 #include "slack/base/text/comma_list.h"
 #include "slack/runtime/feature/packed.h"
@@ -47,8 +48,11 @@ std::optional<GroupTurn> GroupTurns::take(const AlertConfig& config, const Routi
   GroupTurn turn{
       crdt::request_id_of({group->key, routing.severity, comma_list(routing.policies)}).high, now};
   // An alert whose severity or route changes does not wait again.
-  if (record.firing()) return record.turn && record.turn->group == turn.group ? record.turn : turn;
+  if (record.firing())
+    return record.turn && record.turn->group == turn.group ? record.turn : std::nullopt;
   const std::chrono::seconds interval = config.service(routing.service)->group_interval;
+  if (crdt::injected(crdt::Bug::kFirstOfGroupWaits))
+    return GroupTurn{turn.group, now + interval, true};
   const auto found = latest_.find(turn.group);
   if (found != latest_.end() && found->second.alert != record.key &&
       std::chrono::abs(found->second.at - now) <= interval) {

@@ -149,8 +149,9 @@ RouteResponse get_schedules(const OnCallRequest& call) {
 }
 
 RouteResponse get_schedule(const OnCallRequest& call) {
-  const auto schedule = call.setup.schedule(schedule_name_in(call));
+  auto schedule = call.setup.schedule(schedule_name_in(call));
   if (!schedule) return missing_schedule(call);
+  schedule->is_of_next = call.request.query.at("next") == "true";
   const PeerView& peer = call.setup.peer();
   const auto from = time_in_query(call, "from", std::chrono::floor<std::chrono::seconds>(peer.now));
   if (!from) return error_response(400, from.error().message);

@@ -1,0 +1,12 @@
+# A route takes only the alerts that begin within its hours.
+length: 10h
+setup:
+  people: {ann: {contacts: [{ntfy: ann}]}, bob: {contacts: [{ntfy: bob}]}}
+  policies: {web: {steps: [{notify: [{person: ann}]}]}, day: {steps: [{notify: [{person: bob}]}]}}
+  services:
+    shop: {policy: web, routes: [{hours: {zone: UTC, from: "09:00", to: "17:00"}, policy: day}]}
+senders: {mon: {format: generic, repeat: 15m, service: shop}}
+problems: {Disk: {sender: mon}, Queue: {sender: mon}}
+events:
+  - {at: 8h50m, do: break, what: Disk, with: error}
+  - {at: 9h10m, do: break, what: Queue, with: error}
