@@ -328,7 +328,13 @@ export type Schedule = {
 
 export type Policy = {
   name: string;
-  steps: { people: string[]; schedules: string[]; wait: string; take_turns?: boolean }[];
+  steps: {
+    people: string[];
+    schedules: string[];
+    next?: string[];
+    wait: string;
+    take_turns?: boolean;
+  }[];
   repeat: number;
   ack_timeout: string | null;
   delay?: string;

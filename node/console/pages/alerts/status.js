@@ -77,6 +77,9 @@ function silenceOf({ reason, by, until: end }, { paged = [], reported_at, incide
     case "maintenance":
       return ["warning", "clock", `Held for maintenance${owner}${until}.`];
     case "delay":
+      if (by?.id.startsWith("services/")) {
+        return ["info", "clock", `Waits for its group's next page${until}.`];
+      }
       return ["info", "clock", `Waits for its policy's delay${owner}${until}.`];
     case "hours":
       return ["info", "clock", `Waits for its service's hours${until}.`];

@@ -26,9 +26,10 @@ const warningView = ({ message, remedy, urgent }) =>
  * @param {Names} names
  */
 function policyView({ name, steps, repeat, ack_timeout, delay }, names) {
-  const stepViews = steps.map(({ people, schedules, wait, take_turns }) => {
+  const stepViews = steps.map(({ people, schedules, next = [], wait, take_turns }) => {
     const targets = [
       ...schedules.map((schedule) => `whoever is on call for ${schedule}`),
+      ...next.map((schedule) => `whoever is next in ${schedule}`),
       ...people.map((id) =>
         nameIn(names, id)
           .replace(/^@pagerduty\//, "the PagerDuty service ")

@@ -8,12 +8,11 @@ import { banner, button, card, field, formError, select } from "../../ui/widgets
 import { inPlainWords } from "./editor.js";
 import { parseObject } from "./senders.js";
 
+/** @import { Resource } from "../../api/resource.js" */
+/** @import { Monitor } from "../../api/types.js" */
 /** @import { Child } from "../../ui/dom.js" */
 /** @import { SectionEditor, Value } from "./editor.js" */
 /** @typedef {{action: string, service?: string, alerts: Value[]}} Outcome */
-
-const BUILT_IN_SOURCES =
-  "generic alertmanager cloudwatch grafana opsgenie pagerduty sentry uptime-kuma zabbix".split(" ");
 
 /** @type {Record<string, string | undefined>} */
 const ACTIONS = {
@@ -114,10 +113,12 @@ export const rulesDryRun = (editor, nameOf) =>
 /**
  * @param {SectionEditor<Value[]>} editor Of the sources.
  * @param {(id: string) => string} nameOf
+ * @param {Resource<{monitors: Monitor[]}>} known
  */
-export function sourceDryRun(editor, nameOf) {
+export function sourceDryRun(editor, nameOf, known) {
   let chosen = "";
-  const names = () => [...new Set([...Object.keys(editor.saved), ...BUILT_IN_SOURCES])];
+  const builtIn = () => ["generic", ...(known.data?.monitors ?? []).map(({ name }) => name)];
+  const names = () => [...new Set([...Object.keys(editor.saved), ...builtIn()])];
   const source = () => (names().includes(chosen) ? chosen : names()[0]);
   const options = () => names().map((name) => [name, name]);
   return dryRunCard({

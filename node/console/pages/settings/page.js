@@ -44,7 +44,7 @@ function alertsTab(signal) {
 /** @param {AbortSignal} signal */
 function sourcesTab(signal) {
   const editor = new SectionEditor(signal, SOURCES);
-  const dryRun = sourceDryRun(editor, nameLookup(signal));
+  const dryRun = sourceDryRun(editor, nameLookup(signal), resourceAt(signal, "/monitors"));
   return () => [editor.view(), dryRun()];
 }
 

@@ -53,6 +53,34 @@ const KINDS = {
     settings: [["account_sid", "Account SID"], ["from", "Sender", "+15005550006"], OTHER_SERVER],
     secrets: [["auth_token", "Auth token"]],
   },
+  sms_gateway: {
+    title: "SMS gateway",
+    to: "Phone number",
+    settings: [
+      ["url", "Address", "https://sms.example.com/send?to=${to}&text=${text}&key=${secret}"],
+      ["body", "Body", "Optional. It can have the same placeholders."],
+      ["header", "Header", "Optional, as Authorization: Bearer ${secret}"],
+      ["success", "A good response contains", "Optional"],
+    ],
+    secrets: [["secret", "Secret", "For ${secret}"]],
+  },
+  mailbox: {
+    title: "Mailbox for incoming alerts",
+    to: "",
+    settings: [
+      ["url", "Server", "imaps://mail.example.com"],
+      ["user", "User name", "alerts@example.com"],
+      ["service", "Service for other mail, and for outages", "None: the rules decide"],
+      ["token_url", "OAuth: token address", "Only without a password"],
+      ["client_id", "OAuth: client ID"],
+      ["scope", "OAuth: scope"],
+    ],
+    secrets: [
+      ["password", "Password"],
+      ["client_secret", "OAuth: client secret"],
+      ["refresh_token", "OAuth: refresh token", "Optional"],
+    ],
+  },
   webhook: {
     title: "Webhook",
     to: "Label",
@@ -189,7 +217,7 @@ function providerRow(provider, peer, reload) {
       h("div.row", h("strong", title), cluster && badge("success", "Set for the cluster")),
       file && h("p.muted.small", note),
     ),
-    (cluster || file) && action("Test", () => openTest(provider)),
+    (cluster || file) && provider.channels[0] && action("Test", () => openTest(provider)),
     action(cluster ? "Edit" : file ? "Share" : "Set up", () => openSettings(provider, reload)),
     cluster && action("Remove", () => remove(name).then(reload)),
   );

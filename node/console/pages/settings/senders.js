@@ -66,8 +66,8 @@ export const SOURCES = {
   view: (sources) => [
     h(
       "p.muted",
-      "A mapping says where an alert's fields are in a sender's JSON. PagerDuty events, Opsgenie " +
-        "alerts, Uptime Kuma, Zabbix, Sentry and CloudWatch need none.",
+      "A mapping says where an alert's fields are in a sender's body. The monitors that a " +
+        "service's page lists need none.",
     ),
     editableList("source", sources, sourceView, {
       ordered: false,
@@ -89,7 +89,7 @@ function curlView({ name, service }, tokens) {
       (error) => toast(asApiError(error).message, { failed: true }),
     );
   return [
-    h("p.muted.small", "Let the job run this after each success:"),
+    h("p.muted.small", "Let the job run this after a success, or with /fail after a failure:"),
     h(
       "pre.snippet.mono",
       { tabindex: 0, role: "group", "aria-label": `Command for ${name}` },
@@ -108,7 +108,7 @@ function curlView({ name, service }, tokens) {
  */
 function heartbeatView(heartbeat, services, tokens) {
   const none = ["", heartbeat.isNew && services[0] ? "Choose one" : "None: the rules decide"];
-  const kept = ["description", "url"].filter((key) => heartbeat[key]).join(" and ");
+  const kept = ["days", "description", "url"].filter((key) => heartbeat[key]).join(" and ");
   return h(
     "div.stack.tight",
     h(

@@ -31,6 +31,10 @@ function describeTarget(target, directory) {
     const title = `The team ${titleOfTeam(directory, target.team) || target.team}`;
     return [title, h("span.person", title)];
   }
+  if (target.next) {
+    const title = `Next in ${target.next}`;
+    return [title, h("span.person", icon("calendar"), title)];
+  }
   const other = target.room ? `The room ${target.room}` : `PagerDuty: ${target.pagerduty}`;
   const name = target.schedule ? `On call for ${target.schedule}` : other;
   return [name, h("span.person", icon(target.schedule ? "calendar" : "message"), name)];
@@ -49,6 +53,7 @@ function stepView(step, directory) {
   });
   const others = [
     ...directory.schedules.map(({ name }) => choice({ schedule: name })),
+    ...directory.schedules.map(({ name }) => choice({ next: name })),
     ...directory.teams.map(({ name }) => choice({ team: name })),
     ...directory.rooms.map((room) => choice({ room })),
   ];

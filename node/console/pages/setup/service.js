@@ -40,10 +40,14 @@ const readRoute = (route) => ({ ...route, match: labelLines(route.match) });
  * @param {Value} route
  * @param {number} index
  */
-const writeRoute = ({ match = "", policy, notify }, index) => ({
+const writeRoute = ({ match = "", policy, service, notify, confirmed, ...rest }, index) => ({
+  ...rest,
   match: parseMatch(match, `route ${index + 1}`),
-  ...(notify === false ? { notify } : { policy }),
+  ...(notify === false ? { notify, confirmed } : { policy, service }),
 });
+
+/** @param {Value} hours */
+const hoursView = (hours) => [zoneField(hours), (hours.periods ?? [hours]).map(hoursFields)];
 
 /**
  * @param {Value} route
@@ -53,8 +57,22 @@ const routeView = (route, directory) =>
   h(
     "div.stack.tight",
     linesField("Labels to match", route, "match", { placeholder: "All alerts, or as env=staging" }),
-    route.notify !== false && policyField(route, directory),
+    route.notify !== false && [
+      route.service
+        ? textField("Passes them to the service", route, "service", { required: true })
+        : (route.policy || !route.close_after) && policyField(route, directory),
+      route.close_after && textField("Closes them after", route, "close_after"),
+    ],
+    checkbox("Only at certain hours", Boolean(route.hours), (checked) =>
+      setKey(route, "hours", checked && officeHours()),
+    ),
+    route.hours && hoursView(route.hours),
     checkbox("Page nobody", route.notify === false, (checked) => (route.notify = !checked)),
+    route.notify === false &&
+      "confirmed" in route &&
+      checkbox("Confirmed: not even for critical alerts", route.confirmed, (checked) => {
+        route.confirmed = checked;
+      }),
   );
 
 /**
@@ -84,9 +102,16 @@ export function serviceKind(signal) {
     section: "services",
     noun: "service",
     blank: defaultOwner,
-    read: ({ routes = [], ...rest }) => ({ ...rest, routes: routes.map(readRoute) }),
-    write: ({ routes, ...rest }) =>
-      routes[0] ? { ...rest, routes: routes.map(writeRoute) } : rest,
+    read: ({ routes = [], group_by, ...rest }) => ({
+      ...rest,
+      routes: routes.map(readRoute),
+      grouping: group_by && { labels: [group_by].flat().join(", ") },
+    }),
+    write: ({ routes, grouping, group_interval, ...rest }) => ({
+      ...rest,
+      ...(routes[0] && { routes: routes.map(writeRoute) }),
+      ...(grouping && { group_by: grouping.labels?.match(/[^\s,]+/g) ?? [], group_interval }),
+    }),
     fields: ({ value }, directory) => [
       h("div.fields.wide", policyField(value, directory), teamField(value, directory)),
       severityChoices("Urgent", value, "urgent", settings, highest(2)),
@@ -96,8 +121,7 @@ export function serviceKind(signal) {
         setKey(value, "hours", checked && officeHours()),
       ),
       value.hours && [
-        zoneField(value.hours),
-        (value.hours.periods ?? [value.hours]).map(hoursFields),
+        hoursView(value.hours),
         checkbox("Urgent alerts wait too", Boolean(value.hours.hold_urgent), (checked) =>
           setKey(value.hours, "hold_urgent", checked),
         ),
@@ -108,6 +132,15 @@ export function serviceKind(signal) {
         ),
       h("p.muted.small", "A route sends some alerts elsewhere. The first that matches counts."),
       editableList("route", value.routes, (route) => routeView(route, directory)),
+      checkbox("Group its alerts", Boolean(value.grouping), (checked) =>
+        setKey(value, "grouping", checked && {}),
+      ),
+      value.grouping &&
+        h(
+          "div.fields.wide",
+          textField("By these labels", value.grouping, "labels", { placeholder: "All in one" }),
+          textField("Time between a group's pages", value, "group_interval", { placeholder: "5m" }),
+        ),
       roomsField(value, directory.rooms),
       h(
         "div.fields.wide",

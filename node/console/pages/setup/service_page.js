@@ -10,9 +10,10 @@ import { banner, button, card, field, loaded, select, timeAgo } from "../../ui/w
 import { alertPath } from "../alerts/commands.js";
 import { attentionView } from "../alerts/status.js";
 import { revoke } from "../settings/tokens.js";
-import { MONITORS } from "./monitors.js";
+import { monitorOptions, snippetOf } from "./monitors.js";
+import { UnreadableCard } from "./unreadable.js";
 
-/** @import { Alert, Directory, ServiceStatus, Token } from "../../api/types.js" */
+/** @import { Alert, Directory, Monitor, ServiceStatus, Token } from "../../api/types.js" */
 /** @typedef {ServiceStatus & {alert: Alert | null}} TestedService */
 
 const POLL_MS = 2000;
@@ -49,6 +50,10 @@ export class ServicePage {
   /** @type {Resource<TestedService>} */
   #status;
   #monitor = "alertmanager";
+  /** @type {Resource<{monitors: Monitor[]}>} */
+  #monitors;
+  /** @type {UnreadableCard | undefined} It keeps its body while someone works on it. */
+  #unreadable;
   /** @type {Map<string, string>} The new tokens, by monitor. */
   #tokens = new Map();
   /** @type {Resource<{admins: Token[]}> | null} */
@@ -62,6 +67,7 @@ export class ServicePage {
   constructor(signal, name) {
     this.#name = name;
     this.#signal = signal;
+    this.#monitors = resourceAt(signal, "/monitors");
     this.#status = new Resource(signal, () => loadService(name, signal)).poll(POLL_MS);
   }
 
@@ -91,7 +97,9 @@ export class ServicePage {
           this.#testView(status),
           card("Latest delivery", null, h("div.card-body", deliveryView(status.latest_delivery))),
         ),
-        this.#connectView(status, editable),
+        status.unreadable &&
+          (this.#unreadable ??= new UnreadableCard(this.#name, status.unreadable)).view(),
+        loaded(this.#monitors, ({ monitors }) => this.#connectView(status, monitors, editable)),
         editable && this.#tokensView(),
       ]),
     ];
@@ -149,19 +157,19 @@ export class ServicePage {
 
   /**
    * @param {ServiceStatus} status
+   * @param {Monitor[]} monitors
    * @param {boolean} editable
    */
-  #connectView({ url }, editable) {
+  #connectView({ url }, monitors, editable) {
     const id = this.#monitor;
-    const { path, where, snippet, routingKey = false } = MONITORS[id];
+    const monitor = monitors.find(({ name }) => name === id) ?? monitors[0];
     const token = this.#tokens.get(id);
     const create = async () => {
-      const granted = await this.#post("tokens", { routing_key: routingKey });
+      const granted = await this.#post("tokens", { routing_key: monitor.routing_key });
       if (granted) this.#tokens.set(id, granted.token);
       await this.#granted?.load();
     };
-    const options = Object.entries(MONITORS).map(([key, { title }]) => [key, title]);
-    const text = snippet(url + path, token ?? "TOKEN", this.#name);
+    const text = snippetOf(monitor, { url, token: token ?? "TOKEN", service: this.#name });
     const advice = editable
       ? h("div", button("Create its token", { class: "primary", onclick: create }))
       : h("p.muted", "An operator or a manager of its team can create a token.");
@@ -172,10 +180,10 @@ export class ServicePage {
         "div.card-body.stack",
         field(
           "Monitor",
-          select(options, id, (chosen) => (this.#monitor = chosen)),
+          select(monitorOptions(monitors), id, (chosen) => (this.#monitor = chosen)),
         ),
         token ? banner("info", "lock", "Copy it now.", "The token is not shown again.") : advice,
-        h("p", where),
+        h("p", monitor.hint),
         h("pre.snippet.mono", { tabindex: 0, role: "group", "aria-label": "Snippet" }, text),
       ),
     );
