@@ -439,4 +439,26 @@ export type ServiceStatus = {
   may_test: boolean;
   latest_delivery: { at: string; token: string; error: string | null } | null;
   test: { at: string; alert: string } | null;
+  unreadable?: UnreadableBody;
+};
+
+export type UnreadableBody = { at: string; error: string; body: string };
+
+export type TriedMapping = {
+  status: string;
+  title: string;
+  key: string;
+  severity: string;
+  labels: Record<string, string>;
+  recognized: boolean;
+  mapping: object;
+};
+
+export type Monitor = {
+  name: string;
+  title: string;
+  hint: string;
+  path: string;
+  snippet: string;
+  routing_key: boolean;
 };

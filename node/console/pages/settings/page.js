@@ -5,6 +5,7 @@ import { resourceAt } from "../../api/resource.js";
 import { h } from "../../ui/dom.js";
 import { pageHead, tabs } from "../../ui/widgets.js";
 import { loadSettings } from "../incident/labels.js";
+import { knownMonitors } from "../setup/monitors.js";
 import { alertRulesLayout } from "./alert_rules.js";
 import { rulesDryRun, sourceDryRun } from "./dry_run.js";
 import { SectionEditor } from "./editor.js";
@@ -44,7 +45,7 @@ function alertsTab(signal) {
 /** @param {AbortSignal} signal */
 function sourcesTab(signal) {
   const editor = new SectionEditor(signal, SOURCES);
-  const dryRun = sourceDryRun(editor, nameLookup(signal), resourceAt(signal, "/monitors"));
+  const dryRun = sourceDryRun(editor, nameLookup(signal), knownMonitors(signal));
   return () => [editor.view(), dryRun()];
 }
 

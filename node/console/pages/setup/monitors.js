@@ -1,6 +1,17 @@
 // How to connect each kind of monitor. The API lists them.
 
+import { resourceAt } from "../../api/resource.js";
+
+/** @import { Resource } from "../../api/resource.js" */
 /** @import { Monitor } from "../../api/types.js" */
+
+const MONITORS_POLL_MS = 600_000; // Only an upgrade changes them.
+
+/**
+ * @param {AbortSignal} signal
+ * @returns {Resource<{monitors: Monitor[]}>}
+ */
+export const knownMonitors = (signal) => resourceAt(signal, "/monitors").poll(MONITORS_POLL_MS);
 
 /**
  * @param {Monitor} monitor

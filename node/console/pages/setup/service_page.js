@@ -10,7 +10,7 @@ import { banner, button, card, field, loaded, select, timeAgo } from "../../ui/w
 import { alertPath } from "../alerts/commands.js";
 import { attentionView } from "../alerts/status.js";
 import { revoke } from "../settings/tokens.js";
-import { monitorOptions, snippetOf } from "./monitors.js";
+import { knownMonitors, monitorOptions, snippetOf } from "./monitors.js";
 import { UnreadableCard } from "./unreadable.js";
 
 /** @import { Alert, Directory, Monitor, ServiceStatus, Token } from "../../api/types.js" */
@@ -67,7 +67,7 @@ export class ServicePage {
   constructor(signal, name) {
     this.#name = name;
     this.#signal = signal;
-    this.#monitors = resourceAt(signal, "/monitors");
+    this.#monitors = knownMonitors(signal);
     this.#status = new Resource(signal, () => loadService(name, signal)).poll(POLL_MS);
   }
 
