@@ -454,6 +454,7 @@ paths:
       x-roles: [reader, responder, operator]
       parameters:
         - $ref: '#/components/parameters/Name'
+        - {name: next, in: query, description: Gives the shifts of whoever is next., schema: {type: boolean}}
         - {name: from, in: query, description: The default is now., schema: {type: string}}
         - {name: to, in: query, description: At most 100 days later. The default is 14., schema: {type: string}}
       responses:
@@ -624,6 +625,30 @@ paths:
         '201':
           description: It pages until someone answers.
           content: {application/json: {schema: {$ref: '#/components/schemas/TestAlert'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+  /services/{name}/try-mapping:
+    post:
+      operationId: tryMapping
+      summary: Show what a mapping reads from a body, and store nothing
+      description: For operators and the members of the service's team.
+      x-roles: [responder, operator]
+      parameters:
+        - $ref: '#/components/parameters/Name'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [mapping, body]
+              properties:
+                mapping: {type: string, description: 'YAML or JSON, of up to 4,096 bytes.'}
+                body: {type: string}
+      responses:
+        '200':
+          description: The alert's fields.
+          content: {application/json: {schema: {$ref: '#/components/schemas/TriedMapping'}}}
         4XX: {$ref: '#/components/responses/Error'}
         '503': {$ref: '#/components/responses/Error'}
   /services/{name}/tokens:
@@ -861,6 +886,28 @@ paths:
         '200':
           description: The heartbeats, by name.
           content: {application/json: {schema: {$ref: '#/components/schemas/Heartbeats'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+  /monitors:
+    get:
+      operationId: listMonitors
+      summary: List the monitors that Muster knows
+      x-roles: [reader, responder, operator]
+      responses:
+        '200':
+          description: Each with its setup.
+          content: {application/json: {schema: {$ref: '#/components/schemas/Monitors'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+  /mailbox:
+    get:
+      operationId: getMailbox
+      summary: Show when the mailbox for alerts was last read
+      x-roles: [reader, responder, operator]
+      responses:
+        '200':
+          description: Its state in the cluster.
+          content: {application/json: {schema: {$ref: '#/components/schemas/Mailbox'}}}
         4XX: {$ref: '#/components/responses/Error'}
         '503': {$ref: '#/components/responses/Error'}
   /on-call/warnings:
@@ -1177,6 +1224,24 @@ paths:
           content: {application/json: {schema: {$ref: '#/components/schemas/AlertResult'}}}
         4XX: {$ref: '#/components/responses/Error'}
         '503': {$ref: '#/components/responses/Error'}
+  /alerts/email:
+    post:
+      operationId: deliverMail
+      summary: Deliver an e-mail message as an alert
+      x-roles: [alerts, operator]
+      security: [{token: []}, {basic: []}, {query: []}, {session: []}]
+      parameters:
+        - $ref: '#/components/parameters/Wait'
+        - $ref: '#/components/parameters/Timeout'
+      requestBody:
+        required: true
+        content: {message/rfc822: {schema: {type: string}}}
+      responses:
+        '200':
+          description: What the delivery led to.
+          content: {application/json: {schema: {$ref: '#/components/schemas/AlertResult'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
   /alerts/{source}:
     get:
       operationId: getAlert
@@ -1192,16 +1257,14 @@ paths:
         '503': {$ref: '#/components/responses/Error'}
     post:
       operationId: deliverAlert
-      summary: Deliver one alert as generic JSON, or in the format of a named source
+      summary: Deliver alerts from any monitor, or from a named source
       x-roles: [alerts, operator]
       security: [{token: []}, {basic: []}, {query: []}, {session: []}]
       parameters:
         - name: source
           in: path
           required: true
-          description: >-
-            `generic`, `uptime-kuma`, `zabbix`, `sentry`, `cloudwatch`, `pagerduty`, `opsgenie`, or
-            a name in the section `sources`.
+          description: '`generic`, a name from `/monitors`, or one in the section `sources`.'
           schema: {type: string}
         - $ref: '#/components/parameters/Wait'
         - $ref: '#/components/parameters/Timeout'
@@ -1213,6 +1276,8 @@ paths:
               anyOf:
                 - $ref: '#/components/schemas/GenericAlert'
                 - $ref: '#/components/schemas/SourceBody'
+                - {type: array, maxItems: 1000, items: {$ref: '#/components/schemas/SourceBody'}}
+          application/x-www-form-urlencoded: {schema: {$ref: '#/components/schemas/SourceBody'}}
       responses:
         '200':
           description: What the delivery led to.
@@ -1221,6 +1286,7 @@ paths:
         '503': {$ref: '#/components/responses/Error'}
   /alerts/heartbeats/{name}:
     parameters:
+      - {name: status, in: query, description: '`down` or `fail` reports a failure.', schema: {type: string}}
       - {name: name, in: path, required: true, schema: {type: string}}
     post:
       operationId: sendHeartbeat
@@ -1231,7 +1297,7 @@ paths:
         - $ref: '#/components/parameters/Wait'
         - $ref: '#/components/parameters/Timeout'
       requestBody:
-        description: Any body counts, except a JSON object whose `status` is `resolved`.
+        description: Any body counts, unless its `status` is `resolved` or reports a failure.
         content: {application/json: {schema: {type: object, additionalProperties: true}}}
       responses:
         '200':
@@ -1250,6 +1316,42 @@ paths:
       responses:
         '200':
           description: Whether it counted.
+          content: {application/json: {schema: {$ref: '#/components/schemas/Beat'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+  /alerts/heartbeats/{name}/{result}:
+    parameters:
+      - {name: name, in: path, required: true, schema: {type: string}}
+      - name: result
+        in: path
+        required: true
+        description: '`fail` or an exit code. `start` and `log` are ignored.'
+        schema: {type: string}
+    post:
+      operationId: sendJobResult
+      summary: Send a heartbeat with a job's result
+      x-roles: [alerts, operator]
+      security: [{token: []}, {basic: []}, {query: []}, {session: []}]
+      parameters:
+        - $ref: '#/components/parameters/Wait'
+        - $ref: '#/components/parameters/Timeout'
+      responses:
+        '200':
+          description: Whether it counted as a success.
+          content: {application/json: {schema: {$ref: '#/components/schemas/Beat'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+    get:
+      operationId: getJobResult
+      summary: The same as POST
+      x-roles: [alerts, operator]
+      security: [{token: []}, {basic: []}, {query: []}, {session: []}]
+      parameters:
+        - $ref: '#/components/parameters/Wait'
+        - $ref: '#/components/parameters/Timeout'
+      responses:
+        '200':
+          description: Whether it counted as a success.
           content: {application/json: {schema: {$ref: '#/components/schemas/Beat'}}}
         4XX: {$ref: '#/components/responses/Error'}
         '503': {$ref: '#/components/responses/Error'}
@@ -1717,7 +1819,7 @@ components:
       schema: {type: string, maxLength: 255}
   responses:
     Error:
-      description: Nothing was changed.
+      description: Nothing was changed, except by a delivery of alerts.
       content: {application/json: {schema: {$ref: '#/components/schemas/Error'}}}
     WebPage:
       description: A page that gives the reason.
@@ -1741,6 +1843,7 @@ components:
       required: [error]
       properties:
         error: {type: string}
+        alert: {type: string, description: The alert that was raised for an unreadable body.}
     Person:
       type: object
       required: [id, name]
@@ -2453,6 +2556,48 @@ components:
             token: {type: string}
             error: {type: [string, 'null']}
         test: {oneOf: [{$ref: '#/components/schemas/TestAlert'}, {type: 'null'}]}
+        unreadable:
+          description: The latest body that could not be read, without secrets. Only with `may_test`.
+          type: object
+          required: [at, error, body]
+          properties:
+            at: {type: string, format: date-time}
+            error: {type: string}
+            body: {type: string}
+    TriedMapping:
+      type: object
+      required: [status, title, key, severity, labels, recognized, mapping]
+      properties:
+        status: {enum: [firing, resolved, ignore]}
+        title: {type: string}
+        key: {type: string}
+        severity: {type: string}
+        labels: {type: object, additionalProperties: {type: string}}
+        recognized: {type: boolean, description: Whether the mapping's `when` matches.}
+        mapping: {type: object, additionalProperties: true}
+    Monitors:
+      type: object
+      required: [monitors]
+      properties:
+        monitors:
+          type: array
+          items:
+            type: object
+            required: [name, title, hint, path, snippet, routing_key]
+            properties:
+              name: {type: string}
+              title: {type: string}
+              hint: {type: string}
+              path: {type: string}
+              snippet: {type: string, description: 'With placeholders such as `${url}` and `${token}`.'}
+              routing_key: {type: boolean, description: Its token needs 32 characters.}
+    Mailbox:
+      type: object
+      required: [configured, read_at, error]
+      properties:
+        configured: {type: boolean}
+        read_at: {type: [string, 'null'], format: date-time}
+        error: {type: [string, 'null']}
     TestAlert:
       type: object
       required: [alert]
@@ -2558,6 +2703,7 @@ components:
                       type: array
                       items: {type: string}
                     schedules: {type: array, items: {type: string}}
+                    next: {type: array, items: {type: string}, description: Schedules whose next person it notifies.}
                     take_turns: {type: boolean}
                     wait: {type: string}
               repeat: {type: integer}
@@ -2890,7 +3036,7 @@ components:
       properties:
         title: {type: string, description: 'Required, except to resolve by `key`.'}
         key: {type: string, description: By default the title and the labels identify the alert.}
-        status: {enum: [firing, resolved], description: By default firing.}
+        status: {type: string, description: '`firing` by default, `resolved`, or a word such as `up`.'}
         severity: {type: string}
         description: {type: string}
         url: {type: string}
