@@ -16,9 +16,9 @@ FUZZ_TARGET(migrate) {
     nlohmann::json body = slack::child(*responses, target.substr(0, target.find('?')));
     if (!body.is_object()) body = nlohmann::json::object();
     for (const char* key :
-         {"custom_shifts", "data", "escalation_policies", "integrations", "maintenance_windows",
-          "members", "notification_rules", "orchestrations", "overrides", "results", "rulesets",
-          "schedules", "services", "teams", "users"})
+         {"custom_shifts", "data", "escalation_policies", "integrations", "log_entries",
+          "maintenance_windows", "members", "notification_rules", "orchestrations", "overrides",
+          "results", "rulesets", "schedules", "services", "teams", "users"})
       body.emplace(key, none);
     body.erase("more");
     return node::HttpAnswer{200, {}, slack::json_text(body)};
