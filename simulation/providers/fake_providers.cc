@@ -99,6 +99,9 @@ slack::HttpResult serve_telegram(ProviderRequest& request) {
   if (registers) {
     if (!fields.value("url", "").starts_with("https://"))
       return refuse(400, "Bad Request: bad webhook: An HTTPS URL must be provided for webhook");
+    if (std::regex_search(fields.value("url", ""), std::regex(R"(:(?!(80|88|443|8443)/)\d+/)")))
+      return refuse(
+          400, "Bad Request: bad webhook: Webhook can be set up only on ports 80, 88, 443 or 8443");
     if (!std::regex_match(fields.value("secret_token", ""), std::regex(R"([\w-]{0,256})")))
       return refuse(400, "Bad Request: secret token contains unallowed characters");
     return reply_with(200, {{"ok", true}, {"result", true}});
@@ -237,6 +240,10 @@ slack::HttpResult FakeProviders::serve(ProviderRequest& request) {
   if (call.url.starts_with("https://telegram.test/")) return serve_telegram(request);
   if (call.url.starts_with("https://rooms.test/")) return serve_room(request);
   if (call.url == "https://pagerduty.test/v2/enqueue") return serve_pagerduty(request);
+  if (call.url.starts_with("https://gateway.test/")) {
+    request.channel = "gateway";
+    return {.status = 202, .body = "0: Accepted for delivery"};
+  }
   if (call.url.starts_with("https://monitor.test/")) {
     request.channel = "heartbeat";
     return {200};

@@ -191,6 +191,30 @@ test("Alertmanager pages with the snippet shown, and a phone answers", async () 
   await ann.sees("Ann Lee acknowledged the page");
 });
 
+test("an unreadable body pages, and the suggested mapping then reads it", async () => {
+  await bob.choose("Monitor", "Pingdom");
+  await bob.press("Create its token");
+  await bob.sees("Copy it now.");
+  const [url] = (await bob.role("group", "Snippet").innerText()).match(/http\S+/);
+  const send = (state) =>
+    fetch(url, {
+      method: "POST",
+      body: JSON.stringify({ probe: { id: 7, name: "<b>Cart</b>", password: "hunter2" }, state }),
+    });
+  assert.equal((await send("DOWN")).status, 400);
+  await linkIn("ann@example.com", "unreadable alert");
+
+  await olga.go(new URL(bob.page.url()).hash.slice(1));
+  assert.doesNotMatch(await olga.role("textbox", "Body, without secrets").inputValue(), /hunter2/);
+  await olga.press("Try the mapping");
+  await olga.sees("Status: firing. Key: 7.");
+  await checkPage(olga);
+  await olga.press("Save the mapping");
+  await olga.sees("under Settings > Sources");
+  assert.equal((await (await send("DOWN")).json()).key, "7");
+  assert.equal((await send("UP")).status, 200);
+});
+
 test("a new heartbeat needs a service, and its command works", async () => {
   await olga.go("/settings/heartbeats");
   await olga.press("Add a heartbeat");

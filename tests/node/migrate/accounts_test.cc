@@ -5,6 +5,7 @@
 #include "slack/base/json/json_file.h"
 #include "slack/domain/oncall/service_keys.h"
 #include "tests/node/migrate/fake_api.h"
+#include "tests/node/migrate/imported.h"
 #include "tests/node/replica/paging/pager.h"
 
 namespace tests::migrate {
@@ -13,30 +14,6 @@ namespace {
 using testing::AllOf;
 using testing::HasSubstr;
 using testing::Not;
-
-constexpr const char* kOldKey = "0123456789abcdef0123456789abcdef";
-
-Plan one_rota(Kind kind) {
-  return {kind,
-          "UTC",
-          {{.anchor = Civil(2026, 1, 5, 9, 0),
-            .people = {{"U0"}, {"U1"}},
-            .shift_minutes = kind == Kind::kWeb ? 7 * 24 * 60 : 0}}};
-}
-
-// Also checks that a cluster accepts the file.
-struct Imported {
-  explicit Imported(FakeApi& api) : result(api.migrate("2026-09-21", 7).value()) {
-    file = slack::parse_edited_file(result.file).value();
-    EXPECT_TRUE(result.is_proven) << result.report;
-    EXPECT_THAT(result.file + result.report, Not(HasSubstr(kOldKey)));
-    EXPECT_EQ(api.migrate("2026-09-21", 7).value().file, result.file);
-    paging::Pager().apply(file);
-  }
-
-  node::migrate::Migration result;
-  json file;
-};
 
 TEST(MigratedAccount, OfPagerDutyHasPeopleAndPolicies) {
   FakeApi api(one_rota(Kind::kLayers));
@@ -115,7 +92,7 @@ TEST(MigratedAccount, OfPagerDutyHasServicesAndRoutes) {
   EXPECT_EQ(
       got.file["services"]["global"]["routes"],
       json::parse(
-          R"([{"match": {"source": "db", "alertname": {"not": "*test*"}}, "policy": "main"}])"));
+          R"([{"match": {"source": "db", "alertname": {"not": "*test*"}}, "service": "shop"}])"));
   EXPECT_EQ(got.file["maintenance"]["upgrade"]["services"], json::array({"shop"}));
   EXPECT_THAT(got.result.report, AllOf(HasSubstr("At night"), HasSubstr("catch-all"),
                                        HasSubstr("Mail"), HasSubstr("rulesets (HTTP 403)")));
@@ -161,16 +138,18 @@ TEST(MigratedAccount, OfOpsgenieHasAbsoluteDelaysRoutesAndHeartbeats) {
             json::parse(R"([{"sms": "+15005550001"}, {"voice": "+15005550001", "after": "3m"}])"));
   EXPECT_EQ(got.file["policies"]["ops_escalation"],
             json::parse(R"({"delay": "1m", "repeat": 1, "steps": [
-      {"notify": [{"schedule": "s1"}], "wait": "4m"}, {"notify": [{"schedule": "s1"},
+      {"notify": [{"schedule": "s1"}], "wait": "4m"}, {"notify": [{"next": "s1"},
       {"person": "u2"}], "wait": "10m"},
       {"notify": [{"team": "ops"}], "wait": "11m"}]})"));
   EXPECT_EQ(got.file["services"]["ops"]["policy"], "ops_escalation");
   EXPECT_EQ(got.file["services"]["ops"]["routes"],
-            json::parse(R"([{"match": {"severity": "P5"}, "notify": false},
-      {"match": {"env": {"not": "prod"}}, "notify": false}])"));
+            json::parse(R"([{"match": {"severity": "P5"}, "notify": false,
+      "confirmed": false},
+      {"match": {"env": {"not": "prod"}}, "notify": false,
+      "confirmed": false}])"));
   EXPECT_EQ(got.file["heartbeats"]["nightly-backup"],
             json::parse(R"({"every": "1d", "severity": "P2", "service": "ops"})"));
-  EXPECT_THAT(got.result.report, AllOf(HasSubstr("next"), HasSubstr("Prometheus"),
+  EXPECT_THAT(got.result.report, AllOf(HasSubstr("confirmed: false"), HasSubstr("Prometheus"),
                                        HasSubstr("/v2/heartbeats/nightly-backup/ping")));
 }
 
@@ -216,7 +195,8 @@ TEST(MigratedAccount, OfOnCallHasSlackIdsWaitsAndKeys) {
       {"notify": [{"team": "ops"}], "wait": "15m"}]}})"));
   const json& prod = got.file["services"]["prod"];
   EXPECT_EQ(prod["routes"],
-            json::parse(R"x([{"match": {"env": {"regex": "(dev|test)"}}, "notify": false},
+            json::parse(R"x([{"match": {"env": {"regex": "(dev|test)"}}, "notify": false,
+      "confirmed": false},
       {"match": {"team": "db", "tier": {"not": "3"}}, "policy": "main"}])x"));
   EXPECT_EQ(prod["channel"], "C012AB3CD");
   EXPECT_EQ(prod["keys"], json::array({slack::oncall::hash_of_service_key(kOldKey)}));

@@ -43,7 +43,13 @@ bool is_list(const std::string& path) {
                                             "on_call_shifts",
                                             "shift_swaps",
                                             "escalation_chains",
-                                            "routes"};
+                                            "routes",
+                                            "rules",
+                                            "incidents",
+                                            "alerts",
+                                            "log_entries",
+                                            "recipients",
+                                            "alert_groups"};
   return kLists.contains(path.substr(path.rfind('/') + 1));
 }
 
@@ -100,8 +106,8 @@ json FakeApi::trimmed(const std::string& path, const Query& query, json items) c
     if (path == "/v2/schedules" && value_in(query, "expand") != "rotation") item.erase("rotations");
   }
   std::erase_if(items.get_ref<json::array_t&>(), [&](const json& item) {
-    if (item.contains("urgency"))
-      return item["urgency"] == "low" && value_in(query, "urgency") != "all";
+    if (path.ends_with("/notification_rules"))
+      return item.value("urgency", "") == "low" && value_in(query, "urgency") != "all";
     if (item.contains("swap_start"))
       return item["swap_start"] < value_in(query, "starting_after", "9999");
     return query.contains("schedule_id") && item.value("schedule", "") != query.at("schedule_id");

@@ -135,7 +135,8 @@ TEST(MigratedShifts, DifferAfterEachWrongMapping) {
   for (const auto& [what, plan, patch] : wrong_mappings()) {
     SCOPED_TRACE(what);
     FakeApi api(plan);
-    node::migrate::Reader reader(api.fetch());
+    node::migrate::FieldAudit audit(api.product.word);
+    node::migrate::Reader reader(api.fetch(), audit);
     node::migrate::Account account("It", {from, from + std::chrono::days(15)}, from);
     api.product.import(reader, account);
     const node::migrate::Entry& entry =

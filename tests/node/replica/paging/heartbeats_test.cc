@@ -2,7 +2,6 @@
 #include "tests/node/replica/paging/pager.h"
 
 #include "slack/features/alerts/heartbeats/settings.h"
-#include "slack/features/alerts/hooks.h"
 
 namespace tests::paging {
 namespace {
@@ -46,10 +45,7 @@ TEST(Heartbeats, OneThatNeverArrivesOpensOneIncidentUntilItHasComeBack) {
   team.command("resolve");
   team.wait(2min);
   EXPECT_TRUE(team.only().resolved);
-  const slack::Hooks hooks = slack::alerts::alert_hooks();
-  const slack::HealthCheck& doctor = hooks.health_checks.back();
-  EXPECT_THAT(doctor.check(team.read('/' + std::string(doctor.path))),
-              ElementsAre(testing::Field(&slack::Finding::code, "missing-heartbeat")));
+  EXPECT_THAT(team.doctor("missing-heartbeat"), HasSubstr("backup"));
   EXPECT_THAT(team.metrics(), HasSubstr("muster_heartbeats_missing 1"));
   send_beat(team);
   team.wait(1s);
@@ -143,6 +139,31 @@ TEST(Heartbeats, EveryWorkingPeerSendsItsOwnAndKeepsTheUrlOutOfTheLog) {
   EXPECT_THAT(team.cluster.notices(0),
               Contains(HasSubstr("could not send the heartbeat: HTTP 500")).Times(1));
   EXPECT_THAT(team.cluster.notices(0), Not(Contains(HasSubstr("test/secret"))));
+}
+
+TEST(ApiHeartbeats, AJobCanReportItsFailure) {
+  Pager team(kBackupHeartbeat);
+  int failures = 0;
+  for (const std::string result : {"?status=down", "/fail", "/1"}) {
+    team.read("/alerts/heartbeats/backup" + result);
+    team.write("POST", "/alerts/heartbeats/backup/start", {});
+    team.wait(4s);
+    EXPECT_EQ(team.only().mentions("as firing"), ++failures);
+    team.read("/alerts/heartbeats/backup/0");
+    team.wait(4s);
+    EXPECT_EQ(team.only().mentions("as resolved"), failures);
+  }
+  EXPECT_EQ(team.only().title, "The heartbeat backup reports a failure");
+}
+
+TEST(Heartbeats, OnlyTheTimeOnItsDaysCounts) {
+  Pager team(json::parse(
+      R"({"heartbeats": {"backup": {"every": "1d", "grace": "1h", "days": "mon-fri", "zone": "UTC"}}})"));
+  const auto due = [&] { return team.read("/heartbeats")["heartbeats"][0].value("due_at", ""); };
+  EXPECT_EQ(due(), "2026-03-03T01:00:00Z") << "it was declared on a Sunday";
+  team.stop_until(team.now() + 5 * 24h);
+  send_beat(team);
+  EXPECT_THAT(due(), testing::StartsWith("2026-03-09T15:0")) << "it last ran on Friday";
 }
 
 }  // namespace

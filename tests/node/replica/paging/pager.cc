@@ -44,7 +44,8 @@ void Pager::take(std::size_t peer, const node::PostCall& call) {
   FakeProviders served = providers;
   slack::HttpResult result = request.call.url.starts_with("https://id.test/")
                                  ? identity_provider(request.call)
-                                 : served.serve(request);
+                             : request.call.mailbox ? imap(request)
+                                                    : served.serve(request);
   const auto failure = fault ? fault(request) : std::nullopt;
   if (!failure || failure->status == 0) providers = std::move(served);
   result = failure.value_or(result);

@@ -71,6 +71,7 @@ class Pager : public alerts::Desk {
   // Returns a result to replace the provider's. One with the status 0 arrives after the timeout.
   std::function<std::optional<slack::HttpResult>(const Request&)> fault;
   std::function<slack::HttpResult(const slack::HttpCall&)> identity_provider;  // At id.test.
+  std::function<slack::HttpResult(const Request&)> imap;
   FakeProviders providers;
   std::vector<Request> requests;
   std::vector<Request> notices;  // Personal ones by push or mail. They are not in `requests`.

@@ -199,5 +199,22 @@ TEST(InertMarkdown, EscapesEveryMarkAndLosesNothing) {
             "see <https://a.test/b_c?d=%3c%40e%3e%29> now");
 }
 
+TEST(RoomLimits, APostFollowsAsSoonAsTheLimitOfASecondIsOver) {
+  for (const std::string kind : {"discord", "google_chat"}) {
+    Pager team(with_room(kind, "api/webhooks/1/a"));
+    team.fault = [&](const Request& request) -> std::optional<slack::HttpResult> {
+      if (request.channel != kind || team.count(kind) > 0) return std::nullopt;
+      // Without a version in the address, Discord counts milliseconds.
+      const bool has_version = request.call.url.find("/api/v10/") != std::string::npos;
+      return slack::HttpResult{429, kind != "discord" ? 0s : has_version ? 1s : 1000s};
+    };
+    team.cluster.crash(1);
+    team.cluster.crash(2);
+    team.fire();
+    team.wait(8s);
+    EXPECT_THAT(team.received(), ElementsAre(kind + " api"));
+  }
+}
+
 }  // namespace
 }  // namespace tests::paging

@@ -81,5 +81,17 @@ TEST(Telegram, AWrongTokenIsReportedBeforeAnyPageAndIsNotLogged) {
   EXPECT_THAT(json(team.cluster.notices(0)).dump(), Not(HasSubstr("mistyped")));
 }
 
+TEST(Telegram, APageHasNoButtonWhileTheAddressForAnswersIsRefused) {
+  Pager team(ann_has(R"([{"telegram": 1001}])"), [](slack::AppSettings& app) {
+    auto& paging = app.of<slack::oncall::PagingSettings>();
+    paging.public_url = "https://page.test:8081";
+    paging.providers["telegram"] = {.url = "https://telegram.test", .secret = "7:bot-token"};
+  });
+  team.fire();
+  team.wait(2s);
+  EXPECT_FALSE(team.last("telegram").fields.contains("reply_markup"));
+  EXPECT_THAT(team.warning("failing-provider"), HasSubstr("only on ports"));
+}
+
 }  // namespace
 }  // namespace tests::paging

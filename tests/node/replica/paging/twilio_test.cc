@@ -198,5 +198,14 @@ TEST(TwilioTexts, AnApiKeyAndAMessagingServiceAreEnough) {
   EXPECT_EQ(team.from_twilio("/paging/twilio/sms", {{"Body", "ack"}}, 0, "").status, 403);
 }
 
+TEST(TwilioTexts, AReplyCanEscalate) {
+  Pager team(kAnnHasSms);
+  team.fire();
+  team.wait(2s);
+  EXPECT_THAT(text_back(team, "Escalate!"), Not(HasSubstr("Not acknowledged")));
+  team.wait(3s);
+  EXPECT_THAT(team.received(), Contains("ntfy bob"));
+}
+
 }  // namespace
 }  // namespace tests::paging

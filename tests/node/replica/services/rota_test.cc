@@ -131,5 +131,15 @@ TEST(Schedules, TheReportCountsNightsAndWeekendsAcrossAClockChange) {
   EXPECT_EQ(team.call("GET", "/on-call/hours?from=2026-01-01&to=2027-01-01").status, 400);
 }
 
+TEST(Schedules, AGuestOnCallIsLeftOutOfTheUserGroup) {
+  Shop team(kRota);
+  team.sign_in_from_slack("U4");
+  json file = json::parse(kRota);
+  file["schedules"]["rota"]["layers"][0]["participants"] = json::parse(R"([["U2", "U4"]])");
+  team.apply(file);
+  team.wait(20s);
+  EXPECT_EQ(team.slack.user_groups().by_id.at("S0ONCALL1").users, "U2");
+}
+
 }  // namespace
 }  // namespace tests::paging

@@ -45,6 +45,14 @@ json Shop::recover(const std::string& key, std::size_t peer) {
   return answer;
 }
 
+node::HttpReply Shop::send_body(const std::string& body, const std::string& source) {
+  node::HttpRequest http = request("POST", "/alerts/" + source, {}, {token});
+  http.body = body;
+  node::HttpReply reply = cluster.ask(0, http);
+  wait(1s);
+  return reply;
+}
+
 json Shop::send_group(const std::vector<json>& alerts, const std::string& group) {
   json answer = write("POST", "/alerts/alertmanager",
                       {{"version", "4"}, {"groupKey", group}, {"alerts", alerts}}, {token});

@@ -19,6 +19,8 @@ class Shop : public Pager {
   // These send a generic event with the shop's token, and return the response. A second passes.
   json trigger(const std::string& key, const std::string& severity = "error", std::size_t peer = 0);
   json recover(const std::string& key, std::size_t peer = 0);
+  // Sends any bytes with that token. A second passes.
+  node::HttpReply send_body(const std::string& body, const std::string& source = "generic");
   // Sends alerts as Alertmanager does.
   json send_group(const std::vector<json>& alerts, const std::string& group = "shop");
 

@@ -13,9 +13,12 @@
 #include "slack/base/text/utf8.h"
 #include "slack/domain/alert/wording.h"
 #include "slack/domain/oncall/maintenance.h"
-#include "slack/features/alerts/formats/built_in.h"
+#include "slack/features/alerts/formats/body.h"
 #include "slack/features/alerts/formats/mapping.h"
+#include "slack/features/alerts/formats/monitors.h"
 #include "slack/features/alerts/formats/pager_formats.h"
+#include "slack/features/alerts/formats/salvage.h"
+#include "slack/features/alerts/formats/sources.h"
 #include "slack/features/alerts/heartbeats/heartbeat.h"
 
 namespace tests {
@@ -64,12 +67,30 @@ inline std::string broken_body_law(std::string_view bytes) {
   if (!body) return "";
   std::string broken = broken_event_law(read_pagerduty_event(*body));
   broken += broken_event_law(read_opsgenie_alert(*body));
-  for (const auto& [name, mapping] : built_in_mappings()) {
-    const auto event = apply_mapping(mapping, *body);
+  for (const char* name : {"cloudwatch", "generic", "sentry", "uptime-kuma", "zabbix"}) {
+    const auto event = apply_mapping(monitors().at(name).mapping, *body);
     if (event && event->key.empty()) return "a mapped event has a key";
     broken += broken_event_law(event);
   }
   return broken;
+}
+
+inline std::string broken_delivery_law(std::string_view source, std::string_view bytes) {
+  using namespace slack::alerts;
+  if (slack::parse_json(bytes) && bytes.find('\0') == bytes.npos && repaired_json(bytes) != bytes)
+    return "valid JSON needs no repair";
+  SentBody sent = Sources().read(source, bytes);
+  std::string broken;
+  for (SentItem& item : sent.items) {
+    item.event.is_also_generic = false;
+    if (!item.group) broken += broken_event_law(item.event);
+  }
+  if (sent.error.empty()) return broken;
+  const std::string sample = sample_of_body(sent.unread, {"s3cr3t"});
+  const std::string title = guess_title(sample);
+  if (sample.size() > kSampleBytesMax + 6 || title.size() > 200) return "a sample is short";
+  if (slack::to_valid_utf8(sample + title) != sample + title) return "a sample is text";
+  return sample.find("s3cr3t") == sample.npos ? broken : "a sample has no secret";
 }
 
 inline std::string broken_mapping_law(std::string_view bytes, const nlohmann::json& body) {

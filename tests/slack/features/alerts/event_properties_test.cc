@@ -97,5 +97,20 @@ TEST(EventProperty, AnyHeartbeatOrWindowIsRefusedWithAPathOrIsWithinItsLimits) {
   EXPECT_EQ(first_broken_law(600, check), "");
 }
 
+TEST(EventProperty, ADamagedBodyOrMessageIsReadOrSampled) {
+  const auto check = [] {
+    const bool is_mail = *rc::gen::arbitrary<bool>();
+    std::string body = is_mail ? "From: a@b.test\nSubject: =?utf-8?q?Gr=C3=BC?=\nContent-Type: "
+                                 "text/html\n\n<p>a &amp; b</p>"
+                               : *rc::gen::element<std::string>(
+                                     R"([{"org": {"id": 1}, "title": "[Warn on {a:b}] c"}])",
+                                     "monitorID=4&alertType=1&x=s3cr3t", R"({"a": "s3cr3t"})");
+    body.replace(*rc::gen::inRange<std::size_t>(0, body.size()), *rc::gen::element(0U, 1U, 999U),
+                 awkward_text());
+    return tests::broken_delivery_law(is_mail ? "email" : "generic", body);
+  };
+  EXPECT_EQ(first_broken_law(300, check), "");
+}
+
 }  // namespace
 }  // namespace slack::alerts

@@ -23,7 +23,7 @@ crdt::Result<AlertEvent> mapped_event(std::string_view mapping, std::string_view
 }
 
 crdt::Result<AlertEvent> generic_event(std::string_view body) {
-  return mapped_event(built_in_mappings().at("generic"), body);
+  return mapped_event(monitors().find("generic")->second.mapping, body);
 }
 
 template <class Value>
@@ -70,7 +70,7 @@ TEST(EventBody, AnErrorNamesItsCause) {
       {many + "]}", "more than 50000 JSON values"},
       {R"({"summary": "a"})", "title: is missing"},
       {R"({"status": "resolved"})", "title: is missing"},
-      {R"({"title": "a", "status": "down"})", R"(status: expected "firing" or "resolved")"}};
+      {R"({"title": "a", "status": "0"})", R"(status: expected "firing" or "resolved")"}};
   for (const auto& [body, cause] : cases) {
     EXPECT_THAT(refusal_of_event(generic_event(body)), HasSubstr(cause));
   }

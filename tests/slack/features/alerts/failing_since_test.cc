@@ -1,7 +1,7 @@
 // The built-in sources whose bodies say when a failure began.
 #include <gtest/gtest.h>
 
-#include "slack/features/alerts/formats/built_in.h"
+#include "slack/features/alerts/formats/monitors.h"
 #include "tests/support/alert_samples.h"
 
 namespace slack::alerts {
@@ -10,7 +10,7 @@ namespace {
 std::optional<crdt::WallTime> failure_start(const char* source, const char* sample,
                                             const char* change = "{}") {
   const nlohmann::json body = tests::changed_sample(sample, change);
-  return apply_mapping(built_in_mappings().at(source), body).value().failing_since;
+  return apply_mapping(monitors().find(source)->second.mapping, body).value().failing_since;
 }
 
 TEST(FailingSince, IsTheCheckWithWhichUptimeKumaWentDown) {
