@@ -9,6 +9,7 @@ import { readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { Alertmanager } from "./support/alertmanager.mjs";
+import { cpuMicroseconds } from "./support/cpu.mjs";
 import { startSinglePeer } from "./support/joined_cluster.mjs";
 import { listen } from "./support/providers.mjs";
 
@@ -16,15 +17,9 @@ const ALERTS = Number(process.env.ALERTS ?? 20_000);
 const BURST = 50;
 const SERVICES = 100;
 const FLAPS = 5000;
-const MICROSECONDS_PER_TICK = 10_000;
 
 const range = (count) => Array.from({ length: count }, (_, index) => index);
 const report = (what, figure) => console.log(`${what.padEnd(58)} ${figure}`);
-
-function cpuMicroseconds({ pid }) {
-  const fields = readFileSync(`/proc/${pid}/stat`, "utf8").split(") ")[1].split(" ");
-  return (Number(fields[11]) + Number(fields[12])) * MICROSECONDS_PER_TICK;
-}
 
 const untold = new Set();
 let onTold = () => {};

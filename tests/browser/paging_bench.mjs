@@ -6,6 +6,7 @@
 import { readFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { Alertmanager } from "./support/alertmanager.mjs";
+import { cpuMicroseconds } from "./support/cpu.mjs";
 import { linked, startJoinedCluster } from "./support/joined_cluster.mjs";
 import { freeAddress, listen } from "./support/providers.mjs";
 import { until } from "./support/waiting.mjs";
@@ -17,7 +18,6 @@ const TRIALS = 5;
 const STORM_ALERTS = 10_000;
 const STORM_SENDERS = 10;
 const IDLE_SECONDS = 60;
-const TICKS_PER_SECOND = 100;
 
 const range = (count) => Array.from({ length: count }, (_, index) => index);
 const report = (what, figure) => console.log(`${what.padEnd(58)} ${figure}`);
@@ -213,14 +213,10 @@ async function alertmanager() {
 async function idle(peers, count) {
   for (const n of range(count)) await Promise.all([fire(peers, nextName(), n), sleep(10)]);
   await sleep(IDLE_SECONDS * 1000);
-  const ticks = ({ pid }) => {
-    const fields = readFileSync(`/proc/${pid}/stat`, "utf8").split(") ")[1].split(" ");
-    return Number(fields[11]) + Number(fields[12]);
-  };
-  const earlier = peers.map(ticks);
+  const earlier = peers.map(cpuMicroseconds);
   await sleep(IDLE_SECONDS * 1000);
   for (const [n, peer] of peers.entries()) {
-    const percent = (100 * (ticks(peer) - earlier[n])) / TICKS_PER_SECOND / IDLE_SECONDS;
+    const percent = (100 * (cpuMicroseconds(peer) - earlier[n])) / 1e6 / IDLE_SECONDS;
     const status = readFileSync(`/proc/${peer.pid}/status`, "utf8");
     const mebibytes = (key) => (status.match(new RegExp(`${key}:\\s+(\\d+)`))[1] / 1024).toFixed(0);
     const memory = `${mebibytes("VmRSS")} MiB resident, ${mebibytes("RssAnon")} of it heap`;

@@ -1,0 +1,112 @@
+// Companies of 200 and 2,000 people: the CPU time of common requests, and the delay of pages
+//
+//   ./run bench company [PART...] [PEOPLE...]
+//
+// The parts are costs, day and routes. support/company.mjs describes the company.
+import assert from "node:assert/strict";
+import { setTimeout as sleep } from "node:timers/promises";
+import { Company, range, scheduleOf } from "./support/company.mjs";
+import { cpuMicroseconds } from "./support/cpu.mjs";
+import { SAMPLE_NAMES, largestRequests } from "./support/largest_requests.mjs";
+
+const DAY_MS = 20_000;
+const SLOWEST_SHOWN = 15;
+const HOME_SCREEN = ["/alerts?mine=pages&limit=20", "/alerts?mine=teams&limit=5", "/incidents"];
+
+const report = (what, figure) => console.log(`  ${what.padEnd(56)} ${figure}`);
+const edit = ({ peer }, n) =>
+  peer.call("POST", "/api/v1/configuration", { schedules: { rota1: scheduleOf(1, n + 1) } });
+
+// The pause lets the peer finish what each request causes.
+async function cpuOfEach(company, title, count, pause, request) {
+  const before = cpuMicroseconds(company.peer);
+  for (const n of range(count)) await request(n).then(() => sleep(pause));
+  const each = (cpuMicroseconds(company.peer) - before) / count / 1000;
+  report(`CPU for ${title}`, `${each.toFixed(1)} ms`);
+}
+
+async function costs(company) {
+  await cpuOfEach(company, "editing one schedule", 20, 500, (n) => edit(company, n));
+  await cpuOfEach(company, "listing 50 alerts", 200, 0, () =>
+    company.peer.call("GET", "/api/v1/alerts?limit=50"),
+  );
+}
+
+// One person in a hundred has the home screen open, which reads its lists every five seconds.
+async function day(company) {
+  await company.addProbes();
+  const users = range(company.people / 100).map((n) => `u${n * 100}`);
+  const sessions = await Promise.all(users.map((user) => company.signIn(user)));
+  const end = performance.now() + DAY_MS;
+  const every = async (pause, work) => {
+    for (let n = 0; performance.now() < end; ++n) await Promise.all([work(n), sleep(pause)]);
+  };
+  const refresh = async (n) => {
+    for (const path of HOME_SCREEN) {
+      const session = sessions[n % sessions.length];
+      const { response } = await company.request("GET", `/api/v1${path}`, undefined, session);
+      assert.ok(response.ok, path);
+    }
+  };
+  const before = cpuMicroseconds(company.peer);
+  const delay = await company.longestDelayDuring(
+    Promise.all([
+      every(5000 / sessions.length, refresh),
+      every(5000, () => company.request("GET", "/metrics")),
+      every(5000, (n) => edit(company, n)),
+    ]),
+  );
+  const share = (cpuMicroseconds(company.peer) - before) / DAY_MS / 10;
+  report("With alerts, edits, consoles and a scraper", `${share.toFixed(0)}% of a core`);
+  report("  the slowest page", `${delay.toFixed(0)} ms`);
+}
+
+function filled(path, names) {
+  return path
+    .replace("{workspace}/{key}", names.incident)
+    .replace("{result}", "success")
+    .replace("/alerts/{source}", "/alerts/generic")
+    .replace(/([\w-]+)\/\{\w+\}/g, (_, kind) => `${kind}/${names[kind] ?? "none"}`);
+}
+
+async function routes(company) {
+  await company.addProbes();
+  await company.peer.call("POST", "/apply", {
+    heartbeats: { job: { every: "1d", service: "s1" } },
+    status_page: { title: "Up", url: company.receiver.url, components: { web: { name: "Web" } } },
+  });
+  const { alerts } = await company.peer.call("GET", "/api/v1/alerts?limit=1");
+  const opened = await company.peer.call("POST", "/api/v1/incidents", { title: "Outage" });
+  const names = { ...SAMPLE_NAMES, alerts: alerts[0].id, incident: (opened.incident ?? opened).id };
+  const results = [];
+  for (const { title, method, path, body, user } of largestRequests(company)) {
+    const session = user && (await company.signIn(user));
+    const bytes = body && Buffer.from(typeof body === "string" ? body : JSON.stringify(body));
+    const sent = company.request(method, filled(path, names), bytes, session);
+    const delay = await company.longestDelayDuring(sent);
+    const { response, text } = await sent;
+    const created = method === "POST" && text.match(/"id": ?"([\w-]+)"/)?.[1];
+    if (created) names[path.split("/").at(-1)] ??= created;
+    results.push({ title, delay, status: response.status, text });
+  }
+  console.log(`  The slowest pages during ${results.length} requests:`);
+  const slowest = [...results].sort((a, b) => b.delay - a.delay).slice(0, SLOWEST_SHOWN);
+  for (const { title, delay } of slowest) report(`  ${title}`, `${delay.toFixed(0)} ms`);
+  console.log("  Refused:");
+  for (const { title, status, text } of results) {
+    if (status >= 400) report(`  ${title}`, `${status} ${text.replace(/\s+/g, " ").slice(0, 100)}`);
+  }
+}
+
+const parts = { costs, day, routes };
+const chosen = (wanted, all) => {
+  const given = process.argv.slice(2).filter(wanted);
+  return given.length > 0 ? given : all;
+};
+const names = chosen((word) => !Number(word), Object.keys(parts));
+for (const people of chosen(Number, [200, 2000])) {
+  console.log(`${people} people and as many firing alerts`);
+  const company = await Company.start(Number(people));
+  for (const name of names) await parts[name](company);
+  await company.stop();
+}
