@@ -6,7 +6,7 @@
 #include "node/audit/text.h"
 #include "node/core/display_text.h"
 #include "slack/base/json/exact_json.h"
-#include "tests/fuzz/target.h"
+#include "tests/support/fuzz_target.h"
 
 namespace {
 

@@ -3,8 +3,8 @@
 #include "slack/domain/alert/rules.h"
 #include "slack/domain/oncall/safeguards.h"
 #include "slack/runtime/feature/packed.h"
-#include "tests/fuzz/target.h"
 #include "tests/slack/features/alerts/event_laws.h"
+#include "tests/support/fuzz_target.h"
 
 namespace {
 

@@ -3,8 +3,8 @@
 #include <nlohmann/json.hpp>
 
 #include "slack/base/json/json_reader.h"
-#include "tests/fuzz/target.h"
 #include "tests/support/admin_tokens.h"
+#include "tests/support/fuzz_target.h"
 #include "tests/support/replica_cluster.h"
 
 namespace {

@@ -7,7 +7,7 @@
 
 #include "node/backup/export_lines.h"
 #include "node/backup/file.h"
-#include "tests/fuzz/target.h"
+#include "tests/support/fuzz_target.h"
 
 namespace {
 

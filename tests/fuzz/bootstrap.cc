@@ -1,6 +1,6 @@
 // The bootstrap file of a cluster in containers.
 #include "node/cli/bootstrap/cluster_keys.h"
-#include "tests/fuzz/target.h"
+#include "tests/support/fuzz_target.h"
 
 FUZZ_TARGET(bootstrap) {
   const auto keys = node::cli::parse_cluster_keys(bytes);

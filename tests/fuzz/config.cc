@@ -6,7 +6,7 @@
 #include "node/config/config.h"
 #include "slack/base/json/json_file.h"
 #include "slack/base/json/json_reader.h"
-#include "tests/fuzz/target.h"
+#include "tests/support/fuzz_target.h"
 
 FUZZ_TARGET(config) {
   if (const auto value = slack::parse_edited_file(bytes)) {

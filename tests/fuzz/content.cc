@@ -30,7 +30,7 @@
 #include "slack/workspace/outbound/block_limits.h"
 #include "slack/workspace/outbound/web_api.h"
 #include "slack/workspace/persona/model/user.h"
-#include "tests/fuzz/target.h"
+#include "tests/support/fuzz_target.h"
 #include "tests/support/replica_cluster.h"
 
 namespace {

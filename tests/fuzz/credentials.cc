@@ -1,4 +1,4 @@
-// What an operator pastes into `muster setup`, what a sponsor sends to `muster join`, and the
+// Secrets as an operator pastes or saves them, what a sponsor sends to `muster join`, and the
 // documents and cookies of single sign-on.
 #include <algorithm>
 #include <nlohmann/json.hpp>
@@ -6,13 +6,26 @@
 
 #include "node/cli/setup/credentials.h"
 #include "node/config/member_secrets.h"
+#include "node/os/secret_text.h"
+#include "node/os/text_file.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/base64.h"
 #include "slack/features/sign_on/oidc.h"
 #include "slack/runtime/feature/web_page.h"
-#include "tests/fuzz/target.h"
+#include "slack/runtime/work/webhook_signature.h"
+#include "tests/support/fuzz_target.h"
 
 namespace {
+
+void check_saved_secret(crdt::BytesView bytes) {
+  const auto cleaned = node::clean_secret(bytes);
+  if (cleaned) CHECK(node::without_padding(*cleaned) == *cleaned);
+
+  const auto secret = slack::work::decode_secret(bytes);
+  if (!secret) return;
+  CHECK(secret->size() >= 24 && secret->size() <= 64);
+  CHECK(slack::work::signature_header({*secret}, "id", 1, bytes).size() == 47);
+}
 
 void check_sign_on_inputs(crdt::BytesView bytes) {
   const nlohmann::json document = slack::parse_json(bytes).value_or(nullptr);
@@ -40,5 +53,6 @@ FUZZ_TARGET(credentials) {
     if (value) CHECK(std::ranges::all_of(*value, [](char c) { return c > ' ' && c < 0x7f; }));
   }
   CHECK(node::parse_member_secrets(std::string(bytes)).slack_settings.is_object());
+  check_saved_secret(bytes);
   check_sign_on_inputs(bytes);
 }

@@ -5,7 +5,7 @@
 #include "crdt/codec/codec.h"
 #include "crdt/codec/compact_delta.h"
 #include "crdt/document/document.h"
-#include "tests/fuzz/target.h"
+#include "tests/support/fuzz_target.h"
 
 namespace {
 

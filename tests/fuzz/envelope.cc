@@ -4,7 +4,7 @@
 #include "slack/base/json/json_reader.h"
 #include "slack/workspace/inbound/message_text.h"
 #include "slack/workspace/inbound/socket_mode.h"
-#include "tests/fuzz/target.h"
+#include "tests/support/fuzz_target.h"
 
 FUZZ_TARGET(envelope) {
   if (const auto json = slack::parse_json(bytes)) {

@@ -1,6 +1,6 @@
 // Frames between peers. Every message that decodes must survive a round trip.
 #include "gossip/protocol/wire.h"
-#include "tests/fuzz/target.h"
+#include "tests/support/fuzz_target.h"
 
 FUZZ_TARGET(frames) {
   crdt::ReceivedNames names;

@@ -3,8 +3,8 @@
 // The input is either raw bytes for one end, or a plan for splitting and altering a valid stream.
 #include <algorithm>
 
-#include "tests/fuzz/target.h"
 #include "tests/gossip/crypto/channel_pair.h"
+#include "tests/support/fuzz_target.h"
 
 namespace {
 

@@ -3,7 +3,7 @@
 #include <vector>
 
 #include "node/net/http_parser.h"
-#include "tests/fuzz/target.h"
+#include "tests/support/fuzz_target.h"
 
 namespace {
 

@@ -5,7 +5,7 @@
 #include "slack/domain/incident/render/narrate.h"
 #include "slack/domain/incident/settings/reviews.h"
 #include "slack/workspace/view/forms.h"
-#include "tests/fuzz/target.h"
+#include "tests/support/fuzz_target.h"
 
 FUZZ_TARGET(incident) {
   using namespace slack::incident;

@@ -6,7 +6,7 @@
 #include "crdt/base/checksum.h"
 #include "node/engine/journal_rows.h"
 #include "node/engine/memory_store.h"
-#include "tests/fuzz/target.h"
+#include "tests/support/fuzz_target.h"
 
 FUZZ_TARGET(journal) {
   node::MemoryStore store;

@@ -1,7 +1,7 @@
 // E-mail messages with their HTML, and the answers of an IMAP server.
 #include "slack/features/alerts/mail/folder.h"
-#include "tests/fuzz/target.h"
 #include "tests/slack/features/alerts/event_laws.h"
+#include "tests/support/fuzz_target.h"
 
 FUZZ_TARGET(mail) {
   CHECK(tests::broken_delivery_law("email", bytes).empty());

@@ -5,7 +5,7 @@
 #include "slack/base/json/json_file.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/base/json/yaml_writer.h"
-#include "tests/fuzz/target.h"
+#include "tests/support/fuzz_target.h"
 
 // The input is an object with a response for each path.
 FUZZ_TARGET(migrate) {

@@ -2,7 +2,7 @@
 #include "node/admin/apply_plan.h"
 #include "slack/base/json/json_file.h"
 #include "slack/domain/incident/fold/stats.h"
-#include "tests/fuzz/target.h"
+#include "tests/support/fuzz_target.h"
 
 FUZZ_TARGET(models) {
   using namespace slack::incident;

@@ -3,8 +3,8 @@
 
 #include "slack/base/markup/markup.h"
 #include "slack/base/text/utf8.h"
-#include "tests/fuzz/target.h"
 #include "tests/slack/base/text/markdown_laws.h"
+#include "tests/support/fuzz_target.h"
 
 FUZZ_TARGET(mrkdwn) {
   const std::size_t room = 1 + fuzz::take_byte(bytes);

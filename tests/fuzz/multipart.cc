@@ -1,7 +1,7 @@
 // The fake Slack's multipart parser: a Content-Type on the first line, then a body.
 #include "slack/fake/multipart.h"
 
-#include "tests/fuzz/target.h"
+#include "tests/support/fuzz_target.h"
 
 FUZZ_TARGET(multipart) {
   const std::size_t end = bytes.find('\n');

@@ -2,7 +2,7 @@
 //
 // The peer may drop the link, but it must not crash or lose its own data.
 #include "gossip/protocol/change_wire.h"
-#include "tests/fuzz/target.h"
+#include "tests/support/fuzz_target.h"
 #include "tests/support/gossip/hostile_peer.h"
 
 FUZZ_TARGET(peer) {

@@ -5,7 +5,7 @@
 #include "slack/workspace/persona/front/pair_form.h"
 #include "slack/workspace/persona/model/plan.h"
 #include "slack/workspace/persona/model/profile.h"
-#include "tests/fuzz/target.h"
+#include "tests/support/fuzz_target.h"
 
 FUZZ_TARGET(persona) {
   using namespace slack::persona;

@@ -1,6 +1,6 @@
 // Picture conversion: any file is refused with a reason or becomes a photo that converts to itself.
 #include "node/picture/convert.h"
-#include "tests/fuzz/target.h"
+#include "tests/support/fuzz_target.h"
 
 #ifdef MUSTER_FUZZ
 // Debian 12's libheif leaks a few bytes for an unknown color space. A worker exits after one file.

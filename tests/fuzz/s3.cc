@@ -3,7 +3,7 @@
 #include "node/os/log.h"
 #include "node/s3/instance_profile.h"
 #include "node/s3/protocol.h"
-#include "tests/fuzz/target.h"
+#include "tests/support/fuzz_target.h"
 
 FUZZ_TARGET(s3) {
   node::WebRequest request{.url = "https://s3.example.com/"};

@@ -2,7 +2,7 @@
 #include "node/os/secret_text.h"
 #include "node/os/text_file.h"
 #include "slack/runtime/work/webhook_signature.h"
-#include "tests/fuzz/target.h"
+#include "tests/support/fuzz_target.h"
 
 FUZZ_TARGET(secret) {
   const auto cleaned = node::clean_secret(bytes);

@@ -6,7 +6,7 @@
 #include "slack/fake/chat_host.h"
 #include "slack/workspace/inbound/http.h"
 #include "slack/workspace/inbound/request.h"
-#include "tests/fuzz/target.h"
+#include "tests/support/fuzz_target.h"
 
 namespace {
 

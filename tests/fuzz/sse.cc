@@ -2,7 +2,7 @@
 // must survive a round trip.
 #include "node/cli/common/sse_parser.h"
 #include "node/feed/stream_id.h"
-#include "tests/fuzz/target.h"
+#include "tests/support/fuzz_target.h"
 
 FUZZ_TARGET(sse) {
   const auto id = node::parse_stream_id(bytes);

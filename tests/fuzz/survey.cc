@@ -7,7 +7,7 @@
 #include "crdt/repository/repository.h"
 #include "crdt/repository/stored_document.h"
 #include "node/engine/memory_store.h"
-#include "tests/fuzz/target.h"
+#include "tests/support/fuzz_target.h"
 
 namespace {
 

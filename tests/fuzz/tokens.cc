@@ -3,7 +3,7 @@
 
 #include "crdt/base/hash64.h"
 #include "gossip/roster/token.h"
-#include "tests/fuzz/target.h"
+#include "tests/support/fuzz_target.h"
 
 namespace {
 

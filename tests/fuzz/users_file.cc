@@ -7,7 +7,7 @@
 #include "slack/base/text/utf8.h"
 #include "slack/workspace/persona/follow/picture_index.h"
 #include "slack/workspace/persona/input/emoji.h"
-#include "tests/fuzz/target.h"
+#include "tests/support/fuzz_target.h"
 
 FUZZ_TARGET(users_file) {
   namespace persona = slack::persona;

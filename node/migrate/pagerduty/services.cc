@@ -185,8 +185,8 @@ std::optional<Conditions> conditions_in(const std::string& expression) {
     const auto test = kind.empty()     ? Test::kEquals
                       : kind == "part" ? Test::kContains
                                        : Test::kHasMatch;
-    // Alertmanager's own labels take the place of the first two. A detail that is a list, is long or
-    // lists Alertmanager's alerts does not become a label as it is.
+    // Alertmanager's own labels take the place of the first two. A detail that is a list, is long
+    // or lists Alertmanager's alerts does not become a label as it is.
     if (field == "summary" || field == "severity" || field.starts_with("custom_details.")) {
       conditions.add_similar(field == "summary" ? "alertname" : field.substr(field.find('.') + 1),
                              test, text, !negation.empty());

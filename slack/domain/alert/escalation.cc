@@ -357,7 +357,8 @@ void Escalation::resume_earlier_firing(PageNeed& need) const {
   resume_step(page, around_.reach(need.target), around_.now, need);
 }
 
-// A first page waits for its policy's delay and its group's turn, and a quiet one for the service's hours.
+// A first page waits for its policy's delay and its group's turn, and a quiet one for the service's
+// hours.
 std::optional<Silence> Escalation::wait_before(const PageNeed& need) {
   if (need.is_requested || need.is_handover || (need.earlier && need.earlier->sends_step))
     return std::nullopt;

@@ -52,8 +52,8 @@ struct AlertConfig {
   ZoneLookup zones{};
 
   // The policies are those of the service, the rule and the severity, and of the playbooks that
-  // run. The service of the sender's token comes before that of a rule. `began` selects among the routes
-  // that have hours.
+  // run. The service of the sender's token comes before that of a rule. `began` selects among the
+  // routes that have hours.
   [[nodiscard]] Routing route(const Labels& labels, const std::string& token_service = {},
                               crdt::WallTime began = {}) const;
   // `severity` may be null.

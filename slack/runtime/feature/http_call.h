@@ -1,5 +1,5 @@
-// An HTTP request, an e-mail, or a request to a mailbox or to S3, at an address that the operator has configured,
-// and its result.
+// An HTTP request, an e-mail, or a request to a mailbox or to S3, at an address that the operator
+// has configured, and its result.
 #pragma once
 
 #include <chrono>

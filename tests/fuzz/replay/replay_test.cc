@@ -7,7 +7,7 @@
 #include <fstream>
 #include <iterator>
 
-#include "tests/fuzz/target.h"
+#include "tests/support/fuzz_target.h"
 #include "tests/support/places.h"
 
 namespace {

@@ -63,7 +63,8 @@ TEST_F(ConfigKeys, TheManualListsExactlyTheKeysThatReload) {
 
 TEST_F(ConfigKeys, TheManualListsExactlyTheKeysOfTheTable) {
   std::set<std::string> listed;
-  for (const char* heading : {"## Keys", "### OAuth", "### Network", "### S3", "### Paging"}) {
+  for (const char* heading :
+       {"## Keys", "### OAuth", "### Network", "### S3", "### Paging", "### The mailbox"}) {
     listed.merge(tests::names_in_manual("docs/reference/configuration.md", heading));
   }
   std::set<std::string> keys;

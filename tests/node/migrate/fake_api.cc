@@ -70,7 +70,9 @@ void FakeApi::add_user(const std::string& id, const std::string& email) {
   const char* path = product.word == "pagerduty"  ? "/users"
                      : product.word == "opsgenie" ? "/v2/users"
                                                   : "/api/v1/users";
-  lists[path].push_back({{"id", id}, {"email", email}, {"username", email}});
+  lists[path].push_back({{"id", id}});
+  if (product.word != "opsgenie") lists[path].back()["email"] = email;
+  if (product.word != "pagerduty") lists[path].back()["username"] = email;
 }
 
 void FakeApi::load(const std::string& text) {

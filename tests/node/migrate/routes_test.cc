@@ -72,7 +72,8 @@ TEST(MigratedRoutes, KeepTheirHoursAndPeopleKeepTheirCalls) {
   api.load(R"({"/v2/users/U2/notification-rules": [{"id": "A", "actionType": "create-alert"},
       {"id": "B", "actionType": "create-alert"}],
     "/v2/users/U2/notification-rules/A": {"data": {"criteria": {"conditions": [{}]},
-      "repeat": {"loopAfter": 2}, "steps": [{"contact": {"method": "voice", "to": "1-5005550001"}}]}},
+      "repeat": {"loopAfter": 2},
+      "steps": [{"contact": {"method": "voice", "to": "1-5005550001"}}]}},
     "/v2/users/U2/notification-rules/B": {"data": {"steps": [
       {"contact": {"method": "email", "to": "u2@example.com"}}]}}})");
   Imported got(api);

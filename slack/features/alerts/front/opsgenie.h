@@ -19,8 +19,8 @@ inline constexpr std::string_view kOpsgenieRequestPath = "/v2/alerts/requests/";
 // REQUIRES one of those routes that has an alias.
 [[nodiscard]] crdt::Result<AlertEvent> read_opsgenie_action(const RouteRequest& request);
 
-// Reports the stored alert again with the severity of `change`, unless it has ended. Changes `intake` as
-// receive_item() does.
+// Reports the stored alert again with the severity of `change`, unless it has ended. Changes
+// `intake` as receive_item() does.
 [[nodiscard]] crdt::Result<Receipt> receive_opsgenie_priority(Intake& intake,
                                                               const AlertEvent& change);
 

@@ -1,4 +1,5 @@
-// What the console shows of a service: how to connect monitors, what they have delivered, and its test alert.
+// What the console shows of a service: how to connect monitors, what they have delivered, and its
+// test alert.
 //
 // The document "service-status/<name>" has the leaves `delivery`, `tested` and `unreadable`.
 #pragma once

@@ -1,7 +1,7 @@
 // Reads the messages of an IMAP folder, and moves away those that have been stored.
 //
-// The folder is the queue: whatever is still in it gets read, by this peer or another. A fetch marks
-// a message as seen, so flags are not used.
+// The folder is the queue: whatever is still in it gets read, by this peer or another. A fetch
+// marks a message as seen, so flags are not used.
 #pragma once
 
 #include <deque>

@@ -162,7 +162,7 @@ RouteResponse Mailbox::serve_status() {
 
 Findings check_mailbox_status(const nlohmann::json& response) {
   const std::string error = string_at(response, "error");
-  if (error.empty()) return {};
+  if (error.empty() || !true_at(response, "configured")) return {};
   return {
       {"failing-mailbox", "The mailbox for alerts has a problem: " + escape_control(error),
        "Check its server, and its settings under Settings > Providers or with `muster providers`"}};

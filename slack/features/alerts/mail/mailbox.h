@@ -1,5 +1,5 @@
-// Decides when this peer reads the mailbox, stores its messages as alerts, and raises an alert if no
-// peer can read it. See docs/design/alerts.md.
+// Decides when this peer reads the mailbox, stores its messages as alerts, and raises an alert if
+// no peer can read it. See docs/design/alerts.md.
 //
 // The document "mailbox/<hash of the server, user and folder>" has these leaves:
 //

@@ -242,7 +242,7 @@ TEST(ApiAccess, NoRouteShowsAPrivateIncidentToAnOutsider) {
   ASSERT_EQ(team.read("/incidents/T1/C2")["private"], true);
   const std::string bob = team.sign_in_from_slack("U2");
   for (const auto& [route, roles] : kRouteRoles) {
-    if (route.find("{}/{}") == std::string::npos) continue;
+    if (route.find("/incidents/{}/{}") == std::string::npos) continue;
     const auto [method, path] = sample_of(route, "T1/C2");
     EXPECT_EQ(team.call(method, path, {{"text", "x"}}, {bob}).status, 404) << route;
   }

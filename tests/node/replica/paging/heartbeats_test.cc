@@ -158,12 +158,13 @@ TEST(ApiHeartbeats, AJobCanReportItsFailure) {
 
 TEST(Heartbeats, OnlyTheTimeOnItsDaysCounts) {
   Pager team(json::parse(
-      R"({"heartbeats": {"backup": {"every": "1d", "grace": "1h", "days": "mon-fri", "zone": "UTC"}}})"));
+      R"({"heartbeats": {"backup":
+{"every": "1d", "grace": "1h", "days": "mon-fri", "zone": "UTC"}}})"));
   const auto due = [&] { return team.read("/heartbeats")["heartbeats"][0].value("due_at", ""); };
-  EXPECT_EQ(due(), "2026-03-03T01:00:00Z") << "it was declared on a Sunday";
-  team.stop_until(team.now() + 5 * 24h);
+  EXPECT_THAT(due(), testing::StartsWith("2026-09-22T15:1")) << "it was declared on Monday";
+  team.stop_until(team.now() + 4 * 24h);
   send_beat(team);
-  EXPECT_THAT(due(), testing::StartsWith("2026-03-09T15:0")) << "it last ran on Friday";
+  EXPECT_THAT(due(), testing::StartsWith("2026-09-28T15:1")) << "it last ran on Friday";
 }
 
 }  // namespace

@@ -149,10 +149,11 @@ TEST(ApiTeams, AServiceShowsItsLatestDelivery) {
   team.wait(2s);
   EXPECT_THAT(team.read("/services/pay", {kOperator, 1})["latest_delivery"].value("error", ""),
               HasSubstr("title"));
+  EXPECT_THAT(team.received(), ElementsAre("email lou@example.com")) << "it was unreadable";
   team.write("POST", "/alerts/generic", {{"title", "x"}}, monitor);
   team.wait(2s);
   EXPECT_EQ(team.read("/services/pay", {kOperator, 1})["latest_delivery"]["error"], nullptr);
-  EXPECT_THAT(team.received(), ElementsAre("email lou@example.com"));
+  EXPECT_THAT(team.received(), ElementsAre("email lou@example.com", "email lou@example.com"));
 }
 
 }  // namespace

@@ -103,11 +103,11 @@ TEST(Monitors, AListKeepsItsOrderAndItsReadableItems) {
 }
 
 TEST(Monitors, ATableTakesTheLongestPattern) {
-  const Mapping mapping =
-      parse_input(
-          R"({"title": "a", "status": {"from": "${s}", "map": {"[Recovered*": "resolved", "*": "firing"}}})",
-          read_mapping)
-          .value();
+  const Mapping mapping = parse_input(
+                              R"({"title": "a",
+"status": {"from": "${s}", "map": {"[Recovered*": "resolved", "*": "firing"}}})",
+                              read_mapping)
+                              .value();
   EXPECT_EQ(apply_mapping(mapping, {{"s", "[Recovered] Shop"}})->action, EventAction::kResolve);
   EXPECT_EQ(apply_mapping(mapping, {{"s", "[Warn] Shop"}})->action, EventAction::kTrigger);
 }
