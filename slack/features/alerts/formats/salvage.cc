@@ -15,7 +15,7 @@ namespace {
 
 constexpr const char* kHiddenValue = "(hidden)";
 constexpr const char* kSecretName =
-    R"((?:token|secret|passw|pwd|authoriz|credential|signature|cookie|)"
+    R"((?:token|secret|passw|passphrase|\bpass\b|pwd|authoriz|credential|signature|cookie|)"
     R"((?:api|access|private|routing|service|integration|license)[_-]?key)[\w-]*)";
 constexpr std::size_t kSampleStringBytesMax = 1000;
 constexpr std::size_t kSampleItemsMax = 5;

@@ -14,8 +14,8 @@
 namespace slack::alerts {
 namespace {
 
-constexpr std::size_t kUnreadableAlertsPerHour =
-    3;  // For each token. Further ones share one alert.
+// For each token. The further ones of an hour share one alert.
+constexpr std::size_t kUnreadableAlertsPerHour = 3;
 constexpr std::size_t kSamplesPerHour = 60;
 constexpr std::size_t kQuotedBodyBytesMax = 500;
 constexpr std::size_t kQuotedErrorBytesMax = 300;
@@ -37,7 +37,7 @@ bool may_be_private(const Rules& rules, std::string_view body) {
 AlertEvent event_for_unreadable(const Intake& intake, const UnreadableBody& body) {
   const std::string guess = body.may_be_private ? "" : guess_title(body.sample);
   AlertEvent event{
-      .key = intake.service + ' ' + guess,
+
       .title =
           guess.empty() ? "Unreadable alert from " + intake.token : guess + " (unreadable alert)",
       .description = "Muster could not read this alert, so it will not resolve by itself. ",
@@ -94,11 +94,14 @@ crdt::Result<std::string> receive_unreadable(IntakeSetup& setup, Intake intake,
       to_valid_utf8(sample_of_body(sent.error, secrets).substr(0, kQuotedErrorBytesMax)),
       sample_of_body(sent.unread, secrets), may_be_private(intake.config.rules, sent.unread)};
   AlertEvent event = event_for_unreadable(intake, body);
+  // An answer to one body must not cover a different one.
+  event.key = to_string(crdt::request_id_of({intake.service, sent.unread}));
   intake.recording.actor = event_actor(oncall::kUnreadableSource);
   intake.allowance = &setup.allowance_of("unreadable " + intake.token, kUnreadableAlertsPerHour);
   auto receipt = receive_event(intake, event);
   if (std::exchange(intake.allowance, nullptr)->refused > 0) {
-    event.key = intake.service + "/more";
+    event.key = intake.service + "/more " +
+                std::to_string(body.at.time_since_epoch() / std::chrono::hours(1));
     event.title = "More unreadable alerts from " + intake.token;
     receipt = receive_event(intake, event);
   }

@@ -3,7 +3,8 @@ hint: Replace the integration's URL.
 mapping:
   when:
     - {alert_uid: "*"}
-    - {state: [alerting, ok], ruleId: "", ruleName: "", alerts.0.startsAt: ""}
+    - {state: [alerting, ok], title: "*", ruleId: "", ruleName: "", alerts.0.startsAt: ""}
+    - {state: [alerting, ok], message: "*", ruleId: "", ruleName: "", alerts.0.startsAt: ""}
   title: ["${title}", "${message}", "Alert ${alert_uid}", Alert without a title]
   key: ${alert_uid}
   status: {from: "${state}", map: {ok: resolved, "*": firing}}

@@ -43,6 +43,19 @@ TEST(ApiAnyMonitor, AnUnreadableBodyPagesPastACatchAllAndCanBeMapped) {
   EXPECT_EQ(team.send_body(body.dump()).status, 200);
 }
 
+TEST(AnyMonitor, AnAnswerToAnUnreadableBodyCoversOnlyThatBody) {
+  Shop team;
+  const std::string first = R"({"host": "db1", "state": "alerting", "pass": "hunter2"})";
+  team.send_body(first);
+  EXPECT_THAT(team.news(), ElementsAre("ntfy ann"));
+  EXPECT_THAT(team.last("ntfy").text(), Not(HasSubstr("hunter2")));
+  team.say(team.read("/alerts")["alerts"][0].value("title", ""), "ack");
+  team.send_body(first);
+  EXPECT_THAT(team.news(), IsEmpty());
+  team.send_body(R"({"host": "db2", "state": "alerting"})");
+  EXPECT_THAT(team.news(), ElementsAre("ntfy ann"));
+}
+
 TEST(AnyMonitor, UnreadableBodiesRaiseFewAlertsAndShowNothingPrivate) {
   Shop team(
       R"({"alerts": {"rules": [{"match": {"team": "security"}, "private": true, "lead": "U1"}]}})");
