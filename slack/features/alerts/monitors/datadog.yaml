@@ -5,7 +5,7 @@ mapping:
   when:
     - {org.id: "*", title: "*"}
     - {alert_transition: "*", title: "*"}
-    - {event_type: "*", title: "[*]*"}
+    - {event_type: "*", last_updated: "*", title: "[*]*"}
   title: &name
     - {from: "${title}", regex: '^(?:\[P\d\] )?\[[a-z -]+? on \{?(.*?)\}?\] (.+)', as: '\2 (\1)'}
     - {from: "${title}", regex: '^(?:\[P\d\] )?\[[a-z -]+\] (.+)'}

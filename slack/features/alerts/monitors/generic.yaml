@@ -11,8 +11,8 @@ mapping:
   when:
     - {key: "*", title: "*"}
     - {key: "*", status: "*"}
-    - {title: "*", severity: "*", state: "", alert_uid: "", org.id: ""}
-    - {title: "*", labels: "*", state: "", alert_uid: "", org.id: ""}
+    - {title: "*", severity: "*", alert_uid: "", org.id: ""}
+    - {title: "*", labels: "*", alert_uid: "", org.id: ""}
     - {title: "*", status: "*", alerts.0.startsAt: ""}
   title: ${title}
   key: ${key}

@@ -76,9 +76,12 @@ TEST(Monitors, TheManualHasTheTableThatTheFilesGive) {
 }
 
 TEST(Monitors, ABodyInMustersOwnFormatIsNoMonitors) {
-  for (const char* body : {R"({"title": "[Recovered] a"})",
-                           R"({"title": "a", "id": 1, "message": "b", "level": "ok"})",
-                           R"({"title": "a", "status": "firing", "state": "ok"})"})
+  for (const char* body :
+       {R"({"title": "[Recovered] a"})", R"({"title": "[Recovered] a", "event_type": "disk"})",
+        R"({"title": "a", "severity": "critical", "state": "ok"})",
+        R"({"title": "a", "severity": "critical", "state": "pending", "ruleName": "r"})",
+        R"({"title": "a", "id": 1, "message": "b", "level": "ok"})",
+        R"({"title": "a", "status": "firing", "state": "ok"})"})
     EXPECT_FALSE(hear("generic", json::parse(body)).is_resolved);
   EXPECT_THAT(hear("grafana-oncall", {{"title", "a"}, {"alert_uid", 1}}).labels,
               testing::Contains(testing::Pair("integration", "generic")));
