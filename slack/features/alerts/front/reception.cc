@@ -34,6 +34,13 @@ bool may_be_private(const Rules& rules, std::string_view body) {
   });
 }
 
+// Whether one domain is the other, or lies within it.
+bool have_related_domains(const std::string& address, const std::string& other) {
+  const std::string first = '.' + address.substr(address.find('@') + 1);
+  const std::string second = '.' + other.substr(other.find('@') + 1);
+  return first.ends_with(second) || second.ends_with(first);
+}
+
 AlertEvent event_for_unreadable(const Intake& intake, const UnreadableBody& body) {
   const std::string guess = body.may_be_private ? "" : guess_title(body.sample);
   AlertEvent event{
@@ -68,7 +75,11 @@ std::set<std::string> services_addressed(const AlertConfig& config, const SentBo
     if (config.service(name) != nullptr)
       (local.find('+') == local.npos ? plain : tagged).insert(name);
   }
-  if (plain.empty()) plain.insert(otherwise);
+  // With several organizations, such an address may be another one's.
+  const bool is_internal = std::ranges::all_of(sent.recipients, [&](const std::string& one) {
+    return have_related_domains(one, sent.recipients.front());
+  });
+  if (plain.empty() || !is_internal) plain.insert(otherwise);
   return tagged.empty() ? plain : tagged;
 }
 

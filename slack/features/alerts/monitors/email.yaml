@@ -6,22 +6,24 @@ path: /api/v1/alerts/email
 snippet: 'curl -fsS -H "Authorization: Bearer ${token}" --data-binary @- ${url} || exit 75'
 has_run: true
 # A state counts only at the start of the subject, and in brackets or before a colon, because
-# "Recovery failed" is no recovery. The first pattern is that of Nagios.
+# "Recovery failed" is no recovery. The first pattern is that of Nagios. A mail server can put
+# "[EXTERNAL]" before any subject.
 mapping:
   title: ["${subject}", "E-mail from ${from}", E-mail without a subject]
   key:
     - from: &subject ["${from}\n${subject}", "nobody\n${subject}"]
-      regex: '^([^\n]*)\n\*\* \w+ ((?:host|service) alert: .+) is \w+ \*\*$'
+      regex: '^([^\n]*)\n(?:\[ext\w*\] )?\*\* \w+ ((?:host|service) alert: .+) is \w+ \*\*$'
       as: \1 \2
     - from: *subject
-      regex: '^([^\n]*)\n\[?(?:firing(?::\d+)?|alert(?:ing)?|alarm|problem|triggered|down|critical|error|warning|resolved(?: in [^:]+)?|recovery|recovered|cleared|closed|ok|up)[\]:]\s*(.+?)(?: is (?:critical|warning|unknown|down|ok|up)!)?$'
+      regex: '^([^\n]*)\n(?:\[ext\w*\] )?\[?(?:firing(?::\d+)?|alert(?:ing)?|alarm|problem|triggered|down|failed|failure|critical|error|warning|resolved(?: in [^:]+)?|recovery|recovered|cleared|closed|ok|up)[\]:]:?\s*(.+?)(?: is (?:critical|warning|unknown|down|ok|up)!)?$'
       as: \1 \2
-    - ${from} ${subject}
+    - {from: *subject, regex: '^([^\n]*)\n(?:\[ext\w*\] )?(.+)$', as: \1 \2}
   status:
-    from: ${subject}
-    regex: '^(?:\*\* recovery \w+ alert:|\[?(?:resolved(?: in [^:]+)?|recovery|recovered|cleared|closed|ok|up)[\]:])'
-    as: resolved
-  severity: {from: "${subject}", regex: '^\[?(critical)[\]:]| is (critical|warning)(?: \*\*|!)$', as: \1\2}
+    - from: ${subject}
+      regex: '^(?:\[ext\w*\] )?(?:\*\* \w+ (?:host|service) alert: .+ is (?:ok|up) \*\*$|\*\* recovery \w+ alert:|\[?(?:resolved(?: in [^:]+)?|recovery|recovered|cleared|closed|ok|up)[\]:])'
+      as: resolved
+    - {from: "${subject}", regex: '^(?:\[ext\w*\] )?\*\* (?:acknowledgement|downtimestart) \w+ alert:', as: ignore}
+  severity: {from: "${subject}", regex: '^(?:\[ext\w*\] )?\[?(critical)[\]:]| is (critical|warning)(?: \*\*|!)$', as: \1\2}
   description: ${text}
   labels: {from: "${from}"}
 tests:
@@ -34,3 +36,12 @@ tests:
     severity: CRITICAL
     other: "From: nagios@example.com\nSubject: ** PROBLEM Host Alert: db is DOWN **\n\n"
     recovery: "From: nagios@example.com\nSubject: ** RECOVERY Service Alert: db/Disk is OK **\n\n"
+  - body: "Subject: [EXTERNAL] Failed: Backup\n\n"
+    title: "[EXTERNAL] Failed: Backup"
+    repeat: "Subject: Backup\n\n"
+    other: "Subject: [Down]: Shop\n\n"
+    recovery: "Subject: [EXTERNAL] [OK]: Backup\n\n"
+  - body: "Subject: ** PROBLEM Host Alert: db is DOWN **\n\n"
+    title: "** PROBLEM Host Alert: db is DOWN **"
+    other: "Subject: ** PROBLEM Host Alert: web is DOWN **\n\n"
+    recovery: "Subject: ** FLAPPINGSTOP Host Alert: db is UP **\n\n"

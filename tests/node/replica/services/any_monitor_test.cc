@@ -78,6 +78,9 @@ TEST(AnyMonitor, TheRecipientOfAMessageSelectsTheServiceUnlessTheTokenHasOne) {
   EXPECT_THAT(team.news(), ElementsAre("ntfy cy"));
   team.send_body(head + "[OK] Second\n\n", "email");
   EXPECT_EQ(team.listed("Second")["state"], "resolved");
+  team.apply({{"safeguards", {{"fallback", "checkout"}}}});
+  team.send_body("To: alerts@example.com, office@vendor.example\nSubject: Third\n\n", "email");
+  EXPECT_THAT(team.news(), testing::Contains("ntfy ann"));
 }
 
 }  // namespace
