@@ -53,9 +53,12 @@ class Replay {
   // Returns the differences. Sets `is_lost` if it woke someone, and would not now.
   std::vector<std::string> compare(const RecentAlert& alert, bool& is_lost) {
     const std::vector<slack::Labels> labels = labels_of(alert);
-    if (labels.empty()) return {"Muster cannot read its body, and needs a mapping"};
-    Replayed ours;
     const std::string service = account_.name_of(Section::kServices, alert.service);
+    if (labels.empty()) {
+      is_lost |= service.empty();  // A service would page for it as an unreadable alert.
+      return {"Muster cannot read its body, and needs a mapping"};
+    }
+    Replayed ours;
     for (std::size_t i = 0; !service.empty() && i < labels.size(); ++i)
       route(labels[i], service, alert.at, ours);
     std::vector<std::string> found;

@@ -364,7 +364,10 @@ std::vector<std::string> review_alert(const AlertConfig& config, const Routing& 
     problems.back().append(reason).append(". ").append(consequence(config));
   }
   if (routing.on_trial)
-    problems.push_back("The service " + routing.service + " is on trial, so nobody is paged");
+    problems.push_back(
+        "The service " +
+        (config.service(routing.service)->is_trial ? routing.service : routing.passed_on_by) +
+        " is on trial, so nobody is paged");
   if (is_unrouted(routing)) {
     problems.push_back("It is urgent, and no rule or severity pages for it. " +
                        consequence(config));

@@ -61,6 +61,12 @@ void route_by_default(Routing& routing, const AlertConfig& config, const Severit
   }
 }
 
+// Whether the alert reached the route because of the time at which it began.
+bool depends_on_hours(const oncall::Service& service, const oncall::ServiceRoute& route) {
+  return std::any_of(service.routes.data(), &route + 1,
+                     [](const oncall::ServiceRoute& one) { return one.hours.has_value(); });
+}
+
 // A value that was set concurrently with a rename has the former name.
 void use_present_names(AlertConfig& config, users::SharedReader& reader) {
   config.renames = oncall::read_renames(reader);
@@ -130,13 +136,17 @@ Routing AlertConfig::route(const Labels& labels, const std::string& token_servic
   if (owner == nullptr) return routing;
   const bool is_minor = !is_urgent({}, severity);
   const oncall::ServiceRoute* taken = owner->route_for(labels, zones, began, is_minor);
-  bool is_trial = owner->is_trial;
-  // An alert is passed on only once, so that services cannot form a loop.
-  if (const oncall::Service* other = taken == nullptr ? nullptr : service(taken->service)) {
+  std::string on_trial = owner->is_trial ? name : "";
+  // An alert is passed on only once, so that services cannot form a loop. The other service cannot
+  // silence what the route itself may not.
+  const oncall::Service* other = taken == nullptr ? nullptr : service(taken->service);
+  if (other != nullptr && (!other->is_trial || taken->match.may_silence(labels))) {
+    const bool must_page = depends_on_hours(*owner, *taken);
     routing.passed_on_by = std::exchange(name, renames.present_service(taken->service));
     owner = other;
     taken = owner->route_for(labels, zones, began, is_minor);
-    is_trial |= owner->is_trial;
+    if (must_page && taken != nullptr && taken->policy.empty()) taken = nullptr;
+    if (owner->is_trial) on_trial = name;
   }
   if (taken != nullptr) routing.route = static_cast<std::size_t>(taken - owner->routes.data());
   routing.close_after =
@@ -149,9 +159,10 @@ Routing AlertConfig::route(const Labels& labels, const std::string& token_servic
   routing.opens_incident =
       rule.is_private ||
       (severity != nullptr && is_among(owner->incident, kOpeningByDefault, *severity, settings));
-  if (is_trial) routing.on_trial = std::exchange(routing.policies, {});
+  if (!on_trial.empty()) routing.on_trial = std::exchange(routing.policies, {});
   if (!routing.policies.empty()) return routing;
-  if (!routing.silence) silence_on_purpose(routing, "services/" + routing.service);
+  if (!routing.silence)
+    silence_on_purpose(routing, "services/" + (on_trial.empty() ? routing.service : on_trial));
   routing.opens_incident = rule.is_private;
   return routing;
 }

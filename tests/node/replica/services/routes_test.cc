@@ -44,6 +44,24 @@ TEST(ServiceRoutes, PassAlertsOnCloseMinorOnesAndSilenceMajorOnesOnlyIfConfirmed
   EXPECT_EQ(team.listed("Minor")["state"], "firing");
 }
 
+TEST(ServiceRoutes, AnotherServiceSilencesNothingThatTheRouteMayNot) {
+  Shop team(R"({"services": {"new": {"policy": "managers", "trial": true},
+"quiet": {"policy": "managers", "routes": [{"match": {}, "notify": false}]}, "shop": {"routes": [
+{"match": {"alertname": "Timed"}, "hours": {"zone": "UTC", "from": "00:00", "to": "24:00"},
+ "service": "quiet"}, {"match": {}, "service": "new"}]}}})");
+  team.trigger("Timed", "error");
+  EXPECT_THAT(team.news(), ElementsAre("ntfy cy"));
+  team.send_body("Unreadable");
+  EXPECT_THAT(team.news(), ElementsAre("ntfy ann"));
+}
+
+TEST(ServiceRoutes, ASilenceNamesTheServiceThatIsOnTrial) {
+  Shop team(R"({"services": {"office": {"policy": "managers"},
+"shop": {"trial": true, "routes": [{"match": {}, "service": "office"}]}}})");
+  team.trigger("Printer", "error");
+  EXPECT_EQ(team.listed("Printer")["silence"]["by"]["id"], "services/shop");
+}
+
 TEST(ServiceGroups, ShareAnIncidentAndLaterAlertsShareAPage) {
   Shop team(R"({"services": {"shop": {"group_by": "site", "group_interval": "20s"}}})");
   std::size_t peer = 0;
