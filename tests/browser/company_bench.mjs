@@ -64,7 +64,7 @@ async function day(company) {
 function filled(path, names) {
   return path
     .replace("{workspace}/{key}", names.incident)
-    .replace("{result}", "success")
+    .replace("{result}", "0")
     .replace("/alerts/{source}", "/alerts/generic")
     .replace(/([\w-]+)\/\{\w+\}/g, (_, kind) => `${kind}/${names[kind] ?? "none"}`);
 }

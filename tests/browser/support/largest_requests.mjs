@@ -64,7 +64,7 @@ function bodies(company) {
     "POST /schedules/{name}/preview": { zone: "Europe/Berlin", layers: OLD_HOURLY_LAYERS },
     "POST /policies/{name}/preview": { steps, repeat: 20 },
     "POST /services/{name}/try-mapping": {
-      mapping: { title: "${/title}" },
+      mapping: { title: "${title}" },
       body: JSON.stringify({ title: text(60_000) }),
     },
     "POST /maintenance": window,

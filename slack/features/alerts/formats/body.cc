@@ -42,10 +42,23 @@ std::optional<nlohmann::json> parse_structure(std::string_view text) {
   return parsed && parsed->is_structured() ? parsed : std::nullopt;
 }
 
+// `curl -d` does not escape the sign in "100% full".
+std::string with_escaped_percent_signs(std::string_view text) {
+  std::string out;
+  for (std::size_t i = 0; i < text.size(); ++i) {
+    out += text[i];
+    if (text[i] == '%' &&
+        (i + 2 >= text.size() || !crdt::parse_integer<unsigned>(text.substr(i + 1, 2), 16)))
+      out += "25";
+  }
+  return out;
+}
+
 std::optional<nlohmann::json> parse_form_body(std::string_view text) {
   const std::size_t equals = text.find('=');
   if (equals == text.npos || text.find_first_of(" \n\"'<{") < equals) return std::nullopt;
-  const auto form = Form::parse(text);
+  const std::string escaped = with_escaped_percent_signs(text);
+  const auto form = Form::parse(escaped);
   if (!form) return std::nullopt;
   if (form->size() == 1 && form->has("payload"))
     return parse_structure(to_valid_utf8(form->at("payload")));

@@ -1,5 +1,7 @@
 #include "slack/features/alerts/heartbeats/routes.h"
 
+#include <algorithm>
+#include <array>
 #include <nlohmann/json.hpp>
 
 #include "crdt/base/duration.h"
@@ -19,22 +21,25 @@ namespace {
 
 enum class BeatKind { kSuccess, kFailure, kNone };
 
+bool is_failure_word(std::string_view word) {
+  return std::ranges::count(std::array{"down", "fail", "failed", "failure", "error"},
+                            to_lower(word)) > 0;
+}
+
 // Jobs that were written for Healthchecks add "/fail", "/start" or their exit code to the path,
 // and those for Uptime Kuma add "?status=down". Returns nothing for another path.
 std::optional<BeatKind> kind_of_beat(const RouteRequest& request) {
+  if (is_failure_word(request.query.at("status"))) return BeatKind::kFailure;
   if (request.route.path == kBeatResultPath) {
     const std::string result = to_lower(request.parts.at(1));
     if (result == "start" || result == "log") return BeatKind::kNone;
     const auto code = crdt::parse_integer<std::int64_t>(result);
-    if (!code && result != "fail") return std::nullopt;
+    if (!code && !is_failure_word(result)) return std::nullopt;
     return code == 0 ? BeatKind::kSuccess : BeatKind::kFailure;
   }
   const auto body = parse_sent_body(request.body);
   const std::string in_body = body ? to_lower(string_at(*body, "status")) : "";
-  for (const std::string_view word : {"down", "fail", "failed", "failure", "error"}) {
-    if (in_body == word || equal_ignoring_case(request.query.at("status"), word))
-      return BeatKind::kFailure;
-  }
+  if (is_failure_word(in_body)) return BeatKind::kFailure;
   // Alertmanager reports the end of its Watchdog alert when Prometheus has stopped.
   return in_body == "resolved" ? BeatKind::kNone : BeatKind::kSuccess;
 }

@@ -31,3 +31,6 @@ tests:
     title: Shop is down
     other: title=Mail+is+down&status=PROBLEM
     recovery: title=Shop+is+down&status=up
+  - body: title=Disk 100% full&status=down
+    title: Disk 100% full
+    other: title=Disk at 90%
