@@ -11,7 +11,8 @@ constexpr std::size_t kRestrictionsMax = 21;  // Three for each day.
 
 Restriction read_restriction(const ValueReader& item) {
   if (!item["from"].present())
-    item["from"].fail(R"(is missing; for whole days, write from: "00:00" and to: "24:00")");
+    item["from"].fail(
+        R"(expected a time of day; for whole days, write from: "00:00" and to: "24:00")");
   Restriction restriction{{}, read_time_of_day(item["from"]), read_time_of_day(item["to"])};
   if (item["to_day"].present()) restriction.to_day = read_weekday(item["to_day"]);
   restriction.days = read_weekdays(item["days"]);
