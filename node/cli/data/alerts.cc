@@ -13,6 +13,7 @@
 #include "node/findings/fields.h"
 #include "node/os/clock.h"
 #include "node/os/named_file.h"
+#include "slack/base/json/json_file.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/calendar.h"
@@ -54,12 +55,20 @@ crdt::Result<nlohmann::json> delivery_of_labels(const std::vector<std::string>& 
   return body;
 }
 
-crdt::Result<nlohmann::json> delivery_to_test(const AlertTestOptions& options) {
+// A file of JSON or YAML is sent as JSON. An e-mail message or a form is sent as it is.
+crdt::Result<std::string> delivery_to_test(const AlertTestOptions& options) {
   if (options.file.empty()) {
-    if (!options.labels.empty()) return delivery_of_labels(options.labels);
-    return crdt::Error("give labels such as severity=critical, or a webhook's body with --file");
+    if (options.labels.empty())
+      return crdt::Error("give labels such as severity=critical, or a webhook's body with --file");
+    const auto delivery = delivery_of_labels(options.labels);
+    if (!delivery) return delivery.error();
+    return slack::json_text(*delivery);
   }
-  return read_edited_file(options.file);
+  auto text = read_text_input(options.file);
+  if (!text || slack::equal_ignoring_case(options.source, "email")) return text;
+  const auto value = slack::parse_edited_file(*text);
+  if (!value) return crdt::Error(options.file + ": " + value.error().message);
+  return value->is_string() ? *text : slack::json_text(*value);
 }
 
 void print_alert_plan(const nlohmann::json& alert, bool shows_labels, bool has_incident) {
@@ -117,10 +126,9 @@ int run_alert_test(const AlertTestOptions& options) {
   auto client = AdminClient::open(options.admin);
   if (!client) return failed(client.error(), kUnusable);
   const auto plan =
-      client->ask("POST",
-                  "/api/v1/alert-rules/test?" + slack::form_encode("source", options.source) + '&' +
-                      slack::form_encode("token", options.token),
-                  *body);
+      client->upload("/api/v1/alert-rules/test?" + slack::form_encode("source", options.source) +
+                         '&' + slack::form_encode("token", options.token),
+                     "application/json", *body);
   if (!plan) return failed(plan.error(), client->failure());
   if (options.json) {
     std::cout << slack::json_text(*plan) << "\n";

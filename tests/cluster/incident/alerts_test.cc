@@ -63,6 +63,9 @@ TEST_F(AlertCommands, RulesInYamlAndUtf16CanBeTried) {
               AllOf(HasSubstr("rules[0]"), HasSubstr("SEV1"), HasSubstr("channel: private"),
                     HasSubstr("would open a new incident")));
   EXPECT_THAT(muster({"alerts", "test", "team=db"}), HasSubstr("none matches"));
+  node::replace_file(file("a.eml"), "Subject: Critical: Disk full\n\nSince 03:10\n").value();
+  EXPECT_THAT(muster({"alerts", "test", "--source", "email", "--file", file("a.eml")}),
+              AllOf(HasSubstr("Disk full"), HasSubstr("SEV1")));
   EXPECT_THAT(muster({"alerts", "test", "team"}, 2), HasSubstr("NAME=VALUE"));
   EXPECT_THAT(muster({"ir", "list"}), HasSubstr("No incident"));
   EXPECT_THAT(muster({"config", "set", "incident/setings", "{}"}), HasSubstr("incident/settings?"));
