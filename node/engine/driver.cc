@@ -211,9 +211,11 @@ std::optional<Effects> Driver::step_all(const crdt::Now& now, crdt::Transaction&
       Effects more = step(now, txn, batch_[count]);
       for (const HttpReply& reply : more.replies) bytes += reply.body.size();
       effects.append(std::move(more));
+      if (observer_) observer_(batch_[count]);
     }
     shorten_batch(count);
     effects.append(replica_->step(now, txn, BatchEnd{}));
+    if (observer_) observer_(BatchEnd{});
   } catch (const crdt::UnreadableRow& error) {
     notify(Level::kError, std::string(error.what()) + "; reloading from the store");
     return std::nullopt;

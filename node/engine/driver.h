@@ -71,6 +71,10 @@ class Driver {
   using Stopwatch = std::function<crdt::Instant()>;
   void time_events_with(Stopwatch stopwatch) { stopwatch_ = std::move(stopwatch); }
 
+  // `observer` is called after each event of a batch, including its BatchEnd.
+  using StepObserver = std::function<void(const Event&)>;
+  void observe_steps(StepObserver observer) { observer_ = std::move(observer); }
+
   // Starts a new epoch whenever `detector` suspects a VM rollback, and seeds every later Replica
   // from `entropy`, whose results must not repeat after a rollback. `detector` must outlive the
   // driver. The caller must call its end_batch() before it waits for events.
@@ -132,6 +136,7 @@ class Driver {
   ReplicaConfig config_;
   crdt::Rng rng_;
   Stopwatch stopwatch_;
+  StepObserver observer_;
   RollbackDetector* detector_ = nullptr;
   Entropy entropy_;
   std::unique_ptr<Replica> replica_;

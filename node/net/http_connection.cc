@@ -8,6 +8,7 @@
 
 #include "crdt/base/check.h"
 #include "node/core/admin_token.h"
+#include "node/core/request_line.h"
 #include "node/core/sender_token.h"
 #include "node/os/clock.h"
 #include "slack/base/text/ascii.h"
@@ -30,17 +31,6 @@ constexpr std::string_view kAbandonedBody =
     "{\"error\":\"the peer restarted before it could respond; try again\"}";
 // The admin route whose answer waits for a change.
 constexpr std::string_view kLongPollPath = "/api/v1/changes";
-
-// A query can hold a token or an authorization code, also if the path or the "?" is mistyped. A
-// sender may also put its token into the path.
-std::string logged_request_line(const HttpRequest& request) {
-  std::string path = request.target.substr(0, request.target.find_first_of("?&="));
-  const auto is_hex = [](char a, int) { return slack::is_digit(a) || (a >= 'a' && a <= 'f'); };
-  const auto secret = std::search_n(path.begin(), path.end(), kRoutingKeyChars, 0, is_hex);
-  if (slack::is_delivery_path(path) && secret != path.end())
-    path.replace(secret, path.end(), "...");
-  return request.method + " " + path;
-}
 
 }  // namespace
 

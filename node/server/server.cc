@@ -84,6 +84,8 @@ void Server::start_driver(const Config& config) {
   driver_ =
       std::make_unique<Driver>(*store_.front, performer, replica_config(config), entropy(), now);
   driver_->time_events_with([] { return read_clock().steady; });
+  driver_->observe_steps(
+      [this](const Event& event) { loop_.end_step(read_clock().steady, event); });
   driver_->guard_against_rollback(rollback_detector_.emplace(now), entropy);
 }
 
@@ -216,7 +218,7 @@ SystemFacts Server::measure(const HttpRequest& request) {
   facts.config = reloader_.status();
   facts.backup = outbound_->backup_status();
   if (request.target.starts_with("/metrics")) {
-    facts.metrics = outbound_->telemetry().to_prometheus();
+    facts.metrics = outbound_->telemetry().to_prometheus() + loop_.to_prometheus();
     if (socket_mode_) facts.metrics += socket_mode_->metrics();
   }
   return facts;
@@ -260,9 +262,12 @@ void Server::turn() {
   queued_at_last_check_ = 0;
   turn_posted_ = false;
   const crdt::Now now = read_clock();
+  loop_.begin_turn(now.steady);
   driver_->run_batch(now);
   check_journal(now.steady);
-  rollback_detector_->end_batch(read_clock(), driver_->wake_at());
+  const crdt::Now end = read_clock();
+  if (const auto slow = loop_.end_turn(end.steady)) log_.write(Level::kInfo, *slow);
+  rollback_detector_->end_batch(end, driver_->wake_at());
   if (!driver_->idle()) schedule_turn();
   arm_wake();
 }

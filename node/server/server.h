@@ -32,6 +32,7 @@
 #include "node/server/outbound.h"
 #include "node/server/peer_transport.h"
 #include "node/socket/client.h"
+#include "node/telemetry/loop_monitor.h"
 
 namespace node {
 
@@ -136,6 +137,7 @@ class Server final : private Performer, private Intake {
   Stage stage_ = Stage::kServing;
   ServiceManager service_manager_;
   DescriptorCount descriptors_;
+  LoopMonitor loop_;
   std::size_t still_open_ = 0;  // While stopping: the servers and clients with connections.
 };
 

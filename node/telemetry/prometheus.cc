@@ -19,10 +19,9 @@ void SampleAggregates::add(const slack::Sample& sample) {
   const std::size_t index = metric_index(sample.metric);
   Series& series = series_.at(index);
   if (kMetricCatalog[index].is_duration()) {
-    series.value += sample.value;
-    ++series.buckets[std::ranges::lower_bound(kBoundsMs, sample.value) - kBoundsMs.begin()];
+    series.durations.add(sample.value);
   } else {
-    series.value = sample.value;
+    series.latest = sample.value;
   }
 }
 
@@ -34,23 +33,28 @@ std::string SampleAggregates::to_prometheus(const MetricSet& omitted) const {
     MetricFamily family(out, info.prometheus_name, info.is_duration() ? "histogram" : "gauge",
                         info.help);
     if (info.is_duration()) {
-      write_histogram(series_[i], family);
+      series_[i].durations.write_to(family);
     } else {
-      family.add("", series_[i].value);
+      family.add("", series_[i].latest);
     }
   }
   return out;
 }
 
-void SampleAggregates::write_histogram(const Series& series, MetricFamily& family) {
+void DurationHistogram::add(double milliseconds) {
+  sum_ms_ += milliseconds;
+  ++buckets_[std::ranges::lower_bound(kBoundsMs, milliseconds) - kBoundsMs.begin()];
+}
+
+void DurationHistogram::write_to(MetricFamily& family) const {
   double count = 0;
-  for (std::size_t i = 0; i < series.buckets.size(); ++i) {
-    count += static_cast<double>(series.buckets[i]);
+  for (std::size_t i = 0; i < buckets_.size(); ++i) {
+    count += static_cast<double>(buckets_[i]);
     std::string suffix = "_bucket{le=\"";
     suffix += i < kBoundsMs.size() ? metric_value_text(kBoundsMs[i] / 1'000) : "+Inf";
     family.add(suffix.append("\"}"), count);
   }
-  family.add("_sum", series.value / 1'000);
+  family.add("_sum", sum_ms_ / 1'000);
   family.add("_count", count);
 }
 

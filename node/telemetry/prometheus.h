@@ -24,6 +24,21 @@ class MetricFamily {
   std::string_view name_;
 };
 
+class DurationHistogram {
+ public:
+  void add(double milliseconds);
+  // Writes it in seconds.
+  void write_to(MetricFamily& family) const;
+
+ private:
+  // From parsing one event to waiting out a rate limit.
+  static constexpr std::array<double, 16> kBoundsMs = {
+      0.1, 0.25, 1, 2.5, 10, 25, 50, 100, 250, 500, 1'000, 2'500, 5'000, 10'000, 60'000, 300'000};
+
+  double sum_ms_ = 0;
+  std::array<std::uint64_t, kBoundsMs.size() + 1> buckets_{};  // Not cumulative.
+};
+
 class SampleAggregates {
  public:
   void add(const slack::Sample& sample);
@@ -31,16 +46,10 @@ class SampleAggregates {
   [[nodiscard]] std::string to_prometheus(const MetricSet& omitted) const;
 
  private:
-  // From parsing one event to waiting out a rate limit.
-  static constexpr std::array<double, 16> kBoundsMs = {
-      0.1, 0.25, 1, 2.5, 10, 25, 50, 100, 250, 500, 1'000, 2'500, 5'000, 10'000, 60'000, 300'000};
-
   struct Series {
-    double value = 0;  // The sum for a duration, otherwise the latest sample.
-    std::array<std::uint64_t, kBoundsMs.size() + 1> buckets{};  // Not cumulative.
+    DurationHistogram durations;
+    double latest = 0;  // Of a size.
   };
-
-  static void write_histogram(const Series& series, MetricFamily& family);
 
   std::array<Series, kMetricCatalog.size()> series_;
 };
