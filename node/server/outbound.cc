@@ -48,6 +48,8 @@ crdt::Result<std::unique_ptr<OutboundServices>> OutboundServices::open(boost::as
       std::make_unique<Telemetry>(io, config.telemetry, services->s3_.get(), log);
   if (const auto opened = services->open_slack(io, config); !opened) return opened.error();
   if (const auto opened = services->open_pictures(io, config); !opened) return opened.error();
+  services->post_trust_ =
+      std::async(std::launch::async, &TlsTrust::load, "", config.network.ca_file);
   return services;
 }
 
@@ -85,7 +87,7 @@ crdt::Result<void> OutboundServices::open_pictures(boost::asio::io_context& io,
 // It has room for the requests of all endpoints, so that a slow one delays no other.
 PostClient& OutboundServices::post_client() {
   if (posts_) return *posts_;
-  const auto trust = TlsTrust::load("", network_.ca_file);
+  const auto trust = post_trust_.get();
   if (!trust)
     log_.write(Level::kError, "webhooks and pages cannot use TLS: " + trust.error().message);
   posts_ = std::make_unique<PostClient>(

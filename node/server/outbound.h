@@ -5,6 +5,7 @@
 #pragma once
 
 #include <boost/asio/io_context.hpp>
+#include <future>
 #include <map>
 #include <memory>
 #include <string>
@@ -61,6 +62,8 @@ class OutboundServices {
   std::unique_ptr<BackupScheduler> backups_;  // Null unless backups are scheduled.
   std::unique_ptr<SlackClient> slack_;        // Null unless ReplicaConfig::slack_calls is set.
   std::unique_ptr<PictureService> pictures_;
+  // Loaded by another thread, so that neither the start nor the first page waits for it.
+  std::future<crdt::Result<TlsTrust>> post_trust_;
   std::unique_ptr<PostClient> posts_;  // Null until the first post.
   std::map<ApiCallId, crdt::Instant> slack_call_starts_;
 };
