@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstdint>
 #include <map>
+#include <numeric>
 #include <utility>
 
 namespace slack::oncall {
@@ -106,9 +107,7 @@ class Turns {
   }
 
   [[nodiscard]] WallTime end_of(std::int64_t turn) const {
-    const LocalTime next = local_start_of(turn + 1);
-    return zone_.instant(layer_.lasts ? std::min(next, local_start_of(turn) + *layer_.lasts)
-                                      : next);
+    return zone_.instant(local_end_of(turn));
   }
 
   // REQUIRES time >= start_of(0).
@@ -120,7 +119,11 @@ class Turns {
     return turn;
   }
 
- private:
+  [[nodiscard]] LocalTime local_end_of(std::int64_t turn) const {
+    const LocalTime next = local_start_of(turn + 1);
+    return layer_.lasts ? std::min(next, local_start_of(turn) + *layer_.lasts) : next;
+  }
+
   [[nodiscard]] LocalTime local_start_of(std::int64_t turn) const {
     using namespace std::chrono;
     if (layer_.period.months.count() == 0) return layer_.start + layer_.period.hours * turn;
@@ -131,8 +134,61 @@ class Turns {
     return day + (layer_.start - first);
   }
 
+ private:
   const Layer& layer_;
   Zone& zone_;
+};
+
+// Counts the turns that lie wholly outside a layer's restrictions, without visiting each. In clock
+// times they repeat with the week. Only a turn in which the clocks jump forward can differ.
+class IdleTurns {
+ public:
+  // REQUIRES restrictions.
+  IdleTurns(const Layer& layer, Zone& zone) : layer_(layer), zone_(zone), turns_(layer, zone) {
+    Zone clock("UTC", [](const std::string&, WallTime) { return std::chrono::seconds(0); });
+    open_ =
+        open_intervals(layer.restrictions, clock, {WallTime(), WallTime(std::chrono::weeks(2))});
+  }
+
+  // Excludes `end`.
+  [[nodiscard]] std::int64_t count(std::int64_t first, std::int64_t end) const {
+    constexpr std::int64_t kWeekHours = 168;
+    const std::int64_t hours = layer_.period.hours.count();
+    const std::int64_t cycle = hours == 0 ? end - first : kWeekHours / std::gcd(hours, kWeekHours);
+    std::int64_t idle = 0;
+    for (std::int64_t turn = first; turn < std::min(end, first + cycle); ++turn) {
+      if (!is_open(turns_.local_start_of(turn), turns_.local_end_of(turn)))
+        idle += (end - turn + cycle - 1) / cycle;
+    }
+    for (const auto& [from, to] :
+         zone_.skipped_times(turns_.local_start_of(first), turns_.local_start_of(end))) {
+      const std::int64_t near =
+          (from - layer_.start) / (layer_.period.hours + layer_.period.months);
+      for (auto turn = std::max(first, near - 1); turn < end && turns_.local_start_of(turn) < to;
+           ++turn)
+        idle += is_open_only_within(turn, from, to) ? 1 : 0;
+    }
+    return idle;
+  }
+
+ private:
+  [[nodiscard]] bool is_open(LocalTime from, LocalTime to) const {
+    const WallTime start(from - std::chrono::floor<std::chrono::weeks>(from));
+    const auto open = std::ranges::upper_bound(open_, start, {}, &Interval::second);
+    return open != open_.end() && std::max(open->first, start) < start + (to - from);
+  }
+
+  [[nodiscard]] bool is_open_only_within(std::int64_t turn, LocalTime from, LocalTime to) const {
+    const LocalTime start = turns_.local_start_of(turn);
+    const LocalTime end = turns_.local_end_of(turn);
+    return is_open(start, end) && !is_open(start, std::min(end, from)) &&
+           !is_open(std::max(start, to), end);
+  }
+
+  const Layer& layer_;
+  Zone& zone_;
+  Turns turns_;
+  std::vector<Interval> open_;  // In the first two weeks since the epoch.
 };
 
 // Follows one layer forward in time.
@@ -143,10 +199,10 @@ class Rotation {
       : layer_(layer),
         turns_(layer, zone),
         range_(range),
-        open_(open_intervals(
-            layer.restrictions, zone,
-            {layer.skip_idle_turns ? turns_.start_of(0) : range.first, range.second})),
-        people_(&layer.participants) {}
+        open_(open_intervals(layer.restrictions, zone, range)),
+        people_(&layer.participants) {
+    if (layer.skip_idle_turns && !layer.restrictions.empty()) idle_.emplace(layer, zone);
+  }
 
   // `overrides` are those of this layer. Each turn goes to the participant `ahead` places later.
   void cover(Coverage& coverage, const std::vector<const Override*>& overrides, std::size_t ahead) {
@@ -173,18 +229,10 @@ class Rotation {
     return std::ranges::upper_bound(open_, time, {}, &Interval::second);
   }
 
-  [[nodiscard]] bool is_idle(std::int64_t turn) const {
-    const WallTime start = turns_.start_of(turn);
-    const auto open = first_open_after(start);
-    return open == open_.end() || std::max(open->first, start) >= turns_.end_of(turn);
-  }
-
   // Returns whose turn it is. REQUIRES turns in ascending order.
   std::size_t position_in(std::int64_t turn) {
-    auto used = static_cast<std::size_t>(turn - turn_);
-    if (layer_.skip_idle_turns && !layer_.restrictions.empty()) {
-      for (; turn_ < turn; ++turn_) used -= is_idle(turn_) ? 1 : 0;
-    }
+    const auto used =
+        static_cast<std::size_t>(turn - turn_ - (idle_ ? idle_->count(turn_, turn) : 0));
     turn_ = turn;
     position_ = (position_ + used) % people_->size();
     return position_;
@@ -213,6 +261,7 @@ class Rotation {
   Turns turns_;
   Interval range_;
   std::vector<Interval> open_;
+  std::optional<IdleTurns> idle_;
   const std::vector<People>* people_;
   std::int64_t turn_ = 0;
   std::size_t position_ = 0;  // In `people_`, during `turn_`.
@@ -335,8 +384,10 @@ std::vector<Shift> turns_left_by(const std::string& leaver, const Schedule& sche
 }
 
 Duty duty_at(const Schedule& schedule, const ZoneLookup& zones, WallTime time) {
-  const std::vector<Shift> shifts =
-      shifts_between(schedule, zones, time, time + kLookAhead + std::chrono::seconds(1));
+  // Short turns make a long range expensive, and do not need it.
+  std::vector<Shift> shifts = shifts_between(schedule, zones, time, time + std::chrono::days(4));
+  if (shifts.size() == 1)
+    shifts = shifts_between(schedule, zones, time, time + kLookAhead + std::chrono::seconds(1));
   if (shifts.size() == 1) return {shifts.front().people, std::nullopt};
   return {shifts[0].people, shifts[0].end, shifts[1].people};
 }

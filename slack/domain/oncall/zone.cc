@@ -27,13 +27,32 @@ crdt::WallTime Zone::instant(LocalTime local) {
   const std::chrono::seconds after = offset_on(std::chrono::floor<days>(clock) + days(2));
   if (before == after || offset_at(clock - before) == before) return crdt::WallTime(clock - before);
   if (offset_at(clock - after) == after) return crdt::WallTime(clock - after);
-  std::chrono::seconds early = clock - after;
-  std::chrono::seconds late = clock - before;
+  return crdt::WallTime(change_between(clock - after, clock - before));
+}
+
+std::vector<std::pair<LocalTime, LocalTime>> Zone::skipped_times(LocalTime from, LocalTime to) {
+  using Stride = std::chrono::duration<std::int64_t, std::ratio<3L * 86'400>>;
+  std::vector<std::pair<LocalTime, LocalTime>> skipped;
+  auto at = std::chrono::floor<Stride>(from.time_since_epoch()) - Stride(1);
+  for (auto before = offset_on(at); at < to.time_since_epoch() + Stride(1); ++at) {
+    const std::chrono::seconds after = offset_on(at + Stride(1));
+    if (after > before) {
+      const LocalTime change(change_between(at, at + Stride(1)));
+      skipped.emplace_back(change + before, change + after);
+    }
+    before = after;
+  }
+  return skipped;
+}
+
+std::chrono::seconds Zone::change_between(std::chrono::seconds early,
+                                          std::chrono::seconds late) const {
+  const std::chrono::seconds before = offset_at(early);
   while (late - early > std::chrono::seconds(1)) {
     const std::chrono::seconds middle = early + (late - early) / 2;
     (offset_at(middle) == before ? early : late) = middle;
   }
-  return crdt::WallTime(late);
+  return late;
 }
 
 }  // namespace slack::oncall
