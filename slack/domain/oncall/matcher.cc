@@ -15,6 +15,7 @@ constexpr std::size_t kPatternsMax = 50;
 constexpr std::size_t kPatternCharsMax = 200;
 constexpr std::size_t kRegexCharsMax = 500;
 constexpr std::int64_t kRegexMemoryMax = 256 << 10;
+constexpr int kUsualInstructionsPerByte = 4;
 
 std::vector<ValueReader> one_or_several(const ValueReader& value) {
   return value.json().is_array() ? value.items(1, kPatternsMax) : std::vector{value};
@@ -29,7 +30,16 @@ std::vector<std::string> read_patterns(const ValueReader& value) {
   return patterns;
 }
 
-void read_label_tests(const std::string& label, const ValueReader& value, Matcher& matcher) {
+void charge_regex(const re2::RE2& regex, const ValueReader& value, RegexBudget& budget) {
+  const int usual = kUsualInstructionsPerByte * static_cast<int>(regex.pattern().size());
+  budget.instructions_left -= std::max(regex.ProgramSize() - usual, 0);
+  if (budget.instructions_left >= 0) return;
+  value.fail(R"(together with the earlier ones, this expression is too slow; avoid large counts )"
+             R"(such as .{200}, and Unicode classes such as \pL)");
+}
+
+void read_label_tests(const std::string& label, const ValueReader& value, RegexBudget* budget,
+                      Matcher& matcher) {
   value.expect_keys({"is", "not", "not_regex", "regex"});
   if (value.keys().empty())
     value.fail(R"(expected a test, such as {not: staging} or {regex: "db-.+"})");
@@ -37,8 +47,12 @@ void read_label_tests(const std::string& label, const ValueReader& value, Matche
     if (key == "is") matcher.patterns[label] = read_patterns(value[key]);
     if (key == "not") matcher.tests.push_back({label, true, read_patterns(value[key])});
     if (!key.ends_with("regex")) continue;
-    for (const ValueReader& item : one_or_several(value[key]))
+    for (const ValueReader& item : one_or_several(value[key])) {
+      if (item.failed()) break;
       matcher.tests.push_back({label, key != "regex", {}, read_regex(item)});
+      if (budget != nullptr && !item.is_stored())
+        charge_regex(*matcher.tests.back().regex, item, *budget);
+    }
   }
   matcher.lacks_part |= value.has_skipped_part();
 }
@@ -86,12 +100,12 @@ LabelPatterns read_label_patterns(const ValueReader& value) {
 }
 
 // A skipped alternative of a plain pattern only narrows its condition.
-Matcher read_matcher(const ValueReader& value) {
+Matcher read_matcher(const ValueReader& value, RegexBudget* budget) {
   Matcher matcher;
   for (const std::string& key : value.keys()) {
     const std::string label(trim(key));
     if (value[key].json().is_object()) {
-      read_label_tests(label, value[key], matcher);
+      read_label_tests(label, value[key], budget, matcher);
     } else {
       matcher.patterns[label] = read_patterns(value[key]);
     }

@@ -41,11 +41,17 @@ struct Matcher {
   [[nodiscard]] bool takes_all() const { return patterns.empty() && tests.empty(); }
 };
 
+// Limits the time that some expressions take together. An expression uses it up as far as its
+// program is larger than its length suggests.
+struct RegexBudget {
+  int instructions_left = 5000;
+};
+
 // The result ignores case, and its dot matches a line break.
 [[nodiscard]] std::shared_ptr<const re2::RE2> read_regex(const ValueReader& value);
 // Reads an object with a pattern, or a list of them, for each label.
 [[nodiscard]] LabelPatterns read_label_patterns(const ValueReader& value);
 // A label can also have an object with "is", "not", "regex" and "not_regex".
-[[nodiscard]] Matcher read_matcher(const ValueReader& value);
+[[nodiscard]] Matcher read_matcher(const ValueReader& value, RegexBudget* budget = nullptr);
 
 }  // namespace slack::oncall

@@ -36,11 +36,12 @@ std::optional<std::chrono::seconds> read_close_after(const ValueReader& value) {
   return read_delay(value, std::chrono::seconds(1), kCloseAfterMax);
 }
 
-ServiceRoute read_route(const ValueReader& item, const std::string& own_policy) {
+ServiceRoute read_route(const ValueReader& item, const std::string& own_policy,
+                        RegexBudget& budget) {
   item.expect_keys({"close_after", "confirmed", "hours", "match", "notify", "policy", "service"});
   if (!item["match"].present() && !item["hours"].present())
     item["match"].fail("is missing; expected labels such as {env: staging}, or {} for all");
-  ServiceRoute route{read_matcher(item["match"]), ""};
+  ServiceRoute route{read_matcher(item["match"], &budget), ""};
   route.close_after = read_close_after(item["close_after"]);
   const bool notifies = !item["notify"].present() || item["notify"].boolean();
   const auto targets = std::ranges::count(
@@ -65,8 +66,9 @@ ServiceRoute read_route(const ValueReader& item, const std::string& own_policy) 
 std::vector<ServiceRoute> read_routes(const ValueReader& list, const std::string& own_policy) {
   std::vector<ServiceRoute> routes;
   bool has_hours = false;
+  RegexBudget budget;
   for (const ValueReader& item : optional_items(list, kServiceRoutesMax)) {
-    ServiceRoute route = read_route(item, own_policy);
+    ServiceRoute route = read_route(item, own_policy, budget);
     has_hours |= route.hours.has_value();
     if (has_hours && route.policy.empty()) {
       item["notify"].fail(

@@ -62,6 +62,20 @@ TEST(ServiceRoutes, ASilenceNamesTheServiceThatIsOnTrial) {
   EXPECT_EQ(team.listed("Printer")["silence"]["by"]["id"], "services/shop");
 }
 
+TEST(ServiceRoutes, TheirExpressionsShareABudget) {
+  Shop team;
+  const auto apply = [&](const std::string& regex) {
+    json service{{"policy", "checkout"}};
+    for (int i = 0; i < 100; ++i)
+      service["routes"].push_back(
+          {{"match", {{"host", {{"regex", regex}}}}}, {"policy", "managers"}});
+    return team.call("POST", "//apply?dry_run=true", {{"services", {{"shop", service}}}});
+  };
+  EXPECT_EQ(apply(R"(.*(db|web)-\d{1,3}\..*)").status, 200);
+  for (const char* regex : {R"(\pL{8}1)", ".*a.{200}1"})
+    EXPECT_THAT(apply(regex).reply.body, HasSubstr("too slow"));
+}
+
 TEST(ServiceGroups, ShareAnIncidentAndLaterAlertsShareAPage) {
   Shop team(R"({"services": {"shop": {"group_by": "site", "group_interval": "20s"}}})");
   std::size_t peer = 0;
