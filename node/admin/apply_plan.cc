@@ -215,7 +215,7 @@ crdt::Result<void> review_plan(const nlohmann::json& file, const slack::ApplyPre
 // A rename counts as an edit of the former entry too.
 crdt::Result<void> authorize_entry(const slack::SharedKey& shared, const std::string& name,
                                    nlohmann::json after, const StoredSettings& stored,
-                                   const slack::PeerView& peer, const std::string& user) {
+                                   const slack::AuthorizeEdit& authorize) {
   const auto stored_value = [&](const std::string& one) {
     const auto found = stored.find(std::string(shared.key) + one);
     return found == stored.end() ? nlohmann::json() : found->second.value;
@@ -225,7 +225,7 @@ crdt::Result<void> authorize_entry(const slack::SharedKey& shared, const std::st
     if (before.is_null()) before = stored_value(slack::changes::renamed_from(after));
     after = slack::changes::value_after_rename(after, before);
   }
-  return shared.authorize(peer, user, {shared.key, name, before, after});
+  return authorize({shared.key, name, before, after});
 }
 
 }  // namespace
@@ -304,8 +304,9 @@ crdt::Result<void> authorize_file(const nlohmann::json& file, const StoredSettin
     if (shared == sections.end() || shared->authorize == nullptr || !section.value().is_object() ||
         section.value().empty())
       return crdt::Error("only an operator can change " + slack::quote_typed(section.key()));
+    const slack::AuthorizeEdit authorize = shared->authorize(peer, user);
     for (const auto& item : section.value().items()) {
-      const auto allowed = authorize_entry(*shared, item.key(), item.value(), stored, peer, user);
+      const auto allowed = authorize_entry(*shared, item.key(), item.value(), stored, authorize);
       if (!allowed)
         return crdt::Error("$." + section.key() + '.' + item.key() + ": " +
                            allowed.error().message);

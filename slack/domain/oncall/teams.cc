@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <map>
+#include <memory>
 #include <nlohmann/json.hpp>
 
 #include "slack/base/ids/person_id.h"
@@ -40,6 +41,28 @@ crdt::Result<void> authorize_new_person(users::PeopleList& people, const Setting
     return crdt::Error("someone had this handle before; choose another, or ask an operator");
   if (!people.entries_with(trim(string_at(edit.after, "email"))).empty())
     return crdt::Error("another person has this e-mail address");
+  return {};
+}
+
+crdt::Result<void> authorize_for_teams(OnCallSetup& setup, const std::set<std::string>& managed,
+                                       const SettingEdit& edit) {
+  if (managed.empty()) return crdt::Error("only an operator or a team's manager can change this");
+  if (edit.family == kPeopleKeys) return authorize_new_person(setup.people(), edit);
+  if (edit.family == kTeamKeys) {
+    if (managed.contains(edit.name) && !edit.after.is_null()) return {};
+    return crdt::Error("only an operator can add, rename or delete a team, or change another team");
+  }
+  for (const nlohmann::json* value : {&edit.before, &edit.after}) {
+    if (!value->is_null() &&
+        !managed.contains(present_name(setup.reader(), kTeamKeys, owner_in(*value))))
+      return crdt::Error("it must belong to a team that you manage");
+  }
+  // These reach beyond the team: to anyone's user group, and to the pages of operators' rules.
+  for (const char* key : {"slack_group", "trial"}) {
+    const nlohmann::json& wanted = child(edit.after, key);
+    if (!wanted.is_null() && wanted != false && wanted != child(edit.before, key))
+      return crdt::Error("only an operator can set `" + std::string(key) + '`');
+  }
   return {};
 }
 
@@ -148,12 +171,17 @@ std::set<std::string> Teams::targets_of(const std::string& team) {
   return find(team).value_or(Team()).members;
 }
 
-std::set<std::string> Teams::managed_by(const std::string& user) {
-  std::set<std::string> managed;
+// Looks up the members only of a team that has one of the person's ids.
+std::set<std::string> Teams::naming(const std::string& user, std::set<std::string> Team::*list) {
+  const std::set<std::string> ids = setup_.people().ids_of(user);
+  std::set<std::string> names;
   for (const std::string& name : setup_.names(kTeamKeys)) {
-    if (find(name).value_or(Team()).managers.contains(user)) managed.insert(name);
+    const auto stored = parse_stored(setup_.reader().value(kTeamKeys, name), read_team);
+    if (stored && std::ranges::find_first_of(ids, stored->members) != ids.end() &&
+        (find(name).value_or(Team()).*list).contains(user))
+      names.insert(name);
   }
-  return managed;
+  return names;
 }
 
 bool Teams::may_edit(const Caller& caller, std::string_view family, const std::string& name) {
@@ -162,29 +190,11 @@ bool Teams::may_edit(const Caller& caller, std::string_view family, const std::s
          find(owner_of(family, name)).value_or(Team()).managers.contains(caller.user);
 }
 
-crdt::Result<void> authorize_manager(const PeerView& peer, const std::string& user,
-                                     const SettingEdit& edit) {
-  OnCallSetup setup(peer);
-  Teams teams(setup);
-  const std::set<std::string> managed = teams.managed_by(user);
-  if (managed.empty()) return crdt::Error("only an operator or a team's manager can change this");
-  if (edit.family == kPeopleKeys) return authorize_new_person(setup.people(), edit);
-  if (edit.family == kTeamKeys) {
-    if (managed.contains(edit.name) && !edit.after.is_null()) return {};
-    return crdt::Error("only an operator can add, rename or delete a team, or change another team");
-  }
-  for (const nlohmann::json* value : {&edit.before, &edit.after}) {
-    if (!value->is_null() &&
-        !managed.contains(present_name(setup.reader(), kTeamKeys, owner_in(*value))))
-      return crdt::Error("it must belong to a team that you manage");
-  }
-  // These reach beyond the team: to anyone's user group, and to the pages of operators' rules.
-  for (const char* key : {"slack_group", "trial"}) {
-    const nlohmann::json& wanted = child(edit.after, key);
-    if (!wanted.is_null() && wanted != false && wanted != child(edit.before, key))
-      return crdt::Error("only an operator can set `" + std::string(key) + '`');
-  }
-  return {};
+AuthorizeEdit authorize_manager(const PeerView& peer, const std::string& user) {
+  const auto setup = std::make_shared<OnCallSetup>(peer);
+  return [setup, managed = Teams(*setup).managed_by(user)](const SettingEdit& edit) {
+    return authorize_for_teams(*setup, managed, edit);
+  };
 }
 
 crdt::Result<void> admit_people_and_teams(const ApplyPreview& preview) {

@@ -35,7 +35,12 @@ class Teams {
   // Returns the names of the schedules, policies and services that the team owns, with their
   // former names.
   [[nodiscard]] std::set<std::string> owned_by(const std::string& team);
-  [[nodiscard]] std::set<std::string> managed_by(const std::string& user);
+  [[nodiscard]] std::set<std::string> managed_by(const std::string& user) {
+    return naming(user, &Team::managers);
+  }
+  [[nodiscard]] std::set<std::string> with_member(const std::string& user) {
+    return naming(user, &Team::members);
+  }
   // Returns what a page for the team can start: its services' policies, or else its policies, or
   // else its schedules, or else its members.
   [[nodiscard]] std::set<std::string> targets_of(const std::string& team);
@@ -44,12 +49,14 @@ class Teams {
                               const std::string& name);
 
  private:
+  [[nodiscard]] std::set<std::string> naming(const std::string& user,
+                                             std::set<std::string> Team::*list);
+
   OnCallSetup& setup_;
 };
 
 // For SharedKey::authorize. A manager can change their team and what it owns, and can add people.
-[[nodiscard]] crdt::Result<void> authorize_manager(const PeerView& peer, const std::string& user,
-                                                   const SettingEdit& edit);
+[[nodiscard]] AuthorizeEdit authorize_manager(const PeerView& peer, const std::string& user);
 // For SharedKey::admit. Refuses people who share an account or an address, and whatever about
 // people, teams and names release 0.3.0 would not understand.
 [[nodiscard]] crdt::Result<void> admit_people_and_teams(const ApplyPreview& preview);

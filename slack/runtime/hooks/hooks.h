@@ -70,6 +70,8 @@ struct SettingEdit {
   const nlohmann::json& after;
 };
 
+using AuthorizeEdit = std::function<crdt::Result<void>(const SettingEdit&)>;
+
 // A replicated configuration key, or a family of named ones.
 struct SharedKey {
   std::string_view key;  // A family's ends with '/', and the name follows.
@@ -96,8 +98,8 @@ struct SharedKey {
   crdt::Result<void> (*resolve)(const ApplyPreview&, const std::string& path,
                                 nlohmann::json& section) = nullptr;
   // Lets a person who is not an operator change a family's key. Unset if only operators may.
-  crdt::Result<void> (*authorize)(const PeerView&, const std::string& user,
-                                  const SettingEdit&) = nullptr;
+  // The result serves all edits of one file.
+  AuthorizeEdit (*authorize)(const PeerView&, const std::string& user) = nullptr;
 
   [[nodiscard]] bool is_family() const { return key.ends_with('/'); }
   [[nodiscard]] bool covers(std::string_view other) const {

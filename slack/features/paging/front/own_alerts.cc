@@ -12,14 +12,6 @@ bool share_a_name(const std::set<std::string>& some, const std::set<std::string>
   return std::ranges::find_first_of(some, others) != some.end();
 }
 
-std::set<std::string> teams_of_member(OnCallSetup& setup, const std::string& user) {
-  std::set<std::string> names;
-  for (const std::string& name : setup.names(kTeamKeys)) {
-    if (Teams(setup).find(name).value_or(Team()).members.contains(user)) names.insert(name);
-  }
-  return names;
-}
-
 // Those that ring come first, then the unanswered, the urgent, the most severe, and the latest.
 auto need_of(const AssessedAlert& one) {
   const bool is_urgent = one.alert->routing.value().is_urgent;
@@ -51,7 +43,7 @@ std::vector<const WatchedAlert*> own_alerts(const OnCallRequest& call, const ale
   const std::string& user = call.request.caller.user;
   const bool wants_pages = which == OwnAlerts::kPages;
   const auto ids = user.empty() ? std::set<std::string>() : call.setup.people().ids_of(user);
-  const auto teams = wants_pages ? std::set<std::string>() : teams_of_member(call.setup, user);
+  const auto teams = wants_pages ? std::set<std::string>() : Teams(call.setup).with_member(user);
   AlertOwners owners_of(call.setup);
   const auto is_wanted = [&](const AssessedAlert& one) {
     const alerts::Assessment& now = one.assessment;
