@@ -32,6 +32,7 @@ namespace node {
 
 class AdminStreams;
 class PendingPreviews;
+class SettingsCopy;
 class PendingRemoval;
 struct AdminRequest;
 struct AdminRoute;
@@ -68,6 +69,7 @@ struct AdminContext {
   AdminStreams& streams;
   PendingRemoval& removal;
   PendingPreviews& previews;
+  SettingsCopy& settings;
   // Sends the reply once the linked peers have row `seq`, or after ReplicaConfig::reply_hold_max.
   std::function<void(std::uint64_t seq, HttpReply)> hold_reply;
   std::function<std::string()> draw_secret;

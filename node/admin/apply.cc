@@ -11,6 +11,7 @@
 #include "node/admin/config_key.h"
 #include "node/admin/people_changes.h"
 #include "node/admin/previews.h"
+#include "node/admin/settings_copy.h"
 #include "node/state/parameters.h"
 #include "slack/base/json/json_file.h"
 #include "slack/base/json/json_reader.h"
@@ -25,24 +26,6 @@ namespace {
 
 constexpr std::size_t kApplyUserBytesMax = 24;  // With a token's name, fits crdt::kAuthorBytesMax.
 constexpr std::size_t kApplyNoteBytesMax = 500;
-
-crdt::Result<StoredSettings> read_stored_settings(crdt::ReadView& repository) {
-  StoredSettings stored;
-  for (const slack::SharedKey& shared : slack::app_hooks().shared_keys) {
-    for (const std::string& document_key :
-         repository.document_keys(config_document_key(shared.key), {}, SIZE_MAX)) {
-      const std::string key = document_key.substr(kConfigDocumentPrefix.size());
-      if (!shared.covers(key)) continue;
-      const auto document = repository.copy_of(document_key);
-      if (!document) return document.error();
-      const auto value = slack::parse_json(slack::read_entry(*document).value_or("null"));
-      const nlohmann::json described = describe_config(key, *document);
-      stored[key] = {value.value_or(nlohmann::json()), slack::child(described, "conflict"),
-                     slack::string_at(described, "set_by")};
-    }
-  }
-  return stored;
-}
 
 crdt::Result<void> check_apply_query(const slack::Form& query) {
   auto known = check_parameters(query, {"dry_run", "prune", "strict", "user", "file", "message",
@@ -215,13 +198,13 @@ crdt::Result<std::vector<std::string>> config_warnings(AdminContext& context,
                                                        const nlohmann::json& value) {
   for (const slack::SharedKey& shared : slack::app_hooks().shared_keys) {
     if (!shared.covers(key)) continue;
-    const auto stored = read_stored_settings(context.repository);
+    const auto stored = context.settings.current();
     if (!stored || shared.section.empty()) return {};
     nlohmann::json file;
     nlohmann::json& section = file[std::string(shared.section)];
     (shared.is_family() ? section[key.substr(shared.key.size())] : section) = value;
     const slack::PeerView peer = view_of_peer(context);
-    const auto plan = plan_apply(file, *stored, false, &peer);
+    const auto plan = plan_apply(file, **stored, false, &peer);
     if (plan && !plan->refusal.empty()) return crdt::Error(plan->refusal);
     if (plan && std::ranges::count(plan->changes, "", &PlannedChange::path) > 0)
       return crdt::Error("another entry has had this name; use `muster apply` to add this one");
@@ -236,9 +219,9 @@ nlohmann::json setting_to_store(AdminContext& context, const std::string& key,
                                 const nlohmann::json& value) {
   if (!key.starts_with(slack::oncall::kScheduleKeys))
     return slack::app_hooks().respelled(key, value);
-  const auto stored = read_stored_settings(context.repository);
+  const auto stored = context.settings.current();
   return slack::app_hooks().respelled(
-      key, stored ? resolved_setting(key, value, *stored, view_of_peer(context)) : value);
+      key, stored ? resolved_setting(key, value, **stored, view_of_peer(context)) : value);
 }
 
 slack::PeerView view_of_peer(AdminContext& context) {
@@ -266,14 +249,14 @@ void serve_section(AdminContext& context, const AdminRequest& request) {
   if (section.empty() || shared == keys.end()) {
     return refuse(context, request, 400, "\"section\" must name a section of `muster apply`");
   }
-  const auto stored = read_stored_settings(context.repository);
+  const auto stored = context.settings.current();
   if (!stored) return refuse(context, request, 503, stored.error().message);
   const std::string name(request.query.at("name"));
   nlohmann::json wanted{{section, nlohmann::json::object()}};
-  if (const auto found = stored->find(std::string(shared->key) + name); !name.empty())
-    wanted[section][name] = found == stored->end() ? nlohmann::json() : found->second.value;
-  if (!authorize_caller(context, request, wanted, *stored)) return;
-  const StoredSettings chosen = (name.empty() ? stored_sections : stored_entries)(wanted, *stored);
+  if (const auto found = (*stored)->find(std::string(shared->key) + name); !name.empty())
+    wanted[section][name] = found == (*stored)->end() ? nlohmann::json() : found->second.value;
+  if (!authorize_caller(context, request, wanted, **stored)) return;
+  const StoredSettings chosen = (name.empty() ? stored_sections : stored_entries)(wanted, **stored);
   nlohmann::json value = nlohmann::json::object();
   nlohmann::json conflicts = nlohmann::json::array();
   for (const auto& [key, one] : chosen) {
@@ -302,22 +285,23 @@ void serve_apply(AdminContext& context, const AdminRequest& request) {
   if (!concern) return refuse_file(400, concern.error());
   const auto file = slack::parse_edited_file(request.http.body);
   if (!file) return refuse_file(400, file.error());
-  const auto stored = read_stored_settings(context.repository);
+  const auto stored = context.settings.current();
   if (!stored) return refuse_file(503, stored.error());
-  if (!authorize_caller(context, request, *file, *stored)) return;
+  if (!authorize_caller(context, request, *file, **stored)) return;
   const bool prune = request.query.at("prune") == "true";
   if (request.query.has("if_version") &&
-      !has_version(request.query.at("if_version"), *file, *stored, prune)) {
+      !has_version(request.query.at("if_version"), *file, **stored, prune)) {
     return refuse_file(409, crdt::Error("someone has changed these settings since you read them"));
   }
   const slack::PeerView peer = view_of_peer(context);
-  auto plan = plan_apply(*file, *stored, prune, &peer);
+  auto plan = plan_apply(*file, **stored, prune, &peer);
   if (!plan) return refuse_file(400, plan.error());
   if (!plan->refusal.empty()) return refuse_file(400, crdt::Error(plan->refusal));
-  const auto scan = context.previews.scan_for(request, *plan->proposal, settings_version(*stored));
+  const auto scan =
+      context.previews.scan_for(request, *plan->proposal, context.settings.generation());
   if (!scan) return refuse_file(503, scan.error());
   if (*scan == nullptr) return;
-  if (const auto refusal = review_effects(request, *stored, **scan, *plan))
+  if (const auto refusal = review_effects(request, **stored, **scan, *plan))
     return refuse_file(refusal->status, crdt::Error(refusal->why));
   const nlohmann::json body = describe_plan(request, *plan, **scan);
   if (request.query.at("dry_run") == "true") return answer(context, request, body);

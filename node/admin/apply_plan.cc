@@ -103,9 +103,9 @@ slack::ApplyPreview preview_of_stored(const nlohmann::json& file, const StoredSe
 
 // Returns the file with its people as they are stored. They can be new in the same file. A value
 // that is already stored stays as it is, even if one of its people is gone.
-crdt::Result<nlohmann::json> with_resolved_people(nlohmann::json file, const StoredSettings& stored,
-                                                  const slack::PeerView& peer) {
-  slack::ApplyPreview known = preview_of_stored(file, stored, &peer);
+crdt::Result<nlohmann::json> with_resolved_people(nlohmann::json file,
+                                                  const slack::ApplyPreview& stored) {
+  slack::ApplyPreview known{file, stored.values, stored.peer};
   for (const auto& person : slack::child(file, "people").items())
     known.values[std::string(slack::users::kPeopleKeys) + person.key()] =
         slack::json_text(person.value());
@@ -242,7 +242,7 @@ crdt::Result<ApplyPlan> plan_apply(const nlohmann::json& given, const StoredSett
     auto taken = slack::changes::take_renames(file, reader, plan.warnings);
     if (!taken) return taken.error();
     renames = *std::move(taken);
-    auto resolved = with_resolved_people(std::move(file), stored, *peer);
+    auto resolved = with_resolved_people(std::move(file), before);
     if (!resolved) {
       plan.refusal = resolved.error().message;
       return plan;
@@ -264,7 +264,7 @@ nlohmann::json resolved_setting(const std::string& key, const nlohmann::json& va
     const std::string name = key.substr(shared.key.size());
     nlohmann::json file;
     file[section][name] = value;
-    if (const auto resolved = with_resolved_people(file, stored, peer))
+    if (const auto resolved = with_resolved_people(file, preview_of_stored(file, stored, &peer)))
       return resolved->at(section).at(name);
   }
   return value;

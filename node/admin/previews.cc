@@ -14,7 +14,7 @@ constexpr std::ptrdiff_t kWaitingPreviewsMax = 8;  // For operators, and for man
 
 crdt::Result<PendingPreviews::Scan> PendingPreviews::scan_for(const AdminRequest& request,
                                                               slack::changes::Proposal& proposal,
-                                                              const std::string& version) {
+                                                              std::uint64_t version) {
   const bool is_operator = request.caller.role == slack::Role::kOperator;
   if (const auto done = std::exchange(completed_, std::nullopt);
       done && done->http.exchange == request.http.exchange && done->version == version &&

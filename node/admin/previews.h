@@ -28,7 +28,7 @@ class PendingPreviews {
   // the stored settings. Fails if too many requests are waiting.
   [[nodiscard]] crdt::Result<Scan> scan_for(const AdminRequest& request,
                                             slack::changes::Proposal& proposal,
-                                            const std::string& version);
+                                            std::uint64_t version);
   // Scans one slice. Returns a request that must be served again before the next call.
   [[nodiscard]] std::optional<HttpRequest> tick();
   void cancel(ExchangeId exchange);
@@ -37,7 +37,7 @@ class PendingPreviews {
  private:
   struct Preview {
     HttpRequest http;
-    std::string version;
+    std::uint64_t version = 0;
     Scan scan;
     bool is_by_operator = false;
     std::string last_key{};

@@ -7,6 +7,7 @@
 
 #include "node/admin/previews.h"
 #include "node/admin/removal.h"
+#include "node/admin/settings_copy.h"
 #include "node/admin/streams.h"
 #include "node/replica/core.h"
 #include "node/replica/feature_routes.h"
@@ -45,6 +46,7 @@ class AdminEndpoint {
   bool has_checked_sessions_ = false;
   AdminStreams streams_{core_.repository, core_.config, core_.effects};
   PendingPreviews previews_{core_.repository};
+  SettingsCopy settings_{core_.repository};
   PendingRemoval removal_{core_.repository, core_.effects};
 };
 
