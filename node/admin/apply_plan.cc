@@ -200,6 +200,7 @@ crdt::Result<void> review_plan(const nlohmann::json& file, const slack::ApplyPre
     if (const auto done = carry_out_renames(renames, before, after); !done) return done;
     adopt_values(before, after, stored, plan);
     plan.proposal = std::make_shared<slack::changes::Proposal>(before, after, renames);
+    after.concerned = plan.proposal->new_values.concerned;
     if (const auto admitted = admit_references(*plan.proposal); !admitted) return admitted;
     std::ranges::move(reference_warnings(*plan.proposal), std::back_inserter(plan.warnings));
   }

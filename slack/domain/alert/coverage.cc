@@ -72,8 +72,12 @@ class RouteReview {
 
   Findings run(bool has_unrouted_alert) {
     const std::map<std::string, std::vector<std::string>> routes = routes_by_target();
-    for (const auto& [target, causes] : routes) review_target(target, causes);
-    for (const auto& [name, service] : config_.services) review_service(name, service);
+    for (const auto& [target, causes] : routes) {
+      if (oncall::is_concerned_target(setup_.reader(), target)) review_target(target, causes);
+    }
+    for (const auto& [name, service] : config_.services) {
+      if (setup_.reader().is_concerned(oncall::kServiceKeys, name)) review_service(name, service);
+    }
     review_trials();
     review_quiet_pages();
     const OtherAlerts others = review_senders();
@@ -216,8 +220,9 @@ class RouteReview {
         if (!config_.is_urgent(service, &severity)) policies.merge(service.policies());
       }
     }
-    std::erase_if(policies,
-                  [&](const std::string& name) { return !takes_only_urgent_pages(name); });
+    std::erase_if(policies, [&](const std::string& name) {
+      return !oncall::is_concerned_target(setup_.reader(), name) || !takes_only_urgent_pages(name);
+    });
     if (policies.empty()) return;
     findings_.push_back({"no-quiet-contact",
                          "Quiet alerts reach nobody through these policies, because their people's "

@@ -33,7 +33,9 @@ Moment::Moment(FeatureContext& context, const AlertConfig& config, FutureTimes& 
               },
               [this](const oncall::Hours& hours) { return opening_of(hours); },
               [this](const std::string& user) { return setup_.has_left(user); },
-              [this](const std::string& user) { return leaves_at(user); },
+              [this](const std::string& user) {
+                return PersonId(user).is_person() ? setup_.deactivation_of(user) : std::nullopt;
+              },
               [this](const std::string& incident, const std::string& user, crdt::WallTime since) {
                 return worked_at(incident, user, since);
               }} {
@@ -103,12 +105,6 @@ crdt::WallTime Moment::worked_at(const std::string& incident, const std::string&
     }
   }
   return std::max(since, work.latest[user]);
-}
-
-std::optional<crdt::WallTime> Moment::leaves_at(const std::string& user) {
-  const auto [found, added] = departures_.try_emplace(user);
-  if (added && PersonId(user).is_person()) found->second = setup_.person(user).deactivated;
-  return found->second;
 }
 
 const std::optional<oncall::Policy>& Moment::policy_of(const std::string& target) {

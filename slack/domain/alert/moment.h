@@ -47,7 +47,6 @@ class Moment {
   [[nodiscard]] bool has_unsent_message(const Page& page) const;
   crdt::WallTime worked_at(const std::string& incident, const std::string& user,
                            crdt::WallTime since);
-  std::optional<crdt::WallTime> leaves_at(const std::string& user);
   const std::optional<oncall::Policy>& policy_of(const std::string& target);
   const Reach& reach_of(const std::string& target);
   crdt::WallTime opening_of(const oncall::Hours& hours);
@@ -60,7 +59,6 @@ class Moment {
   std::map<std::string, Reach> reaches_;
   std::vector<std::pair<const oncall::Hours*, crdt::WallTime>> openings_;
   std::map<ChannelId, Work> work_;
-  std::map<std::string, std::optional<crdt::WallTime>> departures_;
   Surroundings around_;
 };
 

@@ -80,6 +80,7 @@ crdt::Result<void> admit_reused_handles(Proposal& proposal) {
 
 crdt::Result<void> admit_references(Proposal& proposal) {
   for (const oncall::Reference& one : proposal.references) {
+    if (!proposal.after.reader().is_concerned(one.from.family, one.from.name)) continue;
     if (!is_required(one, proposal) || one.resolve(proposal.after.reader())) continue;
     const bool is_edited = proposal.is_in_file(one.from) && (proposal.created.contains(one.from) ||
                                                              proposal.updated.contains(one.from));

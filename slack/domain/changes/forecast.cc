@@ -47,12 +47,6 @@ std::string key_suffix_of(const std::string& token) {
 
 Forecaster::Forecaster(const ApplyPreview& values, oncall::OnCallSetup& setup)
     : now_(setup.peer().now), config_(alerts::alert_config_of(values)) {
-  for (const std::string_view family : oncall::kTargetKeys) {
-    for (const std::string& name : setup.names(family)) {
-      if (const auto policy = targets_.contains(name) ? std::nullopt : setup.policy_for(name))
-        targets_[name] = target_of(*policy, setup);
-    }
-  }
   const auto times_of = [&](const oncall::Hours& hours) {
     oncall::Zone zone(hours.zone, setup.peer().utc_offset);
     return open_intervals(hours.periods, zone, {now_, now_ + kForecastSpan});
@@ -69,6 +63,21 @@ Forecaster::Forecaster(const ApplyPreview& values, oncall::OnCallSetup& setup)
     const nlohmann::json entry = setup.reader().json(alerts::kHeartbeatKeys, name);
     senders_[name] = {to_lower(trim(string_at(entry, "service"))),
                       alerts::labels_of_heartbeat(name, entry)};
+  }
+}
+
+void Forecaster::read_targets(oncall::OnCallSetup& setup, const TargetFilter& is_wanted) {
+  for (const std::string_view family : oncall::kTargetKeys) {
+    for (const std::string& name : setup.names(family)) {
+      if (targets_.contains(name) || !is_wanted(name)) continue;
+      if (const auto policy = setup.policy_for(name)) targets_[name] = target_of(*policy, setup);
+    }
+  }
+}
+
+void Forecaster::copy_targets(const Forecaster& other, const TargetFilter& is_wanted) {
+  for (const auto& target : other.targets_) {
+    if (is_wanted(target.first)) targets_.insert(target);
   }
 }
 

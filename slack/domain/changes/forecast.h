@@ -1,6 +1,7 @@
 // Works out whom a stored alert would page if its sender reported it anew.
 #pragma once
 
+#include <functional>
 #include <map>
 #include <set>
 #include <string>
@@ -37,8 +38,13 @@ struct Forecast {
 // A snapshot of one configuration, and of who is on call in the coming week.
 class Forecaster {
  public:
-  // `setup` reads `values`.
+  // `setup` reads `values`. It needs every target before it can forecast.
   Forecaster(const ApplyPreview& values, oncall::OnCallSetup& setup);
+
+  // Both add the targets that `is_wanted` selects.
+  using TargetFilter = std::function<bool(const std::string& name)>;
+  void read_targets(oncall::OnCallSetup& setup, const TargetFilter& is_wanted);
+  void copy_targets(const Forecaster& other, const TargetFilter& is_wanted);
 
   // An alert that has ended counts as coming at the same time of the week. REQUIRES its details.
   [[nodiscard]] Forecast operator()(const alerts::AlertRecord& record) const;

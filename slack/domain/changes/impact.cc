@@ -81,10 +81,19 @@ ImpactScan::ImpactScan(Proposal& proposal, bool counts_private)
     : before_(proposal.old_values, proposal.before),
       after_(proposal.new_values, proposal.after),
       deleted_(proposal.deleted),
-      counts_private_(counts_private),
-      is_needed_(!deleted_.empty() || !before_.has_same_targets(after_) ||
-                 std::ranges::any_of(proposal.created, decides_routes) ||
-                 std::ranges::any_of(proposal.updated, decides_routes)) {}
+      counts_private_(counts_private) {
+  const auto may_differ = [&](const std::string& name) {
+    return oncall::is_concerned_target(proposal.after.reader(), name);
+  };
+  before_.read_targets(proposal.before, may_differ);
+  after_.read_targets(proposal.after, may_differ);
+  is_needed_ = !deleted_.empty() || !before_.has_same_targets(after_) ||
+               std::ranges::any_of(proposal.created, decides_routes) ||
+               std::ranges::any_of(proposal.updated, decides_routes);
+  if (!is_needed_) return;
+  before_.read_targets(proposal.before, std::not_fn(may_differ));
+  after_.copy_targets(before_, std::not_fn(may_differ));
+}
 
 void ImpactScan::add(const std::string& record_key, const ReadDocument& read) {
   const auto document = read(record_key);

@@ -63,7 +63,7 @@ class ImpactScan {
   Forecaster after_;
   std::set<EntryId> deleted_;
   bool counts_private_;
-  bool is_needed_;
+  bool is_needed_ = false;
   std::size_t silenced_in_private_ = 0;
   std::map<Effect, Tally> tallies_;
   std::map<std::string, bool> public_incidents_;

@@ -1,5 +1,7 @@
 #include "slack/domain/oncall/names.h"
 
+#include <algorithm>
+
 #include "crdt/base/injected_bugs.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/base/json/read_value.h"
@@ -56,6 +58,11 @@ std::string present_target(users::SharedReader& reader, std::string name) {
       return present == name ? present : present_target(reader, present);
   }
   return name;
+}
+
+bool is_concerned_target(users::SharedReader& reader, const std::string& name) {
+  return std::ranges::any_of(
+      kTargetKeys, [&](std::string_view family) { return reader.is_concerned(family, name); });
 }
 
 std::string first_name(users::SharedReader& reader, std::string_view family,

@@ -49,6 +49,9 @@ struct NameHistory {
                                        std::string name);
 [[nodiscard]] std::string present_target(users::SharedReader& reader, std::string name);
 
+// See SharedReader::is_concerned().
+[[nodiscard]] bool is_concerned_target(users::SharedReader& reader, const std::string& name);
+
 // Takes any of an entry's names. Its documents are stored under the result, which never changes.
 [[nodiscard]] std::string first_name(users::SharedReader& reader, std::string_view family,
                                      const std::string& name);

@@ -172,8 +172,8 @@ std::vector<Reference> all_references(users::SharedReader& reader) {
   std::set<std::string_view> families;
   for (const ReferenceKind& kind : kReferenceKinds) {
     if (!families.insert(kind.from).second) continue;
-    for (const std::string& name :
-         kind.from.ends_with('/') ? reader.names(kind.from) : std::vector<std::string>(1)) {
+    for (const std::string& name : kind.from.ends_with('/') ? reader.concerned_names(kind.from)
+                                                            : std::vector<std::string>(1)) {
       nlohmann::json value = reader.json(kind.from, name);
       for_each_reference({kind.from, name}, value,
                          [&](Reference one, nlohmann::json&) { all.push_back(std::move(one)); });

@@ -59,6 +59,7 @@ struct Reference {
 // Visits the references in an entry's value, each with the JSON value that has its name.
 void for_each_reference(const EntryId& entry, nlohmann::json& value,
                         const std::function<void(Reference, nlohmann::json&)>& visit);
+// Leaves out those of the entries that a change does not concern.
 [[nodiscard]] std::vector<Reference> all_references(users::SharedReader& reader);
 
 // Something outside the configuration that depends on an entry.

@@ -56,12 +56,13 @@ class OnCallReview {
   explicit OnCallReview(OnCallSetup& setup) : setup_(setup), peer_(setup.peer()) {}
 
   Findings run() {
-    for (const std::string& name : setup_.names(kScheduleKeys)) review_schedule(name);
-    for (const std::string& name : setup_.names(kPolicyKeys)) review_policy(name);
-    for (const std::string& name : setup_.names(kServiceKeys))
+    users::SharedReader& reader = setup_.reader();
+    for (const std::string& name : reader.concerned_names(kScheduleKeys)) review_schedule(name);
+    for (const std::string& name : reader.concerned_names(kPolicyKeys)) review_policy(name);
+    for (const std::string& name : reader.concerned_names(kServiceKeys))
       paged_.merge(setup_.service(name).value_or(Service()).rooms);
     for (const std::string& user : paged_) review_person(user);
-    for (const std::string& name : setup_.names(kPeopleKeys))
+    for (const std::string& name : reader.concerned_names(kPeopleKeys))
       paged_.insert(setup_.people().id_of(name));
     for (const std::string& user : paged_) review_deliveries(user);
     about_.clear();

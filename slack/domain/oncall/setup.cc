@@ -126,7 +126,7 @@ Schedule OnCallSetup::complete(Schedule schedule, const std::string& name) {
   }
   schedule.rename_people([&](const std::string& user) { return people_.id_of(user); });
   for (const std::string& user : schedule.people()) {
-    const auto since = person(user).deactivated;
+    const auto since = deactivation_of(user);
     if (!since) continue;
     crdt::WallTime& earliest = schedule.deactivated.try_emplace(user, *since).first->second;
     earliest = std::min(earliest, *since);
@@ -288,6 +288,7 @@ std::vector<Contact> OnCallSetup::contacts(const std::string& user) {
   const auto [known, added] = contacts_.try_emplace(user);
   if (!added) return known->second;
   Pageable found = person(user);
+  deactivations_[user] = found.deactivated;
   if (found.deactivated && *found.deactivated <= peer().now) return {};
   const Provider* direct = find_provider(kDirectMessages);
   if (!PersonId(user).is_slack_user() || !peer().settings.has_slack) {
@@ -305,8 +306,14 @@ std::vector<Contact> OnCallSetup::contacts_for_page(const std::string& user, boo
   return found;
 }
 
+std::optional<crdt::WallTime> OnCallSetup::deactivation_of(const std::string& user) {
+  const auto [known, added] = deactivations_.try_emplace(user);
+  if (added) known->second = person(user).deactivated;
+  return known->second;
+}
+
 bool OnCallSetup::is_deactivated(const std::string& user) {
-  const auto since = person(user).deactivated;
+  const auto since = deactivation_of(user);
   return since && *since <= peer().now;
 }
 

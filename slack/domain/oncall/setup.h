@@ -102,6 +102,8 @@ class OnCallSetup {
   [[nodiscard]] std::vector<std::string> skipped_in_own_contacts(const std::string& user);
   // Whether an operator has put the user into `people`.
   [[nodiscard]] bool lists(const std::string& user) { return people_.profile(user).is_listed; }
+  // The `deactivated` of person(). Each user's is read once.
+  [[nodiscard]] std::optional<crdt::WallTime> deactivation_of(const std::string& user);
   // Whether the user has left, however Muster learned of it.
   [[nodiscard]] bool is_deactivated(const std::string& user);
   // The contacts to page: with a DM for a Slack user unless one is listed, and none after a
@@ -136,7 +138,9 @@ class OnCallSetup {
                                                             const crdt::Document& own) const;
 
   users::PeopleList people_;
-  std::map<std::string, std::vector<Contact>> contacts_;  // By user.
+  // Both are by user.
+  std::map<std::string, std::vector<Contact>> contacts_;
+  std::map<std::string, std::optional<crdt::WallTime>> deactivations_;
 };
 
 // Both read the user's own list from the document at person_key(), even if it has been replaced.

@@ -113,16 +113,28 @@ nlohmann::json SharedReader::json(std::string_view family, const std::string& na
 std::vector<std::string> SharedReader::names(std::string_view family) {
   std::vector<std::string> found;
   if (preview_ != nullptr) {
-    for (const auto& [key, text] : preview_->values) {
-      if (key.starts_with(family)) found.push_back(key.substr(family.size()));
+    const auto& values = preview_->values;
+    for (auto at = values.lower_bound(family); at != values.end() && at->first.starts_with(family);
+         ++at) {
+      if (at->second != "null") found.push_back(at->first.substr(family.size()));
     }
-  } else {
-    const std::string prefix = config_key_of(family, "");
-    for (const std::string& key : peer_.document_keys(prefix)) {
-      found.push_back(key.substr(prefix.size()));
-    }
+    return found;
   }
+  const std::string prefix = config_key_of(family, "");
+  for (const std::string& key : peer_.document_keys(prefix))
+    found.push_back(key.substr(prefix.size()));
   std::erase_if(found, [&](const std::string& name) { return value(family, name) == "null"; });
+  return found;
+}
+
+bool SharedReader::is_concerned(std::string_view family, const std::string& name) const {
+  return preview_ == nullptr || !preview_->concerned ||
+         preview_->concerned->contains(std::string(family) + name);
+}
+
+std::vector<std::string> SharedReader::concerned_names(std::string_view family) {
+  std::vector<std::string> found = names(family);
+  std::erase_if(found, [&](const std::string& name) { return !is_concerned(family, name); });
   return found;
 }
 

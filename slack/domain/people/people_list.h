@@ -58,6 +58,9 @@ class SharedReader {
   }
   // Returns the names within a family of keys, in order.
   [[nodiscard]] std::vector<std::string> names(std::string_view family);
+  // Both are limited by ApplyPreview::concerned.
+  [[nodiscard]] bool is_concerned(std::string_view family, const std::string& name) const;
+  [[nodiscard]] std::vector<std::string> concerned_names(std::string_view family);
 
  private:
   PeerView peer_;

@@ -139,7 +139,7 @@ void warn_of_changed_duty(OnCallSetup& applied, std::vector<std::string>& warnin
     const auto label = [&](const std::string& user) { return applied.label(user); };
     return duty.people.empty() ? "nobody" : comma_list(duty.people, label);
   };
-  for (const std::string& name : applied.names(kScheduleKeys)) {
+  for (const std::string& name : applied.reader().concerned_names(kScheduleKeys)) {
     const auto before = current.schedule(name);
     const auto after = applied.schedule(name);
     if (!before || !after) continue;

@@ -11,6 +11,7 @@
 #include <map>
 #include <nlohmann/json_fwd.hpp>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -54,6 +55,8 @@ struct ApplyPreview {
   const nlohmann::json& file;
   std::map<std::string, std::string, std::less<>> values{};  // JSON text by key.
   const PeerView* peer = nullptr;                            // Null if there is no running peer.
+  // If set, the change concerns only these keys, so reviews skip the other entries.
+  std::optional<std::set<std::string>> concerned{};
 
   // Returns "null" for a key that is not set.
   [[nodiscard]] std::string_view value(std::string_view key) const {

@@ -1,0 +1,30 @@
+// The work after a change is limited to what depends on it, and misses none of that.
+#include "slack/base/text/calendar.h"
+#include "tests/node/replica/services/shop.h"
+
+namespace tests::paging {
+namespace {
+
+json rota_with(const json& person) {
+  json layer{{"start", "2026-01-05T09:00"}, {"period", "1w"}};
+  layer["participants"].push_back(person);
+  return {{"zone", "UTC"}, {"layers", json::array({layer})}};
+}
+
+TEST(Rechecks, AnEditWarnsOfWhatItConcerns) {
+  Shop team;
+  json file = json::parse(R"({"services": {"shop": {"policy": "own"}},
+"policies": {"own": {"steps": [{"notify": [{"schedule": "own-rota"}]}]}}})");
+  file["schedules"] = {{"own-rota", rota_with("U1")}, {"other-rota", rota_with(nullptr)}};
+  team.apply(file);
+  team.trigger("Down");
+  const json plan = team.apply({{"schedules", {{"own-rota", rota_with(nullptr)}}}});
+  EXPECT_THAT(plan["warnings"].dump(),
+              AllOf(HasSubstr("(the service shop) reach nobody"), Not(HasSubstr("other-rota"))));
+  EXPECT_THAT(plan["effects"], SizeIs(1));
+  EXPECT_THAT(team.apply({{"services", {{"new", {{"policy", "other-rota"}}}}}})["warnings"].dump(),
+              HasSubstr("other-rota has a gap"));
+}
+
+}  // namespace
+}  // namespace tests::paging
