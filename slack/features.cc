@@ -16,6 +16,7 @@
 #include "slack/features/status/feature.h"
 #include "slack/features/webhooks/feature.h"
 #include "slack/features/webhooks/settings.h"
+#include "slack/runtime/feature/shared_config.h"
 #include "slack/workspace/alert_messages/feature.h"
 #include "slack/workspace/chat/feature.h"
 #include "slack/workspace/direct_pages/feature.h"

@@ -8,8 +8,6 @@
 
 namespace slack {
 
-inline constexpr std::string_view kAppliedKey = "incident/applied";  // Describes the last apply.
-
 // Each webhook endpoint adds a feature.
 [[nodiscard]] Features make_features(const AppSettings& settings = {});
 // Whether make_features() returns the same features for both.

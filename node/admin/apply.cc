@@ -20,6 +20,7 @@
 #include "slack/base/text/typed_text.h"
 #include "slack/domain/oncall/setup.h"
 #include "slack/features.h"
+#include "slack/runtime/feature/shared_config.h"
 
 namespace node {
 namespace {

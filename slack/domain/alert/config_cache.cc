@@ -13,6 +13,17 @@ constexpr std::chrono::seconds kConfigAgeMax{30};      // For a key that was cor
 
 }  // namespace
 
+bool is_apart_from_routes(std::string_view key, const AlertConfig& config) {
+  if (!key.starts_with(kSharedKeyPrefix)) return true;
+  key.remove_prefix(kSharedKeyPrefix.size());
+  if (key.starts_with(oncall::kScheduleKeys) || key.starts_with(oncall::kPolicyKeys)) {
+    // Where a former name leads depends on which entries exist.
+    return !config.renames.present_target.changed.contains(key.substr(key.rfind('/') + 1));
+  }
+  return key == kAppliedKey || key.starts_with(oncall::kPeopleKeys) ||
+         key.starts_with(oncall::kTeamKeys) || key.starts_with(oncall::kRoomKeys);
+}
+
 bool AlertConfigCache::is_current() {
   const std::uint64_t head = context_.log_head();
   if (!current_at_row_ || head - *current_at_row_ > kConfigRowsScannedMax ||
@@ -22,8 +33,9 @@ bool AlertConfigCache::is_current() {
   if (head == *current_at_row_) return true;
   bool is_unchanged = true;
   const auto scanned = context_.scan_log(*current_at_row_, [&](auto, const crdt::LogRow& row) {
-    is_unchanged = std::ranges::none_of(
-        row.documents, [](const std::string& key) { return key.starts_with(kSharedKeyPrefix); });
+    is_unchanged = std::ranges::all_of(row.documents, [&](const std::string& key) {
+      return is_apart_from_routes(key, config_.value());
+    });
     return is_unchanged;
   });
   return scanned && is_unchanged;

@@ -3,11 +3,15 @@
 
 #include <cstdint>
 #include <optional>
+#include <string_view>
 
 #include "slack/domain/alert/routing.h"
 #include "slack/domain/incident/settings/store.h"
 
 namespace slack::alerts {
+
+// Whether a change to the document leaves the routes of all alerts as they are.
+[[nodiscard]] bool is_apart_from_routes(std::string_view key, const AlertConfig& config);
 
 // It reads the log itself, because a feature's cursor can lag. Leaves document pointers valid.
 class AlertConfigCache {

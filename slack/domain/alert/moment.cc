@@ -10,7 +10,7 @@
 namespace slack::alerts {
 namespace {
 
-constexpr std::chrono::minutes kHandoffLookAhead{2};  // Each alert is assessed more often.
+constexpr std::chrono::minutes kHandoffLookAhead{2};  // An unattended alert is assessed more often.
 
 }  // namespace
 

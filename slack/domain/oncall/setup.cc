@@ -137,9 +137,17 @@ Schedule OnCallSetup::complete(Schedule schedule, const std::string& name) {
 People OnCallSetup::on_call(const std::string& schedule, crdt::WallTime time) {
   const auto found = this->schedule(schedule);
   if (!found) return {};
-  return shifts_between(*found, peer().utc_offset, time, time + std::chrono::seconds(1))
-      .front()
-      .people;
+  Shift shift = shifts_between(*found, peer().utc_offset, time, time + kSetupValidityMax).front();
+  if (shift.end > peer().now) next_handoff_ = std::min(next_handoff_, shift.end);
+  return std::move(shift.people);
+}
+
+crdt::WallClock::duration OnCallSetup::valid_for() const {
+  crdt::WallTime until = std::min(next_handoff_, peer().now + kSetupValidityMax);
+  for (const auto& [user, time] : deactivations_) {
+    if (time && *time > peer().now) until = std::min(until, *time);
+  }
+  return until - peer().now;
 }
 
 std::optional<Policy> OnCallSetup::policy(const std::string& name) {
@@ -181,6 +189,14 @@ std::optional<Policy> OnCallSetup::policy_for(const std::string& target) {
   if (auto named = policy_or_schedule(target)) return named;
   const auto owner = service(target);
   return owner ? policy_or_schedule(owner->policy) : std::nullopt;
+}
+
+bool OnCallSetup::has_step_for(const std::string& target, const std::string& schedule) {
+  auto stored = parse_stored(value(kPolicyKeys, target), read_policy);
+  const Policy found = stored ? *std::move(stored) : policy_for(target).value_or(Policy());
+  return std::ranges::any_of(found.steps, [&](const PolicyStep& step) {
+    return std::ranges::count(step.schedules, schedule) > 0;
+  });
 }
 
 bool OnCallSetup::reaches_anyone(const std::string& target) {
@@ -232,9 +248,12 @@ std::vector<std::pair<std::chrono::seconds, std::set<std::string>>> OnCallSetup:
 // The person's document knows the order of Slack's reports, so it wins over the directory. It has
 // nothing about those who left before there was any on-call configuration.
 std::optional<crdt::WallTime> OnCallSetup::left_slack_at(const std::string& user,
-                                                         const crdt::Document& own) const {
+                                                         const crdt::Document& own) {
   if (own.winner(kDeactivationPath) != nullptr) return deactivation_in(own);
-  const auto directory = peer().document(std::string(users::kPersonKeyPrefix) + user);
+  if (PersonId(user).is_local()) return std::nullopt;
+  const std::string key = std::string(users::kPersonKeyPrefix) + user;
+  reader().note_read(key);
+  const auto directory = peer().document(key);
   if (!directory) return std::nullopt;
   const users::Person account = users::account_in(users::read_person_entries(*directory));
   if (account.account_status != users::AccountStatus::kDeactivated) return std::nullopt;

@@ -33,6 +33,7 @@ namespace slack::oncall {
 
 inline constexpr std::string_view kPersonDocuments = "paging/person/";
 inline constexpr std::string_view kScheduleDocuments = "paging/schedule/";
+inline constexpr std::chrono::minutes kSetupValidityMax{15};
 
 [[nodiscard]] inline std::string person_key(std::string_view user) {
   return std::string(kPersonDocuments).append(user);
@@ -60,6 +61,10 @@ class OnCallSetup {
   [[nodiscard]] users::PeopleList& people() { return people_; }
   [[nodiscard]] users::SharedReader& reader() { return people_.reader(); }
 
+  // Returns how long the people and the present shifts that it has read stay the same without a
+  // write, up to kSetupValidityMax.
+  [[nodiscard]] crdt::WallClock::duration valid_for() const;
+
   // Returns the names within a family of keys, in order.
   [[nodiscard]] std::vector<std::string> names(std::string_view family) {
     return people_.reader().names(family);
@@ -83,6 +88,8 @@ class OnCallSetup {
   // `target` is a user, a policy, a schedule or a service, in that order of preference. Users and
   // schedules get a policy of one step.
   [[nodiscard]] std::optional<Policy> policy_for(const std::string& target);
+  // Whether policy_for() names the schedule. It usually reads no people.
+  [[nodiscard]] bool has_step_for(const std::string& target, const std::string& schedule);
   [[nodiscard]] std::set<std::string> people_to_notify(const PolicyStep& step, crdt::WallTime time);
   // The same, but with everyone among whom the step takes turns.
   [[nodiscard]] std::set<std::string> candidates_of(PolicyStep step, crdt::WallTime time) {
@@ -135,12 +142,13 @@ class OnCallSetup {
   [[nodiscard]] std::string next_in_turn(const People& people, const std::string& policy);
   // `own` is the document at person_key().
   [[nodiscard]] std::optional<crdt::WallTime> left_slack_at(const std::string& user,
-                                                            const crdt::Document& own) const;
+                                                            const crdt::Document& own);
 
   users::PeopleList people_;
   // Both are by user.
   std::map<std::string, std::vector<Contact>> contacts_;
   std::map<std::string, std::optional<crdt::WallTime>> deactivations_;
+  crdt::WallTime next_handoff_ = crdt::WallTime::max();
 };
 
 // Both read the user's own list from the document at person_key(), even if it has been replaced.

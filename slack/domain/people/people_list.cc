@@ -4,6 +4,7 @@
 #include <array>
 #include <nlohmann/json.hpp>
 
+#include "crdt/base/hash64.h"
 #include "slack/base/ids/person_id.h"
 #include "slack/base/ids/slack_id.h"
 #include "slack/base/json/json_reader.h"
@@ -94,7 +95,10 @@ std::string config_key_of(std::string_view family, std::string_view name) {
   return std::string(kSharedKeyPrefix).append(family).append(name);
 }
 
+void SharedReader::note_read(std::string_view key) { keys_read_.push_back(crdt::hash64(key)); }
+
 crdt::Document SharedReader::document(const std::string& key) {
+  note_read(key);
   auto document = peer_.document(key);
   incomplete_ |= !document;
   return document ? *std::move(document) : crdt::Document();

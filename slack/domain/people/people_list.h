@@ -49,6 +49,11 @@ class SharedReader {
   [[nodiscard]] bool is_preview() const { return preview_ != nullptr; }
   [[nodiscard]] bool incomplete() const { return incomplete_; }
 
+  // The crdt::hash64() of the key of each document that has been asked for, with repeats.
+  [[nodiscard]] const std::vector<std::uint64_t>& keys_read() const { return keys_read_; }
+  // For a document that is read through peer().
+  void note_read(std::string_view key);
+
   [[nodiscard]] crdt::Document document(const std::string& key);
   // Returns JSON text, which is "null" if the key is not set. A single key has an empty `name`.
   [[nodiscard]] std::string value(std::string_view family, const std::string& name);
@@ -66,6 +71,7 @@ class SharedReader {
   PeerView peer_;
   const ApplyPreview* preview_ = nullptr;
   bool incomplete_ = false;
+  std::vector<std::uint64_t> keys_read_;
 };
 
 [[nodiscard]] std::string config_key_of(std::string_view family, std::string_view name);

@@ -252,6 +252,7 @@ class PagingFeature final : public Feature {
     } else if (key.starts_with(kPagingReceiptPrefix)) {
       parts_->dispatcher.outboxes().receipt_stored(key);
     } else if (key.starts_with(users::kPersonKeyPrefix)) {
+      recheck_after(key);
       parts_->accounts.account_changed(std::string(key.substr(users::kPersonKeyPrefix.size())));
     } else {
       setup_changed(key);
@@ -306,15 +307,22 @@ class PagingFeature final : public Feature {
     return users::PeopleList(parts_->store.context()).ids_of(name);
   }
 
+  void recheck_after(std::string_view key) {
+    const alerts::AlertConfig* config = parts_->watch.config();
+    if (config == nullptr || key == kMaintenanceKey || !is_apart_from_routes(key, *config))
+      parts_->alert_pager.rechecks().all_changed();
+    parts_->alert_pager.rechecks().changed(key);
+    parts_->escalator.rechecks().changed(key);
+  }
+
   void setup_changed(std::string_view key) {
-    parts_->alert_pager.surroundings_changed();
+    recheck_after(key);
     if (key.starts_with(kIncidentConfigPrefix)) changed_settings_.emplace(key);
     const bool is_schedule =
         key.starts_with(kScheduleConfigPrefix) || key.starts_with(kScheduleDocuments);
     const std::string name(key.substr(key.rfind('/') + 1));
     if (is_schedule) parts_->handoffs.changed(name);
     if (key.starts_with(kPersonDocuments)) parts_->handoffs.person_changed(name);
-    if (key.starts_with(kPeopleConfigPrefix)) parts_->escalator.people_changed();
     if (key.starts_with(kPeopleConfigPrefix) || key.starts_with(users::kAccountDocuments)) {
       for (const std::string& user : ids_of_entry(name)) parts_->handoffs.person_changed(user);
     }

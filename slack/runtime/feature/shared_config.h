@@ -15,6 +15,7 @@
 namespace slack {
 
 inline constexpr std::string_view kSharedKeyPrefix = "config/";
+inline constexpr std::string_view kAppliedKey = "incident/applied";  // Describes the last apply.
 
 // The JSON text in a key's document, or "null".
 [[nodiscard]] inline std::string config_value(const crdt::Document& document) {

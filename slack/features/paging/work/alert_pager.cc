@@ -24,9 +24,6 @@ constexpr std::size_t kAlertsNamedInPage = 10;
 constexpr std::chrono::microseconds kRestPerAlert{50};
 constexpr std::chrono::milliseconds kServiceRest{50};  // Its alerts arrive one request at a time.
 constexpr int kSummaryTurns = 20;  // It is not urgent, and a standby's view may lag.
-// In place of kPageRecheckEvery, once a recheck has found that no alert depends on who is on call.
-constexpr std::chrono::minutes kCalmRecheckEvery{15};
-constexpr std::chrono::seconds kClockJumpMin{1};
 constexpr std::chrono::seconds kReportsReplicateIn{10};  // After a partition has healed.
 constexpr std::size_t kRecordsSavedAtOnce = 1000;  // Another service's page must not wait long.
 
@@ -97,10 +94,6 @@ void AlertPager::incident_changed(const ChannelId& incident) {
   queue_.at(incident).has_changed = true;
 }
 
-void AlertPager::surroundings_changed() {
-  for (const auto& [id, item] : queue_.items()) schedule(id);
-}
-
 std::optional<crdt::Instant> AlertPager::tick() {
   if (!started_at_) {
     started_at_ = context_.now().steady;
@@ -112,14 +105,9 @@ std::optional<crdt::Instant> AlertPager::tick() {
   for (const std::string& key : watch_.index().next_unindexed()) {
     if (alerts::is_record_key(key)) record_changed(key);
   }
-  // The ends of answers and mutes are times of day, and the queue waits by the monotonic clock.
-  const auto clock_offset =
-      context_.cluster_time().time_since_epoch() - context_.now().steady.time_since_epoch();
-  if (std::chrono::abs(clock_offset - std::exchange(clock_offset_, clock_offset)) > kClockJumpMin)
-    surroundings_changed();
-  auto deadline = queue_.run([this](const ChannelId& id) { examine(id); });
+  auto deadline = rechecks_.run(queue_, [this](const ChannelId& id) { schedule(id); });
+  keep_earliest(deadline, queue_.run([this](const ChannelId& id) { examine(id); }));
   keep_earliest(deadline, history_.tick());
-  if (deadline) keep_earliest(deadline, context_.now().steady + kPageRecheckEvery);
   if (!watch_.index().is_complete())
     keep_earliest(deadline, context_.now().steady + work::kSlicePause);
   return deadline;
@@ -132,6 +120,11 @@ FiringAlerts AlertPager::totals() const {
     totals.unattended += item.state.firing.unattended;
   }
   return totals;
+}
+
+bool AlertPager::may_have_unattended(const ChannelId& home) const {
+  const auto found = queue_.items().find(home);
+  return found == queue_.items().end() || found->second.state.has_unattended;
 }
 
 std::vector<ChannelId> AlertPager::homes_paging(const std::set<std::string>& ids) const {
@@ -159,6 +152,7 @@ void AlertPager::examine(const ChannelId& id) {
   const Survey found = survey(id, moment);
   Memory& memory = queue_.at(id);
   memory.firing = found.firing;
+  memory.has_unattended = found.has_unattended;
   memory.paged.clear();
   for (const AssessedAlert& one : found.assessed) memory.paged.merge(people_paged(one.assessment));
   memory.rests_until = now + kRestPerAlert * found.firing.count;
@@ -173,8 +167,8 @@ void AlertPager::examine(const ChannelId& id) {
   start_pages(incident, found, moment.setup());
   if (on_survey) on_survey(id, found.assessed);
   const bool is_paging = found.firing.count > 0 || !found.kept.empty();
-  const bool stays_calm = found.is_calm && now >= memory.scheduled_at + kPageRecheckEvery;
-  if (is_paging) queue_.wait_until(id, now + (stays_calm ? kCalmRecheckEvery : kPageRecheckEvery));
+  memory.keys_read = KeysRead(moment.setup());
+  if (is_paging) plan_recheck(id, found, moment.setup());
   watch_.set_active(id, is_paging || !found.is_complete || memory.has_needless_page_since ||
                             memory.has_stale_summary_since || memory.has_unsaved_alert_since);
   // An answer or a closure in one incident also counts in the others.
@@ -182,6 +176,17 @@ void AlertPager::examine(const ChannelId& id) {
   for (const std::string& name : found.related) {
     if (const auto other = ChannelId::from_name(name)) schedule(*other);
   }
+}
+
+void AlertPager::plan_recheck(const ChannelId& id, const Survey& survey, OnCallSetup& setup) {
+  Memory& memory = queue_.at(id);
+  const crdt::Instant now = context_.now().steady;
+  // The notices about such alerts read teams and rooms themselves.
+  if (survey.has_unattended || survey.has_stale) memory.keys_read = {};
+  queue_.wait_until(id, now + setup.valid_for());
+  if (survey.has_unattended || survey.has_moved || setup.incomplete() ||
+      now < memory.scheduled_at + kPageRecheckEvery)
+    queue_.wait_until(id, now + kPageRecheckEvery);
 }
 
 // A page goes on while any of its alerts is outside maintenance.
@@ -200,7 +205,7 @@ AlertPager::Survey AlertPager::survey(const ChannelId& id, const alerts::Moment&
   Survey found;
   const IncidentAlerts members = watch_.alerts_in(id);
   found.is_complete = members.is_complete;
-  found.is_calm = members.moved.empty();
+  found.has_moved = !members.moved.empty();
   for (WatchedAlert* alert : members.shown) {
     alerts::Assessment assessment = alert->assess(moment);
     if (alert->is_unsaved) found.unsaved.push_back(alert);
@@ -221,7 +226,9 @@ AlertPager::Survey AlertPager::survey(const ChannelId& id, const alerts::Moment&
       }
     }
     ++found.firing.count;
-    found.is_calm &= assessment.attention < alerts::Attention::kEscalating;
+    found.has_unattended |= assessment.attention == alerts::Attention::kUnattended;
+    found.has_stale |=
+        assessment.silence && assessment.silence->reason == alerts::Silence::Reason::kStale;
     const bool is_urgent =
         alert->routing.value().is_urgent || crdt::injected(crdt::Bug::kQuietAlertRaisesAlarm);
     if (is_urgent && assessment.attention == alerts::Attention::kUnattended)

@@ -15,6 +15,7 @@
 #include "slack/domain/incident/model/firing_alerts.h"
 #include "slack/features/paging/work/alert_watch.h"
 #include "slack/features/paging/work/history_keeper.h"
+#include "slack/features/paging/work/rechecks.h"
 #include "slack/features/paging/work/turns.h"
 #include "slack/features/paging/work/upkeep.h"
 #include "slack/runtime/work/queue.h"
@@ -27,12 +28,12 @@ class AlertPager {
 
   void record_changed(const std::string& key);
   void incident_changed(const ChannelId& incident);
-  // For a change of the configuration, a schedule, a person or a maintenance window.
-  void surroundings_changed();
+  [[nodiscard]] Rechecks& rechecks() { return rechecks_; }
   [[nodiscard]] std::optional<crdt::Instant> tick();
 
   // The sums over all incidents. They have no names.
   [[nodiscard]] FiringAlerts totals() const;
+  [[nodiscard]] bool may_have_unattended(const ChannelId& home) const;
   // Returns the incidents and services with an alert whose pages have gone to one of these ids.
   [[nodiscard]] std::vector<ChannelId> homes_paging(const std::set<std::string>& ids) const;
 
@@ -43,6 +44,8 @@ class AlertPager {
   struct Memory {
     FiringAlerts firing;
     std::set<std::string> paged;
+    KeysRead keys_read;
+    bool has_unattended = true;  // Also if that is not known yet.
     crdt::Instant rests_until = crdt::Instant::min();
     crdt::Instant scheduled_at;  // For a change, and not for a time.
     bool has_changed = false;    // Its document, since it was last examined.
@@ -77,7 +80,9 @@ class AlertPager {
     std::set<std::string> related;
     std::optional<crdt::WallTime> changes_at;
     bool is_complete = true;
-    bool is_calm = true;  // No alert is escalating, is unattended or has moved.
+    bool has_unattended = false;
+    bool has_stale = false;
+    bool has_moved = false;
 
     void keep(const alerts::KeptPage& page);
     void look_again_at(crdt::WallTime time);
@@ -85,6 +90,7 @@ class AlertPager {
 
   void schedule(const ChannelId& id);
   void examine(const ChannelId& id);
+  void plan_recheck(const ChannelId& id, const Survey& survey, OnCallSetup& setup);
   [[nodiscard]] Survey survey(const ChannelId& id, const alerts::Moment& moment);
   static void add_moved(Survey& survey, const ChannelId& id, WatchedAlert& alert,
                         const alerts::Moment& moment);
@@ -113,7 +119,7 @@ class AlertPager {
   work::Queue<ChannelId, Memory> queue_;
   std::optional<crdt::Instant> started_at_;
   crdt::Instant cut_off_at_ = crdt::Instant::min();  // When a peer was last out of reach.
-  crdt::Instant::duration clock_offset_{0};          // Of the cluster's time, at the last tick.
+  Rechecks rechecks_{context_};
 };
 
 }  // namespace slack::paging

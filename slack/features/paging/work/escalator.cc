@@ -34,12 +34,10 @@ void Escalator::changed(const ChannelId& incident, std::uint64_t row) {
   queue_.wait_until(incident, context_.now().steady);
 }
 
-void Escalator::people_changed() {
-  for (const ChannelId& id : incidents()) queue_.wait_until(id, context_.now().steady);
-}
-
 std::optional<crdt::Instant> Escalator::tick() {
-  auto deadline = queue_.run([this](const ChannelId& id) { examine(id); });
+  auto deadline = rechecks_.run(
+      queue_, [this](const ChannelId& id) { queue_.wait_until(id, context_.now().steady); });
+  keep_earliest(deadline, queue_.run([this](const ChannelId& id) { examine(id); }));
   keep_earliest(deadline, pushes_.tick());
   return deadline;
 }
@@ -59,11 +57,11 @@ void Escalator::examine(const ChannelId& id) {
   const crdt::WallTime closed_at = incident.phase.time();
   const std::vector<Page> pages = read_pages(**document);
   OnCallSetup setup(context_);
-  Sightings before = std::exchange(queue_.at(id), {});
+  Sightings before = std::exchange(queue_.at(id).sightings, {});
   for (auto page = pages.begin(); page != pages.end(); ++page) {
     const auto earlier = before.find(page->id);
     const bool same = earlier != before.end() && earlier->second.steps == page->steps.size();
-    Sighting& seen = queue_.at(id)[page->id] =
+    Sighting& seen = queue_.at(id).sightings[page->id] =
         same ? earlier->second : Sighting{page->steps.size(), now};
     const Turn turn{id, *page, setup, seen};
     dispatcher_.queue_revisions(id, *page);
@@ -86,13 +84,14 @@ void Escalator::examine(const ChannelId& id) {
       time_out_answer(turn);
     }
   }
+  queue_.at(id).keys_read = KeysRead(setup);
   if (setup.incomplete()) queue_.wait_until(id, now + work::kRepairWait);
 }
 
 bool Escalator::is_time_to_change(const Turn& turn, crdt::Instant due) {
   const crdt::Instant now = context_.now().steady;
   if (due > now) {
-    queue_.wait_until(turn.incident, std::min(due, now + kPageRecheckEvery));
+    queue_.wait_until(turn.incident, std::min<crdt::Instant>(due, now + turn.setup.valid_for()));
     return false;
   }
   const crdt::Instant since = turn.seen.due_since.value_or(now);
@@ -151,6 +150,8 @@ void Escalator::queue_messages(const Turn& turn) {
     }
     const std::uint32_t steps = steps_owed(page, recipient, time, now);
     if (steps == 0) continue;
+    // This peer's providers can change without a write.
+    queue_.wait_until(turn.incident, context_.now().steady + kPageRecheckEvery);
     if (can_send(context_, recipient.contact)) {
       dispatcher_.queue(turn.incident, page, recipient, steps);
     } else {
@@ -159,7 +160,7 @@ void Escalator::queue_messages(const Turn& turn) {
   }
   // The item keeps its log row, which brings back unsent messages after a restart.
   if (!page.steps.empty() && time < page.steps.back().at + kMessageLifetime) {
-    queue_.wait_until(turn.incident, context_.now().steady + kPageRecheckEvery);
+    queue_.wait_until(turn.incident, context_.now().steady + turn.setup.valid_for());
   }
 }
 

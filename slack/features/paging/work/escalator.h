@@ -12,6 +12,7 @@
 #include "slack/domain/oncall/setup.h"
 #include "slack/features/paging/work/dispatcher.h"
 #include "slack/features/paging/work/pushes.h"
+#include "slack/features/paging/work/rechecks.h"
 #include "slack/features/paging/work/turns.h"
 #include "slack/runtime/work/queue.h"
 
@@ -23,8 +24,7 @@ class Escalator {
 
   // For a change to an incident's document.
   void changed(const ChannelId& incident, std::uint64_t row);
-  // Someone whom a step waits for may have left, or have other contacts.
-  void people_changed();
+  [[nodiscard]] Rechecks& rechecks() { return rechecks_; }
   [[nodiscard]] std::optional<std::uint64_t> oldest_row() const { return queue_.oldest_row(); }
   [[nodiscard]] std::optional<crdt::Instant> tick();
 
@@ -39,6 +39,11 @@ class Escalator {
     std::optional<crdt::Instant> due_since{};
   };
   using Sightings = std::map<std::string, Sighting>;  // By page.
+
+  struct Memory {
+    Sightings sightings;
+    KeysRead keys_read;
+  };
 
   // One examination of one page.
   struct Turn {
@@ -62,7 +67,8 @@ class Escalator {
   Dispatcher& dispatcher_;
   const Turns& turns_;
   Pushes pushes_;
-  work::Queue<ChannelId, Sightings> queue_;
+  work::Queue<ChannelId, Memory> queue_;
+  Rechecks rechecks_{context_};
 };
 
 }  // namespace slack::paging

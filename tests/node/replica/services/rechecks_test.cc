@@ -26,5 +26,19 @@ TEST(Rechecks, AnEditWarnsOfWhatItConcerns) {
               HasSubstr("other-rota has a gap"));
 }
 
+TEST(Rechecks, AnIdleEscalationMovesOnWhenItsPersonLeaves) {
+  Shop team(R"({"policies": {"checkout": {"steps": [
+{"notify": [{"person": "U1"}], "wait": "1h"}, {"notify": [{"person": "U2"}]}]}}})");
+  team.trigger("Down");
+  EXPECT_THAT(team.news(), ElementsAre("ntfy ann"));
+  json ann = json::parse(R"({"contacts": [{"ntfy": "ann"}]})");
+  ann["deactivated"] = slack::timestamp_text(team.now() + 10s);
+  team.apply({{"people", {{"U1", ann}}}});
+  team.wait(5s);
+  EXPECT_THAT(team.news(), IsEmpty());
+  team.wait(10s);
+  EXPECT_THAT(team.news(), ElementsAre("ntfy bob"));
+}
+
 }  // namespace
 }  // namespace tests::paging
