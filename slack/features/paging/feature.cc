@@ -201,7 +201,8 @@ class PagingFeature final : public Feature {
     };
     const ServeRoute serve_now = [this](const RouteRequest& request) {
       RouteResponse result;
-      serve(request, [&result](RouteResponse response) { result = std::move(response); });
+      answer(
+          request, [&result](RouteResponse response) { result = std::move(response); }, false);
       return result;
     };
     directory_->run =
@@ -209,31 +210,8 @@ class PagingFeature final : public Feature {
   }
 
   void serve(const RouteRequest& request, const Respond& respond) override {
-    const std::string_view path = request.route.path;
-    if (path == kAcknowledgePath) return respond(serve_link(parts_->store, parts_->watch, request));
-    if (path == kSignInPath) return respond(serve_sign_in_link(parts_->store.context(), request));
-    if (path == kSignInRequestPath) return respond(parts_->link_requests.serve(request));
-    for (const Provider& provider : providers()) {
-      if (std::ranges::count(provider.routes, path, &Route::path) == 0) continue;
-      ProviderAnswers answers(parts_->store, parts_->escalator, parts_->dispatcher.outcomes(),
-                              parts_->addresses);
-      return respond(provider.serve(parts_->store.context().settings(), request, answers));
-    }
-    OnCallSetup setup(parts_->store.context());
-    const OnCallRequest call{
-        parts_->store.context(), request,    setup, parts_->watch, parts_->alert_pager,
-        parts_->alert_notices,   *directory_};
-    if (path.starts_with(kAlertListPath)) return respond(serve_alerts(call));
-    if (path == kCalendarFeedPath) return respond(get_calendar_feed(call));
-    if (request.caller.guest || !setup.admits(request.caller.actor())) {
-      return respond(error_response(403, "on-call is only for members of the team"));
-    }
-    for (const OnCallRoute& one : kOnCallRoutes) {
-      if (one.route.method != request.route.method || one.route.path != path) continue;
-      if (one.serve != nullptr) return respond(one.serve(call));
-    }
-    path == kInvitationPath ? serve_invitation(call, respond)
-                            : parts_->test_pages.serve(call, respond);
+    // A peer that takes no alerts may get no ticks.
+    answer(request, respond, parts_->store.context().takes_alerts());
   }
 
   bool changed(FeatureContext&, std::string_view key, std::uint64_t row) override {
@@ -271,13 +249,14 @@ class PagingFeature final : public Feature {
     parts_->accounts.update();
     for (const std::string& key : std::exchange(changed_settings_, {}))
       changes::carry_across_renames(context, key);
+    std::optional<crdt::Instant> deadline = long_replies_.tick(now);
     if (const auto starts_at = parts_->turns.starts_at())
-      return std::min(*starts_at, now + work::kPollEvery / 5);
+      return std::min(*starts_at, deadline.value_or(now + work::kPollEvery / 5));
     if (std::exchange(needs_key_, false)) ensure_ticket_key(context);
     for (const std::string& entry : std::exchange(changed_people_, {})) {
       for (const std::string& user : ids_of_entry(entry)) remove_replaced_contacts(context, user);
     }
-    std::optional<crdt::Instant> deadline = parts_->provider_setup.tick();
+    keep_earliest(deadline, parts_->provider_setup.tick());
     keep_earliest(deadline, parts_->alert_pager.tick());
     keep_earliest(deadline, parts_->escalator.tick());
     keep_earliest(deadline, parts_->handoffs.tick());
@@ -303,6 +282,35 @@ class PagingFeature final : public Feature {
   }
 
  private:
+  void answer(const RouteRequest& request, const Respond& respond, bool may_wait) {
+    const std::string_view path = request.route.path;
+    if (path == kAcknowledgePath) return respond(serve_link(parts_->store, parts_->watch, request));
+    if (path == kSignInPath) return respond(serve_sign_in_link(parts_->store.context(), request));
+    if (path == kSignInRequestPath) return respond(parts_->link_requests.serve(request));
+    for (const Provider& provider : providers()) {
+      if (std::ranges::count(provider.routes, path, &Route::path) == 0) continue;
+      ProviderAnswers answers(parts_->store, parts_->escalator, parts_->dispatcher.outcomes(),
+                              parts_->addresses);
+      return respond(provider.serve(parts_->store.context().settings(), request, answers));
+    }
+    OnCallSetup setup(parts_->store.context());
+    const OnCallRequest call{
+        parts_->store.context(), request,    setup, parts_->watch, parts_->alert_pager,
+        parts_->alert_notices,   *directory_};
+    if (path.starts_with(kAlertListPath))
+      return long_replies_.start(serve_alerts(call), respond, may_wait);
+    if (path == kCalendarFeedPath) return respond(get_calendar_feed(call));
+    if (request.caller.guest || !setup.admits(request.caller.actor())) {
+      return respond(error_response(403, "on-call is only for members of the team"));
+    }
+    for (const OnCallRoute& one : kOnCallRoutes) {
+      if (one.route.method != request.route.method || one.route.path != path) continue;
+      if (one.serve != nullptr) return respond(one.serve(call));
+    }
+    path == kInvitationPath ? serve_invitation(call, respond)
+                            : parts_->test_pages.serve(call, respond);
+  }
+
   [[nodiscard]] std::set<std::string> ids_of_entry(const std::string& name) const {
     return users::PeopleList(parts_->store.context()).ids_of(name);
   }
@@ -336,6 +344,7 @@ class PagingFeature final : public Feature {
 
   std::shared_ptr<alerts::PageDirectory> directory_;
   std::unique_ptr<PagingParts> parts_;
+  work::LongReplies long_replies_;
   std::set<std::string> changed_people_;
   std::set<std::string> changed_settings_;
   std::set<std::string> queued_news_;

@@ -5,6 +5,7 @@
 #include <nlohmann/json.hpp>
 
 #include "crdt/base/parse_integer.h"
+#include "slack/base/json/json_reader.h"
 #include "slack/base/markup/mrkdwn.h"
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/calendar.h"
@@ -23,6 +24,7 @@ namespace slack::paging {
 namespace {
 
 constexpr std::size_t kListedAlertsLimit = 20'000;  // Twice a very large storm.
+constexpr std::size_t kAlertsListedAtOnce = 100;
 constexpr std::array<std::string_view, 3> kAlertStateNames{"firing", "resolved", "closed"};
 
 nlohmann::json or_null(std::string_view text) {
@@ -74,29 +76,40 @@ crdt::Result<AlertQuery> read_alert_query(FeatureContext& context, const Form& f
   return query;
 }
 
+// A list that is being written.
+struct PartialAlertList {
+  AlertQuery query;
+  std::vector<std::string> keys;  // More than the limit if there is another page.
+  std::size_t done = 0;
+  std::string items{};  // JSON values with commas.
+};
+
 class AlertLister {
  public:
   AlertLister(AlertWatch& watch, const Caller& caller)
       : watch_(watch), context_(watch.context()), caller_(caller), moment_(watch.moment()) {}
 
-  RouteResponse list(const AlertQuery& query) {
-    nlohmann::json body{{"alerts", nlohmann::json::array()}, {"next", nullptr}};
-    std::vector<std::string> keys = candidates(query);
-    if (keys.size() > query.limit) {
-      keys.resize(query.limit);
-      body["next"] = alerts::alert_id(keys.back());
-    }
-    for (const std::string& key : keys) {
-      auto alert = render(key, false);
+  [[nodiscard]] PartialAlertList begin_list(const AlertQuery& query) const {
+    return {query, candidates(query)};
+  }
+
+  std::optional<RouteResponse> continue_list(PartialAlertList& list) {
+    const AlertQuery& query = list.query;
+    const std::size_t total = std::min(list.keys.size(), query.limit);
+    for (const std::size_t end = std::min(total, list.done + kAlertsListedAtOnce);
+         list.done < end;) {
+      const auto alert = render(list.keys[list.done++], false, query.service);
       if (!alert) return repairing();
       if (alert->is_null() || (!query.state.empty() && alert->at("state") != query.state)) continue;
       if (query.incident && alert->at("incident") != home_of(query.incident->name()).name())
         continue;
-      if (!query.service.empty() && alert->at("service") != present_service(query.service))
-        continue;
-      body["alerts"].push_back(*std::move(alert));
+      list.items.append(list.items.empty() ? "" : ",").append(json_text(*alert));
     }
-    return json_response(body);
+    if (list.done < total) return std::nullopt;
+    const std::string next = total < list.keys.size() ? alerts::alert_id(list.keys[total - 1]) : "";
+    return RouteResponse{
+        200, "application/json",
+        crdt::concat(R"({"alerts":[)", list.items, R"(],"next":)", json_text(or_null(next)), "}")};
   }
 
   RouteResponse list_own(const OnCallRequest& call, OwnAlerts which, std::size_t limit) {
@@ -162,12 +175,14 @@ class AlertLister {
   // Returns the keys in order, and more than the limit if there is another page.
   [[nodiscard]] std::vector<std::string> candidates(const AlertQuery& query) const {
     std::set<std::string> keys;
-    if (query.state == "firing") {
-      for (const ChannelId& id :
-           query.incident ? std::vector{*query.incident} : watch_.active_incidents()) {
-        for (auto& row : watch_.index().rows_of(home_of(id.name())))
-          keys.insert(std::move(row.key));
-      }
+    if (query.state == "firing" && query.incident) {
+      for (auto& row : watch_.index().rows_of(home_of(query.incident->name())))
+        keys.insert(std::move(row.key));
+    } else if (query.state == "firing") {
+      const std::set<std::string>& all = watch_.firing_keys();
+      for (auto at = all.upper_bound(query.after); at != all.end() && keys.size() <= query.limit;
+           ++at)
+        keys.insert(keys.end(), *at);
     } else {
       for (const auto prefix : {alerts::kGroupedRecordPrefix, alerts::kEventRecordPrefix}) {
         for (std::string& key : context_.document_keys(prefix, query.after, query.limit + 1))
@@ -217,8 +232,9 @@ class AlertLister {
     return steps;
   }
 
-  // Returns null if there is no such alert for the caller.
-  crdt::Result<nlohmann::json> render(const std::string& key, bool is_whole) {
+  // Returns null if there is no such alert for the caller, or if it is not of `only_service`.
+  crdt::Result<nlohmann::json> render(const std::string& key, bool is_whole,
+                                      const std::string& only_service = "") {
     auto loaded = alerts::load_record(context_, key);
     if (!loaded) return loaded.error();
     WatchedAlert alert{*std::move(loaded), {}};
@@ -226,6 +242,10 @@ class AlertLister {
     if (!access_.may_see(record)) return nlohmann::json();
     const alerts::Listing& listing = record.current();
     const ChannelId& incident = home_of(listing.incident);
+    const std::string service = incident.is_service()
+                                    ? present_service(incident.channel)
+                                    : alert.route(moment_.around().config).service;
+    if (!only_service.empty() && service != present_service(only_service)) return nlohmann::json();
     const alerts::Assessment assessment = alert.assess(moment_);
     const alerts::Alert& sent = record.details->alert;
     const auto time = [](const std::optional<crdt::WallTime>& at) {
@@ -242,8 +262,7 @@ class AlertLister {
         {"attention_until", time(assessment.until)},
         {"silence", assessment.silence ? silence_json(*assessment.silence) : nlohmann::json()},
         {"incident", or_null(incident.is_service() ? "" : incident.name())},
-        {"service", or_null(incident.is_service() ? present_service(incident.channel)
-                                                  : alert.routing.value().service)},
+        {"service", or_null(service)},
         {"token", or_null(record.details->token)},
         {"teams", caller_.guest ? std::set<std::string>() : owners_of_(alert.routing.value())},
         {"urgent", alert.routing.value().is_urgent},
@@ -278,17 +297,21 @@ class AlertLister {
 
 }  // namespace
 
-RouteResponse serve_alerts(const OnCallRequest& call) {
+work::ReplyInParts serve_alerts(const OnCallRequest& call) {
+  const auto at_once = [](RouteResponse done) { return [done = std::move(done)] { return done; }; };
   const RouteRequest& request = call.request;
   if (call.watch.config() == nullptr)
-    return error_response(503, "this peer is repairing the alert rules; try another peer");
+    return at_once(error_response(503, "this peer is repairing the alert rules; try another peer"));
   AlertLister lister(call.watch, request.caller);
-  if (request.route.path == kAlertPath) return lister.get(request.parts.at(0));
-  if (request.route.path == kAlertCommandsPath) return lister.run_command(call);
+  if (request.route.path == kAlertPath) return at_once(lister.get(request.parts.at(0)));
+  if (request.route.path == kAlertCommandsPath) return at_once(lister.run_command(call));
   const auto query = read_alert_query(call.context, request.query);
-  if (!query) return error_response(400, query.error().message);
-  return query->mine ? lister.list_own(call, query->mine.value(), query->limit)
-                     : lister.list(*query);
+  if (!query) return at_once(error_response(400, query.error().message));
+  if (query->mine) return at_once(lister.list_own(call, query->mine.value(), query->limit));
+  return
+      [&watch = call.watch, caller = request.caller, list = lister.begin_list(*query)]() mutable {
+        return AlertLister(watch, caller).continue_list(list);
+      };
 }
 
 }  // namespace slack::paging

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "slack/features/paging/front/request.h"
+#include "slack/runtime/work/long_replies.h"
 
 namespace slack::paging {
 
@@ -9,6 +10,7 @@ inline constexpr std::string_view kAlertListPath = "/api/v1/alerts";
 inline constexpr std::string_view kAlertPath = "/api/v1/alerts/{}";
 inline constexpr std::string_view kAlertCommandsPath = "/api/v1/alerts/{}/commands";
 
-[[nodiscard]] RouteResponse serve_alerts(const OnCallRequest& call);
+// The result does not refer to the request.
+[[nodiscard]] work::ReplyInParts serve_alerts(const OnCallRequest& call);
 
 }  // namespace slack::paging

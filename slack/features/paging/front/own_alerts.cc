@@ -45,18 +45,22 @@ std::vector<const WatchedAlert*> own_alerts(const OnCallRequest& call, const ale
   const auto ids = user.empty() ? std::set<std::string>() : call.setup.people().ids_of(user);
   const auto teams = wants_pages ? std::set<std::string>() : Teams(call.setup).with_member(user);
   AlertOwners owners_of(call.setup);
+  const auto is_of_teams = [&](WatchedAlert& alert) {
+    if (teams.empty()) return true;
+    const std::set<std::string> owners = owners_of(alert.route(moment.around().config));
+    return owners.empty() || share_a_name(owners, teams);
+  };
   const auto is_wanted = [&](const AssessedAlert& one) {
     const alerts::Assessment& now = one.assessment;
     const bool waits = now.by.empty() && share_a_name(ids, people_paged(now));
     if (now.state != alerts::AlertState::kFiring || waits != wants_pages) return false;
-    if (teams.empty() || now.attention == alerts::Attention::kUnattended) return true;
-    const std::set<std::string> owners = owners_of(one.alert->routing.value());
-    return owners.empty() || share_a_name(owners, teams);
+    return now.attention == alerts::Attention::kUnattended || is_of_teams(*one.alert);
   };
   std::multimap<decltype(need_of({})), const WatchedAlert*, std::greater<>> found;
   for (const ChannelId& home :
        wants_pages ? call.pager.homes_paging(ids) : call.watch.active_incidents()) {
     for (WatchedAlert* alert : call.watch.alerts_in(home).shown) {
+      if (!is_of_teams(*alert) && !call.pager.may_have_unattended(home)) continue;
       const AssessedAlert one{alert, alert->assess(moment)};
       if (is_wanted(one)) found.emplace(need_of(one), alert);
     }

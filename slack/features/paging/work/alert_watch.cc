@@ -61,10 +61,12 @@ std::set<ChannelId> AlertWatch::changed(const std::string& key) {
     names.insert(known.mapped().record.current().incident);
     names.merge(former_incidents(known.mapped().record));
   }
+  firing_keys_.erase(key);
   if (record->details) {
     const std::string& incident = record->current().incident;
     names.insert(incident);
     if (record->firing()) {
+      firing_keys_.insert(key);
       index_.add({incident, key});
       for (const std::string& former : former_incidents(*record)) index_.add({former, key});
       context_.local_rows().put(std::string(kActiveRowPrefix) + incident, "");
@@ -87,6 +89,7 @@ IncidentAlerts AlertWatch::alerts_in(const ChannelId& incident) {
       found.is_complete &= record.has_value();
       if (!record) continue;
       if (record->details && record->firing()) {
+        firing_keys_.insert(row.key);
         alerts::Alert& alert = record->details->alert;
         std::string name = alerts::alert_name(alert);
         alert = {.id = alert.id, .labels = std::move(alert.labels), .since = alert.since};
@@ -117,7 +120,9 @@ void AlertWatch::set_active(const ChannelId& incident, bool is_active) {
   for (const alerts::AlertIndex::Row& one : index_.rows_of(incident)) {
     // An alert that has moved may be waiting for a page in its new incident.
     const auto known = alerts_.find(one.key);
-    if (known != alerts_.end() && !known->second.needs_page_since) alerts_.erase(known);
+    if (known == alerts_.end() || known->second.needs_page_since) continue;
+    if (known->second.record.state() != alerts::AlertState::kFiring) firing_keys_.erase(one.key);
+    alerts_.erase(known);
   }
 }
 
@@ -129,6 +134,14 @@ std::vector<ChannelId> AlertWatch::active_incidents() const {
     return true;
   });
   return incidents;
+}
+
+const std::set<std::string>& AlertWatch::firing_keys() {
+  if (std::exchange(has_all_keys_, true)) return firing_keys_;
+  for (const ChannelId& id : active_incidents()) {
+    for (alerts::AlertIndex::Row& row : index_.rows_of(id)) firing_keys_.insert(std::move(row.key));
+  }
+  return firing_keys_;
 }
 
 bool AlertWatch::has_unrouted_alert() {

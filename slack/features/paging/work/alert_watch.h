@@ -63,6 +63,9 @@ class AlertWatch {
   void set_active(const ChannelId& incident, bool is_active);
   [[nodiscard]] std::vector<ChannelId> active_incidents() const;
 
+  // Returns the keys of all firing alerts, and possibly of some closed ones.
+  [[nodiscard]] const std::set<std::string>& firing_keys();
+
   // Returns the names of the alerts that fire and can page the schedule, in markup. A private alert
   // is only called that.
   [[nodiscard]] std::vector<std::string> firing_for(const std::string& schedule);
@@ -79,6 +82,8 @@ class AlertWatch {
   const alerts::AlertConfig* latest_config_ = nullptr;
   std::uint64_t routed_generation_ = 0;
   std::map<std::string, WatchedAlert> alerts_;  // By key.
+  std::set<std::string> firing_keys_;
+  bool has_all_keys_ = false;
   alerts::FutureTimes future_times_;
 };
 

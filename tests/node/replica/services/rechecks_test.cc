@@ -40,5 +40,22 @@ TEST(Rechecks, AnIdleEscalationMovesOnWhenItsPersonLeaves) {
   EXPECT_THAT(team.news(), ElementsAre("ntfy bob"));
 }
 
+TEST(AlertLists, ALongOneHasTheAlertsOfItsPages) {
+  Shop team;
+  for (int batch = 0; batch < 3; ++batch) {
+    json events;
+    for (int i = 0; i < 40; ++i) events.push_back({{"title", std::to_string(40 * batch + i)}});
+    team.send_body(events.dump());
+  }
+  json paged;
+  for (json next = ""; !next.is_null();) {
+    const json page = team.read("/alerts?limit=50&after=" + next.get<std::string>());
+    for (const json& alert : page["alerts"]) paged.push_back(alert);
+    next = page["next"];
+  }
+  EXPECT_THAT(paged, SizeIs(120));
+  EXPECT_EQ(team.read("/alerts")["alerts"], paged);
+}
+
 }  // namespace
 }  // namespace tests::paging
