@@ -22,6 +22,8 @@ void SenderRole::observe(crdt::Instant now, const OwnerRank& rank, std::uint64_t
                          const DestinationStatus& status) {
   const bool was_owner = owner();
   const bool is_first = !observed_;
+  // With hand-overs, a smaller ring can also displace an owner that is alive.
+  const bool has_lost_owner = handovers == 0 && rank.count < rank_.count;
   const bool handed_over = handovers != handovers_;
   // No hand-over reaches a peer of an older version, so it does not wait for peers that fail.
   const bool is_last_resort = rank.index >= rank.count && reports_failure(status);
@@ -44,10 +46,12 @@ void SenderRole::observe(crdt::Instant now, const OwnerRank& rank, std::uint64_t
   }
   switch (change) {
     case Change::kHandedOver:
+      pause_ = kHandoverPause;
       handed_over_at_ = now;
       awaits_predecessor_ = false;
       break;
     case Change::kBecameOwner:
+      pause_ = has_lost_owner ? kPauseAfterLoss : kHandoverPause;
       handed_over_at_ = now;
       awaits_predecessor_ = true;
       break;
@@ -60,13 +64,13 @@ void SenderRole::observe(crdt::Instant now, const OwnerRank& rank, std::uint64_t
 }
 
 bool SenderRole::predecessor_is_done() const {
-  if (now_ < handed_over_at_ + kHandoverPause) return false;
+  if (now_ < handed_over_at_ + pause_) return false;
   // A busy peer writes three times in `takeover_after_`, and a standby may send at its end.
   return owner_idle_ || now_ >= heard_at_ + *takeover_after_ * 2 / 3;
 }
 
 bool SenderRole::may_send(crdt::Instant queued_at, bool has_tried) const {
-  if (owner()) return !awaits_predecessor_ && now_ >= handed_over_at_ + kHandoverPause;
+  if (owner()) return !awaits_predecessor_ && now_ >= handed_over_at_ + pause_;
   if (!takeover_after_) return owner_idle_ && now_ >= queued_at + kAdoptAfter;
   if (crdt::injected(crdt::Bug::kStandbySendsAtOnce)) return true;
   if (crdt::injected(crdt::Bug::kNoTakeover)) return false;

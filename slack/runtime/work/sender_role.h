@@ -19,6 +19,8 @@ class SenderRole {
  public:
   // Time for the previous owner's receipts to arrive, so that its messages are not repeated.
   static constexpr std::chrono::milliseconds kHandoverPause{250};
+  // The same if it has left the ring. What it has sent can then only arrive through others.
+  static constexpr std::chrono::milliseconds kPauseAfterLoss{50};
   // The owner can lack a message, for example while the peers' filters differ. Without
   // `takeover_after`, a standby sends it after this time if the owner reports an empty outbox.
   static constexpr std::chrono::minutes kAdoptAfter{2};
@@ -78,6 +80,7 @@ class SenderRole {
   OwnerRank rank_;
   std::uint64_t handovers_ = 0;
   crdt::Instant handed_over_at_ = crdt::Instant::min();
+  std::chrono::milliseconds pause_ = kHandoverPause;
   bool owner_idle_ = false;
   bool observed_ = false;
   // The ring has changed, and the previous owner may still have a request under way.

@@ -42,6 +42,16 @@ TEST_F(RingChange, ANewOwnerOnlyPausesAfterAnIdleOne) {
   EXPECT_TRUE(may_send_at(100ms + SenderRole::kHandoverPause, 0));
 }
 
+TEST(SenderRole, TheSuccessorOfALostOwnerPausesOnlyBriefly) {
+  const crdt::Instant lost(1min);
+  SenderRole role(1s);
+  role.observe(lost - 1s, {1, 3, true}, 0, {});
+  role.observe(lost, {0, 2, true}, 0, {});
+  EXPECT_FALSE(role.may_send(lost));
+  role.observe(lost + SenderRole::kPauseAfterLoss, {0, 2, true}, 0, {});
+  EXPECT_TRUE(role.may_send(lost));
+}
+
 TEST(SenderRole, APeerThatHasNotTriedSendsBetweenTheFailuresOfOthers) {
   const crdt::Instant queued(1min);
   SenderRole role(1s);
