@@ -17,6 +17,11 @@ Result<Document> ReadView::copy_of(const std::string& key) {
   return state_.documents.copy(*state_.txn, key);
 }
 
+const Document* ReadView::peek(const std::string& key) {
+  const CachedDocument* entry = state_.documents.fully_cached(key);
+  return entry == nullptr ? nullptr : &entry->document;
+}
+
 Result<VersionVector> ReadView::version(const std::string& key) {
   return state_.documents.version(*state_.txn, key);
 }

@@ -33,6 +33,8 @@ class ReadView {
   [[nodiscard]] Result<const Document*> document(const std::string& key);
   // Earlier results of document() stay valid.
   [[nodiscard]] Result<Document> copy_of(const std::string& key);
+  // Returns what copy_of() would copy from the cache, or nullptr. It evicts nothing.
+  [[nodiscard]] const Document* peek(const std::string& key);
   // Returns the version vector, and reads only one row.
   [[nodiscard]] Result<VersionVector> version(const std::string& key);
   // Returns what a peer at the version `requester` lacks.

@@ -39,6 +39,8 @@ class FeatureHost final : private slack::FeatureContext {
   void add_to(Status& status) const;
 
  private:
+  const crdt::Document* peek(const std::string& key) override { return core_.repository.peek(key); }
+
   const slack::AppSettings& settings() const override { return core_.config.app; }
   const crdt::Now& now() const override { return core_.now; }
   crdt::WallTime cluster_time() const override;

@@ -85,9 +85,10 @@ class DocumentStore {
   [[nodiscard]] bool import_rows(Transaction& txn, const std::string& key,
                                  const StoredDocument& stored, std::uint64_t seq);
 
- private:
   // Returns nullptr unless the document is cached and fully loaded.
   const CachedDocument* fully_cached(const std::string& key);
+
+ private:
   Result<LoadedDocument> read(Transaction& txn, const std::string& key);
   Error report_corrupt(Transaction& txn, const std::string& key);
   // Call when the document may have been missing before a write.

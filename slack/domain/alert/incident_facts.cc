@@ -32,10 +32,15 @@ IncidentFacts with_pages_of(const crdt::Document& document, IncidentFacts facts)
 
 IncidentFacts read_incident_facts(FeatureContext& context, ChannelId id, bool with_pages) {
   if (id.is_service() && !with_pages) return {.id = id, .is_readable = true};
+  if (id.is_service()) {
+    auto facts = context.inspect(id.pages_key(), [&](const crdt::Document& document) {
+      return with_pages_of(document, {.id = id, .is_readable = true});
+    });
+    return facts ? *std::move(facts) : IncidentFacts{id};
+  }
   for (int merges = 0;; ++merges) {
     const auto document = context.copy_of(id.pages_key());
     if (!document) return {id};
-    if (id.is_service()) return with_pages_of(*document, {.id = id, .is_readable = true});
     const Incident incident = read_incident(*document, id);
     if (incident.merged_into && merges < kAlertMergesFollowedMax) {
       id = *incident.merged_into;

@@ -179,9 +179,7 @@ bool AlertRecord::is_heartbeat() const {
 }
 
 crdt::Result<AlertRecord> load_record(FeatureContext& context, const std::string& key) {
-  const auto document = context.copy_of(key);
-  if (!document) return document.error();
-  return read_record(key, *document);
+  return context.inspect(key, [&](const crdt::Document& one) { return read_record(key, one); });
 }
 
 AlertRecord read_record(const std::string& key, const crdt::Document& document) {

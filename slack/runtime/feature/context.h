@@ -9,6 +9,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <type_traits>
 #include <vector>
 
 #include "crdt/base/instant.h"
@@ -71,6 +72,16 @@ class FeatureContext {
   [[nodiscard]] virtual crdt::Result<const crdt::Document*> document(const std::string& key) = 0;
   // Like document(), but bypasses the cache and leaves other documents' pointers valid.
   [[nodiscard]] virtual crdt::Result<crdt::Document> copy_of(const std::string& key) = 0;
+  // Returns the result of `read` for the document. Like copy_of(), but it does not copy a cached one.
+  // `read` must not use the store.
+  template <class Read>
+  [[nodiscard]] crdt::Result<std::invoke_result_t<Read, const crdt::Document&>> inspect(
+      const std::string& key, const Read& read) {
+    if (const crdt::Document* cached = peek(key)) return read(*cached);
+    const auto stored = copy_of(key);
+    if (!stored) return stored.error();
+    return read(*stored);
+  }
   // Returns up to `count` keys that start with `prefix` and sort after `after`.
   [[nodiscard]] virtual std::vector<std::string> document_keys(std::string_view prefix,
                                                                std::string_view after,
@@ -148,6 +159,10 @@ class FeatureContext {
   virtual void warn(std::string text) = 0;
   // REQUIRES a counter that the manifest declares.
   virtual void count(std::string_view counter) = 0;
+
+ private:
+  // See crdt::ReadView::peek().
+  [[nodiscard]] virtual const crdt::Document* peek(const std::string&) { return nullptr; }
 };
 
 }  // namespace slack
