@@ -105,9 +105,8 @@ IncidentLookup closures_of(FeatureContext& context) { return lookup_in(context, 
 
 bool is_work(const Activity& activity) {
   return activity.actor != kPagerActor && !is_alert_source(activity.actor) &&
-         std::ranges::any_of(activity.events, [](const Event& event) {
-           return event.type <= EventType::kPageStarted;
-         });
+         std::ranges::any_of(activity.events,
+                             [](const Event& event) { return !is_page_progress(event.type); });
 }
 
 }  // namespace slack::alerts

@@ -85,6 +85,11 @@ enum class EventType {
   return type >= EventType::kStartCorrected && type <= EventType::kMarked;
 }
 
+// Whether the event is about a page that has already started: a message, a step or an answer.
+[[nodiscard]] inline bool is_page_progress(EventType type) {
+  return type > EventType::kPageStarted && type <= EventType::kPageCanceled;
+}
+
 // Such as "task.added".
 [[nodiscard]] std::string_view name_of(EventType type);
 // Returns the types that a name or a pattern such as "task.*" selects.
