@@ -72,8 +72,8 @@ class FeatureContext {
   [[nodiscard]] virtual crdt::Result<const crdt::Document*> document(const std::string& key) = 0;
   // Like document(), but bypasses the cache and leaves other documents' pointers valid.
   [[nodiscard]] virtual crdt::Result<crdt::Document> copy_of(const std::string& key) = 0;
-  // Returns the result of `read` for the document. Like copy_of(), but it does not copy a cached one.
-  // `read` must not use the store.
+  // Returns the result of `read` for the document. Like copy_of(), but it does not copy a cached
+  // one. `read` must not use the store.
   template <class Read>
   [[nodiscard]] crdt::Result<std::invoke_result_t<Read, const crdt::Document&>> inspect(
       const std::string& key, const Read& read) {

@@ -1,4 +1,5 @@
-// Examines an incident or a service again when a document that its last examination read has changed.
+// Examines an incident or a service again when a document that its last examination read has
+// changed.
 //
 // It feeds the queue a few at a time, so that a new alert does not wait behind all the others.
 #pragma once
