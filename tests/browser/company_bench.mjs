@@ -73,6 +73,7 @@ async function routes(company) {
   await company.addProbes();
   await company.peer.call("POST", "/apply", {
     heartbeats: { job: { every: "1d", service: "s1" } },
+    rooms: { room: { mattermost: company.receiver.url } },
     status_page: { title: "Up", url: company.receiver.url, components: { web: { name: "Web" } } },
   });
   const { alerts } = await company.peer.call("GET", "/api/v1/alerts?limit=1");
@@ -85,8 +86,8 @@ async function routes(company) {
     const sent = company.request(method, filled(path, names), bytes, session);
     const delay = await company.longestDelayDuring(sent);
     const { response, text } = await sent;
-    const created = method === "POST" && text.match(/"id": ?"([\w-]+)"/)?.[1];
-    if (created) names[path.split("/").at(-1)] ??= created;
+    const created = method === "POST" && text.match(/"id": ?"([0-9a-z-]{8,})"/)?.[1];
+    if (created && response.ok) names[path.split("/").at(-1)] = created;
     results.push({ title, delay, status: response.status, text });
   }
   console.log(`  The slowest pages during ${results.length} requests:`);

@@ -8,7 +8,12 @@ import { freePort, newChild, sourcePath, startMuster, until } from "./support.mj
 
 const { peer, grant, alertIn } = await startMuster();
 const [bearerbox, smsbox, carrier] = [newChild(), newChild(), newChild()];
-const [admin, boxes, smsc, sendsms] = [await freePort(), await freePort(), await freePort(), await freePort()];
+const [admin, boxes, smsc, sendsms] = [
+  await freePort(),
+  await freePort(),
+  await freePort(),
+  await freePort(),
+];
 const config = join(bearerbox.folder, "kannel.conf");
 const groups = [
   `group=core admin-port=${admin} admin-interface=127.0.0.1 admin-password=x smsbox-port=${boxes}`,
@@ -22,7 +27,9 @@ await bearerbox.printed(/Start-up done/);
 smsbox.spawn("smsbox", [config]);
 await smsbox.printed(/Connected to bearerbox/);
 
-const [, url] = readFileSync(sourcePath("docs/guides/providers.md"), "utf8").match(/'url=(\S+sendsms\S+)'/);
+const [, url] = readFileSync(sourcePath("docs/guides/providers.md"), "utf8").match(
+  /'url=(\S+sendsms\S+)'/,
+);
 await peer.call("PATCH", "/api/v1/providers/sms_gateway", {
   url: url.replace(/^https:\/\/[^/]+/, `http://127.0.0.1:${sendsms}`),
   allow_http: true,
@@ -31,12 +38,22 @@ await peer.call("PATCH", "/api/v1/providers/sms_gateway", {
 });
 
 test("a text that Kannel only queues does not count as sent", async () => {
-  const { results } = await peer.call("POST", "/api/v1/providers/sms/test-page", { to: "+15005550002" });
+  const { results } = await peer.call("POST", "/api/v1/providers/sms/test-page", {
+    to: "+15005550002",
+  });
   assert.match(results[0].error, /lacks the text/);
 });
 
 test("a page arrives whole, and its link acknowledges it", async () => {
-  carrier.spawn("/usr/lib/kannel/test/fakesmsc", ["-H", "127.0.0.1", "-r", `${smsc}`, "-m", "0", "1 2 text x"]);
+  carrier.spawn("/usr/lib/kannel/test/fakesmsc", [
+    "-H",
+    "127.0.0.1",
+    "-r",
+    `${smsc}`,
+    "-m",
+    "0",
+    "1 2 text x",
+  ]);
   await bearerbox.printed(/Fakesmsc client connected/);
   await peer.call("POST", "/apply", { people: { U0ANN: { contacts: [{ sms: "+15005550001" }] } } });
   const title = `R&D + 100% ${"x".repeat(300)}`;

@@ -59,7 +59,8 @@ export async function startMailServers() {
     await say("");
     await say("HELO monitor.test");
     for (const [to, message] of messages) {
-      for (const line of ["MAIL FROM:<ups@monitor.test>", `RCPT TO:<${to}>`, "DATA"]) await say(line);
+      for (const line of ["MAIL FROM:<ups@monitor.test>", `RCPT TO:<${to}>`, "DATA"])
+        await say(line);
       await say(`${message}\n.`);
     }
     socket.end("QUIT\r\n");
@@ -70,6 +71,16 @@ export async function startMailServers() {
       .map((part) => join(folder, "mail/box", name, part))
       .flatMap((path) => (existsSync(path) ? readdirSync(path) : [])).length;
   const done = () => count(".Muster");
-  const drained = (total) => until(`${total} moved messages`, () => done() >= total && count("") === 0);
-  return { smtp, imap, hasOAuth, send, done, drained, startImap, stopImap: () => dovecot.kill("SIGTERM") };
+  const drained = (total) =>
+    until(`${total} moved messages`, () => done() >= total && count("") === 0);
+  return {
+    smtp,
+    imap,
+    hasOAuth,
+    send,
+    done,
+    drained,
+    startImap,
+    stopImap: () => dovecot.kill("SIGTERM"),
+  };
 }

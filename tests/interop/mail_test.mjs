@@ -45,7 +45,8 @@ async function titles(query, peer = first) {
   const { alerts } = await peer.call("GET", `/api/v1/alerts?${query}`);
   return alerts.map(({ title }) => title);
 }
-const paged = (pattern) => until(`the page ${pattern}`, () => pages.find(({ title }) => pattern.test(title)));
+const paged = (pattern) =>
+  until(`the page ${pattern}`, () => pages.find(({ title }) => pattern.test(title)));
 const resolved = (title) =>
   until(`the end of ${title}`, async () => (await titles("state=resolved")).includes(title));
 
@@ -105,12 +106,19 @@ test("none of 1,000 messages is lost while peers are killed", async () => {
   const before = mail.done();
   const subjects = Array.from({ length: 1000 }, (_, i) => `Failure ${i}`);
   const stored = async (peer) =>
-    Number((await (await fetch(`${peer.url}/metrics`, { headers: { Authorization: `Bearer ${peer.token}` } })).text())
-      .match(/^muster_alert_deliveries_total (\d+)/m)[1]);
+    Number(
+      (
+        await (
+          await fetch(`${peer.url}/metrics`, { headers: { Authorization: `Bearer ${peer.token}` } })
+        ).text()
+      ).match(/^muster_alert_deliveries_total (\d+)/m)[1],
+    );
   for (let round = 0; round < 10; round++) {
     const counts = await Promise.all(peers.map(stored));
     const batch = subjects.slice(100 * round, 100 * (round + 1));
-    const sending = mail.send(...batch.map((subject) => ["alerts+bulk@in.test", `Subject: ${subject}\n`]));
+    const sending = mail.send(
+      ...batch.map((subject) => ["alerts+bulk@in.test", `Subject: ${subject}\n`]),
+    );
     const reader = await until("a peer to read", async () => {
       const now = await Promise.all(peers.map(stored));
       return peers.find((_, i) => now[i] > counts[i]);
@@ -123,7 +131,10 @@ test("none of 1,000 messages is lost while peers are killed", async () => {
   }
   await mail.drained(before + subjects.length);
   for (const peer of peers) {
-    await until("all alerts", async () => (await titles("service=bulk", peer)).length >= subjects.length);
+    await until(
+      "all alerts",
+      async () => (await titles("service=bulk", peer)).length >= subjects.length,
+    );
     assert.deepEqual((await titles("service=bulk", peer)).sort(), subjects.toSorted());
   }
 });

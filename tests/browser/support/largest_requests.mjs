@@ -59,12 +59,12 @@ function bodies(company) {
     [`PATCH ${INCIDENT}`]: { call_url: "https://example.com/call" },
     [`POST ${INCIDENT}/commands`]: { text: `add ${text(3000)}` },
     [`POST ${INCIDENT}/pages`]: { to: "p1" },
-    "POST /schedules/{name}/overrides": { person: "u1", end: inDays(89) },
+    "POST /schedules/{name}/overrides": { person: "u2", end: inDays(89) },
     "POST /schedules/{name}/swaps": { end: inDays(89) },
     "POST /schedules/{name}/preview": { zone: "Europe/Berlin", layers: OLD_HOURLY_LAYERS },
     "POST /policies/{name}/preview": { steps, repeat: 20 },
     "POST /services/{name}/try-mapping": {
-      mapping: { title: "${title}" },
+      mapping: "title: ${title}",
       body: JSON.stringify({ title: text(60_000) }),
     },
     "POST /maintenance": window,
@@ -101,8 +101,8 @@ export const SAMPLE_NAMES = {
   schedules: "rota0",
   policies: "p0",
   services: "s0",
-  people: "u1",
-  "sign-ins": "u1",
+  people: "u2",
+  "sign-ins": "user-U1",
   rooms: "room",
   heartbeats: "job",
   providers: "ntfy",
@@ -151,6 +151,12 @@ function otherRequests(company) {
   ];
 }
 
+// Some routes are only for people. The others get an operator's token.
+function callerOf(title) {
+  if (title.endsWith("/accept")) return "u3";
+  return /swaps|\{user\}\/commands|DELETE \/session/.test(title) ? "u2" : undefined;
+}
+
 // Returns {title, method, path, body, user}. A path still has its parameters in braces.
 export function largestRequests(company) {
   const extras = bodies(company);
@@ -162,7 +168,7 @@ export function largestRequests(company) {
         const query = method === "GET" ? largestQuery(operation, QUERIES[path]) : "";
         const title = `${method} ${path}`;
         const body = largestBody(operation, extras[title]);
-        const user = /swaps|\{user\}\/commands/.test(path) ? "u2" : undefined;
+        const user = callerOf(title);
         return { title, method, path: `/api/v1${path}${query}`, body, user };
       }),
   );
