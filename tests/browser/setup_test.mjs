@@ -192,7 +192,7 @@ test("Alertmanager pages with the snippet shown, and a phone answers", async () 
 });
 
 test("an unreadable body pages, and the suggested mapping then reads it", async () => {
-  await bob.choose("Monitor", "Pingdom");
+  await bob.role("combobox", "Monitor").selectOption({ label: "Pingdom" });
   await bob.press("Create its token");
   await bob.sees("Copy it now.");
   const [url] = (await bob.role("group", "Snippet").innerText()).match(/http\S+/);
