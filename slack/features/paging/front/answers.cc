@@ -65,6 +65,14 @@ bool is_renewable_by(FeatureContext& context, const Page& page, const std::strin
           std::ranges::any_of(page.alerts.first, is_held));
 }
 
+// Pages of one incident have the same title, and an answer covers the alerts of each.
+std::string subject_of_page(const FoundPage& found) {
+  const PageAlerts& alerts = found.page.value().alerts;
+  std::vector<std::string> names(alerts.first.size());
+  std::ranges::transform(alerts.first, names.begin(), &PagedAlert::name);
+  return names.empty() ? found.title : listed_some(std::move(names), alerts.count);
+}
+
 TicketState state_of(PageStore& store, const Ticket& ticket) {
   if (ticket.pages.empty()) return {true};
   users::NameCache names(store.context());
@@ -80,7 +88,7 @@ TicketState state_of(PageStore& store, const Ticket& ticket) {
         !found->is_closed && is_renewable_by(store.context(), *found->page, ticket.user);
 
     const bool is_hidden = !may_read_page(store.context(), *found, ticket.user);
-    if (!is_hidden) state.titles[ref.page] = to_named_text(found->title, name_of);
+    if (!is_hidden) state.titles[ref.page] = to_named_text(subject_of_page(*found), name_of);
     if (!is_hidden && (!state.shown || (!state.shown->waiting() && found->waiting())))
       state.shown = *found;
     if (const auto& answers = found->page->acknowledgements; !answers.empty()) {
