@@ -70,7 +70,7 @@ std::string reference_text(std::string_view inside) {
 }
 
 // C0, DEL, and C1, which UTF-8 spells as C2 80 to C2 9F.
-bool is_control(const CodePoint& point) {
+bool is_control_code(const CodePoint& point) {
   return point.value < 0x20 || (point.value >= 0x7F && point.value < 0xA0);
 }
 
@@ -87,7 +87,7 @@ void append_readable(std::string& out, std::string_view text) {
     const CodePoint point = first_code_point(text);
     if (!point.valid) {
       out += kReplacement;
-    } else if (is_control(point)) {
+    } else if (is_control_code(point)) {
       out += ' ';
     } else {
       out += text.substr(0, point.bytes);
