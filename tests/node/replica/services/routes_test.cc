@@ -76,6 +76,16 @@ TEST(ServiceRoutes, TheirExpressionsShareABudget) {
     EXPECT_THAT(apply(regex).reply.body, HasSubstr("too slow"));
 }
 
+TEST(ServiceGroups, ALinkNamesTheAlertsOfEveryPageThatItAnswers) {
+  Shop team(R"({"services": {"shop": {"group_by": [], "group_interval": "1s"}}})");
+  for (const char* name : {"First", "Second", "Third"}) {
+    team.trigger(name, "critical");
+    team.wait(2s);
+  }
+  EXPECT_THAT(team.open("GET", team.last("ntfy").link()).body,
+              AllOf(HasSubstr("First"), HasSubstr("Second"), HasSubstr("Third")));
+}
+
 TEST(ServiceGroups, ShareAnIncidentAndLaterAlertsShareAPage) {
   Shop team(R"({"services": {"shop": {"group_by": "site", "group_interval": "20s"}}})");
   std::size_t peer = 0;

@@ -105,7 +105,7 @@ TEST(ApiSession, EndsWhenSlackReportsADeactivation) {
   team.change_user({.id = "U1", .real_name = "Ann", .deleted = true}, true);
   EXPECT_EQ(team.access_level(cookie, 1), "nobody");
   EXPECT_THAT(access_levels_of_ann(team, paged), testing::Each("nobody"));
-  EXPECT_THAT(team.received(), SizeIs(1));
+  EXPECT_THAT(team.received(), testing::ElementsAre("email ann@example.com", "ntfy bob"));
 
   team.change_user({.id = "U1", .real_name = "Ann"}, true);
   EXPECT_EQ(team.access_level(cookie), "nobody");
