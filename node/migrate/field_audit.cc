@@ -42,7 +42,7 @@ void FieldAudit::walk(const Known& known, const nlohmann::json& value, const std
     const bool is_unset =
         part.empty() || (part.is_string() && part.get_ref<const std::string&>().empty());
     if (is_unset || known.skipped.find(word) != std::string::npos) continue;
-    const std::string below = (field.empty() ? "" : field + '.') + key;
+    const std::string below = (field.empty() ? "" : field + '.').append(key);
     if (known.entered.find(word) == std::string::npos) {
       owners_[below].insert(own);
     } else {

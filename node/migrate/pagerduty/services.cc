@@ -119,8 +119,7 @@ bool has_rules(const json& answer) {
 void note_rules(Entry& entry) {
   entry.note(
       "Its orchestration rules or event rules, which can change or suppress events, are left out. "
-      "Write `routes` "
-      "or alert rules for them.");
+      "Write `routes` or alert rules for them.");
 }
 
 void convert_service(Reader& api, Account& account, Entry& entry, const json& service) {
