@@ -244,6 +244,13 @@ void write_listing(crdt::Edit& edit, const AlertRecord& record, const Listing& l
   edit.write(path, pack(listing));
 }
 
+void write_moved_listing(crdt::Edit& edit, AlertRecord record, const Listing& listing) {
+  write_listing(edit, record, listing);
+  record.listings = {record.current(), listing};
+  const std::string winner = listing_path(record.current());
+  if (winner != listing_path(listing)) edit.remove(winner);
+}
+
 void write_resolution(crdt::Edit& edit, const AlertRecord& record, Resolution end) {
   for (const Listing& listing : record.listings)
     end.known_start = std::max(end.known_start, listing.sent_start);

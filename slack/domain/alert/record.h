@@ -330,6 +330,8 @@ struct AlertRecord {
 void write_details(crdt::Edit& edit, const AlertDetails& details, bool renews = true);
 void remove_details(crdt::Edit& edit);
 void write_listing(crdt::Edit& edit, const AlertRecord& record, const Listing& listing);
+// Also removes the current listing if that would otherwise stay current.
+void write_moved_listing(crdt::Edit& edit, AlertRecord record, const Listing& listing);
 void write_resolution(crdt::Edit& edit, const AlertRecord& record, Resolution end);
 void write_page_entry(crdt::Edit& edit, const AlertRecord& record, const PageEntry& entry,
                       const PageLimits& limits = {});

@@ -301,7 +301,7 @@ bool ReportWriter::move(const AlertRecord& record, const Placement& placement) {
   if (listing.triggered > record.reported()) listing.began = listing.triggered = record.reported();
   note_move(context_, record, listing, "");
   return context_.update(record.key, context_.cluster_time(),
-                         [&](crdt::Edit& edit) { write_listing(edit, record, listing); });
+                         [&](crdt::Edit& edit) { write_moved_listing(edit, record, listing); });
 }
 
 }  // namespace slack::alerts
