@@ -9,6 +9,7 @@
 #include "slack/domain/incident/model/audience.h"
 #include "slack/domain/incident/model/seen_flags.h"
 #include "slack/domain/incident/vocabulary/alert_source.h"
+#include "slack/features/paging/work/digest_sorter.h"
 #include "slack/features/paging/work/page_history.h"
 #include "slack/features/paging/work/steps.h"
 
@@ -182,7 +183,8 @@ void AlertPager::plan_recheck(const ChannelId& id, const Survey& survey, OnCallS
   Memory& memory = queue_.at(id);
   const crdt::Instant now = context_.now().steady;
   // The notices about such alerts read teams and rooms themselves.
-  if (survey.has_unattended || survey.has_stale) memory.keys_read = {};
+  if (survey.has_unattended || std::ranges::any_of(survey.assessed, is_stale_alert))
+    memory.keys_read = {};
   queue_.wait_until(id, now + setup.valid_for());
   if (survey.has_unattended || survey.has_moved || setup.incomplete() ||
       now < memory.scheduled_at + kPageRecheckEvery)
@@ -227,8 +229,6 @@ AlertPager::Survey AlertPager::survey(const ChannelId& id, const alerts::Moment&
     }
     ++found.firing.count;
     found.has_unattended |= assessment.attention == alerts::Attention::kUnattended;
-    found.has_stale |=
-        assessment.silence && assessment.silence->reason == alerts::Silence::Reason::kStale;
     const bool is_urgent =
         alert->routing.value().is_urgent || crdt::injected(crdt::Bug::kQuietAlertRaisesAlarm);
     if (is_urgent && assessment.attention == alerts::Attention::kUnattended)

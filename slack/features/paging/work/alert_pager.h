@@ -81,7 +81,6 @@ class AlertPager {
     std::optional<crdt::WallTime> changes_at;
     bool is_complete = true;
     bool has_unattended = false;
-    bool has_stale = false;
     bool has_moved = false;
 
     void keep(const alerts::KeptPage& page);

@@ -156,21 +156,24 @@ bool AlertWatch::has_unrouted_alert() {
 
 std::vector<std::string> AlertWatch::firing_for(const std::string& schedule) {
   if (config() == nullptr) return {};
-  const alerts::Moment now = moment();
-  OnCallSetup setup(context_);
+  alerts::Moment now = moment();
   std::map<std::string, bool> known;  // By target.
   const auto pages_schedule = [&](const std::string& name) {
     const auto [found, added] = known.try_emplace(name);
-    if (added) found->second = setup.has_step_for(name, schedule);
+    if (added) found->second = now.setup().has_step_for(name, schedule);
     return found->second;
   };
   std::vector<std::string> names;
   for (const ChannelId& home : active_incidents()) {
-    for (WatchedAlert* alert : alerts_in(home).shown) {
-      if (std::ranges::none_of(alert->route(*latest_config_).policies, pages_schedule)) continue;
+    std::vector<WatchedAlert*> paging = alerts_in(home).shown;
+    std::erase_if(paging, [&](WatchedAlert* alert) {
+      return std::ranges::none_of(alert->route(*latest_config_).policies, pages_schedule);
+    });
+    if (paging.empty()) continue;
+    const bool is_public = home.is_service() || privacy_of(context_, home) == Privacy::kPublic;
+    for (WatchedAlert* alert : paging) {
       const alerts::Assessment assessment = alert->assess(now);
       if (assessment.attention == alerts::Attention::kNone) continue;
-      const bool is_public = home.is_service() || privacy_of(context_, home) == Privacy::kPublic;
       names.push_back((is_public ? public_name_of(*alert) : "A private alert") + " (" +
                       std::string(name_of(assessment.attention)) + ')');
     }
