@@ -11,6 +11,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { Alertmanager } from "./support/alertmanager.mjs";
 import { cpuMicroseconds } from "./support/cpu.mjs";
 import { startSinglePeer } from "./support/joined_cluster.mjs";
+import { range } from "./support/numbered.mjs";
 import { listen } from "./support/providers.mjs";
 
 const ALERTS = Number(process.env.ALERTS ?? 20_000);
@@ -18,7 +19,6 @@ const BURST = 50;
 const SERVICES = 100;
 const FLAPS = 5000;
 
-const range = (count) => Array.from({ length: count }, (_, index) => index);
 const report = (what, figure) => console.log(`${what.padEnd(58)} ${figure}`);
 
 const untold = new Set();

@@ -5,9 +5,10 @@
 // The parts are costs, day and routes. support/company.mjs describes the company.
 import assert from "node:assert/strict";
 import { setTimeout as sleep } from "node:timers/promises";
-import { Company, range, scheduleOf } from "./support/company.mjs";
+import { Company, scheduleOf } from "./support/company.mjs";
 import { cpuMicroseconds } from "./support/cpu.mjs";
 import { SAMPLE_NAMES, largestRequests } from "./support/largest_requests.mjs";
+import { range } from "./support/numbered.mjs";
 
 const DAY_MS = 20_000;
 const SLOWEST_SHOWN = 15;

@@ -8,6 +8,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { Alertmanager } from "./support/alertmanager.mjs";
 import { cpuMicroseconds } from "./support/cpu.mjs";
 import { linked, startJoinedCluster } from "./support/joined_cluster.mjs";
+import { range } from "./support/numbered.mjs";
 import { freeAddress, listen } from "./support/providers.mjs";
 import { until } from "./support/waiting.mjs";
 
@@ -19,7 +20,6 @@ const STORM_ALERTS = 10_000;
 const STORM_SENDERS = 10;
 const IDLE_SECONDS = 60;
 
-const range = (count) => Array.from({ length: count }, (_, index) => index);
 const report = (what, figure) => console.log(`${what.padEnd(58)} ${figure}`);
 
 function summary(times) {

@@ -7,6 +7,7 @@ import { once } from "node:events";
 import { connect } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
 import { startSinglePeer } from "./support/joined_cluster.mjs";
+import { range } from "./support/numbered.mjs";
 import { freeAddress, listen } from "./support/providers.mjs";
 import { until } from "./support/waiting.mjs";
 
@@ -16,7 +17,6 @@ const SECONDS = 20;
 const HOUR_MS = 3_600_000;
 const BODY = "We are investigating raised error rates for some customers. ".repeat(3);
 
-const range = (count) => Array.from({ length: count }, (_, index) => index);
 const arrivals = new Map();
 const provider = await listen((request, body) => {
   for (const name of body.match(/Bench\d+x/g) ?? []) {

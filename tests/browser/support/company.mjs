@@ -3,6 +3,7 @@
 // Each team has ten people, a schedule, a policy and a service. Each service has ten firing alerts.
 import { setTimeout as sleep } from "node:timers/promises";
 import { startSinglePeer } from "./joined_cluster.mjs";
+import { named, range } from "./numbered.mjs";
 import { listen } from "./providers.mjs";
 
 const TEAM_SIZE = 10;
@@ -10,9 +11,6 @@ const TEAM_SIZE = 10;
 const PROBES = 200;
 const PROBE_PAUSE_MS = 50;
 
-export const range = (count) => Array.from({ length: count }, (_, index) => index);
-export const named = (prefix, count, value) =>
-  Object.fromEntries(range(count).map((n) => [prefix + n, value(n)]));
 export const membersOf = (team) => range(TEAM_SIZE).map((n) => `u${team * TEAM_SIZE + n}`);
 
 // Each `version` has another person on call.

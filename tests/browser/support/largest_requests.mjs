@@ -3,7 +3,8 @@
 // Texts and limits come from the document. The tables below add what it cannot express.
 import { readFileSync } from "node:fs";
 import { require } from "./browser.mjs";
-import { companyFile, membersOf, named, range } from "./company.mjs";
+import { companyFile, membersOf } from "./company.mjs";
+import { named, range } from "./numbered.mjs";
 
 const API = require("js-yaml").load(
   readFileSync(new URL("../../../docs/openapi.yaml", import.meta.url), "utf8"),

@@ -3,6 +3,7 @@
 // It has 20 services with five routes each, and 20 rules. Every alert has its own labels, and has
 // been resolved. Each run has a service `probeN`, which pages the topic `tN`.
 import { startSinglePeer } from "./joined_cluster.mjs";
+import { named, range } from "./numbered.mjs";
 import { listen } from "./providers.mjs";
 
 export const ALERTS = 60_000;
@@ -10,9 +11,6 @@ const PER_DELIVERY = 200;
 const SERVICES = 20;
 export const RUNS = 5;
 
-const range = (count) => Array.from({ length: count }, (_, index) => index);
-const named = (prefix, count, value) =>
-  Object.fromEntries(range(count).map((n) => [prefix + n, value(n)]));
 const routes = range(5).map((n) => ({ match: { instance: { regex: `db${n}-.*` } }, policy: "p0" }));
 export const servicesWith = (...more) =>
   named("s", SERVICES, () => ({ policy: "p0", routes: [...routes, ...more] }));
