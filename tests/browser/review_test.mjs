@@ -85,7 +85,7 @@ test("a search shows what matched, and nothing private", async () => {
 test("a responder's figures link to their incidents", async () => {
   const figure = (name) => ann.page.locator(".stat", { hasText: name }).getByRole("link").first();
   await ann.go("/insights");
-  assert.equal(await figure("Since").innerText(), "2");
+  assert.equal(await figure(/^Incidents/).innerText(), "2");
   assert.equal(await ann.role("heading", "Read models").count(), 0);
   await figure("Time to resolve").click();
   await lists(ann, ["Checkout is down"]);
