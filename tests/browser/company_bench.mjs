@@ -74,7 +74,7 @@ async function routes(company) {
   await company.addProbes();
   await company.peer.call("POST", "/apply", {
     heartbeats: { job: { every: "1d", service: "s1" } },
-    rooms: { room: { mattermost: company.receiver.url } },
+    rooms: { room: { mattermost: `${company.receiver.url.replace("http:", "https:")}/hooks/a` } },
     status_page: { title: "Up", url: company.receiver.url, components: { web: { name: "Web" } } },
   });
   const { alerts } = await company.peer.call("GET", "/api/v1/alerts?limit=1");
