@@ -217,5 +217,6 @@ foreach(source ${bench_sources})
   add_dependencies(bench_${name} muster)
 endforeach()
 use_jemalloc(bench_documents)  # Like muster. Allocation is a fifth of the cost of a join.
+use_jemalloc(bench_store_age)
 # bench_replication runs these programs.
 add_dependencies(bench_replication muster-bench bench_wire bench_documents)
