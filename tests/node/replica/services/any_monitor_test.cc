@@ -20,6 +20,15 @@ TEST(ApiAnyMonitor, PagesOnceResolvesAndPagesAgain) {
   EXPECT_THAT(team.read("/monitors").dump(), HasSubstr("UptimeRobot"));
 }
 
+TEST(ApiAnyMonitor, APostedMailMessagePages) {
+  Shop team;
+  EXPECT_EQ(team.send_body("From: ups@example.com\r\nSubject: On battery\r\n\r\n9 minutes", "email")
+                .status,
+            200);
+  EXPECT_THAT(team.news(), ElementsAre("ntfy ann"));
+  EXPECT_THAT(team.last("ntfy").text(), HasSubstr("On battery"));
+}
+
 TEST(ApiAnyMonitor, AnUnreadableBodyPagesPastACatchAllAndCanBeMapped) {
   Shop team(R"({"alerts": {"rules": [{"match": {"env": {"not": "prod"}}, "ignore": true}]},
 "services": {"shop": {"routes": [{"match": {}, "notify": false}]}}})");
