@@ -75,6 +75,7 @@ crdt::Result<bool> LogSender::defer_to_later_row(crdt::ReadView& repository, con
 void LogSender::defer_purged_rows(std::uint64_t head) {
   pushed_.clear();
   from_peer_.clear();
+  missed_rows_.clear();
   deferred_to_ = head;
 }
 

@@ -7,6 +7,7 @@ namespace node {
 namespace {
 
 constexpr std::size_t kRowsPerDelivery = 1'024;  // More than one batch of requests appends.
+constexpr std::size_t kDocumentsPerRow = 2;      // A longer row counts as several.
 constexpr std::chrono::milliseconds kDeliveryPause{10};
 // After the feature refused a row, or a row was corrupt and is being rewritten.
 constexpr std::chrono::seconds kRedeliverAfter{1};
@@ -41,7 +42,8 @@ void LogFollower::deliver(slack::Feature& feature, slack::FeatureContext& contex
       }
     }
     delivered_ = seq;
-    return ++rows < kRowsPerDelivery;
+    rows += std::max<std::size_t>(row.documents.size() / kDocumentsPerRow, 1);
+    return rows < kRowsPerDelivery;
   });
   if (!read) paused_until_ = now + kRedeliverAfter;
   // The last rows may have been deleted as obsolete.

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "crdt/base/check.h"
+#include "crdt/base/checksum.h"
 #include "crdt/repository/keyspace.h"
 #include "crdt/repository/store_digest.h"
 
@@ -159,6 +160,24 @@ void DocumentStore::rewrite(Transaction& txn, const std::string& key, const Docu
                             std::uint64_t seq) {
   forget_misses(key);
   replace_document(txn, key, document, seq);
+}
+
+bool DocumentStore::was_emptied_at(Transaction& txn, const std::string& key,
+                                   std::uint64_t seq) const {
+  int rows = 0;
+  txn.scan(keyspace::document_begin(key), keyspace::document_end(key),
+           [&](BytesView, BytesView) { return ++rows < 2; });
+  if (rows != 1 || corruption_.documents().contains(key)) return false;
+  const Result<DocumentHeader> header = read_document_header(txn, key);
+  return header && header->seq == seq;
+}
+
+void DocumentStore::move_to_row(Transaction& txn, const std::string& key, std::uint64_t seq) {
+  Result<DocumentHeader> header = read_document_header(txn, key);
+  if (!header || header->seq == 0) return;  // A failed read aborts the transaction.
+  header->seq = seq;
+  txn.put(keyspace::document_header(key), with_checksum(encode(*header)));
+  if (CachedDocument* entry = cache_.peek(key)) entry->seq = seq;
 }
 
 Result<std::optional<Bytes>> DocumentStore::export_rows(Transaction& txn, const std::string& key) {

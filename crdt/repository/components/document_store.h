@@ -78,6 +78,12 @@ class DocumentStore {
   void rewrite(Transaction& txn, const std::string& key, const Document& document,
                std::uint64_t seq);
 
+  // Whether row `seq` was the last to change the document, and has left nothing but its version.
+  [[nodiscard]] bool was_emptied_at(Transaction& txn, const std::string& key,
+                                    std::uint64_t seq) const;
+  // Makes `seq` the last row of such a document.
+  void move_to_row(Transaction& txn, const std::string& key, std::uint64_t seq);
+
   // Returns the rows in the format of StoredDocument. Returns nothing if the document is missing,
   // or if only its cached copy is intact.
   [[nodiscard]] Result<std::optional<Bytes>> export_rows(Transaction& txn, const std::string& key);

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "crdt/base/checksum.h"
+#include "crdt/repository/components/log_compactor.h"
 #include "crdt/repository/document_rows.h"
 #include "crdt/repository/keyspace.h"
 
@@ -70,7 +71,7 @@ std::size_t Scrubber::read_log_and_records(Transaction& txn, Pass& pass, std::si
       return true;
     });
   };
-  std::vector<std::pair<std::uint64_t, LogRow>> log_rows;
+  LogCompactor::Rows log_rows;
   scan(keyspace::log(0), keyspace::log_end(), [&](BytesView key, BytesView raw) {
     Result<LogRow> row = log_.decode(from_big_endian(key), raw);
     if (!row) return;
@@ -92,30 +93,13 @@ std::size_t Scrubber::read_log_and_records(Transaction& txn, Pass& pass, std::si
   };
   if (rows < rows_max) scan(keyspace::records(), keyspace::records_end(), read_record);
   expiry_.purge(txn, expired);
-  for (const auto& [seq, row] : log_rows) {
-    if (is_stale(txn, seq, row)) txn.erase(keyspace::log(seq));
-  }
+  LogCompactor(txn, log_, documents_).compact(log_rows);
   return rows;
 }
 
 void Scrubber::count(const DigestItem& item, const DigestItemVisitor& visit) {
   digest_.count(item);
   if (visit) visit(item);
-}
-
-// A log row is stale if its records are gone and a later row offers each of its documents in full.
-// A later row that came from a peer's push stands only for that one change.
-bool Scrubber::is_stale(Transaction& txn, std::uint64_t seq, const LogRow& row) {
-  if (seq == log_.head()) return false;  // It holds the digest and marks the end of the log.
-  const auto superseded = [&](const std::string& key) {
-    const Result<std::uint64_t> last = documents_.last_seq(txn, key);
-    if (!last || *last <= seq) return last && *last == 0;
-    const Result<LogRow> later = log_.read(txn, *last);
-    return later && later->source.seq == 0;
-  };
-  const auto exists = [&](const Bytes& key) { return txn.get(keyspace::record(key)).has_value(); };
-  return std::none_of(row.records.begin(), row.records.end(), exists) &&
-         std::all_of(row.documents.begin(), row.documents.end(), superseded);
 }
 
 void Scrubber::finish(Transaction& txn, const Pass& pass) {

@@ -53,7 +53,6 @@ class Scrubber {
   std::size_t read_log_and_records(Transaction& txn, Pass& pass, std::size_t rows_max,
                                    const DigestItemVisitor& visit);
   void count(const DigestItem& item, const DigestItemVisitor& visit);
-  [[nodiscard]] bool is_stale(Transaction& txn, std::uint64_t seq, const LogRow& row);
   void finish(Transaction& txn, const Pass& pass);
 
   CorruptionTracker& corruption_;

@@ -3,6 +3,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <set>
 #include <vector>
 
 #include "crdt/base/checksum.h"
@@ -49,6 +50,34 @@ TEST_F(ScrubberTest, APassRecountsTheDigestAndPurgesStaleLogRows) {
   EXPECT_FALSE(log.read(txn, 1));
   EXPECT_TRUE(log.read(txn, 2));
   EXPECT_FALSE(scrubber.due());
+}
+
+TEST_F(ScrubberTest, ADocumentThatOnlyAnotherPeerWritesKeepsOneRowThatNamesIt) {
+  for (std::uint64_t push = 1; push <= 3; ++push) log.append(txn, {{{7}, push}, {"k"}, {}, {}, {}});
+  crdt::replace_document(txn, "k", tests::document_with(2), 6);
+  scrub();
+  for (const std::uint64_t seq : {1, 2, 4, 5}) EXPECT_FALSE(log.read(txn, seq)) << seq;
+  EXPECT_EQ(log.read(txn, 6).value().source, crdt::Cursor());
+}
+
+TEST_F(ScrubberTest, EmptiedDocumentsKeepTheirVersionsAndShareRows) {
+  const crdt::Document emptied(tests::document_with(2).version(), {}, {});
+  for (int i = 0; i < 100; ++i) {
+    const std::string key = 'e' + std::to_string(i);
+    crdt::replace_document(txn, key, emptied, log.append(txn, {{{7}, 0}, {key}, {}, {}, {}}));
+  }
+  ASSERT_TRUE(documents.load(txn, "e0"));
+  ASSERT_TRUE(scrubber.step(txn, 1000, {}));
+  std::set<std::uint64_t> rows;
+  for (std::uint64_t i = 0; i < 100; ++i) {
+    const std::string key = 'e' + std::to_string(i);
+    const std::uint64_t seq = *rows.insert(documents.last_seq(txn, key).value()).first;
+    EXPECT_GE(seq, i + 4);
+    EXPECT_THAT(log.read(txn, seq).value().documents, testing::Contains(key));
+    EXPECT_EQ(documents.version(txn, key).value(), emptied.version());
+  }
+  EXPECT_THAT(rows, testing::ElementsAre(67, 102, 103));
+  EXPECT_EQ(documents.last_seq(txn, "k").value(), 2U);
 }
 
 TEST_F(ScrubberTest, ReportsCorruptItemsAndLeavesTheDigestUncounted) {
