@@ -19,6 +19,12 @@ LwwTimestamp next_after(LwwTimestamp timestamp) {
 
 }  // namespace
 
+Edit::Edit(DocumentHandle document, ReplicaId self, Origin origin, LwwTimestamp time,
+           VersionVector previous)
+    : Edit(*document, self, std::move(origin), time, std::move(previous)) {
+  handle_ = std::move(document);
+}
+
 Edit::Edit(const Document& document, ReplicaId self, Origin origin, LwwTimestamp time,
            VersionVector previous)
     : document_(document),

@@ -13,6 +13,7 @@
 
 #include "crdt/document/delta.h"
 #include "crdt/document/document.h"
+#include "crdt/document/document_handle.h"
 
 namespace crdt {
 
@@ -22,6 +23,8 @@ class Edit {
   // `after` holds only the entries that have changed since. An empty vector is always safe.
   Edit(const Document& document, ReplicaId self, Origin origin, LwwTimestamp time,
        VersionVector previous = {});
+  Edit(DocumentHandle document, ReplicaId self, Origin origin, LwwTimestamp time,
+       VersionVector previous);
 
   // Replaces every live leaf of `path`. The timestamp is time(), or one more than the greatest
   // replaced timestamp if that is later. REQUIRES, as do the next two methods, a path within
@@ -62,6 +65,7 @@ class Edit {
   Dot next_dot(std::string_view path);
 
   const Document& document_;
+  DocumentHandle handle_;  // Null unless the document is in a cache.
   ReplicaId self_;
   Origin origin_;
   LwwTimestamp time_;

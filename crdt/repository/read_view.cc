@@ -7,10 +7,10 @@
 
 namespace crdt {
 
-Result<const Document*> ReadView::document(const std::string& key) {
+Result<DocumentHandle> ReadView::document(const std::string& key) {
   const Result<CachedDocument*> entry = state_.documents.load(*state_.txn, key);
   if (!entry) return entry.error();
-  return &(*entry)->document;
+  return (*entry)->handle;
 }
 
 Result<Document> ReadView::copy_of(const std::string& key) {

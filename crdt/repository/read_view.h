@@ -15,6 +15,7 @@
 #include "crdt/base/bytes.h"
 #include "crdt/base/result.h"
 #include "crdt/document/document.h"
+#include "crdt/document/document_handle.h"
 #include "crdt/repository/log_row.h"
 #include "crdt/repository/retention_cutoff.h"
 
@@ -29,9 +30,7 @@ class ReadView {
 
   // --- Documents. A missing document is empty. Only document() adds to the cache. ---
 
-  // The result is valid until the next call.
-  [[nodiscard]] Result<const Document*> document(const std::string& key);
-  // Earlier results of document() stay valid.
+  [[nodiscard]] Result<DocumentHandle> document(const std::string& key);
   [[nodiscard]] Result<Document> copy_of(const std::string& key);
   // Returns what copy_of() would copy from the cache, or nullptr. It evicts nothing.
   [[nodiscard]] const Document* peek(const std::string& key);

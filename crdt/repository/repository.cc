@@ -76,7 +76,7 @@ Result<Repository::Outcome> Repository::apply(const Change& change, Cursor sourc
   Transaction& txn = *state_.txn;
   const ReplicaId self = epoch();
   for (const DocumentDelta& part : change.deltas) {
-    const Result<const Document*> held = document(part.key);
+    const Result<DocumentHandle> held = document(part.key);
     if (!held) return held.error();
     if (has_gap(**held, part.delta)) return Outcome{Applied::kGap, 0};
     if (exceeds_size_limit(**held, part.delta, self)) return Outcome{Applied::kTooLarge, 0};
@@ -108,7 +108,7 @@ Result<Repository::Outcome> Repository::apply(const Change& change, Cursor sourc
 Result<Repository::Merged> Repository::merge(const std::string& key, const Fragment& fragment,
                                              ReplicaId sender) {
   const bool was_cached = state_.documents.cached(key) != nullptr;
-  const Result<const Document*> held = document(key);
+  const Result<DocumentHandle> held = document(key);
   if (!held) return held.error();
   const bool covers_all = fragment.version.covers((*held)->version());
   std::optional<Delta> delta = (*held)->delta_from(fragment);

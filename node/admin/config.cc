@@ -16,7 +16,7 @@ namespace {
 using nlohmann::json;
 
 // Returns nullptr after a refusal. The document is valid until the repository's next call.
-const crdt::Document* find_config(AdminContext& context, const AdminRequest& request) {
+crdt::DocumentHandle find_config(AdminContext& context, const AdminRequest& request) {
   if (const auto valid = check_config_key(request.rest); !valid) {
     refuse(context, request, 400, valid.error().message);
     return nullptr;
@@ -58,7 +58,7 @@ void change_config(AdminContext& context, const AdminRequest& request,
   if (!expected) return refuse(context, request, 400, expected.error().message);
   const auto concern = parse_write_concern(request.query, 1 + context.peer->holders(0).size());
   if (!concern) return refuse(context, request, 400, concern.error().message);
-  const crdt::Document* document = find_config(context, request);
+  const crdt::DocumentHandle document = find_config(context, request);
   if (document == nullptr) return;
   const bool exists = slack::read_entry(*document).has_value();
   // A value that has lost to a concurrent deletion stays until the key is deleted again.
@@ -122,7 +122,7 @@ void serve_config_get(AdminContext& context, const AdminRequest& request) {
   if (!may_read_config(request.caller.role, config_document_key(request.rest))) {
     return refuse(context, request, 403, "only operators can read this key");
   }
-  const crdt::Document* document = find_config(context, request);
+  const crdt::DocumentHandle document = find_config(context, request);
   if (document == nullptr) return;
   if (!slack::read_entry(*document)) return refuse_absent_key(context, request, *document);
   answer(context, request, describe_config(request.rest, *document));

@@ -173,7 +173,7 @@ json valid_names_granted_by(crdt::ReadView& repository, const std::vector<GrantE
 }
 
 // Returns nullptr after a refusal. The document is valid until the repository's next call.
-const crdt::Document* read_grants(AdminContext& context, const AdminRequest& request) {
+crdt::DocumentHandle read_grants(AdminContext& context, const AdminRequest& request) {
   const auto document = context.repository.document(std::string(kGrantsKey));
   if (document) return *document;
   refuse(context, request, 503, document.error().message);
@@ -327,7 +327,7 @@ void grant_token(AdminContext& context, const AdminRequest& request, const json&
         "there is no service " + slack::quote_typed(service) +
         " yet; until `muster apply` adds it, the token's alerts page nobody for it";
   }
-  const crdt::Document* grants = read_grants(context, request);
+  const crdt::DocumentHandle grants = read_grants(context, request);
   if (grants == nullptr) return;
   if (const auto refusal = validate_grant(body, *grants, revoked)) {
     return refuse(context, request, refusal->status, refusal->why);
@@ -397,7 +397,7 @@ std::optional<AdminRole> role_of_name(crdt::ReadView& repository, std::string_vi
 }
 
 std::optional<json> list_grants(AdminContext& context, const AdminRequest& request) {
-  const crdt::Document* grants = read_grants(context, request);
+  const crdt::DocumentHandle grants = read_grants(context, request);
   if (grants == nullptr) return std::nullopt;
   slack::users::SharedReader reader(view_of_peer(context));
   json rows = json::array();
@@ -440,7 +440,7 @@ void serve_revoke(AdminContext& context, const AdminRequest& request) {
   if (const auto why = why_unwritable(context); !why.empty())
     return refuse(context, request, 503, why);
   const std::string name = text_in(request.body, "name");
-  const crdt::Document* grants = read_grants(context, request);
+  const crdt::DocumentHandle grants = read_grants(context, request);
   if (grants == nullptr) return;
   if (!slack::is_name(name) || grants->at(kGrantedNames.path(name)).empty()) {
     return refuse(context, request, 404,

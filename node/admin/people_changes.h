@@ -9,7 +9,7 @@
 
 namespace node {
 
-// Call it before the changes are stored. Invalidates document pointers.
+// Call it before the changes are stored.
 [[nodiscard]] crdt::Result<std::vector<crdt::DocumentDelta>> deltas_for_people(
     AdminContext& context, const AdminRequest& request, const std::string& author,
     const std::vector<PlannedChange>& changes);

@@ -95,7 +95,7 @@ crdt::WallTime FeatureHost::slack_time() const {
   return timestamp ? *timestamp : cluster_time();
 }
 
-crdt::Result<const crdt::Document*> FeatureHost::document(const std::string& key) {
+crdt::Result<crdt::DocumentHandle> FeatureHost::document(const std::string& key) {
   return core_.repository.document(key);
 }
 
@@ -124,7 +124,7 @@ crdt::Result<crdt::Edit> FeatureHost::edit(const std::string& key,
   if (!current) return current.error();
   const auto time =
       crdt::injected(crdt::Bug::kRankFromLocalClock) ? core_.now.wall : origin.signed_at;
-  return crdt::Edit(**current, core_.self, {origin.id, std::string(origin.user)},
+  return crdt::Edit(*current, core_.self, {origin.id, std::string(origin.user)},
                     {time.time_since_epoch().count()}, core_.repository.previous_version(key));
 }
 

@@ -49,7 +49,7 @@ class FeatureHost final : private slack::FeatureContext {
                                                  crdt::WallTime time) const override {
     return core_.config.utc_offset ? core_.config.utc_offset(zone, time) : std::nullopt;
   }
-  crdt::Result<const crdt::Document*> document(const std::string& key) override;
+  crdt::Result<crdt::DocumentHandle> document(const std::string& key) override;
   crdt::Result<crdt::Document> copy_of(const std::string& key) override;
   std::vector<std::string> document_keys(std::string_view prefix, std::string_view after,
                                          std::size_t count) override;

@@ -77,7 +77,7 @@ bool RequestRouter::dispatch(const crdt::Now& now, const Delivery& delivery, boo
     send(empty_reply(delivery));  // Slack disables apps that refuse its events.
     return true;
   }
-  const crdt::Document* document = admit(delivery, key);
+  const crdt::DocumentHandle document = admit(delivery, key);
   if (document == nullptr) return true;
   const bool retry = crdt::is_handled(*document, slack::request_origin(delivery.request).id);
   if (retry && replay(delivery, *document)) return true;
@@ -96,7 +96,7 @@ bool RequestRouter::dispatch(const crdt::Now& now, const Delivery& delivery, boo
   return true;
 }
 
-const crdt::Document* RequestRouter::admit(const Delivery& delivery, const std::string& key) {
+crdt::DocumentHandle RequestRouter::admit(const Delivery& delivery, const std::string& key) {
   const auto state = core_.member_state();
   if (state == gossip::RosterState::kRemoved) {
     decline(delivery, slack::phrase::kRemoved);

@@ -41,7 +41,7 @@ class RequestRouter {
   // Returns false, without replying, if `may_defer` is set and the feature defers the request.
   [[nodiscard]] bool dispatch(const crdt::Now& now, const Delivery& delivery, bool may_defer);
   // Returns the document, or declines the request and returns nullptr.
-  [[nodiscard]] const crdt::Document* admit(const Delivery& delivery, const std::string& key);
+  [[nodiscard]] crdt::DocumentHandle admit(const Delivery& delivery, const std::string& key);
   // Answers a retry. Returns false if the stored reply is needed and is not available.
   [[nodiscard]] bool replay(const Delivery& delivery, const crdt::Document& document);
   void store(const crdt::Now& now, const Delivery& delivery, const std::string& key,

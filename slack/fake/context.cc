@@ -7,11 +7,11 @@
 
 namespace slack::fake {
 
-crdt::Result<const crdt::Document*> Context::document(const std::string& key) {
-  if (borrowed.second != nullptr && borrowed.first == key) return borrowed.second;
+crdt::Result<crdt::DocumentHandle> Context::document(const std::string& key) {
   const auto found = documents.find(key);
   const crdt::Document* stored = found == documents.end() ? &empty_ : &found->second;
-  return stored;
+  if (borrowed.second != nullptr && borrowed.first == key) stored = borrowed.second;
+  return crdt::DocumentHandle(crdt::DocumentHandle(), stored);
 }
 
 std::vector<std::string> Context::document_keys(std::string_view prefix, std::string_view after,

@@ -32,7 +32,7 @@ class Context : public FeatureContext, public SlackServices {
     return {};
   }
 
-  crdt::Result<const crdt::Document*> document(const std::string& key) override;
+  crdt::Result<crdt::DocumentHandle> document(const std::string& key) override;
   crdt::Result<crdt::Document> copy_of(const std::string& key) override { return **document(key); }
   std::vector<std::string> document_keys(std::string_view prefix, std::string_view after,
                                          std::size_t count) override;

@@ -64,6 +64,7 @@ CachedDocument& DocumentCache::insert(const std::string& key, CachedDocument ent
   if (!recent_.slots.empty()) measure(recent_.slots.back());
   Slot& slot = recent_.slots.emplace_back(*this, key, std::move(entry));
   CHECK(index_.emplace(index_key(slot.key), std::prev(recent_.slots.end())).second);
+  slot.entry.handle.reset(&slot.entry.document, [](const Document*) {});
   slot.segment = &recent_;
   measure(slot);
   trim();
@@ -94,8 +95,11 @@ void DocumentCache::remove(Position slot) {
 }
 
 void DocumentCache::trim() {
-  while (recent_.bytes > limits_.recent_bytes && recent_.slots.size() > kSparedDocuments) {
-    const Position oldest = recent_.slots.begin();
+  auto next = recent_.slots.begin();
+  for (std::size_t left = recent_.slots.size();
+       recent_.bytes > limits_.recent_bytes && left > kSparedDocuments; --left) {
+    const Position oldest = next++;
+    if (oldest->entry.handle.use_count() > 1) continue;
     oldest->entry.document.unload(*oldest);
     measure(*oldest);
     if (admits(*oldest)) {

@@ -7,6 +7,7 @@
 // document. Background work that reads old documents fills only the recent segment.
 //
 // Only use() and insert() unload or evict, and they spare the two most recently used documents.
+// A document with a handle outside the cache stays as it is.
 #pragma once
 
 #include <cstddef>
@@ -19,6 +20,7 @@
 #include <vector>
 
 #include "crdt/document/document.h"
+#include "crdt/document/document_handle.h"
 #include "crdt/document/row_source.h"
 #include "crdt/document/version_vector.h"
 #include "crdt/repository/cache_limits.h"
@@ -28,8 +30,9 @@ namespace crdt {
 
 struct CachedDocument {
   Document document;
-  std::uint64_t seq = 0;   // The log row that last changed the document.
-  VersionVector previous;  // The version after this epoch's last write; empty if unknown.
+  std::uint64_t seq = 0;    // The log row that last changed the document.
+  VersionVector previous;   // The version after this epoch's last write; empty if unknown.
+  DocumentHandle handle{};  // Set by the cache. It does not own the document.
 };
 
 class DocumentCache {

@@ -15,7 +15,7 @@ const CachedDocument* DocumentStore::fully_cached(const std::string& key) {
   return entry != nullptr && entry->document.fully_loaded() ? entry : nullptr;
 }
 
-// A partly unloaded document cannot be evicted here, because a caller may hold a pointer to it.
+// A partly unloaded document cannot be evicted here, because a caller may hold a handle to it.
 Error DocumentStore::report_corrupt(Transaction& txn, const std::string& key) {
   if (cached(key) != fully_cached(key)) throw UnreadableRow(key);
   return corruption_.report_document(txn, key);
@@ -152,7 +152,7 @@ void DocumentStore::replace(Transaction& txn, const std::string& key, CachedDocu
                             Document document, std::uint64_t seq) {
   digest_.update(keyspace::document_begin(key), document_hash(key, entry.document),
                  document_hash(key, document));
-  entry = {std::move(document), seq, {}};
+  entry = {std::move(document), seq, {}, entry.handle};
   rewrite(txn, key, entry.document, seq);
 }
 

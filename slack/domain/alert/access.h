@@ -10,7 +10,7 @@
 
 namespace slack::alerts {
 
-// Reads each incident once. Leaves document pointers valid.
+// Reads each incident once.
 class AlertAccess {
  public:
   AlertAccess(FeatureContext& context, Caller caller)

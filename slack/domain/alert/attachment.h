@@ -24,8 +24,7 @@ struct AlertRequest {
   [[nodiscard]] RequestOrigin origin() const;
 };
 
-// All of these invalidate document pointers, and REQUIRE a firing alert with its details. Errors
-// are in markup.
+// All of these REQUIRE a firing alert with its details. Errors are in markup.
 
 // Returns the new incident. Two people who declare one from the same firing get the same one.
 [[nodiscard]] crdt::Result<ChannelId> declare_for_alert(const AlertRequest& request,

@@ -27,7 +27,6 @@ struct Collected {
 Collected collect(AlertRecord& record, const IncidentLookup& incidents, const AlertConfig& config,
                   crdt::WallTime now);
 // Does that for the stored record, and stores the result. Returns false if the store failed.
-// Invalidates document pointers.
 bool store_collected(FeatureContext& context, const std::string& key,
                      const IncidentLookup& incidents, const AlertConfig& config);
 

@@ -24,7 +24,7 @@ using IncidentFinder = std::function<std::optional<ChannelId>(std::string_view n
 
 // Takes the answers to a page, such as `ack` or `snooze 30m`, and `resolve`, `declare`, `attach
 // INCIDENT` and `note TEXT`. `text` is markup. Only a note applies to an alert that does not fire.
-// REQUIRES records with details, which the actor may see. Invalidates document pointers.
+// REQUIRES records with details, which the actor may see.
 [[nodiscard]] AlertReply run_alert_command(const AlertRequest& request, const Moment& moment,
                                            const std::vector<AlertRecord>& records,
                                            std::string_view text, const IncidentFinder& find);

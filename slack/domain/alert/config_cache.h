@@ -13,7 +13,7 @@ namespace slack::alerts {
 // Whether a change to the document leaves the routes of all alerts as they are.
 [[nodiscard]] bool is_apart_from_routes(std::string_view key, const AlertConfig& config);
 
-// It reads the log itself, because a feature's cursor can lag. Leaves document pointers valid.
+// It reads the log itself, because a feature's cursor can lag.
 class AlertConfigCache {
  public:
   explicit AlertConfigCache(FeatureContext& context) : context_(context) {}

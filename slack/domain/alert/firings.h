@@ -19,7 +19,7 @@ struct AlertHistory {
   std::set<std::uint64_t> outdated{};  // The events that were left out, and should be removed.
 };
 
-// Returns the strictest of the incidents that have shown it. Leaves document pointers valid.
+// Returns the strictest of the incidents that have shown it.
 [[nodiscard]] Privacy privacy_of_firing(FeatureContext& context, const AlertFiring& firing);
 
 // Whether `muster forget` has purged an incident that showed the firing.
@@ -30,7 +30,7 @@ struct AlertHistory {
 enum class SharedPages { kForEachAlert, kOnce };
 
 // Leaves out the firings that have been purged, and those that ended before `kept_from`. Fails
-// while a document is corrupt. Leaves document pointers valid. REQUIRES a valid id.
+// while a document is corrupt. REQUIRES a valid id.
 [[nodiscard]] crdt::Result<AlertHistory> load_alert_history(
     FeatureContext& context, const std::string& alert,
     SharedPages shared = SharedPages::kForEachAlert, crdt::WallTime kept_from = {});

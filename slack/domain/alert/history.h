@@ -113,7 +113,7 @@ void sort_events(HistoryEvents& events);
 [[nodiscard]] std::vector<AlertFiring> split_firings(HistoryEvents events);
 
 // Sets each event's order, and the number of a new firing. Makes room if the history is full.
-// Returns false if the store failed. Invalidates document pointers.
+// Returns false if the store failed.
 bool append_history(FeatureContext& context, std::string_view alert, HistoryEvents events);
 void remove_events(crdt::Edit& edit, const std::set<std::uint64_t>& ids);
 

@@ -18,8 +18,7 @@ namespace slack::alerts {
 // It has neither an id nor a time.
 [[nodiscard]] HistoryEvent event_of_silence(const Silence& silence);
 
-// The following add to the history. A failure is ignored, because it must not stop a page. They
-// invalidate document pointers.
+// The following add to the history. A failure is ignored, because it must not stop a page.
 
 // Does nothing for a repeat. `before` is the record without the report.
 void note_report(FeatureContext& context, const AlertConfig& config, const AlertRecord& before,

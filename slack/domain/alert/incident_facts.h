@@ -45,7 +45,7 @@ struct IncidentFacts {
 // Takes an incident's name. The result stays valid for as long as the function does.
 using IncidentLookup = std::function<const IncidentFacts&(const std::string&)>;
 
-// Returns a lookup that reads each incident once. It leaves document pointers valid.
+// Returns a lookup that reads each incident once.
 [[nodiscard]] IncidentLookup incidents_of(FeatureContext& context);
 // The same without their pages, which take the longest to read, unless a closure depends on them.
 [[nodiscard]] IncidentLookup closures_of(FeatureContext& context);

@@ -15,7 +15,7 @@ namespace slack::alerts {
 // Stored times that were in the future, with the time at which this peer first saw each.
 using FutureTimes = std::map<crdt::WallTime, crdt::WallTime>;
 
-// Leaves document pointers valid. The arguments must outlive it.
+// The arguments must outlive it.
 class Moment {
  public:
   Moment(FeatureContext& context, const AlertConfig& config, FutureTimes& future_times);

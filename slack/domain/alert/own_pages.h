@@ -18,7 +18,7 @@ inline constexpr std::string_view kNoOwnPage = "You have no page that this appli
 struct PageDirectory {
   // Returns the incidents and services that may have a page to answer.
   std::function<std::set<ChannelId>()> homes = [] { return std::set<ChannelId>(); };
-  // Repeating a request changes nothing. Invalidates document pointers.
+  // Repeating a request changes nothing.
   std::function<Reply(const Caller&, const PagerCommand&, const crdt::RequestId&)> run =
       [](auto&&...) { return Reply(); };
   // Returns the id of the alert that has last paged one of a person's ids, or "".
@@ -33,8 +33,7 @@ using PageFilter = std::function<bool(const ChannelId& home, const Page&)>;
 // Selects the pages that have gone to the person.
 [[nodiscard]] PageFilter pages_of(FeatureContext& context, const std::string& person);
 
-// Returns nothing if the command applies to none of the pages. REQUIRES is_answer(). Invalidates
-// document pointers.
+// Returns nothing if the command applies to none of the pages. REQUIRES is_answer().
 [[nodiscard]] std::optional<AlertReply> answer_pages_in(const AlertRequest& request,
                                                         const std::set<ChannelId>& homes,
                                                         const PageFilter& is_chosen,

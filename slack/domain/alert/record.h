@@ -320,7 +320,7 @@ struct AlertRecord {
 };
 
 [[nodiscard]] AlertRecord read_record(const std::string& key, const crdt::Document& document);
-// Fails while the document is corrupt. Leaves document pointers valid.
+// Fails while the document is corrupt.
 [[nodiscard]] crdt::Result<AlertRecord> load_record(FeatureContext& context,
                                                     const std::string& key);
 

@@ -74,7 +74,7 @@ struct AlertConfig {
 [[nodiscard]] std::size_t urgency_rank(const Settings& settings, const std::string& severity);
 
 // An invalid value counts as absent, so that it keeps no alert out. Fails while the rules are
-// corrupt, because a private alert could then become public. Leaves document pointers valid.
+// corrupt, because a private alert could then become public.
 [[nodiscard]] crdt::Result<AlertConfig> load_alert_config(FeatureContext& context,
                                                           Settings settings);
 // Returns the configuration as an apply would leave it. REQUIRES preview.peer.

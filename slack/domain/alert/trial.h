@@ -9,7 +9,7 @@
 namespace slack::alerts {
 
 // Assumes that the alert fires now and that nobody answers. Returns nothing unless its service is
-// on trial. Leaves document pointers valid.
+// on trial.
 [[nodiscard]] std::optional<TrialResult> try_alert(FeatureContext& context,
                                                    const AlertConfig& config,
                                                    const Routing& routing, const Labels& labels);

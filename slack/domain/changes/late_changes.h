@@ -9,7 +9,7 @@
 
 namespace slack::changes {
 
-// Takes the key of any changed document. Invalidates document pointers.
+// Takes the key of any changed document.
 void carry_across_renames(FeatureContext& context, std::string_view key);
 
 }  // namespace slack::changes

@@ -10,7 +10,7 @@
 
 namespace slack::incident {
 
-// For Vocabulary::on_call_names. The function leaves document pointers valid.
+// For Vocabulary::on_call_names.
 [[nodiscard]] std::function<OnCallNames()> on_call_names_for(FeatureContext& context,
                                                              std::string actor);
 
@@ -24,7 +24,6 @@ struct OnCallAnswer {
                                           const std::vector<Offer>& offers = {});
 
 // `actor` is a user, or "@" and the name of a token. Repeating a request changes nothing.
-// Invalidates document pointers.
 [[nodiscard]] OnCallAnswer run_on_call(FeatureContext& context, const OnCall& command,
                                        const std::string& actor, const crdt::RequestId& request);
 

@@ -8,7 +8,7 @@
 
 namespace slack::incident {
 
-// `schedules` are those that the command may be about. Invalidates document pointers.
+// `schedules` are those that the command may be about.
 [[nodiscard]] OnCallAnswer run_swap(FeatureContext& context, const OnCall& command,
                                     const std::vector<std::string>& schedules,
                                     const std::string& actor, const crdt::RequestId& request);

@@ -17,8 +17,7 @@ namespace slack::oncall {
 [[nodiscard]] std::string comparable_address(std::string_view typed);
 
 // Each query checks the versions of the stored contacts and parses only those that have changed, so
-// its result is always current. A corrupt value counts as absent. Leaves document
-// pointers valid.
+// its result is always current. A corrupt value counts as absent.
 class AddressBook {
  public:
   struct Entry {

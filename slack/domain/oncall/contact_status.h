@@ -40,7 +40,7 @@ struct ContactStatus {
 [[nodiscard]] std::optional<ContactStatus> read_contact_status(const PeerView& peer,
                                                                const std::string& user,
                                                                const Contact& contact);
-// Does nothing unless it replaces the stored one. Invalidates document pointers.
+// Does nothing unless it replaces the stored one.
 void store_contact_status(FeatureContext& context, const std::string& user, const Contact& contact,
                           const ContactStatus& status);
 

@@ -33,8 +33,7 @@ struct Swap {
 [[nodiscard]] std::vector<Swap> stored_swaps(const crdt::Document& document);
 void erase_swaps_of(crdt::Edit& edit, const std::string& person);
 
-// The requests of one schedule that have not ended. Errors are for the user. Changes invalidate
-// document pointers.
+// The requests of one schedule that have not ended. Errors are for the user.
 class Swaps {
  public:
   // The arguments must outlive this object. `schedule` is the result of OnCallSetup::schedule().

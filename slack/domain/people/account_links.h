@@ -11,7 +11,6 @@
 
 namespace slack::users {
 
-// Invalidates document pointers.
 class AccountLinks {
  public:
   explicit AccountLinks(FeatureContext& context) : context_(context) {}

@@ -18,7 +18,7 @@ inline constexpr std::array<std::string_view, 7> kNoticeKinds{
   return "notices/" + user;
 }
 
-// Is true for any other kind. Leaves document pointers valid.
+// Is true for any other kind.
 [[nodiscard]] bool wants_notice(FeatureContext& context, const std::string& user,
                                 std::string_view kind);
 // Returns false if the store failed.

@@ -57,7 +57,6 @@ using PersonEntries = std::map<std::string, Person>;  // By path.
 // Returns the entry that says most about the account: the newest from the user's own workspace, if
 // there is one. Its status is unknown if there are no entries.
 [[nodiscard]] Person account_in(const PersonEntries& entries);
-// Both leave document pointers valid.
 [[nodiscard]] PersonEntries find_person_entries(FeatureContext& context, std::string_view user);
 [[nodiscard]] std::optional<Person> find_person(FeatureContext& context, std::string_view user,
                                                 std::string_view installation);

@@ -35,7 +35,6 @@ struct Profile {
   bool is_operator = false;
 };
 
-// Its functions leave document pointers valid.
 [[nodiscard]] PeerView view_of(FeatureContext& context);
 
 // Reads shared keys and other documents, and remembers whether one was corrupt.

@@ -129,7 +129,7 @@ struct PublicIncident {
 [[nodiscard]] std::string public_incident_key(std::string_view id);
 
 [[nodiscard]] PublicIncident read_public_incident(const crdt::Document& document, std::string id);
-// Leaves document pointers valid. Fails while the document is corrupt.
+// Fails while the document is corrupt.
 [[nodiscard]] crdt::Result<PublicIncident> load_public_incident(FeatureContext& context,
                                                                 const std::string& id);
 

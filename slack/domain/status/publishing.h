@@ -50,7 +50,7 @@ struct Publisher {
 [[nodiscard]] crdt::Result<std::string> component_named(const PageSettings& settings,
                                                         std::string_view typed);
 
-// `incident` says who the lead is. Leaves document pointers valid.
+// `incident` says who the lead is.
 [[nodiscard]] crdt::Result<void> check_publisher(FeatureContext& context,
                                                  const PageSettings& settings,
                                                  const PublicIncident& incident,
@@ -58,7 +58,7 @@ struct Publisher {
 
 // Returns the public incidents that report an internal one, the one to update first. There is
 // always one, which need not exist yet. There are more after a merge. Both sides of a partition
-// choose the same id. Leaves document pointers valid.
+// choose the same id.
 [[nodiscard]] crdt::Result<std::vector<PublicIncident>> public_incidents_of(
     FeatureContext& context, const incident::ChannelId& id, const crdt::Document& document);
 
@@ -66,7 +66,7 @@ struct Publisher {
 [[nodiscard]] std::string update_id_of(const crdt::RequestId& request);
 
 // Both return false if the store refused the change. They also record it on the timeline of the
-// internal incident, and invalidate document pointers.
+// internal incident.
 [[nodiscard]] bool publish(FeatureContext& context, const PublicIncident& incident,
                            PublicUpdate update, const Publisher& publisher,
                            const crdt::RequestId& request);

@@ -39,7 +39,7 @@ struct PageSettings {
 
 [[nodiscard]] PageSettings read_page_settings(const ValueReader& root);
 
-// Returns nothing if there is no status page. Leaves document pointers valid.
+// Returns nothing if there is no status page.
 [[nodiscard]] crdt::Result<std::optional<PageSettings>> load_page_settings(FeatureContext& context);
 
 // The page of a public incident, relative to the status page.

@@ -47,7 +47,6 @@ struct FiringRow {
   }
 };
 
-// Invalidates document pointers.
 class FiringIndex {
  public:
   explicit FiringIndex(FeatureContext& context) : context_(context) {}

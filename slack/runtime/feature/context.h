@@ -68,9 +68,8 @@ class FeatureContext {
       const std::string& zone, crdt::WallTime time) const = 0;
 
   // Returns an empty document for an unknown key, and an error while the stored one is corrupt.
-  // The pointer is valid until the next document(), edit(), update() or commit().
-  [[nodiscard]] virtual crdt::Result<const crdt::Document*> document(const std::string& key) = 0;
-  // Like document(), but bypasses the cache and leaves other documents' pointers valid.
+  [[nodiscard]] virtual crdt::Result<crdt::DocumentHandle> document(const std::string& key) = 0;
+  // Like document(), but adds nothing to the cache.
   [[nodiscard]] virtual crdt::Result<crdt::Document> copy_of(const std::string& key) = 0;
   // Returns the result of `read` for the document. Like copy_of(), but it does not copy a cached
   // one. `read` must not use the store.
@@ -88,7 +87,7 @@ class FeatureContext {
                                                                std::size_t count) = 0;
   // Returns a hash that changes with every change to the document. Cheaper than reading it.
   [[nodiscard]] virtual crdt::Result<std::uint64_t> version(const std::string& key) = 0;
-  // Whether this peer has the document, even as a corrupt copy. Leaves document pointers valid.
+  // Whether this peer has the document, even as a corrupt copy.
   [[nodiscard]] bool is_stored(const std::string& key);
   [[nodiscard]] virtual crdt::Result<std::optional<crdt::Bytes>> record(crdt::BytesView key) = 0;
   // Visits the records whose keys start with `prefix`, in key order, from `first` on. `visit` must
@@ -107,8 +106,7 @@ class FeatureContext {
   // Whether this peer tells load balancers that it can store alerts.
   [[nodiscard]] virtual bool takes_alerts() const { return !read_only(); }
 
-  // Starts an edit on behalf of a request. The edit is valid as long as a document() pointer, so
-  // read other documents first.
+  // Starts an edit on behalf of a request. Commit it before any other change to its document.
   [[nodiscard]] virtual crdt::Result<crdt::Edit> edit(const std::string& key,
                                                       const RequestOrigin& origin) = 0;
   // Stores and replicates a change made by background work. Returns false if it was refused.

@@ -46,7 +46,6 @@ struct DestinationStatus {
 
 [[nodiscard]] DestinationStatus read_destination_status(const crdt::Document& document);
 
-// The methods that use the document invalidate document pointers.
 class Ledger {
  public:
   Ledger(FeatureContext& context, std::string key) : context_(context), key_(std::move(key)) {}

@@ -36,7 +36,6 @@ struct ChannelPlan {
   std::optional<crdt::WallTime> changes_at;
 };
 
-// Leaves document pointers valid.
 [[nodiscard]] ChannelPlan plan_channel(FeatureContext& context, const alerts::Moment& moment,
                                        const Roster::Alerts& alerts,
                                        const std::vector<PostedMessage>& ledger);

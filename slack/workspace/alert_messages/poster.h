@@ -16,7 +16,7 @@
 
 namespace slack::alert_messages {
 
-// Invalidates document pointers. It must not be destroyed during a call.
+// It must not be destroyed during a call.
 class Poster {
  public:
   Poster(FeatureContext& context, std::string channel)

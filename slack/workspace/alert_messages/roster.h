@@ -28,7 +28,6 @@ struct PublicAlert {
 [[nodiscard]] std::optional<PublicAlert> public_alert_of(alerts::AlertRecord record,
                                                          const alerts::AlertConfig& config);
 
-// Leaves document pointers valid.
 class Roster {
  public:
   using Alerts = std::map<std::string, PublicAlert>;  // By key.

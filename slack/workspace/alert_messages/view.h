@@ -32,7 +32,7 @@ struct AssessedAlert {
 };
 using AssessedAlerts = std::vector<AssessedAlert>;
 
-// Both REQUIRE at least one alert, and leave document pointers valid.
+// Both REQUIRE at least one alert.
 
 // The buttons answer the first kMembersMax alerts. `total` includes those that have ended.
 [[nodiscard]] MessageText draw_firing(FeatureContext& context, const alerts::Moment& moment,

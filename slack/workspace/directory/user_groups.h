@@ -13,7 +13,6 @@ namespace slack::directory {
 
 inline constexpr std::string_view kScheduleSettingPrefix = "config/incident/schedules/";
 
-// Invalidates document pointers.
 class UserGroups {
  public:
   explicit UserGroups(FeatureContext& context);

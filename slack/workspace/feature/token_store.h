@@ -40,7 +40,6 @@ class TokenStore {
   explicit TokenStore(FeatureContext& context) : context_(context) {}
 
   // Fails while a document is corrupt, or if the token was encrypted under another cluster secret.
-  // Does not invalidate document pointers.
   [[nodiscard]] crdt::Result<TokenState> read(const Account& account) const;
   // Returns the valid access token, or an empty string.
   [[nodiscard]] std::string access_token(const Account& account) const;

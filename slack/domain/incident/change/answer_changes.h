@@ -36,7 +36,7 @@ inline constexpr std::string_view kNoFurtherStep =
 // Whether `escalate` has a step to go to.
 [[nodiscard]] bool has_further_step(const Page& page);
 // Call it last in a change from outside the incident's channel, which would otherwise suggest that
-// its actor is in that channel. Leaves document pointers valid.
+// its actor is in that channel.
 void mark_as_visit(FeatureContext& context, Draft& draft);
 
 // Whether one of a page's alerts may still fire.

@@ -25,8 +25,7 @@ bool apply_command(Draft& draft, const Command& command, std::size_t index = 0);
 void apply_field(Draft& draft, const SetField& set);
 
 // Stores a change to another incident than the request's, or one made by background work. Does
-// nothing if `origin` has been handled. Returns the refusal, if there is one. Invalidates document
-// pointers.
+// nothing if `origin` has been handled. Returns the refusal, if there is one.
 [[nodiscard]] std::optional<Question> commit_draft(FeatureContext& context,
                                                    const Situation& situation,
                                                    const RequestOrigin& origin,

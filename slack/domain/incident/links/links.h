@@ -29,8 +29,7 @@ inline constexpr std::string_view kLinkKeyPrefix = "link/";
 [[nodiscard]] std::vector<ChannelId> linked_incidents(const crdt::Document& links,
                                                       std::set<std::string> scopes);
 
-// Returns the channel's first incident, whose document may be empty. Writes nothing, and leaves
-// document pointers valid.
+// Returns the channel's first incident, whose document may be empty. Writes nothing.
 [[nodiscard]] ChannelId find_incident(FeatureContext& context, const Tenant& tenant,
                                       const std::string& channel);
 

@@ -17,8 +17,7 @@ struct Original {
 };
 
 // `name` is as in SetMark::original. If that is a duplicate itself, returns its original. Returns
-// nothing unless the incident is declared and `may_see` accepts it. Leaves document pointers valid,
-// if `may_see` does.
+// nothing unless the incident is declared and `may_see` accepts it.
 [[nodiscard]] std::optional<Original> find_original(
     FeatureContext& context, const std::string& name, const ChannelId& duplicate,
     const Tenant& tenant, const std::function<bool(const ChannelId&)>& may_see);

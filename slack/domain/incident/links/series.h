@@ -24,14 +24,14 @@ inline constexpr std::size_t kSeriesLengthMax = 100'000;
 }
 
 // Returns the first incident of the series that `id` belongs to, and then the later ones that this
-// peer has, in order. Leaves document pointers valid.
+// peer has, in order.
 [[nodiscard]] std::vector<ChannelId> series_of(FeatureContext& context, const ChannelId& id);
 
-// Whether the next incident has been declared. Leaves document pointers valid.
+// Whether the next incident has been declared.
 [[nodiscard]] bool is_superseded(FeatureContext& context, const ChannelId& id);
 
 // Returns the position of the channel's current incident: the last that has not been withdrawn, or
-// that has tasks. Invalidates document pointers.
+// that has tasks.
 [[nodiscard]] std::size_t current_position(FeatureContext& context,
                                            const std::vector<ChannelId>& series);
 

@@ -19,8 +19,7 @@ enum class Privacy { kUnknown, kPublic, kPrivate };
 // `notices` is the incident's notice document.
 [[nodiscard]] Privacy privacy_of(const crdt::Document& document, const Incident& incident,
                                  const crdt::Document& notices);
-// For a merged incident, returns that of the incident that took it over. Leaves document pointers
-// valid.
+// For a merged incident, returns that of the incident that took it over.
 [[nodiscard]] Privacy privacy_of(FeatureContext& context, const ChannelId& id);
 [[nodiscard]] Privacy privacy_of(const ReadDocument& read, const ChannelId& id);
 

@@ -23,9 +23,9 @@ using History = std::vector<Activity>;
 [[nodiscard]] History to_history(const std::vector<crdt::Bytes>& records,
                                  Handlings handlings = Handlings::kFirst);
 
-// Reads the activities since `since` of the incident and of those merged into it. Leaves document
-// pointers valid. Fails if a record is corrupt. Once a withdrawn incident has been followed by
-// another, only Handlings::kAll still has the events of its fields.
+// Reads the activities since `since` of the incident and of those merged into it. Fails if a record
+// is corrupt. Once a withdrawn incident has been followed by another, only Handlings::kAll still
+// has the events of its fields.
 [[nodiscard]] crdt::Result<History> load_history(FeatureContext& context, const ChannelId& id,
                                                  const crdt::Document& document,
                                                  crdt::WallTime since = {},

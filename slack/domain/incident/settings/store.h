@@ -1,4 +1,4 @@
-// Reads the settings and playbooks from replicated config. Leaves document pointers valid.
+// Reads the settings and playbooks from replicated config.
 #pragma once
 
 #include <cstdint>

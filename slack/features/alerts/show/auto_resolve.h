@@ -9,7 +9,7 @@
 
 namespace slack::alerts {
 
-// Both invalidate document pointers. The first returns false if the store failed.
+// The first returns false if the store failed.
 [[nodiscard]] bool resolve_after_recovery(FeatureContext& context, const Settings& settings,
                                           const AlertIndex& index, const std::string& group_key);
 // Does nothing if the group has an open incident.

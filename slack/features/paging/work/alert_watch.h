@@ -39,7 +39,6 @@ struct IncidentAlerts {
   bool is_complete = true;  // No record is corrupt.
 };
 
-// Invalidates document pointers.
 class AlertWatch {
  public:
   explicit AlertWatch(FeatureContext& context)

@@ -18,7 +18,6 @@ enum class Cap { kPages, kTests, kSignIns };
 [[nodiscard]] std::optional<std::chrono::milliseconds> wait_for_cap(FeatureContext& context,
                                                                     const Recipient& recipient,
                                                                     Cap kind = Cap::kPages);
-// Invalidates document pointers.
 void count_toward_cap(FeatureContext& context, const Recipient& recipient, Cap kind = Cap::kPages);
 
 // Slows down the messages of a storm, so that pages collect and are bundled.

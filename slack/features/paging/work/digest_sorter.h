@@ -17,8 +17,7 @@ using UnattendedSince = std::map<std::string, crdt::WallTime>;
                                                const UnattendedSince& before, crdt::WallTime now);
 [[nodiscard]] bool is_stale_alert(const AssessedAlert& one);
 
-// Takes the firing alerts of one incident or service. Each part has at least one entry. Leaves
-// document pointers valid.
+// Takes the firing alerts of one incident or service. Each part has at least one entry.
 [[nodiscard]] std::map<DigestTopic, DigestPart> sort_into_digests(
     FeatureContext& context, const alerts::AlertConfig& config, const ChannelId& home,
     const std::vector<AssessedAlert>& firing, const UnattendedSince& unattended);

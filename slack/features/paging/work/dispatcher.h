@@ -20,7 +20,6 @@
 
 namespace slack::paging {
 
-// Invalidates document pointers.
 class Dispatcher {
  public:
   Dispatcher(PageStore& store, AlertWatch& watch, AddressBook& addresses)

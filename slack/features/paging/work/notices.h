@@ -52,7 +52,7 @@ struct Notice {
 };
 
 // Queues the notice for each contact that has not had it. Returns whether `compose` had news for
-// any contact. Invalidates document pointers.
+// any contact.
 bool queue_notice(FeatureContext& context, Outboxes& outboxes, const Notice& notice);
 
 // Its texts are markup. A person can turn off the kinds in users::kNoticeKinds.
@@ -67,7 +67,7 @@ struct PersonalNotice {
 };
 
 // Words and queues the notices for one person. They go to Slack if the person has an account, and
-// otherwise to their quiet contacts. Invalidates document pointers.
+// otherwise to their quiet contacts.
 class Addressee {
  public:
   Addressee(FeatureContext& context, Outboxes& outboxes, std::string user,

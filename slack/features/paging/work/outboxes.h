@@ -25,7 +25,6 @@ inline constexpr CounterInfo kPageAttemptsFailed{"page_attempts_failed",
 // Any failure may be particular to this peer, so the next one tries.
 [[nodiscard]] work::Answer answer_of(const SendResult& result);
 
-// Invalidates document pointers.
 class Outboxes {
  public:
   explicit Outboxes(FeatureContext& context) : context_(context) {}

@@ -22,7 +22,6 @@ struct Sending {
   crdt::WallTime started;
 };
 
-// Invalidates document pointers.
 class Outcomes {
  public:
   explicit Outcomes(PageStore& store) : store_(store), context_(store.context()) {}

@@ -14,7 +14,7 @@
 
 namespace slack::paging {
 
-// These do nothing for a page without alerts, and invalidate document pointers.
+// These do nothing for a page without alerts.
 void note_for_page(FeatureContext& context, const Page& page, alerts::HistoryEvent event);
 // `page` does not have the step yet. Without `people`, the step has been skipped.
 void note_step(FeatureContext& context, const Page& page, const Policy& policy,
@@ -24,8 +24,7 @@ void note_step(FeatureContext& context, const Page& page, const Policy& policy,
 void note_page_start(FeatureContext& context, const alerts::AlertRecord& record,
                      const alerts::PageNeed& need, const PageAlerts& named);
 
-// Says why the page has gone to the reader, in markup. `verb` is "are" or "were". Leaves document
-// pointers valid.
+// Says why the page has gone to the reader, in markup. `verb` is "are" or "were".
 [[nodiscard]] std::string why_paged(FeatureContext& context, const Page& page,
                                     const std::string& reader, std::string_view verb);
 

@@ -91,7 +91,7 @@ struct FoundPage {
 [[nodiscard]] PageOutcome attempt_owed(const Page& page, const std::string& route,
                                        std::uint32_t steps);
 
-// All methods invalidate document pointers. Those that return false could not store the change.
+// The methods that return false could not store the change.
 class PageStore {
  public:
   explicit PageStore(FeatureContext& context) : context_(context) {}

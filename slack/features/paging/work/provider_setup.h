@@ -11,7 +11,6 @@
 
 namespace slack::paging {
 
-// Invalidates document pointers.
 class ProviderSetup {
  public:
   ProviderSetup(FeatureContext& context, Outboxes& outboxes)

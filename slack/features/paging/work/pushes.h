@@ -13,7 +13,6 @@
 
 namespace slack::paging {
 
-// Invalidates document pointers.
 class Pushes {
  public:
   Pushes(PageStore& store, Outboxes& outboxes)

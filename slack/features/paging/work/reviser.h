@@ -14,7 +14,7 @@
 
 namespace slack::paging {
 
-// Invalidates document pointers. It must outlive the outboxes.
+// It must outlive the outboxes.
 class Reviser {
  public:
   Reviser(PageStore& store, AlertWatch& watch)

@@ -8,7 +8,7 @@
 
 namespace slack::paging {
 
-// It may be repeated, and must be at least once an hour. Invalidates document pointers.
+// It may be repeated, and must be at least once an hour.
 void announce_coming_shifts(FeatureContext& context, Outboxes& outboxes, OnCallSetup& setup,
                             const std::string& name, const Schedule& schedule);
 

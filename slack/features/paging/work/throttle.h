@@ -15,7 +15,6 @@
 
 namespace slack::paging {
 
-// Invalidates document pointers.
 class Throttle {
  public:
   struct Pause {

@@ -30,7 +30,7 @@ struct Ticket {
 };
 
 // Stores a key if this peer has none. Call it before pages are likely, so that all peers have the
-// key by then. Invalidates document pointers, as issue_token() does.
+// key by then.
 void ensure_ticket_key(FeatureContext& context);
 
 // Returns "" if no key could be stored.

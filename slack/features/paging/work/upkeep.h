@@ -18,7 +18,7 @@ struct PageUse {
 
 using PageUses = std::map<std::string, std::vector<PageUse>>;  // By page.
 
-// All of these REQUIRE alerts that have been assessed. The last two invalidate document pointers.
+// All of these REQUIRE alerts that have been assessed.
 
 // Returns when the alert's service closes it, unless it is reported before. Returns nothing while
 // Muster holds its page back, and for an urgent alert of which nobody has heard.

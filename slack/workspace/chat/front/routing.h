@@ -14,7 +14,7 @@ namespace slack::chat {
 // Whether some peer would send every request to a channel's first incident.
 [[nodiscard]] bool has_peer_without_series(const FeatureContext& context);
 
-// Every method invalidates document pointers, and none writes.
+// No method writes.
 class IncidentRouter {
  public:
   // The sender must outlive the router. REQUIRES a sender with a channel.

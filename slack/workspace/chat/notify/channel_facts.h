@@ -34,7 +34,6 @@ enum class LookupCause {
 };
 
 // Returns the version of a document, from which to tell later what has been written since.
-// Invalidates document pointers.
 [[nodiscard]] crdt::VersionVector context_of(FeatureContext& context, const std::string& key);
 
 // Writes or removes an empty leaf, unless that would change nothing.

@@ -23,7 +23,7 @@ void collect_conflicts(Turn& turn, std::vector<Notice>& notices);
 // For the user whose incident has no board or no channel, because Slack refused.
 void collect_obstacles(Turn& turn, std::vector<Notice>& notices);
 
-// What the status page still shows as open of an incident. Leaves document pointers valid.
+// What the status page still shows as open of an incident.
 [[nodiscard]] std::vector<status_page::PublicIncident> open_public_incidents(
     FeatureContext& context, const ChannelId& id, const crdt::Document& document);
 
