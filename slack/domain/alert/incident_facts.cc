@@ -4,14 +4,13 @@
 #include <memory>
 #include <utility>
 
+#include "slack/domain/incident/links/merge.h"
 #include "slack/domain/incident/model/firing_alerts.h"
 #include "slack/domain/incident/model/incident.h"
 #include "slack/domain/incident/vocabulary/alert_source.h"
 
 namespace slack::alerts {
 namespace {
-
-constexpr int kAlertMergesFollowedMax = 8;  // Two sides of a partition can make a cycle.
 
 std::optional<IncidentClosure> closure_of(const crdt::Document& document,
                                           const Incident& incident) {
@@ -30,35 +29,31 @@ IncidentFacts with_pages_of(const crdt::Document& document, IncidentFacts facts)
   return facts;
 }
 
-IncidentFacts read_incident_facts(FeatureContext& context, ChannelId id, bool with_pages) {
-  if (id.is_service() && !with_pages) return {.id = id, .is_readable = true};
-  if (id.is_service()) {
-    auto facts = context.inspect(id.pages_key(), [&](const crdt::Document& document) {
-      return with_pages_of(document, {.id = id, .is_readable = true});
+IncidentFacts read_incident_facts(FeatureContext& context, const ChannelId& home, bool with_pages) {
+  if (home.is_service() && !with_pages) return {.id = home, .is_readable = true};
+  if (home.is_service()) {
+    auto facts = context.inspect(home.pages_key(), [&](const crdt::Document& document) {
+      return with_pages_of(document, {.id = home, .is_readable = true});
     });
-    return facts ? *std::move(facts) : IncidentFacts{id};
+    return facts ? *std::move(facts) : IncidentFacts{home};
   }
-  for (int merges = 0;; ++merges) {
-    const auto document = context.copy_of(id.pages_key());
-    if (!document) return {id};
-    const Incident incident = read_incident(*document, id);
-    if (incident.merged_into && merges < kAlertMergesFollowedMax) {
-      id = *incident.merged_into;
-      continue;
-    }
-    IncidentFacts facts{.id = id, .closure = closure_of(*document, incident)};
-    const auto purge = context.cutoff().documents().find(id.incident_key());
-    facts.is_purged =
-        !incident.declared && !facts.closure && purge != context.cutoff().documents().end();
-    if (facts.is_purged) facts.closure = {purge->second, ""};
-    facts.is_readable = incident.declared || facts.closure;
-    if (facts.closure) facts.seen_flags = read_seen_flags(*document);
-    facts.is_summary = is_storm_summary(*document);
-    facts.version = document->version();
-    if (with_pages || (facts.closure && facts.is_summary))
-      return with_pages_of(*document, std::move(facts));
-    return facts;
-  }
+  const auto id = after_merges(context, home);
+  const auto stored = context.document(id.incident_key());
+  if (!stored) return {id};
+  const crdt::DocumentHandle& document = *stored;
+  const Incident incident = read_incident(*document, id);
+  IncidentFacts facts{.id = id, .closure = closure_of(*document, incident)};
+  const auto purge = context.cutoff().documents().find(id.incident_key());
+  facts.is_purged =
+      !incident.declared && !facts.closure && purge != context.cutoff().documents().end();
+  if (facts.is_purged) facts.closure = {purge->second, ""};
+  facts.is_readable = incident.declared || facts.closure;
+  if (facts.closure) facts.seen_flags = read_seen_flags(*document);
+  facts.is_summary = is_storm_summary(*document);
+  facts.version = document->version();
+  if (with_pages || (facts.closure && facts.is_summary))
+    return with_pages_of(*document, std::move(facts));
+  return facts;
 }
 
 IncidentLookup lookup_in(FeatureContext& context, bool with_pages) {

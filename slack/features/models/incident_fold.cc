@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "slack/domain/incident/links/merge.h"
 #include "slack/runtime/feature/packed.h"
 #include "slack/runtime/feature/timeline_key.h"
 
@@ -11,7 +12,6 @@ namespace {
 constexpr Work kRecordsPerStep = 256;
 constexpr Work kWorkPerFold = 16;
 constexpr Work kWorkPerLegacyRequest = 3;  // Its text has to be parsed.
-constexpr int kMergeDepthMax = 8;          // Ends a cycle, which two sides of a partition can make.
 
 // Returns the incident whose fold includes this document's events: the end of its chain of merges
 // if that lists the document as a source, or else the document itself.
@@ -20,15 +20,11 @@ crdt::Result<ChannelId> find_counted_in(FeatureContext& context, const ChannelId
   const auto merged_into = [](const crdt::Document& one) {
     return ChannelId::from_name(read_field(one, kMergedPath).value());
   };
-  std::optional<ChannelId> next = merged_into(document);
-  for (int depth = 0; next && depth < kMergeDepthMax; ++depth) {
-    const ChannelId target = *next;
-    const auto other = context.copy_of(target.incident_key());
-    if (!other) return other.error();
-    next = merged_into(*other);
-    if (!next && std::ranges::count(sources_of(*other), id) > 0) return target;
-  }
-  return id;
+  if (!merged_into(document)) return id;
+  const ChannelId target = after_merges(context, id);
+  const auto other = context.document(target.incident_key());
+  if (!other) return other.error();
+  return !merged_into(**other) && std::ranges::count(sources_of(**other), id) > 0 ? target : id;
 }
 
 // Queues the incident in which the document was counted before, if that has changed.

@@ -107,16 +107,24 @@ bool copy_long_versions(FeatureContext& context, const crdt::Document& source, c
   return stored;
 }
 
-std::optional<std::pair<ChannelId, crdt::Document>> follow_merged(FeatureContext& context,
-                                                                  ChannelId id) {
+ChannelId after_merges(FeatureContext& context, ChannelId id) {
   constexpr int kMergesFollowedMax = 8;  // Two sides of a partition can make a cycle.
-  for (int merges = 0;; ++merges) {
-    auto document = context.copy_of(id.incident_key());
-    if (!document) return std::nullopt;
-    const auto target = ChannelId::from_name(read_field(*document, kMergedPath).value());
-    if (!target || merges == kMergesFollowedMax) return std::pair(id, *std::move(document));
+  for (int merges = 0; merges < kMergesFollowedMax; ++merges) {
+    const auto document = context.document(id.incident_key());
+    const auto target =
+        document ? ChannelId::from_name(read_field(**document, kMergedPath).value()) : std::nullopt;
+    if (!target) break;
     id = *target;
   }
+  return id;
+}
+
+std::optional<std::pair<ChannelId, crdt::Document>> follow_merged(FeatureContext& context,
+                                                                  ChannelId id) {
+  id = after_merges(context, std::move(id));
+  auto document = context.copy_of(id.incident_key());
+  if (!document) return std::nullopt;
+  return std::pair(id, *std::move(document));
 }
 
 bool absorb(FeatureContext& context, const ChannelId& source, const ChannelId& target,

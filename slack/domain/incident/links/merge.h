@@ -13,8 +13,10 @@
 
 namespace slack::incident {
 
-// Returns the incident that has taken over `id`, or `id` itself, with a copy of its document.
-// Returns nothing if a document is corrupt.
+// Returns the incident that has taken over `id`, or `id` itself. It stops at a corrupt document.
+[[nodiscard]] ChannelId after_merges(FeatureContext& context, ChannelId id);
+
+// The same, with a copy of its document. Returns nothing if that is corrupt.
 [[nodiscard]] std::optional<std::pair<ChannelId, crdt::Document>> follow_merged(
     FeatureContext& context, ChannelId id);
 

@@ -3,14 +3,13 @@
 #include <algorithm>
 
 #include "crdt/document/path.h"
+#include "slack/domain/incident/links/merge.h"
 #include "slack/domain/incident/model/incident.h"
 #include "slack/domain/incident/model/pages.h"
 #include "slack/runtime/feature/packed.h"
 
 namespace slack::alerts {
 namespace {
-
-constexpr int kMergeChainMax = 8;  // Ends a cycle, which merges of channels can make.
 
 std::optional<crdt::WallTime> closing_time(const crdt::Document& document, const Incident& incident,
                                            crdt::WallTime purged_until) {
@@ -110,27 +109,23 @@ std::string group_key(std::initializer_list<std::string_view> parts) {
 }
 
 crdt::Result<std::optional<Episode>> load_episode(FeatureContext& context, ChannelId id) {
-  for (int depth = 0;; ++depth) {
-    const auto document = context.copy_of(id.incident_key());
-    if (!document) return document.error();
-    if (document->empty() || (depth == 0 && document->at(kGroupPath).empty())) {
-      return std::optional<Episode>();
-    }
-    const Incident incident = read_incident(*document, id);
-    if (incident.merged_into && depth < kMergeChainMax) {
-      id = *incident.merged_into;
-      continue;
-    }
-    return std::optional(Episode{
-        .incident = id,
-        .record = {},
-        .closed_at = closing_time(*document, incident, context.cutoff().of(id.incident_key())),
-        .declared = incident.declared,
-        .seen_flags = read_seen_flags(*document),
-        .follows_alerts = !document->at(kFollowsAlertsPath).empty(),
-        .has_recovered = incident.resolved() && !incident.archived &&
-                         incident.phase.shown->origin.author == kPagerActor});
-  }
+  const auto opened = context.document(id.incident_key());
+  if (opened && (*opened)->at(kGroupPath).empty()) return std::optional<Episode>();
+  id = after_merges(context, std::move(id));
+  const auto stored = context.document(id.incident_key());
+  if (!stored) return stored.error();
+  const crdt::DocumentHandle& document = *stored;
+  if (document->empty()) return std::optional<Episode>();
+  const Incident incident = read_incident(*document, id);
+  return std::optional(Episode{
+      .incident = id,
+      .record = {},
+      .closed_at = closing_time(*document, incident, context.cutoff().of(id.incident_key())),
+      .declared = incident.declared,
+      .seen_flags = read_seen_flags(*document),
+      .follows_alerts = !document->at(kFollowsAlertsPath).empty(),
+      .has_recovered = incident.resolved() && !incident.archived &&
+                       incident.phase.shown->origin.author == kPagerActor});
 }
 
 crdt::Result<Group> load_group(FeatureContext& context, const std::string& key) {

@@ -7,6 +7,7 @@
 #include "slack/domain/alert/record.h"
 #include "slack/domain/incident/change/answer_changes.h"
 #include "slack/domain/incident/change/apply.h"
+#include "slack/domain/incident/links/merge.h"
 #include "slack/domain/incident/model/audience.h"
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/domain/oncall/provider.h"
@@ -14,8 +15,6 @@
 
 namespace slack::paging {
 namespace {
-
-constexpr int kPageMergesFollowedMax = 8;  // Two sides of a partition can make a cycle.
 
 PageOutcome outcome_at(const std::map<std::string, PageOutcome>& outcomes,
                        const std::string& route) {
@@ -135,28 +134,22 @@ PageOutcome attempt_owed(const Page& page, const std::string& route, std::uint32
 }
 
 crdt::Result<FoundPage> PageStore::find(const PageRef& ref) {
-  ChannelId id = ref.incident;
-  for (int merges = 0;; ++merges) {
-    const auto document = context_.document(id.pages_key());
-    if (!document) return document.error();
-    const Incident incident = read_incident(**document, id);
-    if (incident.merged_into && merges < kPageMergesFollowedMax) {
-      id = *incident.merged_into;
-      continue;
-    }
-    FoundPage found{id, std::nullopt,
-                    !id.is_service() && (!incident.declared || incident.resolved()),
-                    page_title(incident, settings_.get(context_)), incident.channel};
-    found.call = incident.call;
-    for (Page& page : read_pages(**document)) {
-      if (page.id != ref.page) continue;
-      found.text = page.start.text;
-      found.began = page.start.at;
-      if (id.is_service()) found.title = found.text.substr(0, found.text.find('\n'));
-      found.page = std::move(page);
-    }
-    return found;
+  const ChannelId id =
+      ref.incident.is_service() ? ref.incident : after_merges(context_, ref.incident);
+  const auto document = context_.document(id.pages_key());
+  if (!document) return document.error();
+  const Incident incident = read_incident(**document, id);
+  FoundPage found{id, std::nullopt, !id.is_service() && (!incident.declared || incident.resolved()),
+                  page_title(incident, settings_.get(context_)), incident.channel};
+  found.call = incident.call;
+  for (Page& page : read_pages(**document)) {
+    if (page.id != ref.page) continue;
+    found.text = page.start.text;
+    found.began = page.start.at;
+    if (id.is_service()) found.title = found.text.substr(0, found.text.find('\n'));
+    found.page = std::move(page);
   }
+  return found;
 }
 
 crdt::RequestId PageStore::request_of(const ChannelId& incident, const std::string& cause) {
