@@ -77,7 +77,7 @@ struct AlertDetails {
   Labels scope{};  // What the labels of the firing's reports have in common, if they differ.
   // The labels of those of the firing's other reports that page another policy.
   std::vector<Labels> other_labels{};
-  // Set if the labels do not tell them: the alert is inherited, or was too large to store whole.
+  // Set if the labels do not tell them: see is_inherited() and is_abridged().
   std::vector<std::string> fixed_policies{};
   std::string token_service{};  // To which the token is bound.
   std::string last_service{};   // It keeps a firing alert that the rules no longer give to anyone.
@@ -88,6 +88,10 @@ struct AlertDetails {
                     self.token_service, self.last_service, self.alert);
   }
 
+  // It stands for a page of release 0.3.0, and no sender has reported it.
+  [[nodiscard]] bool is_inherited() const { return !fixed_policies.empty() && group_key.empty(); }
+  // Its labels were too large to store whole, so they cannot route it again.
+  [[nodiscard]] bool is_abridged() const { return !fixed_policies.empty() && !is_inherited(); }
   // Those that a maintenance window must match.
   [[nodiscard]] const Labels& window_labels() const { return scope.empty() ? alert.labels : scope; }
 };

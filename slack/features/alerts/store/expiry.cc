@@ -17,7 +17,7 @@ std::optional<crdt::WallTime> ended_at(const AlertRecord& record) {
     time = std::max(time, answer.given.at + answer.given.duration);
   if (!record.firing())
     return record.end.stored_at == crdt::WallTime() ? std::nullopt : std::optional(time);
-  if (!record.details || !record.details->fixed_policies.empty()) return std::nullopt;
+  if (!record.details || record.details->is_inherited()) return std::nullopt;
   if (!record.closure || record.state() != AlertState::kClosed) return std::nullopt;
   return std::max(time, record.closure->at);
 }

@@ -84,7 +84,8 @@ crdt::Result<std::optional<crdt::WallTime>> repair_alert(FeatureContext& context
   collect(*record, incidents, config, context.cluster_time());
   if (shown_in.is_purged && record->state() != AlertState::kFiring)
     context.update(key, context.cluster_time(), remove_details);
-  if (!is_unlisted(*record, incidents) || !record->details.value().fixed_policies.empty())
+  const AlertDetails& details = record->details.value();
+  if (!is_unlisted(*record, incidents) || details.is_inherited() || details.is_abridged())
     return done;
   // What a person has closed gets another incident only when it pages.
   const Routing routing = routing_of(*record, config);
@@ -103,8 +104,7 @@ void copy_noted_resolution(FeatureContext& context, const std::string& key) {
   const Listing& listing = record->current();
   if (listing.group.empty()) return;
   const auto group = load_group(context, listing.group);
-  if (!group || record->has_ended(listing) || !record->details ||
-      !record->details->fixed_policies.empty()) {
+  if (!group || record->has_ended(listing) || !record->details || record->details->is_inherited()) {
     return;
   }
   for (const Episode& episode : group->episodes) {
