@@ -276,7 +276,8 @@ void Escalation::escalate(const PageEntry* last, const PageEntry* fallback) {
 
 bool Escalation::follow(const PageEntry* last, PageNeed need, bool repeats) {
   const Progress* page = progress_in(last);
-  const Reach& reach = around_.reach(need.target);
+  // It reads everyone in the policy, which a running page seldom needs.
+  const auto reach = [&, target = need.target]() -> const Reach& { return around_.reach(target); };
   const auto escalates_if = [&](bool reaches_anyone) {
     if (reaches_anyone) alert_.raise(Attention::kEscalating);
     return reaches_anyone;
@@ -294,12 +295,12 @@ bool Escalation::follow(const PageEntry* last, PageNeed need, bool repeats) {
     }
   } else if (goes_on(*last)) {
     keep(*last);
-    return escalates_if(!page->tried.empty() || reach.has_anyone());
+    return escalates_if(!page->tried.empty() || reach().has_anyone());
   } else {
     // The peer that has just stopped or moved it may know of something that is still on its way.
     need.is_doubtful = (page->has_moved && !last->is_elsewhere) ||
                        (page->stopped_at && *page->stopped_at + kDoubtWait > around_.now);
-    resume_step(*page, reach, around_.now, need);
+    resume_step(*page, reach(), around_.now, need);
     if (need.earlier && need.earlier->sends_step) keep_moved_pages();
   }
   if (const auto wait = wait_before(need)) {
@@ -307,7 +308,7 @@ bool Escalation::follow(const PageEntry* last, PageNeed need, bool repeats) {
     return true;
   }
   alert_.result.needs.push_back(std::move(need));
-  return escalates_if(reach.has_anyone());
+  return escalates_if(reach().has_anyone());
 }
 
 bool Escalation::is_due_again(const PageEntry& last, PageNeed& need, bool repeats) {
