@@ -10,6 +10,7 @@
 #include "slack/base/ids/person_id.h"
 #include "slack/base/ids/slack_id.h"
 #include "slack/base/json/json_reader.h"
+#include "slack/base/text/ascii.h"
 #include "slack/base/text/typed_text.h"
 #include "slack/domain/oncall/overrides.h"
 #include "slack/domain/oncall/provider.h"
@@ -192,7 +193,9 @@ std::optional<Policy> OnCallSetup::policy_for(const std::string& target) {
 }
 
 bool OnCallSetup::has_step_for(const std::string& target, const std::string& schedule) {
-  auto stored = parse_stored(value(kPolicyKeys, target), read_policy);
+  const std::string text = value(kPolicyKeys, target);
+  if (text != "null" && to_lower(text).find(without_next(schedule)) == text.npos) return false;
+  auto stored = parse_stored(text, read_policy);
   const Policy found = stored ? *std::move(stored) : policy_for(target).value_or(Policy());
   return std::ranges::any_of(found.steps, [&](const PolicyStep& step) {
     return std::ranges::count(step.schedules, schedule) > 0;
@@ -200,9 +203,11 @@ bool OnCallSetup::has_step_for(const std::string& target, const std::string& sch
 }
 
 bool OnCallSetup::reaches_anyone(const std::string& target) {
-  return std::ranges::any_of(
-      policy_for(target).value_or(Policy()).steps,
-      [&](const PolicyStep& step) { return !people_to_notify(step, peer().now).empty(); });
+  const auto [known, added] = reaches_anyone_.try_emplace(target);
+  if (!added) return known->second;
+  return known->second = std::ranges::any_of(
+             policy_for(target).value_or(Policy()).steps,
+             [&](const PolicyStep& step) { return !people_to_notify(step, peer().now).empty(); });
 }
 
 std::set<std::string> OnCallSetup::people_to_notify(const PolicyStep& step, crdt::WallTime time) {

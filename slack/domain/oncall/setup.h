@@ -99,7 +99,7 @@ class OnCallSetup {
   // Returns whom each step of one round would notify, and how long after `start`.
   [[nodiscard]] std::vector<std::pair<std::chrono::seconds, std::set<std::string>>> forecast(
       const Policy& policy, crdt::WallTime start);
-  // Whether any step of policy_for() has someone to notify now.
+  // Whether any step of policy_for() has someone to notify now. Each target is read once.
   [[nodiscard]] bool reaches_anyone(const std::string& target);
 
   // The contacts are the user's own list or the operator's, whichever was changed last. The
@@ -148,6 +148,7 @@ class OnCallSetup {
   // Both are by user.
   std::map<std::string, std::vector<Contact>> contacts_;
   std::map<std::string, std::optional<crdt::WallTime>> deactivations_;
+  std::map<std::string, bool> reaches_anyone_;  // By target.
   crdt::WallTime next_handoff_ = crdt::WallTime::max();
 };
 

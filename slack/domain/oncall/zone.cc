@@ -37,8 +37,9 @@ std::vector<std::pair<LocalTime, LocalTime>> Zone::skipped_times(LocalTime from,
   for (auto before = offset_on(at); at < to.time_since_epoch() + Stride(1); ++at) {
     const std::chrono::seconds after = offset_on(at + Stride(1));
     if (after > before) {
-      const LocalTime change(change_between(at, at + Stride(1)));
-      skipped.emplace_back(change + before, change + after);
+      const auto [change, added] = changes_.try_emplace(at);
+      if (added) change->second = LocalTime(change_between(at, at + Stride(1)));
+      skipped.emplace_back(change->second + before, change->second + after);
     }
     before = after;
   }

@@ -38,6 +38,7 @@ class Zone {
   std::string name_;
   ZoneLookup lookup_;
   std::map<std::chrono::days, std::chrono::seconds> offsets_;  // At midnight in UTC.
+  std::map<std::chrono::days, LocalTime> changes_;  // Those that skipped_times() has found.
 };
 
 }  // namespace slack::oncall

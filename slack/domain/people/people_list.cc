@@ -169,7 +169,9 @@ std::string PeopleList::id_of(const std::string& name) {
   const Profile& profile = entry(handle);
   std::string local = PersonId::of_handle(handle);
   const bool may_match = profile.slack.empty() && !profile.email.empty();
+  if (unlinked_.contains(local)) return local;
   std::string account = may_match ? link_of(local) : profile.slack;
+  if (account.empty()) unlinked_.insert(local);
   if (account.empty() || (may_match && entry(account).is_listed)) return local;
   handles_[account] = handle;
   return account;

@@ -118,6 +118,7 @@ class PeopleList {
   SharedReader reader_;
   std::map<std::string, Profile> entries_;
   std::map<std::string, std::string> handles_;  // By the Slack ids that id_of() has returned.
+  std::set<std::string> unlinked_;              // Local ids for which id_of() has found no account.
   std::map<std::string, std::string> ids_by_name_;
   bool has_all_handles_ = false;
   bool has_addresses_ = false;

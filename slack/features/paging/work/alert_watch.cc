@@ -48,6 +48,7 @@ const alerts::AlertConfig* AlertWatch::config() {
   latest_config_ = config_.latest();
   if (std::exchange(routed_generation_, config_.generation()) != config_.generation()) {
     for (auto& [key, alert] : alerts_) alert.routing.reset();
+    policies_.clear();
   }
   return latest_config_;
 }
@@ -76,10 +77,12 @@ std::set<ChannelId> AlertWatch::changed(const std::string& key) {
   for (const std::string& name : names) {
     if (const auto id = ChannelId::from_name(name)) incidents.insert(*id);
   }
+  for (const ChannelId& home : incidents) policies_.erase(home);
   return incidents;
 }
 
 IncidentAlerts AlertWatch::alerts_in(const ChannelId& incident) {
+  policies_.erase(incident);
   IncidentAlerts found;
   std::map<std::string, WatchedAlert*> moved;  // After a merge, an alert can have several rows.
   for (const alerts::AlertIndex::Row& row : index_.rows_of(incident)) {
@@ -154,6 +157,14 @@ bool AlertWatch::has_unrouted_alert() {
   });
 }
 
+const std::set<std::string>& AlertWatch::policies_in(const ChannelId& home) {
+  if (const auto known = policies_.find(home); known != policies_.end()) return known->second;
+  std::set<std::string> all;
+  for (WatchedAlert* alert : alerts_in(home).shown)
+    all.merge(std::set(alert->route(*latest_config_).policies));
+  return policies_[home] = std::move(all);
+}
+
 std::vector<std::string> AlertWatch::firing_for(const std::string& schedule) {
   if (config() == nullptr) return {};
   alerts::Moment now = moment();
@@ -165,6 +176,7 @@ std::vector<std::string> AlertWatch::firing_for(const std::string& schedule) {
   };
   std::vector<std::string> names;
   for (const ChannelId& home : active_incidents()) {
+    if (std::ranges::none_of(policies_in(home), pages_schedule)) continue;
     std::vector<WatchedAlert*> paging = alerts_in(home).shown;
     std::erase_if(paging, [&](WatchedAlert* alert) {
       return std::ranges::none_of(alert->route(*latest_config_).policies, pages_schedule);

@@ -75,6 +75,8 @@ class AlertWatch {
   bool describe(FoundPage& found);
 
  private:
+  [[nodiscard]] const std::set<std::string>& policies_in(const ChannelId& home);
+
   FeatureContext& context_;
   alerts::AlertIndex index_;
   alerts::AlertConfigCache config_;
@@ -82,6 +84,8 @@ class AlertWatch {
   std::uint64_t routed_generation_ = 0;
   std::map<std::string, WatchedAlert> alerts_;  // By key.
   std::set<std::string> firing_keys_;
+  // What the alerts of a home can page. An entry lasts until they are next read or routed.
+  std::map<ChannelId, std::set<std::string>> policies_;
   bool has_all_keys_ = false;
   alerts::FutureTimes future_times_;
 };
