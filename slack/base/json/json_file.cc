@@ -4,7 +4,6 @@
 #include <cstdint>
 #include <nlohmann/json.hpp>
 #include <optional>
-#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -62,39 +61,39 @@ std::string_view syntax_error_cause(std::string_view before, std::string_view re
   return dash == std::string_view::npos ? "the number is too large" : message.substr(dash + 3);
 }
 
-// Implements nlohmann's SAX interface, and builds no tree.
-class JsonFileChecker {
+// Implements nlohmann's SAX interface, to find repeated keys while it builds the tree.
+class JsonFileParser {
  public:
-  JsonFileChecker(std::string_view text, RepeatedKeys repeated)
-      : text_(text), repeated_(repeated) {}
+  JsonFileParser(std::string_view text, RepeatedKeys repeated) : text_(text), repeated_(repeated) {}
 
   // A syntax error takes precedence over a repeated key.
-  std::optional<crdt::Error> check() {
+  crdt::Result<nlohmann::json> parse() {
     nlohmann::json::sax_parse(text_, this);
-    return error_;
+    if (error_) return *error_;
+    return std::move(root_);
   }
 
-  bool null() { return end_value(); }
-  bool boolean(bool) { return end_value(); }
-  bool number_integer(std::int64_t) { return end_value(); }
-  bool number_unsigned(std::uint64_t) { return end_value(); }
-  bool number_float(double, const std::string&) { return end_value(); }
-  bool string(const std::string&) { return end_value(); }
-  bool binary(const nlohmann::json::binary_t&) { return end_value(); }
-  bool start_object(std::size_t) { return open(false); }
+  bool null() { return add(nullptr); }
+  bool boolean(bool value) { return add(value); }
+  bool number_integer(std::int64_t value) { return add(value); }
+  bool number_unsigned(std::uint64_t value) { return add(value); }
+  bool number_float(double value, const std::string&) { return add(value); }
+  bool string(const std::string& value) { return add(value); }
+  bool binary(const nlohmann::json::binary_t&) { return add(nullptr); }
+  bool start_object(std::size_t) { return open(nlohmann::json::object()); }
   bool end_object() { return close(); }
-  bool start_array(std::size_t) { return open(true); }
+  bool start_array(std::size_t) { return open(nlohmann::json::array()); }
   bool end_array() { return close(); }
 
   bool key(const std::string& name) {
     open_.back().key = name;
-    if (open_.back().keys.insert(name).second || error_) return true;
+    if (!open_.back().value.contains(name) || error_) return true;
     const bool in_array = std::ranges::any_of(open_, &Container::is_array);
     if (in_array && repeated_ == RepeatedKeys::kKeepLastInArrays) return true;
     std::string path = "$";
     for (const Container& outer : open_) {
-      outer.is_array ? path.append("[").append(std::to_string(outer.size)).append("]")
-                     : path.append(".").append(outer.key);
+      outer.is_array() ? path.append("[").append(std::to_string(outer.value.size())).append("]")
+                       : path.append(".").append(outer.key);
     }
     error_ = crdt::Error(escape_control(path) + ": the key appears twice");
     return true;
@@ -109,19 +108,25 @@ class JsonFileChecker {
 
  private:
   struct Container {
-    bool is_array = false;
-    std::size_t size = 0;  // Complete values so far.
-    std::set<std::string> keys{};
-    std::string key{};  // Of the value that is being read.
+    nlohmann::json value;  // With its complete parts.
+    std::string key{};     // Of the value that is being read.
+
+    [[nodiscard]] bool is_array() const { return value.is_array(); }
   };
 
-  bool end_value() {
-    if (!open_.empty()) ++open_.back().size;
+  bool add(nlohmann::json value) {
+    if (open_.empty()) {
+      root_ = std::move(value);
+    } else if (Container& outer = open_.back(); outer.is_array()) {
+      outer.value.push_back(std::move(value));
+    } else {
+      outer.value[outer.key] = std::move(value);
+    }
     return true;
   }
 
-  bool open(bool is_array) {
-    open_.push_back({is_array});
+  bool open(nlohmann::json empty) {
+    open_.push_back({std::move(empty)});
     if (open_.size() <= kJsonFileDepthMax) return true;
     error_ =
         crdt::Error("the JSON is nested more than " + std::to_string(kJsonFileDepthMax) + " deep");
@@ -129,20 +134,21 @@ class JsonFileChecker {
   }
 
   bool close() {
+    nlohmann::json value = std::move(open_.back().value);
     open_.pop_back();
-    return end_value();
+    return add(std::move(value));
   }
 
   std::string_view text_;
   RepeatedKeys repeated_;
   std::vector<Container> open_;  // Unfinished arrays and objects, outermost first.
+  nlohmann::json root_;
   std::optional<crdt::Error> error_;
 };
 
 crdt::Result<nlohmann::json> parse_decoded_json(const std::string& text, RepeatedKeys repeated) {
   if (trim(text).empty()) return crdt::Error("the file is empty");
-  if (const auto error = JsonFileChecker(text, repeated).check()) return *error;
-  return nlohmann::json::parse(text);
+  return JsonFileParser(text, repeated).parse();
 }
 
 }  // namespace
@@ -157,6 +163,10 @@ crdt::Result<std::string> decode_text_file(std::string_view bytes) {
   }
   while (bytes.starts_with("\xEF\xBB\xBF")) bytes.remove_prefix(3);
   for (std::size_t at = 0; at < bytes.size();) {
+    if (static_cast<signed char>(bytes[at]) > 0) {
+      ++at;
+      continue;
+    }
     const CodePoint point = first_code_point(bytes.substr(at));
     if (!point.valid || point.value == 0) {
       return located_error(bytes.substr(0, at), "not UTF-8 text; save the file as UTF-8");
