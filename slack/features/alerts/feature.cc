@@ -28,6 +28,8 @@ constexpr std::string_view kSafeguardsDocument = "config/incident/safeguards";
 constexpr std::string_view kServiceConfigPrefix = "config/incident/services/";
 constexpr std::size_t kRepairsWaitingMax = 2000;  // Beyond this, the log waits.
 constexpr int kRepairAttemptsMax = 8;             // They span about three minutes.
+// Each waits in memory. A further one is stored at once, because a refusal could lose alerts.
+constexpr std::size_t kLargeDeliveriesMax = 4;
 // For an alert that is about to page. Paging waits two seconds for its incident.
 constexpr std::chrono::milliseconds kRelistTurn{400};
 constexpr std::size_t kRelistTurnsMax = 4;
@@ -95,9 +97,13 @@ class AlertFeature final : public Feature {
       return respond(list_heartbeats(*context_, request));
     if (request.route.path == kMailboxPath) return respond(mailbox_->serve_status());
     if (ServiceDesk::serves(request.route)) return respond(services_->serve(request));
-    RouteResponse response = serve_delivery(*setup_, request);
-    services_->note_delivery(request, response);
-    respond(std::move(response));
+    const auto finish = [this, caller = request.caller, respond](RouteResponse response) {
+      services_->note_delivery(caller, response);
+      respond(std::move(response));
+    };
+    // A peer that takes no alerts may get no ticks.
+    deliveries_.start(serve_delivery(*setup_, request), finish,
+                      context_->takes_alerts() && deliveries_.size() < kLargeDeliveriesMax);
   }
 
   bool changed(FeatureContext& context, std::string_view key, std::uint64_t row) override {
@@ -139,6 +145,7 @@ class AlertFeature final : public Feature {
     auto deadline = repairs_->run([this](const std::string& key) { repair(key); });
     for (const std::string& key : index_->next_unindexed()) index_stored(key);
     if (!index_->is_complete()) keep_earliest(deadline, context_->now().steady + work::kSlicePause);
+    keep_earliest(deadline, deliveries_.tick(context_->now().steady));
     keep_earliest(deadline, monitor_->tick());
     keep_earliest(deadline, sender_->tick());
     keep_earliest(deadline, mailbox_->tick());
@@ -240,6 +247,7 @@ class AlertFeature final : public Feature {
   std::optional<ServiceDesk> services_;
   std::optional<AlertIndex> index_;
   std::optional<AlertExpiry> expiry_;
+  work::LongReplies deliveries_;
   std::optional<work::Queue<std::string, work::Attempts>> repairs_;  // Document keys.
 };
 

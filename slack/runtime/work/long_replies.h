@@ -19,6 +19,7 @@ class LongReplies {
   // Does the first part at once. Without `may_wait`, it does all of them.
   void start(ReplyInParts reply, const Respond& respond, bool may_wait);
   [[nodiscard]] std::optional<crdt::Instant> tick(crdt::Instant now);
+  [[nodiscard]] std::size_t size() const { return waiting_.size(); }
 
  private:
   std::deque<std::pair<ReplyInParts, Respond>> waiting_;

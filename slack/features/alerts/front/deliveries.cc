@@ -13,6 +13,7 @@
 #include "slack/features/alerts/front/reception.h"
 #include "slack/features/alerts/hooks.h"
 #include "slack/features/alerts/store/events.h"
+#include "slack/features/alerts/store/groups.h"
 
 namespace slack::alerts {
 namespace {
@@ -44,6 +45,12 @@ std::string fields_in_query(const RouteRequest& request) {
   return encode_form(fields);
 }
 
+bool is_large_group(const SentBody& sent) {
+  if (sent.items.size() != 1 || !sent.error.empty()) return false;
+  const std::optional<Payload>& group = sent.items.front().group;
+  return group && group->alerts.size() > GroupReceiver::kAlertsPerPart;
+}
+
 // One request to any of the routes.
 class DeliveryRequest {
  public:
@@ -55,7 +62,19 @@ class DeliveryRequest {
         dry_run_(path_ == kDryRunPath),
         source_(find_source()) {}
 
-  RouteResponse serve() {
+  std::optional<RouteResponse> operator()() { return large_ ? continue_large_group() : begin(); }
+
+ private:
+  struct LargeGroup {
+    GroupReceiver receiver;
+    std::string actor;
+    std::string token;
+    std::string sender;  // The name under which its alerts are stored.
+    std::string service;
+    std::size_t refused = 0;
+  };
+
+  std::optional<RouteResponse> begin() {
     const auto stored = setup_.config();
     if (!stored) return refuse(503, stored.error().message);
     if (setup_.sources().corrupt.contains(source_))
@@ -79,7 +98,9 @@ class DeliveryRequest {
     intake.turns = &setup_.turns();
     const std::size_t per_hour = config->safeguards.alerts_per_hour;
     if (!dry_run_) intake.allowance = &setup_.allowance_of(intake.token, per_hour);
-    const SentBody sent = read_body();
+    SentBody sent = read_body();
+    if (is_large_group(sent) && !dry_run_)
+      return begin_large_group(intake, std::move(sent.items.front()));
     const bool is_addressed = intake.service.empty() && !sent.recipients.empty();
     for (const std::string& service :
          is_addressed ? services_addressed(*config, sent, "") : std::set{intake.service}) {
@@ -93,7 +114,31 @@ class DeliveryRequest {
     return refuse(refusal_status_, sent.error);
   }
 
- private:
+  std::optional<RouteResponse> begin_large_group(Intake intake, SentItem item) {
+    const std::string token = intake.token;
+    if (const auto set = set_sender(intake, item); !set) return refuse(503, set.error().message);
+    large_.emplace(LargeGroup{GroupReceiver(std::move(item.group).value()), intake.recording.actor,
+                              token, intake.token, intake.service});
+    return std::nullopt;
+  }
+
+  std::optional<RouteResponse> continue_large_group() {
+    LargeGroup& group = large_.value();
+    const auto config = setup_.config();
+    if (!config) return refuse(503, config.error().message);
+    const std::size_t per_hour = (*config)->safeguards.alerts_per_hour;
+    const Intake intake{
+        {context_, (*config)->settings, group.actor}, **config,       group.sender, group.service,
+        &setup_.allowance_of(group.token, per_hour),  &setup_.turns()};
+    const auto part = group.receiver.next_part(intake);
+    if (!part) return refuse(503, part.error().message);
+    group.refused += intake.allowance->refused;
+    const std::optional<Receipt>& receipt = *part;
+    if (!receipt) return std::nullopt;
+    note_receipt(intake, *receipt, "");
+    return group.refused > 0 ? refuse_excess(per_hour) : accept();
+  }
+
   crdt::Result<void> receive_all(const Intake& intake, const SentBody& sent, bool is_addressed) {
     for (const SentItem& item : sent.items) {
       const auto done =
@@ -122,19 +167,24 @@ class DeliveryRequest {
                                             : explain_event(intake, item.event, item.source))
         explained_.push_back(std::move(one));
     }
-    if (receipt->action < action_) return {};
-    action_ = receipt->action;
-    key_ = item.event.key;
+    note_receipt(intake, *receipt, item.event.key);
+    return {};
+  }
+
+  // A group has no `key`.
+  void note_receipt(const Intake& intake, const Receipt& receipt, const std::string& key) {
+    if (receipt.action < action_) return;
+    action_ = receipt.action;
+    key_ = key;
     place_ = {{"incident", nullptr}};
-    const std::optional<ChannelId>& home = receipt->incident;
+    const std::optional<ChannelId>& home = receipt.incident;
     if (home && home->is_service()) {
       place_["service"] = intake.config.renames.present_service(home->channel);
-      if (!item.group)
+      if (!key.empty())
         place_["alert"] = alert_id(key_state_key(intake.recording.actor, intake.token, key_));
     } else if (home) {
       place_["incident"] = home->name();
     }
-    return {};
   }
 
   [[nodiscard]] RouteResponse refuse_excess(std::size_t per_hour) const {
@@ -217,10 +267,11 @@ class DeliveryRequest {
 
   IntakeSetup& setup_;
   FeatureContext& context_;
-  const RouteRequest& request_;
-  std::string_view path_;  // The route's pattern.
+  const RouteRequest& request_;  // Valid only in the first part.
+  std::string_view path_;        // The route's pattern.
   bool dry_run_;
   std::string source_;
+  std::optional<LargeGroup> large_;
   // These three describe the most important of the items.
   IntakeAction action_ = IntakeAction::kIgnored;
   std::string key_;
@@ -250,9 +301,10 @@ std::vector<Route> delivery_routes() {
   return routes;
 }
 
-RouteResponse serve_delivery(IntakeSetup& setup, const RouteRequest& request) {
-  if (request.route.path == kOpsgenieRequestPath) return serve_opsgenie_request_status(request);
-  return DeliveryRequest(setup, request).serve();
+work::ReplyInParts serve_delivery(IntakeSetup& setup, const RouteRequest& request) {
+  if (request.route.path == kOpsgenieRequestPath)
+    return [&request] { return serve_opsgenie_request_status(request); };
+  return DeliveryRequest(setup, request);
 }
 
 }  // namespace slack::alerts

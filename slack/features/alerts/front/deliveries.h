@@ -5,11 +5,13 @@
 
 #include "slack/features/alerts/front/intake_setup.h"
 #include "slack/runtime/feature/route.h"
+#include "slack/runtime/work/long_replies.h"
 
 namespace slack::alerts {
 
 [[nodiscard]] std::vector<Route> delivery_routes();
 
-[[nodiscard]] RouteResponse serve_delivery(IntakeSetup& setup, const RouteRequest& request);
+// Only a large group takes several parts. The first part uses `request`.
+[[nodiscard]] work::ReplyInParts serve_delivery(IntakeSetup& setup, const RouteRequest& request);
 
 }  // namespace slack::alerts

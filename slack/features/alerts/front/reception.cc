@@ -89,12 +89,22 @@ SentItem item_for_service(SentItem item, const Intake& intake) {
   return item;
 }
 
-crdt::Result<Receipt> receive_item(Intake& intake, const SentItem& item) {
+crdt::Result<void> set_sender(Intake& intake, const SentItem& item) {
   intake.recording.actor = actor_of(item);
   const auto sender = item.group ? sender_for(intake, *item.group) : sender_for(intake, item.event);
   if (!sender) return sender.error();
   intake.token = *sender;
-  return item.group ? receive_group(intake, *item.group) : receive_event(intake, item.event);
+  return {};
+}
+
+crdt::Result<Receipt> receive_item(Intake& intake, const SentItem& item) {
+  if (const auto set = set_sender(intake, item); !set) return set.error();
+  if (!item.group) return receive_event(intake, item.event);
+  for (GroupReceiver receiver(*item.group);;) {
+    const auto part = receiver.next_part(intake);
+    if (!part) return part.error();
+    if (const std::optional<Receipt>& receipt = *part) return *receipt;
+  }
 }
 
 crdt::Result<std::string> receive_unreadable(IntakeSetup& setup, Intake intake,

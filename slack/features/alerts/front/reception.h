@@ -40,6 +40,8 @@ struct UnreadableBody {
 [[nodiscard]] SentItem item_for_service(SentItem item, const Intake& intake);
 
 // Sets the actor of `intake`, and its token to the name under which the alerts are stored.
+[[nodiscard]] crdt::Result<void> set_sender(Intake& intake, const SentItem& item);
+// Calls that, and stores the whole item.
 [[nodiscard]] crdt::Result<Receipt> receive_item(Intake& intake, const SentItem& item);
 
 // Raises an alert in place of `sent.unread`, and returns its id. The alert shows no `secrets`.

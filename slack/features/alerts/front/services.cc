@@ -134,9 +134,9 @@ RouteResponse ServiceDesk::send_test(const std::string& service, const Caller& c
       {{"alert", alert_id(key_state_key(kTestAlertActor, kTestAlertToken, first))}}, 201);
 }
 
-void ServiceDesk::note_delivery(const RouteRequest& request, const RouteResponse& response) {
-  if (request.caller.role != Role::kAlerts) return;
-  const std::string& token = request.caller.name;
+void ServiceDesk::note_delivery(const Caller& caller, const RouteResponse& response) {
+  if (caller.role != Role::kAlerts) return;
+  const std::string& token = caller.name;
   const Noted noted{context_.now().steady, response.status / 100 == 2};
   const auto [last, added] = noted_.try_emplace(token, noted);
   const auto pause =

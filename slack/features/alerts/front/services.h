@@ -23,7 +23,7 @@ class ServiceDesk {
 
   // Call it after each request of a sender. A token's outcome is stored once a minute, or when it
   // changes between acceptance and refusal.
-  void note_delivery(const RouteRequest& request, const RouteResponse& response);
+  void note_delivery(const Caller& caller, const RouteResponse& response);
 
  private:
   struct Noted {

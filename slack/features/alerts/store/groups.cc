@@ -9,7 +9,6 @@
 #include "slack/domain/alert/attention.h"
 #include "slack/domain/alert/history_events.h"
 #include "slack/domain/alert/index.h"
-#include "slack/features/alerts/store/report_writer.h"
 
 namespace slack::alerts {
 namespace {
@@ -122,24 +121,6 @@ bool store_omissions(const Intake& intake, Payload& payload, ReportFacts& facts)
   return true;
 }
 
-// Only a delivery without news shows the interval at which the sender repeats. Leaves the records
-// that it has read in `loaded`, by key.
-bool has_news(const Intake& intake, const Payload& payload,
-              std::map<std::string, AlertRecord>& loaded) {
-  if (payload.alerts.size() <= 1) return false;
-  for (const Alert& alert : payload.alerts) {
-    if (alert.end) return true;
-    const std::string key =
-        grouped_record_key(intake.recording.actor, intake.token, payload, alert);
-    auto read = load_record(intake.recording.context, key);
-    if (!read) return true;
-    const AlertRecord& record = loaded[key] = *std::move(read);
-    if (record.omission || (!record.firing() && !intake.config.rules.rule_for(alert.labels).ignore))
-      return true;
-  }
-  return false;
-}
-
 }  // namespace
 
 std::string grouped_record_key(std::string_view actor, std::string_view token,
@@ -149,55 +130,103 @@ std::string grouped_record_key(std::string_view actor, std::string_view token,
              {actor, sender_of(token), payload.group_key, std::to_string(alert.id.fingerprint)}));
 }
 
-crdt::Result<Receipt> receive_group(const Intake& intake, Payload payload) {
-  FeatureContext& context = intake.recording.context;
-  ReportWriter writer(intake, payload);
-  std::map<std::string, AlertRecord> loaded;
-  ReportFacts facts{
-      .time = intake.arrival(),
-      .group_source = group_source_of(intake, payload),
-      .has_group_changed = payload.truncated > 0 || has_news(intake, payload, loaded)};
-  if (!store_omissions(intake, payload, facts)) return alerts_not_stored();
-  Receipt apart;  // Of what does not go to the group's incident.
-  std::vector<Alert> reported;
-  std::vector<AlertRecord> records;
-  std::stable_partition(payload.alerts.begin(), payload.alerts.end(),
-                        [](const Alert& one) { return one.end.has_value(); });
-  for (Alert& alert : std::exchange(payload.alerts, {})) {
-    const std::string key =
-        grouped_record_key(intake.recording.actor, intake.token, payload, alert);
-    const auto known = loaded.extract(key);
-    auto record =
-        known ? crdt::Result<AlertRecord>(std::move(known.mapped())) : load_record(context, key);
-    if (!record) return record.error();
-    if (!intake.admits(*record, alert.labels, alert.end.has_value())) continue;
-    Alert shown = alert;
-    if (alert.end) {
-      if (!store_resolution(intake, *record, alert, apart)) return alerts_not_stored();
-      if (!is_in_group(*record) && !intake.route(alert.labels).opens_incident) {
-        apart.action = std::max(apart.action, IntakeAction::kUnmatched);
-        continue;
-      }
-    } else {
-      if (const Listing* listing = repeated_listing(*record, alert.id.start))
-        shown.id = listing->id();
-      if (const auto placement = place_without_group(intake, *record, shown)) {
-        if (!writer.store(*std::move(record), alert, *placement, facts)) return alerts_not_stored();
-        if (receipt_of(*placement).action > apart.action) apart = receipt_of(*placement);
-        continue;
-      }
-    }
-    payload.alerts.push_back(std::move(shown));
-    reported.push_back(std::move(alert));
-    records.push_back(*std::move(record));
+// A small delivery passes through all stages in its first part.
+crdt::Result<std::optional<Receipt>> GroupReceiver::next_part(const Intake& intake) {
+  loaded_.clear();
+  facts_.time = intake.arrival();
+  ReportWriter writer(intake, payload_);
+  crdt::Result<void> done;
+  if (stage_ == Stage::kCompare) done = compare(intake);
+  if (done && stage_ == Stage::kSort) done = sort(intake, writer);
+  if (done && stage_ == Stage::kStore) done = store(intake, writer);
+  if (!done) return done.error();
+  if (stage_ != Stage::kDone) return std::optional<Receipt>();
+  return std::optional(apart_.action > placed_.receipt.action ? apart_ : placed_.receipt);
+}
+
+crdt::Result<AlertRecord> GroupReceiver::take_record(const Intake& intake, const Alert& alert) {
+  const std::string key = grouped_record_key(intake.recording.actor, intake.token, payload_, alert);
+  if (const auto known = loaded_.extract(key)) return std::move(known.mapped());
+  return load_record(intake.recording.context, key);
+}
+
+// Only a delivery without news shows the interval at which the sender repeats.
+crdt::Result<void> GroupReceiver::compare(const Intake& intake) {
+  bool& has_news = facts_.has_group_changed;
+  has_news = payload_.truncated > 0;
+  const std::size_t count = payload_.alerts.size();
+  for (const std::size_t end = next_ + kAlertsPerPart; count > 1 && next_ < count && !has_news;
+       ++next_) {
+    if (next_ == end) return {};
+    const Alert& alert = payload_.alerts[next_];
+    auto record = take_record(intake, alert);
+    has_news = alert.end || !record || record->omission ||
+               (!record->firing() && !intake.config.rules.rule_for(alert.labels).ignore);
+    if (record) std::swap(loaded_[record->key], *record);
   }
-  const auto placed = place_alerts(intake, payload);
+  facts_.group_source = group_source_of(intake, payload_);
+  if (!store_omissions(intake, payload_, facts_)) return alerts_not_stored();
+  unsorted_ = std::exchange(payload_.alerts, {});
+  std::stable_partition(unsorted_.begin(), unsorted_.end(),
+                        [](const Alert& one) { return one.end.has_value(); });
+  next_ = 0;
+  stage_ = Stage::kSort;
+  return {};
+}
+
+crdt::Result<void> GroupReceiver::sort(const Intake& intake, ReportWriter& writer) {
+  for (const std::size_t end = next_ + kAlertsPerPart; next_ < unsorted_.size(); ++next_) {
+    if (next_ == end) return {};
+    if (const auto done = sort_alert(intake, writer, std::move(unsorted_[next_])); !done)
+      return done;
+  }
+  auto placed = place_alerts(intake, payload_);
   if (!placed) return placed.error();
-  for (const auto& [index, placement] : placed->placements) {
-    if (!writer.store(std::move(records[index]), reported[index], placement, facts))
+  placed_ = *std::move(placed);
+  stage_ = Stage::kStore;
+  return {};
+}
+
+// Stores a resolution, or a report that the group's incident will not show.
+crdt::Result<void> GroupReceiver::sort_alert(const Intake& intake, ReportWriter& writer,
+                                             Alert alert) {
+  auto record = take_record(intake, alert);
+  if (!record) return record.error();
+  if (!intake.admits(*record, alert.labels, alert.end.has_value())) return {};
+  Alert shown = alert;
+  if (alert.end) {
+    if (!store_resolution(intake, *record, alert, apart_)) return alerts_not_stored();
+    if (!is_in_group(*record) && !intake.route(alert.labels).opens_incident) {
+      apart_.action = std::max(apart_.action, IntakeAction::kUnmatched);
+      return {};
+    }
+  } else {
+    if (const Listing* listing = repeated_listing(*record, alert.id.start))
+      shown.id = listing->id();
+    if (const auto placement = place_without_group(intake, *record, shown)) {
+      if (!writer.store(*std::move(record), alert, *placement, facts_)) return alerts_not_stored();
+      if (receipt_of(*placement).action > apart_.action) apart_ = receipt_of(*placement);
+      return {};
+    }
+    std::swap(loaded_[record->key], *record);
+  }
+  payload_.alerts.push_back(std::move(shown));
+  reported_.push_back(std::move(alert));
+  return {};
+}
+
+crdt::Result<void> GroupReceiver::store(const Intake& intake, ReportWriter& writer) {
+  auto& placements = placed_.placements;
+  for (std::size_t i = 0; i < kAlertsPerPart && !placements.empty(); ++i) {
+    const auto placement = placements.extract(placements.begin());
+    const Alert& alert = reported_[placement.key()];
+    auto record = take_record(intake, alert);
+    if (!record) return record.error();
+    if (!writer.store(*std::move(record), alert, placement.mapped(), facts_))
       return alerts_not_stored();
   }
-  return apart.action > placed->receipt.action ? apart : placed->receipt;
+  if (placements.empty()) stage_ = Stage::kDone;
+  return {};
 }
 
 }  // namespace slack::alerts

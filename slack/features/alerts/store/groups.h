@@ -2,6 +2,7 @@
 #pragma once
 
 #include "slack/features/alerts/show/placement.h"
+#include "slack/features/alerts/store/report_writer.h"
 
 namespace slack::alerts {
 
@@ -9,8 +10,36 @@ namespace slack::alerts {
 [[nodiscard]] std::string grouped_record_key(std::string_view actor, std::string_view token,
                                              const Payload& payload, const Alert& alert);
 
-// Takes a delivery of Alertmanager or Grafana. After an error, part of it may be stored. Repeating
-// it completes the rest.
-[[nodiscard]] crdt::Result<Receipt> receive_group(const Intake& intake, Payload payload);
+// Takes a delivery of Alertmanager or Grafana, in parts between which the peer can do other work.
+// After an error, some of it may be stored. Repeating the delivery completes the rest.
+class GroupReceiver {
+ public:
+  static constexpr std::size_t kAlertsPerPart = 1000;  // As many as share a page.
+
+  explicit GroupReceiver(Payload payload) : payload_(std::move(payload)) {}
+
+  // Returns the receipt after the last part. REQUIRES the same sender each time.
+  [[nodiscard]] crdt::Result<std::optional<Receipt>> next_part(const Intake& intake);
+
+ private:
+  enum class Stage { kCompare, kSort, kStore, kDone };
+
+  [[nodiscard]] crdt::Result<void> compare(const Intake& intake);
+  [[nodiscard]] crdt::Result<void> sort(const Intake& intake, ReportWriter& writer);
+  [[nodiscard]] crdt::Result<void> sort_alert(const Intake& intake, ReportWriter& writer,
+                                              Alert alert);
+  [[nodiscard]] crdt::Result<void> store(const Intake& intake, ReportWriter& writer);
+  [[nodiscard]] crdt::Result<AlertRecord> take_record(const Intake& intake, const Alert& alert);
+
+  Stage stage_ = Stage::kCompare;
+  Payload payload_;  // After kCompare, only the alerts for the group's incident, as it shows them.
+  std::vector<Alert> reported_;  // Those alerts, as they were sent.
+  std::vector<Alert> unsorted_;
+  std::size_t next_ = 0;                       // The position within the stage.
+  std::map<std::string, AlertRecord> loaded_;  // Those that this part has read, by key.
+  ReportFacts facts_;
+  Placed placed_;
+  Receipt apart_;  // Of what does not go to the group's incident.
+};
 
 }  // namespace slack::alerts
