@@ -11,9 +11,10 @@ bool AlertAccess::may_see(const std::string& home) {
   if (caller_.role == Role::kOperator) return true;
   const auto [known, added] = visible_.try_emplace(home, false);
   if (!added) return known->second;
-  const ChannelId id = closures_of(context_)(home).id;
-  if (id.is_service())
+  const Home present = closures_of(context_)(home).id;
+  if (present.is_service())
     return known->second = !caller_.guest && oncall::OnCallSetup(context_).admits(caller_.actor());
+  const ChannelId& id = present.as_incident();
   const auto document = context_.copy_of(id.incident_key());
   const auto notices = context_.copy_of(id.notice_key());
   if (!document || !notices) return false;

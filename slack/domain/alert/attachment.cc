@@ -43,14 +43,14 @@ crdt::Result<void> attach_alert(const AlertRequest& request, const AlertRecord& 
   FeatureContext& context = request.context;
   const IncidentLookup incidents = closures_of(context);
   const IncidentFacts& facts = incidents(incident.name());
-  if (incident.is_service() || !facts.is_readable || facts.closure)
+  if (facts.id.is_service() || !facts.is_readable || facts.closure)
     return crdt::Error("That incident is not open.");
   Listing listing = record.current();
   listing.incident = facts.id.name();
   listing.triggered = record.reported();
   listing.pattern = record.pattern();
   const bool stored =
-      context.update(facts.id.incident_key(), context.slack_time(),
+      context.update(facts.id.as_incident().incident_key(), context.slack_time(),
                      [&](crdt::Edit& edit) { listing.mark = add_seen_mark(edit); }) &&
       note_attached(context, request.settings, record.details.value(), listing,
                     EventType::kAlertFired) &&
@@ -70,7 +70,7 @@ bool note_attached(FeatureContext& context, const Settings& settings, const Aler
   const RequestOrigin origin{
       crdt::request_id_of({"attached", listing.incident, name_of(type), name}), listing.actor,
       std::chrono::floor<std::chrono::seconds>(context.slack_time())};
-  return !commit_draft(context, situation_of(context, facts.id, settings), origin,
+  return !commit_draft(context, situation_of(context, facts.id.as_incident(), settings), origin,
                        [&](Draft& draft) {
                          draft.record({.type = type,
                                        .subject = name,

@@ -90,11 +90,11 @@ class AlertCommand {
     for (const FiringAlert& alert : alerts_) free.push_back(&alert);
     std::erase_if(free, is_in_incident);
     if (free.empty()) {
-      return {.text = closes
-                          ? "The alert is in an incident. Resolve that, or acknowledge the alert."
-                          : "The alert is in an incident already.",
-              .is_refused = verb != "declare",
-              .incident = moment_.incident(alerts_.front().record.current().incident).id};
+      return {
+          .text = closes ? "The alert is in an incident. Resolve that, or acknowledge the alert."
+                         : "The alert is in an incident already.",
+          .is_refused = verb != "declare",
+          .incident = moment_.incident(alerts_.front().record.current().incident).id.as_incident()};
     }
     if (closes) return close(free);
     if (rest.empty()) return declare(free);
@@ -184,11 +184,12 @@ class AlertCommand {
     const std::set<std::string>& policies = alert.routing.policies;
     const Event event = answer_event(
         given, policies.empty() ? around_.config.safeguards.fallback : *policies.begin());
-    const auto refusal = commit_draft(context_, situation_of(context_, home.id, request_.settings),
-                                      request_.origin(), [&](Draft& draft) {
-                                        draft.record(event);
-                                        mark_as_visit(context_, draft);
-                                      });
+    const auto refusal =
+        commit_draft(context_, situation_of(context_, home.id.as_incident(), request_.settings),
+                     request_.origin(), [&](Draft& draft) {
+                       draft.record(event);
+                       mark_as_visit(context_, draft);
+                     });
     if (refusal) context_.warn("could not put an answer on the timeline of " + home.id.name());
   }
 

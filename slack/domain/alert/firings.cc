@@ -75,9 +75,10 @@ crdt::Result<void> add_shared_pages(FeatureContext& context, AlertHistory& histo
 Privacy privacy_of_firing(FeatureContext& context, const AlertFiring& firing) {
   Privacy strictest = firing.heading.is_hidden ? Privacy::kPrivate : Privacy::kPublic;
   for (const std::string& name : firing.homes) {
-    const ChannelId home = ChannelId::from_name(name).value_or(ChannelId());
+    const Home home = Home::from_name(name).value_or(Home());
     if (home.is_service() || strictest == Privacy::kPrivate) continue;
-    if (const Privacy privacy = privacy_of(context, home); privacy != Privacy::kPublic)
+    if (const Privacy privacy = privacy_of(context, home.as_incident());
+        privacy != Privacy::kPublic)
       strictest = privacy;
   }
   return strictest;

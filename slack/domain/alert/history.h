@@ -34,7 +34,7 @@ struct AlertHeading {
   std::string title{};  // Markup. Empty if the event has no heading.
   std::string service{};
   std::string severity{};
-  std::string home{};      // The name of a ChannelId.
+  std::string home{};      // The name of a Home.
   bool is_hidden = false;  // See AlertRecord::is_hidden().
 
   static auto fields(auto& self) {

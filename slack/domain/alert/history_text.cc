@@ -73,8 +73,7 @@ std::string event_sentence(const HistoryEvent& event, const std::string& until) 
   const std::string step =
       "Step " + std::to_string(event.number) + " of " + page_target(event.value);
   const std::string route = party_text(event.subject) + " by " + escape(event.value);
-  const bool has_incident =
-      !ChannelId::from_name(event.heading.home).value_or(ChannelId()).is_service();
+  const bool has_incident = !Home::from_name(event.heading.home).value_or(Home()).is_service();
   switch (event.type) {
     case HistoryType::kFired:
       return has_incident ? "It began to fire, in an incident." : "It began to fire.";
@@ -234,7 +233,7 @@ nlohmann::json HistoryNarrator::json_of(const AlertHistory& history) const {
 }
 
 nlohmann::json heading_json(const std::string& alert, const AlertHeading& heading) {
-  const auto home = ChannelId::from_name(heading.home);
+  const auto home = Home::from_name(heading.home);
   return {{"id", alert},
           {"title", plain_text(heading.title)},
           {"service", text_or_nothing(heading.service)},

@@ -29,7 +29,7 @@ IncidentFacts with_pages_of(const crdt::Document& document, IncidentFacts facts)
   return facts;
 }
 
-IncidentFacts read_incident_facts(FeatureContext& context, const ChannelId& home, bool with_pages) {
+IncidentFacts read_incident_facts(FeatureContext& context, const Home& home, bool with_pages) {
   if (home.is_service() && !with_pages) return {.id = home, .is_readable = true};
   if (home.is_service()) {
     auto facts = context.inspect(home.pages_key(), [&](const crdt::Document& document) {
@@ -37,7 +37,7 @@ IncidentFacts read_incident_facts(FeatureContext& context, const ChannelId& home
     });
     return facts ? *std::move(facts) : IncidentFacts{home};
   }
-  const auto id = after_merges(context, home);
+  const auto id = after_merges(context, home.as_incident());
   const auto stored = context.document(id.incident_key());
   if (!stored) return {id};
   const crdt::DocumentHandle& document = *stored;
@@ -60,7 +60,7 @@ IncidentLookup lookup_in(FeatureContext& context, bool with_pages) {
   return [&context, with_pages, read = std::make_shared<std::map<std::string, IncidentFacts>>()](
              const std::string& name) -> const IncidentFacts& {
     const auto [found, added] = read->try_emplace(name);
-    if (const auto id = added ? ChannelId::from_name(name) : std::nullopt)
+    if (const auto id = added ? Home::from_name(name) : std::nullopt)
       found->second = read_incident_facts(context, *id, with_pages);
     return found->second;
   };

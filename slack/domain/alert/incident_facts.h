@@ -12,7 +12,7 @@
 #include "slack/domain/incident/model/events.h"
 #include "slack/domain/incident/model/pages.h"
 #include "slack/domain/incident/model/seen_flags.h"
-#include "slack/domain/incident/vocabulary/channel_key.h"
+#include "slack/domain/incident/vocabulary/home.h"
 
 namespace slack::alerts {
 
@@ -26,7 +26,7 @@ struct IncidentClosure {
 
 // What alerts depend on in one incident, or in the pages of a service.
 struct IncidentFacts {
-  ChannelId id;              // The incident that has taken over, after a merge.
+  Home id;                   // The incident that has taken over, after a merge.
   bool is_readable = false;  // False if it is corrupt, or has not reached this peer.
   bool is_purged = false;
   std::optional<IncidentClosure> closure{};

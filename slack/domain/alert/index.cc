@@ -21,13 +21,13 @@ void AlertIndex::remove(const Row& row) const {
   context_.local_rows().erase(row_prefix(row.incident) + row.key);
 }
 
-std::vector<AlertIndex::Row> AlertIndex::rows_of(const ChannelId& incident) const {
+std::vector<AlertIndex::Row> AlertIndex::rows_of(const Home& incident) const {
   std::vector<ChannelId> parts;
   if (!incident.is_service()) {
-    if (const auto document = context_.document(incident.incident_key()))
+    if (const auto document = context_.document(incident.as_incident().incident_key()))
       parts = sources_of(**document);
   }
-  parts.push_back(incident);
+  parts.push_back(incident.as_incident());
   std::vector<Row> rows;
   for (const ChannelId& part : parts) {
     const std::string name = part.name();

@@ -6,7 +6,7 @@
 
 #include <cstdint>
 #include "slack/domain/alert/scope.h"
-#include "slack/domain/incident/vocabulary/channel_key.h"
+#include "slack/domain/incident/vocabulary/home.h"
 #include "slack/runtime/work/key_scan.h"
 
 namespace slack::alerts {
@@ -23,7 +23,7 @@ class AlertIndex {
   void add(const Row& row) const;
   void remove(const Row& row) const;
   // Includes the rows of the incidents that were merged into this one.
-  [[nodiscard]] std::vector<Row> rows_of(const ChannelId& incident) const;
+  [[nodiscard]] std::vector<Row> rows_of(const Home& incident) const;
 
   // These keep the firing alerts by their ReportPattern::group_source.
   void set_in_group(std::uint64_t source, const std::string& key, bool is_member) const;

@@ -91,8 +91,9 @@ bool Moment::has_unsent_message(const Page& page) const {
 
 crdt::WallTime Moment::worked_at(const std::string& incident, const std::string& user,
                                  crdt::WallTime since) {
-  const ChannelId& id = incidents_(incident).id;
-  if (id.is_service()) return since;
+  const Home& home = incidents_(incident).id;
+  if (home.is_service()) return since;
+  const ChannelId& id = home.as_incident();
   Work& work = work_[id];
   if (since < work.read_from) {
     work.read_from = std::chrono::floor<std::chrono::hours>(since);

@@ -58,7 +58,7 @@ class Moment {
   std::map<std::string, std::optional<oncall::Policy>> policies_;
   std::map<std::string, Reach> reaches_;
   std::vector<std::pair<const oncall::Hours*, crdt::WallTime>> openings_;
-  std::map<ChannelId, Work> work_;
+  std::map<Home, Work> work_;
   Surroundings around_;
 };
 

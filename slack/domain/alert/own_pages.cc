@@ -32,11 +32,11 @@ class OwnPageAnswers {
   OwnPageAnswers(const AlertRequest& request, const PageFilter& is_chosen, const Command& command)
       : request_(request), context_(request.context), is_chosen_(is_chosen), command_(command) {}
 
-  void find_in(const ChannelId& home) {
+  void find_in(const Home& home) {
     const auto document = context_.copy_of(home.pages_key());
     if (!document) return;
     is_repeated_ |= crdt::is_handled(*document, request_.id);
-    const Incident incident = read_incident(*document, home);
+    const Incident incident = read_incident(*document, home.as_incident());
     if (incident.merged_into) return;
     const std::vector<Page> all = read_pages(*document);
     std::vector<const Page*> pages;
@@ -96,12 +96,12 @@ class OwnPageAnswers {
     std::vector<Page> pages;
   };
 
-  void answer_in(const ChannelId& home, const Found& found) {
+  void answer_in(const Home& home, const Found& found) {
     const std::vector<Page>& pages = found.pages;
     bool changed = false;
     auto refusal =
-        commit_draft(context_, situation_of(context_, home, request_.settings), request_.origin(),
-                     [&](Draft& draft) { changed = write(draft, pages); });
+        commit_draft(context_, situation_of(context_, home.as_incident(), request_.settings),
+                     request_.origin(), [&](Draft& draft) { changed = write(draft, pages); });
     if (refusal) refusal_ = std::move(refusal->message);
     if (refusal || !changed) return;
     answered_.insert(answered_.end(), pages.begin(), pages.end());
@@ -131,7 +131,7 @@ class OwnPageAnswers {
   FeatureContext& context_;
   const PageFilter& is_chosen_;
   const Command& command_;
-  std::map<ChannelId, Found> found_;
+  std::map<Home, Found> found_;
   Answer answer_;
   std::vector<Page> answered_;
   std::string_view caveat_;
@@ -144,17 +144,16 @@ class OwnPageAnswers {
 }  // namespace
 
 PageFilter pages_of(FeatureContext& context, const std::string& person) {
-  return [ids = users::PeopleList(context).ids_of(person)](const ChannelId&, const Page& page) {
+  return [ids = users::PeopleList(context).ids_of(person)](const Home&, const Page& page) {
     const auto is_own = [&](const std::string& id) { return ids.contains(id); };
     return is_own(page.start.target) || std::ranges::any_of(page.people(), is_own);
   };
 }
 
-std::optional<AlertReply> answer_pages_in(const AlertRequest& request,
-                                          const std::set<ChannelId>& homes,
+std::optional<AlertReply> answer_pages_in(const AlertRequest& request, const std::set<Home>& homes,
                                           const PageFilter& is_chosen, const Command& command) {
   OwnPageAnswers answers(request, is_chosen, command);
-  for (const ChannelId& home : homes) answers.find_in(home);
+  for (const Home& home : homes) answers.find_in(home);
   answers.answer();
   return answers.reply();
 }

@@ -8,6 +8,7 @@
 
 #include "slack/domain/alert/commands.h"
 #include "slack/domain/incident/render/reply.h"
+#include "slack/domain/incident/vocabulary/home.h"
 #include "slack/runtime/feature/caller.h"
 
 namespace slack::alerts {
@@ -17,7 +18,7 @@ inline constexpr std::string_view kNoOwnPage = "You have no page that this appli
 // Shared by the features of one replica. Those that have the data set it when they start.
 struct PageDirectory {
   // Returns the incidents and services that may have a page to answer.
-  std::function<std::set<ChannelId>()> homes = [] { return std::set<ChannelId>(); };
+  std::function<std::set<Home>()> homes = [] { return std::set<Home>(); };
   // Repeating a request changes nothing.
   std::function<Reply(const Caller&, const PagerCommand&, const crdt::RequestId&)> run =
       [](auto&&...) { return Reply(); };
@@ -28,14 +29,14 @@ struct PageDirectory {
 };
 
 // Selects among the pages of an incident or a service.
-using PageFilter = std::function<bool(const ChannelId& home, const Page&)>;
+using PageFilter = std::function<bool(const Home& home, const Page&)>;
 
 // Selects the pages that have gone to the person.
 [[nodiscard]] PageFilter pages_of(FeatureContext& context, const std::string& person);
 
 // Returns nothing if the command applies to none of the pages. REQUIRES is_answer().
 [[nodiscard]] std::optional<AlertReply> answer_pages_in(const AlertRequest& request,
-                                                        const std::set<ChannelId>& homes,
+                                                        const std::set<Home>& homes,
                                                         const PageFilter& is_chosen,
                                                         const Command& command);
 

@@ -32,7 +32,7 @@
 #include "slack/domain/alert/report_pattern.h"
 #include "slack/domain/alert/scope.h"
 #include "slack/domain/incident/model/pages.h"
-#include "slack/domain/incident/vocabulary/channel_key.h"
+#include "slack/domain/incident/vocabulary/home.h"
 #include "slack/runtime/feature/context.h"
 
 namespace slack::alerts {
@@ -102,7 +102,7 @@ struct Listing {
   crdt::WallTime start;
   std::uint64_t fingerprint = 0;
   std::string group;     // Empty if no group has put it there: it is with a service, or attached.
-  std::string incident;  // The name of a ChannelId.
+  std::string incident;  // The name of a Home.
   std::string actor;
   crdt::WallTime triggered;  // By the latest report.
   std::string severity;      // The highest that a report demanded.
@@ -122,9 +122,7 @@ struct Listing {
 
   [[nodiscard]] FiringId id() const { return {start, fingerprint}; }
   [[nodiscard]] std::string name() const { return incident + ' ' + id().text(); }
-  [[nodiscard]] ChannelId home() const {
-    return ChannelId::from_name(incident).value_or(ChannelId());
-  }
+  [[nodiscard]] Home home() const { return Home::from_name(incident).value_or(Home()); }
   [[nodiscard]] crdt::WallTime first_report() const {
     return began == crdt::WallTime() ? start : began;
   }

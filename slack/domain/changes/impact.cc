@@ -144,7 +144,7 @@ bool ImpactScan::is_public(const alerts::AlertRecord& record, const ReadDocument
   const auto [known, added] = public_incidents_.try_emplace(listing.incident);
   if (added)
     known->second = listing.home().is_service() ||
-                    privacy_of(read, listing.home()) == incident::Privacy::kPublic;
+                    privacy_of(read, listing.home().as_incident()) == incident::Privacy::kPublic;
   return known->second;
 }
 

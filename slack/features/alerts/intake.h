@@ -21,7 +21,7 @@ enum class IntakeAction { kIgnored, kUnmatched, kRepeated, kUpdated, kCapped, kO
 
 struct Receipt {
   IntakeAction action = IntakeAction::kIgnored;
-  std::optional<ChannelId> incident{};  // Or a service.
+  std::optional<Home> incident{};  // Or a service.
 };
 
 // Where and as whom a writer writes. The references must outlive it.

@@ -10,14 +10,14 @@
 namespace slack::models {
 namespace {
 
-std::string shown_alert_rows(const ChannelId& incident) {
+std::string shown_alert_rows(const Home& incident) {
   return row_of(kShownAlertRows, incident.name()) + ' ';
 }
 
 void add_firing(const Model& model, const alerts::AlertFiring& firing, Totals& totals) {
   const alerts::AlertHeading& heading = firing.heading;
   const std::string title = plain_text(heading.title);
-  const bool has_incident = !ChannelId::from_name(heading.home).value_or(ChannelId()).is_service();
+  const bool has_incident = !Home::from_name(heading.home).value_or(Home()).is_service();
   std::set<HistoryType>
       bounds;  // Each side of a partition can have recorded the start and the end.
   for (const alerts::HistoryEvent& event : firing.events) {
@@ -61,7 +61,7 @@ crdt::Result<Work> fold_alert(FeatureContext& context, const Catalog& catalog,
   for (const alerts::AlertFiring& firing : history->firings) {
     if (privacy_of_firing(context, firing) != Privacy::kPublic) access.privacy = Privacy::kPrivate;
     for (const std::string& home : firing.homes) {
-      if (const ChannelId& id = incidents(home).id; !id.is_service())
+      if (const Home& id = incidents(home).id; !id.is_service())
         rows.put(shown_alert_rows(id) + key, {});
     }
     work += static_cast<Work>(firing.events.size());
@@ -80,7 +80,7 @@ crdt::Result<Work> fold_alert(FeatureContext& context, const Catalog& catalog,
   return work;
 }
 
-void queue_alerts_of(const crdt::LocalRows& rows, const ChannelId& incident) {
+void queue_alerts_of(const crdt::LocalRows& rows, const Home& incident) {
   const std::string prefix = shown_alert_rows(incident);
   std::vector<std::string> found;
   rows.scan(prefix, {}, [&](crdt::BytesView row, const auto&) {

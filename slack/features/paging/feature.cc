@@ -140,8 +140,7 @@ struct PagingParts {
         provider_setup(context, dispatcher.outboxes()),
         test_pages(dispatcher.outboxes(), dispatcher.outcomes()),
         link_requests(context, addresses) {
-    alert_pager.on_survey = [this](const ChannelId& home,
-                                   const std::vector<AssessedAlert>& firing) {
+    alert_pager.on_survey = [this](const Home& home, const std::vector<AssessedAlert>& firing) {
       alert_notices.surveyed(home, firing);
       end_notices.surveyed(home, firing);
     };
@@ -194,7 +193,7 @@ class PagingFeature final : public Feature {
   void start(FeatureContext& context) override {
     parts_ = std::make_unique<PagingParts>(context);
     directory_->homes = [&parts = *parts_] {
-      std::set<ChannelId> homes;
+      std::set<Home> homes;
       for (const auto& some : {parts.escalator.incidents(), parts.watch.active_incidents()})
         homes.insert(some.begin(), some.end());
       return homes;
@@ -216,7 +215,7 @@ class PagingFeature final : public Feature {
 
   bool changed(FeatureContext&, std::string_view key, std::uint64_t row) override {
     if (key.starts_with(kChannelKeyPrefix) || key.starts_with(kServicePagesPrefix)) {
-      const auto id = ChannelId::from_key(key);
+      const auto id = Home::from_key(key);
       if (id) parts_->alert_pager.incident_changed(*id);
       if (id) parts_->escalator.changed(*id, row);
     } else if (alerts::is_record_key(key)) {

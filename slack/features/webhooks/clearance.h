@@ -16,7 +16,7 @@ struct Clearance {
   Verdict verdict = Verdict::kWait;
   // With kSend: the incident that now has the message's data, and its document.
   ChannelId incident{};
-  const crdt::Document* document = nullptr;
+  crdt::DocumentHandle document{};
 };
 
 [[nodiscard]] Clearance clear(Pipeline& pipeline, const Message& message, crdt::Instant queued_at);

@@ -53,15 +53,15 @@ std::vector<alerts::AlertRecord> pressed_alerts(FeatureContext& context,
     if (message.topic == press.topic) ids.insert(message.members.begin(), message.members.end());
   }
   std::vector<alerts::AlertRecord> records;
-  std::map<ChannelId, bool> visible;
+  std::map<Home, bool> visible;
   for (const std::string& id : ids) {
     auto record = alerts::load_record(context, alerts::record_key(id));
     if (!record || !record->details || record->details->is_private) continue;
     const alerts::Routing routing = routing_of(*record, moment.around().config);
     if (!press.has(stamp_of(*record, routing.severity))) continue;
-    const ChannelId& home = moment.incident(record->current().incident).id;
+    const Home& home = moment.incident(record->current().incident).id;
     if (!visible.contains(home))
-      visible[home] = home.is_service() || find_visible(context, caller, home);
+      visible[home] = home.is_service() || find_visible(context, caller, home.as_incident());
     if (visible[home]) records.push_back(*std::move(record));
   }
   return records;
@@ -111,8 +111,9 @@ class AlertButtonFeature final : public SlackFeature {
     if (press->command == kChooseIncident) return offer_incidents(context, *caller, *press);
     const auto find = [&](std::string_view name) {
       const auto id = ChannelId::from_name(name);
-      return id && find_visible(context, *caller, moment.incident(id->name()).id) ? id
-                                                                                  : std::nullopt;
+      return id && find_visible(context, *caller, moment.incident(id->name()).id.as_incident())
+                 ? id
+                 : std::nullopt;
     };
     const alerts::AlertRequest asked{context, settings_.get(context), sender.user_id, sender.id,
                                      sender.tenant()};

@@ -26,7 +26,7 @@ struct AlertChannel {
       : poster(context, std::move(channel)) {}
 
   Poster poster;
-  std::set<ChannelId> homes;
+  std::set<Home> homes;
   bool has_steps = false;
   crdt::Instant planned_at = crdt::Instant::min();
 };
@@ -46,7 +46,7 @@ class ChannelKeeper {
       roster_.config_changed();
     } else if (key.starts_with(kLedgerKeyPrefix)) {
       schedule(std::string(key.substr(kLedgerKeyPrefix.size())));
-    } else if (const auto id = channels_.size() == 0 ? std::nullopt : ChannelId::from_key(key)) {
+    } else if (const auto id = channels_.size() == 0 ? std::nullopt : Home::from_key(key)) {
       for (const auto& [channel, item] : channels_.items()) {
         if (item.state.homes.contains(*id)) schedule(channel);
       }

@@ -32,7 +32,7 @@ struct ChannelPlan {
   std::vector<std::string> expired;  // The ids of entries to remove.
   // The keys of alerts that people closed long ago, and whose senders have been silent since.
   std::vector<std::string> abandoned;
-  std::set<ChannelId> homes;  // A change to one of these can change the plan.
+  std::set<Home> homes;  // A change to one of these can change the plan.
   std::optional<crdt::WallTime> changes_at;
 };
 

@@ -108,8 +108,9 @@ void write_incidents(ReplyBuilder& out, FeatureContext& context, const alerts::M
                      const AssessedAlerts& all) {
   std::set<ChannelId> incidents;
   for (const AssessedAlert& one : all) {
-    const ChannelId& home = moment.incident(one.alert->record.current().incident).id;
-    if (!home.is_service() && incidents.size() < kStatesListedMax) incidents.insert(home);
+    const Home& home = moment.incident(one.alert->record.current().incident).id;
+    if (!home.is_service() && incidents.size() < kStatesListedMax)
+      incidents.insert(home.as_incident());
   }
   for (const ChannelId& id : incidents) {
     const auto document = context.copy_of(id.incident_key());

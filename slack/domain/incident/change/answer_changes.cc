@@ -211,7 +211,7 @@ bool has_further_step(const Page& page) {
 
 void mark_as_visit(FeatureContext& context, Draft& draft) {
   const ChannelId& id = draft.situation().id;
-  if (id.is_service() || !draft.changed() || !PersonId(draft.actor()).is_person()) return;
+  if (Home(id).is_service() || !draft.changed() || !PersonId(draft.actor()).is_person()) return;
   const auto notices = context.copy_of(id.notice_key());
   if (!notices || !members_of(draft.document(), *notices).contains(draft.actor()))
     draft.edit().write(visitor_path(draft.actor()), "");

@@ -136,7 +136,7 @@ std::optional<Question> commit_draft(FeatureContext& context, const Situation& s
                                      const RequestOrigin& origin,
                                      const std::function<void(Draft&)>& write) {
   const Question failed{"This peer could not store the change. Please try again."};
-  const std::string key = situation.id.pages_key();
+  const std::string key = Home(situation.id).pages_key();
   auto edit = context.edit(key, origin);
   if (!edit) return failed;
   if (crdt::is_handled(edit->document(), origin.id)) return std::nullopt;
@@ -148,7 +148,7 @@ std::optional<Question> commit_draft(FeatureContext& context, const Situation& s
 
 bool commit_writes(FeatureContext& context, const Situation& situation, const RequestOrigin& origin,
                    const std::function<void(Draft&)>& write) {
-  const std::string key = situation.id.pages_key();
+  const std::string key = Home(situation.id).pages_key();
   auto edit = context.edit(key, origin);
   if (!edit) return false;
   Draft draft(*edit, situation);
@@ -158,10 +158,10 @@ bool commit_writes(FeatureContext& context, const Situation& situation, const Re
 }
 
 bool commit_changes(FeatureContext& context, Draft& draft) {
-  const std::string key = draft.situation().id.pages_key();
+  const std::string key = Home(draft.situation().id).pages_key();
   crdt::Edit& edit = draft.edit();
   // A service has no timeline, and what Muster writes to its pages is safe to repeat.
-  const bool has_timeline = !draft.situation().id.is_service();
+  const bool has_timeline = !Home(draft.situation().id).is_service();
   if (has_timeline || (draft.actor() != kPagerActor && !is_alert_source(draft.actor()))) {
     crdt::add_marker(edit);
     crdt::expire_markers(edit, edit.time());

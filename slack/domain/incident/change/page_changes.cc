@@ -54,8 +54,7 @@ void page_by_name(Draft& draft, StartPage command) {
 
 }  // namespace
 
-std::string page_id(const ChannelId& home, const crdt::RequestId& request,
-                    const std::string& target) {
+std::string page_id(const Home& home, const crdt::RequestId& request, const std::string& target) {
   return std::string(home.is_service() ? 1 : 0, kServicePageMark) +
          crdt::to_hex(
              crdt::big_endian(crdt::request_id_of({"page", to_string(request), target}).high));

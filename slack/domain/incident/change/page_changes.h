@@ -7,11 +7,12 @@
 #include "slack/domain/incident/change/draft.h"
 #include "slack/domain/incident/grammar/command.h"
 #include "slack/domain/incident/model/pages.h"
+#include "slack/domain/incident/vocabulary/home.h"
 
 namespace slack::incident {
 
 // Returns the id of the page that a request starts.
-[[nodiscard]] std::string page_id(const ChannelId& home, const crdt::RequestId& request,
+[[nodiscard]] std::string page_id(const Home& home, const crdt::RequestId& request,
                                   const std::string& target);
 // Sets the author, the time and the generation. Of the pages that have ended, it removes the oldest
 // unless they are needed.

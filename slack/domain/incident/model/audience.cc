@@ -57,6 +57,10 @@ Privacy privacy_of(const crdt::Document& document, const Incident& incident,
   return notices.winner(kLookedUpPath) == nullptr ? Privacy::kPublic : Privacy::kUnknown;
 }
 
+bool is_public_home(FeatureContext& context, const Home& home) {
+  return home.is_service() || privacy_of(context, home.as_incident()) == Privacy::kPublic;
+}
+
 Privacy privacy_of(FeatureContext& context, const ChannelId& id) {
   return privacy_of([&](const std::string& key) { return context.copy_of(key); }, id);
 }

@@ -6,6 +6,7 @@
 #include <string_view>
 
 #include "slack/domain/incident/model/incident.h"
+#include "slack/domain/incident/vocabulary/home.h"
 #include "slack/runtime/feature/caller.h"
 #include "slack/runtime/feature/context.h"
 #include "slack/runtime/hooks/hooks.h"
@@ -19,6 +20,9 @@ enum class Privacy { kUnknown, kPublic, kPrivate };
 // `notices` is the incident's notice document.
 [[nodiscard]] Privacy privacy_of(const crdt::Document& document, const Incident& incident,
                                  const crdt::Document& notices);
+// Whether every member may see its alerts.
+[[nodiscard]] bool is_public_home(FeatureContext& context, const Home& home);
+
 // For a merged incident, returns that of the incident that took it over.
 [[nodiscard]] Privacy privacy_of(FeatureContext& context, const ChannelId& id);
 [[nodiscard]] Privacy privacy_of(const ReadDocument& read, const ChannelId& id);

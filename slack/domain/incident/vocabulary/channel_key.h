@@ -23,11 +23,6 @@ inline constexpr std::string_view kChannelKeyPrefix = "channel/";
 inline constexpr std::string_view kBoardKeyPrefix = "board/";
 inline constexpr std::string_view kNoticeKeyPrefix = "notice/";
 
-// The pages for a service's alerts without an incident are in the document pages/service/<name>.
-// Paging names that document "service/<name>", in the place of an incident.
-inline constexpr std::string_view kServicePagesPrefix = "pages/";
-inline constexpr std::string_view kServiceHome = "service";
-
 // Stands for the installation in the name of an incident that began outside Slack. Slack may be
 // down then, and peers must agree on the name without asking it.
 inline constexpr std::string_view kDefaultWorkspace = "default";
@@ -68,13 +63,8 @@ struct ChannelId {
     return {std::move(installation), "new" + crdt::to_hex(crdt::big_endian(request.high))};
   }
 
-  [[nodiscard]] static ChannelId of_service(std::string name) {
-    return {std::string(kServiceHome), std::move(name)};
-  }
-
   // Slack's ids are in upper case.
-  [[nodiscard]] bool is_placeholder() const { return channel.starts_with("new") && !is_service(); }
-  [[nodiscard]] bool is_service() const { return installation == kServiceHome; }
+  [[nodiscard]] bool is_placeholder() const { return channel.starts_with("new"); }
 
   // The incident's position among those of its channel, from 1.
   [[nodiscard]] std::uint32_t number() const { return incident_number_in(channel); }
@@ -91,9 +81,6 @@ struct ChannelId {
   }
   [[nodiscard]] std::string name() const { return key({}); }
   [[nodiscard]] std::string incident_key() const { return key(kChannelKeyPrefix); }
-  [[nodiscard]] std::string pages_key() const {
-    return key(is_service() ? kServicePagesPrefix : kChannelKeyPrefix);
-  }
   [[nodiscard]] std::string board_key() const { return key(kBoardKeyPrefix); }
   [[nodiscard]] std::string notice_key() const { return key(kNoticeKeyPrefix); }
 

@@ -177,9 +177,9 @@ class DeliveryRequest {
     action_ = receipt.action;
     key_ = key;
     place_ = {{"incident", nullptr}};
-    const std::optional<ChannelId>& home = receipt.incident;
+    const std::optional<Home>& home = receipt.incident;
     if (home && home->is_service()) {
-      place_["service"] = intake.config.renames.present_service(home->channel);
+      place_["service"] = intake.config.renames.present_service(home->service());
       if (!key.empty())
         place_["alert"] = alert_id(key_state_key(intake.recording.actor, intake.token, key_));
     } else if (home) {

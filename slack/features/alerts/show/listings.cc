@@ -16,14 +16,14 @@ std::optional<Placement> place_without_group(const Intake& intake, const AlertRe
   const bool is_private = intake.config.rules.rule_for(alert.labels).is_private ||
                           (record.firing() && record.details && record.details->is_private);
   if (is_private) return std::nullopt;
-  Placement placement{.incident = ChannelId::of_service(routing.service),
+  Placement placement{.incident = Home::of_service(routing.service),
                       .id = alert.id,
                       .shown_as = alert.id,
                       .severity = routing.severity,
                       .is_new = !record.firing()};
   // A firing stays with its pages when its service is renamed.
-  if (const ChannelId home = record.firing() ? record.current().home() : ChannelId();
-      home.is_service() && intake.config.renames.present_service(home.channel) == routing.service)
+  if (const Home home = record.firing() ? record.current().home() : Home();
+      home.is_service() && intake.config.renames.present_service(home.service()) == routing.service)
     placement.incident = home;
   if (!record.listings.empty() && !record.current().home().is_service()) {
     const Listing& listing = record.current();
@@ -64,7 +64,7 @@ crdt::Result<Receipt> note_ended_listings(Recording recording, const AlertRecord
     if (writer.changed()) {
       receipt = {IntakeAction::kUpdated, writer.changed()};
     } else if (receipt.action != IntakeAction::kUpdated) {
-      receipt = {IntakeAction::kRepeated, ChannelId::from_name(listing.incident)};
+      receipt = {IntakeAction::kRepeated, Home::from_name(listing.incident)};
     }
   }
   return receipt;

@@ -17,7 +17,7 @@ inline constexpr std::size_t kListedAlertsMax = 50;  // On one timeline. People 
 
 // Where one firing alert is shown.
 struct Placement {
-  ChannelId incident;
+  Home incident;
   FiringId id;        // In its own group.
   FiringId shown_as;  // The same, or its group's entry in a storm's summary.
   bool is_closed = false;

@@ -168,7 +168,7 @@ crdt::Result<Receipt> receive_answer(const Intake& intake, const AlertRecord& ow
   if (own.listings.empty()) return Receipt{IntakeAction::kUnmatched};
   const auto& [context, settings, actor, dry_run] = intake.recording;
   const Listing& listing = own.current();
-  Receipt receipt{IntakeAction::kRepeated, ChannelId::from_name(listing.incident)};
+  Receipt receipt{IntakeAction::kRepeated, Home::from_name(listing.incident)};
   auto record =
       own.details
           ? own
@@ -213,7 +213,7 @@ crdt::Result<Receipt> receive_amendment(const Intake& intake, const AlertEvent& 
   if (!event.description.empty())
     set_label(details.alert.annotations, "description", cut(event.description));
   if (!event.note.empty()) set_label(details.alert.annotations, "note", cut(event.note));
-  Receipt receipt{IntakeAction::kRepeated, ChannelId::from_name(record.current().incident)};
+  Receipt receipt{IntakeAction::kRepeated, Home::from_name(record.current().incident)};
   const crdt::Bytes amended = pack(details);
   if (amended == pack(*record.details) || amended.size() > kDetailBytesMax) return receipt;
   if (!intake.recording.context.update(record.key, intake.arrival(), [&](crdt::Edit& edit) {

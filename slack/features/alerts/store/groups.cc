@@ -47,7 +47,7 @@ bool store_resolution(const Intake& intake, const AlertRecord& record, const Ale
     return true;
   if (record.listings.empty() && crdt::injected(crdt::Bug::kEarlyResolutionDropped)) return true;
   if (record.firing())
-    receipt = {IntakeAction::kUpdated, ChannelId::from_name(record.current().incident)};
+    receipt = {IntakeAction::kUpdated, Home::from_name(record.current().incident)};
   FeatureContext& context = intake.recording.context;
   const Resolution end{std::max({intake.arrival(), record.reported() + kTick, record.end.at}),
                        sent_end, intake.arrival()};

@@ -121,9 +121,9 @@ Listing ReportWriter::listing_for(const AlertRecord& record, const Placement& pl
   // Unlike a new mark, it is the same on every peer that lists the alert.
   if (payload_.repeats) listing.mark = placement.summary_flag;
   if (!listing.mark.empty()) return listing;
-  const auto [mark, added] = marks_.try_emplace(placement.incident);
+  const auto [mark, added] = marks_.try_emplace(placement.incident.as_incident());
   if (added) {
-    context_.update(placement.incident.incident_key(), context_.slack_time(),
+    context_.update(placement.incident.as_incident().incident_key(), context_.slack_time(),
                     [&name = mark->second](crdt::Edit& edit) { name = add_seen_mark(edit); });
   }
   listing.mark = mark->second;
@@ -137,7 +137,7 @@ AlertDetails ReportWriter::details_for(const AlertRecord& record, const Alert& a
   AlertDetails details{alert,         payload_.group_key,   payload_.group_labels,
                        intake_.token, placement.is_private, placement.severity};
   details.token_service = intake_.service;
-  details.last_service = placement.incident.is_service() ? placement.incident.channel
+  details.last_service = placement.incident.is_service() ? placement.incident.service()
                                                          : intake_.route(alert.labels).service;
   if (details.last_service.empty() && record.firing() && record.details)
     details.last_service = record.details->last_service;

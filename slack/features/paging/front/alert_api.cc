@@ -35,7 +35,7 @@ struct AlertQuery {
   std::string state;  // Empty for all.
   std::string after;  // A record's key.
   std::size_t limit = kListedAlertsLimit;
-  std::optional<ChannelId> incident{};
+  std::optional<Home> incident{};
   std::string service{};
   std::optional<OwnAlerts> mine{};
 };
@@ -164,7 +164,7 @@ class AlertLister {
     return error_response(503, "this peer is repairing an alert; try another peer");
   }
 
-  [[nodiscard]] const ChannelId& home_of(const std::string& incident) const {
+  [[nodiscard]] const Home& home_of(const std::string& incident) const {
     return moment_.incident(incident).id;
   }
 
@@ -241,9 +241,9 @@ class AlertLister {
     const alerts::AlertRecord& record = alert.record;
     if (!access_.may_see(record)) return nlohmann::json();
     const alerts::Listing& listing = record.current();
-    const ChannelId& incident = home_of(listing.incident);
+    const Home& incident = home_of(listing.incident);
     const std::string service = incident.is_service()
-                                    ? present_service(incident.channel)
+                                    ? present_service(incident.service())
                                     : alert.route(moment_.around().config).service;
     if (!only_service.empty() && service != present_service(only_service)) return nlohmann::json();
     const alerts::Assessment assessment = alert.assess(moment_);

@@ -120,10 +120,10 @@ std::string steer_ticket(FeatureContext& context, const Ticket& ticket, std::str
   SettingsCache settings;
   const alerts::AlertRequest request{context, settings.get(context), ticket.user, id};
   const Command command = alerts::parse_answer(request, text);
-  std::set<ChannelId> homes;
+  std::set<Home> homes;
   for (const PageRef& ref : ticket.pages)
     homes.insert(alerts::closures_of(context)(ref.incident.name()).id);
-  const auto is_named = [&](const ChannelId&, const Page& page) {
+  const auto is_named = [&](const Home&, const Page& page) {
     return std::ranges::count(ticket.pages, page.id, &PageRef::page) > 0;
   };
   const auto reply = is_answer(command) ? alerts::answer_pages_in(request, homes, is_named, command)
@@ -248,7 +248,7 @@ std::vector<WaitingPage> ProviderAnswers::waiting_for(const Provider& provider,
                                                       std::string_view address) {
   std::vector<WaitingPage> found;
   OnCallSetup setup(store_.context());
-  for (const ChannelId& id : escalator_.incidents()) {
+  for (const Home& id : escalator_.incidents()) {
     const auto document = store_.context().copy_of(id.pages_key());
     for (const Page& page : document ? read_pages(*document) : std::vector<Page>()) {
       if (!page.waiting()) continue;
@@ -269,13 +269,13 @@ std::vector<WaitingPage> ProviderAnswers::waiting_for(const Provider& provider,
 
 std::string ProviderAnswers::title_of(const WaitingPage& page) {
   users::NameCache names(store_.context());
-  const auto stored = store_.find({ChannelId::from_key(page.incident).value(), page.page});
+  const auto stored = store_.find({Home::from_key(page.incident).value(), page.page});
   return to_named_text(stored ? stored->title : "A page",
                        [&](std::string_view user) { return names(user); });
 }
 
 bool ProviderAnswers::acknowledge(const WaitingPage& page) {
-  return store_.acknowledge({ChannelId::from_key(page.incident).value(), page.page}, page.user);
+  return store_.acknowledge({Home::from_key(page.incident).value(), page.page}, page.user);
 }
 
 std::string ProviderAnswers::escalate(const std::vector<WaitingPage>& pages,
@@ -284,7 +284,7 @@ std::string ProviderAnswers::escalate(const std::vector<WaitingPage>& pages,
   Ticket ticket;
   ticket.user = pages.front().user;
   for (const WaitingPage& one : pages)
-    ticket.pages.push_back({ChannelId::from_key(one.incident).value(), one.page});
+    ticket.pages.push_back({Home::from_key(one.incident).value(), one.page});
   const crdt::RequestId id =
       message_id.empty() ? context.unique_id() : crdt::request_id_of({"text", message_id});
   const std::string reply = steer_ticket(context, ticket, "escalate", id);

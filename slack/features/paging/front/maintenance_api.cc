@@ -48,9 +48,8 @@ std::vector<std::string> firing_in_scope(const OnCallRequest& call, const Window
   std::vector<std::string> services;
   const alerts::AlertConfig* config = call.watch.config();
   if (config == nullptr) return services;
-  for (const ChannelId& home : call.watch.active_incidents()) {
-    if (!with_private && !home.is_service() && privacy_of(call.context, home) != Privacy::kPublic)
-      continue;
+  for (const Home& home : call.watch.active_incidents()) {
+    if (!with_private && !is_public_home(call.context, home)) continue;
     for (WatchedAlert* alert : call.watch.alerts_in(home).shown) {
       const alerts::AlertDetails& details = alert->record.details.value();
       const std::string& service = alert->route(*config).service;

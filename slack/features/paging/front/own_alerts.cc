@@ -57,7 +57,7 @@ std::vector<const WatchedAlert*> own_alerts(const OnCallRequest& call, const ale
     return now.attention == alerts::Attention::kUnattended || is_of_teams(*one.alert);
   };
   std::multimap<decltype(need_of({})), const WatchedAlert*, std::greater<>> found;
-  for (const ChannelId& home :
+  for (const Home& home :
        wants_pages ? call.pager.homes_paging(ids) : call.watch.active_incidents()) {
     for (WatchedAlert* alert : call.watch.alerts_in(home).shown) {
       if (!is_of_teams(*alert) && !call.pager.may_have_unattended(home)) continue;

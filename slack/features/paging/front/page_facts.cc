@@ -53,8 +53,9 @@ void add_alert(WebPage& page, const alerts::Alert& alert) {
   if (!alert.values.empty()) page.details.push_back({"values", alert.values});
 }
 
-bool may_read_incident(FeatureContext& context, const ChannelId& id, const std::string& reader) {
-  if (id.is_service() || privacy_of(context, id) == Privacy::kPublic) return true;
+bool may_read_incident(FeatureContext& context, const Home& home, const std::string& reader) {
+  if (is_public_home(context, home)) return true;
+  const ChannelId& id = home.as_incident();
   const auto document = context.copy_of(id.incident_key());
   const auto notices = context.copy_of(id.notice_key());
   return !PersonId(reader).is_room() && document && notices &&
@@ -71,7 +72,7 @@ bool may_read_alert(FeatureContext& context, const alerts::AlertRecord& record,
     return page.alerts.has_hidden && entry != record.pages.end() &&
            record.is_this_firing(entry->version);
   }
-  const ChannelId home = alerts::closures_of(context)(record.current().incident).id;
+  const Home home = alerts::closures_of(context)(record.current().incident).id;
   return home == found.incident || may_read_incident(context, home, reader);
 }
 

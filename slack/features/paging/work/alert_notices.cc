@@ -65,10 +65,10 @@ AlertNotices::AlertNotices(AlertWatch& watch, Outboxes& outboxes, const Turns& t
       turns_(turns),
       queue_(context_, {.items_per_pass = 4, .rests = true}) {}
 
-void AlertNotices::surveyed(const ChannelId& home, const std::vector<AssessedAlert>& firing) {
+void AlertNotices::surveyed(const Home& home, const std::vector<AssessedAlert>& firing) {
   const alerts::AlertConfig* config = watch_.config();
   if (config == nullptr) return;
-  Home& known = homes_[home];
+  Surveyed& known = homes_[home];
   for (const DigestTopic& topic : std::exchange(known.topics, {})) {
     digests_.at(topic).erase(home);
     if (digests_.at(topic).empty()) digests_.erase(topic);

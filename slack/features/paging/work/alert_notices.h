@@ -21,13 +21,13 @@ class AlertNotices {
   AlertNotices(AlertWatch& watch, Outboxes& outboxes, const Turns& turns);
 
   // For AlertPager::on_survey.
-  void surveyed(const ChannelId& home, const std::vector<AssessedAlert>& firing);
+  void surveyed(const Home& home, const std::vector<AssessedAlert>& firing);
   [[nodiscard]] std::optional<crdt::Instant> tick();
 
   [[nodiscard]] std::size_t stale_count() const;
 
  private:
-  struct Home {
+  struct Surveyed {
     std::set<DigestTopic> topics;
     UnattendedSince unattended;
     std::size_t stale_count = 0;
@@ -41,7 +41,7 @@ class AlertNotices {
   AlertWatch& watch_;
   Outboxes& outboxes_;
   const Turns& turns_;
-  std::map<ChannelId, Home> homes_;
+  std::map<Home, Surveyed> homes_;
   std::map<DigestTopic, Digest> digests_;  // None is empty.
   work::Queue<DigestTopic> queue_;
 };

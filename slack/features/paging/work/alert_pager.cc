@@ -75,20 +75,20 @@ AlertPager::AlertPager(PageStore& store, AlertWatch& watch, const Turns& turns)
       turns_(turns),
       queue_(context_, {.items_per_pass = kPagedIncidentsPerPass, .rests = true}) {}
 
-void AlertPager::schedule(const ChannelId& id) {
+void AlertPager::schedule(const Home& id) {
   Memory& memory = queue_.add(id);
   memory.scheduled_at = context_.now().steady;
   queue_.wait_until(id, std::max(memory.scheduled_at, memory.rests_until));
 }
 
 void AlertPager::record_changed(const std::string& key) {
-  for (const ChannelId& id : watch_.changed(key)) schedule(id);
+  for (const Home& id : watch_.changed(key)) schedule(id);
 }
 
 // An incident of alerts has no channel in its name, unless they were attached to it.
-void AlertPager::incident_changed(const ChannelId& incident) {
+void AlertPager::incident_changed(const Home& incident) {
   if (!incident.is_placeholder() && !incident.is_service()) {
-    const auto document = context_.document(incident.incident_key());
+    const auto document = context_.document(incident.pages_key());
     if (!document || !has_had_alerts(**document)) return;
   }
   schedule(incident);
@@ -99,15 +99,15 @@ std::optional<crdt::Instant> AlertPager::tick() {
   if (!started_at_) {
     started_at_ = context_.now().steady;
     for (const std::string& key : context_.document_keys(kServicePagesPrefix, {}, SIZE_MAX)) {
-      if (const auto id = ChannelId::from_key(key)) schedule(*id);
+      if (const auto id = Home::from_key(key)) schedule(*id);
     }
-    for (const ChannelId& id : watch_.active_incidents()) schedule(id);
+    for (const Home& id : watch_.active_incidents()) schedule(id);
   }
   for (const std::string& key : watch_.index().next_unindexed()) {
     if (alerts::is_record_key(key)) record_changed(key);
   }
-  auto deadline = rechecks_.run(queue_, [this](const ChannelId& id) { schedule(id); });
-  keep_earliest(deadline, queue_.run([this](const ChannelId& id) { examine(id); }));
+  auto deadline = rechecks_.run(queue_, [this](const Home& id) { schedule(id); });
+  keep_earliest(deadline, queue_.run([this](const Home& id) { examine(id); }));
   keep_earliest(deadline, history_.tick());
   if (!watch_.index().is_complete())
     keep_earliest(deadline, context_.now().steady + work::kSlicePause);
@@ -123,20 +123,20 @@ FiringAlerts AlertPager::totals() const {
   return totals;
 }
 
-bool AlertPager::may_have_unattended(const ChannelId& home) const {
+bool AlertPager::may_have_unattended(const Home& home) const {
   const auto found = queue_.items().find(home);
   return found == queue_.items().end() || found->second.state.has_unattended;
 }
 
-std::vector<ChannelId> AlertPager::homes_paging(const std::set<std::string>& ids) const {
-  std::vector<ChannelId> homes;
+std::vector<Home> AlertPager::homes_paging(const std::set<std::string>& ids) const {
+  std::vector<Home> homes;
   for (const auto& [home, item] : queue_.items()) {
     if (std::ranges::find_first_of(ids, item.state.paged) != ids.end()) homes.push_back(home);
   }
   return homes;
 }
 
-void AlertPager::examine(const ChannelId& id) {
+void AlertPager::examine(const Home& id) {
   const crdt::Instant now = context_.now().steady;
   if (watch_.config() == nullptr || !context_.document(id.pages_key()))
     return queue_.wait_until(id, now + work::kRepairWait);
@@ -175,11 +175,11 @@ void AlertPager::examine(const ChannelId& id) {
   // An answer or a closure in one incident also counts in the others.
   if (!std::exchange(memory.has_changed, false)) return;
   for (const std::string& name : found.related) {
-    if (const auto other = ChannelId::from_name(name)) schedule(*other);
+    if (const auto other = Home::from_name(name)) schedule(*other);
   }
 }
 
-void AlertPager::plan_recheck(const ChannelId& id, const Survey& survey, OnCallSetup& setup) {
+void AlertPager::plan_recheck(const Home& id, const Survey& survey, OnCallSetup& setup) {
   Memory& memory = queue_.at(id);
   const crdt::Instant now = context_.now().steady;
   // The notices about such alerts read teams and rooms themselves.
@@ -203,7 +203,7 @@ void AlertPager::Survey::look_again_at(crdt::WallTime time) {
   changes_at = std::min(changes_at.value_or(time), time);
 }
 
-AlertPager::Survey AlertPager::survey(const ChannelId& id, const alerts::Moment& moment) {
+AlertPager::Survey AlertPager::survey(const Home& id, const alerts::Moment& moment) {
   Survey found;
   const IncidentAlerts members = watch_.alerts_in(id);
   found.is_complete = members.is_complete;
@@ -243,7 +243,7 @@ AlertPager::Survey AlertPager::survey(const ChannelId& id, const alerts::Moment&
 }
 
 // The pages that an alert has left behind can be answered, and may have messages to send.
-void AlertPager::add_moved(Survey& survey, const ChannelId& id, WatchedAlert& alert,
+void AlertPager::add_moved(Survey& survey, const Home& id, WatchedAlert& alert,
                            const alerts::Moment& moment) {
   const alerts::Assessment assessment = alert.assess(moment);
   if (alert.is_unsaved) survey.unsaved.push_back(&alert);
@@ -276,7 +276,7 @@ void AlertPager::add_needs(Survey& survey, WatchedAlert& alert,
   }
 }
 
-bool AlertPager::has_been_due(const ChannelId& id, bool is_due, std::optional<crdt::Instant>& since,
+bool AlertPager::has_been_due(const Home& id, bool is_due, std::optional<crdt::Instant>& since,
                               Turns::Wait wait) {
   if (!is_due) {
     since.reset();
@@ -291,8 +291,7 @@ bool AlertPager::has_been_due(const ChannelId& id, bool is_due, std::optional<cr
   return true;
 }
 
-bool AlertPager::save_records(const ChannelId& id, const Survey& survey,
-                              const alerts::Moment& moment) {
+bool AlertPager::save_records(const Home& id, const Survey& survey, const alerts::Moment& moment) {
   auto& since = queue_.at(id).has_unsaved_alert_since;
   const Turns::Wait turn = turns_.wait(2 * kRestPerAlert * survey.unsaved.size());
   if (has_been_due(id, !survey.unsaved.empty(), since, turn)) {
@@ -390,7 +389,7 @@ bool AlertPager::name_page_in_records(const PageRef& ref, const Batch& batch) {
   return true;
 }
 
-void AlertPager::start_page_for(const ChannelId& id, const Batch& batch, const Survey& survey,
+void AlertPager::start_page_for(const Home& id, const Batch& batch, const Survey& survey,
                                 OnCallSetup& setup) {
   const alerts::PageNeed& need = batch.need;
   std::string cause = "page " + need.target + ' ' + need.policy;
@@ -465,7 +464,7 @@ void AlertPager::tidy_up(const alerts::IncidentFacts& home, const Survey& survey
     store_summary(home.id, survey.firing);
 }
 
-void AlertPager::store_summary(const ChannelId& id, const FiringAlerts& firing) {
+void AlertPager::store_summary(const Home& id, const FiringAlerts& firing) {
   const auto document = context_.document(id.pages_key());
   const bool is_stale = document && read_firing_alerts(**document) != firing;
   auto& since = queue_.at(id).has_stale_summary_since;

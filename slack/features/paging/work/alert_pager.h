@@ -27,18 +27,18 @@ class AlertPager {
   AlertPager(PageStore& store, AlertWatch& watch, const Turns& turns);
 
   void record_changed(const std::string& key);
-  void incident_changed(const ChannelId& incident);
+  void incident_changed(const Home& incident);
   [[nodiscard]] Rechecks& rechecks() { return rechecks_; }
   [[nodiscard]] std::optional<crdt::Instant> tick();
 
   // The sums over all incidents. They have no names.
   [[nodiscard]] FiringAlerts totals() const;
-  [[nodiscard]] bool may_have_unattended(const ChannelId& home) const;
+  [[nodiscard]] bool may_have_unattended(const Home& home) const;
   // Returns the incidents and services with an alert whose pages have gone to one of these ids.
-  [[nodiscard]] std::vector<ChannelId> homes_paging(const std::set<std::string>& ids) const;
+  [[nodiscard]] std::vector<Home> homes_paging(const std::set<std::string>& ids) const;
 
   // Called after each examination of an incident or a service, with its firing alerts.
-  std::function<void(const ChannelId& home, const std::vector<AssessedAlert>& firing)> on_survey;
+  std::function<void(const Home& home, const std::vector<AssessedAlert>& firing)> on_survey;
 
  private:
   struct Memory {
@@ -87,35 +87,34 @@ class AlertPager {
     void look_again_at(crdt::WallTime time);
   };
 
-  void schedule(const ChannelId& id);
-  void examine(const ChannelId& id);
-  void plan_recheck(const ChannelId& id, const Survey& survey, OnCallSetup& setup);
-  [[nodiscard]] Survey survey(const ChannelId& id, const alerts::Moment& moment);
-  static void add_moved(Survey& survey, const ChannelId& id, WatchedAlert& alert,
+  void schedule(const Home& id);
+  void examine(const Home& id);
+  void plan_recheck(const Home& id, const Survey& survey, OnCallSetup& setup);
+  [[nodiscard]] Survey survey(const Home& id, const alerts::Moment& moment);
+  static void add_moved(Survey& survey, const Home& id, WatchedAlert& alert,
                         const alerts::Moment& moment);
   void add_needs(Survey& survey, WatchedAlert& alert, const alerts::Assessment& assessment) const;
   // Returns whether the records have all that the pages know.
-  [[nodiscard]] bool save_records(const ChannelId& id, const Survey& survey,
+  [[nodiscard]] bool save_records(const Home& id, const Survey& survey,
                                   const alerts::Moment& moment);
   void settle_pages(const alerts::IncidentFacts& incident, const Survey& survey);
   void start_pages(const alerts::IncidentFacts& incident, const Survey& survey, OnCallSetup& setup);
-  void start_page_for(const ChannelId& id, const Batch& batch, const Survey& survey,
-                      OnCallSetup& setup);
+  void start_page_for(const Home& id, const Batch& batch, const Survey& survey, OnCallSetup& setup);
   // Returns false if the store failed.
   [[nodiscard]] bool name_page_in_records(const PageRef& ref, const Batch& batch);
   void tidy_up(const alerts::IncidentFacts& home, const Survey& survey,
                const alerts::Moment& moment);
-  void store_summary(const ChannelId& id, const FiringAlerts& firing);
+  void store_summary(const Home& id, const FiringAlerts& firing);
   // Returns true once `is_due` has held for `wait`. `since` is kept for that purpose.
-  [[nodiscard]] bool has_been_due(const ChannelId& id, bool is_due,
-                                  std::optional<crdt::Instant>& since, Turns::Wait wait);
+  [[nodiscard]] bool has_been_due(const Home& id, bool is_due, std::optional<crdt::Instant>& since,
+                                  Turns::Wait wait);
 
   PageStore& store_;
   FeatureContext& context_;
   AlertWatch& watch_;
   const Turns& turns_;
   HistoryKeeper history_{context_, turns_};
-  work::Queue<ChannelId, Memory> queue_;
+  work::Queue<Home, Memory> queue_;
   std::optional<crdt::Instant> started_at_;
   crdt::Instant cut_off_at_ = crdt::Instant::min();  // When a peer was last out of reach.
   Rechecks rechecks_{context_};

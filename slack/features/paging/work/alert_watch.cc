@@ -53,7 +53,7 @@ const alerts::AlertConfig* AlertWatch::config() {
   return latest_config_;
 }
 
-std::set<ChannelId> AlertWatch::changed(const std::string& key) {
+std::set<Home> AlertWatch::changed(const std::string& key) {
   const auto record = alerts::load_record(context_, key);
   if (!record) return {};
   std::set<std::string> names;
@@ -73,15 +73,15 @@ std::set<ChannelId> AlertWatch::changed(const std::string& key) {
       context_.local_rows().put(std::string(kActiveRowPrefix) + incident, "");
     }
   }
-  std::set<ChannelId> incidents;
+  std::set<Home> incidents;
   for (const std::string& name : names) {
-    if (const auto id = ChannelId::from_name(name)) incidents.insert(*id);
+    if (const auto id = Home::from_name(name)) incidents.insert(*id);
   }
-  for (const ChannelId& home : incidents) policies_.erase(home);
+  for (const Home& home : incidents) policies_.erase(home);
   return incidents;
 }
 
-IncidentAlerts AlertWatch::alerts_in(const ChannelId& incident) {
+IncidentAlerts AlertWatch::alerts_in(const Home& incident) {
   policies_.erase(incident);
   IncidentAlerts found;
   std::map<std::string, WatchedAlert*> moved;  // After a merge, an alert can have several rows.
@@ -116,7 +116,7 @@ IncidentAlerts AlertWatch::alerts_in(const ChannelId& incident) {
   return found;
 }
 
-void AlertWatch::set_active(const ChannelId& incident, bool is_active) {
+void AlertWatch::set_active(const Home& incident, bool is_active) {
   const std::string row = std::string(kActiveRowPrefix) + incident.name();
   if (is_active) return context_.local_rows().put(row, "");
   context_.local_rows().erase(row);
@@ -129,10 +129,10 @@ void AlertWatch::set_active(const ChannelId& incident, bool is_active) {
   }
 }
 
-std::vector<ChannelId> AlertWatch::active_incidents() const {
-  std::vector<ChannelId> incidents;
+std::vector<Home> AlertWatch::active_incidents() const {
+  std::vector<Home> incidents;
   context_.local_rows().scan(kActiveRowPrefix, {}, [&](crdt::BytesView row, const auto&) {
-    if (const auto id = ChannelId::from_name(row.substr(kActiveRowPrefix.size())))
+    if (const auto id = Home::from_name(row.substr(kActiveRowPrefix.size())))
       incidents.push_back(*id);
     return true;
   });
@@ -141,7 +141,7 @@ std::vector<ChannelId> AlertWatch::active_incidents() const {
 
 const std::set<std::string>& AlertWatch::firing_keys() {
   if (std::exchange(has_all_keys_, true)) return firing_keys_;
-  for (const ChannelId& id : active_incidents()) {
+  for (const Home& id : active_incidents()) {
     for (alerts::AlertIndex::Row& row : index_.rows_of(id)) firing_keys_.insert(std::move(row.key));
   }
   return firing_keys_;
@@ -152,12 +152,12 @@ bool AlertWatch::has_unrouted_alert() {
   const auto is_unrouted = [&](WatchedAlert* alert) {
     return alert->route(*latest_config_).lacks_route();
   };
-  return std::ranges::any_of(active_incidents(), [&](const ChannelId& incident) {
+  return std::ranges::any_of(active_incidents(), [&](const Home& incident) {
     return !incident.is_service() && std::ranges::any_of(alerts_in(incident).shown, is_unrouted);
   });
 }
 
-const std::set<std::string>& AlertWatch::policies_in(const ChannelId& home) {
+const std::set<std::string>& AlertWatch::policies_in(const Home& home) {
   if (const auto known = policies_.find(home); known != policies_.end()) return known->second;
   std::set<std::string> all;
   for (WatchedAlert* alert : alerts_in(home).shown)
@@ -175,14 +175,14 @@ std::vector<std::string> AlertWatch::firing_for(const std::string& schedule) {
     return found->second;
   };
   std::vector<std::string> names;
-  for (const ChannelId& home : active_incidents()) {
+  for (const Home& home : active_incidents()) {
     if (std::ranges::none_of(policies_in(home), pages_schedule)) continue;
     std::vector<WatchedAlert*> paging = alerts_in(home).shown;
     std::erase_if(paging, [&](WatchedAlert* alert) {
       return std::ranges::none_of(alert->route(*latest_config_).policies, pages_schedule);
     });
     if (paging.empty()) continue;
-    const bool is_public = home.is_service() || privacy_of(context_, home) == Privacy::kPublic;
+    const bool is_public = is_public_home(context_, home);
     for (WatchedAlert* alert : paging) {
       const alerts::Assessment assessment = alert->assess(now);
       if (assessment.attention == alerts::Attention::kNone) continue;

@@ -53,14 +53,14 @@ class AlertWatch {
   [[nodiscard]] alerts::Moment moment() { return {context_, *latest_config_, future_times_}; }
 
   // For a change to an alert's record. Returns the incidents that it can concern.
-  [[nodiscard]] std::set<ChannelId> changed(const std::string& key);
+  [[nodiscard]] std::set<Home> changed(const std::string& key);
 
   // The alerts are valid until the next call of changed() or set_active().
-  [[nodiscard]] IncidentAlerts alerts_in(const ChannelId& incident);
+  [[nodiscard]] IncidentAlerts alerts_in(const Home& incident);
 
   // An incident is active while it has a firing alert, or pages for one. That survives a restart.
-  void set_active(const ChannelId& incident, bool is_active);
-  [[nodiscard]] std::vector<ChannelId> active_incidents() const;
+  void set_active(const Home& incident, bool is_active);
+  [[nodiscard]] std::vector<Home> active_incidents() const;
 
   // Returns the keys of all firing alerts, and possibly of some closed ones.
   [[nodiscard]] const std::set<std::string>& firing_keys();
@@ -75,7 +75,7 @@ class AlertWatch {
   bool describe(FoundPage& found);
 
  private:
-  [[nodiscard]] const std::set<std::string>& policies_in(const ChannelId& home);
+  [[nodiscard]] const std::set<std::string>& policies_in(const Home& home);
 
   FeatureContext& context_;
   alerts::AlertIndex index_;
@@ -85,7 +85,7 @@ class AlertWatch {
   std::map<std::string, WatchedAlert> alerts_;  // By key.
   std::set<std::string> firing_keys_;
   // What the alerts of a home can page. An entry lasts until they are next read or routed.
-  std::map<ChannelId, std::set<std::string>> policies_;
+  std::map<Home, std::set<std::string>> policies_;
   bool has_all_keys_ = false;
   alerts::FutureTimes future_times_;
 };

@@ -33,7 +33,7 @@ bool has_paged_room(const alerts::AlertRecord& record, const std::string& room) 
 
 class DigestSorter {
  public:
-  DigestSorter(FeatureContext& context, const alerts::AlertConfig& config, const ChannelId& home,
+  DigestSorter(FeatureContext& context, const alerts::AlertConfig& config, const Home& home,
                const std::vector<AssessedAlert>& firing)
       : context_(context),
         config_(config),
@@ -58,7 +58,7 @@ class DigestSorter {
 
   [[nodiscard]] std::map<DigestTopic, DigestPart> finish() {
     if (found_.empty()) return {};
-    const bool is_public = home_.is_service() || privacy_of(context_, home_) == Privacy::kPublic;
+    const bool is_public = is_public_home(context_, home_);
     std::map<DigestTopic, DigestPart> parts;
     for (auto& [topic, candidates] : found_) {
       std::ranges::stable_sort(candidates, std::greater(), [](const Candidate& one) {
@@ -137,15 +137,14 @@ class DigestSorter {
     }
     if (one.reminder != nullptr) {
       entry.time = one.reminder->ends_at;
-      entry.page = {ChannelId::from_name(one.reminder->incident).value_or(home_),
-                    one.reminder->page};
+      entry.page = {Home::from_name(one.reminder->incident).value_or(home_), one.reminder->page};
     }
     return entry;
   }
 
   FeatureContext& context_;
   const alerts::AlertConfig& config_;
-  const ChannelId& home_;
+  const Home& home_;
   crdt::WallTime now_;
   std::string channel_;  // For announcements. Empty if there is none.
   const std::vector<AssessedAlert>& firing_;
@@ -172,7 +171,7 @@ bool is_stale_alert(const AssessedAlert& one) {
 
 std::map<DigestTopic, DigestPart> sort_into_digests(FeatureContext& context,
                                                     const alerts::AlertConfig& config,
-                                                    const ChannelId& home,
+                                                    const Home& home,
                                                     const std::vector<AssessedAlert>& firing,
                                                     const UnattendedSince& unattended) {
   DigestSorter sorter(context, config, home, firing);

@@ -19,7 +19,7 @@ using UnattendedSince = std::map<std::string, crdt::WallTime>;
 
 // Takes the firing alerts of one incident or service. Each part has at least one entry.
 [[nodiscard]] std::map<DigestTopic, DigestPart> sort_into_digests(
-    FeatureContext& context, const alerts::AlertConfig& config, const ChannelId& home,
+    FeatureContext& context, const alerts::AlertConfig& config, const Home& home,
     const std::vector<AssessedAlert>& firing, const UnattendedSince& unattended);
 
 }  // namespace slack::paging

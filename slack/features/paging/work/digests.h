@@ -34,7 +34,7 @@ struct DigestPart {
   std::size_t omitted = 0;           // Further alerts, which are only counted.
 };
 
-using Digest = std::map<ChannelId, DigestPart>;
+using Digest = std::map<Home, DigestPart>;
 
 // These two leave out what has been told, and return nothing if that is everything.
 [[nodiscard]] std::optional<NoticeContent> compose_reminder(const Digest& digest,

@@ -16,8 +16,8 @@ constexpr std::size_t kBundledPagesMax = 20;  // Their token must fit into a Sla
 
 // Only the pages of one lane share a message or slow each other down. A storm of one service then
 // delays no page of another, and quiet pages delay no urgent one.
-std::string lane_of(const Recipient& recipient, const ChannelId& home, const Page& page) {
-  return recipient.route() + (home.is_service() ? ' ' + home.channel : "") +
+std::string lane_of(const Recipient& recipient, const Home& home, const Page& page) {
+  return recipient.route() + (home.is_service() ? ' ' + home.service() : "") +
          (page.alerts.is_quiet ? " (quiet)" : "");
 }
 
@@ -53,7 +53,7 @@ class Dispatcher::PageMessage final : public work::Message {
   std::multiset<PageRef>::iterator entry_;
 };
 
-void Dispatcher::queue(const ChannelId& incident, const Page& page, const Recipient& recipient,
+void Dispatcher::queue(const Home& incident, const Page& page, const Recipient& recipient,
                        std::uint32_t steps) {
   const std::string route = recipient.route();
   const bool repeats = attempt_owed(page, route, steps).repeats > 0;

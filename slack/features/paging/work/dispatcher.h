@@ -33,10 +33,10 @@ class Dispatcher {
   [[nodiscard]] Outcomes& outcomes() { return outcomes_; }
 
   // It may be repeated. REQUIRES can_send(), and that `steps` is the result of steps_owed().
-  void queue(const ChannelId& incident, const Page& page, const Recipient& recipient,
+  void queue(const Home& incident, const Page& page, const Recipient& recipient,
              std::uint32_t steps);
   // Brings the page's messages up to date, where their providers can. It may be repeated.
-  void queue_revisions(const ChannelId& incident, const Page& page) {
+  void queue_revisions(const Home& incident, const Page& page) {
     reviser_.queue(outboxes_, incident, page);
   }
 

@@ -16,7 +16,7 @@ constexpr std::size_t kEndedAlertsNamedMax = 5;
 
 }  // namespace
 
-void EndNotices::surveyed(const ChannelId& home, const std::vector<AssessedAlert>& firing) {
+void EndNotices::surveyed(const Home& home, const std::vector<AssessedAlert>& firing) {
   std::set<std::string>& paged = paged_[home];
   std::set<std::string> before = std::exchange(paged, {});
   for (const AssessedAlert& one : firing) {

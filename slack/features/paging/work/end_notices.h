@@ -21,7 +21,7 @@ class EndNotices {
         gone_(context, {.items_per_pass = 32, .rests = true}) {}
 
   // See AlertPager::on_survey.
-  void surveyed(const ChannelId& home, const std::vector<AssessedAlert>& firing);
+  void surveyed(const Home& home, const std::vector<AssessedAlert>& firing);
   [[nodiscard]] std::optional<crdt::Instant> tick();
 
  private:
@@ -44,7 +44,7 @@ class EndNotices {
 
   FeatureContext& context_;
   Outboxes& outboxes_;
-  std::map<ChannelId, std::set<std::string>> paged_;  // Keys of the firing alerts that have pages.
+  std::map<Home, std::set<std::string>> paged_;  // Keys of the firing alerts that have pages.
   work::Queue<std::string> gone_;
   std::map<std::pair<crdt::WallTime, std::string>, Bundle> bundles_;  // By period and person.
 };

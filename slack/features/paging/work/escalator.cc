@@ -27,7 +27,7 @@ Escalator::Escalator(PageStore& store, Dispatcher& dispatcher, const Turns& turn
       pushes_(store, dispatcher.outboxes()),
       queue_(context_, {.items_per_pass = kPagedIncidentsPerPass, .rests = true}) {}
 
-void Escalator::changed(const ChannelId& incident, std::uint64_t row) {
+void Escalator::changed(const Home& incident, std::uint64_t row) {
   const auto document = context_.document(incident.pages_key());
   if (document && !incident.is_service() && !has_pages(**document)) return;
   queue_.set_row(incident, row);
@@ -36,23 +36,23 @@ void Escalator::changed(const ChannelId& incident, std::uint64_t row) {
 
 std::optional<crdt::Instant> Escalator::tick() {
   auto deadline = rechecks_.run(
-      queue_, [this](const ChannelId& id) { queue_.wait_until(id, context_.now().steady); });
-  keep_earliest(deadline, queue_.run([this](const ChannelId& id) { examine(id); }));
+      queue_, [this](const Home& id) { queue_.wait_until(id, context_.now().steady); });
+  keep_earliest(deadline, queue_.run([this](const Home& id) { examine(id); }));
   keep_earliest(deadline, pushes_.tick());
   return deadline;
 }
 
-std::vector<ChannelId> Escalator::incidents() const {
-  std::vector<ChannelId> ids;
+std::vector<Home> Escalator::incidents() const {
+  std::vector<Home> ids;
   for (const auto& [id, item] : queue_.items()) ids.push_back(id);
   return ids;
 }
 
-void Escalator::examine(const ChannelId& id) {
+void Escalator::examine(const Home& id) {
   const crdt::Instant now = context_.now().steady;
   const auto document = context_.document(id.pages_key());
   if (!document) return queue_.wait_until(id, now + work::kRepairWait);
-  const Incident incident = read_incident(**document, id);
+  const Incident incident = read_incident(**document, id.as_incident());
   if (incident.merged_into) return;
   const crdt::WallTime closed_at = incident.phase.time();
   const std::vector<Page> pages = read_pages(**document);

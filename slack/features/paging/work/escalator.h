@@ -23,13 +23,13 @@ class Escalator {
   Escalator(PageStore& store, Dispatcher& dispatcher, const Turns& turns);
 
   // For a change to an incident's document.
-  void changed(const ChannelId& incident, std::uint64_t row);
+  void changed(const Home& incident, std::uint64_t row);
   [[nodiscard]] Rechecks& rechecks() { return rechecks_; }
   [[nodiscard]] std::optional<std::uint64_t> oldest_row() const { return queue_.oldest_row(); }
   [[nodiscard]] std::optional<crdt::Instant> tick();
 
   // Those that may have a page that is waiting.
-  [[nodiscard]] std::vector<ChannelId> incidents() const;
+  [[nodiscard]] std::vector<Home> incidents() const;
 
  private:
   // When this peer first saw a page at its present step.
@@ -47,13 +47,13 @@ class Escalator {
 
   // One examination of one page.
   struct Turn {
-    const ChannelId& incident;
+    const Home& incident;
     const Page& page;
     OnCallSetup& setup;
     Sighting& seen;
   };
 
-  void examine(const ChannelId& id);
+  void examine(const Home& id);
   void stop_after_closure(const Turn& turn, crdt::WallTime closed_at);
   void advance(const Turn& turn);
   void queue_messages(const Turn& turn);
@@ -67,7 +67,7 @@ class Escalator {
   Dispatcher& dispatcher_;
   const Turns& turns_;
   Pushes pushes_;
-  work::Queue<ChannelId, Memory> queue_;
+  work::Queue<Home, Memory> queue_;
   Rechecks rechecks_{context_};
 };
 

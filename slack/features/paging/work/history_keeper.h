@@ -38,9 +38,8 @@ class HistoryKeeper {
 
   FeatureContext& context_;
   const Turns& turns_;
-  work::Queue<std::string, Unwritten> queue_;  // By alert.
-  std::map<ChannelId, std::set<std::uint64_t>>
-      seen_;  // Hashes of what each home's last survey had.
+  work::Queue<std::string, Unwritten> queue_;     // By alert.
+  std::map<Home, std::set<std::uint64_t>> seen_;  // Hashes of what each home's last survey had.
 };
 
 }  // namespace slack::paging

@@ -56,11 +56,10 @@ std::string_view provider_name_in(std::string_view route) {
 }
 
 bool is_hidden_from_rooms(FeatureContext& context, const FoundPage& found) {
-  return (found.page && found.page->alerts.has_hidden) ||
-         (!found.incident.is_service() && privacy_of(context, found.incident) != Privacy::kPublic);
+  return (found.page && found.page->alerts.has_hidden) || !is_public_home(context, found.incident);
 }
 
-std::vector<PagedAlert> unknown_alerts(FeatureContext& context, const ChannelId& incident,
+std::vector<PagedAlert> unknown_alerts(FeatureContext& context, const Home& incident,
                                        const Page& page) {
   std::vector<PagedAlert> unknown = page.alerts.first;
   std::erase_if(unknown, [&](const PagedAlert& alert) {
@@ -134,14 +133,15 @@ PageOutcome attempt_owed(const Page& page, const std::string& route, std::uint32
 }
 
 crdt::Result<FoundPage> PageStore::find(const PageRef& ref) {
-  const ChannelId id =
-      ref.incident.is_service() ? ref.incident : after_merges(context_, ref.incident);
+  const Home id =
+      ref.incident.is_service() ? ref.incident : after_merges(context_, ref.incident.as_incident());
   const auto document = context_.document(id.pages_key());
   if (!document) return document.error();
-  const Incident incident = read_incident(**document, id);
+  const Incident incident = read_incident(**document, id.as_incident());
   FoundPage found{id, std::nullopt, !id.is_service() && (!incident.declared || incident.resolved()),
                   page_title(incident, settings_.get(context_)), incident.channel};
   found.call = incident.call;
+  if (id.is_service()) found.channel.reset();
   for (Page& page : read_pages(**document)) {
     if (page.id != ref.page) continue;
     found.text = page.start.text;
@@ -152,19 +152,20 @@ crdt::Result<FoundPage> PageStore::find(const PageRef& ref) {
   return found;
 }
 
-crdt::RequestId PageStore::request_of(const ChannelId& incident, const std::string& cause) {
+crdt::RequestId PageStore::request_of(const Home& incident, const std::string& cause) {
   return crdt::request_id_of({"paging", incident.name(), cause});
 }
 
-bool PageStore::change(const ChannelId& incident, const std::string& cause, std::string_view actor,
+bool PageStore::change(const Home& incident, const std::string& cause, std::string_view actor,
                        const std::function<void(Draft&)>& write) {
   const RequestOrigin origin{request_of(incident, cause), actor,
                              std::chrono::floor<std::chrono::seconds>(context_.slack_time())};
-  return commit_writes(context_, situation_of(context_, incident, settings_.get(context_)), origin,
-                       write);
+  return commit_writes(context_,
+                       situation_of(context_, incident.as_incident(), settings_.get(context_)),
+                       origin, write);
 }
 
-bool PageStore::write_for_route(const ChannelId& incident, const std::string& page,
+bool PageStore::write_for_route(const Home& incident, const std::string& page,
                                 std::string_view part, const std::string& route,
                                 const std::string& value, const std::string& cause,
                                 std::optional<EventType> event, const std::string& error) {

@@ -10,6 +10,7 @@
 #include "slack/domain/incident/change/draft.h"
 #include "slack/domain/incident/model/pages.h"
 #include "slack/domain/incident/settings/store.h"
+#include "slack/domain/incident/vocabulary/home.h"
 #include "slack/domain/oncall/contact.h"
 #include "slack/features/paging/scope.h"
 
@@ -19,7 +20,7 @@ namespace slack::paging {
 inline constexpr std::chrono::hours kMessageLifetime{24};
 
 struct PageRef {
-  ChannelId incident;
+  Home incident;
   std::string page;
 
   auto operator<=>(const PageRef&) const = default;
@@ -37,8 +38,8 @@ struct Recipient {
 };
 
 // Returns the console's page for an incident, or for a service's alerts.
-[[nodiscard]] inline std::string console_path_of(const ChannelId& home) {
-  return home.is_service() ? "/alerts?service=" + home.channel : "/incidents/" + home.name();
+[[nodiscard]] inline std::string console_path_of(const Home& home) {
+  return home.is_service() ? "/alerts?service=" + home.service() : "/incidents/" + home.name();
 }
 
 // Returns the <provider> of a Recipient::route().
@@ -46,7 +47,7 @@ struct Recipient {
 
 // A page, with what its messages say. Texts are markup.
 struct FoundPage {
-  ChannelId incident;        // The one that has taken over, after a merge.
+  Home incident;             // The one that has taken over, after a merge.
   std::optional<Page> page;  // Absent if it has not reached this peer.
   bool is_closed = false;    // The incident is.
   std::string title{};
@@ -71,8 +72,8 @@ struct FoundPage {
 
 // Returns those of the alerts that the page names whose records have not reached this peer. The
 // page must then go on.
-[[nodiscard]] std::vector<PagedAlert> unknown_alerts(FeatureContext& context,
-                                                     const ChannelId& incident, const Page& page);
+[[nodiscard]] std::vector<PagedAlert> unknown_alerts(FeatureContext& context, const Home& incident,
+                                                     const Page& page);
 
 // Returns when the last of the routes counts as failed, if all have failed for that many steps.
 [[nodiscard]] std::optional<crdt::WallTime> routes_failed_at(const Page& page,
@@ -102,9 +103,8 @@ class PageStore {
   [[nodiscard]] crdt::Result<FoundPage> find(const PageRef& ref);
 
   // `cause` identifies the change, so that two peers that make it record it as one request.
-  [[nodiscard]] static crdt::RequestId request_of(const ChannelId& incident,
-                                                  const std::string& cause);
-  bool change(const ChannelId& incident, const std::string& cause, std::string_view actor,
+  [[nodiscard]] static crdt::RequestId request_of(const Home& incident, const std::string& cause);
+  bool change(const Home& incident, const std::string& cause, std::string_view actor,
               const std::function<void(Draft&)>& write);
 
   // These do nothing if the page already has such an outcome.
@@ -121,7 +121,7 @@ class PageStore {
 
  private:
   // Writes `value` at the page's <part>/<route>, and adds `event` to the timeline.
-  bool write_for_route(const ChannelId& incident, const std::string& page, std::string_view part,
+  bool write_for_route(const Home& incident, const std::string& page, std::string_view part,
                        const std::string& route, const std::string& value, const std::string& cause,
                        std::optional<EventType> event, const std::string& error = {});
 

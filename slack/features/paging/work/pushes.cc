@@ -66,7 +66,7 @@ std::string tag_of_message(const SentMessage& message) {
 
 }  // namespace
 
-std::vector<Pushes::Push> Pushes::pushes_of(const ChannelId& incident, const Page& page) const {
+std::vector<Pushes::Push> Pushes::pushes_of(const Home& incident, const Page& page) const {
   std::vector<Push> pushes;
   const auto add = [&](const std::string& route, crdt::WallTime at, const auto& read_message) {
     const Provider* provider = find_provider(provider_name_in(route));
@@ -95,7 +95,7 @@ std::vector<Pushes::Push> Pushes::pushes_of(const ChannelId& incident, const Pag
   return pushes;
 }
 
-void Pushes::follow(const ChannelId& incident, const Page& page, OnCallSetup& setup) {
+void Pushes::follow(const Home& incident, const Page& page, OnCallSetup& setup) {
   for (const Push& push : pushes_of(incident, page)) {
     if (page.waiting() && !page.hold) {
       const bool repeats = push.provider->poll != nullptr && !push.message.id.empty() &&

@@ -19,7 +19,7 @@ class Pushes {
       : store_(store), outboxes_(outboxes), context_(store.context()) {}
 
   // Call it whenever the page has changed. It may be repeated.
-  void follow(const ChannelId& incident, const Page& page, OnCallSetup& setup);
+  void follow(const Home& incident, const Page& page, OnCallSetup& setup);
   [[nodiscard]] std::optional<crdt::Instant> tick();
 
  private:
@@ -35,7 +35,7 @@ class Pushes {
     crdt::Instant due;
   };
 
-  [[nodiscard]] std::vector<Push> pushes_of(const ChannelId& incident, const Page& page) const;
+  [[nodiscard]] std::vector<Push> pushes_of(const Home& incident, const Page& page) const;
   [[nodiscard]] bool any_page_waits(const Push& push);
   [[nodiscard]] crdt::Instant next_poll() const;
   void withdraw(const Push& push, const Contact& contact);

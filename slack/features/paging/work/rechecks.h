@@ -12,7 +12,7 @@
 #include <vector>
 
 #include "crdt/base/hash64.h"
-#include "slack/domain/incident/vocabulary/channel_key.h"
+#include "slack/domain/incident/vocabulary/home.h"
 #include "slack/domain/oncall/setup.h"
 #include "slack/features/paging/work/turns.h"
 #include "slack/runtime/work/queue.h"
@@ -49,8 +49,8 @@ class Rechecks {
 
   // Calls `recheck` for some items. `State` has a member `keys_read`.
   template <class State, class Recheck>
-  [[nodiscard]] std::optional<crdt::Instant> run(
-      const work::Queue<incident::ChannelId, State>& queue, const Recheck& recheck) {
+  [[nodiscard]] std::optional<crdt::Instant> run(const work::Queue<incident::Home, State>& queue,
+                                                 const Recheck& recheck) {
     const bool takes_all =
         has_clock_jumped() || has_all_changed_ || changed_.size() > kComparedKeysMax;
     if (takes_all || !changed_.empty()) {
@@ -89,8 +89,8 @@ class Rechecks {
   FeatureContext& context_;
   std::vector<std::uint64_t> changed_;
   bool has_all_changed_ = false;
-  std::set<incident::ChannelId> due_;
-  incident::ChannelId last_;
+  std::set<incident::Home> due_;
+  incident::Home last_;
   crdt::Instant next_at_ = crdt::Instant::min();
   crdt::Instant::duration clock_offset_{0};
 };

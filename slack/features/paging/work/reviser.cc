@@ -144,8 +144,8 @@ class Reviser::Revision final : public work::Message {
       if (!record->details) continue;
       const alerts::Assessment now = moment.assess(*record);
       if (now.state != alerts::AlertState::kFiring) continue;
-      const ChannelId& home = moment.incident(record->current().incident).id;
-      if (home != found.incident && !home.is_service()) follow_to(home, found);
+      const Home& home = moment.incident(record->current().incident).id;
+      if (home != found.incident && !home.is_service()) follow_to(home.as_incident(), found);
       std::optional<Answer> answer = now.answer;
       const alerts::RecordedAnswer* latest = record->latest_answer();
       if (!answer && latest != nullptr && !latest->policy && latest->given.at >= page.start.at)
@@ -178,7 +178,7 @@ class Reviser::Revision final : public work::Message {
   int attempts_ = 0;
 };
 
-void Reviser::queue(Outboxes& outboxes, const ChannelId& incident, const Page& page) {
+void Reviser::queue(Outboxes& outboxes, const Home& incident, const Page& page) {
   const std::optional<crdt::WallTime> ended = last_ending_of(page);
   if (!ended && !incident.is_placeholder()) return;
   for (const auto& [route, outcome] : page.sent) {
@@ -194,8 +194,8 @@ void Reviser::queue(Outboxes& outboxes, const ChannelId& incident, const Page& p
     auto sent = unpack<SentMessage>(outcome.external_id);
     bool gains_channel = false;
     if (incident.is_placeholder() && !sent.has_channel) {
-      const auto document = context_.document(incident.incident_key());
-      gains_channel = document && read_incident(**document, incident).channel;
+      const auto document = context_.document(incident.pages_key());
+      gains_channel = document && read_incident(**document, incident.as_incident()).channel;
     }
     if (!ended && !gains_channel) continue;
     const crdt::RequestId id =

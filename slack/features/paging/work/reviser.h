@@ -20,7 +20,7 @@ class Reviser {
   Reviser(PageStore& store, AlertWatch& watch)
       : store_(store), watch_(watch), context_(store.context()) {}
 
-  void queue(Outboxes& outboxes, const ChannelId& incident, const Page& page);
+  void queue(Outboxes& outboxes, const Home& incident, const Page& page);
 
  private:
   class Revision;

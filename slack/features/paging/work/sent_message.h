@@ -16,9 +16,7 @@ struct NamedPage {
 
   static auto fields(auto& self) { return std::tie(self.incident, self.page); }
 
-  [[nodiscard]] PageRef ref() const {
-    return {ChannelId::from_name(incident).value_or(ChannelId()), page};
-  }
+  [[nodiscard]] PageRef ref() const { return {Home::from_name(incident).value_or(Home()), page}; }
 };
 
 // For a provider that revises messages, it is packed into PageOutcome::external_id.

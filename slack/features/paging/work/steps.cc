@@ -137,8 +137,8 @@ std::optional<NextTurn> next_turn(const Page& page, OnCallSetup& setup) {
   return std::nullopt;
 }
 
-void begin_next_step(PageStore& store, const ChannelId& incident, const Page& page,
-                     const Policy& policy, OnCallSetup& setup, crdt::WallTime time) {
+void begin_next_step(PageStore& store, const Home& incident, const Page& page, const Policy& policy,
+                     OnCallSetup& setup, crdt::WallTime time) {
   const std::size_t number = page.steps.size();
   std::set<std::string> people;
   bool is_skipped = false;

@@ -22,8 +22,8 @@ namespace slack::paging {
                                            OnCallSetup& setup);
 
 // Stores the next step as of `time`, or that there is none.
-void begin_next_step(PageStore& store, const ChannelId& incident, const Page& page,
-                     const Policy& policy, OnCallSetup& setup, crdt::WallTime time);
+void begin_next_step(PageStore& store, const Home& incident, const Page& page, const Policy& policy,
+                     OnCallSetup& setup, crdt::WallTime time);
 
 // Completes a page that the draft has started for alerts. A peer of release 0.3.0 matches its
 // maintenance windows against `labels`.

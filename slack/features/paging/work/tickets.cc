@@ -103,7 +103,7 @@ std::optional<Ticket> redeem_token(FeatureContext& context, std::string_view tok
       ticket.sign_in_minutes > 0 && lifetime && *lifetime == issued >> kReleasedTicketBits &&
       has_tagged_address(context, ticket.user, *signer, minutes >> kReleasedTicketBits);
   while (in.left() > 0) {
-    const auto incident = ChannelId::from_name(in.length_prefixed());
+    const auto incident = Home::from_name(in.length_prefixed());
     if (!incident) return std::nullopt;
     ticket.pages.push_back({*incident, std::string(in.length_prefixed())});
   }

@@ -98,7 +98,7 @@ PageWording wording_of(FeatureContext& context, const MessageContent& content,
     users::SharedReader reader(view_of(context));
     if (first.incident.is_service())
       wording.title +=
-          " (" + escape(display_name(reader, kServiceKeys, first.incident.channel)) + ')';
+          " (" + escape(display_name(reader, kServiceKeys, first.incident.service())) + ')';
   }
   if (!content.unanswered.empty())
     lines.insert(lines.begin(),
@@ -150,7 +150,7 @@ Notification notification_of(FeatureContext& context, const std::string& id,
     const bool is_service = one.incident.is_service();
     notification.subjects.push_back(
         {is_service ? "" : one.incident.name(), ticket.pages.back().page,
-         is_service ? present_name(reader, kServiceKeys, one.incident.channel) : ""});
+         is_service ? present_name(reader, kServiceKeys, one.incident.service()) : ""});
     notification.is_urgent = !one.page || !one.page->alerts.is_quiet;
   }
   for (const FoundPage& one : content.unanswered)
@@ -197,8 +197,7 @@ bool MessageContent::has(const PageRef& ref) const {
 
 // A service's name reads as the address of a channel.
 ChannelId MessageContent::channel() const {
-  const ChannelId found = pages.empty() ? ChannelId() : pages.front().channel.value_or(ChannelId());
-  return found.is_service() ? ChannelId() : found;
+  return pages.empty() ? ChannelId() : pages.front().channel.value_or(ChannelId());
 }
 
 std::vector<PageOutcome> read_attempts(std::string_view text) {

@@ -61,7 +61,7 @@ std::optional<Outcome> answer_own_pages(Session& session, const Command& command
                                      sender.user_id, sender.id};
   // In an incident, other verbs than `ack` reach only the pages that are running elsewhere.
   const auto is_meant = [&, is_own = alerts::pages_of(session.context(), sender.user_id)](
-                            const ChannelId& home, const Page& page) {
+                            const Home& home, const Page& page) {
     return is_own(home, page) && (!is_declared || acknowledge != nullptr || page.escalating());
   };
   const auto reply =

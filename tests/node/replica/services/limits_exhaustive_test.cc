@@ -24,6 +24,34 @@ TEST(AlertLimits, AlertsThatNeverEndDoNotFillTheDocumentOfPages) {
   EXPECT_THAT(team.news(), ElementsAre("ntfy ann"));
 }
 
+TEST(AlertLimits, ALargeDeliveryLetsOthersPassAndIsAnsweredOnceItIsWhole) {
+  for (const bool has_service : {true, false}) {
+    Shop team;
+    team.split_off(0);
+    std::vector<json> group(2100);
+    for (std::size_t i = 0; i < group.size(); ++i) group[i] = team.alert("web" + std::to_string(i));
+    const auto submit = [&](const json& body, const std::string& source) {
+      const api::Via via = has_service ? api::Via{team.token} : api::Via{};
+      return team.cluster.submit(0, team.request("POST", "/alerts/" + source, body, via));
+    };
+    const auto firing_after_delivery = [&] {
+      const auto large =
+          submit({{"groupKey", "g"}, {"truncatedAlerts", 0}, {"alerts", group}}, "alertmanager");
+      const auto small = submit({{"title", "Small"}, {"key", "k"}}, "generic");
+      while (team.cluster.reply(0, small) == nullptr) team.cluster.pass(1ms);
+      EXPECT_EQ(team.cluster.reply(0, large), nullptr);
+      while (team.cluster.reply(0, large) == nullptr) team.cluster.pass(1ms);
+      EXPECT_EQ(team.cluster.reply(0, large)->status, 200);
+      const json all = team.read("/alerts?state=all")["alerts"];
+
+      return std::ranges::count_if(all, [](const json& one) { return one["state"] == "firing"; });
+    };
+    EXPECT_EQ(firing_after_delivery(), 2101);
+    for (std::size_t i = 0; i < 1500; ++i) group[i] = team.ended(group[i]);
+    EXPECT_EQ(firing_after_delivery(), 601);
+  }
+}
+
 TEST(AlertLimits, AKeyEndsAfterMoreFlapsThanATimelineLists) {
   Pager team;
   team.split_off(0);

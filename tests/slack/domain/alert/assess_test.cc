@@ -65,7 +65,7 @@ struct AssessedRecord {
 
 AlertConfig config;
 Routing routing{config.settings.severities.front().name, {"data", "web"}};
-IncidentFacts home{ChannelId::of_service("shop")};
+IncidentFacts home{Home::of_service("shop")};
 AlertRecord record{"alert/k/1"};
 };  // namespace slack::alerts
 
