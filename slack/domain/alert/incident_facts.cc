@@ -38,9 +38,8 @@ IncidentFacts read_incident_facts(FeatureContext& context, const Home& home, boo
     return facts ? *std::move(facts) : IncidentFacts{home};
   }
   const auto id = after_merges(context, home.as_incident());
-  const auto stored = context.document(id.incident_key());
-  if (!stored) return {id};
-  const crdt::DocumentHandle& document = *stored;
+  const auto document = context.copy_of(id.incident_key());
+  if (!document) return {id};
   const Incident incident = read_incident(*document, id);
   IncidentFacts facts{.id = id, .closure = closure_of(*document, incident)};
   const auto purge = context.cutoff().documents().find(id.incident_key());

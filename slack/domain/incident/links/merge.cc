@@ -110,9 +110,10 @@ bool copy_long_versions(FeatureContext& context, const crdt::Document& source, c
 ChannelId after_merges(FeatureContext& context, ChannelId id) {
   constexpr int kMergesFollowedMax = 8;  // Two sides of a partition can make a cycle.
   for (int merges = 0; merges < kMergesFollowedMax; ++merges) {
-    const auto document = context.document(id.incident_key());
-    const auto target =
-        document ? ChannelId::from_name(read_field(**document, kMergedPath).value()) : std::nullopt;
+    const auto name = context.inspect(id.incident_key(), [](const crdt::Document& document) {
+      return std::string(read_field(document, kMergedPath).value());
+    });
+    const auto target = name ? ChannelId::from_name(*name) : std::nullopt;
     if (!target) break;
     id = *target;
   }

@@ -109,12 +109,13 @@ std::string group_key(std::initializer_list<std::string_view> parts) {
 }
 
 crdt::Result<std::optional<Episode>> load_episode(FeatureContext& context, ChannelId id) {
-  const auto opened = context.document(id.incident_key());
-  if (opened && (*opened)->at(kGroupPath).empty()) return std::optional<Episode>();
-  id = after_merges(context, std::move(id));
-  const auto stored = context.document(id.incident_key());
-  if (!stored) return stored.error();
-  const crdt::DocumentHandle& document = *stored;
+  auto document = context.copy_of(id.incident_key());
+  if (document && document->at(kGroupPath).empty()) return std::optional<Episode>();
+  if (document && !document->at(kMergedPath).empty()) {
+    id = after_merges(context, std::move(id));
+    document = context.copy_of(id.incident_key());
+  }
+  if (!document) return document.error();
   if (document->empty()) return std::optional<Episode>();
   const Incident incident = read_incident(*document, id);
   return std::optional(Episode{
