@@ -98,6 +98,21 @@ TEST_F(DocumentCaching, AChangeToATaskReadsOneRowWhateverTheSizeOfTheChannel) {
   }
 }
 
+TEST_F(DocumentCaching, AHandleOrAnEditKeepsItsDocument) {
+  write("k", "title", "First");
+  auto handle = repository->document("k").value();
+  use_other_documents();
+  write("k", "title", "Second");
+  EXPECT_EQ(handle->winner("title")->value, "Second");
+  {
+    const crdt::Edit edit(std::move(handle), {epochs}, {}, {1}, {});
+    use_other_documents();
+    EXPECT_TRUE(is_cached("k"));
+  }
+  use_other_documents();
+  EXPECT_FALSE(is_cached("k"));
+}
+
 TEST_F(DocumentCaching, EveryWayToReadAnUnloadedDocumentReturnsAllOfIt) {
   add_tasks("k", 20);
   const crdt::Document expected = at("k");

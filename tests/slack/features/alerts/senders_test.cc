@@ -52,6 +52,9 @@ TEST_F(KeySenders, ShareAnAlertFromBeforeTheEndOfAnUpgradeUntilItResolves) {
 }
 
 TEST_F(KeySenders, KeepAGroupTogether) {
+  const auto receive_group = [](const Intake& intake, const Payload& payload) {
+    return GroupReceiver(payload).next_part(intake);
+  };
   Payload group{"web", {}, {Alert{.id = {context.clock.wall, 2}}}};
   send("key:shop", group, receive_group);
   group.alerts.insert(group.alerts.begin(), Alert{.id = {context.clock.wall, 1}});
