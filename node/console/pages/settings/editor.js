@@ -1,13 +1,13 @@
 // Edits one section of the file for `muster apply`, and notices when someone else changes it.
 
-import { asApiError } from "../../api/client.js";
 import { resourceAt } from "../../api/resource.js";
 import { h } from "../../ui/dom.js";
 import { draftOf } from "../../ui/draft.js";
 import { capitalized } from "../../ui/format.js";
 import { toast } from "../../ui/toasts.js";
-import { banner, button, card, formError, loaded } from "../../ui/widgets.js";
+import { banner, button, card, loaded } from "../../ui/widgets.js";
 import { saveSettings } from "./saving.js";
+import { concurrentEditView, saveDraft, storedFormView } from "./stored_form.js";
 
 /** @import { Resource } from "../../api/resource.js" */
 /** @import { StoredSection } from "../../api/types.js" */
@@ -46,23 +46,6 @@ export function inPlainWords(message) {
     );
   return capitalized(numbered);
 }
-
-/**
- * @param {string} label
- * @param {unknown} value
- */
-const jsonDetails = (label, value) =>
-  h("details", h("summary", label), h("pre.prose.mono", JSON.stringify(value, null, 2)));
-
-/** @param {StoredSection["conflicts"][number]} rival */
-export const rivalView = ({ key, set_by, value }) =>
-  banner(
-    "warning",
-    "conflict",
-    `${set_by} set ${key} on another peer at the same time.`,
-    "The form shows the value in effect. Saving drops the other one.",
-    jsonDetails("Show the other value", value),
-  );
 
 /** @template Form */
 export class SectionEditor {
@@ -119,24 +102,19 @@ export class SectionEditor {
   }
 
   /** @param {string} version The one to replace. */
-  async #save(version) {
-    const draft = this.#draft;
-    if (draft.busy) return;
-    Object.assign(draft, { busy: true, error: "" });
-    let plan = null;
-    try {
+  #save(version) {
+    const save = async () => {
       const body = { [this.#layout.section]: this.value };
-      plan = await saveSettings(body, { if_version: version, prune: "true" });
-      this.#warnings = plan?.warnings ?? this.#warnings;
-    } catch (caught) {
-      const { status, message } = asApiError(caught);
-      draft.error = status === 409 ? "Nothing was saved." : inPlainWords(message);
-    }
-    await this.#stored.load();
-    draft.busy = false;
-    if (!plan) return;
-    states.delete(draft);
-    toast(`${this.#layout.title} saved.`);
+      const query = { if_version: version, prune: "true" };
+      const plan = await saveSettings(body, query).finally(() => this.#stored.load());
+      if (!plan) return;
+      this.#warnings = plan.warnings;
+      states.delete(this.#draft);
+      toast(`${this.#layout.title} saved.`);
+    };
+    return saveDraft(this.#draft, save, async ({ status, message }) =>
+      status === 409 ? "Nothing was saved." : inPlainWords(message),
+    );
   }
 
   #discard() {
@@ -145,47 +123,24 @@ export class SectionEditor {
   }
 
   /** @param {StoredSection} stored */
-  #concurrentEdit({ value, version }) {
-    return banner(
-      "warning",
-      "conflict",
-      "Someone else has changed this since you began.",
-      jsonDetails("Show their version", value),
-      h(
-        "div.row",
-        button("Take theirs", { class: "compact", onclick: () => this.#discard() }),
-        button("Replace it with mine", { class: "compact", onclick: () => this.#save(version) }),
-      ),
-    );
-  }
-
-  /** @param {StoredSection} stored */
   #form(stored) {
     const { form, version, clean } = this.#state(stored);
-    const { busy, error } = this.#draft;
     const changed = JSON.stringify(form) !== clean;
-    /** @param {Event} event */
-    const onsubmit = (event) => {
-      event.preventDefault();
-      return this.#save(version);
+    const choices = {
+      "Take theirs": () => this.#discard(),
+      "Replace it with mine": () => this.#save(stored.version),
     };
-    return h(
-      "form.card-body.stack",
-      { onsubmit },
-      stored.conflicts.map(rivalView),
-      this.#layout.view(form),
-      h(
-        "div.stack.tight.messages",
-        { role: "status" },
-        this.#warnings.map((text) => banner("warning", "alert", "", inPlainWords(text))),
-        version !== stored.version && !busy && this.#concurrentEdit(stored),
-      ),
-      formError(error),
-      h(
-        "div.row.end",
-        changed && button("Discard changes", { onclick: () => this.#discard() }),
-        button("Save", { type: "submit", class: changed && "primary", "aria-disabled": busy }),
-      ),
+    const messages = h(
+      "div.stack.tight.messages",
+      { role: "status" },
+      this.#warnings.map((text) => banner("warning", "alert", "", inPlainWords(text))),
+      version !== stored.version && !this.#draft.busy && concurrentEditView(stored, choices),
     );
+    return storedFormView(stored, this.#draft, {
+      fields: [this.#layout.view(form), messages],
+      actions: [changed && button("Discard changes", { onclick: () => this.#discard() })],
+      isPrimary: changed,
+      save: () => this.#save(version),
+    });
   }
 }

@@ -9,10 +9,10 @@ import { draftOf } from "../../ui/draft.js";
 import { capitalized } from "../../ui/format.js";
 import { icon } from "../../ui/icons.js";
 import { toast } from "../../ui/toasts.js";
-import { banner, button, card, formError, loaded } from "../../ui/widgets.js";
+import { button, card, loaded } from "../../ui/widgets.js";
 import { textField } from "../settings/controls.js";
-import { rivalView } from "../settings/editor.js";
 import { saveSettings } from "../settings/saving.js";
+import { concurrentEditView, saveDraft, storedFormView } from "../settings/stored_form.js";
 
 /** @import { Directory, StoredSection } from "../../api/types.js" */
 /** @import { Child } from "../../ui/dom.js" */
@@ -169,14 +169,11 @@ export class EntryEditor {
    * @param {Value | null} value Null deletes the entry.
    * @param {Directory} directory
    */
-  async #store(form, value, directory) {
-    const draft = this.#draft;
-    if (draft.busy) return;
-    Object.assign(draft, { busy: true, error: "" });
+  #store(form, value, directory) {
     const { section, noun, suggestName, write, saved } = this.#kind;
     const typed = form.name || (suggestName?.(form) ?? "");
     const name = this.#name === NEW ? nameFrom(typed, section === "people") : this.#name;
-    try {
+    const save = async () => {
       if (!name) throw new ApiError(400, NAME_RULE);
       const entry = value && { ...(write?.(value) ?? value) };
       if (entry && !suggestName && typed.trim() !== name) entry.name = typed.trim();
@@ -192,14 +189,13 @@ export class EntryEditor {
       this.#forget();
       toast(`The ${noun} ${name} is ${value ? "saved" : "deleted"}.`, { topic: "saved" });
       location.hash = (value && (await saved?.(form, name, directory))) || this.#list;
-    } catch (caught) {
-      const { status, message } = asApiError(caught);
-      draft.error = inPlainWords(message);
-      if (status === 409 && form.isNew) draft.error = `The name ${name} is taken.`;
-      else if (status === 409) await this.#stored.load().then(() => (draft.error = ""));
-    } finally {
-      draft.busy = false;
-    }
+    };
+    return saveDraft(this.#draft, save, async ({ status, message }) => {
+      if (status !== 409) return inPlainWords(message);
+      if (form.isNew) return `The name ${name} is taken.`;
+      await this.#stored.load();
+      return "Nothing was saved.";
+    });
   }
 
   /** @param {Form} form */
@@ -233,35 +229,12 @@ export class EntryEditor {
   }
 
   /**
-   * @param {Form} form
-   * @param {StoredSection} stored
-   */
-  #concurrentEdit(form, { version }) {
-    const keep = () => (form.version = version);
-    return banner(
-      "warning",
-      "conflict",
-      "Someone else has changed this since you began. Nothing was saved.",
-      h(
-        "div.row",
-        button("Take theirs", { class: "compact", onclick: () => this.#forget() }),
-        button("Keep editing mine", { class: "compact", onclick: keep }),
-      ),
-    );
-  }
-
-  /**
    * @param {StoredSection} stored
    * @param {Directory} directory
    */
   #formView(stored, directory) {
     const form = this.#formOf(stored, directory);
     const { fields, suggestName, section } = this.#kind;
-    /** @param {Event} event */
-    const onsubmit = (event) => {
-      event.preventDefault();
-      return this.#store(form, form.value, directory);
-    };
     const nameField = suggestName
       ? textField("Short name, for files and commands", form, "name", {
           placeholder: nameFrom(suggestName(form), this.#kind.section === "people"),
@@ -270,28 +243,30 @@ export class EntryEditor {
       : textField("Name", form, "name", { required: true, autocapitalize: "off" });
     const mayDelete = !form.isNew && (session.isOperator || section !== "teams");
     const cancel = { href: `#${this.#list}`, onclick: () => this.#forget() };
-    return h(
-      "form.card-body.stack",
-      { onsubmit },
-      stored.conflicts.map(rivalView),
-      !suggestName &&
-        (this.#name === NEW
-          ? nameField
-          : textField("Display name", form.value, "name", { placeholder: this.#name })),
-      fields(form, directory),
-      this.#name === NEW && suggestName && nameField,
-      form.version !== stored.version && this.#concurrentEdit(form, stored),
-      formError(this.#draft.error),
-      h(
-        "div.row.end",
+    const choices = {
+      "Take theirs": () => this.#forget(),
+      "Keep editing mine": () => (form.version = stored.version),
+    };
+    return storedFormView(stored, this.#draft, {
+      fields: [
+        !suggestName &&
+          (this.#name === NEW
+            ? nameField
+            : textField("Display name", form.value, "name", { placeholder: this.#name })),
+        fields(form, directory),
+        this.#name === NEW && suggestName && nameField,
+        form.version !== stored.version && concurrentEditView(stored, choices),
+      ],
+      actions: [
         mayDelete && button("Delete", { onclick: () => this.#store(form, null, directory) }),
         mayDelete &&
           section !== "people" &&
           button("Rename", { onclick: () => this.#rename(form) }),
         h("span.grow"),
         h("a.button", cancel, "Cancel"),
-        button("Save", { type: "submit", class: "primary", "aria-disabled": this.#draft.busy }),
-      ),
-    );
+      ],
+      isPrimary: true,
+      save: () => this.#store(form, form.value, directory),
+    });
   }
 }
