@@ -2486,7 +2486,7 @@ components:
         properties:
           name: {type: string}
           team: {type: [string, 'null']}
-          title: {type: [string, 'null'], description: The entry's free-text `name`.}
+          title: {type: string, description: 'The entry''s free-text `name`, or else its own.'}
           policy: {type: string, description: Of a service.}
           person: {type: [string, 'null'], description: Who is on call for a schedule.}
           people: {type: array, items: {type: string}, description: Everyone who is on call. `person` is the first.}
@@ -2530,7 +2530,7 @@ components:
                 type: array
                 items:
                   type: object
-                  required: [id, name]
+                  required: [id, name, by]
                   properties:
                     id: {type: string}
                     name: {type: string}
@@ -2783,6 +2783,7 @@ components:
         page:
           description: Null if no status page is declared.
           type: [object, 'null']
+          required: [title, url, indicator, description, components]
           properties:
             title: {type: string}
             url: {type: string}
@@ -2793,6 +2794,7 @@ components:
               type: array
               items:
                 type: object
+                required: [id, name, status]
                 properties:
                   id: {type: string}
                   name: {type: string}

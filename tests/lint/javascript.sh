@@ -15,12 +15,16 @@ cp tests/lint/eslint.config.mjs "$folder"
 "$folder/node_modules/.bin/eslint" --config "$folder/eslint.config.mjs" --max-warnings 0 \
   node simulation tests
 
+"$folder/node_modules/.bin/openapi-typescript" docs/openapi.yaml --root-types \
+  --root-types-no-schema-prefix --output "$folder/openapi.d.ts" >/dev/null
+
 cat >"$folder/tsconfig.json" <<END
 {"include": ["$PWD/node/**/*.js", "$PWD/node/**/*.d.ts", "$PWD/simulation/**/*.js"],
  "compilerOptions": {
    "allowJs": true, "checkJs": true, "strict": true, "noEmit": true, "types": [],
    "target": "es2023", "module": "es2022", "moduleResolution": "bundler",
-   "moduleDetection": "force", "paths": {"chart.js": ["./node_modules/chart.js"]}}}
+   "moduleDetection": "force",
+   "paths": {"chart.js": ["./node_modules/chart.js"], "openapi": ["./openapi.d.ts"]}}}
 END
 "$folder/node_modules/.bin/tsc" --project "$folder"
 

@@ -166,8 +166,8 @@ export function avatar(who) {
   return h("span.avatar", { class: tone, "aria-hidden": true, "data-initial": initial });
 }
 
-/** @param {Person} who */
-export const person = (who) => h("span.person", avatar(who), h("bdi", who.name));
+/** @param {Person | null} who */
+export const person = (who) => who && h("span.person", avatar(who), h("bdi", who.name));
 
 /** @param {string} time */
 export const timeAgo = (time) => h("time", { datetime: time, title: dateTime(time) }, ago(time));

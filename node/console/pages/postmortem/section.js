@@ -98,7 +98,7 @@ export class SectionCard {
             editable &&
               button("Use only this", {
                 class: "compact",
-                "aria-label": `Use only this version, by ${by.name}`,
+                "aria-label": `Use only this version, by ${by?.name ?? "Muster"}`,
                 onclick: () => this.#edit(section, text),
               }),
           ),

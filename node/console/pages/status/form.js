@@ -30,6 +30,7 @@ class PublishForm {
   #title;
   #body;
   #status;
+  /** @type {Record<string, string>} */
   #components;
   #times;
   /** @type {PublicIncident | null} */
