@@ -453,8 +453,6 @@ void serve_revoke(AdminContext& context, const AdminRequest& request) {
   const Revocations before = revocations_of(context.repository, name);
   if (!before.records.empty()) record = before.records.front();
   const json granted_by_name = valid_names_granted_by(context.repository, all, name);
-  grants = read_grants(context, request);
-  if (grants == nullptr) return;
   const bool listed = kGrantedNames.contains(*grants, name);
   std::optional<slack::AuditEvent> event;
   if (listed && !before.any()) event = slack::AuditEvent{"token.revoke", name};
