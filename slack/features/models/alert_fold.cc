@@ -80,7 +80,7 @@ crdt::Result<Work> fold_alert(FeatureContext& context, const Catalog& catalog,
   return work;
 }
 
-void queue_alerts_of(const crdt::LocalRows& rows, const Home& incident) {
+void queue_alerts_of(const crdt::LocalRows& rows, const ChannelId& incident) {
   const std::string prefix = shown_alert_rows(incident);
   std::vector<std::string> found;
   rows.scan(prefix, {}, [&](crdt::BytesView row, const auto&) {
