@@ -28,7 +28,7 @@ constexpr std::string_view kSafeguardsDocument = "config/incident/safeguards";
 constexpr std::string_view kServiceConfigPrefix = "config/incident/services/";
 constexpr std::size_t kRepairsWaitingMax = 2000;  // Beyond this, the log waits.
 constexpr int kRepairAttemptsMax = 8;             // They span about three minutes.
-// Each waits in memory. A further one is stored at once, because a refusal could lose alerts.
+// Each waits in memory. With one more, all are stored at once, because a refusal could lose alerts.
 constexpr std::size_t kLargeDeliveriesMax = 4;
 // For an alert that is about to page. Paging waits two seconds for its incident.
 constexpr std::chrono::milliseconds kRelistTurn{400};

@@ -11,6 +11,7 @@ constexpr std::size_t kLongRepliesMax = 64;
 
 void LongReplies::start(ReplyInParts reply, const Respond& respond, bool may_wait) {
   std::optional<RouteResponse> response = reply();
+  while (!response && !may_wait && !waiting_.empty()) continue_first();
   while (!response && !may_wait) response = reply();
   if (response) return respond(*std::move(response));
   if (waiting_.size() == kLongRepliesMax)
@@ -21,12 +22,16 @@ void LongReplies::start(ReplyInParts reply, const Respond& respond, bool may_wai
 
 std::optional<crdt::Instant> LongReplies::tick(crdt::Instant now) {
   if (waiting_.empty()) return std::nullopt;
+  continue_first();
+  return now + kSlicePause;
+}
+
+void LongReplies::continue_first() {
   auto& [reply, respond] = waiting_.front();
   if (auto response = reply()) {
     respond(*std::move(response));
     waiting_.pop_front();
   }
-  return now + kSlicePause;
 }
 
 }  // namespace slack::work

@@ -16,12 +16,15 @@ using ReplyInParts = std::function<std::optional<RouteResponse>()>;
 
 class LongReplies {
  public:
-  // Does the first part at once. Without `may_wait`, it does all of them.
+  // Does the first part at once. The others follow those of earlier replies: in later ticks, or
+  // at once without `may_wait`.
   void start(ReplyInParts reply, const Respond& respond, bool may_wait);
   [[nodiscard]] std::optional<crdt::Instant> tick(crdt::Instant now);
   [[nodiscard]] std::size_t size() const { return waiting_.size(); }
 
  private:
+  void continue_first();
+
   std::deque<std::pair<ReplyInParts, Respond>> waiting_;
 };
 

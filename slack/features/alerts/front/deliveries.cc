@@ -45,10 +45,12 @@ std::string fields_in_query(const RouteRequest& request) {
   return encode_form(fields);
 }
 
-bool is_large_group(const SentBody& sent) {
+// The sender's latest word counts, so a small delivery must not overtake a large one of its group.
+bool must_queue(const SentBody& sent, IntakeSetup& setup) {
   if (sent.items.size() != 1 || !sent.error.empty()) return false;
   const std::optional<Payload>& group = sent.items.front().group;
-  return group && group->alerts.size() > GroupReceiver::kAlertsPerPart;
+  return group && (group->alerts.size() > GroupReceiver::kAlertsAtOnceMax ||
+                   setup.unfinished_groups().contains(group->group_key));
 }
 
 // One request to any of the routes.
@@ -62,10 +64,17 @@ class DeliveryRequest {
         dry_run_(path_ == kDryRunPath),
         source_(find_source()) {}
 
-  std::optional<RouteResponse> operator()() { return large_ ? continue_large_group() : begin(); }
+  std::optional<RouteResponse> operator()() {
+    if (!queued_) return begin();
+    const auto entry = queued_->entry;
+    auto response = continue_group();
+    if (response) setup_.unfinished_groups().erase(entry);
+    return response;
+  }
 
  private:
-  struct LargeGroup {
+  struct QueuedGroup {
+    std::multiset<std::string>::iterator entry;  // In IntakeSetup::unfinished_groups().
     GroupReceiver receiver;
     std::string actor;
     std::string token;
@@ -99,8 +108,8 @@ class DeliveryRequest {
     const std::size_t per_hour = config->safeguards.alerts_per_hour;
     if (!dry_run_) intake.allowance = &setup_.allowance_of(intake.token, per_hour);
     SentBody sent = read_body();
-    if (is_large_group(sent) && !dry_run_)
-      return begin_large_group(intake, std::move(sent.items.front()));
+    if (must_queue(sent, setup_) && !dry_run_)
+      return queue_group(intake, std::move(sent.items.front()));
     const bool is_addressed = intake.service.empty() && !sent.recipients.empty();
     for (const std::string& service :
          is_addressed ? services_addressed(*config, sent, "") : std::set{intake.service}) {
@@ -114,16 +123,17 @@ class DeliveryRequest {
     return refuse(refusal_status_, sent.error);
   }
 
-  std::optional<RouteResponse> begin_large_group(Intake intake, SentItem item) {
+  std::optional<RouteResponse> queue_group(Intake intake, SentItem item) {
     const std::string token = intake.token;
     if (const auto set = set_sender(intake, item); !set) return refuse(503, set.error().message);
-    large_.emplace(LargeGroup{GroupReceiver(std::move(item.group).value()), intake.recording.actor,
-                              token, intake.token, intake.service});
+    queued_.emplace(QueuedGroup{setup_.unfinished_groups().insert(item.group.value().group_key),
+                                GroupReceiver(std::move(item.group).value()),
+                                intake.recording.actor, token, intake.token, intake.service});
     return std::nullopt;
   }
 
-  std::optional<RouteResponse> continue_large_group() {
-    LargeGroup& group = large_.value();
+  std::optional<RouteResponse> continue_group() {
+    QueuedGroup& group = queued_.value();
     const auto config = setup_.config();
     if (!config) return refuse(503, config.error().message);
     const std::size_t per_hour = (*config)->safeguards.alerts_per_hour;
@@ -271,7 +281,7 @@ class DeliveryRequest {
   std::string_view path_;        // The route's pattern.
   bool dry_run_;
   std::string source_;
-  std::optional<LargeGroup> large_;
+  std::optional<QueuedGroup> queued_;
   // These three describe the most important of the items.
   IntakeAction action_ = IntakeAction::kIgnored;
   std::string key_;

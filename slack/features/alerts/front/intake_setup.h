@@ -2,6 +2,7 @@
 #pragma once
 
 #include <map>
+#include <set>
 #include <string>
 
 #include "slack/domain/alert/config_cache.h"
@@ -28,6 +29,9 @@ class IntakeSetup {
 
   [[nodiscard]] GroupTurns& turns() { return turns_; }
 
+  // The keys of the groups whose deliveries are being stored in parts, or wait for that.
+  [[nodiscard]] std::multiset<std::string>& unfinished_groups() { return unfinished_groups_; }
+
  private:
   struct Bucket {
     Allowance allowance;
@@ -38,6 +42,7 @@ class IntakeSetup {
   FeatureContext& context_;
   AlertConfigCache config_;
   GroupTurns turns_;
+  std::multiset<std::string> unfinished_groups_;
   Sources sources_;
   std::uint64_t sources_generation_ = 0;
   std::map<std::string, Bucket> buckets_;

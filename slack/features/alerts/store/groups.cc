@@ -155,7 +155,7 @@ crdt::Result<void> GroupReceiver::compare(const Intake& intake) {
   bool& has_news = facts_.has_group_changed;
   has_news = payload_.truncated > 0;
   const std::size_t count = payload_.alerts.size();
-  for (const std::size_t end = next_ + kAlertsPerPart; count > 1 && next_ < count && !has_news;
+  for (const std::size_t end = next_ + part_size_; count > 1 && next_ < count && !has_news;
        ++next_) {
     if (next_ == end) return {};
     const Alert& alert = payload_.alerts[next_];
@@ -175,7 +175,7 @@ crdt::Result<void> GroupReceiver::compare(const Intake& intake) {
 }
 
 crdt::Result<void> GroupReceiver::sort(const Intake& intake, ReportWriter& writer) {
-  for (const std::size_t end = next_ + kAlertsPerPart; next_ < unsorted_.size(); ++next_) {
+  for (const std::size_t end = next_ + part_size_; next_ < unsorted_.size(); ++next_) {
     if (next_ == end) return {};
     if (const auto done = sort_alert(intake, writer, std::move(unsorted_[next_])); !done)
       return done;
@@ -217,7 +217,7 @@ crdt::Result<void> GroupReceiver::sort_alert(const Intake& intake, ReportWriter&
 
 crdt::Result<void> GroupReceiver::store(const Intake& intake, ReportWriter& writer) {
   auto& placements = placed_.placements;
-  for (std::size_t i = 0; i < kAlertsPerPart && !placements.empty(); ++i) {
+  for (std::size_t i = 0; i < part_size_ && !placements.empty(); ++i) {
     const auto placement = placements.extract(placements.begin());
     const Alert& alert = reported_[placement.key()];
     auto record = take_record(intake, alert);

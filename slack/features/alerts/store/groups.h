@@ -14,7 +14,9 @@ namespace slack::alerts {
 // After an error, some of it may be stored. Repeating the delivery completes the rest.
 class GroupReceiver {
  public:
-  static constexpr std::size_t kAlertsPerPart = 1000;  // As many as share a page.
+  static constexpr std::size_t kAlertsAtOnceMax = 1000;  // As many as share a page.
+  // Of a larger delivery. A part must not write more of the log than paging reads in one turn.
+  static constexpr std::size_t kAlertsPerPart = 200;
 
   explicit GroupReceiver(Payload payload) : payload_(std::move(payload)) {}
 
@@ -33,6 +35,8 @@ class GroupReceiver {
 
   Stage stage_ = Stage::kCompare;
   Payload payload_;  // After kCompare, only the alerts for the group's incident, as it shows them.
+  std::size_t part_size_ =
+      payload_.alerts.size() > kAlertsAtOnceMax ? kAlertsPerPart : kAlertsAtOnceMax;
   std::vector<Alert> reported_;  // Those alerts, as they were sent.
   std::vector<Alert> unsorted_;
   std::size_t next_ = 0;                       // The position within the stage.

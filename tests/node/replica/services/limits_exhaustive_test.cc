@@ -52,6 +52,21 @@ TEST(AlertLimits, ALargeDeliveryLetsOthersPassAndIsAnsweredOnceItIsWhole) {
   }
 }
 
+TEST(AlertLimits, AReportDoesNotOvertakeTheLargeResolutionBeforeIt) {
+  for (const int waiting : {1, 4}) {
+    Shop team;
+    team.split_off(0);
+    const json again = team.alert("web1000");
+    json body{{"groupKey", "shop"}};
+    for (int i = 0; i <= 1000; ++i)
+      body["alerts"].push_back(team.ended(team.alert("web" + std::to_string(i))));
+    for (int i = 0; i < waiting; ++i)
+      team.cluster.submit(0, team.request("POST", "/alerts/alertmanager", body, {team.token}));
+    team.send_group({again});
+    EXPECT_THAT(team.attentions(), ElementsAre("escalating")) << waiting;
+  }
+}
+
 TEST(AlertLimits, AKeyEndsAfterMoreFlapsThanATimelineLists) {
   Pager team;
   team.split_off(0);
