@@ -16,6 +16,7 @@ constexpr std::size_t kPatternCharsMax = 200;
 constexpr std::size_t kRegexCharsMax = 500;
 constexpr std::int64_t kRegexMemoryMax = 256 << 10;
 constexpr int kUsualInstructionsPerByte = 4;
+constexpr int kCompilingIsCheaperBy = 10;
 
 std::vector<ValueReader> one_or_several(const ValueReader& value) {
   return value.json().is_array() ? value.items(1, kPatternsMax) : std::vector{value};
@@ -30,12 +31,18 @@ std::vector<std::string> read_patterns(const ValueReader& value) {
   return patterns;
 }
 
+// After an open repetition, as in ".*a.{200}", each byte of a label can visit the whole program.
+// Any other large program is only slow to compile.
 void charge_regex(const re2::RE2& regex, const ValueReader& value, RegexBudget& budget) {
-  const int usual = kUsualInstructionsPerByte * static_cast<int>(regex.pattern().size());
-  budget.instructions_left -= std::max(regex.ProgramSize() - usual, 0);
+  const std::string& text = regex.pattern();
+  const bool is_slow_to_match = text.find('{', text.find_first_of("*+,")) != text.npos;
+  const int excess =
+      regex.ProgramSize() - kUsualInstructionsPerByte * static_cast<int>(text.size());
+  budget.instructions_left -=
+      is_slow_to_match ? regex.ProgramSize() : std::max(excess, 0) / kCompilingIsCheaperBy;
   if (budget.instructions_left >= 0) return;
-  value.fail(R"(together with the earlier ones, this expression is too slow; avoid large counts )"
-             R"(such as .{200}, and Unicode classes such as \pL)");
+  value.fail(R"(with this one, the service's expressions are too slow; write + or * in place of )"
+             R"(a count such as {200}, and avoid Unicode classes such as \pL)");
 }
 
 void read_label_tests(const std::string& label, const ValueReader& value, RegexBudget* budget,
