@@ -41,7 +41,8 @@ void LoopMonitor::end_step(crdt::Instant now, const Event& event) {
 std::optional<std::string> LoopMonitor::end_turn(crdt::Instant now) {
   const auto time = now - turn_began_;
   turns_.add(std::chrono::duration<double, std::milli>(time).count());
-  if (time < kSlowTurn || now < quiet_until_) return std::nullopt;
+  if (time < kSlowTurn || (now < quiet_until_ && time < 2 * logged_)) return std::nullopt;
+  logged_ = time;
   quiet_until_ = now + kSlowTurnLoggedEvery;
   if (ends_longest_step(now)) cause_ = "writing to the disk and sending";
   const auto text = [](auto part) {

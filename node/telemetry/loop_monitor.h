@@ -27,6 +27,8 @@ class LoopMonitor {
   crdt::Instant step_began_;
   crdt::Instant::duration longest_step_{};
   std::string cause_;
+  crdt::Instant::duration
+      logged_{};  // The last turn that was. A much longer one is logged at once.
   crdt::Instant quiet_until_ = crdt::Instant::min();
 };
 

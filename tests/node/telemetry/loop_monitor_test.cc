@@ -22,7 +22,7 @@ TEST(LoopMonitor, CountsEveryTurnAndNamesTheCauseOfASlowOne) {
   EXPECT_EQ(turn(300, 20, 5),
             "the event loop was busy for 325 ms: 300 ms for POST /api/v1/alerts/generic");
   EXPECT_EQ(turn(300, 20, 5), "") << "it has just logged one";
-  EXPECT_THAT(turn(20, 11'000, 5), testing::EndsWith("background work"));
+  EXPECT_THAT(turn(20, 700, 5), testing::EndsWith("background work"));
   EXPECT_THAT(turn(20, 1, 11'000), testing::HasSubstr("disk"));
   EXPECT_THAT(monitor.to_prometheus(), testing::HasSubstr("_bucket{le=\"0.5\"} 3\n"));
 }
