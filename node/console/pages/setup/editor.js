@@ -245,7 +245,10 @@ export class EntryEditor {
     const cancel = { href: `#${this.#list}`, onclick: () => this.#forget() };
     const choices = {
       "Take theirs": () => this.#forget(),
-      "Keep editing mine": () => (form.version = stored.version),
+      "Keep editing mine": () => {
+        form.version = stored.version;
+        this.#draft.error = "";
+      },
     };
     return storedFormView(stored, this.#draft, {
       fields: [
