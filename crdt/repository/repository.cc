@@ -108,10 +108,11 @@ Result<Repository::Outcome> Repository::apply(const Change& change, Cursor sourc
 Result<Repository::Merged> Repository::merge(const std::string& key, const Fragment& fragment,
                                              ReplicaId sender) {
   const bool was_cached = state_.documents.cached(key) != nullptr;
-  const Result<DocumentHandle> held = document(key);
+  Result<DocumentHandle> held = document(key);
   if (!held) return held.error();
   const bool covers_all = fragment.version.covers((*held)->version());
   std::optional<Delta> delta = (*held)->delta_from(fragment);
+  held->reset();
   if (!delta) return Merged{true, false, {}, 0};
   if (delta->advance.empty()) return Merged{};
 

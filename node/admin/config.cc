@@ -15,7 +15,7 @@ namespace {
 
 using nlohmann::json;
 
-// Returns nullptr after a refusal. The document is valid until the repository's next call.
+// Returns nullptr after a refusal.
 crdt::DocumentHandle find_config(AdminContext& context, const AdminRequest& request) {
   if (const auto valid = check_config_key(request.rest); !valid) {
     refuse(context, request, 400, valid.error().message);

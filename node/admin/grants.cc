@@ -172,7 +172,7 @@ json valid_names_granted_by(crdt::ReadView& repository, const std::vector<GrantE
   return names;
 }
 
-// Returns nullptr after a refusal. The document is valid until the repository's next call.
+// Returns nullptr after a refusal.
 crdt::DocumentHandle read_grants(AdminContext& context, const AdminRequest& request) {
   const auto document = context.repository.document(std::string(kGrantsKey));
   if (document) return *document;
