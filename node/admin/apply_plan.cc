@@ -97,7 +97,8 @@ crdt::Result<void> check_top_level(const nlohmann::json& file,
 slack::ApplyPreview preview_of_stored(const nlohmann::json& file, const StoredSettings& stored,
                                       const slack::PeerView* peer) {
   slack::ApplyPreview preview{file, {}, peer};
-  for (const auto& [key, current] : stored) preview.values[key] = slack::json_text(current.value);
+  for (const auto& [key, current] : stored)
+    preview.values.emplace_hint(preview.values.end(), key, current.text);
   return preview;
 }
 

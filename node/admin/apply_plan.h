@@ -23,6 +23,7 @@ struct StoredSetting {
   nlohmann::json value;
   nlohmann::json siblings{};  // The values that were set concurrently, or null.
   std::string set_by{};
+  std::string text = "null";  // The value as compact JSON.
 };
 
 using StoredSettings = std::map<std::string, StoredSetting>;  // By config key.

@@ -42,7 +42,8 @@ crdt::Result<const StoredSettings*> SettingsCopy::current() {
     const nlohmann::json described = describe_config(key, *document);
     StoredSetting& known = stored_[key];
     if (known.value != value) ++generation_;
-    known = {value, slack::child(described, "conflict"), slack::string_at(described, "set_by")};
+    known = {value, slack::child(described, "conflict"), slack::string_at(described, "set_by"),
+             slack::json_text(value)};
   }
   current_at_row_ = repository_.head();
   return &stored_;

@@ -46,14 +46,20 @@ std::optional<std::set<std::string>> keys_concerned_by(Proposal& proposal) {
   }
   EntryLinks uses;
   EntryLinks users;
+  // People are most of the references. They use nothing, and cannot be renamed.
+  const auto is_person = [](const oncall::Reference& one) {
+    return one.kind->to == oncall::kPeopleKeys;
+  };
   for (const oncall::Reference& one : proposal.references) {
-    // People are most of the references, and cannot be renamed.
-    const auto found =
-        one.kind->to == oncall::kPeopleKeys ? std::nullopt : one.resolve(proposal.after.reader());
-    const auto link = uses.emplace(one.from.key(), found.value_or(one.named()).key());
+    if (is_person(one) && !proposal.created.contains(one.named())) continue;
+    const auto link = uses.emplace(
+        one.from.key(), one.resolve(proposal.after.reader()).value_or(one.named()).key());
     users.emplace(link->second, link->first);
   }
   std::set<std::string> keys = keys_reachable_from(listed, uses);
+  for (const oncall::Reference& one : proposal.references) {
+    if (is_person(one) && keys.contains(one.from.key())) keys.insert(one.named().key());
+  }
   keys.merge(keys_reachable_from(listed, users));
   return keys;
 }
