@@ -72,6 +72,8 @@ TEST(ServiceRoutes, TheirExpressionsShareABudget) {
     return team.call("POST", "//apply?dry_run=true", {{"services", {{"shop", service}}}});
   };
   EXPECT_EQ(apply(R"(.*(db|web)-\d{1,3}\..*)").status, 200);
+  EXPECT_EQ(apply("db-[^.]{1,30}").status, 200);
+  EXPECT_EQ(apply(".*a.{99}1|" + std::string(400, 'x')).status, 400);
   for (const char* regex : {R"(\pL{8}1)", ".*a.{200}1"})
     EXPECT_THAT(apply(regex).reply.body, HasSubstr("too slow"));
 }
