@@ -392,7 +392,7 @@ TEST(Repository, AScrubPurgesSupersededLogRows) {
   EXPECT_TRUE(local.repository->scrub().counted());
 }
 
-TEST(Repository, APushedChangeDoesNotSupersedeAnEarlierLogRow) {
+TEST(Repository, APushedChangeLosesItsSourceWhenItSupersedesALogRow) {
   OpenRepository local;
   ASSERT_TRUE(local.repository->apply({{local.edit("k", "p", "v")}, {}}));
   const auto pushed = local.edit("k", "q", "v");
@@ -400,8 +400,8 @@ TEST(Repository, APushedChangeDoesNotSupersedeAnEarlierLogRow) {
   ASSERT_TRUE(local.repository->apply({{local.edit("other", "p", "v")}, {}}));
   while (!local.repository->scrub().step(100)) {
   }
-  EXPECT_TRUE(local.repository->log_row(1));
-  EXPECT_TRUE(local.repository->log_row(2));
+  EXPECT_FALSE(local.repository->log_row(1));
+  EXPECT_EQ(local.repository->log_row(2).value().source, crdt::Cursor());
 }
 
 // Concurrent writes of other peers must still fit, and a purge must still be possible.

@@ -157,6 +157,24 @@ TEST(PeerCatchUp, TheCatchUpFlagSurvivesARestart) {
   EXPECT_THAT(mesh.catching_up(0), IsEmpty());
 }
 
+TEST(PeerCatchUp, APeerThatReturnsToCompactedLogsRestoresNothingAndLosesNothing) {
+  for (const std::size_t source : {0, 1}) {
+    Mesh mesh(3, 38);
+    const auto key = [](auto i) { return "alert" + std::to_string(i); };
+    for (int i = 0; i < 150; ++i) mesh.write(0, key(i), "p", "old");
+    ASSERT_TRUE(mesh.settle());
+    mesh.isolate(2);
+    mesh.write(2, key(7), "p", "new");
+    for (int i = 0; i < 150; ++i) mesh.remove(i % 2, key(i), "p");
+    for (const std::size_t writer : {0, 1}) mesh.write(writer, "both", key(writer), "v");
+    mesh.pass(std::chrono::minutes(6));  // Until after the first scrub.
+    mesh.heal(source, 2);
+    ASSERT_TRUE(mesh.settle());
+    for (int i = 0; i < 150; ++i) EXPECT_EQ(mesh.read(2, key(i), "p"), i == 7 ? "new" : "");
+    EXPECT_TRUE(mesh.equal());
+  }
+}
+
 TEST(PeerCatchUp, AStaleCursorAfterAFullSyncIsOnlyCounted) {
   Mesh mesh(3, 37);
   ASSERT_TRUE(mesh.settle());
