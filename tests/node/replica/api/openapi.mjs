@@ -60,7 +60,7 @@ for (const { method, target, request, status, type, body } of lines.map((line) =
   if (media === "application/json") check(content.schema, JSON.parse(body), what);
   if (status >= 400) continue;
   unseen.delete(operation.operationId);
-  const accepted = operation.requestBody?.content["application/json"].schema;
+  const accepted = operation.requestBody?.content["application/json"]?.schema;
   if (accepted && typeof request === "object" && !target.startsWith("/alerts/")) {
     check(accepted, request, `the request of ${what}`);
   }

@@ -22,9 +22,8 @@ TEST(ApiAnyMonitor, PagesOnceResolvesAndPagesAgain) {
 
 TEST(ApiAnyMonitor, APostedMailMessagePages) {
   Shop team;
-  EXPECT_EQ(team.send_body("From: ups@example.com\r\nSubject: On battery\r\n\r\n9 minutes", "email")
-                .status,
-            200);
+  team.write("POST", "/alerts/email", "Subject: On battery\r\n\r\n9 minutes", {team.token});
+  team.wait(1s);
   EXPECT_THAT(team.news(), ElementsAre("ntfy ann"));
   EXPECT_THAT(team.last("ntfy").text(), HasSubstr("On battery"));
 }
