@@ -37,21 +37,21 @@ IncidentFacts read_incident_facts(FeatureContext& context, const Home& home, boo
     });
     return facts ? *std::move(facts) : IncidentFacts{home};
   }
-  const auto id = after_merges(context, home.as_incident());
-  const auto document = context.copy_of(id.incident_key());
-  if (!document) return {id};
-  const Incident incident = read_incident(*document, id);
-  IncidentFacts facts{.id = id, .closure = closure_of(*document, incident)};
+  const auto found = follow_merged(context, home.as_incident());
+  if (!found) return {after_merges(context, home.as_incident())};
+  const auto& [id, document] = *found;
+  const Incident incident = read_incident(document, id);
+  IncidentFacts facts{.id = id, .closure = closure_of(document, incident)};
   const auto purge = context.cutoff().documents().find(id.incident_key());
   facts.is_purged =
       !incident.declared && !facts.closure && purge != context.cutoff().documents().end();
   if (facts.is_purged) facts.closure = {purge->second, ""};
   facts.is_readable = incident.declared || facts.closure;
-  if (facts.closure) facts.seen_flags = read_seen_flags(*document);
-  facts.is_summary = is_storm_summary(*document);
-  facts.version = document->version();
+  if (facts.closure) facts.seen_flags = read_seen_flags(document);
+  facts.is_summary = is_storm_summary(document);
+  facts.version = document.version();
   if (with_pages || (facts.closure && facts.is_summary))
-    return with_pages_of(*document, std::move(facts));
+    return with_pages_of(document, std::move(facts));
   return facts;
 }
 

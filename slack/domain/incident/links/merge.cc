@@ -122,8 +122,11 @@ ChannelId after_merges(FeatureContext& context, ChannelId id) {
 
 std::optional<std::pair<ChannelId, crdt::Document>> follow_merged(FeatureContext& context,
                                                                   ChannelId id) {
-  id = after_merges(context, std::move(id));
   auto document = context.copy_of(id.incident_key());
+  if (document && !document->at(kMergedPath).empty()) {
+    id = after_merges(context, std::move(id));
+    document = context.copy_of(id.incident_key());
+  }
   if (!document) return std::nullopt;
   return std::pair(id, *std::move(document));
 }
