@@ -1,4 +1,5 @@
-// Checks the alert rules and the dashboard against the manual, promtool and a running peer.
+// Checks the alert rules and the dashboard against the manual, promtool and a running peer. Also
+// checks that the manual lists every metric of that peer.
 //
 // Usage: monitoring.mjs WORK MUSTER
 import assert from "node:assert/strict";
@@ -7,6 +8,7 @@ import { once } from "node:events";
 import fs from "node:fs";
 import http from "node:http";
 import { createInterface } from "node:readline";
+import { checkMetricsReference } from "./metrics_reference.mjs";
 import { readDeployFile, signingSecret, slashCommand, until, yaml } from "./support.mjs";
 
 const [work, muster] = process.argv.slice(2);
@@ -42,8 +44,8 @@ function checkDashboard() {
   assert.equal(new Set(cells).size, cells.length, "panels overlap");
 }
 
-// Starts two linked peers with all optional features that have metrics. Slack and the webhook are a
-// local server that refuses everything. Its port is also free for the peers on other addresses.
+// Starts two linked peers with all optional features that have metrics. Slack, S3 and the webhook
+// are a local server that refuses everything. Its port is free for the peers on other addresses.
 async function startPeers() {
   const refusing = http.createServer((_, response) => response.writeHead(503).end());
   await once(refusing.listen(0, "127.0.0.1"), "listening");
@@ -53,6 +55,7 @@ async function startPeers() {
     `--operator-dir=${work}/operator`, `--address=127.0.1.1{number}:${port}`], { stdio: "pipe" });
   const env = {
     SIGNING: signingSecret, BOT: "xoxb-1-test", APP: "xapp-1-test", HOOK: `whsec_${"A".repeat(32)}`,
+    CLIENT: "client-secret", S3: "s3-secret",
   };
   for (const number of [0, 1]) {
     const dir = `${work}/muster-${number}`;
@@ -62,6 +65,12 @@ async function startPeers() {
       slack: {
         listen: `127.0.3.1${number}:${port}`, api_url: `http://127.0.0.1:${port}/api/`,
         signing_secret_env: "SIGNING", bot_token_env: "BOT", app_token_env: "APP",
+        client_id: "1.1", client_secret_env: "CLIENT", public_url: `http://127.0.0.1:${port}`,
+        workspaces: ["T1"],
+      },
+      s3: {
+        endpoint: `http://127.0.0.1:${port}`, bucket: "test",
+        access_key_id: "test", secret_access_key_env: "S3",
       },
       webhooks: [{ name: "hook", url: `http://127.0.0.1:${port}/hook`, secret_env: "HOOK" }],
     };
@@ -94,6 +103,7 @@ async function checkMetrics({ slack, admin, token }) {
   const exported = new Set(text.match(/^muster_\w+/gm));
   assert.deepEqual([...named].filter((name) => !exported.has(name)), []);
   assert.match(text, /^muster_socket_mode_state\{state="connected"\}/m);
+  checkMetricsReference(text);
   console.log(`${rules.length} alerts and ${queries.length} queries use ${named.size} metrics`);
 }
 
