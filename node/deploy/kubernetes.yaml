@@ -1,17 +1,25 @@
 # Muster on Kubernetes: three peers that set themselves up. See docs/guides/containers.md.
+# Generated from the Helm chart by render-manifest.sh. To run without Slack, use the chart.
 #
 # Set both `image` fields, then run:
 #   muster bootstrap init --cluster production --file bootstrap.json --operator-dir muster-operator
 #   kubectl create secret generic muster-bootstrap --from-file=bootstrap.json
 #   kubectl create secret generic muster-slack --from-file=signing-secret --from-file=bot-token
 #   kubectl apply --server-side -f kubernetes.yaml
-# Finally, point an Ingress with TLS at the Service `muster`.
+# Finally, point an Ingress with TLS at the Services `muster` and `muster-console`.
 #
-# Peers reload Slack's secrets when the kubelet updates the volume. Do not mount it with subPath or
-# make the Secret immutable, because updates would not arrive.
-#
-# A stopping peer fails /readyz but keeps serving for drain_ms (5 s), so it needs no preStop hook.
-# If Services take longer to drop a pod, raise drain_ms and terminationGracePeriodSeconds.
+# After `kubectl scale`, --server-side refuses this file until `replicas` matches.
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: muster
+  labels: {app.kubernetes.io/name: muster}
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels: {app.kubernetes.io/name: muster}
+---
+# Slack's requests.
 apiVersion: v1
 kind: Service
 metadata:
@@ -21,6 +29,17 @@ spec:
   selector: {app.kubernetes.io/name: muster}
   ports:
     - {name: slack, port: 80, targetPort: slack}
+---
+# The console and the API.
+apiVersion: v1
+kind: Service
+metadata:
+  name: muster-console
+  labels: {app.kubernetes.io/name: muster}
+spec:
+  selector: {app.kubernetes.io/name: muster}
+  ports:
+    - {name: admin, port: 80, targetPort: admin}
 ---
 # DNS names for the links between peers, which must find each other before they are ready.
 apiVersion: v1
@@ -36,16 +55,6 @@ spec:
     - {name: peers, port: 7100, targetPort: peers}
     - {name: admin, port: 8081, targetPort: admin}
 ---
-apiVersion: policy/v1
-kind: PodDisruptionBudget
-metadata:
-  name: muster
-  labels: {app.kubernetes.io/name: muster}
-spec:
-  maxUnavailable: 1
-  selector:
-    matchLabels: {app.kubernetes.io/name: muster}
----
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -53,7 +62,7 @@ metadata:
   labels: {app.kubernetes.io/name: muster}
 spec:
   serviceName: muster-peers
-  replicas: 3  # After `kubectl scale`, --server-side refuses this file until the number matches.
+  replicas: 3
   podManagementPolicy: Parallel  # A new cluster is ready only when all initial peers run.
   selector:
     matchLabels: {app.kubernetes.io/name: muster}
@@ -61,6 +70,8 @@ spec:
     metadata:
       labels: {app.kubernetes.io/name: muster}
     spec:
+      # A stopping peer fails /readyz but keeps serving for drain_ms (5 s), so it needs no preStop
+      # hook. If Services take longer to drop a pod, raise drain_ms and this period.
       terminationGracePeriodSeconds: 30
       automountServiceAccountToken: false
       topologySpreadConstraints:
@@ -87,13 +98,20 @@ spec:
             - name: MUSTER_SETTINGS
               value: |
                 {
-                  "slack": {
-                    "signing_secret_file": "/run/secrets/slack/signing-secret",
-                    "previous_signing_secret_file": "/run/secrets/slack/previous-signing-secret",
-                    "bot_token_file": "/run/secrets/slack/bot-token"
+                  "admin": {
+                    "listen": "0.0.0.0:8081",
+                    "public_url": "http://127.0.0.1:8081"
                   },
-                  "admin": {"listen": "0.0.0.0:8081"},
-                  "peers": {"seeds": ["muster-peers:7100"]}
+                  "peers": {
+                    "seeds": [
+                      "muster-peers:7100"
+                    ]
+                  },
+                  "slack": {
+                    "bot_token_file": "/run/secrets/slack/bot-token",
+                    "previous_signing_secret_file": "/run/secrets/slack/previous-signing-secret",
+                    "signing_secret_file": "/run/secrets/slack/signing-secret"
+                  }
                 }
           resources:
             requests: {cpu: 100m, memory: 64Mi}
@@ -128,13 +146,17 @@ spec:
             timeoutSeconds: 1
             failureThreshold: 2
           resources:
-            requests: {cpu: 100m, memory: 128Mi}
-            limits: {memory: 1Gi}  # Converting the largest pictures briefly takes up to 640 MiB.
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 100m
+              memory: 128Mi
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
             capabilities: {drop: [ALL]}
           volumeMounts:
+            # Peers reload these secrets. With subPath or an immutable Secret, no update arrives.
             - {name: slack, mountPath: /run/secrets/slack, readOnly: true}
             - {name: store, mountPath: /var/lib/muster}
       volumes:

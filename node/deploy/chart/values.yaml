@@ -1,0 +1,59 @@
+# See docs/guides/containers.md. A namespace holds one cluster, because the names of the peers are
+# signed into the bootstrap file.
+
+image:
+  # Required: where you have pushed the image, without the tag.
+  repository: ""
+  # By default, the version of this chart.
+  tag: ""
+  # The names of Secrets for a private registry.
+  pullSecrets: []
+
+# Applies only to the first installation, and must be at least the --peers of `muster bootstrap
+# init`. An upgrade keeps the number that it finds. Change that with `kubectl scale`.
+initialPeers: 3
+
+# Your Secret with the key bootstrap.json. The chart never creates, changes or deletes a Secret.
+bootstrapSecret: muster-bootstrap
+
+slack:
+  # http, socket, none, or auto, which chooses by the keys of the Secret. `helm template` cannot see
+  # that Secret, so auto then means none.
+  mode: auto
+  # Your Secret with the key bot-token, and signing-secret for http or app-token for socket.
+  secret: muster-slack
+
+# Merged into config.json at every start. docs/reference/configuration.md lists the keys.
+settings: {}
+
+# The names of further Secrets. Each is mounted at /run/secrets/extra/NAME, for use in `settings`.
+extraSecrets: []
+
+ingress:
+  # Publishes the console, the API and Slack's paths at https://HOST.
+  host: ""
+  className: ""
+  tlsSecret: muster-tls
+  annotations: {}
+
+# Kubernetes refuses to change these after the first installation.
+storage:
+  size: 10Gi
+  className: ""
+  # Use ReadWriteOnce if the storage class has no CSI driver.
+  accessMode: ReadWriteOncePod
+
+resources:
+  requests: {cpu: 100m, memory: 128Mi}
+  # Converting the largest pictures briefly takes up to 640 MiB.
+  limits: {memory: 1Gi}
+
+# A stopping peer fails /readyz but keeps serving for drain_ms (5 s). Raise both together.
+terminationGracePeriodSeconds: 30
+
+podAnnotations: {}
+serviceAccountName: ""
+priorityClassName: ""
+nodeSelector: {}
+affinity: {}
+tolerations: []
