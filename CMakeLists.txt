@@ -19,11 +19,19 @@ endif()
 find_program(MUSTER_MOLD mold)
 if(MUSTER_MOLD)
   add_link_options(-fuse-ld=mold)
+  if(CMAKE_CROSSCOMPILING)  # A cross compiler does not search the PATH for ld.mold.
+    file(CREATE_LINK ${MUSTER_MOLD} ${CMAKE_BINARY_DIR}/ld.mold SYMBOLIC)
+    add_link_options(-B${CMAKE_BINARY_DIR})
+  endif()
 endif()
 # The presets decide whether warnings are errors, with CMAKE_COMPILE_WARNING_AS_ERROR.
 add_compile_options(-Wall -Wextra -Wpedantic -Wno-missing-field-initializers)
 if(CMAKE_UNITY_BUILD)  # g++ treats the sources included by a unity file as headers.
   add_compile_options($<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
+endif()
+# The tests run on amd64, where char is signed and floating-point operations are not fused.
+if(CMAKE_SYSTEM_PROCESSOR STREQUAL aarch64)
+  add_compile_options(-fsigned-char -ffp-contract=off -Wno-psabi)
 endif()
 
 include(tests/cmake/instrumentation.cmake)

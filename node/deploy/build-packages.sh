@@ -73,6 +73,32 @@ mmdebstrap: creates the base system of the image
 buildah: builds the image
 uidmap: lets both run without root'
 
+archive_packages='
+binutils: strips the programs of the archive
+patchelf: points them at the bundled libraries'
+
+cross_packages='
+g++-MACHINE-linux-gnu: compiles for the other architecture
+mmdebstrap: fetches its libraries'
+
+root_packages='
+mmdebstrap: creates the systems on which the tests install Muster
+openssl: makes the certificate of a webhook'
+
+docker_packages='
+docker.io: runs the Compose file
+docker-cli|docker.io: its client'
+
+qemu_packages='
+qemu-user-static: runs the archive for arm64
+qemu-system-x86: runs a machine whose power the test cuts
+e2fsprogs: makes its disk'
+
+webkit_packages='
+webkit2gtk-driver: opens the console in WebKit
+xvfb: its display
+xauth: admits it to that display'
+
 container_packages='
 podman: runs the containers of the deployment tests
 runc: starts containers for podman

@@ -8,18 +8,21 @@ install(FILES ${deploy}/muster.default DESTINATION /etc/default RENAME muster)
 install(FILES ${completion}/bash.sh DESTINATION share/bash-completion/completions RENAME muster)
 install(FILES ${completion}/muster.zsh DESTINATION share/zsh/vendor-completions RENAME _muster)
 install(FILES ${completion}/muster.fish DESTINATION share/fish/vendor_completions.d)
-# The manual keeps its repository layout, so that relative links work.
-install(FILES README.md ARCHITECTURE.md CHANGELOG.md CONTRIBUTING.md SECURITY.md LICENSE
-              ${deploy}/debian/copyright
-        DESTINATION share/doc/muster)
-install(DIRECTORY docs DESTINATION share/doc/muster)
-install(FILES ${deploy}/Caddyfile ${deploy}/haproxy.cfg ${deploy}/kubernetes.yaml
-              ${deploy}/gitea-bridge.mjs ${deploy}/Containerfile ${deploy}/compose.yaml
-              ${deploy}/compose-haproxy.cfg ${deploy}/prometheus-alerts.yaml
-              ${deploy}/grafana-dashboard.json
-        DESTINATION share/doc/muster/node/deploy)
-install(DIRECTORY ${deploy}/aws DESTINATION share/doc/muster/node/deploy
-        PATTERN ".terraform*" EXCLUDE PATTERN "*.tfstate*" EXCLUDE)
+install(FILES ${deploy}/debian/copyright DESTINATION share/doc/muster)
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${deploy}/shipped-files.txt)
+file(STRINGS ${deploy}/shipped-files.txt shipped REGEX "^[^#]")
+foreach(path ${shipped})
+  get_filename_component(folder share/doc/muster/${path} DIRECTORY)
+  if(IS_DIRECTORY ${CMAKE_SOURCE_DIR}/${path})
+    install(DIRECTORY ${path} DESTINATION ${folder}
+            PATTERN ".terraform*" EXCLUDE PATTERN "*.tfstate*" EXCLUDE)
+  else()
+    install(FILES ${path} DESTINATION ${folder})
+  endif()
+endforeach()
+
+# The build folder can be the Containerfile's context, which then needs only the package.
+file(WRITE ${CMAKE_CURRENT_BINARY_DIR}/.dockerignore "*\n!muster_*.deb\n")
 
 # Debian wants these compressed, without a time in them.
 foreach(text "muster.1:man/man1" "debian/changelog:doc/muster")
