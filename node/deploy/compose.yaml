@@ -1,8 +1,10 @@
 # Three Muster peers behind HAProxy, on one machine. See docs/guides/containers.md.
 #
-#   SLACK_SIGNING_SECRET=... SLACK_BOT_TOKEN=... docker compose up --detach --wait
+#   docker compose run --rm sign-in
 #
-# The variables can also be set in a file named .env beside this one.
+# That builds the image if it is missing, starts the cluster, and prints a link to the console.
+# For Slack, set SLACK_BOT_TOKEN, and SLACK_SIGNING_SECRET or SLACK_APP_TOKEN, in a file named .env
+# beside this one.
 name: muster
 
 x-image: &image
@@ -15,20 +17,31 @@ x-image: &image
 
 x-peer: &peer
   <<: *image
-  entrypoint: [sh, -c]
+  entrypoint: [bash, -ec]
   command:
-    - muster bootstrap peer --file /var/lib/muster-bootstrap/bootstrap.json && exec muster serve
+    - |
+      slack=true
+      if [[ -z $$SLACK_SIGNING_SECRET$$SLACK_APP_TOKEN$$SLACK_BOT_TOKEN ]]; then slack=false; fi
+      muster bootstrap peer --file /var/lib/muster-bootstrap/bootstrap.json \
+        --settings "$${MUSTER_SETTINGS/HAS_SLACK/$$slack}"
+      exec muster serve
   environment:
-    SLACK_SIGNING_SECRET: ${SLACK_SIGNING_SECRET:?set it to the signing secret of the Slack app}
+    SLACK_SIGNING_SECRET: ${SLACK_SIGNING_SECRET:-}
+    SLACK_APP_TOKEN: ${SLACK_APP_TOKEN:-}
     SLACK_BOT_TOKEN: ${SLACK_BOT_TOKEN:-}
     # Merged into config.json at every start. docs/reference/configuration.md lists the keys.
     MUSTER_SETTINGS: |
       {
         "slack": {
-          "signing_secret_env": "SLACK_SIGNING_SECRET",
-          "bot_token_env": "SLACK_BOT_TOKEN"
+          ${SLACK_SIGNING_SECRET:+"signing_secret_env": "SLACK_SIGNING_SECRET",}
+          ${SLACK_APP_TOKEN:+"app_token_env": "SLACK_APP_TOKEN",}
+          ${SLACK_BOT_TOKEN:+"bot_token_env": "SLACK_BOT_TOKEN",}
+          "enabled": HAS_SLACK
         },
-        "admin": {"listen": "0.0.0.0:8081", "public_url": "http://127.0.0.1:8081"},
+        "admin": {
+          "listen": "0.0.0.0:8081",
+          "public_url": "${MUSTER_URL:-http://127.0.0.1:8081}"
+        },
         "peers": {"seeds": ["muster-peers:7100"]}
       }
   depends_on:
@@ -54,6 +67,10 @@ services:
   # Creates the cluster's keys at the first start. Only this service mounts the operator keys.
   init:
     <<: *image
+    build:
+      context: ../..
+      dockerfile: node/deploy/Containerfile
+      args: [BASE_IMAGE, MUSTER_JOBS]
     command:
       - bootstrap
       - init
@@ -94,6 +111,20 @@ services:
       - 127.0.0.1:8081:8081  # The console and the API.
     depends_on: [muster-0, muster-1, muster-2]
     restart: unless-stopped
+
+  # Prints a link that signs you in as an operator. The profile keeps it out of `up`, and so keeps
+  # the link out of the logs.
+  sign-in:
+    <<: *image
+    profiles: [sign-in]
+    command: [sign-ins, link, --operator]
+    network_mode: none
+    volumes: ["muster-0:/var/lib/muster"]
+    depends_on:
+      muster-0: {condition: service_healthy}
+      muster-1: {condition: service_healthy}
+      muster-2: {condition: service_healthy}
+      haproxy: {condition: service_started}
 
 volumes:
   bootstrap:

@@ -29,7 +29,9 @@ done
 [[ -s $root/etc/ssl/certs/ca-certificates.crt ]] || fail "it has no certificate authorities"
 [[ -s $root/usr/share/zoneinfo/Europe/Berlin ]] || fail "it has no time zones"
 [[ -s $root/usr/share/zoneinfo/US/Eastern ]] || fail "it lacks the older names of time zones"
-[[ -x $root/usr/bin/muster-bench ]] || fail "it lacks muster-bench"
+for program in muster-{bench,demo,sim}; do
+  [[ -x $root/usr/bin/$program ]] || fail "it lacks $program"
+done
 [[ ! -e $root/usr/lib/systemd/systemd ]] || fail "it contains systemd"
 
 "$here/stack.sh" "$folder/modules" "$root/usr/bin/muster" "$folder/muster.tar"

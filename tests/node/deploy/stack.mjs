@@ -16,8 +16,13 @@ import {
 
 const [work, muster, archive] = process.argv.slice(2);
 const given = { SLACK_SIGNING_SECRET: signingSecret };
+function interpolate(_, name, operator, text) {
+  if (!name) return "$";
+  if (operator === "+") return given[name] ? text : "";
+  return given[name] ?? (text || '""');
+}
 const { services } = yaml.load(readDeployFile("compose.yaml")
-  .replace(/\$\{(\w+):[-?](.*?)\}/g, (_, name, fallback) => given[name] ?? (fallback || '""')));
+  .replace(/\$\$|\$\{(\w+):([-+])(.*?)\}/g, interpolate));
 const manifest = readDeployFile("kubernetes.yaml");
 const set = yaml.loadAll(manifest).find(({ kind }) => kind === "StatefulSet");
 const podSpec = set.spec.template.spec;
@@ -35,7 +40,8 @@ const lists = (pod, text) => until(`${pod.hostname} lists "${text}"`,
 
 // compose-haproxy.cfg must not fall behind haproxy.cfg.
 function compareProxyRules() {
-  const own = /^(#|$|bind|server|user|group|log \S+ (format|local0)|\S*resolv)|cookie/i;
+  const own =
+    /^(#|$|bind|(use-)?server|user|group|log \S+ (format|local0)|\S*resolv)|cookie/i;
   const rules = (name) =>
     readDeployFile(name).split("\n").map((line) => line.trim()).filter((line) => !own.test(line));
   assert.deepEqual(rules("compose-haproxy.cfg"), rules("haproxy.cfg"));
@@ -47,7 +53,7 @@ function compareProxyRules() {
  */
 function withAdditions(env, additions) {
   if (!additions) return env;
-  const settings = JSON.parse(env.MUSTER_SETTINGS ?? "{}");
+  const settings = JSON.parse(env.MUSTER_SETTINGS?.replace("HAS_SLACK", "true") ?? "{}");
   for (const [section, keys] of Object.entries(additions.settings)) {
     settings[section] = { ...settings[section], ...keys };
   }
