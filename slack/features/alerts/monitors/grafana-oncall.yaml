@@ -1,8 +1,10 @@
 title: A script for Grafana OnCall's formatted webhook
-hint: Replace the integration's URL.
+hint: Replace the integration's URL. The script must send `state`, also when the alert begins.
 mapping:
   when:
-    - {alert_uid: "*"}
+    # A title without a state is Muster's own format, which ignores alert_uid.
+    - {alert_uid: "*", state: "*"}
+    - {alert_uid: "*", title: ""}
     - {state: [alerting, ok], title: "*", ruleId: "", ruleName: "", alerts.0.startsAt: ""}
     - {state: [alerting, ok], message: "*", ruleId: "", ruleName: "", alerts.0.startsAt: ""}
   title: ["${title}", "${message}", "Alert ${alert_uid}", Alert without a title]

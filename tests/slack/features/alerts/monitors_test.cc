@@ -83,8 +83,16 @@ TEST(Monitors, ABodyInMustersOwnFormatIsNoMonitors) {
         R"({"title": "a", "id": 1, "message": "b", "level": "ok"})",
         R"({"title": "a", "status": "firing", "state": "ok"})"})
     EXPECT_FALSE(hear("generic", json::parse(body)).is_resolved);
-  EXPECT_THAT(hear("grafana-oncall", {{"title", "a"}, {"alert_uid", 1}}).labels,
-              testing::Contains(testing::Pair("integration", "generic")));
+  EXPECT_THAT(
+      hear("grafana-oncall", {{"title", "a"}, {"alert_uid", 1}, {"state", "alerting"}}).labels,
+      testing::Contains(testing::Pair("integration", "generic")));
+}
+
+TEST(Monitors, AnExtraFieldDoesNotKeepAScriptFromResolvingItsAlert) {
+  const json body{{"title", "a"}, {"alert_uid", "u"}, {"message", "b"}};
+  const Heard end = hear("generic", body, {{"status", "resolved"}});
+  EXPECT_TRUE(end.is_resolved);
+  EXPECT_EQ(end.key, hear("generic", body).key);
 }
 
 TEST(Monitors, WhatATemplateHasNotEscapedIsRepaired) {
