@@ -7,6 +7,7 @@
 #include "crdt/base/parse_integer.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/ascii.h"
+#include "slack/base/text/english_date.h"
 #include "slack/base/text/typed_text.h"
 #include "slack/features/alerts/mail/message.h"
 #include "slack/features/alerts/mail/settings.h"
@@ -23,13 +24,7 @@ constexpr std::chrono::seconds kReplicationWait{5};
 
 // A server compares dates in its own zone.
 std::string search_date(crdt::WallTime time) {
-  constexpr std::string_view kMonths = "JanFebMarAprMayJunJulAugSepOctNovDec";
-  const std::chrono::year_month_day date{std::chrono::sys_days(
-      std::chrono::floor<std::chrono::days>(time.time_since_epoch() - std::chrono::hours(12)))};
-  const std::size_t month = static_cast<unsigned>(date.month()) - 1;
-  return std::to_string(static_cast<unsigned>(date.day())) + '-' +
-         std::string(kMonths.substr(3 * month, 3)) + '-' +
-         std::to_string(static_cast<int>(date.year()));
+  return day_month_year(time - std::chrono::hours(12), '-');
 }
 
 }  // namespace

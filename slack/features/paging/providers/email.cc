@@ -6,7 +6,7 @@
 
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/base64.h"
-#include "slack/base/text/calendar.h"
+#include "slack/base/text/english_date.h"
 #include "slack/base/text/utf8.h"
 #include "slack/features/paging/providers/readers.h"
 
@@ -77,18 +77,6 @@ SendResult read_smtp_status(const Notification&, const HttpResult& response) {
   return SendResult::bad_account(error + ", " + response.error);
 }
 
-std::string mail_date(crdt::WallTime time) {
-  constexpr std::array kMonths{"Jan", "Feb", "Mar", "Apr", "May", "Jun",
-                               "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"};
-  const auto since_epoch = std::chrono::floor<std::chrono::seconds>(time.time_since_epoch());
-  const auto days = std::chrono::floor<std::chrono::days>(since_epoch);
-  const std::chrono::year_month_day date{std::chrono::sys_days(days)};
-  return std::to_string(static_cast<unsigned>(date.day())) + ' ' +
-         kMonths.at(static_cast<unsigned>(date.month()) - 1) + ' ' +
-         std::to_string(static_cast<int>(date.year())) + ' ' + clock_text(since_epoch - days) +
-         " +0000";
-}
-
 // RFC 2047. A word must end with a whole character.
 std::string mail_subject(std::string_view text) {
   const bool plain = std::ranges::all_of(text, [](char c) { return c >= ' ' && c < 0x7f; });
@@ -149,7 +137,7 @@ HttpCall mail_call(const Outgoing& outgoing) {
   const std::string id = '<' + notification.id + std::string(kOwnMailIdSuffix) +
                          email.from.substr(email.from.find('@') + 1) + '>';
   const std::vector<std::pair<std::string_view, std::string>> headers{
-      {"Date", mail_date(now)},
+      {"Date", rfc822_text(now)},
       {"From", "Muster <" + email.from + '>'},
       {"To", to},
       {"Subject", mail_subject(notification.title)},

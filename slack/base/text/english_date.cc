@@ -1,0 +1,30 @@
+#include "slack/base/text/english_date.h"
+
+#include <array>
+
+#include "slack/base/text/calendar.h"
+
+namespace slack {
+
+std::string_view month_name(std::chrono::month month) {
+  constexpr std::array<std::string_view, 12> kMonths{
+      "January", "February", "March",     "April",   "May",      "June",
+      "July",    "August",   "September", "October", "November", "December"};
+  return kMonths.at(static_cast<unsigned>(month) - 1);
+}
+
+std::string day_month_year(crdt::WallTime time, char separator) {
+  const std::chrono::year_month_day date{
+      std::chrono::sys_days(std::chrono::floor<std::chrono::days>(time.time_since_epoch()))};
+  return std::to_string(static_cast<unsigned>(date.day())) + separator +
+         std::string(month_name(date.month()).substr(0, 3)) + separator +
+         std::to_string(static_cast<int>(date.year()));
+}
+
+std::string rfc822_text(crdt::WallTime time) {
+  const auto since_epoch = std::chrono::floor<std::chrono::seconds>(time.time_since_epoch());
+  return day_month_year(time, ' ') + ' ' + clock_text(since_epoch % std::chrono::days(1)) +
+         " +0000";
+}
+
+}  // namespace slack

@@ -1,0 +1,19 @@
+// Dates with the English names of months, whatever the locale.
+#pragma once
+
+#include <chrono>
+#include <string>
+#include <string_view>
+
+#include "crdt/base/instant.h"
+
+namespace slack {
+
+// "March".
+[[nodiscard]] std::string_view month_name(std::chrono::month month);
+// "1 Mar 2026", with `separator` in place of the spaces. The day is that of UTC.
+[[nodiscard]] std::string day_month_year(crdt::WallTime time, char separator);
+// "1 Mar 2026 14:05:09 +0000", for mail and RSS.
+[[nodiscard]] std::string rfc822_text(crdt::WallTime time);
+
+}  // namespace slack
