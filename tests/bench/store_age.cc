@@ -8,9 +8,8 @@
 #include <nlohmann/json.hpp>
 #include <stdexcept>
 
-#include "crdt/base/check.h"
 #include "node/disk/lmdb_store.h"
-#include "node/engine/driver.h"
+#include "node/engine/virtual_peer.h"
 #include "node/os/system_facts.h"
 #include "slack/domain/oncall/provider.h"
 #include "tests/bench/arguments.h"
@@ -25,73 +24,26 @@ constexpr std::size_t kAlertsPerService = 20;
 constexpr std::size_t kRetentionDays = 30;
 constexpr const char* kToken = "operator.bench";
 
-// Time jumps to each deadline of the replica. Its provider accepts every message.
-class AgingPeer final : public node::Performer {
- public:
-  explicit AgingPeer(node::Store& store) : driver_(store, *this, config(), {}, clocks()) {}
+json post(node::VirtualPeer& peer, const std::string& target, const json& body) {
+  const node::HttpReply reply = peer.send(node::VirtualPeer::admin_request(
+      "POST", target, body.dump(), std::string("Bearer ") + kToken));
+  if (reply.status != 200) throw std::runtime_error(target + ": " + reply.body);
+  return json::parse(reply.body);
+}
 
-  json post(const std::string& target, const json& body) {
-    reply_ = {};
-    run(node::HttpRequest{.exchange = {++exchanges_},
-                          .uuid = {exchanges_, 1},
-                          .listener = node::Listener::kAdmin,
-                          .method = "POST",
-                          .target = target,
-                          .authorization = std::string("Bearer ") + kToken,
-                          .body = body.dump()});
-    while (reply_.status == 0) pass(std::chrono::milliseconds(10));
-    if (reply_.status != 200) throw std::runtime_error(target + ": " + reply_.body);
-    return json::parse(reply_.body);
-  }
-
-  void pass(Time time) {
-    for (const Time end = now_ + time; now_ < end;) {
-      const auto deadline = driver_.wake_at().value_or(crdt::Instant(end)).time_since_epoch();
-      now_ = std::min(end, std::max(now_ + Time(100), std::chrono::ceil<Time>(deadline)));
-      run(node::Wake{});
-    }
-  }
-
-  [[nodiscard]] std::size_t messages() const { return messages_; }
-
- private:
-  static node::ReplicaConfig config() {
-    node::ReplicaConfig config;
-    config.name = config.gossip.cluster = config.signing_secret = "bench";
-    config.admin_tokens = {{"operator", node::AdminRole::kOperator, node::hash_token(kToken)}};
-    crdt::Rng rng(crdt::Rng::Seed{1});
-    config.gossip.identity = gossip::draw_private_key(rng);
-    config.gossip.cluster_secret.emplace().bytes.fill(1);
-    config.slack_calls = config.app.has_slack = false;
-    config.app.of<slack::oncall::PagingSettings>().providers["webhook"] = {
-        .url = "https://receiver.test"};
-    return config;
-  }
-
-  [[nodiscard]] crdt::Now clocks() const {
-    return {crdt::Instant(now_), crdt::WallTime(std::chrono::years(57) + now_)};
-  }
-
-  void run(node::Event event) {
-    CHECK(driver_.submit(std::move(event)));
-    while (!driver_.idle()) driver_.run_batch(clocks());
-  }
-
-  void perform(node::Effects&& effects) override {
-    if (!effects.replies.empty()) reply_ = effects.replies.back();
-    messages_ += effects.posts.size();
-    for (const node::PostCall& call : effects.posts)
-      CHECK(driver_.submit(node::PostAnswer{call.call, {.status = 200}}));
-  }
-  void drop_links() override {}
-  void drop_exchanges(node::ExchangeId) override {}
-
-  Time now_ = std::chrono::minutes(1);
-  std::uint64_t exchanges_ = 0;
-  std::size_t messages_ = 0;
-  node::HttpReply reply_;
-  node::Driver driver_;
-};
+// Its provider accepts and counts every message.
+node::VirtualPeer start_peer(node::Store& store, std::size_t& messages) {
+  node::ReplicaConfig config = node::virtual_peer_config("bench", kToken);
+  config.app.of<slack::oncall::PagingSettings>().providers["webhook"] = {
+      .url = "https://receiver.test"};
+  const auto accept = [&messages](const node::PostCall& call, const crdt::Now&) {
+    ++messages;
+    return node::PostAnswer{call.call, {.status = 200}};
+  };
+  const crdt::Now start{crdt::Instant(std::chrono::minutes(1)),
+                        crdt::WallTime(std::chrono::years(57))};
+  return {store, std::move(config), {accept}, {}, start};
+}
 
 json company_file(std::size_t services) {
   json file = json::parse(R"({"alerts": {"rules": [{"service": {"label": "service"}}]}})");
@@ -104,19 +56,19 @@ json company_file(std::size_t services) {
   return file;
 }
 
-void run_alert(AgingPeer& peer, std::size_t number, std::size_t services, Time time) {
+void run_alert(node::VirtualPeer& peer, std::size_t number, std::size_t services, Time time) {
   const std::string key = "host" + std::to_string(number) + ".example.com";
   json alert{{"key", key},
              {"title", "High error rate on " + key},
              {"severity", "error"},
              {"description", "More than 5% of the requests have failed for five minutes"},
              {"labels", {{"instance", key}, {"service", 's' + std::to_string(number % services)}}}};
-  const std::string id = peer.post("/api/v1/alerts/generic", alert).at("alert");
+  const std::string id = post(peer, "/api/v1/alerts/generic", alert).at("alert");
   peer.pass(time / 3);
-  peer.post("/api/v1/alerts/" + id + "/commands", {{"text", "ack"}});
+  post(peer, "/api/v1/alerts/" + id + "/commands", {{"text", "ack"}});
   peer.pass(time / 3);
   alert["status"] = "resolved";
-  peer.post("/api/v1/alerts/generic", alert);
+  post(peer, "/api/v1/alerts/generic", alert);
   peer.pass(time / 3);
 }
 
@@ -137,8 +89,9 @@ void measure(const bench::Sizes& sizes) {
   const std::size_t services = std::max<std::size_t>(per_day / kAlertsPerService, 1);
   const tests::TemporaryFolder folder;
   const auto store = node::LmdbStore::open({folder.path(), "bench", "bench"}).value();
-  AgingPeer peer(*store);
-  peer.post("/apply", company_file(services));
+  std::size_t messages = 0;
+  node::VirtualPeer peer = start_peer(*store, messages);
+  post(peer, "/apply", company_file(services));
   auto before = sizes_of(*store);
   const std::size_t count = per_day * kRetentionDays;
   const Time apart = Time(std::chrono::days(1)) / static_cast<Time::rep>(per_day);
@@ -146,7 +99,7 @@ void measure(const bench::Sizes& sizes) {
     for (std::size_t i = 0; i < count; ++i) run_alert(peer, period * count + i, services, apart);
     const auto after = sizes_of(*store);
     std::printf("Day %zu: %zu messages, %.1f MB, %zu MiB of memory. Bytes added for each alert:",
-                period * kRetentionDays, peer.messages(), after.at("file") / 1e6,
+                period * kRetentionDays, messages, after.at("file") / 1e6,
                 static_cast<std::size_t>(node::resident_anonymous_bytes() >> 20));
     for (const auto& [kind, bytes] : after)
       std::printf(" %s %.0f", kind.c_str(), (bytes - before[kind]) / static_cast<double>(count));

@@ -1,9 +1,7 @@
 #include "simulation/long_run/site/peer.h"
 
-#include <algorithm>
 #include <utility>
 
-#include "crdt/base/check.h"
 #include "simulation/long_run/story/calendar.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/form.h"
@@ -13,8 +11,8 @@ namespace simulation::long_run {
 namespace {
 
 constexpr std::chrono::seconds kUptimeAtStart{100};
-constexpr std::chrono::seconds kReplyWaitMax{5};
-constexpr std::chrono::microseconds kWakeStepMin{100};  // A deadline can be in the past.
+
+Time elapsed_at(const crdt::Now& clocks) { return clocks.wall - wall_time({}); }
 
 }  // namespace
 
@@ -38,67 +36,34 @@ Peer::Peer(Providers& providers, bool has_slack) : providers_(providers), random
   start();
 }
 
-crdt::Now Peer::clocks() const { return {crdt::Instant(kUptimeAtStart + now_), wall_time(now_)}; }
-
 void Peer::start() {
   if (is_running()) return;
-  node::Performer& performer = *this;
-  driver_ = std::make_unique<node::Driver>(store_, performer, config_, random_.seed(), clocks());
-  CHECK(driver_->submit(node::Wake{}));
-  run_queued();
-}
-
-void Peer::run_queued() {
-  while (!driver_->idle()) driver_->run_batch(clocks());
-}
-
-bool Peer::wake_by(Time limit) {
-  const auto deadline = is_running() ? driver_->wake_at() : std::nullopt;
-  if (!deadline) return false;
-  const Time at = std::chrono::ceil<Time>(deadline->time_since_epoch() - kUptimeAtStart);
-  if (std::max(at, now_ + kWakeStepMin) > limit) return false;
-  now_ = std::max(at, now_ + kWakeStepMin);
-  CHECK(driver_->submit(node::Wake{}));
-  run_queued();
-  return true;
+  const auto answer = [this](const auto& call, const crdt::Now& clocks) {
+    return providers_.answer(call, elapsed_at(clocks));
+  };
+  running_ = std::make_unique<node::VirtualPeer>(
+      store_, config_, node::VirtualPeer::Services{answer, answer}, random_.seed(),
+      crdt::Now{crdt::Instant(kUptimeAtStart + now_), wall_time(now_)});
 }
 
 void Peer::advance_to(Time time) {
-  while (wake_by(time)) continue;
-  now_ = std::max(now_, time);
-}
-
-void Peer::perform(node::Effects&& effects) {
-  for (node::HttpReply& reply : effects.replies) {
-    if (reply.exchange != exchange_) continue;
-    reply_ = {reply.status, std::move(reply.body), {reply.headers.begin(), reply.headers.end()}};
-  }
-  for (const node::ApiCall& call : effects.calls)
-    CHECK(driver_->submit(providers_.answer(call, now_)));
-  for (const node::PostCall& call : effects.posts)
-    CHECK(driver_->submit(providers_.answer(call, now_)));
+  if (time <= now_) return;
+  if (is_running()) running_->pass(time - now_);
+  now_ = time;
 }
 
 Reply Peer::send(node::HttpRequest request) {
   if (!is_running()) return {};
-  request.exchange = exchange_ = {exchange_.value + 1};
   request.uuid = {random_.next(), 1};
-  CHECK(driver_->submit(std::move(request)));
-  run_queued();
-  for (const Time limit = now_ + kReplyWaitMax; reply_.status == 0;) CHECK(wake_by(limit));
-  return std::exchange(reply_, {});
+  node::HttpReply reply = running_->send(std::move(request));
+  now_ = elapsed_at(running_->now());
+  return {reply.status, std::move(reply.body), {reply.headers.begin(), reply.headers.end()}};
 }
 
 Reply Peer::call(const std::string& method, const std::string& target, const nlohmann::json& body,
                  const std::string& credential) {
-  const bool is_token = credential.starts_with("Bearer ");
-  return send({.listener = node::Listener::kAdmin,
-               .method = method,
-               .target = target,
-               .authorization = is_token ? credential : "",
-               .body = body.is_null() ? "" : slack::json_text(body),
-               .cookie = is_token ? "" : credential,
-               .csrf = true});
+  return send(node::VirtualPeer::admin_request(
+      method, target, body.is_null() ? "" : slack::json_text(body), credential));
 }
 
 Reply Peer::command(const std::string& user, const std::string& text) {

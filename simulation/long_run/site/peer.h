@@ -1,4 +1,4 @@
-// One production replica on a store in memory. Time jumps to each deadline that the replica sets.
+// The peer of a long run, on a store in memory that outlives its restarts.
 #pragma once
 
 #include <map>
@@ -6,8 +6,8 @@
 #include <nlohmann/json.hpp>
 #include <string>
 
-#include "node/engine/driver.h"
 #include "node/engine/memory_store.h"
+#include "node/engine/virtual_peer.h"
 #include "simulation/core/random_stream.h"
 #include "simulation/long_run/site/providers.h"
 
@@ -25,7 +25,7 @@ struct Reply {
   [[nodiscard]] nlohmann::json body() const;
 };
 
-class Peer final : private node::Performer {
+class Peer {
  public:
   Peer(Providers& providers, bool has_slack);
 
@@ -40,31 +40,21 @@ class Peer final : private node::Performer {
   // Passes on a text that Twilio has received.
   Reply reply_by_text(const std::string& number, const std::string& text);
 
-  [[nodiscard]] bool is_running() const { return driver_ != nullptr; }
-  void stop() { driver_.reset(); }
+  [[nodiscard]] bool is_running() const { return running_ != nullptr; }
+  void stop() { running_.reset(); }
   void start();
 
   [[nodiscard]] node::MemoryStore& store() { return store_; }
 
  private:
-  void perform(node::Effects&& effects) override;
-  void drop_links() override {}
-  void drop_exchanges(node::ExchangeId) override {}
-
   Reply send(node::HttpRequest request);
-  void run_queued();
-  // Returns false, and lets no time pass, if the next deadline is after `limit`.
-  bool wake_by(Time limit);
-  [[nodiscard]] crdt::Now clocks() const;
 
   Providers& providers_;
   RandomStream random_;
   node::ReplicaConfig config_;
   node::MemoryStore store_;
-  std::unique_ptr<node::Driver> driver_;
+  std::unique_ptr<node::VirtualPeer> running_;
   Time now_{0};
-  node::ExchangeId exchange_;
-  Reply reply_;  // To that exchange.
 };
 
 }  // namespace simulation::long_run
