@@ -4,7 +4,13 @@
 import { asApiError } from "../api/client.js";
 import { redraw } from "./dom.js";
 
+/** @import { ApiError } from "../api/client.js" */
+
 const DRAFTS_MAX = 200;
+
+/** @param {ApiError} error */
+const withRetryAdvice = ({ message, transient }) =>
+  transient ? `${message} Your text is kept; it is safe to try again.` : message;
 
 export class Draft {
   text = "";
@@ -21,6 +27,24 @@ export class Draft {
   }
 
   /**
+   * Calls `send`, unless the draft is already being saved.
+   * @param {() => Promise<void>} send
+   * @param {(error: ApiError) => string | Promise<string>} explain Returns the draft's error.
+   */
+  async save(send, explain) {
+    if (this.busy) return;
+    Object.assign(this, { busy: true, error: "" });
+    try {
+      await send();
+    } catch (caught) {
+      this.error = await explain(asApiError(caught));
+    } finally {
+      this.busy = false;
+      redraw();
+    }
+  }
+
+  /**
    * Returns a form's submit listener. It removes the text only once `send` has succeeded, and keeps
    * what was typed in the meantime.
    * @param {(text: string) => Promise<unknown>} send
@@ -32,17 +56,10 @@ export class Draft {
       if (this.busy) return;
       this.error = sent.trim() || mayBeEmpty ? "" : "Enter some text first.";
       if (this.error) return;
-      this.busy = true;
-      try {
+      await this.save(async () => {
         await send(sent.trim());
         if (!keepsText && this.text.startsWith(sent)) this.text = this.text.slice(sent.length);
-      } catch (caught) {
-        const { message, transient } = asApiError(caught);
-        this.error = transient ? `${message} Your text is kept; it is safe to try again.` : message;
-      } finally {
-        this.busy = false;
-        redraw();
-      }
+      }, withRetryAdvice);
     };
   }
 }

@@ -7,7 +7,7 @@ import { capitalized } from "../../ui/format.js";
 import { toast } from "../../ui/toasts.js";
 import { banner, button, card, loaded } from "../../ui/widgets.js";
 import { saveSettings } from "./saving.js";
-import { concurrentEditView, saveDraft, storedFormView } from "./stored_form.js";
+import { concurrentEditView, storedFormView } from "./stored_form.js";
 
 /** @import { Resource } from "../../api/resource.js" */
 /** @import { StoredSection } from "../../api/types.js" */
@@ -112,7 +112,7 @@ export class SectionEditor {
       states.delete(this.#draft);
       toast(`${this.#layout.title} saved.`);
     };
-    return saveDraft(this.#draft, save, async ({ status, message }) =>
+    return this.#draft.save(save, async ({ status, message }) =>
       status === 409 ? "Nothing was saved." : inPlainWords(message),
     );
   }

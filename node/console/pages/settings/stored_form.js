@@ -1,10 +1,8 @@
-// What the editors of sections and of entries share: saving, and changes that others have made.
+// What the editors of sections and of entries share: the form, and changes that others have made.
 
-import { asApiError } from "../../api/client.js";
 import { h } from "../../ui/dom.js";
 import { banner, button, formError } from "../../ui/widgets.js";
 
-/** @import { ApiError } from "../../api/client.js" */
 /** @import { StoredSection } from "../../api/types.js" */
 /** @import { Child } from "../../ui/dom.js" */
 /** @import { Draft } from "../../ui/draft.js" */
@@ -25,24 +23,6 @@ const rivalView = ({ key, set_by, value }) =>
     "The form shows the value in effect. Saving drops the other one.",
     jsonDetails("Show the other value", value),
   );
-
-/**
- * Calls `save`, unless the draft is already being saved.
- * @param {Draft} draft
- * @param {() => Promise<void>} save
- * @param {(error: ApiError) => Promise<string>} explain Returns the draft's error.
- */
-export async function saveDraft(draft, save, explain) {
-  if (draft.busy) return;
-  Object.assign(draft, { busy: true, error: "" });
-  try {
-    await save();
-  } catch (caught) {
-    draft.error = await explain(asApiError(caught));
-  } finally {
-    draft.busy = false;
-  }
-}
 
 /**
  * @param {StoredSection} stored

@@ -12,7 +12,7 @@ import { toast } from "../../ui/toasts.js";
 import { button, card, loaded } from "../../ui/widgets.js";
 import { textField } from "../settings/controls.js";
 import { saveSettings } from "../settings/saving.js";
-import { concurrentEditView, saveDraft, storedFormView } from "../settings/stored_form.js";
+import { concurrentEditView, storedFormView } from "../settings/stored_form.js";
 
 /** @import { Directory, StoredSection } from "../../api/types.js" */
 /** @import { Child } from "../../ui/dom.js" */
@@ -190,7 +190,7 @@ export class EntryEditor {
       toast(`The ${noun} ${name} is ${value ? "saved" : "deleted"}.`, { topic: "saved" });
       location.hash = (value && (await saved?.(form, name, directory))) || this.#list;
     };
-    return saveDraft(this.#draft, save, async ({ status, message }) => {
+    return this.#draft.save(save, async ({ status, message }) => {
       if (status !== 409) return inPlainWords(message);
       if (form.isNew) return `The name ${name} is taken.`;
       await this.#stored.load();
