@@ -3,6 +3,8 @@
 
 #include <CLI/CLI.hpp>
 #include <csignal>
+#include <cstdlib>
+#include <filesystem>
 #include <initializer_list>
 #include <string>
 #include <vector>
@@ -94,6 +96,16 @@ void define_muster(CLI::App& app, node::cli::Action& action) {
   add_commands(app, action);
 }
 
+// The release archive has its own C library, which must not load the system's character sets.
+void use_bundled_character_sets() {
+  std::error_code ignored;
+  const auto folder =
+      std::filesystem::read_symlink("/proc/self/exe", ignored).parent_path().parent_path() /
+      "lib/gconv";
+  if (folder.is_absolute() && std::filesystem::exists(folder / "gconv-modules", ignored))
+    ::setenv("GCONV_PATH", folder.c_str(), 0);
+}
+
 }  // namespace
 
 int main(int argc, char** argv) {
@@ -102,6 +114,7 @@ int main(int argc, char** argv) {
   // Log rotation may signal every process named muster. Only a running server reacts.
   std::signal(SIGUSR1, SIG_IGN);
   if (argc == 2 && argv[1] == node::kPictureWorkerArgument) return node::picture_worker_main();
+  use_bundled_character_sets();
   std::vector<std::string> words(argv + 1, argv + argc);
   if (!words.empty() && words.front() == "version") words.front() = "--version";
   if (!words.empty() && words.front() == "help") {

@@ -2,10 +2,31 @@
 
 #include <openssl/err.h>
 #include <openssl/ssl.h>
+#include <unistd.h>
+#include <array>
+#include <cstdlib>
 
 #include "crdt/base/check.h"
 
 namespace node {
+namespace {
+
+// The release archive's OpenSSL was built for Debian, whose paths other systems lack.
+int load_system_authorities(X509_STORE* store) {
+  constexpr std::array kBundles{"/etc/ssl/certs/ca-certificates.crt",
+                                "/etc/pki/tls/certs/ca-bundle.crt",
+                                "/etc/pki/ca-trust/extracted/pem/tls-ca-bundle.pem",
+                                "/etc/ssl/ca-bundle.pem", "/etc/ssl/cert.pem"};
+  const bool has_own = std::getenv(X509_get_default_cert_file_env()) != nullptr ||
+                       std::getenv(X509_get_default_cert_dir_env()) != nullptr ||
+                       ::access(X509_get_default_cert_file(), R_OK) == 0;
+  for (const char* bundle : kBundles) {
+    if (has_own || X509_STORE_load_file(store, bundle) == 1) break;
+  }
+  return X509_STORE_set_default_paths(store);
+}
+
+}  // namespace
 
 TlsTrust TlsTrust::with_empty_store() {
   TlsTrust trust;
@@ -17,7 +38,7 @@ TlsTrust TlsTrust::with_empty_store() {
 crdt::Result<TlsTrust> TlsTrust::load(const std::string& ca_file,
                                       const std::string& extra_ca_file) {
   TlsTrust trust = with_empty_store();
-  const int loaded = ca_file.empty() ? X509_STORE_set_default_paths(trust.store_.get())
+  const int loaded = ca_file.empty() ? load_system_authorities(trust.store_.get())
                                      : X509_STORE_load_file(trust.store_.get(), ca_file.c_str());
   const bool has_extra =
       extra_ca_file.empty() || X509_STORE_load_file(trust.store_.get(), extra_ca_file.c_str()) == 1;
@@ -39,7 +60,7 @@ crdt::Result<TlsTrust> TlsTrust::load_when_needed(const std::string& ca_file,
 bool TlsTrust::install(SSL_CTX* context) const {
   if (deferred_) {
     std::call_once(*deferred_, [this] {
-      X509_STORE_set_default_paths(store_.get());  // After a failure, no server is trusted.
+      load_system_authorities(store_.get());  // After a failure, no server is trusted.
       ERR_clear_error();
     });
   }
