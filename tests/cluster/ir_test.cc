@@ -98,6 +98,19 @@ TEST_F(IrClient, WorksAnIncidentAndPurgesItByItsId) {
   EXPECT_THAT(ir({"list"}), HasSubstr("No incident matches"));
 }
 
+TEST_F(IrClient, PrintsALinkForThePeersOperator) {
+  const std::string config = cluster.peers().folder_of(1) / "config.json";
+  const std::string url = tests::run_muster({"sign-ins", "link", "--operator", "--config", config});
+  const std::string path = url.substr(0, url.find('?'));
+  const nlohmann::json body = {{"link", path.substr(path.rfind('/') + 1)}};
+  node::HttpClient browser("127.0.0.1", cluster.peers().admin_port(1), std::chrono::seconds(60));
+  EXPECT_THAT(
+      browser.call({"POST", "/api/v1/session", {{"X-Muster-CSRF", "1"}}, body.dump()})->body,
+      HasSubstr(R"("role":"operator")"));
+  EXPECT_THAT(tests::run_muster({"sign-ins", "link", "--config", config}, 2),
+              HasSubstr("user or --operator"));
+}
+
 TEST_F(IrClient, ListsAndRevokesSignIns) {
   node::HttpClient browser("127.0.0.1", cluster.peers().admin_port(1), std::chrono::seconds(60));
   const nlohmann::json body = {{"token", node::read_text_file(token_file()).value().text}};

@@ -1,6 +1,7 @@
 #include "node/cli/cluster/sign_ins.h"
 
 #include <CLI/CLI.hpp>
+#include <filesystem>
 #include <iostream>
 #include <memory>
 
@@ -8,6 +9,7 @@
 #include "node/cli/common/peer_action.h"
 #include "node/cli/common/status_table.h"
 #include "node/cli/common/wait_options.h"
+#include "node/cli/setup/paging_setup.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/form.h"
 
@@ -19,6 +21,7 @@ struct SignInOptions {
   WaitOptions wait;
   std::string subject;
   bool json = false;
+  bool as_operator = false;
 };
 
 int list_sign_ins(const SignInOptions& options, AdminClient& client) {
@@ -86,6 +89,41 @@ int print_sign_in_link(const SignInOptions& options, AdminClient& client) {
   return kDone;
 }
 
+// Reads only the peer's files, so that it works before anyone is known to the cluster.
+int print_operator_link(const SignInOptions& options) {
+  const std::filesystem::path config = options.admin.config;
+  if (config.filename() != "config.json")
+    return failed(crdt::Error("--operator needs --config with the path of the peer's config.json"),
+                  kUnusable);
+  const auto dir = SetupDir::open(std::filesystem::absolute(config).parent_path());
+  if (!dir) return failed(dir.error(), kUnusable);
+  const auto url = first_sign_in_url(*dir);
+  if (!url) return failed(url.error());
+  std::cout << (options.json ? nlohmann::json{{"url", *url}}.dump() : *url) << "\n";
+  return kDone;
+}
+
+void add_sign_in_link(CLI::App& group, Action& action) {
+  CLI::App* link = group.add_subcommand("link", "Print a one-time link that signs someone in");
+  const auto options = std::make_shared<SignInOptions>();
+  add_admin_options(*link, options->admin);
+  link->add_flag("--json", options->json, "Print JSON");
+  CLI::Option* user =
+      link->add_option("user", options->subject, "A Slack id, a name or an e-mail address");
+  link->add_flag("--operator", options->as_operator, "Sign in as this peer's operator")
+      ->excludes(user);
+  link->footer("It works while Slack is down.\n\nExample:\n  muster sign-ins link U012AB3CD");
+  link->callback([options, user, &action] {
+    if (user->empty() && !options->as_operator) throw CLI::RequiredError("user or --operator");
+    require_peer(options->admin);
+    action = [options]() -> int {
+      if (options->as_operator) return print_operator_link(*options);
+      auto client = AdminClient::open(options->admin, AdminClient::kWriteConcernTimeout);
+      return client ? print_sign_in_link(*options, *client) : failed(client.error(), kUnusable);
+    };
+  });
+}
+
 // The result lives as long as `command`.
 SignInOptions& configure_sign_in_command(CLI::App& command, Action& action,
                                          int (*run)(const SignInOptions&, AdminClient&)) {
@@ -107,12 +145,7 @@ void add_sign_ins(CLI::App& app, Action& action) {
   configure_sign_in_command(*list, action, list_sign_ins);
   list->footer("Example:\n  muster sign-ins list");
 
-  CLI::App* link =
-      group->add_subcommand("link", "Print a one-time link that signs a Slack user in");
-  SignInOptions& link_options = configure_sign_in_command(*link, action, print_sign_in_link);
-  link->add_option("user", link_options.subject, "A Slack id, a name or an e-mail address")
-      ->required();
-  link->footer("It works while Slack is down.\n\nExample:\n  muster sign-ins link U012AB3CD");
+  add_sign_in_link(*group, action);
 
   CLI::App* revoke = group->add_subcommand("revoke", "End all sessions of a user or a token");
   SignInOptions& options = configure_sign_in_command(*revoke, action, revoke_subject);
