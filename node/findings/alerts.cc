@@ -23,6 +23,8 @@ std::string delivery_advice(const std::string& cause) {
            "heartbeat";
   }
   if (cause == "too_large") return "Check the sender's token, and lower its maximum of alerts";
+  if (cause == "too_many")
+    return "Find out why it sends so many, or raise safeguards.alerts_per_hour";
   if (cause == "timeout") return "Check the network between the sender and this peer";
   if (cause == "unavailable") return "Make sure that the sender also reaches other peers";
   return "Send it to /api/v1/alerts/generic, or write a mapping. The service's page in the console "

@@ -172,7 +172,7 @@ void add_incident_delays(Exposition& out, const Status& status) {
       notices == status.backlogs.end() ? slack::WaitingChannels{} : notices->second.channels;
   out.add("channels_waiting", channels.count, "Incidents whose channel has not been created yet.");
   out.add_text("channel_wait_seconds", std::to_string(channels.longest_wait.count()),
-               "How long the oldest of them has waited.");
+               "The longest time that an incident has waited for its channel.");
   out.begin("alert_deliveries_refused_total", "Deliveries of alerts that were refused.");
   for (const AlertRefusal& refusal : status.refused_alerts) {
     out.add_line({{"token", refusal.token}, {"cause", refusal.cause}},
