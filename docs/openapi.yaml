@@ -864,6 +864,29 @@ paths:
         4XX: {$ref: '#/components/responses/Error'}
         '503': {$ref: '#/components/responses/Error'}
   /status/incidents/{id}/updates/{update}:
+    patch:
+      operationId: correctPublicUpdate
+      summary: Correct the text of one update, or the incident's title
+      description: Times, stages and the states of components stay as they are.
+      x-roles: [responder, operator]
+      parameters:
+        - {name: id, in: path, required: true, schema: {type: string}}
+        - {name: update, in: path, required: true, schema: {type: string}}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                title: {type: string}
+                body: {type: string}
+      responses:
+        '200':
+          description: It is corrected.
+          content: {application/json: {schema: {$ref: '#/components/schemas/PublicIncidentResult'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
     delete:
       operationId: withdrawPublicUpdate
       summary: Withdraw one update
@@ -2787,7 +2810,7 @@ components:
           properties:
             title: {type: string}
             url: {type: string}
-            indicator: {enum: [none, minor, major, critical]}
+            indicator: {enum: [none, maintenance, minor, major, critical]}
             description: {type: string}
             served_here: {type: boolean, description: Whether this peer has `status.listen`.}
             components:

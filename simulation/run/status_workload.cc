@@ -13,6 +13,7 @@ namespace {
 constexpr const char* kPublicIncidentsRoute = "/api/v1/status/incidents";
 constexpr Duration kCopyCurrentWithin = 15min;
 constexpr Duration kCopyPoll = 20s;
+constexpr const char* kCorrectionMark = " Corrected.";
 
 std::size_t occurrences_in(const std::string& text, const std::string& part) {
   std::size_t count = 0;
@@ -66,14 +67,19 @@ void StatusWorkload::step() {
   const std::size_t index =
       published_.size() - 1 - random_.below(std::min<std::size_t>(published_.size(), 4));
   Published& chosen = published_[index];
-  if (percent < 80) return publish(next_publication(chosen.incident), peer, 2);
+  if (percent < 65) return publish(next_publication(chosen.incident), peer, 2);
+  const std::string target =
+      crdt::concat(kPublicIncidentsRoute, "/", chosen.incident, "/updates/", chosen.id);
+  if (percent < 80) {
+    return context_.admin.ask(peer, {"PATCH", target, {{"body", chosen.body + kCorrectionMark}}},
+                              [this, index](const AdminClient::Answer& answer) {
+                                published_[index].is_corrected |= answer.status == 200;
+                              });
+  }
   chosen.may_be_withdrawn = true;
-  context_.admin.ask(
-      peer,
-      {"DELETE", crdt::concat(kPublicIncidentsRoute, "/", chosen.incident, "/updates/", chosen.id)},
-      [this, index](const AdminClient::Answer& answer) {
-        published_[index].is_withdrawn |= answer.status == 200;
-      });
+  context_.admin.ask(peer, {"DELETE", target}, [this, index](const AdminClient::Answer& answer) {
+    published_[index].is_withdrawn |= answer.status == 200;
+  });
 }
 
 void StatusWorkload::publish(const AdminClient::Question& question, NodeIndex peer, int retries) {
@@ -124,6 +130,9 @@ void StatusWorkload::check_pages(NodeIndex peer, const AffectedDocuments& affect
     const auto [page, is_new] = pages.try_emplace(one.incident);
     if (is_new) page->second = fetch(peer, "incidents/" + one.incident + ".html").value_or("");
     const std::size_t count = occurrences_in(page->second, '>' + one.body);
+    if (count == 1 && one.is_corrected &&
+        occurrences_in(page->second, '>' + one.body + kCorrectionMark) == 0)
+      return fail(check, crdt::concat("the correction of \"", one.body, "\" is lost"));
     if (count == (one.is_withdrawn ? 0U : 1U)) continue;
     return fail(check, crdt::concat(std::string(1, letter_of(peer)), " shows \"", one.body,
                                     "\" of ", one.incident, " ", std::to_string(count), " times"));

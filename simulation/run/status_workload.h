@@ -1,4 +1,4 @@
-// Publishes and withdraws updates on random peers, and checks what customers can read afterwards.
+// Publishes, corrects and withdraws updates on random peers, and checks what customers can read.
 //
 // It sees only the API's answers, the status listener and the bucket. Its requests are drawn from
 // the seed.
@@ -31,6 +31,7 @@ class StatusWorkload final : public Workload {
     std::string body;  // No other update has it.
     bool may_be_withdrawn = false;
     bool is_withdrawn = false;
+    bool is_corrected = false;  // A correction appends kCorrectionMark to the body.
   };
 
   void declare(NodeIndex peer);

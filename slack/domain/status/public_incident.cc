@@ -13,6 +13,8 @@ namespace slack::status_page {
 namespace {
 
 constexpr std::string_view kPublicUpdatesPath = "u";
+constexpr std::array kCorrectedTexts{std::pair{"t", &PublicUpdate::title},
+                                     std::pair{"b", &PublicUpdate::body}};
 
 std::string spelled_as_name(std::string_view text) {
   std::string name = to_lower(trim(text));
@@ -32,6 +34,20 @@ PublicUpdate read_public_update(const crdt::Leaf& winner, crdt::Document::Siblin
   update.origin = leaf.origin;
   update.stored_at = incident::time_of(leaf.timestamp);
   return update;
+}
+
+void apply_corrections(const crdt::Document& document, PublicUpdate& update) {
+  for (const auto& [folder, text] : kCorrectedTexts) {
+    const crdt::Leaf* leaf = document.winner(crdt::child_path(folder, update.id));
+    if (leaf == nullptr || update.is_withdrawn) continue;
+    update.*text = leaf->value;
+    update.corrected_at = std::max(update.corrected_at, incident::time_of(leaf->timestamp));
+  }
+}
+
+Stage stage_of_update(const PublicUpdate& update, crdt::WallTime time) {
+  if (update.stage != Stage::kScheduled || time < update.starts) return update.stage;
+  return time < update.ends ? Stage::kInProgress : Stage::kCompleted;
 }
 
 // An update from the other side of a partition may not name all components.
@@ -85,16 +101,13 @@ const PublicUpdate* PublicIncident::find(std::string_view update) const {
 crdt::WallTime PublicIncident::changed_at() const {
   crdt::WallTime time;
   for (const auto* list : {&updates, &withdrawn}) {
-    for (const PublicUpdate& update : *list) time = std::max(time, update.stored_at);
+    for (const PublicUpdate& update : *list)
+      time = std::max({time, update.stored_at, update.corrected_at});
   }
   return time;
 }
 
-Stage PublicIncident::stage_at(crdt::WallTime now) const {
-  const PublicUpdate& last = latest();
-  if (last.stage != Stage::kScheduled || now < last.starts) return last.stage;
-  return now < last.ends ? Stage::kInProgress : Stage::kCompleted;
-}
+Stage PublicIncident::stage_at(crdt::WallTime now) const { return stage_of_update(latest(), now); }
 
 bool PublicIncident::is_active(crdt::WallTime now) const {
   const Stage stage = stage_at(now);
@@ -102,15 +115,21 @@ bool PublicIncident::is_active(crdt::WallTime now) const {
 }
 
 crdt::WallTime PublicIncident::began_at() const {
-  return is_maintenance() ? latest().starts : updates.front().at;
+  if (!is_maintenance()) return updates.front().at;
+  // The work can begin, or be canceled, before its planned time.
+  crdt::WallTime start = latest().starts;
+  for (auto one = updates.rbegin(); one != updates.rend() && one->stage != Stage::kScheduled; ++one)
+    start = std::min(start, one->at);
+  return start;
 }
 
 std::optional<crdt::WallTime> PublicIncident::ended_at(crdt::WallTime now) const {
   if (!is_final(stage_at(now))) return std::nullopt;
   crdt::WallTime end = latest().ends;
-  for (auto one = updates.rbegin(); one != updates.rend() && is_final(one->stage); ++one)
-    end = one->at;
-  return end;
+  auto one = updates.rbegin();
+  for (; one != updates.rend() && is_final(one->stage); ++one) end = one->at;
+  // A maintenance may have ended by itself before someone said so.
+  return one != updates.rend() && one->stage == Stage::kScheduled ? std::min(end, one->ends) : end;
 }
 
 Healths PublicIncident::components() const {
@@ -143,6 +162,26 @@ std::vector<Spell> PublicIncident::spells() const {
   return all;
 }
 
+std::vector<Bulletin> PublicIncident::bulletins(crdt::WallTime now) const {
+  std::vector<Bulletin> all;
+  for (std::size_t i = 0; i < updates.size(); ++i) {
+    const PublicUpdate& update = updates[i];
+    all.push_back({update.id, update.at, stage_of_update(update, update.at), update.body,
+                   update.corrected_at});
+    const auto is_reached = [&](crdt::WallTime time) {
+      return update.stage == Stage::kScheduled && update.at < time &&
+             time <= (i + 1 < updates.size() ? updates[i + 1].at : now);
+    };
+    if (is_reached(update.starts))
+      all.push_back(
+          {update.id + 's', update.starts, Stage::kInProgress, "The maintenance has begun."});
+    if (is_reached(update.ends))
+      all.push_back(
+          {update.id + 'e', update.ends, Stage::kCompleted, "The maintenance has ended."});
+  }
+  return all;
+}
+
 bool is_public_id(std::string_view text) {
   return text.size() == kPublicIdChars && text.find_first_not_of("0123456789abcdef") == text.npos;
 }
@@ -158,6 +197,7 @@ PublicIncident read_public_incident(const crdt::Document& document, std::string 
                        [&](const std::string& path, auto leaves, std::string_view name) {
                          all.push_back(read_public_update(*document.winner(path), leaves));
                          all.back().id = name;
+                         apply_corrections(document, all.back());
                        });
   std::ranges::sort(all, {}, [](const PublicUpdate& one) { return std::tie(one.order, one.id); });
   // A clock that was ahead has dated an update after its successor.
@@ -179,6 +219,16 @@ void write_public_update(crdt::Edit& edit, const PublicUpdate& update) {
   const bool is_lost = update.is_withdrawn && crdt::injected(crdt::Bug::kWithdrawalLeavesNoTrace);
   const std::string path = crdt::child_path(kPublicUpdatesPath, update.id);
   is_lost ? edit.remove(path) : edit.write(path, pack(update));
+  for (const auto& [folder, text] : kCorrectedTexts) {
+    if (update.is_withdrawn) edit.remove(crdt::child_path(folder, update.id));
+  }
+}
+
+void write_correction(crdt::Edit& edit, const PublicUpdate& shown, const PublicUpdate& corrected) {
+  for (const auto& [folder, text] : kCorrectedTexts) {
+    if (corrected.*text != shown.*text)
+      edit.write(crdt::child_path(folder, shown.id), corrected.*text);
+  }
 }
 
 }  // namespace slack::status_page

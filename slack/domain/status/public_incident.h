@@ -3,6 +3,8 @@
 // It is a set of updates, and everything else follows from those. Its document is "status/<id>":
 //
 //   u/<update id>   a PublicUpdate
+//   t/<update id>   its corrected title
+//   b/<update id>   its corrected body. A retry of the update's request cannot replace either.
 //   source          the name of the internal incident that it reports, if any
 #pragma once
 
@@ -83,6 +85,7 @@ struct PublicUpdate {
   std::string id{};
   crdt::Origin origin{};  // Never public.
   crdt::WallTime stored_at{};
+  crdt::WallTime corrected_at{};  // Zero without a correction.
 
   static auto fields(auto& self) {
     return std::tie(self.order, self.at, self.is_withdrawn, self.stage, self.title, self.body,
@@ -95,6 +98,15 @@ struct Spell {
   crdt::WallTime start;
   crdt::WallTime end;  // WallTime::max() if it has none yet.
   Healths components;
+};
+
+// An update as readers see it, or the start or the end that a maintenance has reached by itself.
+struct Bulletin {
+  std::string id;
+  crdt::WallTime at;
+  Stage stage;
+  std::string body;
+  crdt::WallTime corrected_at{};
 };
 
 struct PublicIncident {
@@ -123,6 +135,8 @@ struct PublicIncident {
   // The worst state that each component has had.
   [[nodiscard]] Healths worst() const;
   [[nodiscard]] std::vector<Spell> spells() const;
+  // The oldest first.
+  [[nodiscard]] std::vector<Bulletin> bulletins(crdt::WallTime now) const;
 };
 
 [[nodiscard]] bool is_public_id(std::string_view text);
@@ -134,5 +148,7 @@ struct PublicIncident {
                                                                 const std::string& id);
 
 void write_public_update(crdt::Edit& edit, const PublicUpdate& update);
+// Writes the texts of `corrected` that differ from those of `shown`.
+void write_correction(crdt::Edit& edit, const PublicUpdate& shown, const PublicUpdate& corrected);
 
 }  // namespace slack::status_page

@@ -67,7 +67,6 @@ crdt::Result<void> set_stage(PublicUpdate& update, const PublicIncident& current
   if (update.ends == crdt::WallTime()) return crdt::Error("scheduled_until: is required");
   if (update.ends <= update.starts)
     return crdt::Error("scheduled_until: must be after the start of the maintenance");
-  if (update.stage != Stage::kScheduled) update.starts = std::min(update.starts, update.at);
   if (update.ends > now + kPlannedWithin)
     return crdt::Error("scheduled_until: must be within a year");
   if (update.stage == Stage::kScheduled && !current.is_shown() && update.ends <= update.at)
@@ -93,9 +92,10 @@ crdt::Result<void> set_components(PublicUpdate& update, const PageSettings& sett
 std::optional<std::pair<incident::ChannelId, crdt::Document>> source_of(
     FeatureContext& context, const PublicIncident& shown) {
   const auto id = incident::ChannelId::from_name(shown.source);
-  auto found = id ? incident::follow_merged(context, *id) : std::nullopt;
-  if (found && !incident::read_incident(found->second, found->first).declared) found.reset();
-  return found;
+  if (!id) return std::nullopt;
+  auto found = incident::follow_merged(context, *id);
+  if (!found || !incident::read_incident(found->second, found->first).declared) return std::nullopt;
+  return *std::move(found);
 }
 
 // The page matters more than the timeline, so a failure here fails nothing.
@@ -161,6 +161,21 @@ crdt::Result<PublicUpdate> next_update(const PageSettings& settings, const Publi
                        " updates; withdraw one, or resolve it");
   }
   return update;
+}
+
+crdt::Result<Correction> checked_correction(Correction request) {
+  if (!request.title && !request.body) return crdt::Error("body: is required without a title");
+  crdt::Result<void> checked;
+  if (request.title) {
+    request.title = without_controls(*request.title, false);
+    checked = check_public_text("title", *request.title, kPublicTitleCharsMax);
+  }
+  if (checked && request.body) {
+    request.body = without_controls(*request.body, true);
+    checked = check_public_text("body", *request.body, kPublicBodyCharsMax);
+  }
+  if (!checked) return checked.error();
+  return request;
 }
 
 crdt::Result<std::string> component_named(const PageSettings& settings, std::string_view typed) {
@@ -231,6 +246,33 @@ bool publish(FeatureContext& context, const PublicIncident& incident, PublicUpda
                      {.type = incident::EventType::kPublished,
                       .subject = incident.id,
                       .after = markup_from_plain(update.body)});
+  return true;
+}
+
+bool correct(FeatureContext& context, const PublicIncident& incident, const std::string& update,
+             const Correction& correction, const Publisher& publisher) {
+  const std::string& title = incident.latest().title;
+  const std::string& body = incident.find(update)->body;
+  if (correction.title.value_or(title) == title && correction.body.value_or(body) == body)
+    return true;
+  const std::string key = public_incident_key(incident.id);
+  const crdt::RequestId request = context.unique_id();
+  auto edit = context.edit(key, {request, publisher.actor, context.cluster_time()});
+  if (!edit) return false;
+  for (const PublicUpdate& shown : incident.updates) {
+    PublicUpdate corrected = shown;
+    // Earlier updates repeat the title, which a withdrawal would otherwise bring back.
+    if (shown.title == title) corrected.title = correction.title.value_or(title);
+    if (shown.id == update) corrected.body = correction.body.value_or(body);
+    write_correction(*edit, shown, corrected);
+  }
+  if (!context.commit({{{key, edit->finish()}}, {}})) return false;
+  record_on_timeline(
+      context, incident, publisher, request,
+      {.type = incident::EventType::kPublished,
+       .subject = incident.id,
+       .after = markup_from_plain("Correction: " +
+                                  correction.body.value_or(correction.title.value_or(title)))});
   return true;
 }
 

@@ -1,4 +1,4 @@
-// Publishes and withdraws updates. Slack and the API share it.
+// Publishes, corrects and withdraws updates. Slack and the API share it.
 //
 // Every public text comes from the publisher's request. Nothing here reads an internal one.
 #pragma once
@@ -32,6 +32,12 @@ struct Publication {
   std::optional<crdt::WallTime> ends{};
 };
 
+// New words for what has been published. What is absent stays as it is.
+struct Correction {
+  std::optional<std::string> title{};  // Replaces the incident's present title.
+  std::optional<std::string> body{};
+};
+
 struct Publisher {
   std::string actor;  // See Caller::actor().
   bool is_operator = false;
@@ -45,6 +51,9 @@ struct Publisher {
                                                      const PublicIncident& current,
                                                      const Publication& request,
                                                      crdt::WallTime now);
+
+// Returns the texts as they would be shown. An error is like that of next_update().
+[[nodiscard]] crdt::Result<Correction> checked_correction(Correction request);
 
 // Returns the id of the component with this id or name.
 [[nodiscard]] crdt::Result<std::string> component_named(const PageSettings& settings,
@@ -65,11 +74,15 @@ struct Publisher {
 // The id of the update that a request publishes.
 [[nodiscard]] std::string update_id_of(const crdt::RequestId& request);
 
-// Both return false if the store refused the change. They also record it on the timeline of the
+// These return false if the store refused the change. They also record it on the timeline of the
 // internal incident.
 [[nodiscard]] bool publish(FeatureContext& context, const PublicIncident& incident,
                            PublicUpdate update, const Publisher& publisher,
                            const crdt::RequestId& request);
+// REQUIRES a checked correction of an update that is shown.
+[[nodiscard]] bool correct(FeatureContext& context, const PublicIncident& incident,
+                           const std::string& update, const Correction& correction,
+                           const Publisher& publisher);
 // Without `update`, it withdraws all that are shown.
 [[nodiscard]] bool withdraw(FeatureContext& context, const PublicIncident& incident,
                             const std::optional<std::string>& update, const Publisher& publisher,

@@ -6,6 +6,7 @@
 #include <tuple>
 #include <utility>
 
+#include "slack/base/text/calendar.h"
 #include "slack/base/text/typed_text.h"
 #include "slack/domain/oncall/values.h"
 #include "slack/runtime/feature/shared_config.h"
@@ -26,14 +27,22 @@ std::string read_page_url(const ValueReader& value) {
   return url;
 }
 
+std::optional<std::chrono::sys_days> read_first_day(const ValueReader& value) {
+  if (!value.present()) return std::nullopt;
+  const auto day = parse_date(trim(value.text(1, kPageNameCharsMax)));
+  if (!day) value.fail("expected a date such as 2026-03-01");
+  return day;
+}
+
 Component read_component(const ValueReader& value, const std::string& id) {
   if (!is_setting_name(id)) value.fail(kSettingNameRule);
   if (!value.present()) return {id, id};
   if (!value.json().is_object()) return {id, value.text(1, kPageNameCharsMax)};
-  value.expect_keys({"description", "name", "position"});
+  value.expect_keys({"description", "name", "position", "since"});
   const ValueReader description = value["description"];
   return {id, value["name"].present() ? value["name"].text(1, kPageNameCharsMax) : id,
-          description.present() ? description.text(0, kComponentDescriptionCharsMax) : ""};
+          description.present() ? description.text(0, kComponentDescriptionCharsMax) : "",
+          read_first_day(value["since"])};
 }
 
 // A stored object does not keep the order of its keys.
@@ -89,11 +98,12 @@ std::string incident_page_path(std::string_view id) {
 }
 
 PageSettings read_page_settings(const ValueReader& root) {
-  root.expect_keys({"components", "publishers", "remind_after", "s3", "title", "url"});
+  root.expect_keys({"components", "publishers", "remind_after", "s3", "title", "url", "zone"});
   if (!root["title"].present())
     root["title"].fail("is missing; expected a name such as Acme Status");
   PageSettings settings{root["title"].text(1, kPageNameCharsMax), read_page_url(root["url"]),
                         read_components(root["components"])};
+  settings.zone = oncall::read_zone(root, settings.zone);
   incident::read_permission(root["publishers"], true, settings.publishers);
   if (const ValueReader delay = root["remind_after"]; oncall::is_never(delay)) {
     settings.remind_after = {};

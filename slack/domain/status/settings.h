@@ -21,6 +21,7 @@ struct Component {
   std::string id;
   std::string name;
   std::string description{};
+  std::optional<std::chrono::sys_days> since{};  // The first day of its history.
 };
 
 struct PageSettings {
@@ -31,6 +32,7 @@ struct PageSettings {
   std::chrono::seconds remind_after = std::chrono::hours(1);  // Zero for never.
   std::string bucket{};                                       // Empty without a copy in S3.
   std::string folder{};                                       // Empty, or it ends with a slash.
+  std::string zone = "UTC";
 
   // Returns nullptr for an unknown id.
   [[nodiscard]] const Component* find(std::string_view id) const;

@@ -45,6 +45,7 @@ class StatusApi {
   RouteResponse show();
   RouteResponse create();
   RouteResponse update();
+  RouteResponse amend();
   RouteResponse remove();
   RouteResponse files();
 
@@ -53,6 +54,8 @@ class StatusApi {
   [[nodiscard]] std::optional<SourceIncident> find_source(std::string_view name) const;
   [[nodiscard]] StatusResult<std::vector<PublicIncident>> incidents_of(std::string_view name) const;
   [[nodiscard]] StatusResult<PublicIncident> named_in_path() const;
+  // The same, if the caller may change it, and it has the update that the path may name.
+  [[nodiscard]] StatusResult<PublicIncident> changed_by_path() const;
   [[nodiscard]] bool may_publish(const PublicIncident& incident) const;
   [[nodiscard]] Json describe(const PublicIncident& incident) const;
   [[nodiscard]] RouteResponse result(const std::string& id, int status) const;
@@ -85,7 +88,8 @@ nlohmann::json health_names(const Healths& components) {
 
 std::optional<SourceIncident> StatusApi::find_source(std::string_view name) const {
   const auto named = incident::incident_named(context_, name);
-  auto found = named ? incident::follow_merged(context_, *named) : std::nullopt;
+  if (!named) return std::nullopt;
+  auto found = incident::follow_merged(context_, *named);
   if (!found) return std::nullopt;
   auto& [id, document] = *found;
   const auto notices = context_.copy_of(id.notice_key());
@@ -264,16 +268,34 @@ RouteResponse StatusApi::update() {
   return add(*incident, *asked, request_id());
 }
 
+StatusResult<PublicIncident> StatusApi::changed_by_path() const {
+  auto incident = named_in_path();
+  if (!incident) return incident;
+  const auto& parts = call_.request.parts;
+  if (parts.size() > 1 && incident->find(parts[1]) == nullptr)
+    return error_response(404, "the incident has no such update");
+  const auto allowed = check_publisher(context_, page_->settings, *incident, publisher_);
+  if (!allowed) return error_response(403, allowed.error().message);
+  return incident;
+}
+
+RouteResponse StatusApi::amend() {
+  const auto incident = changed_by_path();
+  if (!incident) return incident.error();
+  const std::string update(call_.request.parts.at(1));
+  if (incident->find(update)->is_withdrawn)
+    return error_response(409, "that update has been withdrawn");
+  const auto correction = parse_correction(call_.request.body);
+  if (!correction) return error_response(400, correction.error().message);
+  if (!correct(context_, *incident, update, *correction, publisher_)) return unstored_update();
+  return result(incident->id, 200);
+}
+
 RouteResponse StatusApi::remove() {
-  const auto incident = named_in_path();
+  const auto incident = changed_by_path();
   if (!incident) return incident.error();
   const auto& parts = call_.request.parts;
   const auto update = parts.size() > 1 ? std::optional(std::string(parts[1])) : std::nullopt;
-  if (update && incident->find(*update) == nullptr)
-    return error_response(404, "the incident has no such update");
-  if (const auto allowed = check_publisher(context_, page_->settings, *incident, publisher_);
-      !allowed)
-    return error_response(403, allowed.error().message);
   if (!withdraw(context_, *incident, update, publisher_, context_.unique_id()))
     return unstored_update();
   return result(incident->id, 200);
@@ -312,6 +334,8 @@ constexpr StatusRoute kStatusRoutes[] = {
     {"GET", "/api/v1/status/incidents/{}", "Read a public incident", &StatusApi::show},
     {"DELETE", "/api/v1/status/incidents/{}", "Withdraw a public incident", &StatusApi::remove},
     {"POST", "/api/v1/status/incidents/{}/updates", "Publish an update", &StatusApi::update},
+    {"PATCH", "/api/v1/status/incidents/{}/updates/{}", "Correct the text of an update",
+     &StatusApi::amend},
     {"DELETE", "/api/v1/status/incidents/{}/updates/{}", "Withdraw an update", &StatusApi::remove},
 };
 
@@ -320,9 +344,11 @@ constexpr StatusRoute kStatusRoutes[] = {
 std::vector<Route> admin_routes() {
   std::vector<Route> routes;
   for (const StatusRoute& route : kStatusRoutes) {
-    routes.push_back(
-        {route.method, route.path, route.method == "GET" ? Access::kViewer : Access::kResponder,
-         route.description, route.method == "POST" ? kPublishBodyBytesMax : kSmallBodyBytesMax});
+    routes.push_back({route.method, route.path,
+                      route.method == "GET" ? Access::kViewer : Access::kResponder,
+                      route.description,
+                      route.method == "POST" || route.method == "PATCH" ? kPublishBodyBytesMax
+                                                                        : kSmallBodyBytesMax});
   }
   return routes;
 }

@@ -60,16 +60,38 @@ PublishRequest read_publish_request(const ValueReader& root) {
   return request;
 }
 
-}  // namespace
+Correction read_correction(const ValueReader& root) {
+  root.expect_keys({"body", "title"});
+  Correction correction;
+  if (root["title"].present()) correction.title = read_public_text(root["title"]);
+  if (root["body"].present()) correction.body = read_public_text(root["body"]);
+  return correction;
+}
 
-crdt::Result<PublishRequest> parse_publish_request(std::string_view body) {
+template <class Request>
+crdt::Result<Request> parse_status_body(std::string_view body,
+                                        Request (*read)(const ValueReader&)) {
   const auto json = parse_json_file(body);
   if (!json) return crdt::Error("the body is not valid JSON: " + json.error().message);
   if (!json->is_object()) return crdt::Error("the body must be a JSON object");
   std::optional<crdt::Error> error;
-  PublishRequest request = read_publish_request(ValueReader(*json, error));
+  Request request = read(ValueReader(*json, error));
   if (error) return *error;
   return request;
+}
+
+}  // namespace
+
+crdt::Result<PublishRequest> parse_publish_request(std::string_view body) {
+  return parse_status_body(body, read_publish_request);
+}
+
+crdt::Result<Correction> parse_correction(std::string_view body) {
+  const auto asked = parse_status_body(body, read_correction);
+  if (!asked) return asked.error();
+  auto checked = checked_correction(*asked);
+  if (!checked) return crdt::Error("$." + checked.error().message);
+  return checked;
 }
 
 }  // namespace slack::status_page

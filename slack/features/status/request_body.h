@@ -16,5 +16,6 @@ struct PublishRequest {
 
 // Accepts any bytes. An error names the field.
 [[nodiscard]] crdt::Result<PublishRequest> parse_publish_request(std::string_view body);
+[[nodiscard]] crdt::Result<Correction> parse_correction(std::string_view body);
 
 }  // namespace slack::status_page

@@ -120,14 +120,14 @@ ChannelId after_merges(FeatureContext& context, ChannelId id) {
   return id;
 }
 
-std::optional<std::pair<ChannelId, crdt::Document>> follow_merged(FeatureContext& context,
-                                                                  ChannelId id) {
+crdt::Result<std::pair<ChannelId, crdt::Document>> follow_merged(FeatureContext& context,
+                                                                 ChannelId id) {
   auto document = context.copy_of(id.incident_key());
   if (document && !document->at(kMergedPath).empty()) {
     id = after_merges(context, std::move(id));
     document = context.copy_of(id.incident_key());
   }
-  if (!document) return std::nullopt;
+  if (!document) return document.error();
   return std::pair(id, *std::move(document));
 }
 

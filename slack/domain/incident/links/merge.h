@@ -16,8 +16,8 @@ namespace slack::incident {
 // Returns the incident that has taken over `id`, or `id` itself. It stops at a corrupt document.
 [[nodiscard]] ChannelId after_merges(FeatureContext& context, ChannelId id);
 
-// The same, with a copy of its document. Returns nothing if that is corrupt.
-[[nodiscard]] std::optional<std::pair<ChannelId, crdt::Document>> follow_merged(
+// The same, with a copy of its document. Fails if that is corrupt.
+[[nodiscard]] crdt::Result<std::pair<ChannelId, crdt::Document>> follow_merged(
     FeatureContext& context, ChannelId id);
 
 // What the first merge of two incidents does if people have set a field differently in each.

@@ -1,6 +1,7 @@
 #include "slack/features/alerts/show/group.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "crdt/document/path.h"
 #include "slack/domain/incident/links/merge.h"
@@ -109,24 +110,25 @@ std::string group_key(std::initializer_list<std::string_view> parts) {
 }
 
 crdt::Result<std::optional<Episode>> load_episode(FeatureContext& context, ChannelId id) {
-  auto document = context.copy_of(id.incident_key());
-  if (document && document->at(kGroupPath).empty()) return std::optional<Episode>();
-  if (document && !document->at(kMergedPath).empty()) {
-    id = after_merges(context, std::move(id));
-    document = context.copy_of(id.incident_key());
-  }
-  if (!document) return document.error();
-  if (document->empty()) return std::optional<Episode>();
-  const Incident incident = read_incident(*document, id);
-  return std::optional(Episode{
-      .incident = id,
-      .record = {},
-      .closed_at = closing_time(*document, incident, context.cutoff().of(id.incident_key())),
-      .declared = incident.declared,
-      .seen_flags = read_seen_flags(*document),
-      .follows_alerts = !document->at(kFollowsAlertsPath).empty(),
-      .has_recovered = incident.resolved() && !incident.archived &&
-                       incident.phase.shown->origin.author == kPagerActor});
+  const auto found = follow_merged(context, id);
+  if (!found) return found.error();
+  const crdt::Document& document = found->second;
+  const auto has_group = [](const crdt::Document& one) { return !one.at(kGroupPath).empty(); };
+  const auto is_episode =
+      found->first == id ? has_group(document) : context.inspect(id.incident_key(), has_group);
+  if (!is_episode) return is_episode.error();
+  if (!*is_episode || document.empty()) return std::optional<Episode>();
+  id = found->first;
+  const Incident incident = read_incident(document, id);
+  return std::optional(
+      Episode{.incident = id,
+              .record = {},
+              .closed_at = closing_time(document, incident, context.cutoff().of(id.incident_key())),
+              .declared = incident.declared,
+              .seen_flags = read_seen_flags(document),
+              .follows_alerts = !document.at(kFollowsAlertsPath).empty(),
+              .has_recovered = incident.resolved() && !incident.archived &&
+                               incident.phase.shown->origin.author == kPagerActor});
 }
 
 crdt::Result<Group> load_group(FeatureContext& context, const std::string& key) {

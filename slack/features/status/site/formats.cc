@@ -6,6 +6,7 @@
 
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/calendar.h"
+#include "slack/base/text/english_date.h"
 #include "slack/base/text/typed_text.h"
 #include "slack/features/status/site/html.h"
 
@@ -14,6 +15,11 @@ namespace {
 
 constexpr std::size_t kListedIncidentsMax = 50;  // As on Statuspage.
 constexpr std::size_t kFeedEntriesMax = 25;
+
+crdt::WallTime revised_at(const std::vector<Bulletin>& bulletins) {
+  return std::max(bulletins.back().at,
+                  std::ranges::max_element(bulletins, {}, &Bulletin::corrected_at)->corrected_at);
+}
 
 class StatuspageWriter {
  public:
@@ -28,7 +34,7 @@ class StatuspageWriter {
     return {{"id", id_},
             {"name", page_.settings.title},
             {"url", page_.settings.url},
-            {"time_zone", "Etc/UTC"},
+            {"time_zone", page_.settings.zone == "UTC" ? "Etc/UTC" : page_.settings.zone},
             {"updated_at", timestamp_text(page_.updated_at)}};
   }
 
@@ -48,6 +54,8 @@ class StatuspageWriter {
                      {"group_id", nullptr},
                      {"showcase", true},
                      {"only_show_if_degraded", false},
+                     {"created_at", timestamp_text(page_.starts.at(one.id))},
+                     {"start_date", date_text(page_.day_of(page_.starts.at(one.id)))},
                      {"page_id", id_},
                      {"updated_at", timestamp_text(page_.updated_at)}});
     }
@@ -66,6 +74,7 @@ class StatuspageWriter {
  private:
   [[nodiscard]] Json incident(const PublicIncident& one) const {
     const auto end = one.ended_at(page_.as_of);
+    const std::vector<Bulletin> bulletins = one.bulletins(page_.as_of);
     Json out{{"id", one.id},
              {"name", one.latest().title},
              {"status", name_of(one.stage_at(page_.as_of))},
@@ -74,7 +83,7 @@ class StatuspageWriter {
              {"page_id", id_},
              {"created_at", timestamp_text(one.updates.front().at)},
              {"started_at", timestamp_text(one.began_at())},
-             {"updated_at", timestamp_text(one.latest().at)},
+             {"updated_at", timestamp_text(revised_at(bulletins))},
              {"monitoring_at", nullptr},
              {"resolved_at", text_or_null(end ? timestamp_text(*end) : "")},
              {"components", components(one.worst())},
@@ -83,16 +92,17 @@ class StatuspageWriter {
       out["scheduled_for"] = timestamp_text(one.latest().starts);
       out["scheduled_until"] = timestamp_text(one.latest().ends);
     }
-    for (auto update = one.updates.rbegin(); update != one.updates.rend(); ++update) {
+    for (auto update = bulletins.rbegin(); update != bulletins.rend(); ++update) {
       const std::string at = timestamp_text(update->at);
       if (update->stage == Stage::kMonitoring) out["monitoring_at"] = at;
-      out["incident_updates"].push_back({{"id", update->id},
-                                         {"incident_id", one.id},
-                                         {"status", name_of(update->stage)},
-                                         {"body", update->body},
-                                         {"created_at", at},
-                                         {"updated_at", at},
-                                         {"display_at", at}});
+      out["incident_updates"].push_back(
+          {{"id", update->id},
+           {"incident_id", one.id},
+           {"status", name_of(update->stage)},
+           {"body", update->body},
+           {"created_at", at},
+           {"updated_at", timestamp_text(std::max(update->at, update->corrected_at))},
+           {"display_at", at}});
     }
     return out;
   }
@@ -101,13 +111,30 @@ class StatuspageWriter {
   std::string id_;
 };
 
-std::string atom_element(std::string_view name, std::string_view text) {
+std::string feed_element(std::string_view name, std::string_view text) {
   return crdt::concat("<", name, ">", escape_xml(text), "</", name, ">");
 }
 
 std::string atom_link(std::string_view relation, std::string_view type, std::string_view url) {
   return crdt::concat(R"(<link rel=")", relation, R"(" type=")", type, R"(" href=")",
                       escape_xml(url), R"("/>)");
+}
+
+struct FeedEntry {
+  const PublicIncident* incident;
+  crdt::WallTime published;
+  crdt::WallTime updated;
+};
+
+std::vector<FeedEntry> feed_entries(const Snapshot& page) {
+  std::vector<FeedEntry> entries;
+  for (const PublicIncident* one : page.incidents) {
+    const std::vector<Bulletin> bulletins = one->bulletins(page.as_of);
+    entries.push_back({one, bulletins.back().at, revised_at(bulletins)});
+  }
+  std::ranges::stable_sort(entries, std::greater(), &FeedEntry::published);
+  entries.resize(std::min(entries.size(), kFeedEntriesMax));
+  return entries;
 }
 
 }  // namespace
@@ -139,27 +166,40 @@ std::string statuspage_json(const Snapshot& page, std::string_view path) {
 
 std::string atom_feed(const Snapshot& page) {
   const PageSettings& settings = page.settings;
-  std::vector<const PublicIncident*> entries = page.incidents;
-  std::ranges::stable_sort(entries, std::greater(),
-                           [](const PublicIncident* one) { return one->latest().at; });
-  entries.resize(std::min(entries.size(), kFeedEntriesMax));
   std::string xml = crdt::concat(
       "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<feed xmlns=\"http://www.w3.org/2005/Atom\">\n",
-      atom_element("id", settings.url + '/'), atom_element("title", settings.title),
-      atom_element("updated", timestamp_text(page.updated_at)), "<author>",
-      atom_element("name", settings.title), "</author>",
+      feed_element("id", settings.url + '/'), feed_element("title", settings.title),
+      feed_element("updated", timestamp_text(page.updated_at)), "<author>",
+      feed_element("name", settings.title), "</author>",
       atom_link("alternate", "text/html", settings.url + '/'),
       atom_link("self", "application/atom+xml", crdt::concat(settings.url, "/", kFeedPath)), "\n");
-  for (const PublicIncident* one : entries) {
+  for (const auto& [one, published, updated] : feed_entries(page)) {
     const std::string url = settings.url_of(one->id);
-    xml +=
-        crdt::concat("<entry>", atom_element("id", url), atom_element("title", one->latest().title),
-                     atom_element("published", timestamp_text(one->updates.front().at)),
-                     atom_element("updated", timestamp_text(one->latest().at)),
-                     atom_link("alternate", "text/html", url), R"(<content type="html">)",
-                     escape_xml(updates_html(*one)), "</content></entry>\n");
+    xml += crdt::concat(
+        "<entry>", feed_element("id", url), feed_element("title", one->latest().title),
+        feed_element("published", timestamp_text(published)),
+        feed_element("updated", timestamp_text(updated)), atom_link("alternate", "text/html", url),
+        R"(<content type="html">)", escape_xml(updates_html(page, *one)), "</content></entry>\n");
   }
   return xml + "</feed>\n";
+}
+
+std::string rss_feed(const Snapshot& page) {
+  const PageSettings& settings = page.settings;
+  std::string xml =
+      crdt::concat("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<rss version=\"2.0\"><channel>\n",
+                   feed_element("title", settings.title), feed_element("link", settings.url + '/'),
+                   feed_element("description", "Incidents and maintenance"),
+                   feed_element("pubDate", rfc822_text(page.updated_at)), "\n");
+  for (const FeedEntry& entry : feed_entries(page)) {
+    const std::string url = settings.url_of(entry.incident->id);
+    xml +=
+        crdt::concat("<item>", feed_element("guid", url), feed_element("link", url),
+                     feed_element("title", entry.incident->latest().title),
+                     feed_element("pubDate", rfc822_text(entry.published)),
+                     feed_element("description", updates_html(page, *entry.incident)), "</item>\n");
+  }
+  return xml + "</channel></rss>\n";
 }
 
 }  // namespace slack::status_page

@@ -1,4 +1,4 @@
-// The files that programs read: an Atom feed, and the JSON of Atlassian's Statuspage.
+// The files that programs read: two feeds, and the JSON of Atlassian's Statuspage.
 #pragma once
 
 #include <array>
@@ -22,7 +22,9 @@ inline constexpr std::array<std::string_view, 8> kStatuspagePaths{
 // REQUIRES one of kStatuspagePaths.
 [[nodiscard]] std::string statuspage_json(const Snapshot& page, std::string_view path);
 
-// Has one entry for each incident, which changes with its updates.
+// Each has one entry for each incident. Its date moves with each bulletin, because readers announce
+// only what has a new date.
 [[nodiscard]] std::string atom_feed(const Snapshot& page);
+[[nodiscard]] std::string rss_feed(const Snapshot& page);
 
 }  // namespace slack::status_page

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "slack/base/text/calendar.h"
+#include "slack/base/text/english_date.h"
 #include "slack/base/text/typed_text.h"
 
 namespace slack::status_page {
@@ -16,26 +17,30 @@ using crdt::concat;
 constexpr std::chrono::days kRecentWithin{14};
 constexpr std::size_t kRecentIncidentsMax = 20;
 
-std::string month_name(std::chrono::sys_days day) {
-  constexpr std::array<std::string_view, 12> kMonths{
-      "January", "February", "March",     "April",   "May",      "June",
-      "July",    "August",   "September", "October", "November", "December"};
-  return std::string(
-      kMonths.at(static_cast<unsigned>(std::chrono::year_month_day(day).month()) - 1));
-}
-
 // "Mar 1, 2026".
 std::string day_phrase(std::chrono::sys_days day) {
   const std::chrono::year_month_day date(day);
-  return concat(month_name(day).substr(0, 3), " ",
+  return concat(month_name(date.month()).substr(0, 3), " ",
                 std::to_string(static_cast<unsigned>(date.day())), ", ",
                 std::to_string(static_cast<int>(date.year())));
 }
 
-std::string time_element(crdt::WallTime time) {
-  const std::string stamp = timestamp_text(time);
-  return concat(R"(<time datetime=")", stamp, R"(">)", day_phrase(utc_day_of(time)), ", ",
-                stamp.substr(stamp.find('T') + 1, 5), " UTC</time>");
+// "UTC", "UTC+11" or "UTC-3:30".
+std::string offset_label(std::chrono::minutes offset) {
+  const auto size = std::chrono::abs(offset).count();
+  if (size == 0) return "UTC";
+  return concat(offset.count() < 0 ? "UTC-" : "UTC+", std::to_string(size / 60),
+                size % 60 == 0 ? "" : ':' + std::to_string(100 + size % 60).substr(1));
+}
+
+std::string time_element(const Snapshot& page, crdt::WallTime time) {
+  const std::chrono::seconds local = page.zone.local_time(time).time_since_epoch();
+  const std::chrono::sys_days day = page.day_of(time);
+  return concat(
+      R"(<time datetime=")", timestamp_text(time), R"(">)", day_phrase(day), ", ",
+      clock_text(local - day.time_since_epoch()).substr(0, 5), " ",
+      offset_label(std::chrono::round<std::chrono::minutes>(local - time.time_since_epoch())),
+      "</time>");
 }
 
 std::string link_element(std::string_view path, std::string_view html) {
@@ -46,6 +51,28 @@ std::string with_line_breaks(std::string_view text) {
   std::string html;
   for (const char c : escape_xml(text)) c == '\n' ? html.append("<br>") : html.append(1, c);
   return html;
+}
+
+// Returns the web address at the start of `text`, without the punctuation of its sentence.
+std::string_view leading_address(std::string_view text) {
+  if (!text.starts_with("https://") && !text.starts_with("http://")) return {};
+  text = text.substr(0, text.find_first_of(" \n<>\"|`"));
+  const char* endings = text.find('(') == text.npos ? ".,;:!?'*])" : ".,;:!?'*]";
+  text = text.substr(0, text.find_last_not_of(endings) + 1);
+  return is_web_address(text) ? text : "";
+}
+
+std::string body_html(std::string_view text) {
+  std::string html;
+  std::size_t written = 0;
+  for (std::size_t at = 0; (at = text.find("http", std::max(at, written))) != text.npos; ++at) {
+    const std::string_view address = leading_address(text.substr(at));
+    if (address.empty()) continue;
+    html += with_line_breaks(text.substr(written, at - written)) +
+            link_element(address, escape_xml(address));
+    written = at + address.size();
+  }
+  return html + with_line_breaks(text.substr(written));
 }
 
 // The class that gives an element the color of a state.
@@ -62,7 +89,7 @@ std::string_view tone_of(const PublicIncident& incident, const Healths& componen
 
 // `root` leads from the page to the front page's folder.
 std::string whole_page(const Snapshot& page, std::string_view root, std::string_view subject,
-                       std::string_view main, std::string_view footer) {
+                       std::string_view main, std::string footer, Reload reload = Reload::kNever) {
   const std::string title = escape_xml(page.settings.title);
   const auto path = [&](std::string_view name) { return escape_xml(concat(root, name)); };
   std::string html = R"(<!doctype html>
@@ -73,6 +100,11 @@ std::string whole_page(const Snapshot& page, std::string_view root, std::string_
 <meta name="color-scheme" content="light dark">
 <link rel="icon" href="data:,">
 )";
+  if (reload == Reload::kEveryMinute) {
+    html += "<meta http-equiv=\"refresh\" content=\"60\">\n";
+    footer += concat("<p>This page reloads every minute. ",
+                     link_element(concat(root, kPausedPagePath), "Stop reloading"), "</p>");
+  }
   html += concat("<title>", escape_xml(subject), subject.empty() ? "" : " - ", title, "</title>\n");
   html += concat(R"(<link rel="stylesheet" href=")", path(kStylePath), "\">\n");
   html += concat(R"(<link rel="alternate" type="application/atom+xml" title=")", title,
@@ -107,7 +139,7 @@ std::string incident_card(const Snapshot& page, const PublicIncident& incident,
   const Healths shown = incident.ended_at(page.as_of) ? incident.worst() : incident.components();
   return concat(R"(<article class="card )", tone_of(incident, shown), R"("><div class="head">)",
                 heading, stage_badge(page, incident), "</div>", affected_list(page, shown),
-                updates_html(incident), "</article>\n");
+                updates_html(page, incident), "</article>\n");
 }
 
 std::string title_link(const PublicIncident& incident) {
@@ -116,14 +148,23 @@ std::string title_link(const PublicIncident& incident) {
 
 std::string incident_row(const Snapshot& page, const PublicIncident& incident) {
   const auto end = incident.ended_at(page.as_of);
-  return concat(R"(<li class=")", tone_of(incident, incident.worst()),
-                R"("><div class="head"><h3>)", title_link(incident), "</h3>",
-                stage_badge(page, incident), "</div><small>", time_element(incident.began_at()),
-                end > incident.began_at() ? " to " + time_element(end.value_or(page.as_of)) : "",
-                "</small></li>\n");
+  return concat(
+      R"(<li class=")", tone_of(incident, incident.worst()), R"("><div class="head"><h3>)",
+      title_link(incident), "</h3>", stage_badge(page, incident), "</div><small>",
+      time_element(page, incident.began_at()),
+      end > incident.began_at() ? " to " + time_element(page, end.value_or(page.as_of)) : "",
+      "</small></li>\n");
 }
 
-std::string day_bar(const ComponentDay& day) {
+std::string uptime_phrase(const ComponentHistory& history, std::chrono::sys_days first) {
+  if (history.uptime.empty()) return "No data yet";
+  return history.uptime + "% uptime " +
+         (first > history.days.front().date ? "since " + day_phrase(first) : "in 90 days");
+}
+
+std::string day_bar(const ComponentDay& day, std::chrono::sys_days first) {
+  if (day.date < first)
+    return concat(R"(<i class="unknown" title=")", day_phrase(day.date), R"(: no data"></i>)");
   if (day.cause == nullptr)
     return concat(R"(<i title=")", day_phrase(day.date), R"(: no incident"></i>)");
   return concat(R"(<a tabindex="-1" class=")", tone_of(day.worst), R"(" href=")",
@@ -138,16 +179,17 @@ std::string component_rows(const Snapshot& page) {
   for (const Component& one : page.settings.components) {
     const Health health = page.components.at(one.id);
     const ComponentHistory& history = histories.at(one.id);
+    const std::chrono::sys_days first = page.day_of(page.starts.at(one.id));
     html +=
         concat(R"(<li><div class="head"><h3>)", escape_xml(one.name), R"(</h3><span class="state )",
                tone_of(health), R"(">)", label_of(name_of(health)), "</span></div>");
     if (!one.description.empty())
       html += concat("<small>", escape_xml(one.description), "</small>");
     html += R"(<div class="days" aria-hidden="true">)";
-    for (const ComponentDay& day : history.days) html += day_bar(day);
+    for (const ComponentDay& day : history.days) html += day_bar(day, first);
     html += concat(R"(</div><div class="scale"><span class="wide">90 days ago</span>)",
-                   R"(<span class="narrow">30 days ago</span><span>)", history.uptime,
-                   "% uptime in 90 days</span><span>Today</span></div></li>\n");
+                   R"(<span class="narrow">30 days ago</span><span>)",
+                   uptime_phrase(history, first), "</span><span>Today</span></div></li>\n");
   }
   return html + "</ul></section>\n";
 }
@@ -163,26 +205,28 @@ std::string row_list(std::string_view rows) {
 }  // namespace
 
 std::string history_page_path(const Snapshot& page, int year) {
-  return year >= utc_year_of(page.as_of) ? "history.html"
-                                         : "history-" + std::to_string(year) + ".html";
+  return year >= page.year_of(page.as_of) ? "history.html"
+                                          : "history-" + std::to_string(year) + ".html";
 }
 
-std::string updates_html(const PublicIncident& incident) {
+std::string updates_html(const Snapshot& page, const PublicIncident& incident) {
   std::string html;
   if (incident.is_maintenance()) {
-    html += concat(R"(<p class="planned">Planned from )", time_element(incident.latest().starts),
-                   " to ", time_element(incident.latest().ends), "</p>");
+    html +=
+        concat(R"(<p class="planned">Planned from )", time_element(page, incident.latest().starts),
+               " to ", time_element(page, incident.latest().ends), "</p>");
   }
   html += R"(<div class="updates">)";
-  for (auto one = incident.updates.rbegin(); one != incident.updates.rend(); ++one) {
+  const std::vector<Bulletin> bulletins = incident.bulletins(page.as_of);
+  for (auto one = bulletins.rbegin(); one != bulletins.rend(); ++one) {
     html += concat("<div><p><strong>", label_of(name_of(one->stage)), "</strong> <small>",
-                   time_element(one->at), R"(</small></p><p dir="auto">)",
-                   with_line_breaks(one->body), "</p></div>\n");
+                   time_element(page, one->at), R"(</small></p><p dir="auto">)",
+                   body_html(one->body), "</p></div>\n");
   }
   return html + "</div>";
 }
 
-std::string front_page(const Snapshot& page) {
+std::string front_page(const Snapshot& page, Reload reload) {
   std::string active;
   std::string planned;
   std::string recent;
@@ -199,7 +243,7 @@ std::string front_page(const Snapshot& page) {
   }
   const std::string main = concat(
       R"(<div class="overall )", tone_of(page.overall.health), R"("><h1>)",
-      page.overall.description, "</h1><p>As of ", time_element(page.as_of), "</p></div>\n",
+      page.overall.description, "</h1><p>As of ", time_element(page, page.as_of), "</p></div>\n",
       titled_section("Ongoing", active), titled_section("Planned maintenance", planned),
       component_rows(page),
       titled_section(
@@ -207,22 +251,24 @@ std::string front_page(const Snapshot& page) {
           (recent.empty() ? R"(<p class="none">None in the last 14 days.</p>)" : row_list(recent)) +
               concat("<p>", link_element("history.html", "All past incidents"), "</p>")));
   return whole_page(page, "", "", main,
-                    concat("Last updated ", time_element(page.updated_at),
+                    concat("Last updated ", time_element(page, page.updated_at),
                            ". The time at the top advances every 10 minutes. If it is much older, "
-                           "this page may be out of date."));
+                           "this page may be out of date."),
+                    reload);
 }
 
 std::string history_page(const Snapshot& page, int year) {
-  const int this_year = utc_year_of(page.as_of);
+  const int this_year = page.year_of(page.as_of);
   std::string years = link_element("history.html", std::to_string(this_year));
   for (auto past = page.past_years.rbegin(); past != page.past_years.rend(); ++past)
     years += link_element(history_page_path(page, *past), std::to_string(*past));
   std::vector<std::pair<std::string, std::string>> months;  // Each has its name and its rows.
   for (const PublicIncident* incident : page.incidents) {
-    const int began_in = utc_year_of(incident->began_at());
+    const int began_in = page.year_of(incident->began_at());
     if (std::min(began_in, this_year) != year) continue;
     const std::string month =
-        concat(month_name(utc_day_of(incident->began_at())), " ", std::to_string(began_in));
+        concat(month_name(std::chrono::year_month_day(page.day_of(incident->began_at())).month()),
+               " ", std::to_string(began_in));
     if (months.empty() || months.back().first != month) months.emplace_back(month, "");
     months.back().second += incident_row(page, *incident);
   }
@@ -234,14 +280,16 @@ std::string history_page(const Snapshot& page, int year) {
 }
 
 std::string incident_page(const Snapshot& page, const PublicIncident& incident) {
-  const std::string footer = concat("Last updated ", time_element(incident.changed_at()), ". ",
+  crdt::WallTime updated = incident.changed_at();
+  if (incident.is_shown()) updated = std::max(updated, incident.bulletins(page.as_of).back().at);
+  const std::string footer = concat("Last updated ", time_element(page, updated), ". ",
                                     link_element(concat("../", kFrontPagePath), "Current status"));
   if (!incident.is_shown())
     return whole_page(page, "../", "Withdrawn", "<h1>This notice has been withdrawn</h1>", footer);
   const std::string& title = incident.latest().title;
   return whole_page(page, "../", title,
                     incident_card(page, incident, concat("<h1>", escape_xml(title), "</h1>")),
-                    footer);
+                    footer, incident.ended_at(page.as_of) ? Reload::kNever : Reload::kEveryMinute);
 }
 
 std::string missing_page(const Snapshot& page) {

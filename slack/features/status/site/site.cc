@@ -5,6 +5,7 @@
 
 #include "crdt/base/hash64.h"
 #include "slack/domain/incident/model/field.h"
+#include "slack/domain/people/people_list.h"
 #include "slack/features/status/site/formats.h"
 #include "slack/features/status/site/html.h"
 
@@ -14,6 +15,7 @@ namespace {
 std::string_view content_type_of(std::string_view path) {
   if (path.ends_with(".json")) return "application/json";
   if (path.ends_with(".css")) return "text/css; charset=utf-8";
+  if (path.ends_with(".rss")) return "application/rss+xml; charset=utf-8";
   return path.ends_with(".atom") ? "application/atom+xml; charset=utf-8"
                                  : "text/html; charset=utf-8";
 }
@@ -27,27 +29,44 @@ std::string incident_id_in(std::string_view path) {
 }  // namespace
 
 void Site::changed(std::string_view key) {
-  if (key == kPageSettingsDocument) has_current_settings_ = false;
-  if (key.starts_with(kPublicIncidentPrefix) && has_listed_incidents_)
+  if (key == kPageSettingsDocument || key == kComponentStartsKey) {
+    has_current_settings_ = false;
+  } else if (key.starts_with(kPublicIncidentPrefix) && has_listed_incidents_) {
     changed_.emplace(key.substr(kPublicIncidentPrefix.size()));
+  }
 }
 
 crdt::Result<void> Site::read_settings() {
   auto settings = load_page_settings(context_);
   const auto document = context_.copy_of(std::string(kPageSettingsDocument));
   if (!settings || !document) return settings ? document.error() : settings.error();
-  settings_ = *std::move(settings);
-  declared_at_ = incident::read_field(*document, "value").time();
+  auto starts = load_component_starts(context_);
+  if (!starts) return starts.error();
+  declared_.reset();
+  if (*settings)
+    declared_ = {**std::move(settings), incident::read_field(*document, "value").time(),
+                 *std::move(starts)};
+  has_new_components_ =
+      declared_ && std::ranges::any_of(declared_->settings.components, [&](const Component& one) {
+        return !declared_->starts.contains(one.id);
+      });
   has_current_settings_ = true;
   snapshot_.reset();
   files_.clear();
   return {};
 }
 
+bool Site::record_new_components() {
+  if (has_new_components_)
+    has_new_components_ =
+        !record_component_starts(context_, declared_->settings, declared_->changed_at);
+  return !has_new_components_;
+}
+
 crdt::Result<void> Site::read_changed_incidents() {
   if (!std::exchange(has_listed_incidents_, true)) {
     for (const std::string& key : context_.document_keys(kPublicIncidentPrefix, {}, SIZE_MAX))
-      changed(key);
+      changed_.insert(key.substr(kPublicIncidentPrefix.size()));
   }
   for (; !changed_.empty(); changed_.erase(changed_.begin())) {
     const std::string& id = *changed_.begin();
@@ -65,7 +84,7 @@ crdt::Result<const Snapshot*> Site::refresh() {
   if (!has_current_settings_) {
     if (const auto read = read_settings(); !read) return read.error();
   }
-  if (!settings_) return nullptr;
+  if (!declared_) return nullptr;
   if (const auto read = read_changed_incidents(); !read) return read.error();
   const crdt::WallTime now = context_.cluster_time();
   if (snapshot_ && snapshot_->as_of <= now && now < snapshot_->valid_until) return &*snapshot_;
@@ -76,7 +95,8 @@ crdt::Result<const Snapshot*> Site::refresh() {
            (found->second.is_shown() && found->second.is_maintenance());
   });
   ++generation_;
-  return &snapshot_.emplace(take_snapshot(*settings_, declared_at_, incidents_, now));
+  return &snapshot_.emplace(
+      take_snapshot(*declared_, users::view_of(context_).utc_offset, incidents_, now));
 }
 
 std::vector<std::string> Site::paths() const {
@@ -92,8 +112,9 @@ std::vector<std::string> Site::paths() const {
   }
   paths.emplace_back(kFrontPagePath);
   paths.insert(paths.end(), kStatuspagePaths.begin(), kStatuspagePaths.end());
-  paths.emplace_back(kFeedPath);
-  paths.push_back(history_page_path(page, utc_year_of(page.as_of)));
+  for (const std::string_view path : {kFeedPath, kRssPath, kPausedPagePath})
+    paths.emplace_back(path);
+  paths.push_back(history_page_path(page, page.year_of(page.as_of)));
   for (const int year : page.past_years) paths.push_back(history_page_path(page, year));
   std::ranges::stable_sort(rest, std::greater(), &PublicIncident::changed_at);
   for (const PublicIncident* incident : rest) paths.push_back(incident_page_path(incident->id));
@@ -102,14 +123,16 @@ std::vector<std::string> Site::paths() const {
 
 std::optional<std::string> Site::body_of(std::string_view path) const {
   const Snapshot& page = snapshot_.value();
-  if (path == kFrontPagePath) return front_page(page);
+  if (path == kFrontPagePath) return front_page(page, Reload::kEveryMinute);
+  if (path == kPausedPagePath) return front_page(page, Reload::kNever);
   if (path == kStylePath) return std::string(style_sheet());
   if (path == kFeedPath) return atom_feed(page);
+  if (path == kRssPath) return rss_feed(page);
   if (std::ranges::count(kStatuspagePaths, path) > 0) return statuspage_json(page, path);
   if (const auto found = incidents_.find(incident_id_in(path)); found != incidents_.end())
     return incident_page(page, found->second);
   std::set<int> years = page.past_years;
-  years.insert(utc_year_of(page.as_of));
+  years.insert(page.year_of(page.as_of));
   for (const int year : years) {
     if (path == history_page_path(page, year)) return history_page(page, year);
   }

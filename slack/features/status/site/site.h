@@ -28,7 +28,7 @@ class Site {
  public:
   explicit Site(FeatureContext& context) : context_(context) {}
 
-  // Takes the key of the settings' document or of a public incident.
+  // Takes the key of the settings' document, of the components' starts or of a public incident.
   void changed(std::string_view key);
 
   // Brings the site up to date, which invalidates earlier results. Returns nullptr if there is no
@@ -36,6 +36,9 @@ class Site {
   [[nodiscard]] crdt::Result<const Snapshot*> refresh();
   // Differs after every refresh() that may have changed a file.
   [[nodiscard]] std::uint64_t generation() const { return generation_; }
+
+  // Stores the starts of the new components that refresh() has found. Returns false if that failed.
+  [[nodiscard]] bool record_new_components();
 
   // These two REQUIRE that refresh() has returned a snapshot.
 
@@ -52,8 +55,8 @@ class Site {
   FeatureContext& context_;
   bool has_current_settings_ = false;
   bool has_listed_incidents_ = false;
-  std::optional<PageSettings> settings_;
-  crdt::WallTime declared_at_;
+  std::optional<Declaration> declared_;
+  bool has_new_components_ = false;
   std::set<std::string> changed_;  // The ids of incidents to read again.
   std::map<std::string, PublicIncident> incidents_;
   std::optional<Snapshot> snapshot_;

@@ -30,7 +30,7 @@ OverallState overall_state(Health health, bool is_total) {
     case Health::kOperational:
       return {health, "none", "All Systems Operational"};
     case Health::kUnderMaintenance:
-      return {health, "none", "Service Under Maintenance"};
+      return {health, "maintenance", "Service Under Maintenance"};
     case Health::kDegraded:
       return {health, "minor", "Partially Degraded Service"};
     case Health::kPartialOutage:
@@ -56,7 +56,10 @@ void set_snapshot_times(Snapshot& page, crdt::WallTime declared_at,
   note_moment(page, page.changed_at, declared_at, now);
   for (const auto& [id, incident] : incidents) {
     for (const auto* list : {&incident.updates, &incident.withdrawn}) {
-      for (const PublicUpdate& one : *list) note_moment(page, page.changed_at, one.stored_at, now);
+      for (const PublicUpdate& one : *list) {
+        note_moment(page, page.changed_at, one.stored_at, now);
+        note_moment(page, page.changed_at, one.corrected_at, now);
+      }
     }
     if (!incident.is_shown() || incident.latest().stage != Stage::kScheduled) continue;
     note_moment(page, page.updated_at, incident.latest().starts, now);
@@ -83,6 +86,24 @@ void set_present_state(Snapshot& page) {
                                are_all_down(page.settings, page.components));
 }
 
+// An incident that was entered afterwards shows that its components existed then.
+void set_component_starts(Snapshot& page, const Declaration& declared) {
+  for (const Component& one : page.settings.components) {
+    const auto recorded = declared.starts.find(one.id);
+    const crdt::WallTime first =
+        recorded == declared.starts.end() ? declared.changed_at : recorded->second;
+    page.starts[one.id] = one.since ? page.start_of(*one.since) : first;
+  }
+  for (const PublicIncident* incident : page.incidents) {
+    for (const Spell& spell : incident->spells()) {
+      for (const auto& [id, health] : spell.components) {
+        const auto start = page.starts.find(id);
+        if (start != page.starts.end()) start->second = std::min(start->second, spell.start);
+      }
+    }
+  }
+}
+
 std::int64_t seconds_within(std::vector<oncall::Interval> intervals) {
   crdt::WallClock::duration sum{};
   for (const auto& [start, end] : oncall::without_overlaps(std::move(intervals)))
@@ -96,6 +117,7 @@ struct Outages {
 
   [[nodiscard]] std::string uptime_in(crdt::WallClock::duration length) const {
     const std::int64_t total = std::chrono::ceil<std::chrono::seconds>(length).count();
+    if (total <= 0) return {};
     const std::int64_t whole = seconds_within(major);
     const std::int64_t lost = 100 * whole + kPartialOutagePercent * (seconds_within(any) - whole);
     const std::int64_t hundredths = 100 * (100 * total - lost) / total;
@@ -106,27 +128,33 @@ struct Outages {
 
 }  // namespace
 
-std::chrono::sys_days utc_day_of(crdt::WallTime time) {
-  return std::chrono::sys_days(std::chrono::floor<std::chrono::days>(time.time_since_epoch()));
+std::chrono::sys_days Snapshot::day_of(crdt::WallTime time) const {
+  return std::chrono::sys_days(
+      std::chrono::floor<std::chrono::days>(zone.local_time(time).time_since_epoch()));
 }
 
-int utc_year_of(crdt::WallTime time) {
-  return static_cast<int>(std::chrono::year_month_day(utc_day_of(time)).year());
+int Snapshot::year_of(crdt::WallTime time) const {
+  return static_cast<int>(std::chrono::year_month_day(day_of(time)).year());
 }
 
-Snapshot take_snapshot(PageSettings settings, crdt::WallTime declared_at,
+crdt::WallTime Snapshot::start_of(std::chrono::sys_days day) const {
+  return oncall::Zone(zone).instant(oncall::LocalTime(day.time_since_epoch()));
+}
+
+Snapshot take_snapshot(const Declaration& declared, ZoneLookup zones,
                        const std::map<std::string, PublicIncident>& incidents, crdt::WallTime now) {
-  Snapshot page{std::move(settings)};
-  set_snapshot_times(page, declared_at, incidents, now);
-  const int this_year = utc_year_of(page.as_of);
+  Snapshot page{declared.settings, {declared.settings.zone, std::move(zones)}};
+  set_snapshot_times(page, declared.changed_at, incidents, now);
+  const int this_year = page.year_of(page.as_of);
   for (const auto& [id, incident] : incidents) {
     if (incident.is_shown()) page.incidents.push_back(&incident);
-    if (incident.is_shown()) page.past_years.insert(utc_year_of(incident.began_at()));
-    for (const PublicUpdate& one : incident.withdrawn) page.past_years.insert(utc_year_of(one.at));
+    if (incident.is_shown()) page.past_years.insert(page.year_of(incident.began_at()));
+    for (const PublicUpdate& one : incident.withdrawn) page.past_years.insert(page.year_of(one.at));
   }
   page.past_years.erase(page.past_years.lower_bound(this_year), page.past_years.end());
   std::ranges::stable_sort(page.incidents, std::greater(), &PublicIncident::began_at);
   set_present_state(page);
+  set_component_starts(page, declared);
   return page;
 }
 
@@ -139,8 +167,9 @@ std::string_view impact_of(const Snapshot& page, const PublicIncident& incident)
 }
 
 std::map<std::string, ComponentHistory> component_histories(const Snapshot& page) {
-  const std::chrono::sys_days first = utc_day_of(page.as_of) - std::chrono::days(kHistoryDays - 1);
-  const crdt::WallTime begin(first.time_since_epoch());
+  const std::chrono::sys_days today = page.day_of(page.as_of);
+  const std::chrono::sys_days first = today - std::chrono::days(kHistoryDays - 1);
+  const crdt::WallTime begin = page.start_of(first);
   std::map<std::string, ComponentHistory> histories;
   for (const Component& one : page.settings.components) {
     for (std::size_t day = 0; day < kHistoryDays; ++day)
@@ -154,12 +183,14 @@ std::map<std::string, ComponentHistory> component_histories(const Snapshot& page
       // An end at midnight does not touch the next day.
       const crdt::WallTime last =
           std::max(part.first, std::min(spell.end - std::chrono::microseconds(1), page.as_of));
+      // Where clocks are set back over midnight, a later time can have an earlier date.
+      const auto from = std::max(page.day_of(part.first), first);
+      const auto to = std::min(page.day_of(last), today);
       for (const auto& [id, health] : spell.components) {
         if (!histories.contains(id)) continue;
         if (health >= Health::kPartialOutage) outages[id].any.push_back(part);
         if (health == Health::kMajorOutage) outages[id].major.push_back(part);
-        for (auto date = utc_day_of(part.first); date <= utc_day_of(last);
-             date += std::chrono::days(1)) {
+        for (auto date = from; date <= to; date += std::chrono::days(1)) {
           ComponentDay& day =
               histories[id].days.at(static_cast<std::size_t>((date - first).count()));
           if (health > day.worst) day = {date, health, incident};
@@ -167,7 +198,8 @@ std::map<std::string, ComponentHistory> component_histories(const Snapshot& page
       }
     }
   }
-  for (auto& [id, history] : histories) history.uptime = outages[id].uptime_in(page.as_of - begin);
+  for (auto& [id, history] : histories)
+    history.uptime = outages[id].uptime_in(page.as_of - std::max(begin, page.starts.at(id)));
   return histories;
 }
 

@@ -11,6 +11,8 @@
 #include <string_view>
 #include <vector>
 
+#include "slack/domain/oncall/zone.h"
+#include "slack/domain/status/component_starts.h"
 #include "slack/domain/status/public_incident.h"
 #include "slack/domain/status/settings.h"
 
@@ -26,8 +28,16 @@ struct OverallState {
   std::string_view description;
 };
 
+// What the operators have set up.
+struct Declaration {
+  PageSettings settings;
+  crdt::WallTime changed_at{};
+  ComponentStarts starts{};  // A component that is missing here began at `changed_at`.
+};
+
 struct Snapshot {
   PageSettings settings;
+  oncall::Zone zone;
   std::vector<const PublicIncident*> incidents{};  // Those that are shown, the latest start first.
   crdt::WallTime changed_at{};                     // By a person.
   crdt::WallTime updated_at{};  // Also by the start or the end of a scheduled maintenance.
@@ -37,10 +47,16 @@ struct Snapshot {
   OverallState overall{};
   // The earlier years in which an incident began, or may have before it was changed or withdrawn.
   std::set<int> past_years{};
+  ComponentStarts starts{};  // Where each component's history begins.
+
+  // These use the page's zone.
+  [[nodiscard]] std::chrono::sys_days day_of(crdt::WallTime time) const;
+  [[nodiscard]] int year_of(crdt::WallTime time) const;
+  [[nodiscard]] crdt::WallTime start_of(std::chrono::sys_days day) const;
 };
 
-// The result points into `incidents`. `declared_at` is the last change of the settings.
-[[nodiscard]] Snapshot take_snapshot(PageSettings settings, crdt::WallTime declared_at,
+// The result points into `incidents`.
+[[nodiscard]] Snapshot take_snapshot(const Declaration& declared, ZoneLookup zones,
                                      const std::map<std::string, PublicIncident>& incidents,
                                      crdt::WallTime now);
 
@@ -54,14 +70,12 @@ struct ComponentDay {
 };
 
 struct ComponentHistory {
-  std::vector<ComponentDay> days;  // In UTC, ending with today.
-  std::string uptime{};            // A percentage with two decimals, rounded down.
+  std::vector<ComponentDay> days;  // Ending with today.
+  // A percentage with two decimals, rounded down. Empty until some time has passed.
+  std::string uptime{};
 };
 
 // By component id.
 [[nodiscard]] std::map<std::string, ComponentHistory> component_histories(const Snapshot& page);
-
-[[nodiscard]] std::chrono::sys_days utc_day_of(crdt::WallTime time);
-[[nodiscard]] int utc_year_of(crdt::WallTime time);
 
 }  // namespace slack::status_page

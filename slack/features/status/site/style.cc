@@ -13,6 +13,7 @@ constexpr std::string_view kStatusStyle = R"css(:root {
 .slow { --mark: #eebc2e; --ink: #775600; --tint: #fff8df; }
 .part { --mark: #f08530; --ink: #97430a; --tint: #fff1e5; }
 .down { --mark: #e0463c; --ink: #b4231d; --tint: #fdeeec; }
+.unknown { --mark: var(--line); }
 @media (prefers-color-scheme: dark) {
   :root {
     --page: #0e1016; --surface: #171a23; --line: #292e3b; --text: #e9ebf1; --muted: #9da5b7;

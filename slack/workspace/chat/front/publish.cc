@@ -180,6 +180,9 @@ Outcome run_withdrawal(Session& session, const PublicDesk& desk, Publish command
   if (!session.is_confirmed) {
     std::vector<std::string> lines = preview_lines(desk, *update);
     lines.insert(lines.begin(), "Withdraw this update from " + desk.link("the status page") + '?');
+    lines.emplace_back(
+        "What it says about components will no longer count. To fix only its words, use *Correct* "
+        "on the console's Status page.");
     return ask_to_confirm(session, lines, "Withdraw", command);
   }
   const bool done =

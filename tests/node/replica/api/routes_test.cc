@@ -158,6 +158,7 @@ const std::map<std::string, std::string> kRouteRoles = {
     {"GET /api/v1/status/incidents/{}", "rso"},
     {"DELETE /api/v1/status/incidents/{}", "so"},
     {"POST /api/v1/status/incidents/{}/updates", "so"},
+    {"PATCH /api/v1/status/incidents/{}/updates/{}", "so"},
     {"DELETE /api/v1/status/incidents/{}/updates/{}", "so"},
     {"GET /api/v1/changes", "rso"},
     {"GET /api/v1/people", "rso"},

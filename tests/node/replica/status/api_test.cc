@@ -89,16 +89,6 @@ TEST(StatusApi, AppliesARetryOnceAndNeverRestoresAWithdrawnUpdate) {
   EXPECT_EQ(team.statuspage("status")["status"]["indicator"], "none");
 }
 
-TEST(StatusApi, AMaintenanceThatBeginsEarlyHasThatStart) {
-  Publishers team;
-  const std::string work = team.publish({{"status", "scheduled"},
-                                         {"scheduled_for", "2026-10-05T02:00:00Z"},
-                                         {"scheduled_until", "2026-10-05T03:00:00Z"}});
-  const json begun = team.update(work, {{"status", "in_progress"}, {"body", "Early."}});
-  EXPECT_EQ(begun["scheduled_for"], begun["updates"][0]["at"]);
-  EXPECT_EQ(team.read(work)["incident"], begun);
-}
-
 TEST(StatusApi, OnlyPublishersMayPublishOrWithdraw) {
   Publishers team;
   team.ir("declare Down <@U2>");

@@ -43,7 +43,7 @@ TEST_F(StatusCopy, OnePeerUploadsOnlyWhatHasChanged) {
   team.publish();
   team.run(30s);
   EXPECT_THAT(differences(), IsEmpty());
-  EXPECT_THAT(writers, AllOf(SizeIs(13), testing::Each(writers.at(0))));
+  EXPECT_THAT(writers, AllOf(SizeIs(15), testing::Each(writers.at(0))));
   EXPECT_EQ(team.bucket.objects.at("site/logo.png"), "not Muster's");
 }
 

@@ -19,7 +19,7 @@ TEST(StatusPage, EveryPeerServesTheSameFilesAndNothingElse) {
   const std::string incident = team.publish();
   team.run(1s);
   const auto files = team.files();
-  EXPECT_THAT(files, SizeIs(13));
+  EXPECT_THAT(files, SizeIs(15));
   for (std::size_t peer = 0; peer < 3; ++peer) {
     for (const auto& [path, content] : files) EXPECT_EQ(team.visit('/' + path, peer).body, content);
   }
@@ -70,7 +70,7 @@ TEST(StatusPage, IsNeverGreenWhileAnIncidentIsOpen) {
 }
 
 TEST(StatusPage, ShowsNinetyDaysOfEachComponent) {
-  Publishers team;
+  Publishers team(json{{"components", {{"web", {{"since", "2020-01-01"}}}}}});
   const auto outage = [&](std::chrono::hours ago, std::chrono::hours length, const char* state) {
     const std::string incident =
         team.publish({{"at", from_now(team, -ago)}, {"components", {{"api", state}}}});
@@ -116,6 +116,109 @@ TEST(StatusPage, MaintenanceBeginsAndEndsByItselfUnlessAPersonTakesOver) {
   team.update(manual, {{"status", "completed"}, {"body", "Done."}});
   EXPECT_EQ(listed("active") + listed("upcoming"), 0U);
   EXPECT_THAT(team.statuspage("incidents")["incidents"], IsEmpty());
+}
+
+TEST(StatusPage, ClaimsNothingAboutTheTimeBeforeAComponentExisted) {
+  Publishers team;
+  EXPECT_EQ(times_in(team.visit("/").body, ": no data\""), 2 * 89U);
+  EXPECT_THAT(team.visit("/").body, AllOf(HasSubstr("No data yet"), Not(HasSubstr("% uptime"))));
+  const json first = team.statuspage("components")["components"][0];
+  EXPECT_EQ(first["start_date"], "2026-09-21");
+  team.run(5s);
+  team.declare_page({{"components", {{"zoo", "Zoo"}}}});
+  const json later = team.statuspage("components", 2)["components"];
+  EXPECT_EQ(later[0]["created_at"], first["created_at"]);
+  EXPECT_GT(later[2]["created_at"], first["created_at"]);
+  EXPECT_THAT(team.visit("/", 2).body, HasSubstr("100.00% uptime since Sep 21, 2026"));
+}
+
+TEST(StatusPage, ACorrectionChangesOnlyWords) {
+  Publishers team(json{{"components", {{"api", {{"since", "2020-01-01"}}}}}});
+  const std::string incident =
+      team.publish({{"at", from_now(team, -48h)}, {"title", "Erors"}, {"body", "Teh API fails."}});
+  const json before = team.update(
+      incident, {{"at", from_now(team, -24h)}, {"status", "resolved"}, {"body", "Over."}});
+  const auto update = [&](std::size_t index) {
+    return incident + "/updates/" + before["updates"][index]["id"].get<std::string>();
+  };
+  json expected = before;
+  expected["title"] = "Errors";
+  expected["updates"][1]["body"] = "The API fails.";
+  EXPECT_EQ(team.write("PATCH", update(1),
+                       {{"title", "Errors"}, {"body", " The API fails.\r\n"}})["incident"],
+            expected);
+  EXPECT_THAT(team.visit("/").body, HasSubstr("98.88% uptime in 90 days"));
+  EXPECT_THAT(team.files_with("Teh"), IsEmpty());
+  for (const json& body : {json::object(), json{{"body", " "}}, json{{"status", "resolved"}}})
+    EXPECT_EQ(team.call("PATCH", update(1), body).status, 400) << body;
+
+  team.split_off(2);
+  team.write("DELETE", update(0), nullptr);
+  EXPECT_EQ(team.call("PATCH", update(0), {{"body", "Late."}}).status, 409);
+  team.write("PATCH", update(0), {{"body", "Late."}}, {.peer = 2});
+  team.cluster.heal();
+  team.run(20s);
+  EXPECT_THAT(team.files_with("Late.", 2), IsEmpty());
+  EXPECT_THAT(team.files_with("Erors", 2), IsEmpty());
+}
+
+TEST(StatusPage, AnnouncesEachStageOfAMaintenance) {
+  Publishers team;
+  const std::string end = from_now(team, 20s);
+  const std::string work = team.publish({{"status", nullptr},
+                                         {"components", {"web"}},
+                                         {"scheduled_for", from_now(team, 10s)},
+                                         {"scheduled_until", end}});
+  team.run(12s);
+  EXPECT_EQ(team.statuspage("status")["status"]["indicator"], "maintenance");
+  team.update(work, {{"body", "Halfway."}});
+  team.run(12s);
+  EXPECT_THAT(team.visit("/history.atom").body,
+              HasSubstr("<published>" + end + "</published><updated>" + end));
+  EXPECT_THAT(team.visit("/history.rss").body, HasSubstr("The maintenance has ended."));
+  team.update(work, {{"status", "completed"}, {"body", "It went well."}});
+  const json shown = team.statuspage("scheduled-maintenances")["scheduled_maintenances"][0];
+  std::vector<std::string> stages;
+  for (const json& one : shown["incident_updates"]) stages.push_back(one["status"]);
+  EXPECT_THAT(stages,
+              ElementsAre("completed", "completed", "in_progress", "in_progress", "scheduled"));
+  EXPECT_EQ(shown["resolved_at"], end);
+}
+
+TEST(StatusPage, WorkThatBeginsEarlyKeepsItsPlannedTime) {
+  Publishers team;
+  const std::string start = from_now(team, 1h);
+  const std::string work = team.publish(
+      {{"status", nullptr}, {"scheduled_for", start}, {"scheduled_until", from_now(team, 2h)}});
+  const json begun = team.update(work, {{"status", "in_progress"}, {"body", "We begin."}});
+  EXPECT_EQ(begun["scheduled_for"], start);
+  EXPECT_EQ(team.read(work)["incident"], begun);
+  EXPECT_EQ(team.statuspage("summary")["scheduled_maintenances"][0]["started_at"],
+            begun["updates"][0]["at"]);
+}
+
+TEST(StatusPage, ShowsDaysAndTimesInItsZone) {
+  Publishers team(json{{"zone", "Australia/Sydney"}});
+  const std::string incident = team.publish({{"at", "2026-09-10T08:00:00+10:00"}});
+  team.update(incident,
+              {{"at", "2026-09-10T09:00:00+10:00"}, {"status", "resolved"}, {"body", "Over."}});
+  EXPECT_THAT(team.visit("/").body, AllOf(HasSubstr("Sep 10, 2026: Major outage"),
+                                          HasSubstr("Sep 10, 2026, 08:00 UTC+10")));
+  const json page{{"title", "a"}, {"url", "https://status.test"}, {"zone", "Sydney"}};
+  EXPECT_THAT(team.call("POST", "//apply", {{"status_page", page}}).body.dump(),
+              HasSubstr("does not know the time zone"));
+}
+
+TEST(StatusPage, HasLinksAndReloadsUnlessTheReaderStopsIt) {
+  Publishers team;
+  const std::string incident = team.publish({{"body", "Help (https://example.com/help?a&b)."}});
+  for (const std::string& path : {std::string("/"), page_of(incident)}) {
+    EXPECT_THAT(
+        team.visit(path).body,
+        AllOf(HasSubstr(R"((<a href="https://example.com/help?a&#38;b">)"), HasSubstr("</a>)."),
+              HasSubstr(R"(http-equiv="refresh")"), HasSubstr("paused.html")));
+  }
+  EXPECT_THAT(team.visit("/paused.html").body, AllOf(HasSubstr("Help"), Not(HasSubstr("refresh"))));
 }
 
 TEST(StatusPage, KeepsTheUpdatesOfBothSidesOfAPartition) {

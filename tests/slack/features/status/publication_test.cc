@@ -4,6 +4,7 @@
 #include <nlohmann/json.hpp>
 
 #include "slack/base/json/json_reader.h"
+#include "slack/base/text/typed_text.h"
 #include "slack/domain/incident/grammar/grammar.h"
 #include "slack/features/status/request_body.h"
 #include "slack/features/status/site/formats.h"
@@ -34,14 +35,34 @@ TEST(PublicTexts, NeverAddMarkupToAFile) {
       const auto update = next_update(settings, {}, asked.value().publication, now);
       RC_PRE(update.has_value());
       const std::map<std::string, PublicIncident> all{{"a", {"a", {*update}}}};
-      const Snapshot page = take_snapshot(settings, now, all, now);
-      std::string files = front_page(page) + incident_page(page, all.at("a")) + atom_feed(page);
+      const Snapshot page = take_snapshot(
+          {settings, now}, [](auto&&...) { return std::nullopt; }, all, now);
+      std::string files = front_page(page, Reload::kNever) + rss_feed(page) +
+                          incident_page(page, all.at("a")) + atom_feed(page);
       std::erase_if(files,
                     [](char c) { return c >= ' ' ? c != '<' && c != '>' && c != '"' : c < 0; });
       return files;
     };
     const std::string title = drawn_from(pieces);
     RC_ASSERT(tags_for(title, drawn_from(pieces)) == tags_for("a", "b"));
+  };
+  EXPECT_EQ(tests::counterexample(tests::kShrinkingCases, property), "");
+}
+
+TEST(PublicTexts, KeepEveryCharacterAndLinkOnlyToWhatTheyShow) {
+  const auto property = [] {
+    const std::string body = drawn_from(
+        {"https://a.test", "http", "://", "/x", " ", "\"", "<", "&", ".", "(", ")", "é"});
+    const Snapshot page = take_snapshot({}, [](auto&&...) { return std::nullopt; }, {}, {});
+    std::string html = updates_html(page, {"a", {{.body = body}}});
+    for (std::size_t at = 0; (at = html.find("<a href=\"http")) != html.npos;) {
+      const std::size_t start = html.find('"', at) + 1;
+      const std::string address = html.substr(start, html.find('"', start) - start);
+      const std::string link = crdt::concat("<a href=\"", address, "\">", address, "</a>");
+      RC_ASSERT(html.substr(at, link.size()) == link);
+      html.replace(at, link.size(), address);
+    }
+    RC_ASSERT(html.find("\"auto\">" + escape_xml(body) + "</p>") != html.npos);
   };
   EXPECT_EQ(tests::counterexample(tests::kShrinkingCases, property), "");
 }
