@@ -86,6 +86,8 @@ test("customers read it without scripts, from a third peer and from the copy", a
   }
   for (const colorScheme of ["light", "dark"]) {
     const reader = await world.visit(demo.statusUrls[2], { colorScheme, bypassCSP: true });
+    await reader.role("link", "Stop reloading").click();
+    await reader.page.waitForURL(/paused/);
     assert.deepEqual(await reader.accessibilityFindings(), []);
   }
 });
@@ -113,6 +115,13 @@ test("the JSON has the fields that readers of Statuspage require", async () => {
   await pick(second, "API", "Under maintenance");
   await second.press("Preview");
   await second.press("Publish");
+  await second.sees("Hold them too?");
+  await second.fill("Labels to match", "host=db-*");
+  await second.press("Hold pages");
+  await second.sees("The maintenance window is listed");
+  const [{ start, end }] = (await demo.api(2, "GET", "/maintenance")).windows;
+  const [work] = (await demo.api(2, "GET", "/status/incidents")).incidents;
+  assert.deepEqual([start, end], [work.scheduled_for, work.scheduled_until]);
   await second.sees("Planned from", "Open and planned");
 
   const has = (object, ...keys) =>
@@ -172,6 +181,18 @@ test("the console reminds of a page that is still open, and withdraws an update"
   await second.sees("customers see it as open");
 });
 
+test("a responder corrects an earlier update", async () => {
+  await second.press("Correct");
+  await second.role("textbox", /^Investigating/).fill("Some cards are declined.");
+  assert.deepEqual(await second.accessibilityFindings(), []);
+  await second.press("Publish the correction");
+  await second.sees("Corrected on the status page.");
+  const rss = await read(`${demo.statusUrls[2]}/history.rss`);
+  const [item] = (await new (require("rss-parser"))().parseString(rss)).items;
+  assert.match(item.contentSnippet, /found the cause[^]*Some cards are declined/);
+  assert.ok(Date.parse(item.isoDate) > Date.now() - 3_600_000);
+});
+
 test("the export writes the files of the copy, which outlives the cluster", async () => {
   const dir = join(demo.folder, "export");
   const exportTo = (to) => muster("status-page", "export", to, "--data", demo.store(2));
@@ -185,7 +206,7 @@ test("the export writes the files of the copy, which outlives the cluster", asyn
       readFileSync(join(dir, name), "utf8") === (await read(`${copyUrl}/${name}`));
     return (await Promise.all(filesIn("").map(isEqual))).every(Boolean);
   });
-  assert.equal(filesIn("").length, 14);
+  assert.equal(filesIn("").length, 16);
   const other = join(demo.folder, "other");
   mkdirSync(other);
   writeFileSync(join(other, "index.html"), "a shop");

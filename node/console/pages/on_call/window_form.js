@@ -5,7 +5,7 @@ import { Resource, resourceAt } from "../../api/resource.js";
 import { openForm } from "../../ui/dialog.js";
 import { h } from "../../ui/dom.js";
 import { draftOf } from "../../ui/draft.js";
-import { plural } from "../../ui/format.js";
+import { localInputText, plural } from "../../ui/format.js";
 import { parseLabels } from "../../ui/label_lines.js";
 import { checkbox, field, select } from "../../ui/widgets.js";
 
@@ -77,16 +77,26 @@ class Scope {
   }
 }
 
-/** @param {() => Promise<unknown>} reload */
-export function openWindowForm(reload) {
+/**
+ * @param {() => Promise<unknown>} reload
+ * @param {{title: string, start: Date, end: Date}} [announced] Work that is on the status page.
+ */
+export function openWindowForm(reload, announced) {
   const closed = new AbortController();
   const scope = new Scope(closed.signal);
   const [length, comment] = ["length", "comment"].map((part) => draftOf(`maintenance ${part}`));
   length.text ||= "1h";
   let start = "";
+  if (announced) {
+    const from = Math.max(Number(announced.start), Date.now());
+    start = from > Date.now() ? localInputText(announced.start) : "";
+    length.text = `${Math.ceil((Number(announced.end) - from) / 60_000)}m`;
+    comment.text = announced.title;
+  }
   /** @param {{target: HTMLInputElement}} event */
   const oninput = (event) => (start = event.target.value);
   const fields = () => [
+    announced && h("p", "Announcing work does not stop its alerts from paging. Hold them too?"),
     h("p.muted", "Alerts still open incidents. Those that are firing at the end page then."),
     scope.view(),
     field(

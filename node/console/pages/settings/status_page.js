@@ -87,6 +87,7 @@ const pageFields = (form, directory) => [
   ],
   h(
     "div.fields.wide",
+    textField("Time zone", form.page, "zone", { placeholder: "UTC, or such as Asia/Tokyo" }),
     textField("Remind of an update after", form.page, "remind_after", { placeholder: "Default" }),
     textField("Keep a copy in S3", form.page, "s3", { placeholder: "Optional, as s3://bucket" }),
   ),

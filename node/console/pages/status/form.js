@@ -7,6 +7,7 @@ import { draftOf } from "../../ui/draft.js";
 import { localInputText, titleOf } from "../../ui/format.js";
 import { toast } from "../../ui/toasts.js";
 import { banner, button, field, formError, select } from "../../ui/widgets.js";
+import { holdAction } from "./hold.js";
 import { INCIDENT_STATUSES, MAINTENANCE_STATUSES, STATES, publicIncidentView } from "./view.js";
 
 /** @import { PublicIncident, StatusPage } from "../../api/types.js" */
@@ -164,7 +165,7 @@ class PublishForm {
    * @param {() => void} close
    */
   #previewView(preview, close) {
-    const { page, reload } = this.#subject;
+    const { page, reload, current } = this.#subject;
     /** @param {PublicIncident} incident */
     const earlier = ({ updates }) => updates.slice(1).map(({ id }) => id).join();
     const publish = this.#body.submit(
@@ -178,6 +179,7 @@ class PublishForm {
         this.#title.text = this.#body.text = "";
         close();
         toast("Published on the status page.");
+        if (!current) holdAction(preview)?.();
         await reload();
       },
       { keepsText: true },

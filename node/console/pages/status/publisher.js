@@ -6,7 +6,9 @@ import { ask } from "../../ui/dialog.js";
 import { h } from "../../ui/dom.js";
 import { toast } from "../../ui/toasts.js";
 import { banner, button, card } from "../../ui/widgets.js";
+import { openCorrectionForm } from "./correction.js";
 import { openPublishForm } from "./form.js";
+import { holdAction } from "./hold.js";
 import { hasEnded, publicIncidentView } from "./view.js";
 
 /** @import { Incident, PublicIncident, PublicIncidents, StatusPage } from "../../api/types.js" */
@@ -48,7 +50,8 @@ export class Publisher {
   /** @param {PublicIncident} incident */
   async #withdraw({ id, updates: [latest] }) {
     const title = "Withdraw the latest update?";
-    if (!(await ask({ title, text: latest.body, yes: "Withdraw" }))) return;
+    const text = `${latest.body}\n\nIts states will no longer count. To fix a typo, use Correct.`;
+    if (!(await ask({ title, text, yes: "Withdraw" }))) return;
     await write("DELETE", `/status/incidents/${id}/updates/${latest.id}`).catch((error) =>
       toast(asApiError(error).message, { failed: true }),
     );
@@ -65,6 +68,8 @@ export class Publisher {
       const { id, url, source, source_resolved, may_publish, updates } = current;
       const status = source_resolved && !hasEnded(current) ? "resolved" : undefined;
       const update = () => this.compose({ page, current, status });
+      const correct = () => openCorrectionForm(current, () => this.state.load());
+      const hold = holdAction(current);
       return h(
         "li.stack.tight",
         { key: id },
@@ -74,6 +79,8 @@ export class Publisher {
           "div.row",
           may_publish && [
             button("Publish an update", { onclick: update }),
+            hold && button("Hold its alerts", { onclick: hold }),
+            button("Correct", { class: "quiet", onclick: correct }),
             button("Withdraw", { class: "quiet", onclick: () => this.#withdraw(current) }),
           ],
           h("a", { href: url, target: "_blank", rel: "noopener" }, "Public page"),
