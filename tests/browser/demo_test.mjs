@@ -2,22 +2,17 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { World } from "./support/browser.mjs";
-import { until } from "./support/waiting.mjs";
+import { PATIENCE_MS, until } from "./support/waiting.mjs";
 
-const TOUR = [
-  "Send a command",
-  "Take Slack down",
-  "Kill a peer",
-  "Fire the alert",
-  "Acknowledge",
-  "Open the console",
-  "Cut off peer 3",
-  "Add both tasks",
-  "Heal the links",
-  "Bring Slack back",
-  "Start again",
-];
 const MARKUP = "<img src=x onerror=alert(1)> & <@U0BOB>";
+
+// Clicks a control that opens a new tab, and waits until that shows the text.
+async function opens(tab, control, text) {
+  const opened = tab.page.context().waitForEvent("page", { timeout: PATIENCE_MS });
+  const [page] = await Promise.all([opened, control.click()]);
+  await page.getByText(text).first().waitFor({ timeout: PATIENCE_MS });
+  await page.close();
+}
 
 test("a visitor takes the tour and then uses the fake Slack", async (t) => {
   const world = await World.start();
@@ -26,29 +21,34 @@ test("a visitor takes the tour and then uses the fake Slack", async (t) => {
   const tab = await world.open(1);
   await tab.page.goto(url);
 
-  for (const action of TOUR.slice(0, -1)) {
-    if (action === "Heal the links") {
-      await tab.sees("Slack is down.", "Slack");
-      await tab.sees("Peers differ", "Cluster");
-    }
-    if (action === "Acknowledge") {
-      await tab.sees("Checkout fails for more than 5% of requests", "Phone");
-      assert.deepEqual(await tab.accessibilityFindings(), []);
-    }
-    const opened = action === "Open the console" && tab.page.context().waitForEvent("page");
-    await tab.press(action);
-    if (opened) {
-      await (await opened).getByRole("link", { name: /HighErrorRate \(/ }).first().waitFor();
-      await (await opened).close();
-    }
-  }
-  await tab.role("button", TOUR.at(-1)).waitFor();
+  await until("the sample month", async () => {
+    const { firings, partial } = await world.demo.api(1, "GET", "/firings");
+    return !partial && new Set(firings.map(({ alert }) => alert.service)).size === 3;
+  });
+  await opens(tab, tab.role("link", "Console"), "Replica lag above 60 seconds");
+  assert.deepEqual((await world.demo.api(1, "GET", "/alerts")).alerts, []);
+
+  await tab.press("Fire the alert");
+  await tab.sees("ntfy · ann", "Phone");
+  await tab.role("button", /^Start peer/).waitFor();
+  await tab.sees("ntfy · bob", "Phone");
+  assert.deepEqual(await tab.accessibilityFindings(), []);
+  await tab.press("Acknowledge for him");
+  await tab.press("Cut off peer 3");
+  await tab.press("Add both tasks");
+  await tab.sees("Peers differ", "Cluster");
+  await tab.press("Heal the links");
   const board = tab.role("article").filter({ hasText: "Pinned" });
-  await board.getByText("Roll back the checkout deploy").waitFor();
-  await board.getByText("Update the status page").waitFor();
+  await board.getByText("Roll back the deploy").waitFor();
+  await board.getByText("Replay the failed orders").waitFor();
+  await tab.press("Publish a status");
+  await opens(tab, tab.role("button", "Read the history"), /Step 2/i);
+  await world.demo.type("wait");
+  await opens(tab, tab.role("link", "Status page"), "Some orders fail");
+  await opens(tab, tab.role("link", "Simulator"), /Seed 1/i);
   const [{ id }] = (await world.demo.api(1, "GET", "/incidents?state=open")).incidents;
   const [page] = (await world.demo.api(1, "GET", `/incidents/${id}`)).pages;
-  assert.equal(page.acknowledgements[0].by.id, "U0ANN");
+  assert.equal(page.acknowledgements[0].by.id, "U0BOB");
 
   await board.getByRole("button", { name: "Add a task" }).click();
   await tab.fill("Task", MARKUP);
@@ -58,7 +58,7 @@ test("a visitor takes the tour and then uses the fake Slack", async (t) => {
 
   const picture = tab.role("button", /Set a status/).locator("img");
   const ownPicture = await picture.getAttribute("src");
-  await tab.press(/Set a status/);
+  await tab.press("Personas");
   await tab.press("On vacation");
   await tab.role("dialog").getByText("ann (on vacation)").waitFor();
   await tab.page.keyboard.press("Escape");
@@ -71,8 +71,6 @@ test("a visitor takes the tour and then uses the fake Slack", async (t) => {
   assert.match(await world.demo.type("profile"), /ann \(on vacation\) · photo: beach\.jpg/);
   assert.deepEqual(await tab.accessibilityFindings(), []);
 
-  const opened = tab.page.context().waitForEvent("page");
-  await tab.role("link", "Console of peer 3").click();
-  await (await opened).getByRole("link", { name: /HighErrorRate \(/ }).first().waitFor();
+  await opens(tab, tab.role("link", "Console of peer 3"), /HighErrorRate \(/);
   assert.deepEqual(world.problems, []);
 });

@@ -239,8 +239,7 @@ TEST(DemoPage, NamesWhatIsWrongWithARequest) {
       {"type", actor + R"("text": 5})", "is empty"},
       {"message", actor + R"("ts": "1.1"})", "no such message"},
       {"press", actor + R"("place": "modal", "button": "0/x"})", "no view shows"},
-      {"submit", actor + R"("values": [1], "files": 2})", "no modal"},
-      {"task", actor + R"("incident": "../status"})", "no such incident"}};
+      {"submit", actor + R"("values": [1], "files": 2})", "no modal"}};
   for (const auto& [action, body, reason] : cases) {
     const node::HttpAnswer answer = demo.post(action, body);
     EXPECT_EQ(answer.status, 400) << body;

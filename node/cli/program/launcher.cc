@@ -24,7 +24,8 @@ std::filesystem::path running_program() {
   return std::filesystem::read_symlink("/proc/self/exe", ignored);
 }
 
-// Looks beside the running program, then where the package installs programs.
+}  // namespace
+
 crdt::Result<std::string> find_muster_program(const std::string& name) {
   const std::filesystem::path own_dir = running_program().parent_path();
   std::string searched;
@@ -39,8 +40,6 @@ crdt::Result<std::string> find_muster_program(const std::string& name) {
   return crdt::Error("this command needs the program " + name + ", which is not in " + searched +
                      "; install the muster package, or build it with ./run build release " + name);
 }
-
-}  // namespace
 
 CLI::App* add_external(CLI::App& app, const ExternalCommand& command) {
   return app.add_subcommand(std::string(command.name), std::string(command.description));

@@ -36,6 +36,9 @@ CLI::App* add_external(CLI::App& app, const ExternalCommand& command);
 [[nodiscard]] int exec_external(const ExternalCommand& command,
                                 const std::vector<std::string>& words);
 
+// Looks beside the running program, then where the package installs programs.
+[[nodiscard]] crdt::Result<std::string> find_muster_program(const std::string& name);
+
 // For the other programs: returns the `muster` that started this one, or else the one that was
 // installed with it.
 [[nodiscard]] crdt::Result<std::string> find_server();

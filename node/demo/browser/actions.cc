@@ -3,7 +3,6 @@
 #include <sodium.h>
 
 #include <algorithm>
-#include <cctype>
 #include <nlohmann/json.hpp>
 #include <variant>
 
@@ -43,11 +42,15 @@ std::optional<std::string> decode_upload(const std::string& base64) {
 crdt::Result<std::string> PageActions::perform(std::string_view action, const Json& request) {
   using Method = Done (PageActions::*)(const ChatActor&, const Json&);
   static constexpr std::pair<std::string_view, Method> kActions[] = {
-      {"type", &PageActions::type},           {"press", &PageActions::press},
-      {"message", &PageActions::use_message}, {"submit", &PageActions::submit},
-      {"close", &PageActions::close_modal},   {"home", &PageActions::open_home},
-      {"status", &PageActions::set_status},   {"connect", &PageActions::connect},
-      {"task", &PageActions::add_task},       {"acknowledge", &PageActions::acknowledge}};
+      {"type", &PageActions::type},
+      {"press", &PageActions::press},
+      {"message", &PageActions::use_message},
+      {"submit", &PageActions::submit},
+      {"close", &PageActions::close_modal},
+      {"home", &PageActions::open_home},
+      {"status", &PageActions::set_status},
+      {"connect", &PageActions::connect},
+      {"acknowledge", &PageActions::acknowledge}};
   if (action == "control") return control(request);
   for (const auto& [name, method] : kActions) {
     if (name != action) continue;
@@ -192,23 +195,6 @@ PageActions::Done PageActions::acknowledge(const ChatActor& actor, const Json& r
   if (answer->status != 200)
     return crdt::Error(name_of(actor.peer) + " refused the acknowledgement");
   world_.phone.dismiss(push->id);
-  return {};
-}
-
-PageActions::Done PageActions::add_task(const ChatActor& actor, const Json& request) {
-  const std::string incident = slack::string_at(request, "incident");
-  const bool is_id =
-      std::ranges::count(incident, '/') == 1 && std::ranges::all_of(incident, [](char c) {
-        return c == '/' || std::isalnum(static_cast<unsigned char>(c)) != 0;
-      });
-  if (!is_id) return crdt::Error("there is no such incident");
-  if (!world_.cluster.running(actor.peer)) return crdt::Error(name_of(actor.peer) + " is down");
-  const Json task = {{"text", slack::string_at(request, "text")},
-                     {"assignees", Json::array({actor.user})}};
-  const auto answer = world_.cluster.admin(actor.peer)
-                          .call("POST", "/api/v1/incidents/" + incident + "/tasks", task);
-  if (!answer) return answer.error();
-  if (answer->status != 201 && answer->status != 200) return refusal_in(*answer);
   return {};
 }
 

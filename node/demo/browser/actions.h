@@ -36,8 +36,6 @@ class PageActions {
   [[nodiscard]] Done open_home(const ChatActor& actor, const Json& request);
   [[nodiscard]] Done set_status(const ChatActor& actor, const Json& request);  // emoji
   [[nodiscard]] Done connect(const ChatActor& actor, const Json& request);
-  // Adds a task for the user through the HTTP API, as the console does.
-  [[nodiscard]] Done add_task(const ChatActor& actor, const Json& request);  // incident, text
   // Presses the action of a push. The load balancer chooses the peer.
   [[nodiscard]] Done acknowledge(const ChatActor& actor, const Json& request);  // id
 

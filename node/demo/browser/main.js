@@ -2,11 +2,12 @@
 
 import { h, mount } from "../../console/ui/dom.js";
 import { toastsView } from "../../console/ui/toasts.js";
-import { banner, segments } from "../../console/ui/widgets.js";
+import { banner, button, segments } from "../../console/ui/widgets.js";
 import { clusterView } from "./cluster.js";
 import { modalView } from "./modal.js";
+import { openStatusPicker } from "./profile.js";
 import { slackView } from "./slack.js";
-import { chosen, failure, isLoaded, poll, state } from "./store.js";
+import { chosen, failure, isLoaded, nextPeer, poll, state } from "./store.js";
 import { tourView } from "./tour.js";
 
 const PANES = [["slack", "Slack"], ["cluster", "Cluster"]];
@@ -21,12 +22,24 @@ function content() {
   ];
 }
 
+function shortcuts() {
+  const { number, status_port: port } = state().cluster.peers[nextPeer() - 1];
+  const link = (/** @type {string} */ label, /** @type {string} */ href) =>
+    h("a.button.compact", { href, target: "_blank", rel: "noopener noreferrer" }, label);
+  return h("nav.row", { "aria-label": "More of Muster" },
+    link("Console", `open?peer=${number}&at=/insights`),
+    link("Status page", `http://127.0.0.1:${port}/`),
+    button("Personas", { class: "compact", onclick: openStatusPicker }),
+    link("Simulator", "simulation"));
+}
+
 function pageView() {
   return [
     h("header.demo-head",
       h("img", { src: "console/logo.svg", alt: "" }),
       h("h1", "Muster demo"),
-      h("p.muted", "Three real peers and a fake Slack, all on this machine")),
+      h("p.muted", "Three real peers and a fake Slack, all on this machine"),
+      isLoaded() && shortcuts()),
     h("main.demo-main", { tabindex: -1 },
       failure && h("div", { role: "alert" }, banner("danger", "alert", failure,
         "If it has ended, start it again and open the new URL that it prints.")),

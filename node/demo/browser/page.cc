@@ -19,12 +19,18 @@ namespace {
 constexpr std::size_t kPageKeyBytes = 16;
 constexpr int kPageHandlersMax = 256;  // In one call of serve(), so that the prompt gets its turn.
 
-HttpAnswer page_answer(int status, std::string_view type, std::string body) {
+constexpr const char* kOwnFiles =
+    "script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self'";
+constexpr const char* kInlineOnly =
+    "script-src 'unsafe-inline' data:; style-src 'unsafe-inline' data:; img-src data:";
+
+HttpAnswer page_answer(int status, std::string_view type, std::string body,
+                       const std::string& sources = kOwnFiles) {
   return {status,
           {{"content-type", std::string(type)},
            {"content-security-policy",
-            "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; "
-            "connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'"},
+            "default-src 'none'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'; " +
+                sources},
            {"referrer-policy", "same-origin"},  // The URL contains the key.
            {"x-content-type-options", "nosniff"},
            {"cache-control", "no-store"}},
@@ -37,6 +43,13 @@ HttpAnswer page_json(const nlohmann::json& body, int status = 200) {
 
 HttpAnswer page_refusal(int status, const std::string& reason) {
   return page_json({{"error", reason}}, status);
+}
+
+// The browser shows `text`, and asks again after a second.
+HttpAnswer page_not_ready(std::string text) {
+  HttpAnswer answer = page_answer(202, "text/plain; charset=utf-8", std::move(text));
+  answer.headers.emplace_back("refresh", "1");
+  return answer;
 }
 
 const EmbeddedFile* find_page_file(std::string_view path) {
@@ -65,6 +78,7 @@ crdt::Result<std::string> DemoPage::listen() {
 }
 
 void DemoPage::serve() {
+  history_.poll();
   for (int count = 0; count < kPageHandlersMax; ++count) {
     if (io_.poll_one() == 0) return;
   }
@@ -93,9 +107,14 @@ HttpAnswer DemoPage::get(std::string_view path, const slack::Form& query) {
   if (path == "state") return state(query);
   if (path == "picture") return picture(query);
   if (path == "open") return open_console(query);
+  if (path == "paging") return page_json(demo_paging_state(world_.cluster));
+  if (path == "simulation") return simulation();
   const EmbeddedFile* file = find_page_file(path);
   if (file == nullptr) return page_refusal(404, "the demo has no such file");
-  if (path.empty()) console_.prepare();
+  if (path.empty()) {
+    console_.prepare();
+    history_.start();
+  }
   return page_answer(200, media_type_of(*file), std::string(file->content));
 }
 
@@ -127,15 +146,30 @@ HttpAnswer DemoPage::picture(const slack::Form& query) {
   return page_answer(200, type, std::move(bytes));
 }
 
+HttpAnswer DemoPage::simulation() {
+  auto report = report_.page();
+  if (!report) return page_answer(503, "text/plain; charset=utf-8", report.error().message);
+  if (*report)
+    return page_answer(200, "text/html; charset=utf-8", **std::move(report), kInlineOnly);
+  return page_not_ready(
+      "Simulating five peers under network partitions…\nIn a source checkout, the first run builds "
+      "the simulator, which takes several minutes.");
+}
+
 HttpAnswer DemoPage::open_console(const slack::Form& query) {
   const int peer = crdt::parse_integer<int>(query.at("peer")).value_or(0);
   if (peer < 1 || peer > world_.cluster.size()) return page_refusal(400, "there is no such peer");
   const auto cookie = console_.cookie_for(peer);
   if (!cookie) return page_refusal(503, cookie.error().message);
+  if (history_.is_loading()) return page_not_ready("Preparing a month of sample history…");
+  const std::string place(query.at("at"));
+  if (place.find_first_not_of("/abcdefghijklmnopqrstuvwxyz0123456789") != place.npos)
+    return page_refusal(400, "the console has no such page");
   HttpAnswer redirect = page_answer(302, "text/plain", "");
   redirect.headers.emplace_back("set-cookie", *cookie);
-  redirect.headers.emplace_back(
-      "location", "http://" + loopback_address(world_.cluster.admin_port(peer)) + "/ui/");
+  redirect.headers.emplace_back("location", "http://" +
+                                                loopback_address(world_.cluster.admin_port(peer)) +
+                                                "/ui/" + (place.empty() ? "" : '#' + place));
   return redirect;
 }
 

@@ -5,7 +5,9 @@
 //   GET  /KEY/demo/browser/...  of this folder. Imports resolve as they do in the source tree.
 //   GET  /KEY/state?user=&channel=  What the page shows.
 //   GET  /KEY/picture?user=|url=    A profile photo, or a file in the fake Slack.
-//   GET  /KEY/open?peer=            Signs in and redirects to the peer's console.
+//   GET  /KEY/open?peer=&at=        Signs in and redirects to the peer's console.
+//   GET  /KEY/paging                How many pages each peer has sent, and the firing alerts.
+//   GET  /KEY/simulation            The report of a simulated run.
 //   POST /KEY/ACTION                See PageActions. Needs the header X-Muster-CSRF.
 //
 // Requests with another Host or Origin are refused. The server has no thread, because DemoCluster
@@ -19,6 +21,8 @@
 
 #include "node/demo/browser/actions.h"
 #include "node/demo/browser/console_session.h"
+#include "node/demo/browser/sample_history.h"
+#include "node/demo/browser/simulation_report.h"
 #include "node/demo/harness/http_responder.h"
 #include "node/web/embedded.h"
 #include "slack/base/text/form.h"
@@ -47,10 +51,13 @@ class DemoPage {
   [[nodiscard]] HttpAnswer state(const slack::Form& query);
   [[nodiscard]] HttpAnswer picture(const slack::Form& query);
   [[nodiscard]] HttpAnswer open_console(const slack::Form& query);
+  [[nodiscard]] HttpAnswer simulation();
 
   DemoWorld world_;
   PageActions actions_{world_};
   ConsoleSession console_{world_.cluster};
+  SampleHistory history_{world_.cluster};
+  SimulationReport report_{world_.cluster.folder_of(1).parent_path()};
   std::string prefix_;  // "/KEY/"
   std::string origin_;
   boost::asio::io_context io_{1};

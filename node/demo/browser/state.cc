@@ -1,6 +1,7 @@
 #include "node/demo/browser/state.h"
 
 #include <algorithm>
+#include <cstdlib>
 #include <nlohmann/json.hpp>
 
 #include "node/cli/common/mrkdwn_text.h"
@@ -82,6 +83,7 @@ nlohmann::json newest_open_incident(AdminClient& admin) {
 nlohmann::json page_peer(DemoCluster& cluster, int number) {
   nlohmann::json peer = {{"number", number},
                          {"up", cluster.running(number)},
+                         {"status_port", cluster.status_port(number)},
                          {"state_hash", ""},
                          {"linked", nlohmann::json::array()},
                          {"cut", nlohmann::json::array()},
@@ -98,6 +100,14 @@ nlohmann::json page_peer(DemoCluster& cluster, int number) {
   }
   peer["name"] = status->name;
   return peer;
+}
+
+long pages_sent_by(AdminClient& admin) {
+  constexpr std::string_view kMetric = "\nmuster_page_delay_seconds_count ";
+  const auto metrics = admin.call("GET", "/metrics");
+  const std::size_t at = metrics ? metrics->body.find(kMetric) : std::string::npos;
+  return at == std::string::npos ? 0
+                                 : std::strtol(&metrics->body[at + kMetric.size()], nullptr, 10);
 }
 
 }  // namespace
@@ -125,6 +135,17 @@ nlohmann::json demo_slack_state(DemoSlack& slack, const std::string& user, std::
     state["modal"] = workspace.views().top(user);
     state["home"] = workspace.views().home(user);
   });
+  return state;
+}
+
+nlohmann::json demo_paging_state(DemoCluster& cluster) {
+  nlohmann::json state = {{"alerts", nlohmann::json::array()}};
+  for (int peer = 1; peer <= cluster.size(); ++peer) {
+    state["sent"].push_back(cluster.running(peer) ? pages_sent_by(cluster.admin(peer)) : 0);
+    if (!cluster.running(peer) || !state["alerts"].empty()) continue;
+    if (const auto list = cluster.admin(peer).ask("GET", "/api/v1/alerts"))
+      state["alerts"] = slack::child(*list, "alerts");
+  }
   return state;
 }
 

@@ -4,7 +4,7 @@ import { sleep, visible } from "../../console/api/timing.js";
 import { redraw } from "../../console/ui/dom.js";
 import { clearToasts, toast } from "../../console/ui/toasts.js";
 
-/** @import { State } from "./types.js" */
+/** @import { Paging, State } from "./types.js" */
 
 const POLL_MS = 400;
 const WAIT_MS = 90_000; // Above Muster's longest delay between two calls to Slack.
@@ -59,6 +59,9 @@ async function request(target, options) {
   return body;
 }
 
+/** @returns {Promise<Paging>} */
+export const readPaging = () => request("paging");
+
 /** @param {unknown} error */
 export const messageOf = (error) => (error instanceof Error ? error.message : String(error));
 
@@ -91,11 +94,11 @@ export async function poll() {
  * Polls until `probe` returns something, and returns that.
  * @template T
  * @param {string} what
- * @param {() => T | null | undefined | false} probe
+ * @param {() => T | null | undefined | false | Promise<T | undefined>} probe
  */
 export async function until(what, probe) {
   for (const deadline = Date.now() + WAIT_MS; Date.now() < deadline; await sleep(POLL_MS / 4)) {
-    const result = probe();
+    const result = await probe();
     if (result) return result;
   }
   throw new Error(`Gave up waiting for ${what}.`);

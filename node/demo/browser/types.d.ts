@@ -103,6 +103,7 @@ export interface Peer {
   number: number;
   name?: string;
   up: boolean;
+  status_port: number;
   state_hash: string; // Empty if the peer did not answer.
   linked: string[]; // The names of the peers that it is connected to.
   cut: number[];
@@ -114,6 +115,12 @@ export interface Push {
   to: string; // A user's handle.
   title: string;
   message: string;
+}
+
+// The response of GET paging.
+export interface Paging {
+  sent: number[]; // The pages that each peer has sent since it started.
+  alerts: { id: string; title: string }[];
 }
 
 export interface State {

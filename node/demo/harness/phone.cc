@@ -50,10 +50,11 @@ HttpAnswer DemoPhone::answer(const HttpRequest& request) {
   }
   const nlohmann::json body = slack::parse_json(request.body).value_or(nullptr);
   const nlohmann::json& actions = slack::child(body, "actions");
-  if (!request.origin.empty() || !actions.is_array() || actions.empty()) {
+  if (!request.origin.empty() || !body.is_object()) {
     response.status = 400;
     return response;
   }
+  if (!actions.is_array() || actions.empty()) return response;  // A notice is not shown.
   Push push{slack::string_at(body, "sequence_id"), slack::string_at(body, "topic"),
             slack::string_at(body, "title"), slack::string_at(body, "message"),
             slack::string_at(actions.front(), "url")};

@@ -9,10 +9,7 @@
 
 namespace node::cli {
 
-crdt::Result<void> set_up_samples(AdminClient& admin, const std::string& status_url) {
-  const auto existing = admin.ask("GET", "/api/v1/schedules");
-  if (!existing) return existing.error();
-  if (!slack::child(*existing, "schedules").empty()) return {};
+nlohmann::json sample_settings(const std::string& status_url) {
   nlohmann::json file = nlohmann::json::parse(R"({
     "schedules": {"primary": {"layers": [{"period": {"days": 3}}]}},
     "policies": {"checkout": {"steps": [{"notify": [{"schedule": "primary"}], "wait": "2m"},
@@ -23,12 +20,21 @@ crdt::Result<void> set_up_samples(AdminClient& admin, const std::string& status_
   file["status_page"]["url"] = status_url;
   nlohmann::json& layer = file["schedules"]["primary"]["layers"][0];
   const auto today = std::chrono::floor<std::chrono::days>(read_clock().wall.time_since_epoch());
-  layer["start"] = slack::date_text(std::chrono::sys_days(today));
+  // Three whole rotations cover the sample month.
+  layer["start"] = slack::date_text(std::chrono::sys_days(today - std::chrono::days(36)));
   for (const std::string_view name : kDemoUsers) {
     layer["participants"].push_back(user_id_of(name));
     file["people"][user_id_of(name)]["contacts"].push_back({{"ntfy", name}});
   }
-  if (const auto applied = admin.ask("POST", "/apply", file); !applied) return applied.error();
+  return file;
+}
+
+crdt::Result<void> set_up_samples(AdminClient& admin, const std::string& status_url) {
+  const auto existing = admin.ask("GET", "/api/v1/schedules");
+  if (!existing) return existing.error();
+  if (!slack::child(*existing, "schedules").empty()) return {};
+  const auto applied = admin.ask("POST", "/apply", sample_settings(status_url));
+  if (!applied) return applied.error();
   return {};
 }
 

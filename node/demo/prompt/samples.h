@@ -6,8 +6,11 @@
 
 namespace node::cli {
 
-// Puts Ann on call for the service "checkout", and declares a status page. Each user's ntfy topic
-// is their name. Does nothing if the cluster has a schedule, as after an earlier run in the folder.
+// A file for `muster apply`. It puts Ann on call for the service "checkout", and declares a status
+// page. Each user's ntfy topic is their name.
+[[nodiscard]] nlohmann::json sample_settings(const std::string& status_url);
+
+// Applies it. Does nothing if the cluster has a schedule, as after an earlier run in the folder.
 [[nodiscard]] crdt::Result<void> set_up_samples(AdminClient& admin, const std::string& status_url);
 
 }  // namespace node::cli
