@@ -49,6 +49,10 @@ test("a visitor takes the tour and then uses the fake Slack", async (t) => {
   const [{ id }] = (await world.demo.api(1, "GET", "/incidents?state=open")).incidents;
   const [page] = (await world.demo.api(1, "GET", `/incidents/${id}`)).pages;
   assert.equal(page.acknowledgements[0].by.id, "U0BOB");
+  const inTwoTeams = await world.openAsUser("bob", 1);
+  await inTwoTeams.go("/alerts");
+  await inTwoTeams.sees("HighErrorRate", "Firing alerts");
+  await inTwoTeams.page.close();
 
   await board.getByRole("button", { name: "Add a task" }).click();
   await tab.fill("Task", MARKUP);

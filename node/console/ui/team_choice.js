@@ -33,7 +33,9 @@ export class TeamChoice {
   /** @param {Directory} directory */
   use(directory) {
     this.#teams = directory.teams;
-    const wanted = sessionStorage.getItem(storageKey()) ?? ownTeams(directory)[0]?.name;
+    // Someone in several teams must see the alerts of each.
+    const own = ownTeams(directory);
+    const wanted = sessionStorage.getItem(storageKey()) ?? (own.length === 1 ? own[0].name : "");
     this.value = this.#teams.find(({ name }) => name === wanted)?.name ?? "";
   }
 
