@@ -41,7 +41,7 @@ const lists = (pod, text) => until(`${pod.hostname} lists "${text}"`,
 // compose-haproxy.cfg must not fall behind haproxy.cfg.
 function compareProxyRules() {
   const own =
-    /^(#|$|bind|(use-)?server|user|group|log \S+ (format|local0)|\S*resolv)|cookie/i;
+    /^(#|$|bind|server|user|group|log \S+ (format|local0)|\S*resolv)|cookie|setup_link/i;
   const rules = (name) =>
     readDeployFile(name).split("\n").map((line) => line.trim()).filter((line) => !own.test(line));
   assert.deepEqual(rules("compose-haproxy.cfg"), rules("haproxy.cfg"));
