@@ -106,5 +106,6 @@ release() {
     esac
   done
   (cd "$folder" && sha256sum muster* >SHA256SUMS)
-  say "" "The release is in $folder:" "$(cd "$folder" && du -h -- *)"
+  say "The release is in $folder:"
+  (cd "$folder" && du -h -- *) >&2
 }
