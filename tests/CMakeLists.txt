@@ -132,6 +132,22 @@ foreach(name zabbix senders mail kannel glewlwyd kubernetes openapi)
   muster_test(interop.${name} LABEL interop NEEDS muster
               COMMAND ${here}/interop/run.sh ${name} ${muster})
 endforeach()
+# Installation from the archives, with Docker, and from the package in a virtual machine.
+# `./run interop` makes the cross build for arm64 first.
+if(TARGET package_files)
+  add_custom_target(package_contents)
+  add_dependencies(package_contents muster-bench muster-demo muster-sim package_files)
+  foreach(name archive arm64 docker systemd)
+    muster_test(interop.${name} LABEL interop NEEDS package_contents PROPERTIES TIMEOUT 3600 ${busy}
+                COMMAND ${here}/interop/run.sh ${name} ${muster})
+  endforeach()
+endif()
+muster_test(interop.webkit LABEL interop NEEDS muster-demo PROPERTIES ${busy}
+            COMMAND ${here}/interop/run.sh webkit ${muster})
+
+# Static checks of the Helm chart and of the GitHub workflow.
+muster_test(deploy.chart LABEL rest NEEDS muster COMMAND ${here}/node/deploy/chart.sh ${muster})
+muster_test(deploy.workflow LABEL rest NEEDS schemas COMMAND ${here}/node/deploy/workflow.sh)
 
 # Checks the alert rules and the dashboard against running peers.
 muster_test(deploy.monitoring LABEL rest NEEDS muster-demo PROPERTIES COST 100
@@ -161,8 +177,6 @@ endforeach()
 
 # Builds the Debian package from the existing binaries and checks it.
 if(TARGET package_files)
-  add_custom_target(package_contents)
-  add_dependencies(package_contents muster-bench muster-demo muster-sim package_files)
   muster_test(deploy.package LABEL rest NEEDS package_contents PROPERTIES COST 100
               COMMAND ${here}/node/deploy/package.sh ${CMAKE_BINARY_DIR} ${out}/package)
 endif()

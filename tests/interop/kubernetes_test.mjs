@@ -1,11 +1,11 @@
-// The manifest and the guide's commands against a real API server and its controllers. There is no
-// kubelet, so pods are admitted and stay pending.
+// The manifest, the chart and the guide's commands against a real API server and its controllers.
+// There is no kubelet, so pods are admitted and stay pending.
 import assert from "node:assert/strict";
 import { generateKeyPairSync } from "node:crypto";
-import { readFileSync, writeFileSync } from "node:fs";
+import { readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { freePort, newChild, shell, sourcePath, until } from "./support.mjs";
+import { freePort, newChild, releasedFile, shell, sourcePath, until } from "./support.mjs";
 
 const etcd = newChild();
 const at = (name) => join(etcd.folder, name);
@@ -46,13 +46,20 @@ async function startControlPlane() {
     ...["--kubeconfig", env.KUBECONFIG, "--secure-port", "0", "--leader-elect=false"],
     ...["--controllers", "statefulset-controller,serviceaccount-controller"],
   ]);
-  await sh("kubectl label ns default pod-security.kubernetes.io/{enforce,warn}=restricted");
 }
+
+await startControlPlane();
+symlinkSync(sourcePath("node/deploy/chart"), at("chart"));
+
+const enterNamespace = (name) =>
+  sh(`kubectl create namespace ${name}
+    kubectl label namespace ${name} pod-security.kubernetes.io/{enforce,warn}=restricted
+    kubectl config set-context test --namespace ${name}`);
 
 const statefulSet = async () => JSON.parse(await sh("kubectl get statefulset muster -o json")).spec;
 
 test("the manifest is admitted, and an upgrade after scaling keeps the size", async () => {
-  await startControlPlane();
+  await enterNamespace("manifest");
   const manifest = readFileSync(sourcePath("node/deploy/kubernetes.yaml"), "utf8");
   writeFileSync(at("kubernetes.yaml"), manifest);
   await sh(`${APPLY} --validate=strict --warnings-as-errors`);
@@ -74,3 +81,92 @@ test("the manifest is admitted, and an upgrade after scaling keeps the size", as
   await sh(`sed -i 's/replicas: 3/replicas: 5/' kubernetes.yaml; ${APPLY}`);
   assert.equal((await statefulSet()).replicas, 5);
 });
+
+const helmCommand = (pattern) =>
+  GUIDE.replaceAll("\\\n", "").match(pattern)[0].replace("REGISTRY", "example.com");
+const INSTALL = helmCommand(/helm install muster .*/);
+const UPGRADE = helmCommand(/helm upgrade muster [^`\n]*/);
+const secrets = () => sh("kubectl get secrets --field-selector type=Opaque -o json");
+const createSecret = (name, key) =>
+  sh(`kubectl create secret generic ${name} --from-literal=${key}=made-up`);
+const podSpec = async () => (await statefulSet()).template.spec;
+const settings = async () => JSON.parse((await podSpec()).initContainers[0].env[0].value);
+
+test("the chart installs without Slack, and upgrades keep the secrets and the size", async () => {
+  await enterNamespace("chart");
+  await createSecret("muster-bootstrap", "bootstrap.json");
+  assert.match(await sh(INSTALL), /3 peers\. Slack mode: none\.\n\nTo sign in/);
+  await sh("kubectl wait --for=create pod/muster-2 --timeout 60s");
+  assert.deepEqual((await settings()).slack, { enabled: false });
+  assert.deepEqual((await podSpec()).volumes.map(({ name }) => name), ["bootstrap"]);
+
+  await createSecret("muster-slack", "misspelled");
+  await assert.rejects(sh(UPGRADE), /needs the key signing-secret or app-token/);
+  await sh("kubectl delete secret muster-slack");
+  await createSecret("muster-slack", "app-token");
+  const before = await secrets();
+  for (const size of [5, 0, 4]) {
+    await sh(`kubectl scale statefulset muster --replicas ${size}`);
+    await sh(`${UPGRADE} --set image.tag=v${size}`);
+    const { replicas, template } = await statefulSet();
+    assert.equal(replicas, size);
+    for (const { image } of [...template.spec.initContainers, ...template.spec.containers])
+      assert.equal(image, `example.com/muster:v${size}`);
+  }
+  assert.ok((await settings()).slack.app_token_file);
+
+  await sh("helm uninstall muster");
+  assert.equal(await secrets(), before);
+  assert.match(await sh("kubectl get pvc store-muster-0"), /Pending/);
+});
+
+test("the chart's other values reach a pod and an Ingress", async () => {
+  await enterNamespace("values");
+  const values = {
+    initialPeers: 2,
+    image: { pullSecrets: ["registry"] },
+    settings: { store: { map_bytes: 2 ** 36 } },
+    extraSecrets: ["oidc"],
+    ingress: { host: "muster.example.com", className: "edge", annotations: { a: "b" } },
+    storage: { size: "1Gi", className: "fast", accessMode: "ReadWriteOnce" },
+    podAnnotations: { a: "b" },
+    nodeSelector: { pool: "pagers" },
+    tolerations: [{ key: "pagers", operator: "Exists" }],
+  };
+  writeFileSync(at("values.json"), JSON.stringify(values));
+  assert.match(await sh(`${INSTALL} -f values.json`), /until the Secret muster-bootstrap exists/);
+  await sh("kubectl wait --for=create pod/muster-1 --timeout 60s");
+  const { spec } = JSON.parse(await sh("kubectl get pod muster-1 -o json"));
+  assert.deepEqual(spec.nodeSelector, values.nodeSelector);
+  assert.deepEqual(spec.imagePullSecrets, [{ name: "registry" }]);
+  assert.equal(spec.containers[0].volumeMounts[0].mountPath, "/run/secrets/extra/oidc");
+  assert.match(spec.initContainers[0].env[0].value, /"map_bytes": 68719476736\n/);
+  assert.equal((await settings()).admin.public_url, "https://muster.example.com");
+  assert.match(await sh("kubectl get ingress muster"), /edge +muster\.example\.com/);
+  assert.match(await sh("kubectl get pvc store-muster-1"), /fast/);
+});
+
+for (const [name, upgrade] of [
+  ["manifest", `sed 's/replicas: 3/replicas: 5/' chart/../kubernetes.yaml >kubernetes.yaml
+    ${APPLY}`],
+  ["chart", helmCommand(/helm install .*--take-ownership.*/)],
+]) {
+  test(`the ${name} takes over a scaled installation of 0.4.0, with Slack`, async () => {
+    await enterNamespace(`released-${name}`);
+    await createSecret("muster-slack", "signing-secret");
+    writeFileSync(at("kubernetes.yaml"), await releasedFile("kubernetes.yaml"));
+    await sh(`${APPLY}; ${commandFor("Scale up")}`);
+    const kept = async () => ({
+      ...(await statefulSet()),
+      template: (await podSpec()).volumes,
+      slack: (await settings()).slack,
+    });
+    const before = await kept();
+    await sh(upgrade);
+    assert.deepEqual(await kept(), before);
+    assert.doesNotMatch((await podSpec()).containers[0].image, /0\.4\.0/);
+    if (name !== "chart") return;
+    await sh(`${UPGRADE} --set resources.limits.memory=2Gi`);
+    assert.equal((await podSpec()).containers[0].resources.limits.memory, "2Gi");
+  });
+}

@@ -16,6 +16,10 @@ export const shell = (script, options) => run("bash", ["-ec", script], options);
 export const freePort = async () => Number((await freeAddress()).split(":")[1]);
 export const sourcePath = (path) => new URL(`../../${path}`, import.meta.url).pathname;
 
+// Returns a file of node/deploy as 0.4.0 has shipped it. This needs the git history.
+export const releasedFile = (name) =>
+  run("git", ["-C", sourcePath(""), "show", `f5104b1c1929457d:node/deploy/${name}`]);
+
 // Returns a section of the guide to alert sources.
 export const guideSection = (title) =>
   readFileSync(sourcePath("docs/guides/sources.md"), "utf8").split(`\n## ${title}\n`)[1].split("\n## ")[0];
@@ -40,17 +44,19 @@ export async function asUser(user, folder) {
   return ["setpriv", `--reuid=${uid}`, `--regid=${gid}`, "--clear-groups"];
 }
 
+export const ON_CALL = {
+  people: { U0ANN: { contacts: [{ webhook: true }, { email: "ann@example.com" }] } },
+  policies: { ops: { steps: [{ notify: [{ person: "U0ANN" }] }] } },
+  services: { shop: { policy: "ops" } },
+};
+
 export async function startMuster() {
   const pages = [];
   const receiver = await listen((_, body) => void pages.push(JSON.parse(body).data));
   after(receiver.close);
   const peer = await startSinglePeer({ webhook: { url: receiver.url } });
   children.push(peer);
-  await peer.call("POST", "/apply", {
-    people: { U0ANN: { contacts: [{ webhook: true }, { email: "ann@example.com" }] } },
-    policies: { ops: { steps: [{ notify: [{ person: "U0ANN" }] }] } },
-    services: { shop: { policy: "ops" } },
-  });
+  await peer.call("POST", "/apply", ON_CALL);
   const grant = async (name) =>
     (await peer.call("POST", "/api/v1/tokens", { name, role: "alerts", service: "shop" })).token;
   const alertIn = (state, wanted = () => true) =>
