@@ -12,7 +12,7 @@ const EARLIER_INCIDENTS = [
 ];
 
 // Timestamps have whole seconds, so the sleeps keep the timeline in the order of these commands.
-const CHECKOUT_COMMANDS = [
+export const CHECKOUT_COMMANDS = [
   "channel #inc-checkout-errors",
   "@ann 1> /ir declare Checkout fails for 5% of requests sev 1 @ann",
   "@ann 1> /ir role comms @dana",

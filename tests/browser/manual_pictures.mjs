@@ -1,0 +1,66 @@
+// Retakes the pictures of the manual from the demo. Run it for each release, with the packages
+// fonts-inter and fonts-noto-color-emoji installed.
+//
+//   tests/browser/run.sh manual_pictures MUSTER docs
+import { join } from "node:path";
+import { World } from "./support/browser.mjs";
+import { listen } from "./support/providers.mjs";
+import { CHECKOUT_COMMANDS, fillStatusPage } from "./support/sample_data.mjs";
+import { until } from "./support/waiting.mjs";
+
+const DESKTOP = { viewport: { width: 1360, height: 900 } };
+const PHONE = { viewport: { width: 390, height: 760 }, hasTouch: true, isMobile: true };
+const TALL = { viewport: { width: 900, height: 1300 } };
+const DRAWING_MS = 1500;
+
+async function shoot(tab, name, text) {
+  await tab.sees(text);
+  await tab.page.waitForTimeout(DRAWING_MS);
+  await tab.page.screenshot({ path: join(process.argv[2] ?? "docs", `${name}.png`) });
+}
+
+// Opening the demo's page adds the sample month.
+async function withDemo(settings, take) {
+  const world = await World.start(settings);
+  try {
+    const [, url] = await world.demo.printed(/in a browser: (\S+)\n/);
+    const tab = await world.visit(url, DESKTOP);
+    await until("the month", async () => (await world.demo.api(1, "GET", "/firings")).firings[0]);
+    await take(world, tab);
+  } finally {
+    await world.stop();
+  }
+}
+
+await withDemo({}, async (world, tab) => {
+  for (const action of [/^Fire the/, /for him$/, /^Cut off/, /^Add both/, /^Heal the links$/])
+    await tab.press(action);
+  await tab.role("button", "Publish a status").waitFor();
+  const [{ id }] = (await world.demo.api(1, "GET", "/alerts")).alerts;
+  await tab.press("Fire warning");
+  await shoot(tab, "start/demo", "Replay the failed orders");
+  const bob = await world.openAsUser("bob", 1, DESKTOP);
+  await bob.go(`/alerts/${id}`);
+  await shoot(bob, "guides/why-paged", /Step 2/i);
+  await bob.go("/alerts");
+  await shoot(bob, "guides/alerts", "HighErrorRate");
+  await bob.go("/on-call");
+  await shoot(bob, "guides/schedules", "dana");
+});
+
+const links = [];
+const ntfy = await listen((request, body) => links.push(JSON.parse(body || "{}").click));
+await withDemo({ paging: { ntfy: { url: ntfy.url } } }, async (world) => {
+  const { demo } = world;
+  await demo.type(...CHECKOUT_COMMANDS);
+  const [{ id }] = (await demo.api(1, "GET", "/incidents?state=open")).incidents;
+  await fillStatusPage(demo, `/incidents/${id}`);
+  const customer = await world.visit(demo.statusUrls[1], TALL);
+  await shoot(customer, "guides/status-page", "Components");
+  const ann = await world.openAsUser("ann", 1, DESKTOP);
+  await ann.go(`/incidents/${id}`);
+  await shoot(ann, "guides/console", "Replay the failed orders");
+  await demo.type("alert 1 firing");
+  const link = await until("a page", () => links.find((each) => each?.includes("/paging/ack")));
+  await shoot(await world.visit(link, PHONE), "guides/paging", "Acknowledge");
+}).finally(() => ntfy.close());
