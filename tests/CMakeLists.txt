@@ -169,11 +169,17 @@ muster_test(api.openapi LABEL rest NEEDS node_test
             COMMAND ${here}/node/replica/api/openapi.sh ${out}/traffic/MUSTER_API_LOG ${out}/openapi)
 
 # The web console in Chromium, against the demo's three peers. Each browser takes most of a core.
-foreach(name story markup oidc setup editing demo review status paging outage alerts silences
+foreach(name story markup oidc setup editing review status paging outage alerts silences
              changes home history)
   muster_test(browser.${name} LABEL rest NEEDS muster-demo PROPERTIES COST 500 ${busy}
               COMMAND ${here}/browser/run.sh ${name}_test ${muster})
 endforeach()
+
+# The demo's page also runs the simulator.
+add_custom_target(whole_demo)
+add_dependencies(whole_demo muster-demo muster-sim)
+muster_test(browser.demo LABEL rest NEEDS whole_demo PROPERTIES COST 500 ${busy}
+            COMMAND ${here}/browser/run.sh demo_test ${muster})
 
 # Builds the Debian package from the existing binaries and checks it.
 if(TARGET package_files)
