@@ -56,7 +56,7 @@ test("on Debian 13", async (t) => {
     await assert.rejects(root.inside("linux32", installer), /is for x86_64, and this machine/);
     for (const [change, undo, reason] of [
       ["touch usr/bin/muster", "rm usr/bin/muster", /another installation/],
-      ["mkdir opt/muster", "rmdir opt/muster", /something else/],
+      ["mkdir -p opt/muster/other", "rm -r opt/muster", /something else/],
       ["truncate -s +1 tmp/*/LICENSE", "truncate -s -1 tmp/*/LICENSE", /damaged/],
     ]) {
       await root.outside(change);
@@ -67,6 +67,7 @@ test("on Debian 13", async (t) => {
   });
 
   await t.test("one command installs and sets up a peer, which pages", async (t) => {
+    await root.outside("mkdir -p opt/muster/.new/lib"); // As after an interrupted attempt.
     assert.match(await root.inside(installer, "setup", "--no-slack"), /\/ui\/#\/link\//);
     root.command = ["setpriv", "--reuid=muster", "--regid=muster", "--clear-groups", "muster"];
     await assertPagesOverHttps(t, root, DEBIAN_AUTHORITIES);

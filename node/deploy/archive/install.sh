@@ -26,7 +26,8 @@ check() {
     [ ! -e $program ] || [ "$(readlink $program)" = $prefix/bin/muster ] ||
       fail "$program is another installation; remove it first. Removing the package keeps the data"
   done
-  [ ! -e $prefix ] || [ -f $prefix/share/machine ] ||
+  # An interrupted installation has left the folder .new.
+  [ -z "$(ls -A $prefix 2>/dev/null)" ] || [ -f $prefix/share/machine ] || [ -d $prefix/.new ] ||
     fail "$prefix holds something else than an installed archive; move it away"
 }
 
@@ -91,6 +92,8 @@ echo "Installed $version in $prefix."
 if has_systemd; then
   systemctl daemon-reload
   systemctl try-restart muster
+elif [ -f /var/lib/muster/config.json ]; then
+  echo "If the peer is running, restart it to use this version."
 fi
 
 if [ $# -eq 0 ]; then
