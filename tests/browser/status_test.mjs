@@ -48,7 +48,12 @@ test("a responder previews and publishes from an incident, on a phone", async ()
   await pick(first, "Checkout", "Major outage");
   assert.deepEqual(await first.accessibilityFindings(), []);
   await first.role("button", "Preview").dblclick();
-  if (await first.role("button", "Preview").isVisible()) await first.press("Preview");
+  // The second click goes back if the preview has already appeared.
+  const enabled = first.page.getByRole("button", { name: "Preview", disabled: false });
+  await until("the preview", async () => {
+    await enabled.evaluateAll((buttons) => buttons[0]?.click());
+    return first.page.getByText("This is not public yet.").isVisible();
+  });
   await first.sees("This is not public yet.");
   await first.sees(FIRST);
   assert.match(await read(demo.statusUrls[1]), /All Systems Operational/);
