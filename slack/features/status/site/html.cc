@@ -57,6 +57,9 @@ std::string with_line_breaks(std::string_view text) {
 std::string_view leading_address(std::string_view text) {
   if (!text.starts_with("https://") && !text.starts_with("http://")) return {};
   text = text.substr(0, text.find_first_of(" \n<>\"|`"));
+  // The UTF-8 prefixes of other spaces and punctuation: Latin-1, general, CJK and full-width.
+  for (const char* prefix : {"\xC2", "\xE2\x80", "\xE3\x80", "\xEF\xBC"})
+    text = text.substr(0, text.find(prefix));
   const char* endings = text.find('(') == text.npos ? ".,;:!?'*])" : ".,;:!?'*]";
   text = text.substr(0, text.find_last_not_of(endings) + 1);
   return is_web_address(text) ? text : "";
@@ -110,7 +113,8 @@ std::string whole_page(const Snapshot& page, std::string_view root, std::string_
   html += concat(R"(<link rel="alternate" type="application/atom+xml" title=")", title,
                  R"(" href=")", path(kFeedPath), "\">\n</head>\n<body>\n");
   html += concat(R"(<header><a class="brand" href=")", path(kFrontPagePath), R"(">)", title,
-                 "</a><nav>", link_element(concat(root, "history.html"), "History"));
+                 "</a><nav>", link_element(concat(root, "history.html"), "History"),
+                 link_element(concat(root, kRssPath), "RSS"));
   html += concat(R"(<a class="button" href=")", path(kFeedPath), R"(">Subscribe to the feed</a>)");
   return html + concat("</nav></header>\n<main>\n", main, "</main>\n<footer>", footer,
                        "</footer>\n</body>\n</html>\n");

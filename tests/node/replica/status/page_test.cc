@@ -211,12 +211,13 @@ TEST(StatusPage, ShowsDaysAndTimesInItsZone) {
 
 TEST(StatusPage, HasLinksAndReloadsUnlessTheReaderStopsIt) {
   Publishers team;
-  const std::string incident = team.publish({{"body", "Help (https://example.com/help?a&b)."}});
+  const std::string incident =
+      team.publish({{"body", "Help (https://example.com/help?a&b). “https://b.test”"}});
   for (const std::string& path : {std::string("/"), page_of(incident)}) {
-    EXPECT_THAT(
-        team.visit(path).body,
-        AllOf(HasSubstr(R"((<a href="https://example.com/help?a&#38;b">)"), HasSubstr("</a>)."),
-              HasSubstr(R"(http-equiv="refresh")"), HasSubstr("paused.html")));
+    EXPECT_THAT(team.visit(path).body,
+                AllOf(HasSubstr(R"((<a href="https://example.com/help?a&#38;b">)"),
+                      HasSubstr("</a>)."), HasSubstr("b.test</a>”"),
+                      HasSubstr(R"(http-equiv="refresh")"), HasSubstr("paused.html")));
   }
   EXPECT_THAT(team.visit("/paused.html").body, AllOf(HasSubstr("Help"), Not(HasSubstr("refresh"))));
 }
