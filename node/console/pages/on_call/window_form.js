@@ -4,7 +4,7 @@ import { ApiError, request, write } from "../../api/client.js";
 import { Resource, resourceAt } from "../../api/resource.js";
 import { openForm } from "../../ui/dialog.js";
 import { h } from "../../ui/dom.js";
-import { draftOf } from "../../ui/draft.js";
+import { Draft, draftOf } from "../../ui/draft.js";
 import { localInputText, plural } from "../../ui/format.js";
 import { parseLabels } from "../../ui/label_lines.js";
 import { checkbox, field, select } from "../../ui/widgets.js";
@@ -84,7 +84,9 @@ class Scope {
 export function openWindowForm(reload, announced) {
   const closed = new AbortController();
   const scope = new Scope(closed.signal);
-  const [length, comment] = ["length", "comment"].map((part) => draftOf(`maintenance ${part}`));
+  const [length, comment] = ["length", "comment"].map((part) =>
+    announced ? new Draft() : draftOf(`maintenance ${part}`),
+  );
   length.text ||= "1h";
   let start = "";
   if (announced) {
