@@ -25,6 +25,8 @@ struct FakeSlackOptions {
 void introduce_fake_slack(const std::string& url) {
   std::cout << "A fake Slack is running. To connect a peer, run this in another terminal:\n\n"
             << "  muster setup --slack-api-url " << url << "\n\n"
+            << "That changes this machine's installed peer. For a throwaway peer beside it, add\n"
+            << "--dir trial --operator-dir trial-keys --port-offset 10.\n\n"
             << "Accept the defaults, skip the link to slack.com, and enter these values:\n\n"
             << "  App-level token       " << kDemoAppToken << "\n"
             << "  Bot User OAuth Token  " << kDemoToken << "\n"

@@ -81,6 +81,9 @@ void print_setup_steps(const SetupOptions& options, const SetupPlan& plan, const
   std::cout << "\nSetup is complete. Next steps:\n";
   step() << "Start the peer" << (plan.created ? "" : ", or restart it if it is running")
          << ":\n       " << commands.start << "\n";
+  // `enable --now` leaves a running service alone.
+  if (!plan.created && commands.start.starts_with("sudo systemctl"))
+    std::cout << "       sudo systemctl restart muster\n";
   if (!plan.url.empty() && (!plan.socket_mode || plan.personas) &&
       !plan.url.ends_with("//" + dir.setting("/slack/listen"))) {
     step() << "Forward " << plan.url << " to " << dir.setting("/slack/listen") << ".\n";

@@ -1,5 +1,5 @@
 title: A script for Grafana OnCall's formatted webhook
-hint: Replace the integration's URL. The script must send `state`, also when the alert begins.
+hint: Replace the integration's URL, with `grafana-oncall` in place of `generic` if a body can lack `state`.
 mapping:
   when:
     # A title without a state is Muster's own format, which ignores alert_uid.
