@@ -18,7 +18,9 @@ const TEAMS = 100; // Each has a rule, a policy, and a schedule with one person.
 const TRIALS = 5;
 const STORM_ALERTS = 10_000;
 const STORM_SENDERS = 10;
-const IDLE_SECONDS = 60;
+const SETTLING_SECONDS = 60;
+const IDLE_SECONDS = 900; // A peer checks every alert again in this time.
+const IDLE_ESCALATIONS = 10_000;
 
 const report = (what, figure) => console.log(`${what.padEnd(58)} ${figure}`);
 
@@ -212,7 +214,7 @@ async function alertmanager() {
 
 async function idle(peers, count) {
   for (const n of range(count)) await Promise.all([fire(peers, nextName(), n), sleep(10)]);
-  await sleep(IDLE_SECONDS * 1000);
+  await sleep(SETTLING_SECONDS * 1000);
   const earlier = peers.map(cpuMicroseconds);
   await sleep(IDLE_SECONDS * 1000);
   for (const [n, peer] of peers.entries()) {
@@ -241,10 +243,8 @@ const parts = {
     await alertmanager();
   },
   async idle() {
-    for (const count of [1000, 10_000]) {
-      const title = `Muster with ${count} schedules and open escalations`;
-      await withMuster(title, (peers) => idle(peers, count), count);
-    }
+    const title = `Muster with ${IDLE_ESCALATIONS} schedules and open escalations`;
+    await withMuster(title, (peers) => idle(peers, IDLE_ESCALATIONS), IDLE_ESCALATIONS);
   },
 };
 const chosen = process.argv.slice(2);
