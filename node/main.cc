@@ -22,7 +22,6 @@
 #include "node/cli/cluster/peers.h"
 #include "node/cli/cluster/providers.h"
 #include "node/cli/cluster/serve.h"
-#include "node/cli/cluster/sign_ins.h"
 #include "node/cli/common/command.h"
 #include "node/cli/data/alerts.h"
 #include "node/cli/data/apply.h"
@@ -46,6 +45,7 @@
 #include "node/cli/program/launcher.h"
 #include "node/cli/program/program.h"
 #include "node/cli/setup/setup.h"
+#include "node/cli/setup/sign_ins.h"
 #include "node/picture/worker.h"
 
 extern "C" {

@@ -1,4 +1,4 @@
-#include "node/cli/cluster/sign_ins.h"
+#include "node/cli/setup/sign_ins.h"
 
 #include <CLI/CLI.hpp>
 #include <filesystem>
