@@ -89,7 +89,7 @@ TEST(StatusApi, AppliesARetryOnceAndNeverRestoresAWithdrawnUpdate) {
   EXPECT_EQ(team.statuspage("status")["status"]["indicator"], "none");
 }
 
-TEST(StatusApi, OnlyPublishersMayPublishOrWithdraw) {
+TEST(StatusApi, OnlyPublishersMayPublishCorrectOrWithdraw) {
   Publishers team;
   team.ir("declare Down <@U2>");
   const api::Via ann{team.sign_in_from_slack("U1")};
@@ -109,6 +109,12 @@ TEST(StatusApi, OnlyPublishersMayPublishOrWithdraw) {
   const std::string linked = team.publish({{"source", "T1/C1"}}, bob);
   EXPECT_EQ(team.update(linked, body, ann)["updates"][0]["by"]["name"], "Ann");
   EXPECT_THAT(team.ir("timeline"), HasSubstr("<@U1> published on the status page: “b”"));
+  const std::string update =
+      linked + "/updates/" + team.read(linked)["incident"]["updates"][0]["id"].get<std::string>();
+  EXPECT_EQ(team.call("PATCH", update, {{"body", "c"}}, cy).status, 403);
+  team.write("PATCH", update, {{"body", "c"}}, bob);
+  EXPECT_THAT(team.ir("timeline"),
+              HasSubstr("<@U2> published on the status page: “Correction: c”"));
 }
 
 TEST(StatusApi, RevealsNoPrivateIncidentAndGrantsNoAccessToIt) {
