@@ -64,21 +64,22 @@ export class WebKit {
   }
 
   // An update of the page can replace the element, so this finds it again after a failure.
-  #use(selector, name, action, body = {}) {
-    return this.#until(`${name} takes a ${action}`, async () => {
+  #use(selector, name, text) {
+    return this.#until(`${name} takes keys`, async () => {
       const [id] = Object.values(await this.#evaluate(findNamed, selector, name));
-      await this.#call("POST", `/element/${id}/${action}`, body);
+      await this.#call("POST", `/element/${id}/value`, { text });
       return true;
     });
   }
 
-  // Names are regular expressions.
+  // Names are regular expressions. This uses the keyboard, because WebDriver clicks at coordinates,
+  // from which a new banner can move the button.
   press(name, selector = "button") {
-    return this.#use(selector, name, "click");
+    return this.#use(selector, name, ENTER);
   }
 
   type(name, text) {
-    return this.#use("input, textarea", `^${name}$`, "value", { text });
+    return this.#use("input, textarea", `^${name}$`, text);
   }
 
   async addTask(text) {
