@@ -99,9 +99,7 @@ void define_muster(CLI::App& app, node::cli::Action& action) {
 // The release archive has its own C library, which must not load the system's character sets.
 void use_bundled_character_sets() {
   std::error_code ignored;
-  const auto folder =
-      std::filesystem::read_symlink("/proc/self/exe", ignored).parent_path().parent_path() /
-      "lib/gconv";
+  const auto folder = node::cli::running_program().parent_path().parent_path() / "lib/gconv";
   if (folder.is_absolute() && std::filesystem::exists(folder / "gconv-modules", ignored))
     ::setenv("GCONV_PATH", folder.c_str(), 0);
 }

@@ -18,13 +18,12 @@ constexpr const char* kPackageProgramDir = "/usr/bin";
 // Peers are started from the binary that the user ran, even if it was renamed.
 constexpr const char* kServerVariable = "MUSTER_SERVER_PROGRAM";
 
-// Returns an empty path if /proc is not mounted.
+}  // namespace
+
 std::filesystem::path running_program() {
   std::error_code ignored;
   return std::filesystem::read_symlink("/proc/self/exe", ignored);
 }
-
-}  // namespace
 
 crdt::Result<std::string> find_muster_program(const std::string& name) {
   const std::filesystem::path own_dir = running_program().parent_path();
