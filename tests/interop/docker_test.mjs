@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { createServer } from "node:net";
 import { test } from "node:test";
+import { setTimeout as sleep } from "node:timers/promises";
 import { callAdmin } from "../browser/support/admin.mjs";
 import { listen } from "../browser/support/providers.mjs";
 import { forward } from "../node/deploy/podman.mjs";
@@ -82,9 +83,12 @@ test("with two peers killed, the third pages and takes the acknowledgement", asy
 
   await sh("docker compose kill muster-0 muster-1");
   const alert = { title: "Checkout is down", key: "checkout" };
-  // When HAProxy marks a peer as down, it cuts the requests that were waiting for that peer.
-  const accepted = (path, body) => retry(`${path} works`, async () => (await post(path, body)).ok);
-  await accepted(`/api/v1/alerts/generic?token=${monitor}`, alert);
+  const accepted = async (path, body) => assert.ok((await post(path, body)).ok, path);
+  // Some of these are connecting to a dead peer when HAProxy marks it as down.
+  await Promise.all(Array.from({ length: 20 }, async (_, index) => {
+    await sleep(200 * index);
+    await accepted(`/api/v1/alerts/generic?token=${monitor}`, alert);
+  }));
   const page = await until("the page", () => pages.find((text) => text.includes(alert.title)));
   await accepted(page.match(`${CONSOLE}(/paging/[^"\\\\]+)`)[1]);
   await retry("the alert is acknowledged", async () => {
