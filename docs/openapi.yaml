@@ -3065,6 +3065,7 @@ components:
         severity: {type: string}
         description: {type: string}
         url: {type: string}
+        runbook_url: {type: string}
         labels: {type: object, additionalProperties: {type: [string, number, boolean]}}
     SourceBody:
       description: What the named source sends.

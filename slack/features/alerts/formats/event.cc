@@ -120,6 +120,7 @@ Alert alert_of(const AlertEvent& event, std::string_view source) {
   if (!event.description.empty()) alert.annotations.emplace("description", event.description);
   if (!event.note.empty()) alert.annotations.emplace("note", event.note);
   if (!event.url.empty()) alert.links.push_back({"Source", event.url});
+  if (!event.runbook_url.empty()) alert.links.push_back({"Runbook", event.runbook_url});
   return alert;
 }
 

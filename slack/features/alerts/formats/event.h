@@ -29,6 +29,7 @@ struct AlertEvent {
   Labels labels{};
   std::optional<crdt::WallTime> time{};  // By the sender's clock. It orders the events of a key.
   std::string note{};
+  std::string runbook_url{};
   // When this failure began by the sender's clock, if its repeats keep that time.
   std::optional<crdt::WallTime> failing_since{};
   // If the key stands for a group of alerts: a text that identifies each one that fires.

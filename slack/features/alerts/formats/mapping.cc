@@ -64,7 +64,7 @@ nlohmann::json unmapped_values(const Mapping& mapping, const nlohmann::json& bod
   std::string named;
   for (const MappedField* field :
        {&mapping.title, &mapping.key, &mapping.status, &mapping.description, &mapping.url,
-        &mapping.time, &mapping.labels_from})
+        &mapping.runbook_url, &mapping.time, &mapping.labels_from})
     named += to_lower(comma_list(templates_of(*field)));
   nlohmann::json rest = nlohmann::json::object();
   for (const auto& item : body.items()) {
@@ -129,8 +129,8 @@ std::vector<oncall::Matcher> read_when(const ValueReader& value) {
 }
 
 Mapping read_mapping(const ValueReader& root) {
-  root.expect_keys({"description", "failing_since", "key", "labels", "labels_from", "severity",
-                    "status", "time", "title", "url", "when"});
+  root.expect_keys({"description", "failing_since", "key", "labels", "labels_from", "runbook_url",
+                    "severity", "status", "time", "title", "url", "when"});
   if (!root["title"].present())
     root["title"].fail(R"(is missing; expected a text such as "${monitor.name} is down")");
   Mapping mapping{.title = read_mapped_field(root["title"]),
@@ -139,6 +139,7 @@ Mapping read_mapping(const ValueReader& root) {
                   .severity = read_mapped_field(root["severity"]),
                   .description = read_mapped_field(root["description"]),
                   .url = read_mapped_field(root["url"]),
+                  .runbook_url = read_mapped_field(root["runbook_url"]),
                   .time = read_mapped_field(root["time"]),
                   .failing_since = read_mapped_field(root["failing_since"]),
                   .when = read_when(root["when"])};
@@ -168,6 +169,7 @@ crdt::Result<AlertEvent> apply_mapping(const Mapping& mapping, const nlohmann::j
                    reader.read(mapping.severity),
                    reader.read(mapping.description),
                    reader.read(mapping.url)};
+  event.runbook_url = reader.read(mapping.runbook_url);
   event.time = parse_alert_time(reader.read(mapping.time));
   const Labels identifying = add_mapped_labels(mapping, reader, event.labels);
   if (event.action == EventAction::kTrigger)

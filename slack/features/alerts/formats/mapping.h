@@ -23,6 +23,7 @@ struct Mapping {
   MappedField severity{};
   MappedField description{};
   MappedField url{};
+  MappedField runbook_url{};
   MappedField time{};
   MappedField failing_since{};
   std::multimap<std::string, MappedField> labels{};

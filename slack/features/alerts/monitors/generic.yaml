@@ -20,6 +20,7 @@ mapping:
   severity: ${severity}
   description: ${description}
   url: ${url}
+  runbook_url: ${runbook_url}
   labels_from: ${labels}
 tests:
   - body: {title: Shop, key: s, status: down, severity: critical, state: ok}

@@ -2,6 +2,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "slack/features/alerts/formats/monitors.h"
 #include "tests/slack/features/alerts/event_laws.h"
 #include "tests/support/alert_samples.h"
 
@@ -112,6 +113,15 @@ TEST(EventBody, WithoutAKeyIsIdentifiedByAllValuesOfATagInAnyOrder) {
 TEST(EventBody, WithoutAKeyIsNotIdentifiedByAList) {
   EXPECT_EQ(generic_event(R"({"title": "a", "labels": {"hosts": ["a", "b"]}})").value().key,
             generic_event(R"({"title": "a", "labels": {"hosts": []}})").value().key);
+}
+
+TEST(EventMapping, AScriptCanNameItsRunbook) {
+  const nlohmann::json body{{"title", "a"}, {"runbook_url", "https://wiki.example.com/a"}};
+  const Alert alert =
+      alert_of(apply_mapping(monitors().at("generic").mapping, body).value(), "generic");
+  ASSERT_EQ(alert.links.size(), 1U);
+  EXPECT_EQ(alert.links[0].label, "Runbook");
+  EXPECT_EQ(alert.links[0].url, "https://wiki.example.com/a");
 }
 
 TEST(EventMapping, ATagDoesNotAddToAMappedLabel) {
