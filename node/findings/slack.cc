@@ -76,11 +76,35 @@ void add_refusals(const nlohmann::json& status, const nlohmann::json& backlog, c
   }
 }
 
+// Only a peer with a bot token announces the feature "board". 0.1.0 announces no features.
+void add_peers_without_slack(const nlohmann::json& status, Findings& findings) {
+  fields::Names without;
+  bool is_slack_used = false;
+  const auto examine = [&](const nlohmann::json& peer) {
+    const nlohmann::json& features = fields::child(peer, "features");
+    if (features.contains("board")) {
+      is_slack_used = true;
+    } else if (!features.empty()) {
+      without.push_back(fields::text_at(peer, "name"));
+    }
+  };
+  examine(status);
+  for (const nlohmann::json& peer : fields::child(status, "peers")) examine(peer);
+  if (!is_slack_used || without.empty()) return;
+  findings.push_back(
+      {"peer-without-slack",
+       fields::peers_subject(without, "has", "have") +
+           " no bot token for Slack. If the other peers fail, nobody is paged in Slack",
+       "Run `muster setup` there with the same credentials, and restart the peer",
+       /*is_problem=*/false});
+}
+
 }  // namespace
 
 Findings check_slack(const nlohmann::json& status) {
   Findings findings;
   add_clock_offset(status, findings);
+  add_peers_without_slack(status, findings);
   add_refusals(status, fields::child(status, "boards"), "refused-board", "board updates", findings);
   for (const auto& entry : fields::child(status, "backlogs").items()) {
     add_refusals(status, entry.value(), "refused-call", escape_control(entry.key()) + " calls",

@@ -274,6 +274,22 @@ TEST_F(Doctor, FindsThatAPeerHasAnotherSigningSecret) {
   }
 }
 
+TEST_F(Doctor, FindsThatOnlySomePeersHaveSlack) {
+  const auto slack = node::cli::DemoSlack::open().value();
+  const Peer a = make("a");
+  const Peer b = make("b");
+  list(a, b);
+  list(b, a);
+  write(a.dir / "bot-token", std::string(node::cli::kDemoToken));
+  edit(a, "/slack/bot_token_file", "bot-token");
+  edit(a, "/slack/api_url", slack->url());
+  start(b);
+  EXPECT_THAT(examine(b).text, testing::Not(HasSubstr("peer-without-slack")));
+  ASSERT_TRUE(start(a).read_until("linked with b"));
+  for (const Peer& peer : {a, b})
+    EXPECT_THAT(examine(peer).words("peer-without-slack"), HasSubstr("Peer b has no bot token"));
+}
+
 TEST_F(Doctor, FindsAMissingRefusedOrUnverifiableBotToken) {
   const auto slack = node::cli::DemoSlack::open();
   ASSERT_TRUE(slack);
