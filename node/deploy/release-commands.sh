@@ -2,12 +2,14 @@
 # shellcheck disable=SC2119,SC2120,SC2154  # ./run passes the arguments, and sets the variables.
 # The commands of ./run that make files to ship: package, image and release.
 
-shipped_programs=(muster muster-bench muster-demo muster-sim)
+# shellcheck source=node/deploy/product.sh
+source node/deploy/product.sh
 
 package() {
   at_most 0 "./run package" "$@"
   need "$package_packages"
   build release "${shipped_programs[@]}" package_files
+  rm -f build/release/muster_*.deb  # Packages of earlier versions.
   (cd build/release && cpack -G DEB 1>&2) || die "cpack could not make the package; see above."
   say "To install it: sudo apt install ./$(ls build/release/muster_*.deb)"
 }
@@ -24,7 +26,6 @@ image() {
   done
   at_most 1 "$usage" "${debs[@]}"
   if [[ ${#debs[@]} -eq 0 ]]; then
-    rm -f build/release/muster_*.deb  # Packages of earlier versions.
     package
     debs=(build/release/muster_*.deb)
   fi
@@ -82,20 +83,18 @@ release() {
       die "a release has no part '$part'." "Parts: ${all[*]}."
   done
   command -v dpkg >/dev/null || die "a release bundles Debian's libraries, so make it on Debian."
-  version=$(sed -n 's/^project(muster VERSION \([0-9.]*\) .*/\1/p' CMakeLists.txt)
+  version=$(product_version .)
   folder=build/dist/$version
   [[ $# -gt 0 ]] || { rm -rf "$folder" && set -- "${all[@]}"; }
   mkdir -p "$folder"
   rm -f "$folder/SHA256SUMS"
+  [[ " $* " != *" package "* && " $* " != *" image "* ]] || package
   for part in "$@"; do
     case $part in
       amd64 | arm64) archive "$part" "$folder" ;;
-      package)
-        package
-        cp "build/release/muster_${version}_"*.deb "$folder"
-        ;;
+      package) cp build/release/muster_*.deb "$folder" ;;
       image)
-        image
+        image "$root"/build/release/muster_*.deb
         gzip -n <build/image/muster.tar \
           >"$folder/muster-$version-image-$(dpkg --print-architecture).tar.gz"
         ;;

@@ -18,12 +18,13 @@ fail() {
 built=$1 folder=$2 sysroot=${3:-}
 here=$(cd -- "$(dirname -- "${BASH_SOURCE[0]}")" && pwd)
 repository=$here/../../..
-programs=(muster muster-bench muster-demo muster-sim)
+# shellcheck source=node/deploy/product.sh
+source "$here/../product.sh"
 # The kernel takes only a fixed path for the loader. A script that ran the loader would not do:
 # workers start through /proc/self/exe, which would then be the loader.
 prefix=/opt/muster
 
-for program in "${programs[@]}"; do
+for program in "${shipped_programs[@]}"; do
   [[ -x $built/$program ]] || fail "there is no program $built/$program"
 done
 loader=$(basename "$(patchelf --print-interpreter "$built/muster")")
@@ -33,7 +34,7 @@ case $loader in
   *) fail "$built/muster is not a program for amd64 or arm64" ;;
 esac
 triplet=$machine-linux-gnu
-version=$(sed -n 's/^project(muster VERSION \([0-9.]*\) .*/\1/p' "$repository/CMakeLists.txt")
+version=$(product_version "$repository")
 name=muster-$version-linux-$arch
 
 mkdir -p -- "$folder"
@@ -59,7 +60,7 @@ copy_libraries() {
 }
 
 libraries=()
-for program in "${programs[@]}"; do
+for program in "${shipped_programs[@]}"; do
   copy_libraries "$built/$program"
   "$triplet-strip" -o "$tree/bin/$program" "$built/$program"
   # Unlike a RUNPATH, an RPATH also applies to the libraries' own libraries.
