@@ -19,14 +19,10 @@ async function shoot(tab, name, text) {
   await tab.page.screenshot({ path: join(process.argv[2] ?? "docs", `${name}.png`) });
 }
 
-// Opening the demo's page adds the sample month.
 async function withDemo(settings, take) {
   const world = await World.start(settings);
   try {
-    const [, url] = await world.demo.printed(/in a browser: (\S+)\n/);
-    const tab = await world.visit(url, DESKTOP);
-    await until("the month", async () => (await world.demo.api(1, "GET", "/firings")).firings[0]);
-    await take(world, tab);
+    await take(world, await world.openDemoPage(DESKTOP));
   } finally {
     await world.stop();
   }

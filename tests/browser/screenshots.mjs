@@ -94,6 +94,10 @@ try {
   await shoot("conflict", visit(incident, "1 conflict to settle"), false);
   await shoot("picker", (tab) => tab.role("button", /^Lead:/).click(), false);
   await shoot("not-found", visit("/incidents/T0MUSTER/C0NONE", "Incident not found"), false);
+  await world.openDemoPage();
+  await shoot("home", visit("/", "Your pages"), true, anns);
+  await shoot("past-alerts", visit("/alerts/past", "Resolved"), false, anns);
+  await shoot("timeline", visit("/on-call/timeline", "dana"), true, anns);
   await demo.type("kill 1");
   await shoot("offline", visit("/incidents", "Cannot reach peer-1."), false);
   console.log(`The screenshots are in ${folder}`);

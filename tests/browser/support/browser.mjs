@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { createRequire } from "node:module";
 import { join } from "node:path";
 import { Demo } from "./demo.mjs";
-import { PATIENCE_MS } from "./waiting.mjs";
+import { PATIENCE_MS, until } from "./waiting.mjs";
 
 export const require = createRequire(join(process.env.MUSTER_PACKAGES, "package.json"));
 
@@ -155,6 +155,14 @@ export class World {
     assert.equal(link.origin + link.pathname, `${this.demo.url(peer)}/ui/`);
     const tab = await this.open(peer, `${link.hash.slice(1)}?next=/incidents`, options);
     await tab.role("button", "Sign out").waitFor();
+    return tab;
+  }
+
+  // Opens the demo's own page, and waits for the sample month, which that adds.
+  async openDemoPage(options) {
+    const [, url] = await this.demo.printed(/in a browser: (\S+)\n/);
+    const tab = await this.visit(url, options);
+    await until("the month", async () => (await this.demo.api(1, "GET", "/firings")).firings[0]);
     return tab;
   }
 

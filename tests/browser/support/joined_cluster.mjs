@@ -28,7 +28,7 @@ class Peer extends Child {
 
   async start() {
     this.output = "";
-    this.spawn(process.env.MUSTER, ["serve", "--config", this.config], this.env);
+    this.spawn(process.env.MUSTER, ["serve", "--config", this.config]);
     await until(`${this.name} to start`, () => this.call("GET", "/status").catch(() => null));
   }
 
@@ -41,8 +41,8 @@ class Peer extends Child {
   }
 }
 
-export async function startSinglePeer(paging, adjust = () => {}, env = {}) {
-  const first = Object.assign(new Peer(), { env });
+export async function startSinglePeer(paging, adjust = () => {}) {
+  const first = new Peer();
   const keys = join(first.folder, "operator");
   const place = await first.place("a");
   await muster("init", "--no-slack", "--cluster", "test", "--operator-dir", keys, ...place);
