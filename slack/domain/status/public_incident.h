@@ -105,7 +105,7 @@ struct Bulletin {
   std::string id;
   crdt::WallTime at;
   Stage stage;
-  std::string body;
+  std::string_view body;  // Valid as long as the incident.
   crdt::WallTime corrected_at{};
 };
 
