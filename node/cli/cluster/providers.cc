@@ -7,7 +7,7 @@
 #include <memory>
 
 #include "node/cli/cluster/prompt.h"
-#include "node/cli/common/admin_client.h"
+#include "node/cli/common/peer_action.h"
 #include "node/cli/common/status_table.h"
 #include "node/cli/common/wait_options.h"
 #include "node/findings/fields.h"
@@ -155,8 +155,7 @@ int run_provider_command(ProviderOptions options, ProviderCommand run) {
   if (const auto read = run == list_providers ? crdt::Result<void>() : read_provider_words(options);
       !read)
     return failed(read.error(), kUnusable);
-  auto client = AdminClient::open(options.admin, AdminClient::kWriteConcernTimeout);
-  return client ? run(options, *client) : failed(client.error(), kUnusable);
+  return run_with_peer(options, run, AdminClient::kWriteConcernTimeout);
 }
 
 }  // namespace

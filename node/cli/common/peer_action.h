@@ -8,6 +8,14 @@
 
 namespace node::cli {
 
+// Runs `run` against the peer that `options.admin` names, and returns the exit code.
+template <class Options>
+int run_with_peer(const Options& options, int (*run)(const Options&, AdminClient&),
+                  std::chrono::milliseconds timeout) {
+  auto client = AdminClient::open(options.admin, timeout);
+  return client ? run(options, *client) : failed(client.error(), kUnusable);
+}
+
 // Adds the options that name the peer, which go into `options->admin`. `command` keeps `options`
 // alive.
 template <class Options>
@@ -17,10 +25,7 @@ void add_peer_action(CLI::App& command, std::shared_ptr<Options> options, Action
   add_admin_options(command, options->admin);
   command.callback([options, &action, run, timeout] {
     require_peer(options->admin);
-    action = [options, run, timeout] {
-      auto client = AdminClient::open(options->admin, timeout);
-      return client ? run(*options, *client) : failed(client.error(), kUnusable);
-    };
+    action = [options, run, timeout] { return run_with_peer(*options, run, timeout); };
   });
 }
 

@@ -118,8 +118,7 @@ void add_sign_in_link(CLI::App& group, Action& action) {
     require_peer(options->admin);
     action = [options]() -> int {
       if (options->as_operator) return print_operator_link(*options);
-      auto client = AdminClient::open(options->admin, AdminClient::kWriteConcernTimeout);
-      return client ? print_sign_in_link(*options, *client) : failed(client.error(), kUnusable);
+      return run_with_peer(*options, print_sign_in_link, AdminClient::kWriteConcernTimeout);
     };
   });
 }
