@@ -146,10 +146,12 @@ std::string config_argument(const std::string& dir) {
   return normal(config) == normal(default_config_path()) ? "" : " --config " + config;
 }
 
-std::string start_command(const std::string& dir) {
+std::string start_command(const std::string& dir, bool may_be_running) {
   const auto path = std::filesystem::absolute(dir + "/").lexically_normal();
-  if (path == "/var/lib/muster/") return "sudo systemctl enable --now muster";
-  return "muster serve" + config_argument(dir);
+  if (path != "/var/lib/muster/") return "muster serve" + config_argument(dir);
+  // `enable --now` leaves a running service alone.
+  return may_be_running ? "sudo systemctl enable muster && sudo systemctl restart muster"
+                        : "sudo systemctl enable --now muster";
 }
 
 crdt::Result<void> require_writable(const std::string& dir) {

@@ -57,7 +57,7 @@ struct NodeFiles {
 [[nodiscard]] std::string config_argument(const std::string& dir);
 
 // The command that starts the peer in `dir`. For the package's directory, it starts the service.
-[[nodiscard]] std::string start_command(const std::string& dir);
+[[nodiscard]] std::string start_command(const std::string& dir, bool may_be_running = false);
 
 // Fails if the effective user cannot create files in `dir`.
 [[nodiscard]] crdt::Result<void> require_writable(const std::string& dir);

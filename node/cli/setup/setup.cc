@@ -40,6 +40,7 @@ struct SetupOptions : SetupRequest {
 // The commands of the next steps. They depend on the environment, which dropping privileges clears.
 struct NextCommands {
   std::string start;
+  std::string restart;
   std::string config;  // The argument that names the peer, if one is needed.
   std::string default_key;
   std::string sign_in_url{};
@@ -80,10 +81,7 @@ void print_setup_steps(const SetupOptions& options, const SetupPlan& plan, const
   const auto step = [&number]() -> std::ostream& { return std::cout << "  " << ++number << ". "; };
   std::cout << "\nSetup is complete. Next steps:\n";
   step() << "Start the peer" << (plan.created ? "" : ", or restart it if it is running")
-         << ":\n       " << commands.start << "\n";
-  // `enable --now` leaves a running service alone.
-  if (!plan.created && commands.start.starts_with("sudo systemctl"))
-    std::cout << "       sudo systemctl restart muster\n";
+         << ":\n       " << (plan.created ? commands.start : commands.restart) << "\n";
   if (!plan.url.empty() && (!plan.socket_mode || plan.personas) &&
       !plan.url.ends_with("//" + dir.setting("/slack/listen"))) {
     step() << "Forward " << plan.url << " to " << dir.setting("/slack/listen") << ".\n";
@@ -150,7 +148,8 @@ int run_setup(SetupOptions& options) {
   if (!path) return failed(path.error(), kUnusable);
   options.peer.dir = *path;
   options.interactive = can_prompt() && !options.json;
-  NextCommands commands{start_command(*path), config_argument(*path), default_operator_key()};
+  NextCommands commands{start_command(*path), start_command(*path, /*may_be_running=*/true),
+                        config_argument(*path), default_operator_key()};
   if (const auto read = read_given_credentials(options); !read) {
     return failed(read.error(), kUnusable);
   }
