@@ -91,7 +91,8 @@ crdt::Result<HostPort> read_admin_address(const std::string& data_dir) {
   const auto text = read_text_file(file);
   if (!text) {
     return crdt::Error(text.error().message +
-                       "; the peer has never run. Start it with `muster serve`");
+                       "; the peer has never run. Start it with `systemctl start muster` if it is "
+                       "installed as a service, or else with `muster serve`");
   }
   const auto address = parse_host_port(first_word(text->text));
   if (!address) return crdt::Error(file + ": " + address.error().message);

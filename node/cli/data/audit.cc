@@ -38,7 +38,7 @@ constexpr const char* kAuditHelp =
 REPORTED USER is the login name that the client sent; the peer cannot verify it.
 
 --action takes an action such as config.set, or either of its words. The groups are config,
-data, forget, model, peer, persona, signin and token.
+contacts, data, forget, maintenance, model, override, peer, persona, provider, signin and token.
 
 Examples:
   muster audit --since 7d --action config

@@ -274,7 +274,7 @@ class PagingFeature final : public Feature {
     Backlog backlog{
         .gauges = {{"alerts_firing", "Alerts that are firing.", totals.count},
                    {"alerts_unattended",
-                    "Firing alerts that nobody has answered, or whose policy reaches nobody.",
+                    "Urgent alerts that nobody has answered, or whose policy reaches nobody.",
                     totals.unattended}}};
     parts_->dispatcher.outcomes().metrics().add_to(backlog);
     return backlog;
