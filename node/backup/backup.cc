@@ -13,6 +13,7 @@
 #include "node/core/display_text.h"
 #include "node/disk/store_reader.h"
 #include "node/os/clock.h"
+#include "slack/base/text/calendar.h"
 
 namespace node {
 namespace {
@@ -79,7 +80,7 @@ crdt::Result<BackupHeader> header_of(const LmdbSnapshot& snapshot, crdt::Transac
   if (const auto opened = repository.open(); !opened) return opened.error();
   const StoreMarker& marker = snapshot.marker();
   return BackupHeader{marker.cluster,    marker.node,
-                      marker.format,     utc_text(read_clock().wall),
+                      marker.format,     slack::timestamp_text(read_clock().wall),
                       repository.head(), repository.digest()};
 }
 

@@ -21,6 +21,7 @@
 #include "node/os/new_file.h"
 #include "node/os/privileges.h"
 #include "node/state/records.h"
+#include "slack/base/text/calendar.h"
 
 namespace node {
 namespace {
@@ -246,7 +247,7 @@ crdt::Result<ExportReport> write_export(const std::string& dir, BackupOutput& ou
   const StoreMarker& marker = (*reader)->snapshot().marker();
   const bool catching_up = txn.get(crdt::keyspace::catching_up()).has_value();
   ExportWriter writer(output);
-  const ExportHeader head{marker.cluster, marker.node, utc_text(read_clock().wall)};
+  const ExportHeader head{marker.cluster, marker.node, slack::timestamp_text(read_clock().wall)};
   if (const auto added = writer.add(to_line(head)); !added) return added.error();
   const auto counts = export_all(txn, writer, (*reader)->snapshot().rows(), on_progress);
   if (!counts) return counts.error();

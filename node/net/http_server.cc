@@ -8,6 +8,7 @@
 
 #include "node/net/http_connection.h"
 #include "node/os/clock.h"
+#include "slack/base/text/english_date.h"
 
 namespace node {
 
@@ -28,7 +29,7 @@ class HttpServer::Impl final : public HttpHost {
         acceptor_(std::move(acceptor)),
         sweep_timer_(io.get_executor()),
         address_(to_string(acceptor_.local_endpoint())),
-        date_(http_date(read_clock().wall)) {
+        date_(slack::http_date(read_clock().wall)) {
     accept();
     wait_for_sweep();
   }
@@ -168,7 +169,7 @@ class HttpServer::Impl final : public HttpHost {
 
   void sweep() {
     ++tick_;
-    date_ = http_date(read_clock().wall);
+    date_ = slack::http_date(read_clock().wall);
     for (auto& connection : retired_) {
       if (pool_.size() < kPooledMax) pool_.push_back(std::move(connection));
     }

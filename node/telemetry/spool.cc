@@ -14,6 +14,7 @@
 #include "node/os/clock.h"
 #include "node/os/create_dir.h"
 #include "node/os/entropy.h"
+#include "slack/base/text/calendar.h"
 
 namespace node {
 namespace {
@@ -23,7 +24,7 @@ constexpr std::string_view kSegmentPattern = "????????T??????.??????Z-*";
 // Sorts by creation time. The random part keeps names unique if the clock is set back.
 std::string new_segment_stem() {
   const crdt::WallTime now = read_clock().wall;
-  std::string stem = utc_text(now);
+  std::string stem = slack::timestamp_text(now);
   std::erase_if(stem, [](char c) { return c == '-' || c == ':' || c == 'Z'; });
   const std::string micros = std::to_string(1'000'000 + now.time_since_epoch().count() % 1'000'000);
   const std::uint64_t random = crdt::Rng(seed_from_system()).next();

@@ -6,8 +6,8 @@
 #include <utility>
 
 #include "crdt/base/parse_integer.h"
-#include "node/os/clock.h"
 #include "slack/base/text/ascii.h"
+#include "slack/base/text/calendar.h"
 
 namespace node {
 namespace {
@@ -40,7 +40,7 @@ std::string_view pop_key_component(std::string_view& path) {
 }  // namespace
 
 std::string backup_name(crdt::WallTime time, std::string_view maker) {
-  std::string name = utc_text(time);
+  std::string name = slack::timestamp_text(time);
   std::erase_if(name, [](char c) { return c == '-' || c == ':'; });
   return name.append("-").append(maker).append(kBackupExtension);
 }

@@ -19,9 +19,9 @@
 #include "node/config/backup_settings.h"
 #include "node/config/membership_file.h"
 #include "node/core/display_text.h"
-#include "node/os/clock.h"
 #include "node/os/log.h"
 #include "node/os/privileges.h"
+#include "slack/base/text/calendar.h"
 
 namespace node::cli {
 namespace {
@@ -108,10 +108,11 @@ int list_restorable(const RestoreOptions& options, const AwsVariables& variables
   auto json = nlohmann::ordered_json::array();
   for (const StoredBackup& backup : *backups) {
     const std::string url = escape_control(s3_url_of({folder.bucket, backup.key}));
-    json.push_back({{"file", url}, {"made_at", utc_text(backup.time)}, {"bytes", backup.bytes}});
+    json.push_back(
+        {{"file", url}, {"made_at", slack::timestamp_text(backup.time)}, {"bytes", backup.bytes}});
     if (options.json) continue;
-    std::cout << utc_text(backup.time) << "  " << std::setw(9) << size_text(backup.bytes) << "  "
-              << url << "\n";
+    std::cout << slack::timestamp_text(backup.time) << "  " << std::setw(9)
+              << size_text(backup.bytes) << "  " << url << "\n";
   }
   if (options.json) std::cout << json.dump() << "\n";
   if (backups->empty()) warn_of_restore("no backup was found in " + s3_url_of(folder));

@@ -8,12 +8,13 @@
 #include "node/net/http_parser.h"
 #include "node/os/clock.h"
 #include "slack/base/text/ascii.h"
+#include "slack/base/text/english_date.h"
 
 namespace node::cli {
 namespace {
 
 std::string response_text(HttpAnswer answer) {
-  answer.headers.emplace_back("date", http_date(read_clock().wall));
+  answer.headers.emplace_back("date", slack::http_date(read_clock().wall));
   answer.headers.emplace_back("content-length", std::to_string(answer.body.size()));
   std::string text = "HTTP/1.1 " + std::to_string(answer.status) + " ";
   text.append(reason_of(answer.status));

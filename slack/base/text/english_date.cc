@@ -27,4 +27,14 @@ std::string rfc822_text(crdt::WallTime time) {
          " +0000";
 }
 
+std::string http_date(crdt::WallTime time) {
+  const auto since_epoch = std::chrono::floor<std::chrono::seconds>(time.time_since_epoch());
+  const std::chrono::sys_days day(std::chrono::floor<std::chrono::days>(since_epoch));
+  const bool has_one_digit = std::chrono::year_month_day(day).day() < std::chrono::day(10);
+  std::string weekday = weekday_text(day);
+  weekday[0] = static_cast<char>(weekday[0] - 'a' + 'A');
+  return weekday + (has_one_digit ? ", 0" : ", ") + day_month_year(time, ' ') + ' ' +
+         clock_text(since_epoch - day.time_since_epoch()) + " GMT";
+}
+
 }  // namespace slack

@@ -15,5 +15,7 @@ namespace slack {
 [[nodiscard]] std::string day_month_year(crdt::WallTime time, char separator);
 // "1 Mar 2026 14:05:09 +0000", for mail and RSS.
 [[nodiscard]] std::string rfc822_text(crdt::WallTime time);
+// "Sun, 01 Mar 2026 14:05:09 GMT".
+[[nodiscard]] std::string http_date(crdt::WallTime time);
 
 }  // namespace slack

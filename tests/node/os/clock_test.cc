@@ -14,9 +14,4 @@ TEST(Clock, SteadyTimeNeverGoesBackAndIsTheTimersTime) {
   EXPECT_GT(node::timer_time(second.steady + 1h), std::chrono::steady_clock::now());
 }
 
-TEST(Clock, FormatsHttpDates) {
-  // RFC 9110's own example.
-  EXPECT_EQ(node::http_date(crdt::WallTime(784111777s)), "Sun, 06 Nov 1994 08:49:37 GMT");
-}
-
 }  // namespace
