@@ -113,6 +113,9 @@ bool PagingSenders::is_valid_refusal(const PagingAttempt& attempt, int status) c
   // of the link.
   if (status == 404) return step.action >= PagingAction::kBeat && !plan_.faults.empty();
   if (status == 409) return step.action == PagingAction::kReopen;  // Its group has a new incident.
+  if (status == 422 && step.action == PagingAction::kOverride && !step.person.empty() &&
+      !ledger_.attempts_of(PagingAction::kLeave, step.person).empty())
+    return true;
   // The peer's clock is past the planned end.
   return (status == 400 || status == 422) && step.lasts > 0us &&
          attempt.clock.high + 1s >= planned_start(step) + step.lasts;

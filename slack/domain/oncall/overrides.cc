@@ -37,6 +37,18 @@ void report_override(FeatureContext& context, OnCallSetup& setup, const std::str
               teams_to_tell(setup, actor, {Teams(setup).owner_of(kScheduleKeys, schedule)})});
 }
 
+// Fails for an override that the schedule would ignore, because someone may count on it.
+crdt::Result<void> require_active(OnCallSetup& setup, const std::string& schedule,
+                                  const Override& one) {
+  if (one.person.empty()) return {};
+  crdt::WallTime leaves = setup.deactivation_of(one.person).value_or(one.end);
+  const auto in_schedule = setup.schedule(schedule).value_or(Schedule()).deactivated;
+  if (in_schedule.contains(one.person)) leaves = std::min(leaves, in_schedule.at(one.person));
+  if (one.start < leaves) return {};
+  return crdt::Error("that person is deactivated from " + timestamp_text(leaves) +
+                     ", and cannot be on call after that");
+}
+
 }  // namespace
 
 std::vector<Override> stored_overrides(const crdt::Document& document) {
@@ -58,6 +70,7 @@ crdt::Result<void> add_override(FeatureContext& context, const std::string& sche
   std::size_t kept = 0;
   bool is_new = false;
   OnCallSetup setup(context);
+  if (const auto active = require_active(setup, schedule, added); !active) return active.error();
   const bool stored =
       context.update(schedule_key(setup.reader(), schedule), now, [&](crdt::Edit& edit) {
         const std::string path = crdt::child_path(kOverridesPath, added.id);

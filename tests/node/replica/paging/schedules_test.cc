@@ -109,6 +109,17 @@ TEST(Schedules, TheNewestOverrideWinsAndTheOlderOneResumes) {
   EXPECT_EQ(people(), json::parse(R"(["U2", "U1"])"));
 }
 
+TEST(Schedules, AnOverrideCannotBeginAfterItsPersonHasLeft) {
+  Pager team(kPrimary);
+  const auto in = [&](std::chrono::hours time) { return slack::timestamp_text(team.now() + time); };
+  team.apply({{"people", {{"U2", {{"deactivated", in(4h)}}}}}});
+  const std::string path = "/schedules/primary/overrides";
+  const json late{{"person", "U2"}, {"start", in(5h)}, {"end", in(8h)}};
+  EXPECT_EQ(team.call("POST", path, late).status, 422);
+  team.write("POST", path, {{"person", "U2"}, {"end", in(8h)}});
+  EXPECT_EQ(team.read("/schedules/primary")["shifts"][0]["person"], "U2");
+}
+
 TEST(Schedules, APeerThatIsCutOffAndAYearAheadExpiresNoOverrideAndNoWindow) {
   Pager team(kPrimary);
   const auto add_both = [&](std::size_t peer, std::chrono::hours ahead) {
