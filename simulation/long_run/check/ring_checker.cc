@@ -83,7 +83,13 @@ RingChecker::Objected RingChecker::object_by_sender(const std::string& problem, 
     return std::nullopt;
   Time since = std::max({alert.reported_at + kRepeatsMissedMax * repeat, *alert.first_told_at,
                          alert.touched_at, ledger_.impaired_until});
-  for (const Answer& answer : alert.answers) since = std::max(since, answer.at + answer.length);
+  // The end of a snooze promises a page, which waits for the service's hours.
+  const auto& hours = alert.route.urgent_hours;
+  for (const Answer& answer : alert.answers) {
+    const Time end = answer.at + answer.length;
+    since = std::max(
+        since, hours && answer.kind == Answer::Kind::kSnooze ? next_opening(*hours, end) : end);
+  }
   if (at < since + time_to_finish()) return std::nullopt;
   return {{Promise::kStaleAlertIsSilent, "its sender, which repeats every " +
                                              crdt::duration_text(repeat) + ", last reported it " +
