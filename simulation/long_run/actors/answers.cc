@@ -138,7 +138,7 @@ Answers::Effect Answers::command_alert(const Event& event) {
   }
   const Reply reply =
       console_.post(event.who, "/alerts/" + listed->id + "/commands", {{"text", text}});
-  Effect effect{reply_in(reply), {}, true};
+  Effect effect{reply_in(reply), {}, !says(reply.text, "answered for another policy")};
   if (!slack::true_at(reply.body(), "changed")) return effect;
   for (const std::string& problem : ledger_.problems_in(listed->title))
     effect.targets.push_back({problem, ledger_.known.alerts.at(problem).version, true});

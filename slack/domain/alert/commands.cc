@@ -134,13 +134,29 @@ class AlertCommand {
     return page == nullptr || entry.version.reported <= record.end.at || has_further_step(*page);
   }
 
+  [[nodiscard]] bool has_policy_timeout(const FiringAlert& alert) const {
+    return std::ranges::any_of(alert.routing.policies, [&](const std::string& name) {
+      const auto& policy = around_.policy(name);
+      return policy && policy->ack_timeout;
+    });
+  }
+
+  [[nodiscard]] std::string confirmation_of_renewal(const FiringAlert& alert) const {
+    std::string text = "You have already acknowledged it, and it stays with you.";
+    if (has_policy_timeout(alert)) return text;
+    for (const std::string& person : alert.assessment.renewable_by) {
+      if (person == request_.actor) continue;
+      text += ' ' + mention(person) +
+              " answered for another policy, which pages again unless they renew it too.";
+    }
+    return text;
+  }
+
   // Returns whether the actor has an acknowledgement, and it now counts from the present.
   bool renew(const FiringAlert& alert) {
     // A policy's own timeout counts from an acknowledgement, and not from its renewal.
-    for (const std::string& name : alert.routing.policies) {
-      if (const auto& policy = around_.policy(name); policy && policy->ack_timeout)
-        return store(alert, {.kind = Answer::Kind::kAcknowledge, .by = request_.actor}, false);
-    }
+    if (has_policy_timeout(alert))
+      return store(alert, {.kind = Answer::Kind::kAcknowledge, .by = request_.actor}, false);
     std::vector<RecordedAnswer> own = alert.record.answers;
     std::erase_if(own, [&](const RecordedAnswer& one) {
       return !one.acknowledges() || one.given.by != request_.actor ||
@@ -201,8 +217,7 @@ class AlertCommand {
       if (given->kind == Answer::Kind::kAcknowledge &&
           alert.assessment.attention == Attention::kAcknowledged &&
           alert.assessment.renewable_by.contains(request_.actor) && renew(alert)) {
-        reply = {.text = "You have already acknowledged it, and it stays with you.",
-                 .changed = true};
+        reply = {.text = confirmation_of_renewal(alert), .changed = true};
         continue;
       }
       if (std::string why = why_needless(alert, *given); !why.empty()) {
