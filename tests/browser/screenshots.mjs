@@ -96,7 +96,7 @@ try {
   await shoot("not-found", visit("/incidents/T0MUSTER/C0NONE", "Incident not found"), false);
   await world.openDemoPage();
   await shoot("home", visit("/", "Your pages"), true, anns);
-  await shoot("past-alerts", visit("/alerts/past", "Resolved"), false, anns);
+  await shoot("past-alerts", visit("/alerts/past", "Acknowledged by"), false, anns);
   await shoot("timeline", visit("/on-call/timeline", "dana"), true, anns);
   await demo.type("kill 1");
   await shoot("offline", visit("/incidents", "Cannot reach peer-1."), false);
