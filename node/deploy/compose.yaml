@@ -8,7 +8,7 @@
 name: muster
 
 x-image: &image
-  image: ${MUSTER_IMAGE:-muster:0.5.0}
+  image: ${MUSTER_IMAGE:-muster:0.6.0}
   # The image is built locally. A registry may have an unrelated image of this name.
   pull_policy: never
   read_only: true

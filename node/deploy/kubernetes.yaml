@@ -90,7 +90,7 @@ spec:
       initContainers:
         # Only this container sees the bootstrap file, which holds the keys of all peers.
         - name: bootstrap
-          image: muster:0.5.0
+          image: muster:0.6.0
           args: [bootstrap, peer, --file, /run/secrets/bootstrap/bootstrap.json]
           env:
             # Merged into config.json at every start.
@@ -125,7 +125,7 @@ spec:
             - {name: store, mountPath: /var/lib/muster}
       containers:
         - name: muster
-          image: muster:0.5.0
+          image: muster:0.6.0
           args: [serve]
           ports:
             - {name: slack, containerPort: 8080}
