@@ -1,6 +1,7 @@
 #include "slack/domain/changes/provider_form.h"
 
 #include <algorithm>
+#include <map>
 #include <nlohmann/json.hpp>
 
 #include "crdt/base/bytes.h"
@@ -55,7 +56,26 @@ nlohmann::json typed_setting(const std::string& key, const nlohmann::json& value
 
 std::string host_of_url(const std::string& url) {
   const std::size_t start = std::min(url.find("://") + 3, url.size());
-  return to_lower(url.substr(start, url.find_first_of(":/?", start) - start));
+  const char* ends = url[start] == '[' ? "]" : ":/?";  // An IPv6 address has colons.
+  return to_lower(url.substr(start, url.find_first_of(ends, start) - start));
+}
+
+bool is_url_setting(std::string_view key) { return key == "url" || key.ends_with("_url"); }
+
+// Returns the host of each setting that has one, which for `url` can be a default.
+std::map<std::string, std::string> hosts_in_form(const ProviderSection& section,
+                                                 const nlohmann::json& form) {
+  std::map<std::string, std::string> hosts;
+  for (const auto& item : form.items()) {
+    if (is_url_setting(item.key())) hosts[item.key()] = host_of_url(string_at(form, item.key()));
+  }
+  if (const auto settings = read_form(section, form)) hosts["url"] = host_of_url(settings->url);
+  return hosts;
+}
+
+// OAuth replaces the password, so its server never gets that.
+bool may_be_sent_to(std::string_view url_key, std::string_view secret_key) {
+  return url_key != "token_url" || secret_key != "password";
 }
 
 constexpr const char* kHiddenUrlPath = "/(hidden)";
@@ -143,12 +163,15 @@ crdt::Result<nlohmann::json> changed_form(const ProviderSection& section,
     return crdt::Error("url: give the whole address");
   const auto after = read_form(section, changed);
   if (!after) return after.error();
-  const auto before = read_form(section, form);
-  for (const auto& item : changed.items()) {
-    if (before && host_of_url(before->url) != host_of_url(after->url) &&
-        is_secret_setting(section, item.key()) && !changes.contains(item.key()))
-      return crdt::Error(item.key() +
-                         ": the stored one is for another server; give it again, or remove it");
+  auto old_hosts = hosts_in_form(section, form);
+  for (const auto& [url_key, host] : hosts_in_form(section, changed)) {
+    if (old_hosts[url_key] == host) continue;
+    for (const auto& item : changed.items()) {
+      if (is_secret_setting(section, item.key()) && may_be_sent_to(url_key, item.key()) &&
+          !changes.contains(item.key()))
+        return crdt::Error(item.key() +
+                           ": the stored one is for another server; give it again, or remove it");
+    }
   }
   return {boost::system::in_place_value, std::move(changed)};
 }
@@ -160,12 +183,12 @@ nlohmann::json describe_form(const ProviderSection& section, const nlohmann::jso
     // What only a later release knows may be a secret too.
     if (is_secret_setting(section, item.key()) || std::ranges::count(keys, item.key()) == 0) {
       out["secrets"].push_back(item.key());
+    } else if (is_url_setting(item.key())) {
+      out["settings"][item.key()] = shown_url(section, string_at(form, item.key()));
     } else {
       out["settings"][item.key()] = item.value();
     }
   }
-  if (const std::string url = string_at(form, "url"); !url.empty())
-    out["settings"]["url"] = shown_url(section, url);
   return out;
 }
 

@@ -231,13 +231,13 @@ class OnCallReview {
                std::string(provider.section->key) + '`'});
     }
     const auto ledger = peer_.document(provider.outbox_key());
-    const crdt::Leaf* refusal = ledger ? ledger->winner(kUnregisteredPath) : nullptr;
-    if (refusal != nullptr && provider.registration != nullptr &&
-        provider.registration(peer_.settings)) {
+    // The value is not shown, because one from release 0.5.0 or earlier can quote a token.
+    if (ledger && ledger->winner(kUnregisteredPath) != nullptr &&
+        provider.registration != nullptr && provider.registration(peer_.settings)) {
       add({"failing-provider",
            "Pages by " + name +
-               " have no button, because it refuses Muster's address for answers: " +
-               escape_control(refusal->value),
+               " have no button, because it refuses Muster's address for answers. It calls only "
+               "public hosts, and only on ports 80, 88, 443 and 8443",
            "Correct paging.public_url. Until then, people acknowledge with the link"});
     }
     const auto status = ledger ? work::read_destination_status(*ledger) : work::DestinationStatus();

@@ -10,6 +10,7 @@
 #include "slack/base/text/typed_text.h"
 #include "slack/domain/oncall/admission.h"
 #include "slack/features/sign_on/find_user.h"
+#include "slack/runtime/feature/oauth_error.h"
 #include "slack/runtime/feature/web_page.h"
 
 namespace slack::sign_on {
@@ -97,8 +98,7 @@ void OidcFlow::ask_provider(const Attempt& attempt, HttpCall call, Step next,
     if (result.status == 0)
       return fail(attempt, 502, "the provider did not answer: " + result.error);
     fail(attempt, result.status >= 500 ? 502 : 403,
-         "the provider answered HTTP " + std::to_string(result.status) +
-             (error.empty() ? "" : ", " + quote_typed(error)));
+         "the provider answered HTTP " + std::to_string(result.status) + oauth_error_suffix(error));
   });
 }
 

@@ -1,10 +1,8 @@
 #include "slack/features/paging/work/provider_setup.h"
 
 #include <algorithm>
-#include <nlohmann/json.hpp>
 
 #include "crdt/base/deadline.h"
-#include "slack/base/json/json_reader.h"
 #include "slack/domain/oncall/secret_marks.h"
 #include "slack/features/paging/providers/http.h"
 
@@ -12,8 +10,6 @@ namespace slack::paging {
 namespace {
 
 constexpr std::chrono::minutes kRegistrationRetryMax{15};
-
-constexpr std::size_t kRefusalBytesMax = 200;
 
 // An empty `refusal` removes the stored one.
 void store_refusal(FeatureContext& context, const Provider& provider, const std::string& refusal) {
@@ -83,12 +79,8 @@ std::optional<crdt::Instant> ProviderSetup::keep_registered(const Provider& prov
     const std::string error =
         "the provider has not taken Muster's address for answers: " + result.error;
     context_.warn("paging by " + std::string(provider.name) + ": " + error);
-    if (result.permanent) {
-      const std::string reason =
-          string_at(parse_json(response.body).value_or(nullptr), "description");
-      store_refusal(context_, provider,
-                    reason.empty() ? result.error : cut_to_bytes(reason, kRefusalBytesMax));
-    }
+    // The provider's own words could quote the request, whose path has the token.
+    if (result.permanent) store_refusal(context_, provider, result.error);
     outboxes_.record_test(provider, {error});
   };
   request_provider(context_, *registration.wanted, on_result);

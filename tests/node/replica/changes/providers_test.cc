@@ -111,5 +111,37 @@ TEST(ProviderForms, ReadBackAsTheyWereAndShowNoSecret) {
   }
 }
 
+TEST(ProviderForms, NoStoredSecretGoesToAnotherHost) {
+  const json forms = json::parse(R"({
+    "ntfy": {"url": "https://[fd00::1]", "token": "a"},
+    "pushover": {"url": "https://a1.test", "token": "a"},
+    "email": {"url": "smtp://[fd00::1]:25", "from": "a@a.test", "user": "a", "password": "a"},
+    "twilio": {"url": "https://a1.test", "account_sid": "AC00000000000000000000000000000000",
+               "from": "+15005550006", "auth_token": "a"},
+    "sms_gateway": {"url": "https://a1.test?${to}&${text}", "secret": "a"},
+    "webhook": {"url": "https://a1.test", "secret": "whsec_AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA"},
+    "pagerduty": {"url": "https://a1.test", "services.a": "a"},
+    "telegram": {"url": "https://a1.test", "token": "7:a"},
+    "mailbox": {"url": "imaps://a1.test", "user": "a", "token_url": "https://a1.test/?key=SECRET",
+                "client_id": "a", "client_secret": "a", "refresh_token": "a"}})");
+  for (const auto* section : slack::oncall::provider_sections()) {
+    const json& form = forms.at(std::string(section->key));
+    const json described = describe_form(*section, form);
+    EXPECT_THAT(described.dump(), Not(HasSubstr("SECRET")));
+    for (const std::string_view setting : section->settings) {
+      if (!setting.ends_with("url")) continue;
+      const std::string key(setting);
+      std::string url = form.at(key);
+      url.at(url.find('1')) = '2';
+      json changes{{key, url}};
+      for (const std::string secret : described["secrets"]) {
+        EXPECT_FALSE(changed_form(*section, form, changes)) << section->key << changes;
+        changes[secret] = form[secret];
+      }
+      EXPECT_TRUE(changed_form(*section, form, changes)) << section->key << changes;
+    }
+  }
+}
+
 }  // namespace
 }  // namespace tests::paging
