@@ -933,6 +933,18 @@ paths:
           content: {application/json: {schema: {$ref: '#/components/schemas/Mailbox'}}}
         4XX: {$ref: '#/components/responses/Error'}
         '503': {$ref: '#/components/responses/Error'}
+  /mailbox/test:
+    post:
+      operationId: testMailbox
+      summary: Try the mailbox's login and folders from this peer
+      description: It creates `done_folder` if necessary, and reads no mail.
+      x-roles: [operator]
+      responses:
+        '200':
+          description: What has failed, if anything.
+          content: {application/json: {schema: {$ref: '#/components/schemas/MailboxTest'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
   /on-call/warnings:
     get:
       operationId: listOnCallWarnings
@@ -2620,6 +2632,11 @@ components:
       properties:
         configured: {type: boolean}
         read_at: {type: [string, 'null'], format: date-time}
+        error: {type: [string, 'null']}
+    MailboxTest:
+      type: object
+      required: [error]
+      properties:
         error: {type: [string, 'null']}
     TestAlert:
       type: object

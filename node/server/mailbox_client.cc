@@ -54,9 +54,8 @@ class MailboxClient::Connection {
       case CURLE_QUOTE_ERROR:
       case CURLE_REMOTE_FILE_NOT_FOUND:
         return {404};
-      // libcurl cannot read an empty message, which must not hold up the others.
       case CURLE_WEIRD_SERVER_REPLY:
-        return {.status = call.body.empty() ? 404 : 0, .error = "the server does not speak IMAP"};
+        return {.error = "the server does not speak IMAP"};
       case CURLE_USE_SSL_FAILED:
         return {.error = "the server does not offer STARTTLS"};
       default:

@@ -1,5 +1,5 @@
 // E-mail messages with their HTML, and the answers of an IMAP server.
-#include "slack/features/alerts/mail/folder.h"
+#include "slack/features/alerts/mail/responses.h"
 #include "tests/slack/features/alerts/event_laws.h"
 #include "tests/support/fuzz_target.h"
 
@@ -7,5 +7,7 @@ FUZZ_TARGET(mail) {
   CHECK(tests::broken_delivery_law("email", bytes).empty());
   const auto found = slack::alerts::search_results(bytes);
   CHECK(!found || std::ranges::is_sorted(*found));
-  CHECK(!slack::alerts::status_item(bytes, "MESSAGES") || bytes.size() > 9);
+  CHECK(!slack::alerts::selected_folder(bytes) || bytes.size() > 30);
+  CHECK(slack::alerts::personal_prefix(bytes).find_first_of("\"\\%\r\n") == std::string::npos);
+  CHECK(!slack::alerts::lacks_capability(bytes, "MOVE") || bytes.size() > 12);
 }

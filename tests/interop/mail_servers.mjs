@@ -24,7 +24,8 @@ async function dovecotConfig(folder, port) {
   return { text, hasOAuth: isOld };
 }
 
-export async function startMailServers() {
+// `settings` are further lines for Dovecot.
+export async function startMailServers(settings = "") {
   const dovecot = newChild();
   const { folder } = dovecot;
   const [smtp, imap] = [await freePort(), await freePort()];
@@ -43,7 +44,7 @@ export async function startMailServers() {
   const master = Number(await shell("cat queue/pid/master.pid", { cwd: folder }));
   after(() => process.kill(master));
   const { text, hasOAuth } = await dovecotConfig(folder, imap);
-  writeFileSync(join(folder, "dovecot.conf"), text);
+  writeFileSync(join(folder, "dovecot.conf"), text + settings);
   const startImap = () => dovecot.spawn("dovecot", ["-F", "-c", join(folder, "dovecot.conf")]);
   startImap();
 

@@ -1,11 +1,13 @@
 // Three peers read alerts that Postfix delivers to a mailbox of Dovecot.
 
 import assert from "node:assert/strict";
+import { once } from "node:events";
+import { connect, createServer } from "node:net";
 import { after, test } from "node:test";
 import { linked, startJoinedCluster } from "../browser/support/joined_cluster.mjs";
 import { listen } from "../browser/support/providers.mjs";
 import { PASSWORD, startMailServers } from "./mail_servers.mjs";
-import { until } from "./support.mjs";
+import { shell, startMuster, until } from "./support.mjs";
 
 if (process.getuid() !== 0) {
   console.log("Skipped: Postfix needs root.");
@@ -100,6 +102,49 @@ test("OAuth replaces the password", { skip: !mail.hasOAuth }, async () => {
   assert.equal(grants[0], "grant_type=client_credentials&client_id=m&client_secret=a%26b");
   await configure({ password: PASSWORD, token_url: null, client_id: null, client_secret: null });
   await issuer.close();
+});
+
+test("with the prefix INBOX., settings are tried at once and later mail is moved", async () => {
+  const namespace = "namespace inbox {\ninbox=yes\nprefix=INBOX.\nseparator=.\n}\n";
+  // The second list is that of a server without MOVE, such as Courier.
+  for (const capabilities of ["MOVE UIDPLUS", "UIDPLUS"]) {
+    const other = await startMailServers(
+      `${namespace}imap_capability=IMAP4rev1 NAMESPACE ${capabilities}\n`,
+    );
+    const { peer, alertIn } = await startMuster();
+    const set = (words) =>
+      shell(`SECRET=${PASSWORD} "$MUSTER" providers set mailbox --config ${peer.config} 2>&1 \
+        url=imap://127.0.0.1:${other.imap} user=a password_env=SECRET every=1s ${words}`);
+    assert.match(await set("folder=Typo"), /cannot open the folder "INBOX.Typo"/);
+    assert.match(await set("folder= service=shop"), /The login and the folders work/);
+    await other.send(["a@in.test", "Subject: Later\n"]);
+    assert.equal((await alertIn("firing")).title, "Later");
+    await other.drained(1);
+  }
+});
+
+test("Dovecot finds no fault with repeated polls over one connection", async () => {
+  const other = await startMailServers();
+  let answers = "";
+  const relay = createServer((client) => {
+    const server = connect(other.imap, "127.0.0.1").on("data", (data) => (answers += data));
+    client.on("error", () => server.destroy()).pipe(server);
+    server.on("error", () => client.destroy()).pipe(client);
+  });
+  await once(relay.listen(0, "127.0.0.1").unref(), "listening");
+  const { peer, alertIn } = await startMuster();
+  await peer.call("PATCH", "/api/v1/providers/mailbox", {
+    url: `imap://127.0.0.1:${relay.address().port}`,
+    user: "a",
+    password: PASSWORD,
+    every: "1s",
+  });
+  await until("two polls", () => answers.split("* SEARCH").length > 2);
+  await other.send(["shop@in.test", "Subject: Later\n"]);
+  assert.equal((await alertIn("firing")).title, "Later");
+  await peer.kill();
+  assert.doesNotMatch(answers, /CLIENTBUG/);
+  assert.equal(answers.match(/Logged in/g).length, 1);
 });
 
 test("none of 1,000 messages is lost while peers are killed", async () => {

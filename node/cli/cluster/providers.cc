@@ -93,6 +93,18 @@ int test_provider(const ProviderOptions& options, AdminClient& client) {
   return send_provider_test(options, client, nlohmann::json::object());
 }
 
+// A failure is only a warning, because the settings are stored and the server may start later.
+void try_mailbox(const ProviderOptions& options, AdminClient& client) {
+  const auto answer = client.ask("POST", "/api/v1/mailbox/test");
+  if (!answer) {
+    std::cerr << "Warning: the mailbox was not tried: " << answer.error().message << "\n";
+  } else if (const std::string error = slack::string_at(*answer, "error"); !error.empty()) {
+    std::cerr << "Warning: the mailbox does not work: " << slack::escape_control(error) << "\n";
+  } else if (!options.json) {
+    std::cout << "The login and the folders work.\n";
+  }
+}
+
 int change_provider(const ProviderOptions& options, AdminClient& client, bool removes) {
   const auto query = wait_query(options.wait);
   if (!query) return failed(query.error(), kUnusable);
@@ -115,6 +127,7 @@ int change_provider(const ProviderOptions& options, AdminClient& client, bool re
               << " now, except by peers whose files have it. `muster doctor` says whether people "
                  "depend on it.\n";
   }
+  if (name == slack::oncall::kMailboxSection && !removes) try_mailbox(options, client);
   const int tested = options.test_to.empty() ? kDone : send_provider_test(options, client, *answer);
   return tested != kDone ? tested : wait_outcome(wait, options.wait);
 }

@@ -26,6 +26,9 @@ inline constexpr std::string_view kDirectMessages = "slack";  // Everyone has th
 inline constexpr std::string_view kEmail = "email";           // Single sign-on matches it.
 inline constexpr std::string_view kPagerDuty = "pagerduty";   // A policy can name a service.
 
+// The mailbox for incoming alerts has a section, and is no provider of pages.
+inline constexpr std::string_view kMailboxSection = "mailbox";
+
 // A key below "paging" in a peer's configuration. Several providers can share one.
 struct ProviderSection {
   std::string_view key;

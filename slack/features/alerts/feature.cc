@@ -49,6 +49,7 @@ std::vector<Route> alert_routes() {
   routes.push_back({"GET", kHeartbeatListPath, Access::kViewer, "List the heartbeats"});
   routes.push_back(
       {"GET", kMailboxPath, Access::kViewer, "Show whether the mailbox is being read"});
+  routes.push_back({"POST", kMailboxTestPath, Access::kOperator, "Try the mailbox's settings"});
   std::ranges::move(ServiceDesk::routes(), std::back_inserter(routes));
   return routes;
 }
@@ -96,6 +97,7 @@ class AlertFeature final : public Feature {
     if (request.route.path == kHeartbeatListPath)
       return respond(list_heartbeats(*context_, request));
     if (request.route.path == kMailboxPath) return respond(mailbox_->serve_status());
+    if (request.route.path == kMailboxTestPath) return mailbox_->serve_test(respond);
     if (ServiceDesk::serves(request.route)) return respond(services_->serve(request));
     const auto finish = [this, caller = request.caller, respond](RouteResponse response) {
       services_->note_delivery(caller, response);

@@ -113,6 +113,15 @@ export async function sendTestPage(path, body) {
   toast(text, { failed: Boolean(error), topic: "tested" });
 }
 
+async function testMailbox() {
+  const error = await request("POST", "/mailbox/test", { timeoutMs: TEST_TIMEOUT_MS }).then(
+    (result) => result.error,
+    (caught) => asApiError(caught).message,
+  );
+  const text = error ? `The mailbox's test has failed: ${error}` : "The mailbox works.";
+  toast(text, { failed: Boolean(error), topic: "tested" });
+}
+
 /** @param {Provider} provider */
 function openTest({ name, channels }) {
   const { title, to } = KINDS[name];
@@ -179,6 +188,7 @@ function openSettings({ name, cluster, file }, reload) {
     if (service.key) body[`services.${service.name.trim().toLowerCase()}`] = service.key;
     await request("PATCH", `/providers/${name}`, { body });
     toast(`${title} is set for the cluster.`, { topic: "saved" });
+    if (name === "mailbox") testMailbox();
     await reload();
   };
   const draft = draftOf(`provider ${name}`);

@@ -19,6 +19,13 @@ constexpr int kMarkedEvery = 3;
 constexpr int kTakenOverAfter = 5;
 constexpr int kReportedAfter = 12;
 constexpr std::size_t kTakeoverTurnsMax = 4;
+constexpr std::chrono::seconds kMailboxPauseMax{300};
+
+// Each refusal costs a new login, and servers lock out a client that keeps trying.
+std::chrono::seconds pause_after_refusals(int refusals, std::chrono::seconds every) {
+  if (refusals == 0) return {};
+  return std::min(every * (1 << std::min(refusals - 1, 16)), kMailboxPauseMax);
+}
 
 std::string leaf_text(const crdt::Document& document, std::string_view path) {
   const crdt::Leaf* leaf = document.winner(path);
@@ -34,9 +41,11 @@ crdt::Document Mailbox::status() const {
 
 std::optional<crdt::Instant> Mailbox::tick() {
   if (folder_ && folder_->is_reading()) return std::nullopt;
-  const auto& settings = context_.settings().of<oncall::PagingSettings>().section(kMailboxSection);
+  const auto& settings =
+      context_.settings().of<oncall::PagingSettings>().section(oncall::kMailboxSection);
   if (folder_ ? folder_->settings() != settings : !settings.url.empty()) adopt(settings);
-  if (!folder_) return std::nullopt;
+  if (waiting_test_) start_test();
+  if (!folder_ || folder_->is_reading()) return std::nullopt;
   if (next_pass_ <= context_.now().steady) start_pass_if_due();
   return next_pass_;
 }
@@ -46,14 +55,30 @@ void Mailbox::adopt(const oncall::ProviderSettings& settings) {
     report_outage("");
     return folder_.reset();
   }
-  folder_.emplace(
-      context_, settings, [this](std::string_view message) { return store(message); },
-      [this](const std::string& error, bool has_more) { end_pass(error, has_more); });
+  folder_.emplace(context_, settings, [this](std::string_view message) { return store(message); });
   key_ = "mailbox/" +
          to_string(crdt::request_id_of({settings.url, settings.user, settings.at("folder")}));
   every_ = poll_interval(settings);
   next_pass_ = marked_at_ = context_.now().steady;
   is_own_mark_ = false;
+  pause_ = {};
+}
+
+void Mailbox::serve_test(const Respond& respond) {
+  if (!context_.takes_alerts())
+    return respond(error_response(503, "this peer takes no alerts now; try another"));
+  if (waiting_test_) return respond(error_response(429, "another test of the mailbox is waiting"));
+  waiting_test_ = respond;
+}
+
+void Mailbox::start_test() {
+  const auto finish = [this,
+                       respond = std::exchange(waiting_test_, nullptr)](const MailPass& pass) {
+    if (pass.error.empty()) pause_ = {};
+    if (pass.refusals > 0) end_pass(pass);
+    respond(json_response({{"error", text_or_null(pass.error)}}));
+  };
+  folder_ ? folder_->test(finish) : finish({"it is not configured"});
 }
 
 // The first live peer may lack the settings or the route, so another takes over if nobody reads.
@@ -67,6 +92,10 @@ void Mailbox::start_pass_if_due() {
     marked_at_ = now;
     is_own_mark_ = false;
   }
+  // A pause must not delay the alert about an outage.
+  const crdt::Instant outage_at = marked_at_ + every_ * kReportedAfter;
+  const bool is_outage_due = ended_at_ < outage_at && outage_at <= now;
+  if (now < ended_at_ + pause_ && !is_outage_due) return;
   const auto rank = static_cast<int>(std::min(context_.live_rank(key_).index, kTakeoverTurnsMax));
   if (rank > 0 && !is_own_mark_ && now < marked_at_ + every_ * (kTakenOverAfter + rank)) return;
   crdt::WallTime since = context_.cluster_time();
@@ -74,7 +103,7 @@ void Mailbox::start_pass_if_due() {
     since = std::min(since, unpack<crdt::WallTime>(leaf.value));
   if (leaf_text(document, "since") != pack(since))
     context_.update(key_, since, [&](crdt::Edit& edit) { edit.write("since", pack(since)); });
-  folder_.value().read(since);
+  folder_.value().read(since, [this](const MailPass& pass) { end_pass(pass); });
 }
 
 crdt::Result<void> Mailbox::store(std::string_view message) {
@@ -105,10 +134,13 @@ crdt::Result<void> Mailbox::store(std::string_view message) {
   return {};
 }
 
-void Mailbox::end_pass(const std::string& error, bool has_more) {
+void Mailbox::end_pass(const MailPass& pass) {
+  const std::string& error = pass.error;
   const crdt::Instant now = context_.now().steady;
   const crdt::WallTime time = context_.cluster_time();
-  next_pass_ = has_more ? now : now + every_;
+  next_pass_ = pass.has_more ? now : now + every_;
+  ended_at_ = now;
+  pause_ = pause_after_refusals(pass.refusals, every_);
   const bool is_news = std::exchange(error_, error) != error;
   if (!error.empty()) {
     const bool is_outage =

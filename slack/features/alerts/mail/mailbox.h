@@ -18,6 +18,7 @@
 namespace slack::alerts {
 
 inline constexpr std::string_view kMailboxPath = "/api/v1/mailbox";
+inline constexpr std::string_view kMailboxTestPath = "/api/v1/mailbox/test";
 
 class Mailbox {
  public:
@@ -25,12 +26,15 @@ class Mailbox {
 
   [[nodiscard]] std::optional<crdt::Instant> tick();
   [[nodiscard]] RouteResponse serve_status();
+  // Tries the settings from this peer, after any pass that is running.
+  void serve_test(const Respond& respond);
 
  private:
   void adopt(const oncall::ProviderSettings& settings);
+  void start_test();
   void start_pass_if_due();
   [[nodiscard]] crdt::Result<void> store(std::string_view message);
-  void end_pass(const std::string& error, bool has_more);
+  void end_pass(const MailPass& pass);
   // An empty `error` resolves the alert.
   void report_outage(const std::string& error);
   [[nodiscard]] crdt::Document status() const;
@@ -41,6 +45,9 @@ class Mailbox {
   std::string key_;
   std::chrono::seconds every_{0};
   crdt::Instant next_pass_;
+  crdt::Instant ended_at_;         // Of this peer's latest pass.
+  std::chrono::seconds pause_{0};  // From then, if the server has refused that pass.
+  Respond waiting_test_;
   // The value of the leaf `read`, and when it last changed here. No clocks are compared.
   std::string mark_;
   crdt::Instant marked_at_;

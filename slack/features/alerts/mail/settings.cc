@@ -89,7 +89,7 @@ void copy_mailbox(const ProviderSettings& mailbox, nlohmann::json& out) {
 
 const oncall::ProviderSection* mailbox_section() {
   static const oncall::ProviderSection kSection{
-      kMailboxSection,
+      oncall::kMailboxSection,
       {"url", "user", "password_file", "password_env", "folder", "done_folder", "every", "service",
        "tls", "token_url", "client_id", "scope", "client_secret_file", "client_secret_env",
        "refresh_token_file", "refresh_token_env"},

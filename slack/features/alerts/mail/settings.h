@@ -6,8 +6,6 @@
 
 namespace slack::alerts {
 
-inline constexpr std::string_view kMailboxSection = "mailbox";
-
 [[nodiscard]] const oncall::ProviderSection* mailbox_section();
 
 // These REQUIRE that section's settings.

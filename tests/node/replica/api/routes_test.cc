@@ -80,6 +80,7 @@ const std::map<std::string, std::string> kRouteRoles = {
     {"POST /api/v1/alerts/heartbeats/{}/{}", "ao"},
     {"POST /api/v1/alerts/email", "ao"},
     {"GET /api/v1/mailbox", "rso"},
+    {"POST /api/v1/mailbox/test", "o"},
     {"GET /api/v1/monitors", "rso"},
     {"POST /api/v1/services/{}/try-mapping", "so"},
     {"POST /v2/enqueue", "ao"},

@@ -1,66 +1,31 @@
 // Which peer reads the mailbox, and what happens if none can. tests/interop has a real server.
-#include "tests/node/replica/services/shop.h"
+#include "tests/node/replica/services/fake_imap.h"
 
 namespace tests::paging {
 namespace {
 
-class MailShop : public Shop {
- public:
-  MailShop() {
-    imap = [this](const Request& request) { return serve(request); };
-    write("PATCH", "/providers/mailbox",
-          {{"url", "imaps://mail.test"},
-           {"user", "alerts"},
-           {"password", "hunter2"},
-           {"every", "1s"},
-           {"service", "shop"}});
-    wait(2s);
-  }
-
-  std::map<std::string, std::string> inbox;  // By UID.
-  std::set<std::size_t> cut_off;
-  std::size_t reader = 0;
-  bool crashes_reader = false;  // When it has fetched a message.
-
- private:
-  slack::HttpResult serve(const Request& request) {
-    if (cut_off.contains(request.peer)) return {.status = 401, .error = "the login was refused"};
-    reader = request.peer;
-    const std::string& command = request.call.body;
-    if (command.empty()) {
-      if (std::exchange(crashes_reader, false)) cluster.crash(reader);
-      return {.status = 200, .body = inbox.at(first_match(request.call.url, R"(;UID=(\d+))"))};
-    }
-    if (command.starts_with("STATUS"))
-      return {.status = 200,
-              .body = "* STATUS INBOX (UIDVALIDITY 7 MESSAGES " + std::to_string(inbox.size()) +
-                      ")\r\n"};
-    if (command.starts_with("UID SEARCH")) {
-      std::string found = "* SEARCH";
-      for (const auto& [uid, message] : inbox) found += ' ' + uid;
-      return {.status = 200, .body = found + "\r\n"};
-    }
-    has_folder_ |= command.starts_with("CREATE");
-    if (!has_folder_) return {404};
-    std::erase_if(inbox, [&](const auto& one) { return command.find(one.first) != command.npos; });
-    return {200};
-  }
-
-  bool has_folder_ = false;
-};
+// Returns the error, or null.
+json try_mailbox_settings(MailShop& team) {
+  const auto exchange = team.cluster.submit(0, team.request("POST", "/mailbox/test", {}, {}));
+  team.wait(2s);
+  const node::HttpReply* reply = team.cluster.reply(0, exchange);
+  if (reply == nullptr) return "there was no answer";
+  api::log_exchange("POST", "/mailbox/test", {}, *reply);
+  return json::parse(reply->body).at("error");
+}
 
 TEST(Mailboxes, AMessageOutlastsThePeerThatHasFetchedIt) {
   MailShop team;
   team.crashes_reader = true;
-  team.inbox["1"] = "Subject: On battery\r\n\r\n";
+  team.server.deliver("Subject: On battery\r\n\r\n");
   team.wait(20s);
   EXPECT_THAT(team.news(), ElementsAre("ntfy ann"));
-  team.inbox["2"] = "Subject: OK: On battery\r\n\r\n";
-  team.inbox["3"] = "No headers";
+  team.server.deliver("Subject: OK: On battery\r\n\r\n");
+  team.server.deliver("No headers");
   team.wait(10s);
   EXPECT_EQ(team.listed("On battery", team.reader)["state"], "resolved");
   EXPECT_THAT(team.last("ntfy").text(), HasSubstr("No headers (unreadable alert)"));
-  EXPECT_THAT(team.inbox, IsEmpty());
+  EXPECT_THAT(team.server.folders["INBOX"], IsEmpty());
 }
 
 TEST(ApiMailboxes, AnotherPeerTakesOverAndAnOutageOfAllPages) {
@@ -74,10 +39,102 @@ TEST(ApiMailboxes, AnotherPeerTakesOverAndAnOutageOfAllPages) {
   EXPECT_THAT(team.news(), ElementsAre("ntfy ann"));
   EXPECT_THAT(team.doctor("failing-mailbox"), HasSubstr("login was refused"));
   team.cut_off.clear();
-  team.wait(5s);
+  team.wait(20s);  // The pause after refusals is at most as long as they have lasted.
   EXPECT_EQ(team.listed("Muster cannot read its mailbox")["state"], "resolved");
   EXPECT_EQ(team.read("/mailbox")["error"], nullptr);
   EXPECT_THAT(team.read("/providers").dump(), Not(HasSubstr("hunter2")));
+}
+
+TEST(Mailboxes, MailThatArrivesLaterIsReadOverTheSameConnection) {
+  MailShop team;
+  team.server.deliver("Subject: On battery\r\n\r\n");
+  team.wait(2s);
+  EXPECT_THAT(team.news(), ElementsAre("ntfy ann"));
+  EXPECT_EQ(team.server.logins, 1);
+}
+
+FakeImap with_refused_problem(int refusals) {
+  FakeImap server;
+  server.failing_fetches[server.deliver("Subject: Problem: Disk\r\n\r\n")] = refusals;
+  return server;
+}
+
+TEST(Mailboxes, ARecoveryWaitsForTheRefusedMessageBeforeIt) {
+  FakeImap server = with_refused_problem(3);
+  server.deliver("Subject: Resolved: Disk\r\n\r\n");
+  MailShop team(server);
+  team.wait(12s);
+  EXPECT_THAT(team.read("/alerts?state=resolved")["alerts"], SizeIs(1));
+  EXPECT_THAT(team.read("/alerts?state=firing")["alerts"], IsEmpty());
+}
+
+TEST(Mailboxes, AMessageThatIsAlwaysRefusedIsPassedOverAndReported) {
+  MailShop team(with_refused_problem(1000));
+  team.server.deliver("Subject: Later\r\n\r\n");
+  team.wait(15s);
+  EXPECT_EQ(team.listed("Later")["state"], "firing");
+  EXPECT_EQ(team.listed("Muster cannot read its mailbox")["state"], "firing");
+  EXPECT_THAT(team.doctor("failing-mailbox"), HasSubstr("UID 1"));
+  team.server.failing_fetches.clear();
+  team.wait(5s);
+  EXPECT_THAT(team.server.folders["Muster"], SizeIs(2));
+}
+
+TEST(Mailboxes, FoldersGetTheServersPrefixUnlessTheyExistWithoutIt) {
+  for (const auto& [given, actual] : {std::pair("INBOX", "INBOX"),
+                                      {"Alerts", "INBOX.Alerts"},
+                                      {"INBOX.Alerts", "INBOX.Alerts"},
+                                      {"shared.ops", "shared.ops"}}) {
+    FakeImap server;
+    server.prefix = "INBOX.";
+    server.deliver("Subject: Disk\r\n\r\n", actual);
+    MailShop team(server, {{"folder", given}});
+    team.wait(2s);
+    EXPECT_THAT(team.server.folders["INBOX.Muster"], SizeIs(1)) << given;
+  }
+}
+
+TEST(Mailboxes, MessagesMoveWithoutTheCommandMoveAndAfterTheirFolderWasDeleted) {
+  FakeImap server;
+  server.has_move = false;
+  MailShop team(server);
+  team.server.folders.erase("Muster");
+  team.server.deliver("Subject: Disk\r\n\r\n");
+  team.wait(6s);
+  EXPECT_THAT(team.server.folders["INBOX"], IsEmpty());
+  EXPECT_THAT(team.server.folders["Muster"], SizeIs(1));
+}
+
+TEST(Mailboxes, RefusedLoginsBecomeRareAndStillPageInTime) {
+  MailShop team({}, {{"password", "wrong"}, {"every", "10s"}});
+  team.wait(130s);
+  EXPECT_THAT(team.news(), ElementsAre("ntfy ann"));
+  team.wait(10min);
+  team.server.logins = 0;
+  team.wait(5min);
+  EXPECT_EQ(team.server.logins, 3);  // One from each peer.
+  team.write("PATCH", "/providers/mailbox", {{"password", "hunter2"}});
+  team.wait(2s);
+  EXPECT_EQ(team.listed("Muster cannot read its mailbox")["state"], "resolved");
+}
+
+TEST(ApiMailboxes, WrongSettingsShowBeforeTheFirstMessage) {
+  FakeImap server;
+  server.may_create = false;
+  MailShop team(server);
+  EXPECT_THAT(team.doctor("failing-mailbox"), HasSubstr("refuses to create"));
+  EXPECT_EQ(try_mailbox_settings(team), "the server refuses to create the folder \"Muster\"");
+  team.server.deliver("Subject: Disk\r\n\r\n");
+  team.wait(3s);
+  EXPECT_THAT(team.news(), ElementsAre("ntfy ann"));
+  team.server.folders["Muster"] = {};
+  EXPECT_EQ(try_mailbox_settings(team), nullptr);
+  team.write("PATCH", "/providers/mailbox", {{"folder", "Typo"}});
+  EXPECT_EQ(try_mailbox_settings(team), "the server cannot open the folder \"Typo\"");
+  team.write("PATCH", "/providers/mailbox", {{"password", "wrong"}});
+  EXPECT_EQ(try_mailbox_settings(team), "the login was refused");
+  team.write("DELETE", "/providers/mailbox", {});
+  EXPECT_EQ(try_mailbox_settings(team), "it is not configured");
 }
 
 }  // namespace
