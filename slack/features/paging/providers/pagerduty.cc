@@ -47,20 +47,24 @@ HttpCall pagerduty_call(const ProviderSettings& settings, const Contact& contact
 // PagerDuty derives the urgency from the severity, so the alert's own would not do.
 HttpCall pagerduty_trigger(const Outgoing& outgoing) {
   const auto& [notification, settings, app, now] = outgoing;
-  const Notification::Subject& subject = notification.subjects.at(0);
-  const nlohmann::json links{{{"href", notification.link()}, {"text", "Acknowledge in Muster"}},
-                             {{"href", notification.incident_url}, {"text", "Open the incident"}}};
-  return pagerduty_call(
-      settings, notification.contact, subject.page,
-      {{"event_action", "trigger"},
-       {"client", "Muster"},
-       {"client_url", notification.incident_url},
-       {"links", links},
-       {"payload",
-        {{"summary", cut_to_bytes(notification.title, kPushTextBytesMax)},
-         {"source", "Muster"},
-         {"severity", notification.is_urgent ? "critical" : "warning"},
-         {"custom_details", {{"incident", subject.incident}, {"text", notification.text}}}}}});
+  nlohmann::json event{{"event_action", "trigger"},
+                       {"client", "Muster"},
+                       {"payload",
+                        {{"summary", cut_to_bytes(notification.title, kPushTextBytesMax)},
+                         {"source", "Muster"},
+                         {"severity", notification.is_urgent ? "critical" : "warning"},
+                         {"custom_details", {{"text", notification.text}}}}}};
+  if (notification.can_acknowledge())
+    event["links"].push_back({{"href", notification.link()}, {"text", "Acknowledge in Muster"}});
+  if (!notification.incident_url.empty()) {
+    event["client_url"] = notification.incident_url;
+    event["links"].push_back({{"href", notification.incident_url}, {"text", "Open the incident"}});
+  }
+  const bool is_page = !notification.subjects.empty();
+  if (is_page)
+    event["payload"]["custom_details"]["incident"] = notification.subjects.front().incident;
+  return pagerduty_call(settings, notification.contact,
+                        is_page ? notification.tag() : notification.id, std::move(event));
 }
 
 SendResult read_pagerduty_result(const Notification& notification, const HttpResult& response) {
