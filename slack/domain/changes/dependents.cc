@@ -104,7 +104,14 @@ std::vector<std::string> reference_warnings(Proposal& proposal) {
   std::vector<std::string> warnings;
   for (const Finding& finding : oncall::review_references(proposal.after.reader()))
     warnings.push_back(finding.message);
+  users::SharedReader& stored = proposal.before.reader();
+  const std::set<std::string> mailed = oncall::mailed_names(stored);
   for (const EntryId& entry : proposal.created) {
+    if (entry.family == oncall::kServiceKeys && mailed.contains(entry.name) &&
+        oncall::present_name(stored, entry.family, entry.name) == entry.name)
+      warnings.push_back(entry.path() +
+                         ": the mailbox gets mail that is addressed to this name; the service "
+                         "takes that mail, which then no longer resolves its earlier alerts");
     if (inherits_shifts(proposal, entry))
       warnings.push_back(entry.path() +
                          ": the overrides and swaps of a deleted schedule of this name apply "

@@ -9,7 +9,9 @@
 #include "slack/base/text/typed_text.h"
 #include "slack/domain/oncall/maintenance.h"
 #include "slack/domain/oncall/overrides.h"
+#include "slack/domain/oncall/provider.h"
 #include "slack/domain/oncall/swaps.h"
+#include "slack/runtime/feature/packed.h"
 #include "slack/runtime/feature/shared_config.h"
 #include "slack/runtime/feature/token_service.h"
 
@@ -113,6 +115,24 @@ void review_lost_edits(users::SharedReader& reader, std::string_view family, Fin
   }
 }
 
+std::string mailbox_service(users::SharedReader& reader) {
+  return reader.peer().settings.of<PagingSettings>().section(kMailboxSection).at("service");
+}
+
+// In release 0.5.0, such a service got that mail.
+void review_mailbox_namesake(users::SharedReader& reader, Findings& findings) {
+  const std::string own = mailbox_own_name(reader.peer().settings);
+  if (own.empty() || !mailbox_service(reader).empty()) return;
+  const std::string name = present_name(reader, kServiceKeys, own);
+  if (!reader.has(kServiceKeys, name)) return;
+  findings.push_back(
+      {"failing-mailbox",
+       "The mailbox has no `service`, so the rules route the mail to its own address. That address "
+       "does not select the service " +
+           name,
+       "Run `muster providers set mailbox service=" + name + "`, or name another service"});
+}
+
 }  // namespace
 
 std::string EntryId::path() const {
@@ -182,6 +202,22 @@ std::vector<Reference> all_references(users::SharedReader& reader) {
   return all;
 }
 
+std::set<std::string> mailed_names(users::SharedReader& reader) {
+  std::set<std::string> names;
+  for (const crdt::Leaf& leaf : reader.document(kMailedNamesKey).leaves()) {
+    if (unpack<crdt::WallTime>(leaf.value) + kMailedNameLifetime > reader.peer().now)
+      names.insert(leaf.path);
+  }
+  return names;
+}
+
+// Exchange also takes DOMAIN\user, and USER\mailbox for a shared one.
+std::string mailbox_own_name(const AppSettings& settings) {
+  std::string_view user = settings.of<PagingSettings>().section(kMailboxSection).user;
+  user.remove_prefix(user.rfind('\\') + 1);
+  return to_lower(user.substr(0, user.find('@')));
+}
+
 std::vector<StoredUse> stored_uses_of_services(users::SharedReader& reader) {
   std::vector<StoredUse> uses;
   const auto add = [&](const std::string& service, std::string_view noun, const std::string& name) {
@@ -197,6 +233,9 @@ std::vector<StoredUse> stored_uses_of_services(users::SharedReader& reader) {
     for (const std::string& service : window.services)
       add(service, "maintenance window", window.id);
   }
+  // Whoever knows an address can raise alerts, so none is shown.
+  add(mailbox_service(reader), "mailbox", "for alerts");
+  for (const std::string& name : mailed_names(reader)) add(name, "recently used mail address", "");
   return uses;
 }
 
@@ -228,11 +267,13 @@ Findings review_references(users::SharedReader& reader) {
     if (findings.empty() || findings.back() != finding) findings.push_back(std::move(finding));
   }
   for (const StoredUse& use : stored_uses_of_services(reader)) {
-    if (reader.has(use.entry.family, use.entry.name)) continue;
+    // Most recipients of mail are not meant to name a service.
+    if (use.name.empty() || reader.has(use.entry.family, use.entry.name)) continue;
     findings.push_back(missing_entry_finding(use.noun == "token" ? "route-to-nobody" : "",
                                              crdt::concat("the ", use.noun, " ", use.name),
                                              use.entry));
   }
+  review_mailbox_namesake(reader, findings);
   if (reader.is_preview()) return findings;
   review_lost_edits(reader, kPeopleKeys, findings);
   for (const std::string_view family : kRenamableKeys) review_lost_edits(reader, family, findings);

@@ -2,8 +2,10 @@
 // managers all use it. See docs/design/changes.md.
 #pragma once
 
+#include <chrono>
 #include <functional>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -69,7 +71,18 @@ struct StoredUse {
   std::string name{};  // Empty if such things are only counted.
 };
 
-// Returns the valid tokens and the maintenance windows that have not ended.
+// Has a leaf for each name by which a recipient of the mailbox's mail has selected a service, or
+// would have if it existed. The value is the packed time of such a message.
+inline constexpr const char* kMailedNamesKey = "mailbox/names";
+inline constexpr std::chrono::days kMailedNameLifetime{30};
+
+// Returns those names that have not expired.
+[[nodiscard]] std::set<std::string> mailed_names(users::SharedReader& reader);
+// Returns the mailbox's login in lower case, without a domain.
+[[nodiscard]] std::string mailbox_own_name(const AppSettings& settings);
+
+// Returns the valid tokens, the maintenance windows that have not ended, the mailbox and its
+// recent recipients.
 [[nodiscard]] std::vector<StoredUse> stored_uses_of_services(users::SharedReader& reader);
 // Returns the overrides and the open swaps that have not ended, for their schedules and people.
 [[nodiscard]] std::vector<StoredUse> stored_uses_of_schedules(OnCallSetup& setup);

@@ -7,6 +7,7 @@
 #include "slack/domain/incident/vocabulary/alert_source.h"
 #include "slack/features/alerts/formats/salvage.h"
 #include "slack/features/alerts/front/senders.h"
+#include "slack/features/alerts/mail/recipients.h"
 #include "slack/features/alerts/store/events.h"
 #include "slack/features/alerts/store/groups.h"
 #include "slack/runtime/feature/packed.h"
@@ -70,10 +71,9 @@ std::set<std::string> services_addressed(const AlertConfig& config, const SentBo
   std::set<std::string> tagged;
   std::set<std::string> plain;
   for (const std::string& address : sent.recipients) {
-    const std::string local = address.substr(0, address.find('@'));
-    const std::string name = config.renames.present_service(local.substr(local.find('+') + 1));
+    const std::string name = config.renames.present_service(name_in_address(address));
     if (config.service(name) != nullptr)
-      (local.find('+') == local.npos ? plain : tagged).insert(name);
+      (address.find('+') < address.find('@') ? tagged : plain).insert(name);
   }
   // With several organizations, such an address may be another one's.
   const bool is_internal = std::ranges::all_of(sent.recipients, [&](const std::string& one) {

@@ -6,6 +6,7 @@
 #include "slack/base/text/calendar.h"
 #include "slack/base/text/typed_text.h"
 #include "slack/features/alerts/front/reception.h"
+#include "slack/features/alerts/mail/recipients.h"
 #include "slack/features/alerts/mail/settings.h"
 #include "slack/features/alerts/store/events.h"
 #include "slack/runtime/feature/packed.h"
@@ -111,7 +112,9 @@ crdt::Result<void> Mailbox::store(std::string_view message) {
   if (!config) return config.error();
   if (!setup_.sources().corrupt.empty())
     return crdt::Error("a source's mapping is corrupt on this peer");
-  const SentBody sent = setup_.sources().read(kMailSource, message);
+  SentBody sent = setup_.sources().read(kMailSource, message);
+  sent.recipients = without_own_name(std::move(sent.recipients), context_.settings());
+  note_mailed_names(context_, sent.recipients);
   Allowance& allowance = setup_.allowance_of(kMailboxSender, (*config)->safeguards.alerts_per_hour);
   for (const std::string& service :
        services_addressed(**config, sent, folder_.value().settings().at("service"))) {
