@@ -10,6 +10,7 @@
 #include "node/state/retention.h"
 #include "node/state/write_concern.h"
 #include "slack/features.h"
+#include "slack/workspace/users/leavers.h"
 
 namespace node {
 namespace {
@@ -61,6 +62,7 @@ FeatureHost::FeatureHost(ReplicaCore& core, SlackCalls& calls,
 slack::Outcome FeatureHost::handle(const Uuid& uuid, const slack::Request& request,
                                    const std::string& key) {
   request_ = uuid;
+  if (auto refusal = slack::refuse_leaver(*this, request)) return *std::move(refusal);
   return slack_feature_->handle(*this, request, key);
 }
 
