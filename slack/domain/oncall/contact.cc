@@ -5,6 +5,7 @@
 #include <tuple>
 
 #include "crdt/base/duration.h"
+#include "crdt/base/request_id.h"
 #include "slack/base/ids/slack_id.h"
 #include "slack/base/text/comma_list.h"
 #include "slack/domain/oncall/provider.h"
@@ -43,6 +44,10 @@ Contact read_contact(const ValueReader& item) {
 
 bool Contact::is_urgent_only() const { return provider->rings != overrides_urgency; }
 
+std::string Contact::id() const {
+  return to_string(crdt::request_id_of({provider->name, address}));
+}
+
 Pageable read_pageable(const ValueReader& root) {
   root.expect_keys({"contacts", "deactivated", "email", "name", "operator", "slack", "zone"});
   if (root["name"].present()) std::ignore = root["name"].text(1, kPersonNameCharsMax);
@@ -76,6 +81,25 @@ nlohmann::json to_json(const std::vector<Contact>& contacts) {
     if (contact.overrides_urgency) list.back()["urgent_only"] = contact.is_urgent_only();
   }
   return list;
+}
+
+std::set<std::string> contact_ids(const std::vector<Contact>& contacts) {
+  std::set<std::string> ids;
+  for (const Contact& contact : contacts) ids.insert(contact.id());
+  return ids;
+}
+
+std::vector<Contact> contacts_in_entry(std::string_view json) {
+  const auto person = parse_stored(json, read_pageable);
+  return person ? person->contacts : std::vector<Contact>();
+}
+
+void add_other_contacts(std::vector<Contact>& contacts, const std::vector<Contact>& more,
+                        std::set<std::string> except) {
+  except.merge(contact_ids(contacts));
+  for (const Contact& contact : more) {
+    if (!except.contains(contact.id())) contacts.push_back(contact);
+  }
 }
 
 }  // namespace slack::oncall

@@ -4,6 +4,7 @@
 #include <chrono>
 #include <nlohmann/json_fwd.hpp>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -21,6 +22,8 @@ struct Contact {
   bool overrides_urgency = false;      // `urgent_only` differs from the provider's default.
 
   [[nodiscard]] bool is_urgent_only() const;
+  // A hash of the provider and the address.
+  [[nodiscard]] std::string id() const;
 
   bool operator==(const Contact&) const = default;
 };
@@ -34,5 +37,12 @@ struct Pageable {
 
 [[nodiscard]] Pageable read_pageable(const ValueReader& root);
 [[nodiscard]] nlohmann::json to_json(const std::vector<Contact>& contacts);
+
+[[nodiscard]] std::set<std::string> contact_ids(const std::vector<Contact>& contacts);
+// Takes a stored entry of `people`. Returns none if it is null or invalid.
+[[nodiscard]] std::vector<Contact> contacts_in_entry(std::string_view json);
+// Appends those of `more` whose ids are neither in `contacts` nor in `except`.
+void add_other_contacts(std::vector<Contact>& contacts, const std::vector<Contact>& more,
+                        std::set<std::string> except = {});
 
 }  // namespace slack::oncall

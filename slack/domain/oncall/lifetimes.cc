@@ -6,6 +6,7 @@
 #include "slack/domain/oncall/overrides.h"
 #include "slack/domain/oncall/swaps.h"
 #include "slack/domain/people/notice_choices.h"
+#include "slack/domain/people/removed_contacts.h"
 #include "slack/runtime/feature/sign_in.h"
 #include "slack/runtime/feature/token_service.h"
 
@@ -25,6 +26,19 @@ std::optional<crdt::WallTime> listed_departure(users::PeopleList& people, const 
   const auto person =
       parse_stored(people.reader().value(kPeopleKeys, people.entry_of(user)), read_pageable);
   return person ? person->deactivated : std::nullopt;
+}
+
+// Returns the write to the document at person_key() for a change of the operator's list, or null.
+std::function<void(crdt::Edit&)> votes_for_entry(OnCallSetup& before, OnCallSetup& after,
+                                                 const std::string& user) {
+  const auto listed_in = [&](OnCallSetup& setup) {
+    return contacts_in_entry(setup.reader().value(kPeopleKeys, setup.people().entry_of(user)));
+  };
+  const std::vector<Contact> listed = listed_in(after);
+  if (listed == listed_in(before)) return nullptr;
+  const users::ContactIds had = contact_ids(before.person(user).contacts);
+  if (had.empty() && !before.lists(user)) return nullptr;
+  return [=](crdt::Edit& edit) { users::vote_on_listed_contacts(edit, had, contact_ids(listed)); };
 }
 
 bool had_entry(users::PeopleList& people, std::string_view handle) {
@@ -86,7 +100,9 @@ DocumentWrites writes_for_people(OnCallSetup& before, OnCallSetup& after,
         for (const crdt::Leaf& leaf : edit.document().leaves()) edit.remove(leaf.path);
       };
     }
+    const auto vote = erases ? nullptr : votes_for_entry(before, after, id);
     writes[person_key(id)] = [=](crdt::Edit& edit) {
+      if (vote) vote(edit);
       if (erases) erase_own_contacts(edit);
       if (is_deleted) edit.write(kLastHolderPath, address_mark(email));
       if (has_account) write_departure(edit, departure);

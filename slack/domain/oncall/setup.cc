@@ -17,6 +17,7 @@
 #include "slack/domain/oncall/room.h"
 #include "slack/domain/oncall/teams.h"
 #include "slack/domain/people/people.h"
+#include "slack/domain/people/removed_contacts.h"
 #include "slack/runtime/feature/packed.h"
 #include "slack/runtime/feature/shared_config.h"
 #include "slack/runtime/feature/sign_in.h"
@@ -61,20 +62,30 @@ struct OwnContacts {
   std::string json;                        // Like an entry of `people`.
   std::string basis;                       // The listed_contacts() that they replaced.
   std::optional<std::int64_t> erasures{};  // Releases up to 0.4.0 do not set it.
+  bool has_voted = false;                  // Releases up to 0.5.0 do not vote on contacts.
 
-  static auto fields(auto& self) { return std::tie(self.json, self.basis, self.erasures); }
+  static auto fields(auto& self) {
+    return std::tie(self.json, self.basis, self.erasures, self.has_voted);
+  }
 };
 
-// Returns nullptr if there are none, or only those of someone who has been deleted.
-const crdt::Leaf* own_contacts_in(const crdt::Document& person) {
-  const crdt::Leaf* latest = nullptr;
+// Returns the concurrent lists, the latest first, without those of someone who has been deleted.
+std::vector<const crdt::Leaf*> own_lists_in(const crdt::Document& person) {
+  std::vector<const crdt::Leaf*> lists;
   for (const crdt::Leaf& leaf : person.at(kOwnContactsPath)) {
     const auto erasures = unpack<OwnContacts>(leaf.value).erasures;
-    if (erasures && *erasures < kContactErasures.total(person)) continue;
-    if (latest == nullptr || latest->timestamp < leaf.timestamp) latest = &leaf;
+    if (!erasures || *erasures >= kContactErasures.total(person)) lists.push_back(&leaf);
   }
-  return latest;
+  std::ranges::stable_sort(lists, std::greater(), &crdt::Leaf::timestamp);
+  return lists;
 }
+
+const crdt::Leaf* own_contacts_in(const crdt::Document& person) {
+  const auto lists = own_lists_in(person);
+  return lists.empty() ? nullptr : lists.front();
+}
+
+bool is_voting_list(const crdt::Leaf* own) { return unpack<OwnContacts>(own->value).has_voted; }
 
 // Whether an operator has since changed the person's contacts or removed the person. `listed` is
 // the value in `config`, or the one that an apply would leave.
@@ -272,7 +283,7 @@ Pageable OnCallSetup::person(const std::string& user) {
   const std::string listed = reader().value(kPeopleKeys, entry);
   const auto parsed = parse_stored(listed, read_pageable);
   Pageable person = parsed ? *parsed : Pageable();
-  crdt::Document own = read(person_key(id));
+  const crdt::Document own = read(person_key(id));
   if (const crdt::Leaf* departure = own.winner(kDeparturePath);
       departure != nullptr && listed == "null")
     person.deactivated = unpack<crdt::WallTime>(departure->value);
@@ -283,14 +294,27 @@ Pageable OnCallSetup::person(const std::string& user) {
   // Someone who has been deleted can still be in an override.
   if (PersonId(id).is_local() && listed == "null" && !incomplete()) return {{}, crdt::WallTime()};
   // They may have chosen their contacts before they had a Slack account.
-  if (own_contacts_in(own) == nullptr && PersonId(id).is_slack_user() && is_handle(entry))
-    own = read(person_key(PersonId::of_handle(entry)));
-  const crdt::Leaf* edited = own_contacts_in(own);
-  if (edited != nullptr && !is_replaced(*edited, read(entry_key_of(people_, id)), listed)) {
-    const auto newer = parse_stored(unpack<OwnContacts>(edited->value).json, read_pageable);
-    if (newer) person.contacts = newer->contacts;
-    if (newer && (!person.contacts.empty() || PersonId(id).is_slack_user())) return person;
+  const bool is_linked = PersonId(id).is_slack_user() && is_handle(entry);
+  const auto local = is_linked ? read(person_key(PersonId::of_handle(entry))) : crdt::Document();
+  const crdt::Document& chosen = own_contacts_in(own) == nullptr ? local : own;
+  const auto lists = own_lists_in(chosen);
+  const bool is_chosen =
+      !lists.empty() && !is_replaced(*lists.front(), read(entry_key_of(people_, id)), listed);
+  if (is_chosen) {
+    // An operator may have added contacts concurrently, in place of those that they removed.
+    const std::string basis = unpack<OwnContacts>(lists.front()->value).basis;
+    const auto given = std::exchange(person.contacts, chosen_contacts(chosen));
+    if (users::heeds_contact_votes(own, contact_ids(given)))
+      add_other_contacts(person.contacts, given,
+                         contact_ids(contacts_in_entry(R"({"contacts":)" + basis + '}')));
   }
+  if (is_chosen ? std::ranges::any_of(lists, is_voting_list)
+                : !own.empty() && users::heeds_contact_votes(own, contact_ids(person.contacts))) {
+    std::erase_if(person.contacts, [&](const Contact& one) {
+      return users::is_removed_contact(own, one.id()) || users::is_removed_contact(local, one.id());
+    });
+  }
+  if (is_chosen && PersonId(id).is_slack_user()) return person;
   if (person.contacts.empty() && person.email) person.contacts = {*person.email};
   return person;
 }
@@ -356,16 +380,18 @@ bool OnCallSetup::admits(const std::string& user) {
 }
 
 std::vector<Contact> chosen_contacts(const crdt::Document& person) {
-  const crdt::Leaf* chosen = own_contacts_in(person);
-  if (chosen == nullptr) return {};
-  const auto parsed = parse_stored(unpack<OwnContacts>(chosen->value).json, read_pageable);
-  return parsed ? parsed->contacts : std::vector<Contact>();
+  std::vector<Contact> contacts;
+  for (const crdt::Leaf* list : own_lists_in(person)) {
+    add_other_contacts(contacts, contacts_in_entry(unpack<OwnContacts>(list->value).json));
+    if (!is_voting_list(list)) break;  // An earlier list could bring back what it has removed.
+  }
+  return contacts;
 }
 
 std::optional<crdt::WallTime> contacts_chosen_at(const crdt::Document& person) {
-  const crdt::Leaf* chosen = own_contacts_in(person);
-  if (chosen == nullptr) return std::nullopt;
-  return crdt::WallTime(std::chrono::microseconds(chosen->timestamp.micros));
+  const auto lists = own_lists_in(person);
+  if (lists.empty()) return std::nullopt;
+  return crdt::WallTime(std::chrono::microseconds(lists.back()->timestamp.micros));
 }
 
 std::string shift_persona(FeatureContext& context, const std::string& user) {
@@ -418,10 +444,18 @@ bool store_contacts(FeatureContext& context, const std::string& user,
   if (const crdt::Leaf* applied = config->winner("value")) {
     time = std::max(time, crdt::WallTime(std::chrono::microseconds(applied->timestamp.micros)));
   }
+  const auto before = contact_ids(OnCallSetup(context).person(user).contacts);
+  const auto vote = [&](crdt::Edit& edit) {
+    users::vote_on_contacts(edit, before, contact_ids(contacts));
+  };
+  for (const std::string& id : people.ids_of(user)) {
+    if (id != user && !context.update(person_key(id), time, vote)) return false;
+  }
   return context.update(person_key(user), time, [&](crdt::Edit& edit) {
+    vote(edit);
     edit.write(kOwnContactsPath, pack(OwnContacts{json_text({{"contacts", to_json(contacts)}}),
                                                   listed_contacts(config_value(*config)),
-                                                  kContactErasures.total(edit.document())}));
+                                                  kContactErasures.total(edit.document()), true}));
   });
 }
 
@@ -441,6 +475,7 @@ void store_turn(FeatureContext& context, const PolicyStep& step,
 
 void erase_own_contacts(crdt::Edit& edit) {
   kContactErasures.add(edit, 1);
+  users::erase_contact_votes(edit);
   edit.remove(kOwnContactsPath);
 }
 

@@ -4,6 +4,7 @@
 // applying the same file again does not undo it:
 //
 //   paging/person/<user>    contacts    the user's own list, and the operator's that it replaced
+//                           removed/    and `listed`: see slack/domain/people/removed_contacts.h
 //                           left        a time, if Slack has deactivated the user
 //                           departed    a Slack user's `deactivated`, which outlasts their entry
 //                           erased/     a counter. Each increment voids the earlier contacts.
@@ -102,8 +103,9 @@ class OnCallSetup {
   // Whether any step of policy_for() has someone to notify now. Each target is read once.
   [[nodiscard]] bool reaches_anyone(const std::string& target);
 
-  // The contacts are the user's own list or the operator's, whichever was changed last. The
-  // deactivation is the operator's or Slack's, whichever comes first.
+  // The contacts are the user's own list or the operator's, whichever was changed last, without
+  // those removed concurrently. The deactivation is the operator's or Slack's, whichever comes
+  // first.
   [[nodiscard]] Pageable person(const std::string& user);
   // Returns why each part of the user's own list is skipped.
   [[nodiscard]] std::vector<std::string> skipped_in_own_contacts(const std::string& user);
@@ -111,7 +113,7 @@ class OnCallSetup {
   [[nodiscard]] bool lists(const std::string& user) { return people_.profile(user).is_listed; }
   // The `deactivated` of person(). Each user's is read once.
   [[nodiscard]] std::optional<crdt::WallTime> deactivation_of(const std::string& user);
-  // Whether the user has left, however Muster learned of it.
+  // Whether the user has left, however Muster learned of it. Every way in refuses such a caller.
   [[nodiscard]] bool is_deactivated(const std::string& user);
   // The contacts to page: with a DM for a Slack user unless one is listed, and none after a
   // deactivation. Each user's are read once.
@@ -153,6 +155,7 @@ class OnCallSetup {
 };
 
 // Both read the user's own list from the document at person_key(), even if it has been replaced.
+// Concurrent lists are united, and count as chosen when the earliest was.
 [[nodiscard]] std::vector<Contact> chosen_contacts(const crdt::Document& person);
 [[nodiscard]] std::optional<crdt::WallTime> contacts_chosen_at(const crdt::Document& person);
 

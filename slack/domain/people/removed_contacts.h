@@ -1,0 +1,32 @@
+// Keeps a removed contact out of the lists that were written concurrently with its removal, whether
+// those are the person's own or an operator's. See docs/design/security.md.
+//
+// It uses these paths of the document paging/person/<user>:
+//
+//   removed/<id>  a vote against a contact. Only a list that has seen the vote withdraws it.
+//   listed        a hash of the operator's list, if that was written together with its votes
+#pragma once
+
+#include <set>
+#include <string>
+
+#include "crdt/document/edit.h"
+
+namespace slack::users {
+
+using ContactIds = std::set<std::string>;
+
+inline constexpr std::size_t kEarlierContactVotesKept = 100;
+
+// Votes against the contacts that only `before` has, and withdraws the votes against `after`.
+void vote_on_contacts(crdt::Edit& edit, const ContactIds& before, const ContactIds& after);
+// The same, if `after` is the operator's list.
+void vote_on_listed_contacts(crdt::Edit& edit, const ContactIds& before, const ContactIds& after);
+void erase_contact_votes(crdt::Edit& edit);
+
+[[nodiscard]] bool is_removed_contact(const crdt::Document& person, const std::string& id);
+// Whether the votes apply to the operator's list. Releases up to 0.5.0 withdraw no vote when they
+// add a contact again, so their lists count as they are.
+[[nodiscard]] bool heeds_contact_votes(const crdt::Document& person, const ContactIds& listed);
+
+}  // namespace slack::users
