@@ -18,6 +18,7 @@
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/comma_list.h"
 #include "slack/base/text/typed_text.h"
+#include "slack/domain/changes/late_changes.h"
 #include "slack/domain/oncall/setup.h"
 #include "slack/features.h"
 #include "slack/runtime/feature/shared_config.h"
@@ -82,16 +83,21 @@ crdt::Result<crdt::DocumentDelta> planned_delta(
   if (!former) return former.error();
   crdt::Edit edit = admin_edit(context, request, author, key, **document);
   value ? slack::move_entry_in(edit, *former, *std::move(value)) : slack::move_entry_out(edit);
+  if (rename->from.family == slack::users::kPeopleKeys)
+    note_moved_person(edit, slack::oncall::OnCallSetup(view_of_peer(context)).people(), *rename);
   return crdt::DocumentDelta{key, edit.finish()};
 }
 
 // Returns at least one change. Each fits into one message, so another peer gets a small file at
 // once. This peer stores them all in one transaction.
-crdt::Result<std::vector<crdt::Change>> changes_for(
-    AdminContext& context, const AdminRequest& request, const std::string& author,
-    std::vector<PlannedChange> planned, const std::vector<slack::changes::Rename>& renames) {
+crdt::Result<std::vector<crdt::Change>> changes_for(AdminContext& context,
+                                                    const AdminRequest& request,
+                                                    const std::string& author,
+                                                    std::vector<PlannedChange> planned,
+                                                    std::vector<slack::changes::Rename> renames) {
   constexpr std::size_t kChangeBytesMax = 512 << 10;
   std::ranges::stable_sort(planned, {}, arrival_rank);
+  std::ranges::move(people_moved_by(context, planned), std::back_inserter(renames));
   auto deltas = deltas_for_people(context, request, author, planned);
   if (!deltas) return deltas.error();
   for (const PlannedChange& one : planned) {

@@ -1,32 +1,47 @@
 #include "node/admin/people_changes.h"
 
+#include <algorithm>
+
 #include "node/admin/apply.h"
 #include "node/admin/config_key.h"
 #include "slack/base/json/json_reader.h"
+#include "slack/domain/changes/late_changes.h"
 #include "slack/domain/oncall/lifetimes.h"
 
 namespace node {
+namespace {
+
+struct PlannedPeople {
+  std::vector<std::string> changed;
+  slack::ApplyPreview after;  // It has all entries, unless none has changed.
+};
+
+PlannedPeople plan_people(const slack::PeerView& peer, const std::vector<PlannedChange>& changes) {
+  using slack::oncall::kPeopleKeys;
+  static const nlohmann::json kNoFile;
+  PlannedPeople plan{{}, {kNoFile, {}, &peer}};
+  for (const PlannedChange& change : changes) {
+    if (!change.key.starts_with(kPeopleKeys)) continue;
+    plan.changed.push_back(change.key.substr(kPeopleKeys.size()));
+    plan.after.values[change.key] = slack::json_text(change.after);
+  }
+  if (plan.changed.empty()) return plan;
+  slack::users::SharedReader stored(peer);
+  for (const std::string& name : stored.names(kPeopleKeys))
+    plan.after.values.try_emplace(std::string(kPeopleKeys) + name, stored.value(kPeopleKeys, name));
+  return plan;
+}
+
+}  // namespace
 
 crdt::Result<std::vector<crdt::DocumentDelta>> deltas_for_people(
     AdminContext& context, const AdminRequest& request, const std::string& author,
     const std::vector<PlannedChange>& changes) {
-  using slack::oncall::kPeopleKeys;
   const slack::PeerView peer = view_of_peer(context);
-  const nlohmann::json no_file;
-  slack::ApplyPreview preview{no_file, {}, &peer};
-  std::vector<std::string> entries;
-  for (const PlannedChange& change : changes) {
-    if (!change.key.starts_with(kPeopleKeys)) continue;
-    entries.push_back(change.key.substr(kPeopleKeys.size()));
-    preview.values[change.key] = slack::json_text(change.after);
-  }
+  const auto [entries, preview] = plan_people(peer, changes);
   std::vector<crdt::DocumentDelta> deltas;
   if (entries.empty()) return deltas;
   slack::oncall::OnCallSetup before(peer);
-  for (const std::string& name : before.names(kPeopleKeys)) {
-    preview.values.try_emplace(std::string(kPeopleKeys) + name,
-                               before.people().reader().value(kPeopleKeys, name));
-  }
   slack::oncall::OnCallSetup after(preview);
   for (const auto& [key, write] : writes_for_people(before, after, entries)) {
     const auto document = context.repository.document(key);
@@ -36,6 +51,17 @@ crdt::Result<std::vector<crdt::DocumentDelta>> deltas_for_people(
     if (!edit.empty()) deltas.push_back({key, edit.finish()});
   }
   return deltas;
+}
+
+std::vector<slack::changes::Rename> people_moved_by(AdminContext& context,
+                                                    const std::vector<PlannedChange>& changes) {
+  if (std::ranges::none_of(changes, [](const PlannedChange& one) { return one.after.is_null(); }))
+    return {};
+  const slack::PeerView peer = view_of_peer(context);
+  const PlannedPeople plan = plan_people(peer, changes);
+  slack::oncall::OnCallSetup before(peer);
+  slack::oncall::OnCallSetup after(plan.after);
+  return slack::changes::moved_people(before.people(), after.people(), plan.changed);
 }
 
 }  // namespace node

@@ -14,4 +14,8 @@ namespace node {
     AdminContext& context, const AdminRequest& request, const std::string& author,
     const std::vector<PlannedChange>& changes);
 
+// Returns the entries whose Slack account the changes give to another entry.
+[[nodiscard]] std::vector<slack::changes::Rename> people_moved_by(
+    AdminContext& context, const std::vector<PlannedChange>& changes);
+
 }  // namespace node
