@@ -32,4 +32,10 @@ inline bool released_has_services() {
          !checked_output({released_binary(), "--version"}).starts_with("muster 0.3.");
 }
 
+// Release 0.5.0 added alerts' histories and silences, renames and the cluster's providers.
+inline bool released_has_histories() {
+  return released_has_services() &&
+         !checked_output({released_binary(), "--version"}).starts_with("muster 0.4.");
+}
+
 }  // namespace tests

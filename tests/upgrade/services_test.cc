@@ -86,7 +86,8 @@ struct UpgradeServices : Upgrade, testing::WithParamInterface<std::string> {
       for (const char* key : {"id", "service", "incident", "state", "attention", "attention_until"})
         all[title][key] = found.at(key);
     }
-    all["acknowledged"].erase("attention_until");  // The upgrade gives it an end.
+    // The upgrade from 0.4.0 gives it an end.
+    if (!released_has_histories()) all["acknowledged"].erase("attention_until");
     node::HttpClient reader("127.0.0.1", status_ports[peer], Process::kPatience);
     all["public"] = json::parse(reader.call({"GET", "/api/v2/summary.json"}).value().body);
     return all;
@@ -130,6 +131,7 @@ TEST_P(UpgradeServices, AnswersHoldEscalationsGoOnAndTheStatusPageStays) {
 }
 
 TEST_P(UpgradeServices, AnOpsgenieAlertWithoutAPriorityStaysQuietUntilItsNextFiring) {
+  if (released_has_histories()) GTEST_SKIP() << "such an alert is urgent in this release";
   const auto report = [&](const char* title) {
     const json body{{"message", title}, {"alias", title}, {"details", {{"team", "shop"}}}};
     EXPECT_EQ(cluster.admin_client(0).call("POST", "/v2/alerts", body).value().status, 202);
@@ -142,6 +144,7 @@ TEST_P(UpgradeServices, AnOpsgenieAlertWithoutAPriorityStaysQuietUntilItsNextFir
 }
 
 TEST_P(UpgradeServices, ARuleThatNotifiesNobodyWaitsForTheLastPeer) {
+  if (released_has_histories()) GTEST_SKIP() << "this release knows such rules";
   const json file = json::parse(R"({"alerts": {"rules": [{"notify": false}]}})");
   for (const std::size_t peer : Deployment::kPeers) {
     upgrade(peer);
@@ -172,7 +175,11 @@ TEST_P(UpgradeServices, ABackupKeepsAnswersClosuresAndTheNextStep) {
   EXPECT_EQ(pages_about_answered(), pages_before);
   EXPECT_EQ(alert("by link")["silence"]["reason"], "acknowledged");
   EXPECT_TRUE(alert("by link")["silence"]["until"].is_string());
-  EXPECT_EQ(alert("unrouted")["silence"]["reason"], "stale");
+  if (released_has_histories()) {
+    EXPECT_EQ(alert("unrouted")["attention"], "unattended");
+  } else {
+    EXPECT_EQ(alert("unrouted")["silence"]["reason"], "stale");
+  }
   const std::string id = alert("by link")["id"];
   EXPECT_EQ(api(0, "GET", "/alerts/" + id + "/history")["events"][0]["type"], "history.fired");
   EXPECT_EQ(api(0, "GET", "/firings?q=by+link")["firings"][0]["alert"]["id"], id);
