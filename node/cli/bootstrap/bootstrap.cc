@@ -7,6 +7,7 @@
 #include <string>
 
 #include "node/cli/bootstrap/cluster_keys.h"
+#include "node/cli/bootstrap/peer_config.h"
 #include "node/cli/bootstrap/peer_directory.h"
 #include "node/cli/cluster/node_files.h"
 #include "node/cli/cluster/operator_key.h"
@@ -31,8 +32,7 @@ struct BootstrapPeerOptions {
   std::string file;
   std::string dir = "/var/lib/muster";
   std::string name;
-  std::string settings;
-  bool strict = false;
+  SettingOptions given;
 };
 
 struct BootstrapRekeyOptions {
@@ -106,16 +106,20 @@ int run_bootstrap_peer(const BootstrapPeerOptions& options) {
   const auto index = keys->index_of(name);
   if (!index) return failed(index.error(), kUnusable);
   const PeerKeys& peer = keys->peers[*index];
-  const auto config = bootstrap_config(*keys, peer, options.settings);
-  if (!config) return failed(config.error(), kUnusable);
+  for (const std::string& text : {options.given.defaults, options.given.settings}) {
+    const auto config = bootstrap_config(*keys, peer, text);
+    if (!config) return failed(config.error(), kUnusable);
+  }
+  const auto file = read_settings_file(options.given.file);
   if (const auto entered = make_dir_and_drop_privileges(options.dir); !entered) {
     return failed(entered.error(), kUnusable);
   }
   const auto created = prepare_peer_directory(options.dir, *keys, peer);
   if (!created) return failed(created.error(), kUnusable);
-  const auto warning = install_config(options.dir, *config, options.strict);
-  if (!warning) return failed(warning.error(), kUnusable);
-  if (!warning->empty()) std::cerr << "muster: WARNING: " << escape_control(*warning) << "\n";
+  const auto warnings = rewrite_peer_config(options.dir, *keys, peer, options.given, file);
+  if (!warnings) return failed(warnings.error(), kUnusable);
+  for (const std::string& warning : *warnings)
+    std::cerr << "muster: WARNING: " << escape_control(warning) << "\n";
   std::cout << (*created ? "Created" : "Found") << " peer " << name << " of cluster "
             << keys->cluster << " in " << options.dir << ".\n";
   return kDone;
@@ -175,12 +179,21 @@ void add_bootstrap_peer(CLI::App& parent, Action& action) {
   command->add_option("--file", options->file, "Bootstrap file; - for standard input")->required();
   command->add_option("--dir", options->dir, "The peer's directory; default: " + options->dir);
   command->add_option("--name", options->name, "The peer's name; default: the host name");
-  command->add_option("--settings", options->settings, "JSON object to merge into config.json")
+  command
+      ->add_option("--defaults", options->given.defaults,
+                   "JSON object with the deployment's defaults")
+      ->envname("MUSTER_DEFAULTS");
+  command
+      ->add_option("--settings", options->given.settings, "JSON object to merge into config.json")
       ->envname("MUSTER_SETTINGS");
-  command->add_flag("--strict", options->strict,
+  command->add_option("--settings-file", options->given.file,
+                      "YAML or JSON file to merge last, if it exists");
+  command->add_flag("--strict", options->given.strict,
                     "Also read the secrets, and exit with 2 if anything is invalid");
   command->footer(
-      "Every run rewrites config.json from the defaults and the settings. Keys and data are kept.\n"
+      "Every run rewrites config.json, and names the settings that it drops. Keys and data stay.\n"
+      "With --defaults or --settings-file, a setting is dropped only if you set it to null, or\n"
+      "delete it from the --settings or the file that had it.\n"
       "If a key or a value is invalid, a valid config.json is kept, with a warning.\n"
       "\nExample:\n  muster bootstrap peer --file bootstrap.json \\\n"
       "    --settings '{\"slack\": {\"signing_secret_env\": \"SLACK_SIGNING_SECRET\"}}'");

@@ -119,6 +119,16 @@ crdt::Result<bool> prepare_peer_directory(const std::string& dir, const ClusterK
   return is_new;
 }
 
+crdt::Result<std::string> keep_previous_config(const std::string& dir, const crdt::Error& fault,
+                                               bool strict) {
+  const std::string path = dir + "/config.json";
+  const std::string message = "the settings are invalid: " + fault.message;
+  const auto current = read_text_file(path);
+  if (strict || !current || !check_config(current->text, path, ConfigCheck::kKeys))
+    return crdt::Error(message);
+  return message + ". NONE OF THEM WERE APPLIED: the peer keeps its previous " + path;
+}
+
 crdt::Result<std::string> install_config(const std::string& dir, const std::string& config,
                                          bool strict) {
   const std::string path = dir + "/config.json";
@@ -128,12 +138,8 @@ crdt::Result<std::string> install_config(const std::string& dir, const std::stri
       check_config(config, path, strict ? ConfigCheck::kKeysAndSecrets : ConfigCheck::kKeys);
   std::string warning;
   if (!valid) {
-    const std::string fault = "the settings are invalid: " + valid.error().message;
-    if (strict) return crdt::Error(fault);
-    if (current && check_config(current->text, path, ConfigCheck::kKeys)) {
-      return fault + ". NONE OF THEM WERE APPLIED: the peer keeps its previous " + path;
-    }
-    if (!lacks_only_credentials(config, path)) return crdt::Error(fault);
+    auto kept = keep_previous_config(dir, valid.error(), strict);
+    if (kept || strict || !lacks_only_credentials(config, path)) return kept;
     warning = "the peer cannot start yet: " + valid.error().message;
   }
   // Skipping an unchanged file lets a peer with a full disk restart.

@@ -24,6 +24,11 @@ namespace node::cli {
                                                         const ClusterKeys& keys,
                                                         const PeerKeys& peer);
 
+// Returns a warning about `fault` if the peer can start with its present config.json. Fails if it
+// cannot, or with `strict`.
+[[nodiscard]] crdt::Result<std::string> keep_previous_config(const std::string& dir,
+                                                             const crdt::Error& fault, bool strict);
+
 // Replaces config.json with `config` if its keys and values are valid, and returns "". Otherwise it
 // keeps a valid config.json and returns a warning, or fails if there is none. A `config` that only
 // lacks Slack's credentials is written with a warning instead of failing.
