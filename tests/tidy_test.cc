@@ -82,11 +82,12 @@ const std::vector<Ban> kPureBans = {
     {"usleep", "ask for a wake-up (Effects::wake_at)"},
     {"getenv", "take the setting as an argument"},
     // Boost requires a throwing hook next to each error type of a result. The other files throw
-    // UnreadableRow, which abandons the batch (crdt/document/row_source.h).
+    // UnreadableRow, which abandons the batch (crdt/document/row_source.h), as a failed CHECK can.
     {"throw",
      "return crdt::Error in a crdt::Result, or CHECK",
-     {"crdt/base/result.h", "node/core/store.h", "crdt/document/leaf_groups.cc",
-      "crdt/document/marker_set.cc", "crdt/repository/components/document_cache.cc",
+     {"crdt/base/check.cc", "crdt/base/result.h", "node/core/store.h",
+      "crdt/document/leaf_groups.cc", "crdt/document/marker_set.cc",
+      "crdt/repository/components/document_cache.cc",
       "crdt/repository/components/document_store.cc"}},
     {"ifstream", kEffects},
     {"ofstream", kEffects},

@@ -7,7 +7,9 @@
 #include "crdt/base/check.h"
 #include "crdt/base/deadline.h"
 #include "crdt/base/injected_bugs.h"
+#include "crdt/base/throwing_checks.h"
 #include "crdt/document/row_source.h"
+#include "node/core/request_line.h"
 #include "slack/base/text/media_type.h"
 #include "slack/features.h"
 #include "slack/workspace/inbound/http.h"
@@ -27,6 +29,11 @@ bool is_about_a_link(const Event& event) {
 
 bool is_about_an_exchange(const Event& event) {
   return std::holds_alternative<HttpRequest>(event) || std::holds_alternative<HttpGone>(event);
+}
+
+// Features finish requests in the answers to their calls, and at the end of a batch.
+bool may_serve_a_request(const Event& event) {
+  return !is_about_a_link(event) && !std::holds_alternative<Wake>(event);
 }
 
 // Commands and interactions are forms. Only the Events API sends JSON.
@@ -101,10 +108,13 @@ std::optional<crdt::Instant> Driver::wake_at() const {
 void Driver::take_batch() {
   // Usually the whole queue fits. The vectors are then swapped, and both keep their capacity.
   std::size_t bytes = 0;
+  bool has_suspect = false;
   auto end = queue_.begin();
   for (std::size_t count = 0; end != queue_.end(); ++end, ++count) {
-    if (count == kBatchEventsMax || bytes >= kBatchBytesMax) break;
+    if (count == kBatchEventsMax || bytes >= kBatchBytesMax || has_suspect) break;
     if (const auto* link = std::get_if<LinkBytes>(&*end)) bytes += link->bytes.size();
+    const auto* request = std::get_if<HttpRequest>(&*end);
+    has_suspect = request != nullptr && request->exchange <= last_suspect_;
   }
   if (end == queue_.end()) return batch_.swap(queue_);
   batch_.assign(std::make_move_iterator(queue_.begin()), std::make_move_iterator(end));
@@ -128,6 +138,7 @@ void Driver::run_batch(const crdt::Now& now) {
   take_batch();
   crdt::Transaction& txn = store_.begin();
   std::optional<Effects> stepped = step_all(now, txn);
+  if (caught_) return recover_from_bug(now, *std::exchange(caught_, std::nullopt));
   if (!stepped) return abandon_batch(now);
   Effects effects = *std::move(stepped);
   if (abort_if_behind_slack(now)) return;
@@ -149,6 +160,7 @@ void Driver::run_batch(const crdt::Now& now) {
     recover(now, committed.error());
     return;
   }
+  if (bugs_) note_open_requests(effects);
   wake_at_ = effects.wake_at;
   const bool new_epoch = effects.new_epoch;
   performer_.perform(std::move(effects));
@@ -191,6 +203,14 @@ void Driver::begin_epoch(const crdt::Now& now, const std::string& evidence) {
 }
 
 Effects Driver::step(const crdt::Now& now, crdt::Transaction& txn, const Event& event) {
+  if (const auto* request = std::get_if<HttpRequest>(&event); request != nullptr && bugs_) {
+    if (auto refusal = bugs_->refusal(now.steady, *request)) {
+      Effects effects;
+      effects.replies.push_back(*std::move(refusal));
+      return effects;
+    }
+  }
+  const crdt::ThrowingChecks checks(bugs_ && may_serve_a_request(event));
   if (!stopwatch_ || !is_events_api_request(event)) return replica_->step(now, txn, event);
   const crdt::Instant start = stopwatch_();
   Effects effects = replica_->step(now, txn, event);
@@ -205,8 +225,8 @@ Effects Driver::step(const crdt::Now& now, crdt::Transaction& txn, const Event& 
 
 std::optional<Effects> Driver::step_all(const crdt::Now& now, crdt::Transaction& txn) {
   Effects effects;
+  std::size_t count = 0;
   try {
-    std::size_t count = 0;
     for (std::size_t bytes = 0; count < batch_.size() && bytes < kBatchReplyBytesMax; ++count) {
       Effects more = step(now, txn, batch_[count]);
       for (const HttpReply& reply : more.replies) bytes += reply.body.size();
@@ -214,13 +234,53 @@ std::optional<Effects> Driver::step_all(const crdt::Now& now, crdt::Transaction&
       if (observer_) observer_(batch_[count]);
     }
     shorten_batch(count);
-    effects.append(replica_->step(now, txn, BatchEnd{}));
+    effects.append(step(now, txn, BatchEnd{}));
     if (observer_) observer_(BatchEnd{});
   } catch (const crdt::UnreadableRow& error) {
     notify(Level::kError, std::string(error.what()) + "; reloading from the store");
     return std::nullopt;
+  } catch (const std::exception& error) {
+    const Event event = count < batch_.size() ? batch_[count] : Event(BatchEnd{});
+    if (!bugs_ || !may_serve_a_request(event)) throw;
+    caught_ = CaughtBug{std::current_exception(), error.what()};
+    if (const auto* request = std::get_if<HttpRequest>(&event)) caught_->request = *request;
+    return std::nullopt;
   }
   return effects;
+}
+
+void Driver::note_open_requests(const Effects& effects) {
+  for (const Event& event : batch_) {
+    if (const auto* request = std::get_if<HttpRequest>(&event)) open_.insert(request->exchange);
+    if (const auto* gone = std::get_if<HttpGone>(&event)) open_.erase(gone->exchange);
+  }
+  for (const HttpReply& reply : effects.replies) open_.erase(reply.exchange);
+}
+
+void Driver::recover_from_bug(const crdt::Now& now, CaughtBug bug) {
+  store_.abort();
+  const HttpRequest* last = nullptr;
+  for (const Event& event : batch_) {
+    if (const auto* request = std::get_if<HttpRequest>(&event)) last = request;
+  }
+  if (!bug.request && open_.empty()) {
+    if (last == nullptr && !bugs_->add_without_request(now.steady))
+      std::rethrow_exception(bug.exception);
+    if (last != nullptr && last->exchange <= last_suspect_) bug.request = *last;
+  }
+  if (!bug.request && last != nullptr) last_suspect_ = std::max(last_suspect_, last->exchange);
+  Effects effects;
+  effects.notices.push_back(
+      {Level::kError, bug.request ? bug.request->uuid : Uuid{},
+       "bug: " + (bug.request ? logged_request_line(*bug.request) : "background work") +
+           " failed: " + bug.what + "; reloading from the store"});
+  if (bug.request) {
+    effects.replies.push_back(bugs_->add(now.steady, *bug.request));
+    std::erase(batch_, Event(*std::move(bug.request)));
+  }
+  performer_.perform(std::move(effects));
+  shorten_batch(0);
+  replace_replica(now, read_only() ? Replica::Mode::kReadOnly : Replica::Mode::kReadWrite);
 }
 
 // The next Replica has an empty cache, so it reads the whole document and starts its repair.
@@ -258,6 +318,7 @@ void Driver::build(const crdt::Now& now, Replica::Mode mode) {
 
 void Driver::replace_replica(const crdt::Now& now, Replica::Mode mode) {
   replica_.reset();
+  open_.clear();
   performer_.drop_links();
   std::erase_if(queue_, is_about_a_link);
   // What still waits in the batch or the queue will be stepped by the next Replica.
@@ -303,6 +364,7 @@ void Driver::answer_read_only(const crdt::Now& now) {
   replace_replica(now, Replica::Mode::kReadOnly);
   if (batch_.empty()) return;
   std::optional<Effects> effects = step_all(now, store_.begin());
+  if (caught_) return recover_from_bug(now, *std::exchange(caught_, std::nullopt));
   const bool reliable = effects && reads_are_reliable();
   store_.abort();
   if (!reliable) return discard_unreliable_batch(now);

@@ -14,13 +14,22 @@
 //    kProbeEvery. In those cases links stay down, and a small write is tried every kProbeEvery
 //    until one succeeds.
 //
+// After an exception or a failed CHECK, if survive_bugs() has been called:
+// 1. The transaction is aborted and the Replica is replaced, because its memory may be half
+//    changed. The clients that still wait for an earlier batch's reply are told to retry.
+// 2. The request that was being served gets 500, and the rest of the batch runs again.
+// 3. If no request was being served, the batch's requests run again one at a time. One whose batch
+//    then fails, with no other request open, gets 500.
+//
 // The Replica is also replaced after it sets Effects::new_epoch, and before its next commit if a VM
 // rollback is suspected (see guard_against_rollback()).
 #pragma once
 
+#include <exception>
 #include <functional>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -30,6 +39,7 @@
 #include "node/core/effects.h"
 #include "node/core/event.h"
 #include "node/core/store.h"
+#include "node/engine/bug_history.h"
 #include "node/engine/rollback_detector.h"
 #include "node/replica/replica.h"
 
@@ -81,6 +91,11 @@ class Driver {
   using Entropy = std::function<crdt::Rng::Seed()>;
   void guard_against_rollback(RollbackDetector& detector, Entropy entropy);
 
+  // Makes a bug fail its request and not the process. A bug in replication, or one that keeps
+  // occurring without a request, stays fatal. Tests and the simulator must fail on every bug, so
+  // they do not call this.
+  void survive_bugs() { bugs_.emplace(); }
+
   // Returns false if the queue is full. The caller must then refuse the request or close the link.
   // Only HttpRequest and LinkBytes can be refused. REQUIRES that exchange ids increase in the order
   // of submission.
@@ -107,6 +122,13 @@ class Driver {
   [[nodiscard]] bool has_other_peers() const { return replica_->has_other_peers(); }
 
  private:
+  // An exception or a failed CHECK.
+  struct CaughtBug {
+    std::exception_ptr exception;
+    std::string what;
+    std::optional<HttpRequest> request{};  // The one that was being served.
+  };
+
   void take_batch();
   // Moves all but the batch's first `kept` events back to the front of the queue.
   void shorten_batch(std::size_t kept);
@@ -121,8 +143,10 @@ class Driver {
   void answer_read_only(const crdt::Now& now);
   void probe(const crdt::Now& now);
   Effects step(const crdt::Now& now, crdt::Transaction& txn, const Event& event);
-  // Returns nothing if a cached document could not read one of its rows.
+  // Returns nothing after a bug, or if a cached document could not read one of its rows.
   std::optional<Effects> step_all(const crdt::Now& now, crdt::Transaction& txn);
+  void note_open_requests(const Effects& effects);
+  void recover_from_bug(const crdt::Now& now, CaughtBug bug);
   void recover(const crdt::Now& now, const CommitError& error);
   // REQUIRES a read-only Replica. Replaces it, unless another batch failed within kProbeEvery.
   void resume_writes(const crdt::Now& now);
@@ -149,6 +173,11 @@ class Driver {
   bool outdated_ = false;  // The Replica's webhook endpoints differ from those in config_.
   std::optional<crdt::Instant> replace_at_;
   bool built_from_failed_read_ = false;  // A read failed while the Replica was built.
+
+  std::optional<BugHistory> bugs_;   // Set by survive_bugs().
+  std::optional<CaughtBug> caught_;  // By the latest step_all().
+  std::set<ExchangeId> open_;        // The unanswered requests of earlier batches. Needs bugs_.
+  ExchangeId last_suspect_;          // Each request up to this one ends its batch.
 };
 
 }  // namespace node

@@ -42,6 +42,13 @@ BodyLimits::BodyLimits() : public_routes_{{"GET", "/healthz"}, {"GET", "/readyz"
   }
 }
 
+std::string_view BodyLimits::pattern_of(const HttpRequest& head) const {
+  if (head.listener == Listener::kStatus) return "/*";
+  const slack::Route* route =
+      route_of(head.listener == Listener::kAdmin ? admin_routes_ : public_routes_, head);
+  return route == nullptr ? slack::route_path(head.target) : route->path;
+}
+
 BodyLimit BodyLimits::on_public(const HttpRequest& head) const {
   if (slack::is_slack_path(head.target)) return {SIZE_MAX};
   return body_limit_of(route_of(public_routes_, head));

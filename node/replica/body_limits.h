@@ -30,6 +30,9 @@ class BodyLimits {
                                    const std::vector<AdminToken>& local_tokens,
                                    const std::vector<AdminToken>& granted = {}) const;
 
+  // Returns the pattern of the request's route, or its path if no table has one.
+  [[nodiscard]] std::string_view pattern_of(const HttpRequest& head) const;
+
  private:
   std::vector<slack::Route> public_routes_;
   std::vector<slack::Route> admin_routes_;

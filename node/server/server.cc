@@ -4,6 +4,7 @@
 #include <boost/asio/post.hpp>
 #include <csignal>
 #include <cstdint>
+#include <cstdlib>
 #include <memory>
 #include <utility>
 #include "node/replica/body_limits.h"
@@ -87,6 +88,7 @@ void Server::start_driver(const Config& config) {
   driver_->observe_steps(
       [this](const Event& event) { loop_.end_step(read_clock().steady, event); });
   driver_->guard_against_rollback(rollback_detector_.emplace(now), entropy);
+  if (std::getenv("MUSTER_STOP_ON_BUG") == nullptr) driver_->survive_bugs();
 }
 
 // Failures are only warnings, so that the peer still serves Slack. The likely cause is a full disk.

@@ -24,6 +24,8 @@ constexpr std::chrono::milliseconds kPollInterval{5};  // For conditions that ra
 
 // A command that names no peer must not find a real one on this machine.
 [[maybe_unused]] const int kNoDefaultPeer = ::setenv("MUSTER_CONFIG", "/dev/null/config.json", 1);
+// A peer that survived a bug could let its test pass.
+[[maybe_unused]] const int kPeersStopOnBug = ::setenv("MUSTER_STOP_ON_BUG", "1", 1);
 
 int left_ms(Clock::time_point deadline) {
   const auto left = std::chrono::ceil<std::chrono::milliseconds>(deadline - Clock::now());
