@@ -16,4 +16,13 @@ bool is_media_type(std::string_view content_type, std::string_view essence) {
                     [&](char a, char b) { return to_lower(a) == b; });
 }
 
+std::string_view stated_charset(std::string_view content_type) {
+  constexpr std::string_view kName = "charset";
+  const std::size_t name = to_lower(content_type).find(kName);
+  if (name == std::string_view::npos) return {};
+  const std::size_t start = content_type.find_first_not_of("= \t\"'", name + kName.size());
+  content_type.remove_prefix(std::min(start, content_type.size()));
+  return content_type.substr(0, content_type.find_first_of("; \t\"'"));
+}
+
 }  // namespace slack

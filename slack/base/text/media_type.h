@@ -9,4 +9,7 @@ namespace slack {
 // `essence` in lower case, such as "application/json".
 [[nodiscard]] bool is_media_type(std::string_view content_type, std::string_view essence);
 
+// Returns the parameter "charset" without its quotes, or "".
+[[nodiscard]] std::string_view stated_charset(std::string_view content_type);
+
 }  // namespace slack

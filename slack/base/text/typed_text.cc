@@ -131,11 +131,11 @@ std::string escape_control(std::string_view text) {
 
 std::string escape_xml(std::string_view text) {
   std::string out;
-  for (const char c : to_valid_utf8(text)) {
-    if (std::string_view("&<>\"'").find(c) != std::string_view::npos) {
-      out.append("&#").append(std::to_string(c)).append(";");
-    } else {
-      out += is_control(c) && c != '\n' ? ' ' : c;
+  for (const char32_t point : to_code_points(text)) {
+    if (std::u32string_view(U"&<>\"'").find(point) != std::u32string_view::npos) {
+      out.append("&#").append(std::to_string(point)).append(";");
+    } else if (point != 0xFFFE && point != 0xFFFF) {  // XML forbids these two.
+      append_code_point(out, (point < ' ' && point != '\n') || point == 0x7F ? U' ' : point);
     }
   }
   return out;
