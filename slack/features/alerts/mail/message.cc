@@ -1,9 +1,12 @@
 #include "slack/features/alerts/mail/message.h"
 
+#include "slack/base/json/json_file.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/ascii.h"
+#include "slack/base/text/charset.h"
 #include "slack/base/text/comma_list.h"
 #include "slack/base/text/html.h"
+#include "slack/base/text/printable.h"
 #include "slack/base/text/typed_text.h"
 #include "slack/base/text/utf8.h"
 #include "slack/features/alerts/mail/mime.h"
@@ -12,7 +15,6 @@
 namespace slack::alerts {
 namespace {
 
-constexpr std::size_t kMailTextBytesMax = 256 << 10;
 constexpr std::size_t kMailRecipientsMax = 100;
 
 std::string header_line(std::string text) {
@@ -32,13 +34,18 @@ bool is_own_mail(const nlohmann::json& headers, std::string_view from, std::stri
          has_id(string_at(headers, "references"));
 }
 
-}  // namespace
-
-crdt::Result<MailMessage> read_mail(std::string_view bytes) {
-  bytes = without_padding(bytes.substr(0, kMailReadBytesMax));
+std::optional<MimeMessage> decode_mail(std::string_view bytes, CharsetDecoder decode) {
+  // Windows PowerShell saves a whole message as UTF-16.
+  const auto unicode = decode_text_file(bytes);
+  std::string message(without_padding(unicode ? *unicode : bytes));
+  if (message.find('\n') == message.npos) std::ranges::replace(message, '\r', '\n');
   // A mail server's pipe can put this line before the headers.
-  if (bytes.starts_with("From ")) bytes.remove_prefix(bytes.find('\n') + 1);
-  const auto mime = decode_mime(bytes);
+  if (message.starts_with("From ")) message.erase(0, message.find('\n') + 1);
+  return decode_mime(message, decode);
+}
+
+crdt::Result<MailMessage> message_of_mime(const std::optional<MimeMessage>& mime,
+                                          std::string_view bytes) {
   nlohmann::json headers = nlohmann::json::object();
   for (std::size_t i = 0; mime && i < mime->headers.size(); ++i)
     headers.emplace(to_lower(header_line(mime->headers[i].first)),
@@ -53,8 +60,8 @@ crdt::Result<MailMessage> read_mail(std::string_view bytes) {
         std::ranges::count(message.recipients, address) == 0)
       message.recipients.push_back(address);
   }
-  std::string text = to_valid_utf8(trim(mime->text).substr(0, kMailTextBytesMax));
-  if (text.empty()) text = text_of_html(to_valid_utf8(mime->html.substr(0, kMailTextBytesMax)));
+  std::string text = to_valid_utf8(trim(mime->text));
+  if (text.empty()) text = text_of_html(to_valid_utf8(mime->html));
   std::erase(text, '\r');
   const std::string from = to_lower(header_line(mime->from));
   message.is_own = is_own_mail(headers, from, bytes);
@@ -65,6 +72,27 @@ crdt::Result<MailMessage> read_mail(std::string_view bytes) {
                     {"attachments", header_line(comma_list(mime->attachments))},
                     {"headers", headers}};
   return message;
+}
+
+}  // namespace
+
+crdt::Result<MailMessage> read_mail(std::string_view bytes) {
+  bytes = bytes.substr(0, kMailReadBytesMax);
+  auto mime = decode_mail(bytes, decode_text);
+  if (mime) {
+    // A color or a no-break space would hide the state at the start of a subject.
+    for (auto& [name, value] : mime->headers)
+      value = without_padding(without_terminal_codes(to_valid_utf8(value)));
+    mime->text = without_terminal_codes(std::move(mime->text));
+  }
+  return message_of_mime(mime, bytes);
+}
+
+std::optional<nlohmann::json> former_mail_fields(std::string_view bytes) {
+  bytes = bytes.substr(0, kMailReadBytesMax);
+  auto message = message_of_mime(decode_mail(bytes, nullptr), bytes);
+  if (!message) return std::nullopt;
+  return std::make_optional(std::move(message->fields));
 }
 
 }  // namespace slack::alerts

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <nlohmann/json.hpp>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -19,5 +20,7 @@ struct MailMessage {
 };
 
 [[nodiscard]] crdt::Result<MailMessage> read_mail(std::string_view bytes);
+// Returns the fields as release 0.5.0 decoded them.
+[[nodiscard]] std::optional<nlohmann::json> former_mail_fields(std::string_view bytes);
 
 }  // namespace slack::alerts

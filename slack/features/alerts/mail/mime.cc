@@ -4,6 +4,7 @@
 #include <gmime/gmime.h>
 #include <algorithm>
 #include <memory>
+#include <set>
 
 namespace slack::alerts {
 namespace {
@@ -21,7 +22,11 @@ auto owned(Object* object) {
   return std::unique_ptr<Object, void (*)(void*)>(object, g_object_unref);
 }
 
+using GlibText = std::unique_ptr<char, void (*)(void*)>;
+
 std::string or_empty(const char* text) { return text == nullptr ? "" : text; }
+
+std::string taken_text(char* text) { return or_empty(GlibText(text, g_free).get()); }
 
 bool is_address_header(std::string_view line) {
   return std::ranges::any_of(kAddressHeaders, [&](std::string_view name) {
@@ -29,7 +34,7 @@ bool is_address_header(std::string_view line) {
   });
 }
 
-// Ends the message where it exceeds one of the limits.
+// Returns the start of the message, up to where it exceeds one of the limits.
 std::string_view within_mime_limits(std::string_view bytes) {
   std::size_t start = 0;  // Of the line with its continuations.
   std::size_t colons = 0;
@@ -57,19 +62,100 @@ void add_addresses(InternetAddressList* list, std::vector<std::string>& out) {
   }
 }
 
-// Text that is not what its label says is most often Windows-1252.
-std::string text_of_part(GMimeTextPart* part) {
-  using Text = std::unique_ptr<char, void (*)(void*)>;
-  const Text text(g_mime_text_part_get_text(part), g_free);
-  if (!text || g_utf8_validate(text.get(), -1, nullptr) != 0) return or_empty(text.get());
-  const Text converted(
-      g_convert(text.get(), -1, "UTF-8", "WINDOWS-1252", nullptr, nullptr, nullptr), g_free);
-  return converted ? converted.get() : text.get();
+struct MimeReading {
+  std::string_view bytes;
+  std::size_t parsed_bytes;  // Those within the limits.
+  CharsetDecoder decode;
+  std::string charset{};  // Of the first text.
+  MimeMessage message{};
+};
+
+// GMime knows the names that only mail programs use.
+std::string converter_name(const char* charset) {
+  return charset == nullptr ? "" : or_empty(g_mime_charset_iconv_name(charset));
 }
 
-void add_mime_part(GMimeObject*, GMimeObject* object, void* data) {
+std::string text_by_gmime(GMimeTextPart* part) {
+  const std::string text = taken_text(g_mime_text_part_get_text(part));
+  const GlibText converted(
+      g_utf8_validate(text.c_str(), -1, nullptr) != 0
+          ? nullptr
+          : g_convert(text.c_str(), -1, "UTF-8", "WINDOWS-1252", nullptr, nullptr, nullptr),
+      g_free);
+  return converted ? converted.get() : text;
+}
+
+// The lines of a log look like headers, and can exceed the limits. Such a part is read to its end.
+void restore_cut_content(GMimeObject* parent, GMimeDataWrapper* content,
+                         const MimeReading& reading) {
+  const GMimeStream* parsed = g_mime_data_wrapper_get_stream(content);
+  const auto start = static_cast<std::size_t>(parsed->bound_start);
+  if (start > reading.parsed_bytes || parsed->bound_end < static_cast<gint64>(reading.parsed_bytes))
+    return;
+  std::string_view whole = reading.bytes.substr(start);
+  if (GMIME_IS_MULTIPART(parent)) {
+    whole = whole.substr(0, whole.find("\n--" + or_empty(g_mime_object_get_content_type_parameter(
+                                                    parent, "boundary"))));
+  }
+  g_mime_data_wrapper_set_stream(
+      content, owned(g_mime_stream_mem_new_with_buffer(whole.data(), whole.size())).get());
+}
+
+std::string text_of_part(GMimeObject* parent, GMimeTextPart* part, MimeReading& reading) {
+  if (reading.decode == nullptr) return text_by_gmime(part);
+  GMimeDataWrapper* content = g_mime_part_get_content(reinterpret_cast<GMimePart*>(part));
+  if (content == nullptr) return "";
+  if (reading.parsed_bytes < reading.bytes.size()) restore_cut_content(parent, content, reading);
+  const auto stream = owned(g_mime_stream_mem_new());
+  g_mime_data_wrapper_write_to_stream(content, stream.get());
+  const GByteArray* bytes =
+      g_mime_stream_mem_get_byte_array(reinterpret_cast<GMimeStreamMem*>(stream.get()));
+  const std::string charset = converter_name(g_mime_text_part_get_charset(part));
+  if (reading.charset.empty()) reading.charset = charset;
+  return reading.decode({reinterpret_cast<const char*>(bytes->data), bytes->len}, charset);
+}
+
+// Labels each encoded word, such as "=?koi8-r?b?...?=", as Latin-1, in which every byte is valid.
+// Returns that header, and the labels that it had.
+std::pair<std::string, std::set<std::string>> relabel_words(std::string_view header) {
+  std::string relabelled;
+  std::set<std::string> charsets;
+  for (std::size_t at = 0; (at = header.find("=?")) != header.npos;) {
+    relabelled += header.substr(0, at + 2);
+    header.remove_prefix(at + 2);
+    const std::size_t end = std::min(header.find_first_of("?="), header.size());
+    const std::string encoding = to_lower(header.substr(end, 3));
+    if (encoding != "?b?" && encoding != "?q?") continue;
+    charsets.insert(to_lower(header.substr(0, header.find_first_of("*?"))));
+    relabelled += "iso-8859-1";
+    header.remove_prefix(end);
+  }
+  return {relabelled.append(header), charsets};
+}
+
+// Bytes outside an encoded word have no label, and are most likely in that of the text.
+std::string text_of_header(GMimeHeader* header, const MimeReading& reading) {
+  if (reading.decode == nullptr) return or_empty(g_mime_header_get_value(header));
+  const auto decode_words = [](const std::string& text) {
+    return taken_text(g_mime_utils_header_decode_text(nullptr, text.c_str()));
+  };
+  const std::string raw =
+      taken_text(g_mime_utils_header_unfold(or_empty(g_mime_header_get_raw_value(header)).c_str()));
+  if (g_str_is_ascii(raw.c_str()) == 0) return decode_words(reading.decode(raw, reading.charset));
+  const auto [relabelled, charsets] = relabel_words(raw);
+  // UTF-16 has NULs, which would end the text.
+  if (charsets.size() != 1 || charsets.begin()->starts_with("utf-16")) return decode_words(raw);
+  const std::string latin = decode_words(relabelled);
+  std::string bytes;
+  for (const char* at = latin.c_str(); *at != 0; at = g_utf8_find_next_char(at, nullptr))
+    bytes += static_cast<char>(g_utf8_get_char(at));
+  return reading.decode(bytes, converter_name(charsets.begin()->c_str()));
+}
+
+void add_mime_part(GMimeObject* parent, GMimeObject* object, void* data) {
   if (!GMIME_IS_PART(object)) return;
-  auto& message = *static_cast<MimeMessage*>(data);
+  auto& reading = *static_cast<MimeReading*>(data);
+  MimeMessage& message = reading.message;
   auto* part = reinterpret_cast<GMimePart*>(object);
   if (!GMIME_IS_TEXT_PART(object) || g_mime_part_is_attachment(part) != 0) {
     if (const char* name = g_mime_part_get_filename(part)) message.attachments.emplace_back(name);
@@ -78,14 +164,15 @@ void add_mime_part(GMimeObject*, GMimeObject* object, void* data) {
   const bool is_html =
       g_mime_content_type_is_type(g_mime_object_get_content_type(object), "text", "html") != 0;
   std::string& text = is_html ? message.html : message.text;
-  if (text.empty()) text = text_of_part(reinterpret_cast<GMimeTextPart*>(object));
+  if (text.empty()) text = text_of_part(parent, reinterpret_cast<GMimeTextPart*>(object), reading);
 }
 
-void add_mime_headers(GMimeHeaderList* list, MimeMessage& message) {
+void add_mime_headers(GMimeHeaderList* list, MimeReading& reading) {
+  MimeMessage& message = reading.message;
   for (int i = 0; i < g_mime_header_list_get_count(list); ++i) {
     GMimeHeader* header = g_mime_header_list_get_header_at(list, i);
     const auto& [name, value] = message.headers.emplace_back(
-        or_empty(g_mime_header_get_name(header)), or_empty(g_mime_header_get_value(header)));
+        or_empty(g_mime_header_get_name(header)), text_of_header(header, reading));
     for (const char* envelope : {"Delivered-To", "X-Original-To", "Envelope-To"}) {
       if (g_ascii_strcasecmp(name.c_str(), envelope) == 0)
         add_addresses(owned(internet_address_list_parse(
@@ -98,24 +185,25 @@ void add_mime_headers(GMimeHeaderList* list, MimeMessage& message) {
 
 }  // namespace
 
-std::optional<MimeMessage> decode_mime(std::string_view bytes) {
+std::optional<MimeMessage> decode_mime(std::string_view bytes, CharsetDecoder decode) {
   [[maybe_unused]] static const bool kIsInitialized = (g_mime_init(), true);
-  const std::string input = std::string(within_mime_limits(bytes)) + "\n\n";
+  MimeReading reading{bytes, within_mime_limits(bytes).size(), decode};
+  const std::string input = std::string(bytes.substr(0, reading.parsed_bytes)) + "\n\n";
   const auto stream = owned(g_mime_stream_mem_new_with_buffer(input.data(), input.size()));
   const auto parser = owned(g_mime_parser_new_with_stream(stream.get()));
   const auto parsed = owned(g_mime_parser_construct_message(parser.get(), nullptr));
   if (!parsed) return std::nullopt;
-  MimeMessage message;
+  if (g_mime_message_get_mime_part(parsed.get()) != nullptr)
+    g_mime_message_foreach(parsed.get(), add_mime_part, &reading);
   add_mime_headers(g_mime_object_get_header_list(reinterpret_cast<GMimeObject*>(parsed.get())),
-                   message);
+                   reading);
+  MimeMessage message = std::move(reading.message);
   if (message.headers.empty()) return std::nullopt;
   add_addresses(g_mime_message_get_to(parsed.get()), message.recipients);
   add_addresses(g_mime_message_get_cc(parsed.get()), message.recipients);
   std::vector<std::string> senders;
   add_addresses(g_mime_message_get_from(parsed.get()), senders);
   if (!senders.empty()) message.from = senders.front();
-  if (g_mime_message_get_mime_part(parsed.get()) != nullptr)
-    g_mime_message_foreach(parsed.get(), add_mime_part, &message);
   return message;
 }
 

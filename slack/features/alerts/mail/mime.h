@@ -1,4 +1,4 @@
-// Decodes an e-mail message with GMime. The texts are UTF-8 unless the sender has mislabelled them.
+// Decodes an e-mail message with GMime.
 #pragma once
 
 #include <optional>
@@ -18,7 +18,10 @@ struct MimeMessage {
   std::vector<std::string> attachments;  // The names of their files.
 };
 
+using CharsetDecoder = std::string (*)(std::string_view bytes, std::string_view charset);
+
 // Takes any bytes, also a message that has been cut. Returns nothing if they begin with no header.
-[[nodiscard]] std::optional<MimeMessage> decode_mime(std::string_view bytes);
+// If `decode` is null, GMime converts the texts. It trusts each label, and drops what does not fit.
+[[nodiscard]] std::optional<MimeMessage> decode_mime(std::string_view bytes, CharsetDecoder decode);
 
 }  // namespace slack::alerts
