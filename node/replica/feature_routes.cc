@@ -94,6 +94,7 @@ void FeatureRoutes::dispatch(std::size_t feature_route, const HttpRequest& http,
   std::vector<std::string_view> headers;
   for (const std::string_view wanted : route.headers) {
     headers.emplace_back();
+    if (wanted == "Content-Type") headers.back() = http.content_type;
     for (const auto& [name, value] : http.other_headers) {
       if (slack::equal_ignoring_case(name, wanted)) headers.back() = value;
     }

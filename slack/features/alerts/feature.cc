@@ -16,6 +16,7 @@
 #include "slack/features/alerts/mail/mailbox.h"
 #include "slack/features/alerts/show/auto_resolve.h"
 #include "slack/features/alerts/show/duplicates.h"
+#include "slack/features/alerts/store/events.h"
 #include "slack/features/alerts/store/expiry.h"
 #include "slack/features/alerts/store/follow_up.h"
 #include "slack/features/alerts/store/inherited.h"
@@ -59,7 +60,7 @@ class AlertFeature final : public Feature {
   [[nodiscard]] Manifest manifest() const override {
     return {
         .name = "alerts",
-        .version = kSilencesVersion,
+        .version = kDecodedKeysVersion,
         .routes = alert_routes(),
         .key_prefixes = {kGroupKeyPrefix, kChannelKeyPrefix, kEventRecordPrefix,
                          kGroupedRecordPrefix, kBeatKeyPrefix, kHeartbeatConfigPrefix,

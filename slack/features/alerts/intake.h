@@ -22,6 +22,7 @@ enum class IntakeAction { kIgnored, kUnmatched, kRepeated, kUpdated, kCapped, kO
 struct Receipt {
   IntakeAction action = IntakeAction::kIgnored;
   std::optional<Home> incident{};  // Or a service.
+  std::string key{};               // Under which an event is stored. A group has none.
 };
 
 // Where and as whom a writer writes. The references must outlive it.

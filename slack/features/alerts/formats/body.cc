@@ -1,11 +1,14 @@
 #include "slack/features/alerts/formats/body.h"
 
+#include <algorithm>
+#include <functional>
 #include <nlohmann/json.hpp>
 
 #include "crdt/base/parse_integer.h"
 #include "slack/base/json/json_file.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/ascii.h"
+#include "slack/base/text/charset.h"
 #include "slack/base/text/form.h"
 #include "slack/base/text/typed_text.h"
 #include "slack/base/text/utf8.h"
@@ -18,14 +21,24 @@ std::string_view after_blanks(std::string_view text) {
   return text.substr(std::min(text.find_first_not_of(" \t\r\n"), text.size()));
 }
 
+// Returns the word at the start of `text` that Python writes for a number that JSON lacks, or "".
+std::string_view non_finite_word(std::string_view text) {
+  for (const std::string_view word : {"NaN", "Infinity", "-Infinity"}) {
+    if (text.starts_with(word)) return word;
+  }
+  return {};
+}
+
 // Whether a quote before `rest` can be the end of a string.
 bool may_end_string(std::string_view rest) {
   rest = after_blanks(rest);
   if (rest.empty() || rest[0] == '}' || rest[0] == ']') return true;
   if (rest[0] != ',' && rest[0] != ':') return false;
   rest = after_blanks(rest.substr(1));
+  const std::string_view after_word = after_blanks(rest.substr(non_finite_word(rest).size()));
+  const bool is_non_finite = after_word.substr(0, 1).find_first_of(",}]") == 0;
   return rest.empty() || !is_letter(rest[0]) || rest.starts_with("true") ||
-         rest.starts_with("false") || rest.starts_with("null");
+         rest.starts_with("false") || rest.starts_with("null") || is_non_finite;
 }
 
 // `rest` follows a backslash.
@@ -35,11 +48,36 @@ bool is_json_escape(std::string_view rest) {
   return rest.substr(0, 1).find_first_of(R"("\/bfnrt)") == 0;
 }
 
-std::optional<nlohmann::json> parse_structure(std::string_view text) {
-  const std::string repaired = without_lone_surrogates(repaired_json(text));
+// `rest` follows an opening quote. Returns what follows the string's first invalid escape.
+std::optional<std::string_view> after_invalid_escape(std::string_view rest) {
+  for (std::size_t at = 0; (at = rest.find_first_of("\\\"", at)) != rest.npos; ++at) {
+    const std::string_view after = rest.substr(at + 1);
+    if (rest[at] == '"' && may_end_string(after)) break;
+    if (rest[at] == '"') continue;
+    if (!is_json_escape(after)) return after;
+    ++at;
+  }
+  return std::nullopt;
+}
+
+std::optional<nlohmann::json> parse_repaired(std::string_view text, LiteralBackslashes literal) {
+  const std::string repaired = without_lone_surrogates(repaired_json(text, literal));
   auto parsed =
       json_limit_exceeded(repaired, kEventValuesMax) ? std::nullopt : parse_json(repaired);
   return parsed && parsed->is_structured() ? parsed : std::nullopt;
+}
+
+// The second attempt is for a sender that escapes only quotes, and the third for "C:\".
+crdt::Result<nlohmann::json> parse_structure(std::string_view text) {
+  auto object = parse_event_body(text);
+  if (object) return object;
+  for (const auto literal : {LiteralBackslashes::kInInvalidStrings,
+                             LiteralBackslashes::kInInvalidEscapes, LiteralBackslashes::kAll}) {
+    if (auto parsed = parse_repaired(text, literal))
+      return {boost::system::in_place_value, *std::move(parsed)};
+    if (text.find('\\') == text.npos) break;
+  }
+  return object;
 }
 
 // `curl -d` does not escape the sign in "100% full".
@@ -54,32 +92,75 @@ std::string with_escaped_percent_signs(std::string_view text) {
   return out;
 }
 
-std::optional<nlohmann::json> parse_form_body(std::string_view text) {
-  const std::size_t equals = text.find('=');
-  if (equals == text.npos || text.find_first_of(" \n\"'<{") < equals) return std::nullopt;
-  const std::string escaped = with_escaped_percent_signs(text);
-  const auto form = Form::parse(escaped);
-  if (!form) return std::nullopt;
-  if (form->size() == 1 && form->has("payload"))
-    return parse_structure(to_valid_utf8(form->at("payload")));
+bool is_form_body(std::string_view text) {
+  text = trim(text);
+  return !text.starts_with('#') && text.find('=') < text.find_first_of(" \n\"'<{");
+}
+
+// Each field is parsed alone, because a Form has the limits of Slack's requests.
+crdt::Result<nlohmann::json> parse_form_body(
+    std::string_view text, const std::function<std::string(std::string_view)>& decode) {
   nlohmann::json fields = nlohmann::json::object();
-  for (const auto& [name, value] : form->fields())
-    fields[to_valid_utf8(name)] = to_valid_utf8(value);
-  return fields;
+  text = trim(text);
+  for (std::size_t count = 0; !text.empty();) {
+    const std::size_t end = std::min(text.find('&'), text.size());
+    const std::string piece = with_escaped_percent_signs(text.substr(0, end));
+    text.remove_prefix(std::min(end + 1, text.size()));
+    if (piece.empty()) continue;
+    if (++count > kEventValuesMax)
+      return crdt::Error("the form has more than " + std::to_string(kEventValuesMax) + " fields");
+    const auto form = Form::parse(piece);
+    if (!form) return form.error();
+    nlohmann::json& field = fields[decode(form->fields().front().name)];
+    nlohmann::json value = decode(form->fields().front().value);
+    if (field.is_string() && field != value) field = nlohmann::json::array({field});
+    (field.is_array() ? field.emplace_back() : field) = std::move(value);
+  }
+  return {boost::system::in_place_value, std::move(fields)};
+}
+
+bool wraps_json(const nlohmann::json& form) {
+  return form.size() == 1 && child(form, "payload").is_string();
 }
 
 }  // namespace
 
-std::string repaired_json(std::string_view text) {
+std::string decode_body(std::string_view bytes, std::string_view charset) {
+  if (auto unicode = decode_text_file(bytes)) return *std::move(unicode);
+  if (bytes.starts_with("\xEF\xBB\xBF")) bytes.remove_prefix(3);
+  return decode_text(bytes, charset);
+}
+
+std::string recoded_body(std::string_view bytes, std::string_view charset) {
+  std::string text = decode_body(bytes, charset);
+  if (!is_form_body(text)) return text;
+  const auto form =
+      parse_form_body(text, [&](std::string_view part) { return decode_text(part, charset); });
+  if (!form) return text;
+  return wraps_json(*form) ? string_at(*form, "payload") : json_text(*form);
+}
+
+std::string repaired_json(std::string_view text, LiteralBackslashes literal) {
   std::string out;
   bool is_in_string = false;
+  // Set if this string has an invalid escape. No text is searched twice.
+  std::optional<std::string_view> after_invalid;
   while (!text.empty()) {
+    if (const std::string_view word = is_in_string ? "" : non_finite_word(text); !word.empty()) {
+      out.append("\"").append(word).append("\"");
+      text.remove_prefix(word.size());
+      continue;
+    }
     const char c = text.front();
     text.remove_prefix(1);
     if (!is_in_string) {
       is_in_string = c == '"';
+      if (is_in_string && literal == LiteralBackslashes::kInInvalidStrings &&
+          (!after_invalid || text.size() <= after_invalid->size()))
+        after_invalid = after_invalid_escape(text);
       if (c != ',' || after_blanks(text).substr(0, 1).find_first_of("}]") != 0) out += c;
-    } else if (c == '\\' && is_json_escape(text)) {
+    } else if (c == '\\' && !after_invalid && literal != LiteralBackslashes::kAll &&
+               is_json_escape(text)) {
       out.append({c, text.front()});
       text.remove_prefix(1);
     } else if (c == '\\' || (c == '"' && !may_end_string(text))) {
@@ -95,14 +176,29 @@ std::string repaired_json(std::string_view text) {
 }
 
 crdt::Result<nlohmann::json> parse_sent_body(std::string_view body) {
-  auto object = parse_event_body(body);
-  if (object) return object;
-  const auto decoded = decode_text_file(body);
-  const std::string text = decoded ? *decoded : to_valid_utf8(body);
-  auto parsed = parse_structure(text);
-  if (!parsed) parsed = parse_form_body(trim(text));
-  if (!parsed) return object;
-  return {boost::system::in_place_value, *std::move(parsed)};
+  const std::string text = decode_body(body);
+  if (!is_form_body(text)) return parse_structure(text);
+  auto form = parse_form_body(text, [](std::string_view part) { return decode_text(part); });
+  if (!form || !wraps_json(*form)) return form;
+  auto wrapped = parse_structure(string_at(*form, "payload"));
+  if (!wrapped) return crdt::Error("the form's payload: " + wrapped.error().message);
+  return wrapped;
+}
+
+std::optional<nlohmann::json> former_body(std::string_view bytes) {
+  constexpr auto kFormer = LiteralBackslashes::kInInvalidEscapes;
+  const auto unicode = decode_text_file(bytes);
+  const std::string text = unicode ? *unicode : to_valid_utf8(bytes);
+  if (is_form_body(text)) {
+    auto form = parse_form_body(text, to_valid_utf8);
+    if (!form) return std::nullopt;
+    if (wraps_json(*form)) return parse_repaired(string_at(*form, "payload"), kFormer);
+    return std::make_optional(*std::move(form));
+  }
+  if (unicode &&
+      (text.find('\\') == text.npos || repaired_json(text) == repaired_json(text, kFormer)))
+    return std::nullopt;
+  return parse_repaired(text, kFormer);
 }
 
 }  // namespace slack::alerts

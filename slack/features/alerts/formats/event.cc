@@ -10,6 +10,7 @@
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/utf8.h"
+#include "slack/features/alerts/formats/body.h"
 
 namespace slack::alerts {
 namespace {
@@ -32,7 +33,7 @@ bool has_room_for(const Labels& labels, const std::string& name) {
                                : names < kEventLabelNamesMax;
 }
 
-void add_tag(Labels& labels, const nlohmann::json& tag) {
+void add_tag(Labels& labels, const nlohmann::json& tag, LabelAdder add) {
   std::string name;
   std::string value;
   if (tag.is_array() && tag.size() == 2) {
@@ -50,7 +51,7 @@ void add_tag(Labels& labels, const nlohmann::json& tag) {
         given.is_object() && given.size() == 1 && given.begin().key().ends_with("Value");
     value = scalar_text(is_wrapped ? given.front() : given);
   }
-  add_label(labels, name, trim(value).empty() ? "true" : value);
+  add(labels, name, trim(value).empty() ? "true" : value);
 }
 
 // Returns the UTF-16 code unit of the JSON escape at `at`, or 0.
@@ -74,8 +75,7 @@ std::string without_lone_surrogates(std::string json) {
 }
 
 crdt::Result<nlohmann::json> parse_event_body(std::string_view body) {
-  const auto decoded = decode_text_file(body);
-  const std::string text = without_lone_surrogates(decoded ? *decoded : to_valid_utf8(body));
+  const std::string text = without_lone_surrogates(decode_body(body));
   if (trim(text).empty()) return crdt::Error("$: the body is empty; expected a JSON object");
   if (const auto limit = json_limit_exceeded(text, kEventValuesMax)) {
     return crdt::Error("$: the body " + *limit);
@@ -89,39 +89,73 @@ crdt::Result<nlohmann::json> parse_event_body(std::string_view body) {
 
 void add_label(Labels& labels, std::string_view name, std::string_view value) {
   if (trim(name).empty() || trim(value).empty()) return;
+  Labels::value_type label{to_valid_utf8(trim(name)), to_valid_utf8(trim(value))};
+  // Looking for a duplicate among all values would take quadratic time.
+  auto [other, end] = labels.equal_range(label.first);
+  for (std::size_t i = 0; other != end && i <= kEventLabelRepeatsMax; ++i) {
+    if (*other++ == label) return;
+  }
+  labels.insert(end, std::move(label));
+}
+
+void add_limited_label(Labels& labels, std::string_view name, std::string_view value) {
+  if (trim(name).empty() || trim(value).empty()) return;
   std::string cut_name = cut_label(name);
   if (labels.size() >= kEventLabelNamesMax && !has_room_for(labels, cut_name)) return;
   insert_label(labels, std::move(cut_name), cut_label(value));
 }
 
-void add_labels(Labels& labels, const nlohmann::json& value) {
+void add_labels(Labels& labels, const nlohmann::json& value, LabelAdder add) {
   if (value.is_array()) {
-    for (const nlohmann::json& tag : value) add_tag(labels, tag);
+    for (const nlohmann::json& tag : value) add_tag(labels, tag, add);
   } else if (value.is_string()) {
     for (std::string_view rest = value.get_ref<const std::string&>(); !rest.empty();) {
       const std::string_view tag = rest.substr(0, rest.find(','));
-      add_tag(labels, tag);
+      add_tag(labels, tag, add);
       rest.remove_prefix(std::min(tag.size() + 1, rest.size()));
     }
   } else if (value.is_object()) {
     for (const auto& item : value.items()) {
-      for (const std::string& one : scalar_texts(item.value())) add_label(labels, item.key(), one);
+      if (item.value().is_object()) continue;
+      // A plain value iterates as a list of itself.
+      for (const nlohmann::json& one : item.value()) {
+        if (one.is_primitive()) add(labels, item.key(), scalar_text(one));
+      }
     }
   }
 }
 
+Labels whole_labels_of(const AlertEvent& event, std::string_view source) {
+  Labels labels = printable_labels(event.labels);
+  set_label(labels, "integration", std::string(source));
+  if (event.is_also_generic) insert_label(labels, "integration", "generic");
+  if (!event.severity.empty()) set_label(labels, "severity", event.severity);
+  if (label_value(labels, "alertname").empty()) set_label(labels, "alertname", event.title);
+  return printable_labels(std::move(labels));
+}
+
+Labels limited_labels(const Labels& labels) {
+  Labels kept;
+  Labels own;
+  for (const auto& [name, value] : labels) {
+    const bool is_own =
+        name == "integration" ||
+        ((equal_ignoring_case(name, "severity") || equal_ignoring_case(name, "alertname")) &&
+         label_value(own, name).empty());
+    add_limited_label(is_own ? own : kept, name, value);
+  }
+  own.merge(kept);
+  return own;
+}
+
 Alert alert_of(const AlertEvent& event, std::string_view source) {
-  Alert alert{.id = {}, .labels = event.labels, .title = event.title};
-  set_label(alert.labels, "integration", std::string(source));
-  if (event.is_also_generic) insert_label(alert.labels, "integration", "generic");
-  if (!event.severity.empty()) set_label(alert.labels, "severity", cut_label(event.severity));
-  if (label_value(alert.labels, "alertname").empty())
-    set_label(alert.labels, "alertname", cut_label(event.title));
+  Alert alert{
+      .id = {}, .labels = limited_labels(whole_labels_of(event, source)), .title = event.title};
   if (!event.description.empty()) alert.annotations.emplace("description", event.description);
   if (!event.note.empty()) alert.annotations.emplace("note", event.note);
   if (!event.url.empty()) alert.links.push_back({"Source", event.url});
   if (!event.runbook_url.empty()) alert.links.push_back({"Runbook", event.runbook_url});
-  return alert;
+  return printable_alert(std::move(alert));
 }
 
 }  // namespace slack::alerts

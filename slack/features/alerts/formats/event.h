@@ -37,23 +37,32 @@ struct AlertEvent {
   bool has_members_severity = false;  // The event has none of its own.
   // Release 0.4.0 read this monitor's body as a generic one, and rules may rely on that label.
   bool is_also_generic = false;
+  // The key that release 0.5.0 found, if it differs because that release garbled or cut the text.
+  std::string former_key{};
 };
 
 // Replaces each escape of half a surrogate pair, which the parser refuses, with U+FFFD. JavaScript
 // writes one when it cuts a text within an emoji.
 [[nodiscard]] std::string without_lone_surrogates(std::string json);
 
-// Returns a JSON object. Invalid UTF-8 becomes U+FFFD. The size and the depth are checked first.
+// Returns a JSON object. It uses decode_body(). The size and the depth are checked first.
 [[nodiscard]] crdt::Result<nlohmann::json> parse_event_body(std::string_view body);
 
-// Keeps the name's other values. Does nothing if the value is empty or there are too many.
+// Keeps the name's other values. Does nothing if the value is empty.
 void add_label(Labels& labels, std::string_view name, std::string_view value);
+// Also cuts a long name or value, and does nothing if there are too many.
+void add_limited_label(Labels& labels, std::string_view name, std::string_view value);
+using LabelAdder = decltype(&add_label);
 // Reads an object, a list of [name, value], {"name", "value"} or "name:value", or a text such as
 // "env:prod, team=db". A name without a value gets "true". In an object, a list gives its name
 // several values, and other nested values are skipped.
-void add_labels(Labels& labels, const nlohmann::json& value);
+void add_labels(Labels& labels, const nlohmann::json& value, LabelAdder add = add_label);
 
-// Adds the labels "integration", "severity" and "alertname", for rules. The id is not set.
+// Adds the labels "integration", "severity" and "alertname", for rules.
+[[nodiscard]] Labels whole_labels_of(const AlertEvent& event, std::string_view source);
+// Applies the limits of add_limited_label(). Those three labels are never dropped.
+[[nodiscard]] Labels limited_labels(const Labels& labels);
+// Its labels are limited, and its texts are printable. The id is not set.
 [[nodiscard]] Alert alert_of(const AlertEvent& event, std::string_view source);
 
 }  // namespace slack::alerts

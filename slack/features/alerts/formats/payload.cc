@@ -10,6 +10,8 @@
 #include "slack/base/json/value_reader.h"
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/calendar.h"
+#include "slack/base/text/printable.h"
+#include "slack/features/alerts/formats/body.h"
 
 namespace slack::alerts {
 namespace {
@@ -91,10 +93,30 @@ Alert read_alert(const ValueReader& item, bool group_resolved) {
     const auto end = parse_alert_time(string_at(item.json(), "endsAt"));
     alert.end = std::max(alert.id.start, end.value_or(alert.id.start));
   }
-  return alert;
+  return printable_alert(std::move(alert));
 }
 
 }  // namespace
+
+Labels printable_labels(Labels labels) {
+  Labels kept;
+  while (!labels.empty()) {
+    auto label = labels.extract(labels.begin());
+    label.key() = printable_text(std::move(label.key()));
+    label.mapped() = printable_text(std::move(label.mapped()));
+    if (!label.key().empty() && !label.mapped().empty()) kept.insert(kept.end(), std::move(label));
+  }
+  return kept;
+}
+
+Alert printable_alert(Alert alert) {
+  alert.title = printable_text(std::move(alert.title));
+  alert.values = printable_text(std::move(alert.values));
+  alert.labels = printable_labels(std::move(alert.labels));
+  alert.annotations = printable_labels(std::move(alert.annotations));
+  for (AlertLink& link : alert.links) link.url = printable_text(std::move(link.url));
+  return alert;
+}
 
 std::optional<crdt::WallTime> parse_alert_time(const std::string& raw) {
   const std::string_view text = trim(raw);
@@ -107,8 +129,10 @@ std::optional<crdt::WallTime> parse_alert_time(const std::string& raw) {
 }
 
 crdt::Result<Payload> parse_payload(std::string_view body) {
-  if (const auto limit = json_limit_exceeded(body)) return crdt::Error("$: the body " + *limit);
-  const auto parsed = parse_json_file(body, RepeatedKeys::kKeepLastInArrays);
+  const std::string text = decode_body(body);
+  if (trim(text).empty()) return crdt::Error("$: the body is empty; expected a JSON object");
+  if (const auto limit = json_limit_exceeded(text)) return crdt::Error("$: the body " + *limit);
+  const auto parsed = parse_json_file(text, RepeatedKeys::kKeepLastInArrays);
   if (!parsed) return parsed.error();
   if (!child(*parsed, "alerts").is_array()) {
     const bool legacy = member(*parsed, "ruleName") != nullptr;
@@ -132,6 +156,7 @@ crdt::Result<Payload> parse_payload(std::string_view body) {
   }
   if (error) return *error;
   if (payload.group_key.empty()) payload.group_key = json_text(joined_labels(payload.group_labels));
+  payload.group_labels = printable_labels(std::move(payload.group_labels));
   payload.truncated = static_cast<std::size_t>(std::clamp<std::int64_t>(
       number_at(*parsed, "truncatedAlerts").value_or(0), 0, kTruncatedMax));
   if (number_at(*parsed, "truncatedAlerts") == 0)

@@ -26,6 +26,10 @@ struct Payload {
 // Ignores unknown keys. An error starts with the JSON path or the line of its cause.
 [[nodiscard]] crdt::Result<Payload> parse_payload(std::string_view body);
 
+// These apply printable_text(). A label that it leaves empty is dropped.
+[[nodiscard]] Labels printable_labels(Labels labels);
+[[nodiscard]] Alert printable_alert(Alert alert);
+
 // Reads RFC 3339. Keeps the milliseconds, which tell whether an alert began before or after a
 // resolution.
 [[nodiscard]] std::optional<crdt::WallTime> parse_alert_time(const std::string& raw);

@@ -7,7 +7,10 @@
 
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/ascii.h"
+#include "slack/base/text/media_type.h"
 #include "slack/base/text/typed_text.h"
+#include "slack/features/alerts/formats/body.h"
+#include "slack/features/alerts/formats/delivery.h"
 #include "slack/features/alerts/front/dry_run.h"
 #include "slack/features/alerts/front/opsgenie.h"
 #include "slack/features/alerts/front/reception.h"
@@ -27,6 +30,7 @@ constexpr std::string_view kDryRunPath = "/api/v1/alert-rules/test";
 constexpr std::size_t kAlertBodyBytesMax = 16 << 20;
 constexpr std::size_t kPagerBodyBytesMax = 512 << 10;  // PagerDuty's limit.
 constexpr std::size_t kRetryAfterSecondsMin = 5;
+constexpr std::string_view kDeliveryHeaders[] = {"Content-Type"};
 
 // Refuses what `muster apply` would refuse.
 crdt::Result<Rules> parse_tried_rules(const std::string& json) {
@@ -45,12 +49,14 @@ std::string fields_in_query(const RouteRequest& request) {
   return encode_form(fields);
 }
 
-// The sender's latest word counts, so a small delivery must not overtake a large one of its group.
-bool must_queue(const SentBody& sent, IntakeSetup& setup) {
-  if (sent.items.size() != 1 || !sent.error.empty()) return false;
-  const std::optional<Payload>& group = sent.items.front().group;
-  return group && (group->alerts.size() > GroupReceiver::kAlertsAtOnceMax ||
-                   setup.unfinished_groups().contains(group->group_key));
+const std::string& key_of_item(const SentItem& item) {
+  return item.group ? item.group->group_key : item.event.key;
+}
+
+// In alerts of a group. An event costs more, because each one is placed in an incident by itself.
+std::size_t cost_of_item(const SentItem& item) {
+  constexpr std::size_t kLeast = GroupReceiver::kAlertsAtOnceMax / GroupReceiver::kAlertsPerPart;
+  return std::max(kLeast, item.group ? item.group->alerts.size() : 0);
 }
 
 // One request to any of the routes.
@@ -65,22 +71,25 @@ class DeliveryRequest {
         source_(find_source()) {}
 
   std::optional<RouteResponse> operator()() {
-    if (!queued_) return begin();
-    const auto entry = queued_->entry;
-    auto response = continue_group();
-    if (response) setup_.unfinished_groups().erase(entry);
+    if (queued_keys_.empty()) return begin();
+    const auto config = setup_.config();
+    auto response = config ? store_part(**config) : refuse(503, config.error().message);
+    if (!response) return std::nullopt;
+    for (const auto& entry : queued_keys_) setup_.unfinished_keys().erase(entry);
     return response;
   }
 
  private:
-  struct QueuedGroup {
-    std::multiset<std::string>::iterator entry;  // In IntakeSetup::unfinished_groups().
+  struct AddressedItem {
+    std::string service;
+    SentItem item;
+  };
+
+  // A group that takes several parts by itself.
+  struct LargeGroup {
     GroupReceiver receiver;
     std::string actor;
-    std::string token;
     std::string sender;  // The name under which its alerts are stored.
-    std::string service;
-    std::size_t refused = 0;
   };
 
   std::optional<RouteResponse> begin() {
@@ -100,70 +109,105 @@ class DeliveryRequest {
       config = &*with_tried_rules;
     }
     const std::string_view token = dry_run_ ? request_.query.at("token") : "";
-    Intake intake{{context_, config->settings, "", dry_run_},
-                  *config,
-                  token.empty() ? request_.caller.name : std::string(token)};
-    intake.service = service_of_token(context_, intake.token);
-    intake.turns = &setup_.turns();
-    const std::size_t per_hour = config->safeguards.alerts_per_hour;
-    if (!dry_run_) intake.allowance = &setup_.allowance_of(intake.token, per_hour);
-    SentBody sent = read_body();
-    if (must_queue(sent, setup_) && !dry_run_)
-      return queue_group(intake, std::move(sent.items.front()));
-    const bool is_addressed = intake.service.empty() && !sent.recipients.empty();
-    for (const std::string& service :
-         is_addressed ? services_addressed(*config, sent, "") : std::set{intake.service}) {
-      intake.service = service;
-      if (const auto done = receive_all(intake, sent, is_addressed); !done)
-        return refuse(503, done.error().message);
+    token_ = token.empty() ? request_.caller.name : std::string(token);
+    sent_ = read_body();
+    address_items(*config);
+    // An operator who tries a body sees the error.
+    raises_error_ =
+        !sent_.error.empty() && request_.caller.role == Role::kAlerts && !is_opsgenie_action();
+    if (raises_error_) {
+      secrets_.emplace_back(request_.bearer_token);
+      for (const std::string_view name : kTokenParameters)
+        secrets_.emplace_back(request_.query.at(name));
     }
-    if (!dry_run_ && intake.allowance->refused > 0) return refuse_excess(per_hour);
-    if (sent.error.empty()) return accept();
-    if (!dry_run_ && refusal_status_ == 400) context_.count("alert_deliveries_invalid");
-    return refuse(refusal_status_, sent.error);
-  }
-
-  std::optional<RouteResponse> queue_group(Intake intake, SentItem item) {
-    const std::string token = intake.token;
-    if (const auto set = set_sender(intake, item); !set) return refuse(503, set.error().message);
-    queued_.emplace(QueuedGroup{setup_.unfinished_groups().insert(item.group.value().group_key),
-                                GroupReceiver(std::move(item.group).value()),
-                                intake.recording.actor, token, intake.token, intake.service});
+    if (dry_run_ || !must_queue()) return store_part(*config);
+    for (const AddressedItem& one : items_)
+      queued_keys_.push_back(setup_.unfinished_keys().insert(key_of_item(one.item)));
     return std::nullopt;
   }
 
-  std::optional<RouteResponse> continue_group() {
-    QueuedGroup& group = queued_.value();
-    const auto config = setup_.config();
-    if (!config) return refuse(503, config.error().message);
-    const std::size_t per_hour = (*config)->safeguards.alerts_per_hour;
-    const Intake intake{
-        {context_, (*config)->settings, group.actor}, **config,       group.sender, group.service,
-        &setup_.allowance_of(group.token, per_hour),  &setup_.turns()};
-    const auto part = group.receiver.next_part(intake);
-    if (!part) return refuse(503, part.error().message);
-    group.refused += intake.allowance->refused;
-    const std::optional<Receipt>& receipt = *part;
-    if (!receipt) return std::nullopt;
-    note_receipt(intake, *receipt, "");
-    return group.refused > 0 ? refuse_excess(per_hour) : accept();
+  Intake intake_for(const AlertConfig& config, const std::string& service,
+                    Allowance* allowance = nullptr) {
+    return {{context_, config.settings, "", dry_run_},
+            config,
+            token_,
+            service,
+            allowance,
+            &setup_.turns()};
   }
 
-  crdt::Result<void> receive_all(const Intake& intake, const SentBody& sent, bool is_addressed) {
-    for (const SentItem& item : sent.items) {
-      const auto done =
-          is_addressed ? receive(intake, item_for_service(item, intake)) : receive(intake, item);
-      if (!done) return done;
+  void address_items(const AlertConfig& config) {
+    const std::string bound = service_of_token(context_, token_);
+    const bool is_addressed = bound.empty() && !sent_.recipients.empty();
+    services_ = is_addressed ? services_addressed(config, sent_, "") : std::set{bound};
+    for (const std::string& service : services_) {
+      for (SentItem& item : sent_.items)
+        items_.push_back({service, is_addressed
+                                       ? item_for_service(item, intake_for(config, service))
+                                       : std::move(item)});
     }
-    // An operator who tries a body sees the error.
-    if (sent.error.empty() || request_.caller.role != Role::kAlerts || is_opsgenie_action())
-      return {};
-    std::vector<std::string> secrets{std::string(request_.bearer_token)};
-    for (const std::string_view name : kTokenParameters)
-      secrets.emplace_back(request_.query.at(name));
-    const auto raised = receive_unreadable(setup_, intake, sent, secrets);
-    if (!raised) return raised.error();
-    stand_in_ = *raised;
+    sent_.items.clear();
+  }
+
+  // The sender's latest word counts, so no delivery may overtake a large one with its key.
+  [[nodiscard]] bool must_queue() const {
+    std::size_t cost = 0;
+    for (const AddressedItem& one : items_) {
+      if (setup_.unfinished_keys().contains(key_of_item(one.item))) return true;
+      cost += cost_of_item(one.item);
+    }
+    return cost > GroupReceiver::kAlertsAtOnceMax;
+  }
+
+  // A delivery that is not queued has one part.
+  std::optional<RouteResponse> store_part(const AlertConfig& config) {
+    Allowance* allowance =
+        dry_run_ ? nullptr : &setup_.allowance_of(token_, config.safeguards.alerts_per_hour);
+    for (std::size_t cost = 0; next_ < items_.size() && cost < GroupReceiver::kAlertsAtOnceMax;) {
+      const AddressedItem& one = items_[next_];
+      const std::size_t own_cost = dry_run_ ? 0 : cost_of_item(one.item);
+      const Intake intake = intake_for(config, one.service, allowance);
+      const auto done = own_cost > GroupReceiver::kAlertsAtOnceMax
+                            ? continue_group(intake, one.item)
+                            : receive(intake, one.item);
+      if (!done) return refuse(503, done.error().message);
+      if (!large_group_) ++next_;
+      cost += own_cost;
+    }
+    has_excess_ |= allowance != nullptr && allowance->refused > 0;
+    if (next_ < items_.size()) return std::nullopt;
+    return finish(config);
+  }
+
+  RouteResponse finish(const AlertConfig& config) {
+    if (raises_error_) {
+      for (const std::string& service : services_) {
+        const auto raised =
+            receive_unreadable(setup_, intake_for(config, service), sent_, secrets_);
+        if (!raised) return refuse(503, raised.error().message);
+        stand_in_ = *raised;
+      }
+    }
+    if (has_excess_) return refuse_excess(config.safeguards.alerts_per_hour);
+    if (sent_.error.empty()) return accept();
+    if (!dry_run_ && refusal_status_ == 400) context_.count("alert_deliveries_invalid");
+    return refuse(refusal_status_, sent_.error);
+  }
+
+  crdt::Result<void> continue_group(Intake intake, const SentItem& item) {
+    if (!large_group_) {
+      if (const auto set = set_sender(intake, item); !set) return set;
+      large_group_.emplace(
+          LargeGroup{GroupReceiver(item.group.value()), intake.recording.actor, intake.token});
+    }
+    intake.recording.actor = large_group_->actor;
+    intake.token = large_group_->sender;
+    const auto part = large_group_->receiver.next_part(intake);
+    if (!part) return part.error();
+    if (const std::optional<Receipt>& receipt = *part) {
+      note_receipt(intake, *receipt);
+      large_group_.reset();
+    }
     return {};
   }
 
@@ -177,20 +221,19 @@ class DeliveryRequest {
                                             : explain_event(intake, item.event, item.source))
         explained_.push_back(std::move(one));
     }
-    note_receipt(intake, *receipt, item.event.key);
+    note_receipt(intake, *receipt);
     return {};
   }
 
-  // A group has no `key`.
-  void note_receipt(const Intake& intake, const Receipt& receipt, const std::string& key) {
+  void note_receipt(const Intake& intake, const Receipt& receipt) {
     if (receipt.action < action_) return;
     action_ = receipt.action;
-    key_ = key;
+    key_ = receipt.key;
     place_ = {{"incident", nullptr}};
     const std::optional<Home>& home = receipt.incident;
     if (home && home->is_service()) {
       place_["service"] = intake.config.renames.present_service(home->service());
-      if (!key.empty())
+      if (!key_.empty())
         place_["alert"] = alert_id(key_state_key(intake.recording.actor, intake.token, key_));
     } else if (home) {
       place_["incident"] = home->name();
@@ -221,8 +264,9 @@ class DeliveryRequest {
   }
 
   SentBody read_body() {
+    const std::string_view charset = stated_charset(request_.headers.at(0));
     if (is_opsgenie_action()) {
-      const auto event = read_opsgenie_action(request_);
+      const auto event = read_opsgenie_action(request_, charset);
       return event ? SentBody{{{source_, *event}}} : SentBody{.error = event.error().message};
     }
     if (setup_.sources().find(source_) == nullptr) {
@@ -230,10 +274,11 @@ class DeliveryRequest {
       return {.error = "there is no source " + quote_typed(source_) +
                        "; use generic, which recognizes monitors such as alertmanager and "
                        "uptime-kuma, or declare one under \"sources\" with `muster apply`",
-              .unread = std::string(request_.body)};
+              .unread = decode_body(request_.body, charset)};
     }
     const std::string in_query = path_ == kSourcePath ? fields_in_query(request_) : "";
-    SentBody sent = setup_.sources().read(source_, in_query.empty() ? request_.body : in_query);
+    SentBody sent = read_sent_bytes(setup_.sources(), source_,
+                                    in_query.empty() ? request_.body : in_query, charset);
     for (SentItem& item : sent.items) {
       if (!item.group && item.event.key.empty()) item.event.key = to_string(context_.unique_id());
     }
@@ -281,7 +326,16 @@ class DeliveryRequest {
   std::string_view path_;        // The route's pattern.
   bool dry_run_;
   std::string source_;
-  std::optional<QueuedGroup> queued_;
+  std::string token_;
+  SentBody sent_;  // Its items move to `items_`.
+  std::set<std::string> services_;
+  std::vector<AddressedItem> items_;
+  std::size_t next_ = 0;  // The first item that is not fully stored.
+  std::optional<LargeGroup> large_group_;
+  std::vector<std::multiset<std::string>::iterator> queued_keys_;  // In unfinished_keys().
+  bool has_excess_ = false;           // An alert was beyond the token's limit.
+  bool raises_error_ = false;         // An alert stands in for what is unreadable.
+  std::vector<std::string> secrets_;  // That alert must not show them.
   // These three describe the most important of the items.
   IntakeAction action_ = IntakeAction::kIgnored;
   std::string key_;
@@ -308,6 +362,7 @@ std::vector<Route> delivery_routes() {
       {"POST", kDryRunPath, Access::kOperator,
        "Show what a delivery would do; ?source=NAME&token=NAME", kEventBodyBytesMax}};
   std::ranges::move(opsgenie_routes(kPagerBodyBytesMax), std::back_inserter(routes));
+  for (Route& route : routes) route.headers = kDeliveryHeaders;
   return routes;
 }
 

@@ -11,7 +11,7 @@ namespace slack::alerts {
 
 [[nodiscard]] std::vector<Route> delivery_routes();
 
-// Only a group can take several parts. The first part uses `request`.
+// A large group or list takes several parts. The first part uses `request`.
 [[nodiscard]] work::ReplyInParts serve_delivery(IntakeSetup& setup, const RouteRequest& request);
 
 }  // namespace slack::alerts

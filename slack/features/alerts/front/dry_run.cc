@@ -11,6 +11,7 @@
 #include "slack/domain/alert/wording.h"
 #include "slack/features/alerts/formats/body.h"
 #include "slack/features/alerts/formats/mapping.h"
+#include "slack/features/alerts/store/tested_labels.h"
 
 namespace slack::alerts {
 
@@ -55,7 +56,7 @@ nlohmann::json explain_event(const Intake& intake, const AlertEvent& event,
                              std::string_view source) {
   Payload payload;
   if (event.action != EventAction::kIgnore && !event.title.empty()) {
-    Alert& alert = payload.alerts.emplace_back(alert_of(event, source));
+    Alert& alert = payload.alerts.emplace_back(alert_to_route(intake, event, source));
     if (event.action == EventAction::kResolve) alert.end = alert.id.start;
   }
   return explain_alerts(intake, payload);

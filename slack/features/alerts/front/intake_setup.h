@@ -29,8 +29,8 @@ class IntakeSetup {
 
   [[nodiscard]] GroupTurns& turns() { return turns_; }
 
-  // The keys of the groups whose deliveries are being stored in parts, or wait for that.
-  [[nodiscard]] std::multiset<std::string>& unfinished_groups() { return unfinished_groups_; }
+  // The keys of the groups and events whose deliveries are being stored in parts, or wait for that.
+  [[nodiscard]] std::multiset<std::string>& unfinished_keys() { return unfinished_keys_; }
 
  private:
   struct Bucket {
@@ -42,7 +42,7 @@ class IntakeSetup {
   FeatureContext& context_;
   AlertConfigCache config_;
   GroupTurns turns_;
-  std::multiset<std::string> unfinished_groups_;
+  std::multiset<std::string> unfinished_keys_;
   Sources sources_;
   std::uint64_t sources_generation_ = 0;
   std::map<std::string, Bucket> buckets_;

@@ -5,7 +5,9 @@
 
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/ascii.h"
+#include "slack/base/text/charset.h"
 #include "slack/base/text/utf8.h"
+#include "slack/features/alerts/formats/body.h"
 #include "slack/features/alerts/formats/pager_formats.h"
 #include "slack/features/alerts/front/senders.h"
 #include "slack/features/alerts/store/events.h"
@@ -50,14 +52,16 @@ std::vector<Route> opsgenie_routes(std::size_t body_bytes_max) {
   return routes;
 }
 
-crdt::Result<AlertEvent> read_opsgenie_action(const RouteRequest& request) {
+crdt::Result<AlertEvent> read_opsgenie_action(const RouteRequest& request,
+                                              std::string_view charset) {
   const OpsgenieAction& chosen =
       *std::ranges::find(kOpsgenieActions, request.route.path, &OpsgenieAction::path);
   const auto alias = decode_path_part(request.parts.at(0));
   if (!alias) return crdt::Error("the URL is malformed; encode special characters as %XX");
-  AlertEvent event{chosen.action, std::string(trim(*alias))};
+  AlertEvent event{chosen.action, decode_text(trim(*alias), charset)};
+  if (!is_utf8(*alias)) event.former_key = to_valid_utf8(trim(*alias));
   if (chosen.text == nullptr) return event;
-  const auto body = parse_event_body(request.body);
+  const auto body = parse_event_body(decode_body(request.body, charset));
   if (!body) return body.error();
   event.*chosen.text = scalar_text(child(*body, chosen.key));
   if (chosen.path == kOpsgeniePriorityPath && event.severity.empty())
@@ -74,7 +78,7 @@ crdt::Result<Receipt> receive_opsgenie_priority(Intake& intake, const AlertEvent
                                   key_state_key(intake.recording.actor, intake.token, change.key));
   if (!record) return record.error();
   const std::optional<AlertDetails>& details = record->details;
-  if (!details || !record->firing()) return Receipt{IntakeAction::kUnmatched};
+  if (!details || !record->firing()) return Receipt{IntakeAction::kUnmatched, {}, change.key};
   const Alert& alert = details->alert;
   auto trigger =
       read_opsgenie_alert({{"alias", change.key},

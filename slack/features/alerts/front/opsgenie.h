@@ -17,7 +17,8 @@ inline constexpr std::string_view kOpsgenieRequestPath = "/v2/alerts/requests/";
 [[nodiscard]] std::vector<Route> opsgenie_routes(std::size_t body_bytes_max);
 
 // REQUIRES one of those routes that has an alias.
-[[nodiscard]] crdt::Result<AlertEvent> read_opsgenie_action(const RouteRequest& request);
+[[nodiscard]] crdt::Result<AlertEvent> read_opsgenie_action(const RouteRequest& request,
+                                                            std::string_view charset);
 
 // Reports the stored alert again with the severity of `change`, unless it has ended. Changes
 // `intake` as receive_item() does.

@@ -12,13 +12,6 @@ namespace {
 // Returns the keys of the records that a delivery concerns if it comes from this sender.
 using RecordKeysOf = std::function<std::vector<std::string>(const std::string& sender)>;
 
-// An alert that a person has just closed must stay muted when it is reported again.
-bool keeps_its_sender(const Intake& intake, const AlertRecord& record) {
-  return record.firing() ||
-         (!record.end.closed_by.empty() &&
-          intake.arrival() < record.end.stored_at + intake.config.safeguards.mute_after_resolve);
-}
-
 crdt::Result<std::string> choose_sender(const Intake& intake, const RecordKeysOf& keys_of) {
   FeatureContext& context = intake.recording.context;
   const auto grants = context.document(std::string(kGrantsKey));
@@ -30,7 +23,7 @@ crdt::Result<std::string> choose_sender(const Intake& intake, const RecordKeysOf
     for (const std::string& key : keys_of(name)) {
       const auto record = load_record(context, key);
       if (!record) return record.error();
-      if (keeps_its_sender(intake, *record)) return name;
+      if (keeps_its_name(intake, *record)) return name;
     }
   }
   // An older peer can get the next report, and knows only the shared name.
@@ -43,7 +36,10 @@ crdt::Result<std::string> choose_sender(const Intake& intake, const RecordKeysOf
 
 crdt::Result<std::string> sender_for(const Intake& intake, const AlertEvent& event) {
   return choose_sender(intake, [&](const std::string& sender) {
-    return std::vector{key_state_key(intake.recording.actor, sender, event.key)};
+    std::vector keys{key_state_key(intake.recording.actor, sender, event.key)};
+    if (!event.former_key.empty())
+      keys.push_back(key_state_key(intake.recording.actor, sender, event.former_key));
+    return keys;
   });
 }
 

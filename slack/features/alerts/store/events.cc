@@ -6,12 +6,14 @@
 #include "crdt/base/hash64.h"
 #include "crdt/base/injected_bugs.h"
 #include "slack/base/markup/mrkdwn.h"
+#include "slack/base/text/printable.h"
 #include "slack/base/text/utf8.h"
 #include "slack/domain/alert/attention.h"
 #include "slack/domain/alert/history_events.h"
 #include "slack/domain/incident/vocabulary/alert_source.h"
 #include "slack/features/alerts/show/demands.h"
 #include "slack/features/alerts/store/report_writer.h"
+#include "slack/features/alerts/store/tested_labels.h"
 #include "slack/runtime/feature/packed.h"
 
 namespace slack::alerts {
@@ -103,7 +105,8 @@ crdt::Result<Receipt> receive_trigger(const Intake& intake, const AlertEvent& ev
   const Recording& recording = intake.recording;
   const crdt::WallTime time = time_of_event(intake, event);
   if (event.time && time < record.end.at) return Receipt{IntakeAction::kRepeated};
-  Alert alert = alert_of(event, std::string_view(recording.actor).substr(kAlertActorPrefix.size()));
+  Alert alert = alert_to_route(intake, event,
+                               std::string_view(recording.actor).substr(kAlertActorPrefix.size()));
   keep_released_priority(alert, event, record);
   const auto firing =
       firing_for_trigger(recording, record, time, intake.route(alert.labels).severity);
@@ -207,7 +210,7 @@ crdt::Result<Receipt> receive_amendment(const Intake& intake, const AlertEvent& 
   if (!record.details) return Receipt{IntakeAction::kUnmatched};
   AlertDetails details = *record.details;
   const auto cut = [](std::string_view text) {
-    return to_valid_utf8(text.substr(0, kAmendedTextBytesMax));
+    return to_valid_utf8(printable_text(std::string(text)).substr(0, kAmendedTextBytesMax));
   };
   if (!event.title.empty()) details.alert.title = cut(event.title);
   if (!event.description.empty())
@@ -233,6 +236,34 @@ crdt::Result<Receipt> receive_amendment(const Intake& intake, const AlertEvent& 
   return receipt;
 }
 
+// An alert keeps the key with which it began to fire. An older peer can get the next report, and
+// knows only the former key.
+crdt::Result<std::string> stored_key_of(const Intake& intake, const AlertEvent& event) {
+  if (event.former_key.empty()) return event.key;
+  FeatureContext& context = intake.recording.context;
+  for (const std::string& key : {event.key, event.former_key}) {
+    const auto record =
+        load_record(context, key_state_key(intake.recording.actor, intake.token, key));
+    if (!record) return record.error();
+    if (keeps_its_name(intake, *record)) return key;
+  }
+  return context.has_older_peer(kDecodedKeysVersion) ? event.former_key : event.key;
+}
+
+crdt::Result<Receipt> receive_under_key(const Intake& intake, const AlertEvent& event,
+                                        std::string_view key) {
+  auto record = load_record(intake.recording.context,
+                            key_state_key(intake.recording.actor, intake.token, key));
+  if (!record) return record.error();
+  if (event.action == EventAction::kTrigger)
+    return receive_trigger(intake, event, *std::move(record));
+  if (event.action == EventAction::kResolve) return receive_resolution(intake, event, *record);
+  if (event.action == EventAction::kAmend) return receive_amendment(intake, event, *record);
+  return receive_answer(intake, *record,
+                        event.action == EventAction::kAcknowledge ? Answer::Kind::kAcknowledge
+                                                                  : Answer::Kind::kUnacknowledge);
+}
+
 }  // namespace
 
 std::string key_state_key(std::string_view actor, std::string_view token, std::string_view key) {
@@ -245,18 +276,20 @@ std::string event_actor(std::string_view source) {
   return std::string(kAlertActorPrefix).append(source);
 }
 
+// An alert that a person has just closed must stay muted when it is reported again.
+bool keeps_its_name(const Intake& intake, const AlertRecord& record) {
+  return record.firing() ||
+         (!record.end.closed_by.empty() &&
+          intake.arrival() < record.end.stored_at + intake.config.safeguards.mute_after_resolve);
+}
+
 crdt::Result<Receipt> receive_event(const Intake& intake, const AlertEvent& event) {
-  if (event.action == EventAction::kIgnore) return Receipt{};
-  auto record = load_record(intake.recording.context,
-                            key_state_key(intake.recording.actor, intake.token, event.key));
-  if (!record) return record.error();
-  if (event.action == EventAction::kTrigger)
-    return receive_trigger(intake, event, *std::move(record));
-  if (event.action == EventAction::kResolve) return receive_resolution(intake, event, *record);
-  if (event.action == EventAction::kAmend) return receive_amendment(intake, event, *record);
-  return receive_answer(intake, *record,
-                        event.action == EventAction::kAcknowledge ? Answer::Kind::kAcknowledge
-                                                                  : Answer::Kind::kUnacknowledge);
+  if (event.action == EventAction::kIgnore) return Receipt{.key = event.key};
+  const auto key = stored_key_of(intake, event);
+  if (!key) return key.error();
+  auto receipt = receive_under_key(intake, event, *key);
+  if (receipt) receipt->key = *key;
+  return receipt;
 }
 
 }  // namespace slack::alerts

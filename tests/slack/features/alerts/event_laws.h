@@ -10,10 +10,12 @@
 
 #include "slack/base/json/json_reader.h"
 #include "slack/base/markup/markup.h"
+#include "slack/base/text/charset.h"
 #include "slack/base/text/utf8.h"
 #include "slack/domain/alert/wording.h"
 #include "slack/domain/oncall/maintenance.h"
 #include "slack/features/alerts/formats/body.h"
+#include "slack/features/alerts/formats/delivery.h"
 #include "slack/features/alerts/formats/mapping.h"
 #include "slack/features/alerts/formats/monitors.h"
 #include "slack/features/alerts/formats/pager_formats.h"
@@ -75,12 +77,27 @@ inline std::string broken_body_law(std::string_view bytes) {
   return broken;
 }
 
+inline std::string broken_decoding_law(std::string_view bytes) {
+  for (const char* charset : {"", "us-ascii", "windows-1251", "shift_jis", "no such"}) {
+    const std::string text = slack::decode_text(bytes, charset);
+    if (slack::to_valid_utf8(text) != text) return "decoded text is UTF-8";
+    if (slack::to_valid_utf8(bytes) == bytes && text != bytes) return "UTF-8 stays as it is";
+    if (text.size() < bytes.size()) return "no byte is dropped";
+  }
+  const std::string title =
+      alert_of(slack::alerts::AlertEvent{.title = std::string(bytes)}, "source").title;
+  for (const char* unprintable : {"\x1b", "\a", "\xC2\x9B", "\xEF\xBF\xBF"}) {
+    if (title.find(unprintable) != title.npos) return "a title is printable";
+  }
+  return "";
+}
+
 inline std::string broken_delivery_law(std::string_view source, std::string_view bytes) {
   using namespace slack::alerts;
   if (slack::parse_json(bytes) && bytes.find('\0') == bytes.npos && repaired_json(bytes) != bytes)
     return "valid JSON needs no repair";
-  SentBody sent = Sources().read(source, bytes);
-  std::string broken;
+  SentBody sent = read_sent_bytes({}, source, bytes);
+  std::string broken = broken_decoding_law(bytes);
   for (SentItem& item : sent.items) {
     item.event.is_also_generic = false;
     if (!item.group) broken += broken_event_law(item.event);

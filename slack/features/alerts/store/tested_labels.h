@@ -1,0 +1,16 @@
+// Keeps the limits on an event's labels from changing how it is routed, or who may see it.
+#pragma once
+
+#include <string_view>
+
+#include "slack/features/alerts/formats/event.h"
+#include "slack/features/alerts/intake.h"
+
+namespace slack::alerts {
+
+// Returns alert_of(), with those values beyond the limits that the configuration tests for. Each
+// condition adds at most one.
+[[nodiscard]] Alert alert_to_route(const Intake& intake, const AlertEvent& event,
+                                   std::string_view source);
+
+}  // namespace slack::alerts

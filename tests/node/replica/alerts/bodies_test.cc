@@ -1,0 +1,168 @@
+// An alert says what its sender wrote, however the body is encoded or escaped.
+#include <array>
+
+#include "tests/node/replica/services/shop.h"
+
+namespace tests::paging {
+namespace {
+
+std::string titled_body(const std::string& title, const std::string& status = "firing") {
+  return R"({"title": ")" + title + R"(", "status": ")" + status + R"("})";
+}
+
+// Returns the alert that the body concerns, or else the response.
+json alert_from_body(Shop& team, const std::string& body, const std::string& source = "generic",
+                     const std::string& type = "") {
+  node::HttpRequest http = team.request("POST", "/alerts/" + source, {}, {team.token});
+  http.body = body;
+  http.content_type = type;
+  json reply = json::parse(team.cluster.ask(0, http).body);
+  team.wait(1s);
+  if (!reply.contains("alert")) return reply;
+  return team.read("/alerts/" + reply.at("alert").get<std::string>());
+}
+
+TEST(AlertBodies, AreUtf8OrInTheStatedCharsetOrWindows1252) {
+  Shop team;
+  const std::string russian = "text/plain; Charset=\"Windows-1251\"";
+  for (const auto& [body, type, title] : std::vector<std::array<std::string, 3>>{
+           {titled_body("Caf\xE9 m\xFCnchen \x84gro\xDF\x93"), "", "Café münchen „groß“"},
+           {titled_body("Диск, caf\xE9"), "application/json; charset=utf-8", "Диск, café"},
+           {titled_body("\xC4\xE8\xF1\xEA"), russian, "Диск"},
+           {titled_body("Сеть"), russian, "Сеть"},
+           {"title=%D1%E0%E9%F2", russian, "Сайт"},
+           {"title=5+%80", "text/plain; charset=unknown", "5 €"},
+           {"payload=" + titled_body("Th%E9"), "", "Thé"},
+           {"No caf\xE9", "", "No café (unreadable alert)"}})
+    EXPECT_EQ(alert_from_body(team, body, "generic", type)["title"], title);
+  team.send_body(
+      "{\"groupKey\": \"g\", \"alerts\": [{\"labels\": {\"alertname\": \"\xC9t\xE9\"}, "
+      R"("startsAt": "2026-03-01T14:05:09Z"}]})",
+      "alertmanager");
+  EXPECT_EQ(team.listed("Été")["state"], "firing");
+}
+
+TEST(AlertBodies, DifferentBytesAreDifferentAlerts) {
+  Shop team;
+  for (const char* title : {"\xC4\xE8\xF1\xEA", "\xD1\xE5\xF2\xFC", "a\x81", "a\x8D"})
+    team.send_body(titled_body(title));
+  EXPECT_EQ(team.attentions().size(), 4U);
+}
+
+TEST(AlertBodies, AnAlertThatAnEarlierReleaseGarbledIsRepeatedAndResolved) {
+  Shop team;
+  // The first body of each row has the text that release 0.5.0 found in the second.
+  for (const auto& [garbled, repeat, end, source] : std::vector<std::array<std::string, 4>>{
+           {titled_body("Caf\uFFFD"), titled_body("Caf\xE9"), titled_body("Caf\xE9", "ok"),
+            "generic"},
+           {titled_body(R"(C:\temp D:\\Data)"), titled_body(R"(C:\temp D:\Data)"),
+            titled_body(R"(C:\temp D:\Data)", "ok"), "generic"},
+           {"title=a&key=\uFFFD", "title=a&key=%E9", "key=%E9&status=ok", "generic"},
+           {"Subject: 5 \xC2\x80 due", "Subject: 5 \x80 due", "Subject: OK: 5 \x80 due",
+            "email"}}) {
+    const json id = alert_from_body(team, garbled, source).at("id");
+    EXPECT_EQ(alert_from_body(team, repeat, source)["id"], id) << garbled;
+    team.send_body(end, source);
+    EXPECT_THAT(team.attentions(), IsEmpty()) << garbled;
+  }
+}
+
+TEST(AlertBodies, OneInvalidEscapeMakesTheBackslashesOfItsStringLiteral) {
+  Shop team;
+  for (const char* title :
+       {R"(C:\temp\new on D:\Data)", R"(\\nas\Share\reports)", R"(D:\Data\)", R"(C:\temp\)"})
+    EXPECT_EQ(alert_from_body(team, titled_body(title))["title"], title);
+  EXPECT_EQ(alert_from_body(team, R"({"key": "D:\Data", "title": "Caf\u00e9"})")["title"], "Café");
+  EXPECT_EQ(alert_from_body(team, titled_body(R"(D:\Data {\"a\": 1})"))["title"],
+            R"(D:\Data {"a": 1})");
+}
+
+TEST(AlertBodies, AFormCanRepeatAFieldAndHaveMany) {
+  Shop team;
+  std::string form = "title=Full&labels=env:prod&labels=team:db&title=Full";
+  for (int i = 0; i < 100; ++i) form.append("&f").append(std::to_string(i)).append("=1");
+  json alert = alert_from_body(team, form);
+  EXPECT_EQ(alert["title"], "Full");
+  EXPECT_EQ(alert["labels"]["env"], "prod");
+  EXPECT_EQ(alert["labels"]["team"], "db");
+  for (int i = 0; i < 50'000; ++i) form += "&a";
+  EXPECT_THAT(team.post_alerts(form, 0, "generic").body, HasSubstr("more than 50000 fields"));
+  EXPECT_THAT(team.send_body("payload={").body, HasSubstr("the form's payload: "));
+}
+
+TEST(AlertBodies, ColorsAndUnprintableCharactersAreRemoved) {
+  Shop team;
+  const std::string text =
+      "\x1b[1;32mDisk\x1b(B\x1b[m \xC2\x9B"
+      "full\xEF\xBF\xBF";
+  team.send_body(json{{"title", text}, {"description", text}, {"labels", {{text, text}}}}.dump());
+  team.send_body("Subject: " + text + "\n\n" + text, "email");
+  json grouped = team.alert("", {{"alertname", text}});
+  grouped["annotations"]["description"] = text;
+  team.send_group({grouped});
+  const json all = team.read("/alerts").at("alerts");
+  ASSERT_EQ(all.size(), 3U);
+  for (const json& alert : all) {
+    EXPECT_EQ(alert.at("title"), "Disk full");
+    const std::string details = team.read("/alerts/" + alert.value("id", "")).dump();
+    for (const char* rest : {";32m", "\\u001b", "\xC2\x9B", "\xEF\xBF\xBF"})
+      EXPECT_THAT(details, Not(HasSubstr(rest)));
+  }
+}
+
+TEST(AlertBodies, PythonsNumbersAreRead) {
+  Shop team;
+  json alert =
+      alert_from_body(team, R"({"title": "Bad "x": NaN", "labels": {"a": NaN, "b": -Infinity}})");
+  EXPECT_EQ(alert["title"], R"(Bad "x": NaN)");
+  EXPECT_EQ(alert["labels"]["b"], "-Infinity");
+}
+
+TEST(AlertBodies, APrivateRuleSeesTheLabelsBeyondTheLimits) {
+  Shop team(
+      R"({"alerts": {"rules": [{"match": {"scope": "*security"},
+          "private": true, "lead": "U1"}]}})");
+  json names{{"scope", "security"}};
+  json values;
+  for (int i = 0; i < 150; ++i) {
+    names["a" + std::to_string(i)] = i;
+    values["scope"].push_back(i);
+  }
+  values["scope"].push_back("security");
+  const json long_value{{"scope", std::string(2000, 'a') + "security"}};
+  std::string title;
+  for (const json& labels : {names, values, long_value}) {
+    title += 'a';
+    const json body{{"title", title}, {"key", title}, {"labels", labels}};
+    EXPECT_EQ(team.write("POST", "/alert-rules/test?source=generic", body)["alerts"][0]["private"],
+              true);
+    team.send_body(body.dump());
+    EXPECT_LE(team.read("/alerts/" + team.listed(title).value("id", "")).at("labels").size(), 103U);
+  }
+  team.write("POST", "//v2/alerts", {{"message", "b"}, {"details", names}}, {team.token});
+  team.wait(1s);
+  EXPECT_EQ(team.attentions().size(), 4U);
+  EXPECT_EQ(team.read("/alerts", {team.sign_in_from_slack("U3")})["alerts"].size(), 0U);
+}
+
+TEST(AlertBodies, ALongListLetsOtherKeysPassButNotItsOwn) {
+  Shop team;
+  team.split_off(0);
+  const auto submit = [&](const json& body) {
+    return team.cluster.submit(0, team.request("POST", "/alerts/generic", body, {team.token}));
+  };
+  json list(std::vector<json>(700, {{"key", "a"}, {"status", "ignore"}}));
+  list.push_back({{"key", "last"}, {"title", "Last"}});
+  list.push_back({{"name", "Odd"}});
+  const auto large = submit(list);
+  submit({{"key", "last"}, {"status", "resolved"}});
+  const auto other = submit({{"title", "Other"}});
+  while (team.cluster.reply(0, other) == nullptr) team.cluster.pass(1ms);
+  EXPECT_EQ(team.cluster.reply(0, large), nullptr);
+  team.wait(2s);
+  EXPECT_EQ(team.listed("Last")["state"], "resolved");
+  EXPECT_EQ(team.listed("Odd (unreadable alert)")["state"], "firing");
+}
+
+}  // namespace
+}  // namespace tests::paging
