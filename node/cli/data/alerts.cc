@@ -19,6 +19,7 @@
 #include "slack/base/text/calendar.h"
 #include "slack/base/text/form.h"
 #include "slack/base/text/typed_text.h"
+#include "slack/features/alerts/formats/body.h"
 
 namespace node::cli {
 namespace {
@@ -55,7 +56,7 @@ crdt::Result<nlohmann::json> delivery_of_labels(const std::vector<std::string>& 
   return body;
 }
 
-// A file of JSON or YAML is sent as JSON. An e-mail message or a form is sent as it is.
+// Whatever a monitor can send is sent as it is. YAML is sent as JSON.
 crdt::Result<std::string> delivery_to_test(const AlertTestOptions& options) {
   if (options.file.empty()) {
     if (options.labels.empty())
@@ -65,7 +66,9 @@ crdt::Result<std::string> delivery_to_test(const AlertTestOptions& options) {
     return slack::json_text(*delivery);
   }
   auto text = read_text_input(options.file);
-  if (!text || slack::equal_ignoring_case(options.source, "email")) return text;
+  if (!text || slack::equal_ignoring_case(options.source, "email") ||
+      slack::alerts::parse_sent_body(*text))
+    return text;
   const auto value = slack::parse_edited_file(*text);
   if (!value) return crdt::Error(options.file + ": " + value.error().message);
   return value->is_string() ? *text : slack::json_text(*value);

@@ -71,6 +71,15 @@ TEST_F(AlertCommands, RulesInYamlAndUtf16CanBeTried) {
   EXPECT_THAT(muster({"config", "set", "incident/setings", "{}"}), HasSubstr("incident/settings?"));
 }
 
+TEST_F(AlertCommands, ABodyIsTriedAsTheRouteReadsIt) {
+  for (const char* body : {"{\"title\": \"Caf\xE9: C:\\Data\",}", R"(title=Café: C:\Data)",
+                           R"(title: 'Café: C:\Data')"}) {
+    node::replace_file(file("body"), body).value();
+    EXPECT_THAT(muster({"alerts", "test", "--source", "generic", "--file", file("body")}),
+                HasSubstr(R"(Café: C:\Data (firing))"));
+  }
+}
+
 TEST(HelpAndVersion, AreAlsoCommands) {
   EXPECT_EQ(tests::run_muster({"help"}), tests::run_muster({"--help"}));
   EXPECT_EQ(tests::run_muster({"help", "ir", "list"}), tests::run_muster({"ir", "list", "--help"}));
