@@ -4,7 +4,9 @@
 
 #include <nlohmann/json.hpp>
 
+#include "node/os/clock.h"
 #include "node/os/text_file.h"
+#include "slack/base/text/calendar.h"
 #include "tests/cluster/cluster.h"
 
 namespace {
@@ -33,7 +35,7 @@ TEST_F(AlertCommands, AGrantedSenderDeliversMegabytesAndDoctorNamesARefusal) {
     nlohmann::json body{{"groupKey", "g"}, {"message", std::string(message_bytes, 'm')}};
     for (int i = 0; i < 200; ++i) {
       body["alerts"].push_back({{"labels", {{"alertname", "Slow"}, {"pod", std::to_string(i)}}},
-                                {"startsAt", "2026-12-01T10:00:00Z"}});
+                                {"startsAt", slack::timestamp_text(node::read_clock().wall)}});
     }
     const auto answer =
         node::HttpClient("127.0.0.1", cluster.peers().admin_port(peer), tests::Cluster::kPatience)
