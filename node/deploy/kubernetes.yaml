@@ -91,11 +91,11 @@ spec:
         # Only this container sees the bootstrap file, which holds the keys of all peers.
         - name: bootstrap
           image: muster:0.6.0
-          args: [bootstrap, peer, --file, /run/secrets/bootstrap/bootstrap.json]
+          args: [bootstrap, peer, --file, /run/secrets/bootstrap/bootstrap.json,
+                 --settings-file, /etc/muster/settings.yaml]
           env:
-            # Merged into config.json at every start.
-            # docs/reference/configuration.md lists the keys.
-            - name: MUSTER_SETTINGS
+            # An upgrade replaces these. Your own settings go into the Secret muster-settings.
+            - name: MUSTER_DEFAULTS
               value: |
                 {
                   "admin": {
@@ -113,6 +113,8 @@ spec:
                     "signing_secret_file": "/run/secrets/slack/signing-secret"
                   }
                 }
+            - name: MUSTER_SETTINGS
+              value: ""  # Clears the value of an earlier manifest.
           resources:
             requests: {cpu: 100m, memory: 64Mi}
             limits: {memory: 128Mi}
@@ -122,6 +124,7 @@ spec:
             capabilities: {drop: [ALL]}
           volumeMounts:
             - {name: bootstrap, mountPath: /run/secrets/bootstrap, readOnly: true}
+            - {name: settings, mountPath: /etc/muster, readOnly: true}
             - {name: store, mountPath: /var/lib/muster}
       containers:
         - name: muster
@@ -158,12 +161,15 @@ spec:
           volumeMounts:
             # Peers reload these secrets. With subPath or an immutable Secret, no update arrives.
             - {name: slack, mountPath: /run/secrets/slack, readOnly: true}
+            - {name: settings, mountPath: /etc/muster, readOnly: true}
             - {name: store, mountPath: /var/lib/muster}
       volumes:
         - name: bootstrap
           secret: {secretName: muster-bootstrap, defaultMode: 0440}
         - name: slack
           secret: {secretName: muster-slack, defaultMode: 0440}
+        - name: settings
+          secret: {secretName: muster-settings, defaultMode: 0440, optional: true}
   volumeClaimTemplates:
     - metadata:
         name: store

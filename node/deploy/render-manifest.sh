@@ -15,5 +15,6 @@ cat <<'TEXT'
 #
 # After `kubectl scale`, --server-side refuses this file until `replicas` matches.
 TEXT
+# Applying this file is not a request to leave Socket Mode, so it does not remove that token.
 helm template muster "$(dirname -- "$0")/chart" --set image.repository=muster,slack.mode=http |
-  sed '1d; /^# Source: /d; /^$/d'
+  sed '1d; /^# Source: /d; /^$/d; /"app_token_file": null,$/d'

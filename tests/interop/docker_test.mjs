@@ -14,6 +14,7 @@ import { newChild, ON_CALL, releasedFile, shell, sourcePath, until } from "./sup
 const { INTEROP_TOOLS, PATH } = process.env;
 const [CONSOLE, SLACK] = ["http://127.0.0.1:8081", "127.0.0.1:8080"];
 const GUIDE = readFileSync(sourcePath("docs/guides/containers.md"), "utf8");
+const UPGRADING = readFileSync(sourcePath("docs/guides/upgrade.md"), "utf8");
 const [IMAGE] = GUIDE.match(/muster:\d+\.\d+\.\d+/);
 const UP = "docker compose up --detach --wait";
 
@@ -31,8 +32,11 @@ const env = {
 const sh = (script) => shell(`exec </dev/null; ${script}`, { env, cwd });
 
 cpSync(`${INTEROP_TOOLS}/package`, `${folder}/context`, { recursive: true });
-for (const name of ["Containerfile", "compose.yaml", "compose-haproxy.cfg"])
-  cpSync(sourcePath(`node/deploy/${name}`), `${cwd}/${name}`);
+function installFiles() {
+  for (const name of ["Containerfile", "compose.yaml", "compose-haproxy.cfg"])
+    cpSync(sourcePath(`node/deploy/${name}`), `${cwd}/${name}`);
+}
+installFiles();
 writeFileSync(`${folder}/daemon.json`, "{}");
 daemon.spawn("dockerd", [
   ...["--host", env.DOCKER_HOST, "--config-file", `${folder}/daemon.json`, "--iptables=false"],
@@ -67,16 +71,23 @@ test("one command builds the image, starts three peers and prints a sign-in link
   assert.match(await sh("ls bootstrap.json muster-operator"), /operator\.key/);
 });
 
-test("with two peers killed, the third pages and takes the acknowledgement", async (t) => {
+const muster = async (words) =>
+  (await sh(`docker exec -i muster-muster-0-1 muster ${words} --wait all --timeout 60s`)).trim();
+
+// Receives pages on the gateway of the Compose network, which must exist.
+async function startPager(t) {
   const pages = [];
   const pager = await listen((_, body) => void pages.push(body));
   const [{ IPAM }] = JSON.parse(await sh("docker network inspect muster_default"));
   const [{ Gateway }] = IPAM.Config;
   const bridge = forward(createServer(), new URL(pager.url).port, "127.0.0.1").listen(80, Gateway);
   t.after(() => bridge.close() && pager.close());
-  const muster = async (words) =>
-    (await sh(`docker compose exec -T muster-0 muster ${words} --wait all --timeout 60s`)).trim();
-  await muster(`providers set webhook url=http://${Gateway}/ allow_http=true`);
+  return { pages, url: `http://${Gateway}/` };
+}
+
+test("with two peers killed, the third pages and takes the acknowledgement", async (t) => {
+  const { pages, url } = await startPager(t);
+  await muster(`providers set webhook url=${url} allow_http=true`);
   await muster(`apply - <<<'${JSON.stringify(ON_CALL)}'`);
   const monitor = await muster("admins grant monitor --service shop");
   const reader = { url: CONSOLE, token: await muster("admins grant viewer") };
@@ -98,17 +109,68 @@ test("with two peers killed, the third pages and takes the acknowledgement", asy
   assert.deepEqual((await sh("docker compose ps --services")).match(/muster-\d/g), ["muster-2"]);
 });
 
-// The programs are this build's in both steps. `./run upgrade-test` covers the released ones.
-test("an installation from the Compose file of 0.4.0 keeps its data and Slack", async () => {
-  await sh("docker compose down --volumes --timeout 0");
-  writeFileSync(`${cwd}/released.yaml`, await releasedFile("compose.yaml"));
-  writeFileSync(`${cwd}/.env`, `SLACK_SIGNING_SECRET=${signingSecret}\n`);
-  const answers = (text) =>
-    retry(`/ir ${text} works`, async () => /the disk/.test(await slashCommand(SLACK, text, text)));
-  await sh(`MUSTER_IMAGE=${IMAGE} COMPOSE_FILE=released.yaml ${UP}`);
-  await answers("add Replace the disk");
+const SLACK_VARIABLE = `SLACK_SIGNING_SECRET=${signingSecret}`;
+
+// Installs 0.4.0 as its manual says: Slack's variable is exported, and the provider and the public
+// URL are in compose.yaml. Returns a function that checks the data, Slack and a new page.
+async function installRelease(t) {
+  cpSync(sourcePath("build/released/f5104b1/muster"), `${folder}/released/muster`);
+  writeFileSync(`${folder}/released/Dockerfile`, `FROM ${IMAGE}\nCOPY muster /usr/bin/\n`);
+  await sh(`docker compose down --volumes --timeout 0; rm -rf .env settings
+    docker compose build init; docker build -t muster:0.4.0 ${folder}/released`);
+  t.after(installFiles);
+  for (const name of ["compose.yaml", "compose-haproxy.cfg"])
+    writeFileSync(`${cwd}/${name}`, await releasedFile(name));
+  await sh(`${SLACK_VARIABLE} docker compose create`);
+  const { pages, url } = await startPager(t);
+  const paging = JSON.stringify({ webhook: { url, allow_http: true } });
+  await sh(`sed -i 's|"peers": {|"paging": ${paging}, &|; s|${CONSOLE}|https://m.test|' compose.yaml
+    ${SLACK_VARIABLE} ${UP}`);
+  await muster(`apply - <<<'${JSON.stringify(ON_CALL)}'`);
+  const monitor = await muster("admins grant monitor --service shop");
+
+  const answers = (text, id) =>
+    retry(`/ir ${text} works`, async () => /the disk/.test(await slashCommand(SLACK, text, id)));
+  const worksAs = async (image) => {
+    const version = await sh("docker exec muster-muster-0-1 muster --version");
+    assert.equal(version.trim().replace(" ", ":"), image);
+    await answers("list");
+    const alert = { title: `Down under ${image}` };
+    await retry("the alert is accepted",
+      async () => (await post(`/api/v1/alerts/generic?token=${monitor}`, alert)).ok);
+    const page = await until("the page", () => pages.find((text) => text.includes(alert.title)));
+    assert.ok((await post(page.match(/https:\/\/m\.test(\/paging\/[^"\\]+)/)[1])).ok);
+  };
+  await answers("add Replace the disk", "once");
+  await worksAs("muster:0.4.0");
+  return worksAs;
+}
+
+test("an installation of 0.4.0 that follows the guide still pages", async (t) => {
+  const worksAs = await installRelease(t);
+  writeFileSync(`${cwd}/.env`, `${SLACK_VARIABLE}\n`);
+  await sh(UPGRADING.match(/mkdir -p settings[^`]*/)[0]);
+  installFiles();
   await sh(UP);
-  await answers("list");
+  await worksAs(IMAGE);
+  assert.doesNotMatch(await sh("docker compose logs"), /muster: WARNING/);
+  assert.match(await sh("docker compose run --rm sign-in"), /https:\/\/m\.test\/ui\/#\/link/);
+});
+
+test("an installation of 0.4.0 whose files are just replaced keeps Slack and pages", async (t) => {
+  const worksAs = await installRelease(t);
+  installFiles();
+  await assert.rejects(sh("docker compose up --detach"), /"wait-for-peer" didn't complete/);
+  assert.match(await sh("docker compose logs muster-0"), /SLACK_SIGNING_SECRET is not set/);
+  await sh(`${SLACK_VARIABLE} ${UP}`);
+  await worksAs(IMAGE);
+  assert.match(await sh("docker compose logs muster-0"), /WARNING: kept .*paging\.webhook/);
+
+  // HAProxy is running this time.
+  await assert.rejects(sh("docker compose up --detach"), /"wait-for-peer" didn't complete/);
+  writeFileSync(`${cwd}/settings/settings.yaml`, "slack: {enabled: false}\n");
+  await sh(GUIDE.match(/docker compose up [^`]*--force-recreate/)[0]);
+  assert.match(await sh("docker compose exec -T muster-1 cat config.json"), /"enabled": false/);
 });
 
 test("an app-level token selects Socket Mode", async () => {
@@ -116,8 +178,8 @@ test("an app-level token selects Socket Mode", async () => {
   const variables = "SLACK_APP_TOKEN=xapp-1\nSLACK_BOT_TOKEN=xoxb-1\nMUSTER_URL=https://m.test\n";
   writeFileSync(`${cwd}/.env`, variables);
   const { services } = JSON.parse(await sh("docker compose config --format json"));
-  const text = services["muster-0"].environment.MUSTER_SETTINGS;
-  const { slack, admin } = JSON.parse(text.replace("HAS_SLACK", "true"));
+  const text = services["muster-0"].environment.MUSTER_DEFAULTS;
+  const { slack, admin } = JSON.parse(text);
   assert.deepEqual(Object.keys(slack), ["app_token_env", "bot_token_env", "enabled"]);
   assert.equal(admin.public_url, "https://m.test");
 });

@@ -13,6 +13,7 @@ const env = { ...process.env, KUBECONFIG: at("kubeconfig"), KUBECACHEDIR: at("ca
 const sh = (script) => shell(script, { env, cwd: etcd.folder });
 
 const GUIDE = readFileSync(sourcePath("docs/guides/containers.md"), "utf8");
+const UPGRADING = readFileSync(sourcePath("docs/guides/upgrade.md"), "utf8");
 const commandFor = (task) => GUIDE.match(new RegExp(`\\| ${task} \\|[^\`]*\`(kubectl [^\`]+)\``))[1];
 const APPLY = GUIDE.match(/kubectl apply .*kubernetes\.yaml/)[0];
 
@@ -97,8 +98,8 @@ test("the chart installs without Slack, and upgrades keep the secrets and the si
   await createSecret("muster-bootstrap", "bootstrap.json");
   assert.match(await sh(INSTALL), /3 peers\. Slack mode: none\.\n\nTo sign in/);
   await sh("kubectl wait --for=create pod/muster-2 --timeout 60s");
-  assert.deepEqual((await settings()).slack, { enabled: false });
-  assert.deepEqual((await podSpec()).volumes.map(({ name }) => name), ["bootstrap"]);
+  assert.equal((await settings()).slack, undefined);
+  assert.deepEqual((await podSpec()).volumes.map(({ name }) => name), ["bootstrap", "settings"]);
 
   await createSecret("muster-slack", "misspelled");
   await assert.rejects(sh(UPGRADE), /needs the key signing-secret or app-token/);
@@ -140,7 +141,7 @@ test("the chart's other values reach a pod and an Ingress", async () => {
   assert.deepEqual(spec.nodeSelector, values.nodeSelector);
   assert.deepEqual(spec.imagePullSecrets, [{ name: "registry" }]);
   assert.equal(spec.containers[0].volumeMounts[0].mountPath, "/run/secrets/extra/oidc");
-  assert.match(spec.initContainers[0].env[0].value, /"map_bytes": 68719476736\n/);
+  assert.match(spec.initContainers[0].env[1].value, /"map_bytes": 68719476736\n/);
   assert.equal((await settings()).admin.public_url, "https://muster.example.com");
   assert.match(await sh("kubectl get ingress muster"), /edge +muster\.example\.com/);
   assert.match(await sh("kubectl get pvc store-muster-1"), /fast/);
@@ -158,11 +159,18 @@ for (const [name, upgrade] of [
     await sh(`${APPLY}; ${commandFor("Scale up")}`);
     const kept = async () => ({
       ...(await statefulSet()),
-      template: (await podSpec()).volumes,
-      slack: (await settings()).slack,
+      template: (await podSpec()).volumes.filter(({ name }) => name !== "settings"),
+      slack: { app_token_file: null, ...(await settings()).slack },
     });
     const before = await kept();
+    const former = await settings();
+    await sh(UPGRADING.match(/kubectl get statefulset[^`]*/)[0]);
     await sh(upgrade);
+    const { secret } = (await podSpec()).volumes.find(({ name }) => name === "settings");
+    const { data } = JSON.parse(await sh(`kubectl get secret ${secret.secretName} -o json`));
+    assert.deepEqual(JSON.parse(atob(data["settings.yaml"])), former);
+    const variables = (await podSpec()).initContainers[0].env.filter(({ value }) => value);
+    assert.deepEqual(variables.map(({ name }) => name), ["MUSTER_DEFAULTS"]);
     assert.deepEqual(await kept(), before);
     assert.doesNotMatch((await podSpec()).containers[0].image, /0\.4\.0/);
     if (name !== "chart") return;

@@ -18,12 +18,13 @@ bootstrapSecret: muster-bootstrap
 
 slack:
   # http, socket, none, or auto, which chooses by the keys of the Secret. `helm template` cannot see
-  # that Secret, so auto then means none.
+  # that Secret, so auto then finds no Slack. Only none removes Slack from peers that have it.
   mode: auto
   # Your Secret with the key bot-token, and signing-secret for http or app-token for socket.
   secret: muster-slack
 
-# Merged into config.json at every start. docs/reference/configuration.md lists the keys.
+# Merged into config.json at every start. docs/reference/configuration.md lists the keys. If this
+# is empty, peers keep their settings. The optional Secret muster-settings overrides it.
 settings: {}
 
 # The names of further Secrets. Each is mounted at /run/secrets/extra/NAME, for use in `settings`.

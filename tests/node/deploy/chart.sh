@@ -42,15 +42,32 @@ refuses initialPeers=27 initialPeers
 refuses slack.mode=on socket
 refuses ingress.host=https://muster.example.com host
 
-# Muster accepts the settings of each mode, with the user's merged into them.
+# Runs the init container's command with the values $1. Every call uses the same volume.
+prepare() {
+  render "$1" >"$work/rendered"
+  "$muster" bootstrap peer --file "$work/keys" --name muster-0 --dir "$work/peer" \
+    --defaults "$(variable MUSTER_DEFAULTS)" --settings "$(variable MUSTER_SETTINGS)"
+}
+variable() { sed -n -E "/name: $1/,/- name:|resources:/s/^ {16}//p" "$work/rendered"; }
+has() { grep -qF "$1" "$work/peer/config.json"; }
+
+# Each mode replaces the one before it, and the user's settings are merged into it.
 "$muster" bootstrap init --cluster test --file "$work/keys" --operator-dir "$work/operator"
-for expected in 'none:"enabled": false' http:signing-secret socket:app-token; do
+off='"enabled": false' former=app-token
+for expected in "auto:$off" http:signing-secret "none:$off" socket:app-token http:signing-secret \
+  socket:app-token; do
   mode=${expected%%:*}
-  settings=$(render "slack.mode=$mode,settings.slack.listen=0.0.0.0:99" |
-    sed -n '/^ \{16\}{$/,/^ \{16\}}$/p')
-  "$muster" bootstrap peer --file "$work/keys" --name muster-0 --dir "$work/$mode" \
-    --settings "$settings"
+  prepare "slack.mode=$mode,settings.slack.listen=0.0.0.0:99"
   for text in "${expected#*:}" 0.0.0.0:99; do
-    grep -qF "$text" "$work/$mode/config.json" || fail "the settings for $mode lack $text"
+    has "$text" || fail "the settings for $mode lack $text"
   done
+  ! has "$former" || fail "the settings for $mode still have $former"
+  former=${expected#*:}
 done
+
+prepare slack.mode=auto
+for text in app-token 0.0.0.0:99; do
+  has "$text" || fail "an upgrade without the former values drops $text"
+done
+prepare slack.mode=socket,settings.log.level=debug
+! has 0.0.0.0:99 || fail "a setting that was deleted from the values stays"

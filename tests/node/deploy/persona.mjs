@@ -26,7 +26,7 @@ const additions = {
     slack: {
       api_url: slackApi, public_url: `http://127.0.0.1:${consentPort}`, client_id: "1.2",
       app_token_env: "SLACK_APP_TOKEN", client_secret_env: "SLACK_CLIENT_SECRET",
-      bot_token_env: "SLACK_BOT_TOKEN", bot_token_file: undefined,
+      bot_token_env: "SLACK_BOT_TOKEN",
     },
     personas: { allow_private_addresses: true },
     log: { stdout: true, file: "muster.log" },

@@ -28,6 +28,10 @@ const set = yaml.loadAll(manifest).find(({ kind }) => kind === "StatefulSet");
 const podSpec = set.spec.template.spec;
 const user = readDeployFile("Containerfile").match(/^USER (.*)/m)[1];
 
+// Docker and the kubelet mount an empty folder if the operator has no settings.
+const noSettings = `${work}/secrets/muster-settings`;
+fs.mkdirSync(noSettings, { recursive: true });
+
 const task = "Replace the disk";
 const slackAddress = (pod) => `${pod.address}:8080`;
 const readiness = async (pod) => (await fetch(`http://${slackAddress(pod)}/readyz`)).text();
@@ -53,11 +57,7 @@ function compareProxyRules() {
  */
 function withAdditions(env, additions) {
   if (!additions) return env;
-  const settings = JSON.parse(env.MUSTER_SETTINGS?.replace("HAS_SLACK", "true") ?? "{}");
-  for (const [section, keys] of Object.entries(additions.settings)) {
-    settings[section] = { ...settings[section], ...keys };
-  }
-  return { ...env, ...additions.env, MUSTER_SETTINGS: JSON.stringify(settings) };
+  return { ...env, ...additions.env, MUSTER_SETTINGS: JSON.stringify(additions.settings) };
 }
 
 /** @param {Promise<import("./podman.mjs").Running>[]} starting */
@@ -82,7 +82,8 @@ function composeContainer(name, additions) {
     entrypoint: service.entrypoint,
     command: service.command,
     env: withAdditions(service.environment, additions),
-    volumes: service.volumes.map((volume) => volume.replace(/^\.\/[^:]*/, deployFile)),
+    volumes: service.volumes.map((volume) =>
+      volume.replace("./settings", noSettings).replace(/^\.\/[^:]*/, deployFile)),
     flags: [
       `--read-only=${service.read_only ?? false}`, `--privileged=${service.privileged ?? false}`,
       ...each("user", service.user && [service.user]), ...each("cap-drop", service.cap_drop),

@@ -32,28 +32,28 @@
 {{- end -}}
 {{- end -}}
 
+{{/* A peer keeps a setting that is left out, so a missing Secret does not turn Slack off. */}}
 {{- define "muster.defaultSettings" -}}
 {{- $mode := include "muster.slackMode" . -}}
+{{- if eq .Values.slack.mode "none" }}
 slack:
-  {{- if eq $mode "none" }}
   enabled: false
-  {{- else }}
-  bot_token_file: /run/secrets/slack/bot-token
-  {{- end }}
-  {{- if eq $mode "socket" }}
+{{- else if eq $mode "socket" }}
+slack:
   app_token_file: /run/secrets/slack/app-token
-  {{- else if eq $mode "http" }}
+  bot_token_file: /run/secrets/slack/bot-token
+  signing_secret_file: null
+  previous_signing_secret_file: null
+{{- else if eq $mode "http" }}
+slack:
+  app_token_file: null
+  bot_token_file: /run/secrets/slack/bot-token
   signing_secret_file: /run/secrets/slack/signing-secret
   previous_signing_secret_file: /run/secrets/slack/previous-signing-secret
-  {{- end }}
+{{- end }}
 admin:
   listen: 0.0.0.0:8081
   public_url: {{ with .Values.ingress.host }}https://{{ . }}{{ else }}http://127.0.0.1:8081{{ end }}
 peers:
   seeds: ["muster-peers:7100"]
-{{- end -}}
-
-{{- define "muster.settings" -}}
-{{- $defaults := include "muster.defaultSettings" . | fromYaml -}}
-{{- mergeOverwrite $defaults .Values.settings | toPrettyJson -}}
 {{- end -}}

@@ -50,13 +50,20 @@ spec:
         # Only this container sees the bootstrap file, which holds the keys of all peers.
         - name: bootstrap
           image: {{ include "muster.image" . }}
-          args: [bootstrap, peer, --file, /run/secrets/bootstrap/bootstrap.json]
+          args: [bootstrap, peer, --file, /run/secrets/bootstrap/bootstrap.json,
+                 --settings-file, /etc/muster/settings.yaml]
           env:
-            # Merged into config.json at every start.
-            # docs/reference/configuration.md lists the keys.
-            - name: MUSTER_SETTINGS
+            # An upgrade replaces these. Your own settings go into the Secret muster-settings.
+            - name: MUSTER_DEFAULTS
               value: |
-                {{- include "muster.settings" . | nindent 16 }}
+                {{- include "muster.defaultSettings" . | fromYaml | toPrettyJson | nindent 16 }}
+            - name: MUSTER_SETTINGS
+            {{- with .Values.settings }}
+              value: |
+                {{- toPrettyJson . | nindent 16 }}
+            {{- else }}
+              value: ""  # Clears the value of an earlier manifest.
+            {{- end }}
           resources:
             requests: {cpu: 100m, memory: 64Mi}
             limits: {memory: 128Mi}
@@ -66,6 +73,7 @@ spec:
             capabilities: {drop: [ALL]}
           volumeMounts:
             - {name: bootstrap, mountPath: /run/secrets/bootstrap, readOnly: true}
+            - {name: settings, mountPath: /etc/muster, readOnly: true}
             - {name: store, mountPath: /var/lib/muster}
       containers:
         - name: muster
@@ -103,6 +111,7 @@ spec:
             {{- range $i, $name := .Values.extraSecrets }}
             - {name: extra-{{ $i }}, mountPath: /run/secrets/extra/{{ $name }}, readOnly: true}
             {{- end }}
+            - {name: settings, mountPath: /etc/muster, readOnly: true}
             - {name: store, mountPath: /var/lib/muster}
       volumes:
         - name: bootstrap
@@ -115,6 +124,8 @@ spec:
         - name: extra-{{ $i }}
           secret: {secretName: {{ $name }}, defaultMode: 0440}
         {{- end }}
+        - name: settings
+          secret: {secretName: muster-settings, defaultMode: 0440, optional: true}
   volumeClaimTemplates:
     - metadata:
         name: store
