@@ -15,6 +15,7 @@
 #include "slack/features/alerts/front/opsgenie.h"
 #include "slack/features/alerts/front/reception.h"
 #include "slack/features/alerts/hooks.h"
+#include "slack/features/alerts/mail/recipients.h"
 #include "slack/features/alerts/store/events.h"
 #include "slack/features/alerts/store/groups.h"
 
@@ -139,6 +140,7 @@ class DeliveryRequest {
   void address_items(const AlertConfig& config) {
     const std::string bound = service_of_token(context_, token_);
     const bool is_addressed = bound.empty() && !sent_.recipients.empty();
+    if (is_addressed && !dry_run_) note_mailed_names(context_, sent_.recipients);
     services_ = is_addressed ? services_addressed(config, sent_, "") : std::set{bound};
     for (const std::string& service : services_) {
       for (SentItem& item : sent_.items)

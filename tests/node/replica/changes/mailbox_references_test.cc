@@ -49,6 +49,12 @@ TEST_F(MailReferences, OnlyAnOperatorAddsAServiceThatWouldTakeRecentMail) {
   EXPECT_THAT(warnings_for(new_service("db")), Not(HasSubstr("takes that mail")));
 }
 
+TEST_F(MailReferences, PostedMailCountsToo) {
+  team.token = team.grant("relay", "alerts");
+  EXPECT_EQ(team.send_body("To: noc@example.com\nSubject: Disk\n\n", "email").status, 200);
+  EXPECT_EQ(add_as_manager("noc").status, 403);
+}
+
 TEST_F(MailReferences, ADeletionNamesTheMailboxAlsoAfterARename) {
   team.apply(new_service("db"));
   mail("monitoring+db@example.com", "OK: Lag");
