@@ -1,6 +1,7 @@
 #include "slack/features/alerts/formats/sources.h"
 
 #include "slack/base/json/json_reader.h"
+#include "slack/base/text/ascii.h"
 #include "slack/base/text/typed_text.h"
 #include "slack/features/alerts/formats/body.h"
 #include "slack/features/alerts/formats/monitors.h"
@@ -14,7 +15,13 @@ bool sends_groups(std::string_view source) {
   return source == "alertmanager" || source == "grafana";
 }
 
-// Declared sources come first, then Muster's own format, and then the monitors.
+bool sends_titled_events(std::string_view source) {
+  return source == "datadog" || source == "grafana-legacy" || source == "grafana-oncall" ||
+         source == "new-relic";
+}
+
+// Declared sources come first, then Muster's own format, and then the monitors. A script can add
+// any field to its body, so a body with a title is its own unless the monitor sends titles too.
 std::string_view recognize_source(const Sources& sources, std::string_view named,
                                   const nlohmann::json& body) {
   if (named != kGenericSource && named != kMailSource) return named;
@@ -25,7 +32,11 @@ std::string_view recognize_source(const Sources& sources, std::string_view named
   if (named == kMailSource || sources.declared.contains(named) ||
       sources.find(named)->recognizes(reader))
     return named;
+  const bool has_title = !scalar_text(reader.find("title")).empty();
   for (const auto& [name, monitor] : monitors()) {
+    const bool is_group =
+        sends_groups(name) && (body.contains("groupKey") || body.contains("groupLabels"));
+    if (has_title && !is_group && !sends_titled_events(name)) continue;
     if (monitor.mapping.recognizes(reader)) return name;
   }
   return named;
@@ -50,6 +61,26 @@ crdt::Result<SentItem> read_sent_item(const Sources& sources, std::string_view n
   return SentItem{std::string(source), *std::move(event)};
 }
 
+// A script fires with {"title": "Down", "state": "alerting"}, which fits a monitor. It resolves by
+// adding a status, which makes the body Muster's own. Such a resolution also ends the alert that
+// the body would raise without its status.
+void add_sent_item(const Sources& sources, SentItem item, const nlohmann::json& body,
+                   SentBody& sent) {
+  const bool is_own_resolution =
+      item.source == kGenericSource && item.event.action == EventAction::kResolve;
+  sent.items.push_back(std::move(item));
+  if (!is_own_resolution) return;
+  nlohmann::json trigger = nlohmann::json::object();
+  for (const auto& field : body.items()) {
+    if (!equal_ignoring_case(trim(field.key()), "status")) trigger[field.key()] = field.value();
+  }
+  auto other = read_sent_item(sources, kGenericSource, trigger);
+  if (!other || !sends_titled_events(other->source)) return;
+  other->event.action = EventAction::kResolve;
+  other->event.failing_since.reset();
+  sent.items.push_back(*std::move(other));
+}
+
 SentBody read_sent_list(const Sources& sources, std::string_view named,
                         const nlohmann::json& list) {
   SentBody sent;
@@ -59,7 +90,7 @@ SentBody read_sent_list(const Sources& sources, std::string_view named,
             ? read_sent_item(sources, named, list[i])
             : crdt::Error("a list can have " + std::to_string(kListedEventsMax) + " alerts");
     if (item) {
-      sent.items.push_back(*std::move(item));
+      add_sent_item(sources, *std::move(item), list[i], sent);
     } else if (sent.error.empty()) {
       sent.error = "$[" + std::to_string(i) + "]: " + item.error().message;
       sent.unread = json_text(list[i]);
@@ -99,8 +130,12 @@ SentBody Sources::read(std::string_view source, std::string_view body) const {
     return read_sent_mail(*this, body);
   const auto parsed = parse_sent_body(body);
   if (!parsed) return body_of_one(parsed.error(), body);
-  return parsed->is_array() ? read_sent_list(*this, source, *parsed)
-                            : body_of_one(read_sent_item(*this, source, *parsed), body);
+  if (parsed->is_array()) return read_sent_list(*this, source, *parsed);
+  auto item = read_sent_item(*this, source, *parsed);
+  if (!item) return body_of_one(item.error(), body);
+  SentBody sent;
+  add_sent_item(*this, *std::move(item), *parsed, sent);
+  return sent;
 }
 
 }  // namespace slack::alerts

@@ -7,9 +7,9 @@ snippet: ${url_with_password}
 # address that a sender names.
 mapping:
   when:
-    - {Type: [Notification, "*Confirmation"], Message: "*", title: ""}
+    - {Type: [Notification, "*Confirmation"], Message: "*"}
     - {AlarmName: "*", NewStateValue: "*"}
-    - {detail-type: "*", source: "*", title: ""}
+    - {detail-type: "*", source: "*"}
   title:
     - ${Message.AlarmName}
     - ${AlarmName}

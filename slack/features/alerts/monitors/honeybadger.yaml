@@ -3,9 +3,9 @@ hint: Add a Webhook integration to the project.
 mapping:
   when:
     - {event: "*", fault.id: "*"}
-    - {event: "*", site.id: "*", title: ""}
+    - {event: "*", site.id: "*"}
     - {event: "*", check_in.id: "*"}
-    - {event: "*", message: "*", project.id: "*", title: ""}
+    - {event: "*", message: "*", project.id: "*"}
   title: ${message}
   key:
     - {from: "${event} ${site.id}", regex: ^cert_.+}

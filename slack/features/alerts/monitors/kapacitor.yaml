@@ -1,7 +1,7 @@
 title: Kapacitor
 hint: Add .post('URL') to the alert node. Give each task's alerts an id of their own.
 mapping:
-  when: {level: [ok, info, warn*, crit*], id: "*", message: "*", project_slug: "", title: ""}
+  when: {level: [ok, info, warn*, crit*], id: "*", message: "*", project_slug: ""}
   title: ${message}
   key: ${id}
   status: {from: "${level}", map: {ok: resolved, "*": firing}}

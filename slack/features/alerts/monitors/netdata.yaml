@@ -4,7 +4,7 @@ mapping:
   when:
     - {chart: "*", alert: "*", severity: "*"}
     - {status.reachable: "*", host: "*"}
-    - {token: "*", message: "*test*", title: ""}
+    - {token: "*", message: "*test*"}
   title: ["${message}", "${alert}", "${host} is unreachable"]
   # Without a host, the end of the message names the node.
   key:

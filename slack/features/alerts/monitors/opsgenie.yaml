@@ -9,8 +9,8 @@ snippet: |-
   API key: ${token}
 has_run: true
 when:
-  - {alias: "*", message: "*", title: ""}
-  - {priority: [p1, p2, p3, p4, p5], message: "*", title: ""}
+  - {alias: "*", message: "*"}
+  - {priority: [p1, p2, p3, p4, p5], message: "*"}
 tests:
   - body: {message: Shop is down, alias: s, priority: P2}
     title: Shop is down

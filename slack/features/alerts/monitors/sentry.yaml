@@ -8,7 +8,7 @@ mapping:
     - {action: "*", data.event.issue_id: "*"}
     - {action: "*", data.metric_alert.id: "*"}
     - {action: "*", data.issue.id: "*"}
-    - {project_slug: "*", id: "*", title: ""}
+    - {project_slug: "*", id: "*"}
   title:
     - ${data.metric_alert.alert_rule.name}
     - ${data.description_title}

@@ -8,7 +8,7 @@ snippet: |-
 mapping:
   when:
     - {heartbeat.status: "*", monitor.id: "*"}
-    - {msg: ["* testing", "*certificate*expire*"], title: ""}
+    - {msg: ["* testing", "*certificate*expire*"]}
   title: ["${monitor.name} is down", "${msg}"]
   key: ${monitor.id}
   status:
