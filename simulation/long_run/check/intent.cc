@@ -155,7 +155,19 @@ Route Intent::route(const slack::Labels& labels, const std::string& bound_servic
   if (slack::true_at(rule, "ignore") ||
       (!pages_at_all && route.policies.empty() && fallback.empty()))
     route.silenced_by = "ignore";
-  return route;
+  const bool lacks_priority = slack::label_value(labels, "integration") == "opsgenie" &&
+                              slack::label_value(labels, "severity").empty();
+  if (!lacks_priority || !route.is_urgent || !route.policies.empty() || !route.silenced_by.empty())
+    return route;
+  // It pages whom P3 would page, and stays urgent.
+  slack::Labels as_p3 = labels;
+  slack::set_label(as_p3, "severity", "P3");
+  Route other = this->route(as_p3, bound_service, began);
+  if (other.policies.empty() || !other.silenced_by.empty()) return route;
+  other.rank = route.rank;
+  other.is_urgent =
+      child(child(child(file_, "services"), other.service), "urgent") != json::array();
+  return other;
 }
 
 }  // namespace simulation::long_run

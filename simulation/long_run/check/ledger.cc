@@ -103,6 +103,8 @@ void Ledger::report(const std::string& problem, const std::string& severity,
   AlertFacts& alert = known.alerts.at(problem);
   slack::Labels labels = story.problems.at(problem).labels;
   if (!severity.empty()) labels.emplace("severity", severity);
+  if (story.sender_of(problem).format == Format::kOpsgenie)
+    labels.emplace("integration", "opsgenie");
   if (story.sender_of(problem).format == Format::kHeartbeat) {
     const auto& entry = heartbeat_in(intent.file(), story.subject_of(problem));
     for (const auto& label : slack::child(entry, "labels").items())

@@ -61,6 +61,24 @@ void route_by_default(Routing& routing, const AlertConfig& config, const Severit
   }
 }
 
+// An Opsgenie alert without a priority and without a route pages whom P3 would page. It does not
+// become P3, which would make it quiet.
+Routing or_by_default_priority(Routing own, const AlertConfig& config, const Labels& labels,
+                               crdt::WallTime began) {
+  if (!own.policies.empty() || own.silence) return own;
+  const auto assumed = with_default_priority(labels);
+  if (!assumed) return own;
+  Routing other = config.route(*assumed, "", began);
+  if (other.policies.empty()) return own;
+  const oncall::Service* owner = config.service(other.service);
+  other.is_urgent = owner == nullptr || config.is_urgent(*owner, nullptr);
+  other.severity = own.severity;
+  other.has_first_severity = own.has_first_severity;
+  other.is_private = own.is_private;
+  other.opens_incident |= own.is_private;
+  return other;
+}
+
 // Whether the alert reached the route because of the time at which it began.
 bool depends_on_hours(const oncall::Service& service, const oncall::ServiceRoute& route) {
   return std::any_of(service.routes.data(), &route + 1,
@@ -133,7 +151,7 @@ Routing AlertConfig::route(const Labels& labels, const std::string& token_servic
   if (rule.ignore || !rule.notifies) silence_on_purpose(routing, "alerts/rules");
   if (owner == nullptr && routing.policies.empty() && !routing.silence)
     route_by_default(routing, *this, severity, name);
-  if (owner == nullptr) return routing;
+  if (owner == nullptr) return or_by_default_priority(std::move(routing), *this, labels, began);
   const bool is_minor = !is_urgent({}, severity);
   const oncall::ServiceRoute* taken = owner->route_for(labels, zones, began, is_minor);
   std::string on_trial = owner->is_trial ? name : "";

@@ -153,6 +153,14 @@ Labels without_lower_severities(Labels labels) {
   return labels;
 }
 
+void adopt_privacy(const Rule& other, Rule& chosen) {
+  chosen.is_private = true;
+  // Somebody must be able to see the incident.
+  chosen.lead = other.lead;
+  chosen.lead_schedule = other.lead_schedule;
+  chosen.roles.insert(other.roles.begin(), other.roles.end());
+}
+
 }  // namespace
 
 std::optional<std::size_t> Rules::position_for(const Labels& labels) const {
@@ -178,13 +186,20 @@ Rule Rules::rule_for(const Labels& labels) const {
     const Rule& other = rules[i];
     if (!other.is_private || !other.match.matches(labels)) continue;
     if (i > position.value_or(SIZE_MAX) && !matches_another_value(chosen, other, labels)) continue;
-    chosen.is_private = true;
-    // Somebody must be able to see the incident.
-    chosen.lead = other.lead;
-    chosen.lead_schedule = other.lead_schedule;
-    chosen.roles.insert(other.roles.begin(), other.roles.end());
+    adopt_privacy(other, chosen);
+  }
+  if (const auto assumed = with_default_priority(labels); assumed && !chosen.is_private) {
+    if (const Rule other = rule_for(*assumed); other.is_private) adopt_privacy(other, chosen);
   }
   return chosen;
+}
+
+std::optional<Labels> with_default_priority(const Labels& labels) {
+  if (label_value(labels, "integration") != "opsgenie" || !label_value(labels, "severity").empty())
+    return std::nullopt;
+  Labels assumed = labels;
+  set_label(assumed, "severity", "P3");
+  return assumed;
 }
 
 bool may_overlap(const Rule& a, const Rule& b) {

@@ -59,6 +59,10 @@ struct Rules {
   [[nodiscard]] Rule rule_for(const Labels& labels) const;
 };
 
+// Opsgenie takes an alert without a priority for P3, and setups rely on that. Returns the labels of
+// such an alert with that priority, or nothing for any other alert.
+[[nodiscard]] std::optional<Labels> with_default_priority(const Labels& labels);
+
 // Whether some alert may match both rules.
 [[nodiscard]] bool may_overlap(const Rule& a, const Rule& b);
 

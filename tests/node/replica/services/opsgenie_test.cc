@@ -11,6 +11,37 @@ TEST(OpsgeniePriority, AnAlertWithoutOneEscalates) {
   EXPECT_THAT(team.news(), ElementsAre("ntfy ann", "ntfy bob"));
 }
 
+TEST(OpsgeniePriority, AnAlertWithoutOneOrARoutePagesWhomP3Would) {
+  for (const char* setup :
+       {R"({"alerts": {"rules": [{"match": {"severity": ["P1", "P3"]}, "page": "checkout"}]}})",
+        R"({"alerts": {"rules": [{"match": {"severity": "P3"}, "service": "shop"}]}})",
+        R"({"playbooks": {"minor": {"severities": ["SEV3"], "page": "checkout"}}})",
+        R"({"settings": {"severities": [{"name": "1", "label": "SEV1", "page": "managers"},
+            {"name": "2", "label": "SEV2"},
+            {"name": "3", "label": "SEV3", "page": "checkout"}]}})"}) {
+    Shop team(setup);
+    team.call("POST", "//v2/alerts", {{"message", "Disk"}}, {team.grant("script", "alerts")});
+    team.wait(70s);
+    EXPECT_THAT(team.news(), ElementsAre("ntfy ann", "ntfy bob")) << setup;
+  }
+}
+
+TEST(OpsgeniePriority, AnAlertWithoutOneKeepsItsRouteAndIsAsPrivateAsP3ButNotAsSilent) {
+  Shop team(R"({"safeguards": {"fallback": "managers"}, "alerts": {"rules": [
+      {"match": {"severity": "P3", "alertname": "Leak"}, "private": true, "lead": "U1",
+       "page": "checkout"},
+      {"match": {"severity": "P3", "alertname": "Noise"}, "ignore": true},
+      {"match": {"severity": "P3"}, "page": "managers"},
+      {"match": {"alertname": "Disk"}, "page": "checkout"}]}})");
+  const auto tried = [&](const char* message) -> json {
+    return team.write("POST", "/alert-rules/test?source=opsgenie",
+                      {{"message", message}})["alerts"][0];
+  };
+  EXPECT_EQ(tried("Leak")["private"], true);
+  EXPECT_EQ(tried("Noise")["page"], "managers");
+  EXPECT_EQ(tried("Disk")["page"], "checkout");
+}
+
 TEST(OpsgeniePriority, ARisePagesAndKeepsTheRestOfTheAlert) {
   Shop team;
   const auto send = [&](const char* method, const std::string& path, const json& body) {
