@@ -146,7 +146,12 @@ class RouteReview {
          "These heartbeats have no service, and no rule or severity pages for them: " +
              abridged_names(unrouted_heartbeats_) + ". " + consequence(config_),
          "Give each a service, under Settings > Heartbeats or with `muster apply`",
-         config_.safeguards.fallback.empty()});
+         needs_routes()});
+  }
+
+  // False if the fallback takes the alerts without one, or if the team pages only by hand.
+  [[nodiscard]] bool needs_routes() const {
+    return config_.safeguards.fallback.empty() && config_.pages_for_any_alert();
   }
 
   // Whether each token sends a heartbeat, or can be meant for one that has no known sender yet.
@@ -261,8 +266,9 @@ class RouteReview {
                             ", so critical alerts " + (is_expected ? "do" : "would") + " not page";
       if (has_fallback) message += " anyone but the fallback";
       if (!is_expected || !config_.services.empty()) message += " if their sender has no service";
-      findings_.push_back(
-          {"severity-pages-nobody", std::move(message), remedy, is_expected && !has_fallback});
+      findings_.push_back({"severity-pages-nobody", std::move(message),
+                           remedy + ". If they should page nobody, add a rule with `notify: false`",
+                           is_expected && needs_routes()});
       return;
     }
     if (others == OtherAlerts::kExpected) review_lower_severities();

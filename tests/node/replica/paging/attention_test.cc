@@ -351,7 +351,7 @@ TEST(RouteToNobody, RulesThatNoLongerPageAreReported) {
   Pager team;
   const json rules = json::parse(R"({"alerts": {"rules": [{"match": {"heartbeat": "*"}}]}})");
   EXPECT_THAT(team.apply(rules)["warnings"].dump(), HasSubstr("critical alerts do not page"));
-  EXPECT_THAT(team.warning("severity-pages-nobody"), HasSubstr("SEV1, SEV2"));
+  EXPECT_THAT(team.doctor("severity-pages-nobody"), HasSubstr("SEV1, SEV2"));
 }
 
 TEST(RouteToNobody, TheFallbackTakesACriticalAlertThatAnEarlierRuleHides) {

@@ -11,6 +11,14 @@ TEST(MissingRoutes, AreNoProblemForATeamThatPagesOnlyByHand) {
   Pager team(json{{"alerts", nullptr}});
   EXPECT_EQ(team.warning("severity-pages-nobody"), "");
   team.grant("monitor", "alerts");
+  team.apply(json::parse(R"({"heartbeats": {"cron": {"every": "1d"}}})"));
+  team.grant("cron", "alerts");
+  team.fire();
+  team.wait(1min);
+  EXPECT_EQ(team.warning("severity-pages-nobody"), "");
+  EXPECT_THAT(team.doctor("severity-pages-nobody"), HasSubstr("`notify: false`"));
+  team.apply(json::parse(R"({"alerts": {"rules": [
+      {"match": {"severity": "error"}, "page": "checkout"}]}})"));
   EXPECT_THAT(team.warning("severity-pages-nobody"), HasSubstr("critical alerts do not page"));
 }
 
