@@ -9,6 +9,7 @@
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/comma_list.h"
 #include "slack/base/text/typed_text.h"
+#include "slack/features/alerts/formats/salvage.h"
 
 namespace slack::alerts {
 namespace {
@@ -59,7 +60,8 @@ void read_mapped_labels(const ValueReader& root, Mapping& mapping) {
   }
 }
 
-// Returns the plain values at the top of the body that no field of the mapping names.
+// Returns the plain values at the top of the body that no field of the mapping names. Every
+// reader sees labels, so credentials are left out.
 nlohmann::json unmapped_values(const Mapping& mapping, const nlohmann::json& body) {
   std::string named;
   for (const MappedField* field :
@@ -68,8 +70,10 @@ nlohmann::json unmapped_values(const Mapping& mapping, const nlohmann::json& bod
     named += to_lower(comma_list(templates_of(*field)));
   nlohmann::json rest = nlohmann::json::object();
   for (const auto& item : body.items()) {
-    if (item.value().is_primitive() && named.find("${" + to_lower(item.key()) + '}') == named.npos)
-      rest[item.key()] = item.value();
+    if (item.value().is_structured() || is_credential_field(item.key()) ||
+        named.find("${" + to_lower(item.key()) + '}') != named.npos)
+      continue;
+    rest[item.key()] = sample_of_text(scalar_text(item.value()));
   }
   return rest;
 }

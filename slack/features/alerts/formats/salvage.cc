@@ -46,7 +46,6 @@ class Redactor {
   }
 
   [[nodiscard]] nlohmann::json redact(const nlohmann::json& value) {
-    static const re2::RE2 kName(std::string("(?i)^auth$|") + kSecretName);
     if (value.is_string())
       return redact(value.get_ref<const std::string&>(), kSampleStringBytesMax);
     if (!value.is_structured()) return value;
@@ -56,9 +55,8 @@ class Redactor {
       if (out.is_array()) {
         out.push_back(redact(item.value()));
       } else {
-        out[redact(item.key(), kSampleStringBytesMax)] = re2::RE2::PartialMatch(item.key(), kName)
-                                                             ? nlohmann::json(kHiddenValue)
-                                                             : redact(item.value());
+        out[redact(item.key(), kSampleStringBytesMax)] =
+            is_credential_field(item.key()) ? nlohmann::json(kHiddenValue) : redact(item.value());
       }
     }
     return out;
@@ -70,6 +68,16 @@ class Redactor {
 };
 
 }  // namespace
+
+bool is_credential_field(const std::string& name) {
+  static const re2::RE2 kName(std::string("(?i)^auth$|") + kSecretName);
+  return re2::RE2::PartialMatch(name, kName);
+}
+
+std::string sample_of_text(std::string_view text) {
+  const std::vector<std::string> none;
+  return Redactor(none).redact(text, kSampleBytesMax);
+}
 
 std::string sample_of_body(std::string_view body, const std::vector<std::string>& secrets) {
   Redactor redactor(secrets);

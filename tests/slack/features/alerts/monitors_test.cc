@@ -123,6 +123,17 @@ TEST(Monitors, ATableTakesTheLongestPattern) {
   EXPECT_EQ(apply_mapping(mapping, {{"s", "[Warn] Shop"}})->action, EventAction::kTrigger);
 }
 
+TEST(Monitors, UnmappedFieldsBecomeLabelsWithoutTheirSecrets) {
+  const Labels labels = hear("grafana-oncall", json::parse(R"({"title": "a", "state": "alerting",
+      "team": "web", "tier": 1, "token": "hunter2", "DB_Password": "hunter2", "auth": "hunter2",
+      "dsn": "mysql://ann:hunter2@db", "hook": "https://a.test/?api_key=hunter2"})"))
+                            .labels;
+  EXPECT_THAT(json(joined_labels(labels)).dump(), Not(HasSubstr("hunter2")));
+  EXPECT_EQ(label_value(labels, "team"), "web");
+  EXPECT_EQ(label_value(labels, "tier"), "1");
+  EXPECT_EQ(label_value(labels, "dsn"), "mysql://db");
+}
+
 TEST(Monitors, ASampleHasATitleAndNoSecret) {
   for (const char* body :
        {R"({"check": {"name": "Shop"}, "Api-Key": ["hunter2"]})",
