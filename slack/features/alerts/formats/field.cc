@@ -16,7 +16,12 @@ namespace {
 
 constexpr std::size_t kTemplatesMax = 10;  // In one list.
 constexpr std::size_t kTemplateCharsMax = 500;
-constexpr std::size_t kPlaceholderBytesMax = 4096;  // A longer value is cut.
+constexpr std::size_t kKeptValueBytesMax = 4096;  // The keys of firing alerts depend on this.
+constexpr std::size_t kWholeValuesMax = 4;        // Keeps a template from multiplying a large body.
+
+std::string kept_part_of(std::string_view value) {
+  return to_valid_utf8(value.substr(0, kKeptValueBytesMax));
+}
 
 std::vector<std::string> read_templates(const ValueReader& value) {
   std::vector<std::string> templates;
@@ -145,10 +150,11 @@ std::string BodyReader::text_at(std::string_view path) {
   std::string value = scalar_text(found);
   // A map's "1" must also match a sender that writes 1.0.
   if (found.is_number_float() && value.ends_with(".0")) value.resize(value.size() - 2);
-  return to_valid_utf8(std::string_view(value).substr(0, kPlaceholderBytesMax));
+  return to_valid_utf8(value);
 }
 
-std::string BodyReader::expand(std::string_view one) {
+std::string BodyReader::expand(std::string_view one, std::size_t whole_max) {
+  std::size_t long_values = 0;
   std::string text;
   bool complete = true;
   for_each_placeholder(one, [&](std::string_view before, std::string_view path) {
@@ -156,15 +162,18 @@ std::string BodyReader::expand(std::string_view one) {
     if (path.empty()) return;
     const std::string value = text_at(path);
     complete &= !value.empty();
-    text += value;
+    if (value.size() > kKeptValueBytesMax) ++long_values;
+    text += long_values > whole_max ? kept_part_of(value) : value;
   });
   return complete ? text : "";
 }
 
+// An expression or a map sees the whole text. Only its result is cut.
 std::string BodyReader::read(const FieldRule& rule) {
+  const bool decides = rule.regex || !rule.map.empty();
   std::string text;
   for (const std::string& one : rule.templates) {
-    if (text.empty()) text = expand(one);
+    if (text.empty()) text = expand(one, decides ? kWholeValuesMax : 0);
   }
   if (rule.decodes_html) text = std::string(trim(decode_entities(text)));
   if (rule.regex) {
@@ -172,7 +181,7 @@ std::string BodyReader::read(const FieldRule& rule) {
     re2::RE2::Extract(text, *rule.regex, rule.rewrite, &found);
     text = to_valid_utf8(trim(found));
   }
-  return rule.map.empty() ? text : replacement_in(rule.map, text);
+  return decides ? kept_part_of(replacement_in(rule.map, text)) : text;
 }
 
 std::string BodyReader::read(const MappedField& field) {

@@ -50,7 +50,8 @@ class BodyReader {
 
  private:
   [[nodiscard]] std::string text_at(std::string_view path);
-  [[nodiscard]] std::string expand(std::string_view one);
+  // Cuts long values, except for the first `whole_max` of them.
+  [[nodiscard]] std::string expand(std::string_view one, std::size_t whole_max);
 
   const nlohmann::json& body_;
   nlohmann::json null_;

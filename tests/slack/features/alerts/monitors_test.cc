@@ -123,6 +123,24 @@ TEST(Monitors, ATableTakesTheLongestPattern) {
   EXPECT_EQ(apply_mapping(mapping, {{"s", "[Warn] Shop"}})->action, EventAction::kTrigger);
 }
 
+TEST(Monitors, AMappingDecidesOnTheWholeTextAndKeepsItsStart) {
+  const char* written = R"x({"when": {"text": "*failed*"}, "key": "${text}",
+      "title": {"from": "${text}", "regex": "(\\w+) failed"},
+      "description": {"from": "${text}", "regex": ".+"},
+      "url": {"from": "${text}${text}${text}${text}${text}", "map": {"*failed": "all", "*": "cut"}},
+      "status": {"from": "${text}", "map": {"*failed*": "firing", "*": "resolved"}}})x";
+  const Mapping mapping = parse_input(written, read_mapping).value();
+  const json body{{"text", std::string(100'000, '.') + "backup FAILED"}};
+  BodyReader reader(body);
+  EXPECT_TRUE(mapping.recognizes(reader));
+  const AlertEvent event = apply_mapping(mapping, body).value();
+  EXPECT_EQ(event.action, EventAction::kTrigger);
+  EXPECT_EQ(event.title, "backup");
+  EXPECT_EQ(event.key, std::string(4096, '.'));
+  EXPECT_EQ(event.description, event.key);
+  EXPECT_EQ(event.url, "cut");
+}
+
 TEST(Monitors, UnmappedFieldsBecomeLabelsWithoutTheirSecrets) {
   const Labels labels = hear("grafana-oncall", json::parse(R"({"title": "a", "state": "alerting",
       "team": "web", "tier": 1, "token": "hunter2", "DB_Password": "hunter2", "auth": "hunter2",
