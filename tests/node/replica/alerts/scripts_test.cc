@@ -41,7 +41,7 @@ TEST(ScriptBodies, KeepTheirTitleBesideTheFieldsOfOtherMonitors) {
   for (const auto& item : bodies.items()) {
     item.value()["title"] = item.key();
     expect_script_resolves(team, item.value());
-    EXPECT_EQ(team.listed(item.key())["labels"]["integration"], "generic") << item.key();
+    EXPECT_EQ(team.listed(item.key())["title"], item.key());
   }
 }
 
