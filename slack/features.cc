@@ -52,6 +52,12 @@ Finding concurrent_values_finding(const std::string& key) {
               "`. Then apply the right one, or save it in the console"};
 }
 
+Finding mistake_finding(const std::string& key, const ValueWarning& warning) {
+  return {"broken-alert-rule", "In the key " + key + ", " + warning.text,
+          "Correct it with `muster apply`, and try it with `muster alerts test`",
+          warning.is_harmful};
+}
+
 // Release 0.2.0 accepts any key and any value, and a later release may know more than this one.
 Findings check_stored_keys(const nlohmann::json& response) {
   Findings findings;
@@ -62,8 +68,9 @@ Findings check_stored_keys(const nlohmann::json& response) {
       findings.push_back(concurrent_values_finding(key));
     const nlohmann::json& value = child(entry, "value");
     if (value.is_null()) continue;
-    const std::vector<std::string> skipped = app_hooks().skipped_in(key, json_text(value));
+    const auto [skipped, warnings] = app_hooks().review_of(key, json_text(value));
     if (!skipped.empty()) findings.push_back(skipped_parts_finding("the key " + key, skipped));
+    for (const ValueWarning& warning : warnings) findings.push_back(mistake_finding(key, warning));
   }
   return findings;
 }

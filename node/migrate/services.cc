@@ -6,6 +6,7 @@
 
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/labels.h"
+#include "slack/base/text/pattern_mistakes.h"
 #include "slack/base/text/typed_text.h"
 #include "slack/domain/oncall/service_keys.h"
 
@@ -20,7 +21,8 @@ void Conditions::add(const std::string& label, Test test, const std::string& tex
   const bool opens = test == Test::kContains || test == Test::kEndsWith || test == Test::kHasMatch;
   const bool goes_on =
       test == Test::kContains || test == Test::kStartsWith || test == Test::kHasMatch;
-  const bool is_plain = !is_regex && text.find('*') == text.npos && !slack::looks_like_regex(text);
+  const bool is_plain = !is_regex && text.find('*') == text.npos &&
+                        !slack::looks_like_regex(text) && slack::mistake_in_pattern(text).empty();
   const std::string any = is_plain && (is_negated || !tests.contains("is")) ? "*" : ".*";
   const std::string core = any == "*"                ? text
                            : test == Test::kHasMatch ? "(?:" + text + ')'

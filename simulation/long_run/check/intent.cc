@@ -83,7 +83,8 @@ void add_service(Route& route, const json& service, const slack::Labels& labels,
 
 slack::oncall::Matcher matcher_of(const json& match) {
   std::optional<crdt::Error> ignored;
-  return slack::oncall::read_matcher(slack::ValueReader(match, ignored));
+  slack::oncall::RegexBudget budget;
+  return slack::oncall::read_matcher(slack::ValueReader(match, ignored), budget);
 }
 
 Time next_opening(const slack::oncall::Hours& hours, Time at) {

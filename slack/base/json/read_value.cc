@@ -15,6 +15,7 @@ crdt::Result<void> read_stored(const nlohmann::json& root, const ReadValue& read
                                SkippedParts& skipped) {
   for (std::size_t pass = 1;; ++pass) {
     std::optional<crdt::Error> error;
+    skipped.warnings.clear();
     read(ValueReader::of_stored(root, error, skipped));
     if (!error) return {};
     if (skipped.invalid == &root || pass == kStoredPassesMax) return *error;
@@ -43,15 +44,19 @@ crdt::Result<void> read_value(std::string_view json, Strictness strictness, cons
   return {};
 }
 
-std::vector<std::string> skipped_parts(std::string_view json, const ReadValue& read) {
+ValueReview review_value(std::string_view json, const ReadValue& read) {
   const auto root = parse_json(json);
-  if (!root) return {"$: expected JSON"};
+  if (!root) return {{"$: expected JSON"}, {}};
   SkippedParts skipped;
   const auto done = read_stored(*root, read, skipped);
   std::vector<std::string> reasons;
   for (SkippedParts::Reason& reason : skipped.reasons) reasons.push_back(std::move(reason.text));
   if (!done) reasons.push_back(done.error().message + ", so none of the value is used");
-  return reasons;
+  return {std::move(reasons), std::move(skipped.warnings)};
+}
+
+std::vector<std::string> skipped_parts(std::string_view json, const ReadValue& read) {
+  return review_value(json, read).skipped;
 }
 
 }  // namespace slack

@@ -29,6 +29,14 @@ using ReadValue = std::function<void(const ValueReader& root)>;
 [[nodiscard]] crdt::Result<void> read_value(std::string_view json, Strictness strictness,
                                             const ReadValue& read);
 
+struct ValueReview {
+  std::vector<std::string> skipped;  // As from skipped_parts().
+  std::vector<ValueWarning> warnings;
+};
+
+// Reads the value as a stored one.
+[[nodiscard]] ValueReview review_value(std::string_view json, const ReadValue& read);
+
 // Returns why each part of a stored value is skipped. Every reason starts with a JSON path.
 [[nodiscard]] std::vector<std::string> skipped_parts(std::string_view json, const ReadValue& read);
 

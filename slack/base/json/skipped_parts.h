@@ -8,6 +8,8 @@
 #include <string>
 #include <vector>
 
+#include "slack/base/json/value_reader.h"
+
 namespace slack {
 
 struct SkippedParts {
@@ -26,6 +28,8 @@ struct SkippedParts {
   // The innermost existing value to which the reader's error refers, and that value's path.
   const nlohmann::json* invalid = nullptr;
   std::string invalid_path;
+
+  std::vector<ValueWarning> warnings;  // About the parts that are understood.
 };
 
 }  // namespace slack

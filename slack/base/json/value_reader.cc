@@ -253,6 +253,11 @@ void ValueReader::fail_type(std::string_view expected) const {
   fail("expected " + std::string(expected) + ", found " + article + value_->type_name());
 }
 
+void ValueReader::warn(std::string_view message, bool is_harmful) const {
+  if (is_stored())
+    skipped_->warnings.push_back({escape_control((path_ + ": ").append(message)), is_harmful});
+}
+
 std::string ValueReader::path_of(std::string_view key) const {
   return (path_.empty() ? "" : path_ + '.').append(key);
 }

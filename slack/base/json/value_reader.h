@@ -23,6 +23,12 @@ namespace slack {
 
 struct SkippedParts;
 
+// A valid value that probably does not do what its author meant.
+struct ValueWarning {
+  std::string text;  // Starts with a JSON path.
+  bool is_harmful = false;
+};
+
 // For each setting that was read, such as "log.level", a text that changes when its value does. An
 // absent setting has the text of its default.
 using SettingTexts = std::map<std::string, std::string, std::less<>>;
@@ -92,6 +98,8 @@ class ValueReader {
   void fail(std::string_view key, std::string_view message) const;
   // Fails with "expected <expected>, found a number".
   void fail_type(std::string_view expected) const;
+  // Notes a ValueWarning for review_value(). The value stays in use.
+  void warn(std::string_view message, bool is_harmful) const;
   [[nodiscard]] bool failed() const { return error_->has_value(); }
   [[nodiscard]] const std::string& path() const { return path_; }
   [[nodiscard]] std::string path_of(std::string_view key) const;

@@ -14,7 +14,7 @@
 namespace slack::alerts {
 namespace {
 
-constexpr std::size_t kRulesMax = 100;  // About as many as fit in a config value.
+constexpr std::size_t kRulesMax = 100;
 constexpr std::size_t kRuleRolesMax = 10;
 constexpr std::int64_t kStormIncidentsMax = 1000;
 constexpr std::int64_t kStormMinutesMax = std::int64_t{24} * 60;
@@ -68,12 +68,12 @@ void read_people(const ValueReader& item, Rule& rule) {
   }
 }
 
-Rule read_rule(const ValueReader& item) {
+Rule read_rule(const ValueReader& item, oncall::RegexBudget& budget, oncall::MatchRisk risk) {
   if (!item.present() && !item.has_skipped_part()) item.fail("expected an object");
   item.expect_keys({"ignore", "lead", "match", "notify", "page", "playbook", "private", "roles",
                     "service", "severity", "workspace"});
   Rule rule;
-  rule.match = oncall::read_matcher(item["match"]);
+  rule.match = oncall::read_matcher(item["match"], budget, risk);
   rule.ignore = item["ignore"].present() && item["ignore"].boolean();
   rule.is_private =
       item["private"].present() ? item["private"].boolean() : item["private"].has_skipped_part();
@@ -109,6 +109,9 @@ Rule read_rule(const ValueReader& item) {
   if (rule.is_private && !has_user && !item.is_stored()) {
     item["private"].fail(R"(nobody could see the incident; name a user in "lead" or "roles")");
   }
+  // A private rule that never matches makes a public channel.
+  if (rule.is_private && !item.is_stored())
+    oncall::refuse_foreign_patterns(item["match"], rule.match.patterns);
   rule.understood = understanding_of(item, rule.match.lacks_part);
   return rule;
 }
@@ -218,9 +221,10 @@ bool may_overlap(const Rule& a, const Rule& b) {
 Rules read_rules(const ValueReader& root) {
   root.expect_keys({"rules", "storm"});
   Rules rules;
+  oncall::RegexBudget budget;
   if (root["rules"].present()) {
     for (const ValueReader& item : root["rules"].items(0, kRulesMax)) {
-      rules.rules.push_back(read_rule(item));
+      rules.rules.push_back(read_rule(item, budget, oncall::match_risk_of(item, root["rules"])));
     }
   }
   root["storm"].expect_keys({"max_incidents", "minutes"});

@@ -69,19 +69,13 @@ LabelPatterns read_window_patterns(const ValueReader& match) {
     match.fail(R"(expected labels such as {"env": "staging"}, or {} for all alerts)");
   LabelPatterns all = read_label_patterns(match);
   for (const auto& [label, patterns] : all) {
-    if (!is_plain_label_name(label)) {
-      match.fail(label, "expected the plain name of a label");
-    }
     for (const std::string& pattern : patterns) {
       if (pattern.empty() || std::ranges::any_of(pattern, [](char c) { return is_control(c); })) {
         match.fail(label, "expected one line of text, in which * stands for any text");
-      } else if (looks_like_regex(pattern)) {
-        match.fail(label,
-                   "only * is special here; write alternatives as a list, and * in place of other "
-                   "special characters");
       }
     }
   }
+  refuse_foreign_patterns(match, all);
   return all;
 }
 

@@ -47,11 +47,26 @@ struct RegexBudget {
   int instructions_left = 5000;
 };
 
-// The result ignores case, and its dot matches a line break.
-[[nodiscard]] std::shared_ptr<const re2::RE2> read_regex(const ValueReader& value);
-// Reads an object with a pattern, or a list of them, for each label.
+// A mistyped pattern matches nothing, so its condition takes too few alerts, or too many if it is
+// negated. This says which of the two would silence an alert or make it public.
+enum class MatchRisk { kNone, kTooFew, kTooMany };
+
+// `entry` is one of the rules or routes in `list`.
+[[nodiscard]] MatchRisk match_risk_of(const ValueReader& entry, const ValueReader& list);
+
+// Takes a result of pattern_mistakes.h for `text`, and does nothing if that is empty.
+void warn_of_mistake(const ValueReader& value, std::string_view text, std::string_view mistake,
+                     bool is_harmful);
+
+// The result ignores case, and its dot matches a line break. A stored value may exceed the budget.
+[[nodiscard]] std::shared_ptr<const re2::RE2> read_regex(const ValueReader& value,
+                                                         RegexBudget& budget);
+// Reads an object with a pattern, or a list of them, for each label. Warns of likely mistakes.
 [[nodiscard]] LabelPatterns read_label_patterns(const ValueReader& value);
 // A label can also have an object with "is", "not", "regex" and "not_regex".
-[[nodiscard]] Matcher read_matcher(const ValueReader& value, RegexBudget* budget = nullptr);
+[[nodiscard]] Matcher read_matcher(const ValueReader& value, RegexBudget& budget,
+                                   MatchRisk risk = MatchRisk::kNone);
+// Fails if a label's name or a plain pattern, as read from `value`, has another tool's operators.
+void refuse_foreign_patterns(const ValueReader& value, const LabelPatterns& all);
 
 }  // namespace slack::oncall

@@ -36,12 +36,12 @@ std::optional<std::chrono::seconds> read_close_after(const ValueReader& value) {
   return read_delay(value, std::chrono::seconds(1), kCloseAfterMax);
 }
 
-ServiceRoute read_route(const ValueReader& item, const std::string& own_policy,
-                        RegexBudget& budget) {
+ServiceRoute read_route(const ValueReader& item, const std::string& own_policy, RegexBudget& budget,
+                        MatchRisk risk) {
   item.expect_keys({"close_after", "confirmed", "hours", "match", "notify", "policy", "service"});
   if (!item["match"].present() && !item["hours"].present())
     item["match"].fail("is missing; expected labels such as {env: staging}, or {} for all");
-  ServiceRoute route{read_matcher(item["match"], &budget), ""};
+  ServiceRoute route{read_matcher(item["match"], budget, risk), ""};
   route.close_after = read_close_after(item["close_after"]);
   const bool notifies = !item["notify"].present() || item["notify"].boolean();
   const auto targets = std::ranges::count(
@@ -68,7 +68,7 @@ std::vector<ServiceRoute> read_routes(const ValueReader& list, const std::string
   bool has_hours = false;
   RegexBudget budget;
   for (const ValueReader& item : optional_items(list, kServiceRoutesMax)) {
-    ServiceRoute route = read_route(item, own_policy, budget);
+    ServiceRoute route = read_route(item, own_policy, budget, match_risk_of(item, list));
     has_hours |= route.hours.has_value();
     if (has_hours && route.policy.empty()) {
       item["notify"].fail(

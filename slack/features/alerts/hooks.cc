@@ -50,24 +50,6 @@ bool shadows(const Rule& earlier, const Rule& later) {
          });
 }
 
-// A private rule that never matches makes a public channel, so its mistakes are refused.
-void check_conditions(const Rule& rule, const std::string& path, std::vector<RuleProblem>& out) {
-  for (const auto& [label, patterns] : rule.match.patterns) {
-    const std::string where = std::string(path).append(".match.").append(label).append(": ");
-    if (!is_plain_label_name(label)) {
-      out.push_back({where + "expected the plain name of a label", rule.is_private});
-    }
-    for (const std::string& pattern : patterns) {
-      if (!looks_like_regex(pattern)) continue;
-      std::string text = where;
-      text.append("\"").append(pattern).append(
-          R"(" looks like a regular expression, but only * is special here; write alternatives )"
-          R"(as a list, such as ["sec*", "trust"], or write {regex: ...})");
-      out.push_back({std::move(text), rule.is_private});
-    }
-  }
-}
-
 std::vector<RuleProblem> find_rule_problems(std::string_view json) {
   const auto parsed = parse_input(json, read_rules);
   if (!parsed) return {{parsed.error().message, true}};
@@ -89,7 +71,6 @@ std::vector<RuleProblem> find_rule_problems(std::string_view json) {
     } else if (rules[i].ignore && rules[i].match.takes_all()) {
       problems.push_back({path + ": this rule ignores every alert that no earlier rule takes"});
     }
-    check_conditions(rules[i], path, problems);
     for (std::size_t earlier = 0; earlier < i; ++earlier) {
       const Rule& other = rules[earlier];
       const bool never = shadows(other, rules[i]);
@@ -111,6 +92,24 @@ crdt::Result<void> validate_rules(std::string_view, std::string_view json) {
     if (problem.refused) return crdt::Error(escape_control(problem.text));
   }
   return {};
+}
+
+// Covers the rules, and the other entries that the file lists.
+void review_patterns(const ApplyPreview& preview, std::vector<std::string>& warnings) {
+  const auto review = [&](const std::string& path, std::string_view key, const ReadValue& read) {
+    for (const ValueWarning& warning : review_value(preview.value(key), read).warnings)
+      warnings.push_back(path + warning.text.substr(1));
+  };
+  const auto review_all = [&](const char* section, std::string_view family, const ReadValue& read) {
+    for (const auto& entry : child(preview.file, section).items()) {
+      const std::string name = to_lower(trim(entry.key()));
+      review(crdt::concat("$.", section, ".", name), crdt::concat(family, name), read);
+    }
+  };
+  review("$.alerts", kRulesKey, read_rules);
+  review_all("services", oncall::kServiceKeys, oncall::read_service);
+  review_all("maintenance", oncall::kDeclaredWindowKeys, oncall::read_declared_window);
+  review_all("sources", kSourceKeys, read_mapping);
 }
 
 // An alert opens its incident even if the rule's severity does not exist.
@@ -373,6 +372,7 @@ Hooks alert_hooks() {
                            .read = read_mapping,
                            .section = "sources",
                            .count_max = kSourcesMax,
+                           .review = review_patterns,
                            .admit = admit_sources},
                           {.key = kHeartbeatKeys,
                            .validate = validate_named<read_heartbeat>,

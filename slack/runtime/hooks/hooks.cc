@@ -59,10 +59,10 @@ crdt::Result<void> Hooks::validate(std::string_view key, std::string_view json) 
   return shared->validate(key.substr(shared->key.size()), json);
 }
 
-std::vector<std::string> Hooks::skipped_in(std::string_view key, std::string_view json) const {
+ValueReview Hooks::review_of(std::string_view key, std::string_view json) const {
   const SharedKey* shared = find(key);
   if (shared == nullptr || !shared->read) return {};
-  return skipped_parts(json, shared->read);
+  return review_value(json, shared->read);
 }
 
 const PurgeRule* Hooks::purge_rule(std::string_view document_key) const {

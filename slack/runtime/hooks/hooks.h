@@ -183,9 +183,8 @@ struct Hooks {
   [[nodiscard]] nlohmann::json respelled(std::string_view key, nlohmann::json value) const;
   // Checks the value of a shared key. Accepts any value for a key that no feature lists.
   [[nodiscard]] crdt::Result<void> validate(std::string_view key, std::string_view json) const;
-  // Returns why each part of a shared key's stored value is skipped.
-  [[nodiscard]] std::vector<std::string> skipped_in(std::string_view key,
-                                                    std::string_view json) const;
+  // Returns the parts of a shared key's value that are skipped or look mistaken.
+  [[nodiscard]] ValueReview review_of(std::string_view key, std::string_view json) const;
   // Returns nullptr if no rule covers the document.
   [[nodiscard]] const PurgeRule* purge_rule(std::string_view document_key) const;
 };

@@ -181,11 +181,13 @@ export class EntryEditor {
       const deleted = value ? "" : `the ${noun} ${name}`;
       const plan = await saveSettings(body, { if_version: form.version }, deleted);
       if (!plan) return;
+      const path = `$.${section}.${name}`;
       const warnings = plan.warnings.filter(
-        (text) => text.startsWith(`$.${section}.${name}:`) && !plan.shared_with?.includes(text),
+        (text) =>
+          text.startsWith(`${path}.routes[`) ||
+          (form.isNew && text.startsWith(`${path}:`) && !plan.shared_with?.includes(text)),
       );
-      if (form.isNew && warnings.length > 0)
-        toast(warnings.map(inPlainWords).join(" "), { stays: true });
+      if (warnings.length > 0) toast(warnings.map(inPlainWords).join(" "), { stays: true });
       this.#forget();
       toast(`The ${noun} ${name} is ${value ? "saved" : "deleted"}.`, { topic: "saved" });
       location.hash = (value && (await saved?.(form, name, directory))) || this.#list;

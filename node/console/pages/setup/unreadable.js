@@ -94,6 +94,10 @@ export class UnreadableCard {
     try {
       const saved = await saveSettings({ sources: { [name]: this.#tried.mapping } }, {});
       if (saved) toast(`It is ${name} under Settings > Sources.`, { topic: "saved" });
+      const path = `$.sources.${name}.`;
+      for (const text of saved?.warnings ?? []) {
+        if (text.startsWith(path)) toast(text.slice(path.length), { stays: true });
+      }
     } catch (caught) {
       this.#error = asApiError(caught).message;
     }

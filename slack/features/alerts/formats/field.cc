@@ -7,6 +7,7 @@
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/html.h"
+#include "slack/base/text/pattern_mistakes.h"
 #include "slack/base/text/placeholders.h"
 #include "slack/base/text/utf8.h"
 #include "slack/features/alerts/formats/event.h"
@@ -42,14 +43,46 @@ std::vector<std::string> read_templates(const ValueReader& value) {
   return templates;
 }
 
-FieldRule read_field_rule(const ValueReader& value, void (*check)(const ValueReader&)) {
+std::map<std::string, std::string> read_field_map(const ValueReader& value, FieldKind kind) {
+  const std::string otherwise = to_lower(scalar_text(value["*"].json()));
+  const bool silences_others =
+      kind == FieldKind::kStatus && !otherwise.empty() && otherwise != "firing";
+  std::map<std::string, std::string> map;
+  for (const std::string& key : value.keys()) {
+    const std::string pattern = to_lower(trim(key));
+    map[pattern] = value[key].text(0, kTemplateCharsMax);
+    const std::string word = to_lower(map[pattern]);
+    if (kind == FieldKind::kStatus && !word.empty() && word != "firing" && word != "resolved" &&
+        word != "ignore")
+      value[key].fail("expected firing, resolved or ignore");
+    oncall::warn_of_mistake(value, key, mistake_in_pattern(pattern),
+                            silences_others && word == "firing");
+  }
+  return map;
+}
+
+// A constant is a useful default after other templates, but hides the ones after it.
+void warn_of_constant(const ValueReader& value, const std::string& text, FieldKind kind) {
+  if (!is_constant_template(text)) return;
+  oncall::warn_of_mistake(
+      value, text, "has no placeholder, so it is the same for every body; write a field as ${name}",
+      kind == FieldKind::kStatus);
+}
+
+FieldRule read_field_rule(const ValueReader& value, oncall::RegexBudget& budget, FieldKind kind) {
   if (!value.json().is_object()) return {read_templates(value)};
   value.expect_keys({"as", "decode", "from", "map", "regex"});
   FieldRule rule{read_templates(value["from"]), value["decode"].present()};
+  for (std::size_t i = 0; i < rule.templates.size(); ++i) {
+    if (i == 0 || i + 1 < rule.templates.size())
+      warn_of_constant(value["from"], rule.templates[i], kind);
+  }
   if (rule.decodes_html && to_lower(value["decode"].text(1, kTemplateCharsMax)) != "html")
     value["decode"].fail("expected html");
   if (value["regex"].present()) {
-    rule.regex = oncall::read_regex(value["regex"]);
+    rule.regex = oncall::read_regex(value["regex"], budget);
+    const std::string& text = rule.regex->pattern();
+    oncall::warn_of_mistake(value["regex"], text, mistake_in_regex(text), false);
     rule.rewrite = rule.regex->NumberOfCapturingGroups() > 0 ? "\\1" : "\\0";
   }
   if (value["as"].present()) {
@@ -60,10 +93,7 @@ FieldRule read_field_rule(const ValueReader& value, void (*check)(const ValueRea
     if (!rule.regex || is_foreign || !rule.regex->CheckRewriteString(rule.rewrite, &error))
       value["as"].fail(R"(expected a text in which \1, \2 and so on are the groups of `regex`)");
   }
-  for (const std::string& key : value["map"].keys()) {
-    rule.map[to_lower(trim(key))] = value["map"][key].text(0, kTemplateCharsMax);
-    if (check != nullptr) check(value["map"][key]);
-  }
+  rule.map = read_field_map(value["map"], kind);
   return rule;
 }
 
@@ -103,13 +133,18 @@ std::string_view FieldRule::only_path() const {
   return is_one ? trim(text.substr(2, text.size() - 3)) : std::string_view();
 }
 
-MappedField read_mapped_field(const ValueReader& value, void (*check)(const ValueReader&)) {
+bool is_constant_template(std::string_view text) { return text.find("${") == text.npos; }
+
+MappedField read_mapped_field(const ValueReader& value, oncall::RegexBudget& budget,
+                              FieldKind kind) {
   if (!value.present()) return {};
-  if (!value.json().is_array()) return {read_field_rule(value, check)};
+  if (!value.json().is_array()) return {read_field_rule(value, budget, kind)};
   MappedField field;
   for (const ValueReader& item : value.items(1, kTemplatesMax)) {
     if (!item.present() && !item.is_stored()) item.fail_type("a string");
-    std::ranges::move(read_mapped_field(item, check), std::back_inserter(field));
+    std::ranges::move(read_mapped_field(item, budget, kind), std::back_inserter(field));
+    if (item.json().is_string() && &item.json() != &value.json().back())
+      warn_of_constant(item, scalar_text(item.json()), kind);
   }
   return field;
 }

@@ -27,9 +27,12 @@ struct FieldRule {
 
 using MappedField = std::vector<FieldRule>;  // The first that yields a text is used.
 
-// `check` is called with each replacement of a map.
-[[nodiscard]] MappedField read_mapped_field(const ValueReader& value,
-                                            void (*check)(const ValueReader&) = nullptr);
+enum class FieldKind { kText, kStatus };
+
+// Warns of likely mistakes.
+[[nodiscard]] MappedField read_mapped_field(const ValueReader& value, oncall::RegexBudget& budget,
+                                            FieldKind kind = FieldKind::kText);
+[[nodiscard]] bool is_constant_template(std::string_view text);
 [[nodiscard]] std::vector<std::string> templates_of(const MappedField& field);
 
 // Follows paths through a body, and through strings in it that hold JSON.

@@ -27,12 +27,6 @@ constexpr std::pair<EventAction, std::string_view> kStatusWords[] = {
      "passing online healthy alert_recovery alert_degraded_recovery "},
     {EventAction::kIgnore, " ignore ack acknowledged acknowledgement "}};
 
-void check_status_word(const ValueReader& value) {
-  const std::string word = to_lower(scalar_text(value.json()));
-  if (!word.empty() && word != "firing" && word != "resolved" && word != "ignore")
-    value.fail("expected firing, resolved or ignore");
-}
-
 // Also reads a time without a zone as UTC, and Unix time in seconds or milliseconds.
 std::optional<crdt::WallTime> parse_failure_time(const std::string& text) {
   if (text.empty()) return std::nullopt;
@@ -44,16 +38,16 @@ std::optional<crdt::WallTime> parse_failure_time(const std::string& text) {
   return time ? time : parse_alert_time(text + 'Z');
 }
 
-void read_mapped_labels(const ValueReader& root, Mapping& mapping) {
+void read_mapped_labels(const ValueReader& root, oncall::RegexBudget& budget, Mapping& mapping) {
   for (const std::string& name : root["labels"].keys()) {
     const ValueReader label = root["labels"][name];
     const bool has_several = label.json().contains("all");
     if (has_several) label.expect_keys({"all"});
     for (const ValueReader& value :
          has_several ? label["all"].items(1, kAlternativesMax) : std::vector{label})
-      mapping.labels.emplace(name, read_mapped_field(value));
+      mapping.labels.emplace(name, read_mapped_field(value, budget));
   }
-  mapping.labels_from = read_mapped_field(root["labels_from"]);
+  mapping.labels_from = read_mapped_field(root["labels_from"], budget);
   for (const FieldRule& rule : mapping.labels_from) {
     if (rule.only_path().empty() && !rule.regex)
       root["labels_from"].fail("expected one placeholder, such as ${tags}, or a list of them");
@@ -118,12 +112,12 @@ std::optional<EventAction> action_of_status(std::string_view status) {
   return std::nullopt;
 }
 
-std::vector<oncall::Matcher> read_when(const ValueReader& value) {
+std::vector<oncall::Matcher> read_when(const ValueReader& value, oncall::RegexBudget& budget) {
   std::vector<oncall::Matcher> all;
   if (!value.present()) return all;
   for (const ValueReader& item :
        value.json().is_array() ? value.items(1, kAlternativesMax) : std::vector{value}) {
-    if (all.emplace_back(oncall::read_matcher(item)).takes_all())
+    if (all.emplace_back(oncall::read_matcher(item, budget)).takes_all())
       item.fail(R"(expected the fields that identify the sender, such as {check.id: "*"})");
     for (const std::string& path : item.keys()) {
       if (path.starts_with('$')) item[path].fail("expected a plain path, such as check.id");
@@ -137,27 +131,34 @@ Mapping read_mapping(const ValueReader& root) {
                     "severity", "status", "time", "title", "url", "when"});
   if (!root["title"].present())
     root["title"].fail(R"(is missing; expected a text such as "${monitor.name} is down")");
-  Mapping mapping{.title = read_mapped_field(root["title"]),
-                  .key = read_mapped_field(root["key"]),
-                  .status = read_mapped_field(root["status"], check_status_word),
-                  .severity = read_mapped_field(root["severity"]),
-                  .description = read_mapped_field(root["description"]),
-                  .url = read_mapped_field(root["url"]),
-                  .runbook_url = read_mapped_field(root["runbook_url"]),
-                  .time = read_mapped_field(root["time"]),
-                  .failing_since = read_mapped_field(root["failing_since"]),
-                  .when = read_when(root["when"])};
-  const auto is_constant = [](const std::string& text) { return text.find("${") == text.npos; };
+  oncall::RegexBudget budget;
+  Mapping mapping{.title = read_mapped_field(root["title"], budget),
+                  .key = read_mapped_field(root["key"], budget),
+                  .status = read_mapped_field(root["status"], budget, FieldKind::kStatus),
+                  .severity = read_mapped_field(root["severity"], budget),
+                  .description = read_mapped_field(root["description"], budget),
+                  .url = read_mapped_field(root["url"], budget),
+                  .runbook_url = read_mapped_field(root["runbook_url"], budget),
+                  .time = read_mapped_field(root["time"], budget),
+                  .failing_since = read_mapped_field(root["failing_since"], budget),
+                  .when = read_when(root["when"], budget)};
   for (const FieldRule& rule : mapping.status) {
     for (const std::string& text : rule.templates) {
-      if (rule.map.empty() && is_constant(text) && !action_of_status(text))
+      if (rule.map.empty() && is_constant_template(text) && !action_of_status(text))
         root["status"].fail("expected firing, resolved, ignore or a placeholder such as ${state}");
     }
   }
-  if (std::ranges::any_of(templates_of(mapping.key), is_constant))
+  if (std::ranges::any_of(templates_of(mapping.key), is_constant_template))
     root["key"].fail(
         "expected a placeholder such as ${check.id}; a constant would make all alerts one");
-  read_mapped_labels(root, mapping);
+  read_mapped_labels(root, budget, mapping);
+  if (mapping.key.empty() &&
+      std::ranges::all_of(templates_of(mapping.title), is_constant_template)) {
+    root["title"].warn(
+        "it has no placeholder and there is no `key`, so all alerts with the same labels are one; "
+        "write a field as ${name}",
+        false);
+  }
   return mapping;
 }
 

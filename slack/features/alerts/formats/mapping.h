@@ -36,7 +36,8 @@ struct Mapping {
 // Understands the usual words of monitors, such as "down" and "Recovered".
 [[nodiscard]] std::optional<EventAction> action_of_status(std::string_view status);
 
-[[nodiscard]] std::vector<oncall::Matcher> read_when(const ValueReader& value);
+[[nodiscard]] std::vector<oncall::Matcher> read_when(const ValueReader& value,
+                                                     oncall::RegexBudget& budget);
 [[nodiscard]] Mapping read_mapping(const ValueReader& root);
 
 // Without a key in the body, the title and the labels make one.

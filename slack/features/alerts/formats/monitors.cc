@@ -20,7 +20,8 @@ Monitor read_monitor(std::string_view file) {
                   .needs_routing_key = root.flag_or("routing_key", false),
                   .has_run = root.flag_or("has_run", false)};
   if (root.has("mapping")) monitor.mapping = read_mapping(root["mapping"]);
-  if (root.has("when")) monitor.mapping.when = read_when(root["when"]);
+  oncall::RegexBudget budget;
+  if (root.has("when")) monitor.mapping.when = read_when(root["when"], budget);
   root.refuse_unknown();
   CHECK(!error);
   return monitor;

@@ -59,9 +59,9 @@ TEST(Heartbeats, AMistypedSeverityGivesAWarningAsInASource) {
   const json warnings = team.apply(json::parse(R"({
       "heartbeats": {"a": {"every": "1m", "severity": "critcal"},
                      "b": {"every": "1m", "severity": 2}},
-      "sources": {"c": {"title": "t",
+      "sources": {"c": {"title": "${t}",
                         "severity": {"from": "${p}", "map": {"1": "hgih", "*": "low"}}},
-                  "d": {"title": "t", "severity": "${level}"}}})"))["warnings"];
+                  "d": {"title": "${t}", "severity": "${level}"}}})"))["warnings"];
   EXPECT_THAT(
       warnings.get<std::vector<std::string>>(),
       ElementsAre(HasSubstr("heartbeats.a.severity: \"critcal"),

@@ -1,0 +1,18 @@
+// Recognizes patterns that are valid, but were probably written in another syntax.
+//
+// Each function returns the rest of a sentence that begins with the pattern, or "".
+#pragma once
+
+#include <string_view>
+
+namespace slack {
+
+// For a pattern in which only "*" is special.
+[[nodiscard]] std::string_view mistake_in_pattern(std::string_view pattern);
+// For a regular expression that searches a text.
+[[nodiscard]] std::string_view mistake_in_regex(std::string_view regex);
+// For a regular expression that must match a whole value.
+[[nodiscard]] std::string_view mistake_in_whole_regex(std::string_view regex);
+[[nodiscard]] std::string_view mistake_in_label_name(std::string_view name);
+
+}  // namespace slack
