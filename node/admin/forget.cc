@@ -4,6 +4,7 @@
 #include <chrono>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 
@@ -15,8 +16,10 @@
 #include "node/admin/caller.h"
 #include "node/state/records.h"
 #include "node/state/retention.h"
+#include "slack/base/json/json_reader.h"
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/calendar.h"
+#include "slack/domain/alert/firings.h"
 #include "slack/domain/incident/vocabulary/channel_key.h"
 #include "slack/features.h"
 
@@ -66,6 +69,9 @@ std::optional<PurgeTarget> read_purge_target(const std::string& text) {
 
 // How far a cutoff may be ahead of the current time. Covers the skew between clocks.
 constexpr std::chrono::minutes kCutoffLeadMax{5};
+constexpr const char* kUnsafeCutoff =
+    "cannot choose a safe cutoff, because this peer's clock differs from Slack's by more than "
+    "five minutes; correct the clock or try another peer";
 
 // Returns the cutoff that purges the document `key`, or nothing if this peer has no data for it.
 //
@@ -90,11 +96,7 @@ crdt::Result<std::optional<WallTime>> purge_cutoff_for(AdminContext& context,
   if (const auto content = rule.newest(**document)) observe(*content);
   if (!newest) return std::optional<WallTime>();
   const WallTime now = admin_time(context);
-  if (std::chrono::abs(now - context.now.wall) > kCutoffLeadMax) {
-    return crdt::Error(
-        "cannot choose a safe cutoff, because this peer's clock differs from Slack's by more than "
-        "five minutes; correct the clock or try another peer");
-  }
+  if (std::chrono::abs(now - context.now.wall) > kCutoffLeadMax) return crdt::Error(kUnsafeCutoff);
   const WallTime after_newest = *newest + std::chrono::seconds(1);
   return std::optional(std::min(std::max(after_newest, context.slack_now.value_or(after_newest)),
                                 now + kCutoffLeadMax));
@@ -248,22 +250,82 @@ void serve_channel(AdminContext& context, const AdminRequest& request) {
   execute_purge(context, request, plan_channel_purge(context, request, target->key, *cutoffs));
 }
 
+// Lists show only the start of an id. Refuses the request unless exactly one alert has that start.
+std::optional<std::string> alert_to_purge(AdminContext& context, const AdminRequest& request) {
+  constexpr std::size_t kIdCharsMin = 8;
+  constexpr std::size_t kIdChars = 33;
+  const std::string typed = slack::to_lower(slack::trim(slack::string_at(request.body, "alert")));
+  const std::size_t missing = kIdChars - std::min(typed.size(), kIdChars);
+  const std::string lowest = slack::alerts::record_key(typed + std::string(missing, '0'));
+  if (typed.size() < kIdCharsMin || lowest.empty()) {
+    refuse(context, request, 400,
+           "\"alert\" must be an alert's id or at least its first 8 characters; see `muster alerts "
+           "list --state all`");
+    return std::nullopt;
+  }
+  const auto keys =
+      context.repository.document_keys(lowest.substr(0, lowest.size() - missing), {}, 2);
+  if (keys.size() == 1 && slack::alerts::is_record_key(keys.front())) return keys.front();
+  refuse(context, request, keys.empty() ? 404 : 409,
+         keys.empty() ? "this peer has no alert " + typed + "; nothing was changed"
+                      : "several ids begin with " + typed + "; give the whole id");
+  return std::nullopt;
+}
+
+// It stores only the cutoff. Each peer that has it then removes the text.
+crdt::Result<PurgePlan> plan_alert_purge(AdminContext& context, const AdminRequest& request,
+                                         const std::string& key) {
+  namespace alerts = slack::alerts;
+  const std::string id = alerts::alert_id(key);
+  const auto document = context.repository.copy_of(key);
+  const auto history = context.repository.copy_of(alerts::history_key(id));
+  if (!document || !history) return document ? history.error() : document.error();
+  const alerts::AlertRecord record = alerts::read_record(key, *document);
+  const WallTime now = context.peer->cluster_time(context.now);
+  if (std::chrono::abs(now - admin_time(context)) > kCutoffLeadMax)
+    return crdt::Error(kUnsafeCutoff);
+  WallTime newest = std::max(now, record.reported());
+  std::set<std::string> incidents;
+  for (const alerts::Listing& listing : record.listings) incidents.insert(listing.incident);
+  for (const alerts::HistoryEvent& event : alerts::read_history(*history)) {
+    newest = std::max(newest, event.at);
+    incidents.insert(event.heading.home);
+  }
+  std::erase_if(incidents, [&](const std::string& name) {
+    const auto home = slack::incident::Home::from_name(name);
+    return !home || home->is_service() ||
+           context.repository.cutoff().documents().contains(home->pages_key());
+  });
+  const WallTime before = std::max(std::min(newest + std::chrono::seconds(1), now + kCutoffLeadMax),
+                                   context.repository.cutoff().of(key));
+  auto delta = cutoff_delta(context, request, {{key, before}});
+  if (!delta) return delta.error();
+  PurgePlan plan;
+  plan.change.emplace().deltas.push_back({std::string(crdt::kCutoffKey), std::move(*delta)});
+  plan.response = {{"alert", id},
+                   {"before", seconds_of(before)},
+                   {"firing", record.details && record.state() == alerts::AlertState::kFiring},
+                   {"incidents", incidents}};
+  plan.audit = {"forget.alert", id};
+  return plan;
+}
+
 }  // namespace
 
 void serve_forget(AdminContext& context, const AdminRequest& request) {
   const auto& body = request.body;
-  const bool by_time = body.is_object() && body.contains("before");
-  const bool by_channel = body.is_object() && body.contains("channel");
-  if (by_time == by_channel) {
-    return refuse(
-        context, request, 400,
-        "the body must be {\"before\": seconds since the Unix epoch} or {\"channel\": \"T1/C1\"}");
+  if (body.count("before") + body.count("channel") + body.count("alert") != 1) {
+    return refuse(context, request, 400,
+                  "the body must be {\"before\": seconds since the Unix epoch}, {\"channel\": "
+                  "\"T1/C1\"} or {\"alert\": its id}");
   }
   if (const auto why = why_unwritable(context); !why.empty()) {
     return refuse(context, request, 503, why);
   }
-  if (by_time) return serve_before(context, request);
-  serve_channel(context, request);
+  if (body.contains("before")) return serve_before(context, request);
+  if (body.contains("channel")) return serve_channel(context, request);
+  if (const auto key = alert_to_purge(context, request))
+    execute_purge(context, request, plan_alert_purge(context, request, *key));
 }
 
 }  // namespace node

@@ -70,6 +70,27 @@ crdt::Result<void> add_shared_pages(FeatureContext& context, AlertHistory& histo
   return {};
 }
 
+// A record and its history replicate separately, so `last` may be an earlier firing.
+bool has_purged_details(const AlertRecord& record, const AlertFiring& last,
+                        const crdt::RetentionCutoff& cutoff) {
+  if (!record.details || record.state() == AlertState::kFiring) return false;
+  const bool is_same = last.ended && record.reported() <= *last.ended + std::chrono::seconds(1);
+  const std::string alert = alert_id(record.key);
+  return is_same ? is_purged_firing(alert, last.homes, last.started, last.ended, cutoff)
+                 : is_purged_firing(alert, {record.current().incident}, start_of_firing(record),
+                                    end_event(record).at, cutoff);
+}
+
+// No page needs a note, so it goes even while its alert fires.
+void drop_purged_notes(AlertHistory& history, crdt::WallTime until) {
+  for (AlertFiring& firing : history.firings) {
+    std::erase_if(firing.events, [&](const HistoryEvent& one) {
+      return one.type == HistoryType::kNoted && one.at < until &&
+             history.outdated.insert(one.id).second;
+    });
+  }
+}
+
 }  // namespace
 
 Privacy privacy_of_firing(FeatureContext& context, const AlertFiring& firing) {
@@ -84,8 +105,16 @@ Privacy privacy_of_firing(FeatureContext& context, const AlertFiring& firing) {
   return strictest;
 }
 
-bool is_purged_firing(const std::set<std::string>& homes, crdt::WallTime started,
+crdt::WallTime own_cutoff(const std::string& alert, const crdt::RetentionCutoff& cutoff) {
+  if (cutoff.documents().empty()) return {};
+  const auto found = cutoff.documents().find(record_key(alert));
+  return found == cutoff.documents().end() ? crdt::WallTime() : found->second;
+}
+
+bool is_purged_firing(const std::string& alert, const std::set<std::string>& homes,
+                      crdt::WallTime started, std::optional<crdt::WallTime> ended,
                       const crdt::RetentionCutoff& cutoff) {
+  if (ended && (*ended < cutoff.before() || started < own_cutoff(alert, cutoff))) return true;
   return !cutoff.documents().empty() && std::ranges::any_of(homes, [&](const std::string& name) {
     const auto home = ChannelId::from_name(name);
     return home && cutoff.documents().contains(home->incident_key()) &&
@@ -99,13 +128,21 @@ crdt::Result<AlertHistory> load_alert_history(FeatureContext& context, const std
   const auto document = context.copy_of(history_key(alert));
   if (!record || !document) return record ? document.error() : record.error();
   AlertHistory history{*std::move(record), split_firings(read_history(*document))};
+  const crdt::RetentionCutoff& cutoff = context.cutoff();
+  const crdt::WallTime purged_until = own_cutoff(alert, cutoff);
+  // A peer that was cut off can have added to a firing whose start the purge has removed.
+  if (purged_until != crdt::WallTime() && !history.firings.empty() &&
+      history.firings[0].number == 0)
+    history.firings[0].started = std::min(history.firings[0].started, purged_until - kTick);
   complete_from_record(history.firings, history.record);
+  history.has_purged_details = !history.firings.empty() &&
+                               has_purged_details(history.record, history.firings.back(), cutoff);
+  drop_purged_notes(history, purged_until);
 
   std::erase_if(history.firings, [&](const AlertFiring& firing) {
-    const bool is_old =
-        firing.ended && *firing.ended < std::max(kept_from, context.cutoff().before());
+    const bool is_old = firing.ended && *firing.ended < kept_from;
     // Without a heading, it is not known who may see the firing.
-    if (!is_old && !is_purged_firing(firing.homes, firing.started, context.cutoff()))
+    if (!is_old && !is_purged_firing(alert, firing.homes, firing.started, firing.ended, cutoff))
       return firing.homes.empty();
     for (const HistoryEvent& event : firing.events) history.outdated.insert(event.id);
     return true;

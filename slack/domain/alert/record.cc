@@ -17,6 +17,7 @@ namespace {
 constexpr std::size_t kPageEntriesKept = 6;  // For each policy, with those of its fallback.
 constexpr std::string_view kClosurePath = "closed";
 constexpr std::string_view kReleasedClosurePath = "again";
+constexpr std::string_view kStandInPath = "purged";
 constexpr std::size_t kRecordHashChars = 32;
 constexpr std::size_t kFirstDetailPart = 10;  // So that the paths sort by number.
 
@@ -86,6 +87,7 @@ Resolution read_resolution(const crdt::Document& document, const std::vector<Lis
 }
 
 void remove_details_except(crdt::Edit& edit, std::string_view hash) {
+  remove_if_present(edit, kStandInPath);
   crdt::for_each_below(edit.document(), "d", [&](const auto& path, auto, std::string_view name) {
     if (name.substr(0, name.find('/')) != hash) edit.remove(path);
   });
@@ -214,6 +216,9 @@ AlertRecord read_record(const std::string& key, const crdt::Document& document) 
     if (const auto one = unpack<Omission>(leaf.value); one.reported >= record.reported())
       record.omission = one;
   }
+  const crdt::Leaf* stand_in = record.details ? nullptr : document.winner(kStandInPath);
+  if (stand_in != nullptr && record.state() == AlertState::kFiring)
+    record.details = unpack<AlertDetails>(stand_in->value);
   return record;
 }
 
@@ -229,6 +234,11 @@ void write_details(crdt::Edit& edit, const AlertDetails& details, bool renews) {
 }
 
 void remove_details(crdt::Edit& edit) { remove_details_except(edit, ""); }
+
+void purge_details(crdt::Edit& edit, const AlertDetails& stand_in) {
+  remove_details(edit);
+  edit.write(kStandInPath, pack(stand_in).substr(0, crdt::kValueBytesMax));
+}
 
 void write_listing(crdt::Edit& edit, const AlertRecord& record, const Listing& listing) {
   const std::string path = listing_path(listing);

@@ -11,6 +11,7 @@
 //   answer/<slot> a RecordedAnswer to a page. See RecordedAnswer::path().
 //   closed        a Closure. Release 0.4.0 has its first fields at `again`, once it is reported.
 //   omitted       an Omission
+//   purged        AlertDetails without the sender's text. See purge_details().
 //   trial         a TrialResult
 //   turn          a GroupTurn
 //
@@ -331,6 +332,9 @@ struct AlertRecord {
 // does not remove them.
 void write_details(crdt::Edit& edit, const AlertDetails& details, bool renews = true);
 void remove_details(crdt::Edit& edit);
+// Removes the details of an ended alert. A concurrent repeat makes it fire again without writing
+// them, so read_record() then returns `stand_in`, and the alert still pages.
+void purge_details(crdt::Edit& edit, const AlertDetails& stand_in);
 void write_listing(crdt::Edit& edit, const AlertRecord& record, const Listing& listing);
 // Also removes the current listing if that would otherwise stay current.
 void write_moved_listing(crdt::Edit& edit, AlertRecord record, const Listing& listing);

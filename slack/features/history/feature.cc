@@ -6,6 +6,7 @@
 
 #include "slack/base/text/calendar.h"
 #include "slack/domain/alert/history_text.h"
+#include "slack/domain/alert/service_status.h"
 #include "slack/domain/people/people_list.h"
 #include "slack/features/history/query.h"
 
@@ -57,7 +58,8 @@ class HistoryFeature final : public Feature {
                        {"GET", "/api/v1/insights/alerts", Access::kViewer,
                         "Figures about noise and pages"}},
             .key_prefixes = {alerts::kHistoryPrefix, alerts::kEventRecordPrefix,
-                             alerts::kGroupedRecordPrefix, crdt::kCutoffKey, kKeepEndedDocument}};
+                             alerts::kGroupedRecordPrefix, crdt::kCutoffKey, kKeepEndedDocument,
+                             alerts::kServiceStatusPrefix, incident::kServicePagesPrefix}};
   }
 
   void start(FeatureContext& context) override {
@@ -82,6 +84,9 @@ class HistoryFeature final : public Feature {
       index_->changed(alerts::alert_id(key), row);
     } else if (key.starts_with(alerts::kHistoryPrefix)) {
       index_->changed(std::string(key.substr(alerts::kHistoryPrefix.size())), row);
+    } else if (key.starts_with(alerts::kServiceStatusPrefix) ||
+               key.starts_with(incident::kServicePagesPrefix)) {
+      index_->service_changed(key);
     } else {
       index_->retention_changed();
       index_->hurry();

@@ -72,6 +72,7 @@ void FiringIndex::changed(const std::string& alert, std::uint64_t row) {
   if (changed_.empty()) refresh_at_ = context_.now().steady + kRefreshAfter;
   changed_row_ = changed_row_.value_or(row);
   changed_.insert(alert);
+  if (alerts::own_cutoff(alert, context_.cutoff()) != crdt::WallTime()) stale_.insert(alert);
 }
 
 std::optional<std::uint64_t> FiringIndex::oldest_row() const {
@@ -111,7 +112,8 @@ void FiringIndex::refresh(const std::string& alert) {
       context_.cluster().partitioned() ? crdt::WallTime() : context_.cluster_time() - keep_;
   const auto history =
       load_alert_history(context_, alert, alerts::SharedPages::kForEachAlert, kept_from);
-  if (!history) return;  // The log reports the repair.
+  if (!history) return;                         // The log reports the repair.
+  if (!purger_.purge_record(*history)) return;  // The next sweep finds its rows again.
   if (!history->outdated.empty()) {
     for (const std::string& other : sharers_of(alert))
       copy_shared_events(context_, other, history->outdated, kept_from);
@@ -150,11 +152,12 @@ void FiringIndex::back_fill() {
 
 void FiringIndex::sweep() {
   const crdt::RetentionCutoff& cutoff = context_.cutoff();
-  const crdt::WallTime kept_from = std::max(context_.cluster_time() - keep_, cutoff.before());
+  const crdt::WallTime kept_from = context_.cluster_time() - keep_;
   const auto rows = read(swept_.value(), kRowsPerSweep);
   for (const auto& [position, row] : rows) {
     if ((row.ended && *row.ended < kept_from) ||
-        alerts::is_purged_firing(incident::split_names(row.homes), row.started, cutoff))
+        alerts::is_purged_firing(row.alert, incident::split_names(row.homes), row.started,
+                                 row.ended, cutoff))
       stale_.insert(row.alert);
   }
   swept_ = rows.size() < kRowsPerSweep ? std::nullopt : std::optional(rows.back().first);
@@ -168,6 +171,10 @@ crdt::Instant FiringIndex::tick() {
     if (setup.incomplete()) return now + kRefreshAfter;
     sweep_at_ = now + std::min(keep_, kSweepEveryMax);
     swept_ = "";
+    purger_.examine_all_services();
+    for (const auto& [key, time] : context_.cutoff().documents()) {
+      if (alerts::is_record_key(key)) stale_.insert(alerts::alert_id(key));
+    }
   }
   if (stale_.empty() && swept_) sweep();
   if (stale_.empty() && !is_complete_) back_fill();
@@ -183,7 +190,8 @@ crdt::Instant FiringIndex::tick() {
     refresh(stale_.extract(stale_.begin()).value());
   if (stale_.empty()) stale_row_.reset();
   const bool is_busy = !stale_.empty() || swept_ || !is_complete_;
-  return std::max(now + work::kSlicePause, is_busy ? now : std::min(refresh_at_, sweep_at_));
+  const crdt::Instant next = std::min({purger_.tick(keep_), refresh_at_, sweep_at_});
+  return std::max(now + work::kSlicePause, is_busy ? now : next);
 }
 
 }  // namespace slack::history

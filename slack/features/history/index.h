@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "slack/domain/alert/firings.h"
+#include "slack/features/history/purger.h"
 #include "slack/runtime/work/key_scan.h"
 
 namespace slack::history {
@@ -49,10 +50,12 @@ struct FiringRow {
 
 class FiringIndex {
  public:
-  explicit FiringIndex(FeatureContext& context) : context_(context) {}
+  explicit FiringIndex(FeatureContext& context) : context_(context), purger_(context) {}
 
   // For a change to the alert's record or its history.
   void changed(const std::string& alert, std::uint64_t row);
+  // For a change to a service's pages or its status.
+  void service_changed(std::string_view key) { purger_.service_changed(key); }
   // For a purge, and for a change of `keep_ended`.
   void retention_changed() { sweep_at_ = crdt::Instant::min(); }
   [[nodiscard]] std::optional<std::uint64_t> oldest_row() const;
@@ -76,6 +79,7 @@ class FiringIndex {
   [[nodiscard]] std::set<std::string> sharers_of(const std::string& alert) const;
 
   FeatureContext& context_;
+  AlertPurger purger_;
   // A round takes the changed alerts, and adds those that share their pages. Each set has the
   // oldest log row that it stands for.
   std::set<std::string> changed_;

@@ -59,8 +59,9 @@ bool FiringQuery::read(FiringIndex& index) {
       row.heading.service = present_service_(row.heading.service);
       if (is_in_scope(row) && selects(row)) {
         const std::set<std::string> homes = incident::split_names(row.homes);
-        const bool is_shown = !alerts::is_purged_firing(homes, row.started, context.cutoff()) &&
-                              access_.may_see(homes, row.heading.is_hidden);
+        const bool is_shown =
+            !alerts::is_purged_firing(row.alert, homes, row.started, row.ended, context.cutoff()) &&
+            access_.may_see(homes, row.heading.is_hidden);
         if (is_shown && !add(std::move(row))) return true;
       }
     }

@@ -4,6 +4,7 @@
 
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/utf8.h"
+#include "slack/domain/alert/service_status.h"
 #include "slack/domain/incident/vocabulary/alert_source.h"
 #include "slack/features/alerts/formats/salvage.h"
 #include "slack/features/alerts/front/senders.h"
@@ -110,7 +111,7 @@ crdt::Result<Receipt> receive_item(Intake& intake, const SentItem& item) {
 crdt::Result<std::string> receive_unreadable(IntakeSetup& setup, Intake intake,
                                              const SentBody& sent,
                                              const std::vector<std::string>& secrets) {
-  const UnreadableBody body{
+  UnreadableBody body{
       intake.arrival(),
       to_valid_utf8(sample_of_body(sent.error, secrets).substr(0, kQuotedErrorBytesMax)),
       sample_of_body(sent.unread, secrets), may_be_private(intake.config.rules, sent.unread)};
@@ -127,6 +128,7 @@ crdt::Result<std::string> receive_unreadable(IntakeSetup& setup, Intake intake,
     receipt = receive_event(intake, event);
   }
   if (!receipt) return receipt.error();
+  body.alert = alert_id(key_state_key(intake.recording.actor, intake.token, event.key));
   Allowance& samples = setup.allowance_of("sample " + intake.token, kSamplesPerHour);
   if (!intake.service.empty() && samples.left >= 1) {
     --samples.left;
@@ -135,7 +137,7 @@ crdt::Result<std::string> receive_unreadable(IntakeSetup& setup, Intake intake,
                            body.at,
                            [&](crdt::Edit& edit) { edit.write(kUnreadableBodyPath, pack(body)); });
   }
-  return alert_id(key_state_key(intake.recording.actor, intake.token, event.key));
+  return body.alert;
 }
 
 }  // namespace slack::alerts

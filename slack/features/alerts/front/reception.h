@@ -3,31 +3,11 @@
 
 #include <set>
 #include <string>
-#include <tuple>
 #include <vector>
 
 #include "slack/features/alerts/front/intake_setup.h"
 
 namespace slack::alerts {
-
-inline constexpr std::string_view kUnreadableBodyPath = "unreadable";
-
-// The latest body of a service that could not be read.
-struct UnreadableBody {
-  crdt::WallTime at;
-  std::string error;
-  std::string sample;
-  bool may_be_private = false;
-
-  static auto fields(auto& self) {
-    return std::tie(self.at, self.error, self.sample, self.may_be_private);
-  }
-};
-
-// `service` is the first name that it had.
-[[nodiscard]] inline std::string status_key_of(const std::string& service) {
-  return "service-status/" + service;
-}
 
 [[nodiscard]] std::string actor_of(const SentItem& item);
 

@@ -2,16 +2,15 @@
 
 #include <algorithm>
 #include <nlohmann/json.hpp>
-#include <tuple>
 
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/calendar.h"
 #include "slack/base/text/utf8.h"
+#include "slack/domain/alert/service_status.h"
 #include "slack/domain/incident/vocabulary/alert_source.h"
 #include "slack/domain/oncall/teams.h"
 #include "slack/features/alerts/formats/monitors.h"
 #include "slack/features/alerts/front/dry_run.h"
-#include "slack/features/alerts/front/reception.h"
 #include "slack/features/alerts/store/events.h"
 #include "slack/runtime/feature/packed.h"
 
@@ -23,20 +22,11 @@ constexpr std::string_view kTestAlertRoute = "/api/v1/services/{}/test-alert";
 constexpr std::string_view kTryMappingRoute = "/api/v1/services/{}/try-mapping";
 constexpr std::string_view kMonitorsRoute = "/api/v1/monitors";
 constexpr std::size_t kTriedMappingBytesMax = 64 << 10;
-constexpr std::string_view kLatestDeliveryPath = "delivery";
 constexpr std::string_view kTestedPath = "tested";
 constexpr const char* kTestAlertToken = "operator";  // Texts do not name this sender.
 constexpr std::chrono::minutes kDeliveryNotedEvery{1};
 constexpr std::chrono::seconds kDeliveryNotesApartMin{1};
 constexpr std::size_t kNotedErrorBytesMax = 300;
-
-struct LatestDelivery {
-  crdt::WallTime at;
-  std::string token;
-  std::string error;  // Empty if it was accepted.
-
-  static auto fields(auto& self) { return std::tie(self.at, self.token, self.error); }
-};
 
 nlohmann::json status_json(const crdt::Document& status, const std::string& service) {
   nlohmann::json out{{"latest_delivery", nullptr}, {"test", nullptr}};
