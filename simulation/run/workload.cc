@@ -7,6 +7,7 @@
 #include "simulation/incident/audit.h"
 #include "simulation/incident/webhook_checks.h"
 #include "simulation/run/access_workload.h"
+#include "simulation/run/alert_purge_workload.h"
 #include "simulation/run/alert_workload.h"
 #include "simulation/run/leaver_workload.h"
 #include "simulation/run/model_workload.h"
@@ -116,6 +117,7 @@ std::vector<std::unique_ptr<Workload>> make_workloads(const WorkloadContext& con
                                                 context.coverage, context.verdict, context.admin));
   all.push_back(std::make_unique<AccessWorkload>(context));
   all.push_back(std::make_unique<LeaverWorkload>(context));
+  all.push_back(std::make_unique<AlertPurgeWorkload>(context));
   all.push_back(std::make_unique<SetupWorkload>(context));
   all.push_back(std::make_unique<PagingWorkload>(context));
   all.push_back(std::make_unique<ModelWorkload>(context.plan, context.cluster, context.scheduler,
