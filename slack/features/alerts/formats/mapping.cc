@@ -74,8 +74,9 @@ nlohmann::json unmapped_values(const Mapping& mapping, const nlohmann::json& bod
 
 // A tag does not add to a label that the mapping sets. Returns the labels that identify an alert
 // without a key. Lists in objects are not among them, because senders resolve with other lists.
-Labels add_mapped_labels(const Mapping& mapping, BodyReader& reader, Labels& labels) {
-  for (const auto& [name, field] : mapping.labels) add_label(labels, name, reader.read(field));
+Labels add_mapped_labels(const Mapping& mapping, BodyReader& reader, Labels& labels,
+                         LabelAdder add) {
+  for (const auto& [name, field] : mapping.labels) add(labels, name, reader.read(field));
   const Labels mapped = labels;
   Labels identifying = labels;
   for (const FieldRule& rule : mapping.labels_from) {
@@ -86,14 +87,20 @@ Labels add_mapped_labels(const Mapping& mapping, BodyReader& reader, Labels& lab
     const nlohmann::json& given =
         made.is_null() ? reader.unwrap(reader.find(rule.only_path())) : made;
     Labels tags;
-    add_labels(tags, given);
+    add_labels(tags, given, add);
     for (const auto& [name, value] : tags) {
       if (mapped.contains(name)) continue;
-      add_label(labels, name, value);
-      if (!is_rest && !child(given, name).is_array()) add_label(identifying, name, value);
+      add(labels, name, value);
+      if (!is_rest && !child(given, name).is_array()) add(identifying, name, value);
     }
   }
   return identifying;
+}
+
+std::string key_from_labels(const std::string& title, const Labels& identifying) {
+  auto identity = joined_labels(identifying);
+  identity.erase("severity");
+  return to_string(crdt::request_id_of({title, json_text(identity)}));
 }
 
 }  // namespace
@@ -176,7 +183,7 @@ crdt::Result<AlertEvent> apply_mapping(const Mapping& mapping, const nlohmann::j
                    reader.read(mapping.url)};
   event.runbook_url = reader.read(mapping.runbook_url);
   event.time = parse_alert_time(reader.read(mapping.time));
-  const Labels identifying = add_mapped_labels(mapping, reader, event.labels);
+  const Labels identifying = add_mapped_labels(mapping, reader, event.labels, add_label);
   if (event.action == EventAction::kTrigger)
     event.failing_since = parse_failure_time(reader.read(mapping.failing_since));
   const bool needs_title = event.action == EventAction::kTrigger ||
@@ -186,9 +193,11 @@ crdt::Result<AlertEvent> apply_mapping(const Mapping& mapping, const nlohmann::j
                        escape_control(comma_list(templates_of(mapping.title))));
   }
   if (event.key.empty()) {
-    auto identity = joined_labels(identifying);
-    identity.erase("severity");
-    event.key = to_string(crdt::request_id_of({event.title, json_text(identity)}));
+    event.key = key_from_labels(event.title, identifying);
+    Labels limited;
+    event.former_key = key_from_labels(
+        event.title, add_mapped_labels(mapping, reader, limited, add_limited_label));
+    if (event.former_key == event.key) event.former_key.clear();
   }
   return event;
 }

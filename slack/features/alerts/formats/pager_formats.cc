@@ -89,8 +89,10 @@ std::string_view highest_listed_severity(const std::vector<ListedAlert>& alerts)
 Labels shared_entries(const std::vector<ListedAlert>& alerts, Labels ListedAlert::*part) {
   Labels shared = alerts.front().*part;
   for (const ListedAlert& alert : alerts) {
+    std::set<std::pair<std::string, std::string_view>> own;
+    for (const auto& [name, value] : alert.*part) own.emplace(to_lower(name), value);
     std::erase_if(shared, [&](const auto& entry) {
-      return std::ranges::count(label_values(alert.*part, entry.first), entry.second) == 0;
+      return !own.contains({to_lower(entry.first), entry.second});
     });
   }
   return shared;
