@@ -31,7 +31,8 @@ function firstForm(body) {
   let paths = [];
   try {
     const parsed = JSON.parse(body);
-    [paths, body] = [pathsIn(parsed), JSON.stringify(parsed, null, 2)];
+    const item = Array.isArray(parsed) ? parsed[0] : parsed;
+    [paths, body] = [pathsIn(item), JSON.stringify(parsed, null, 2)];
   } catch {
     // The user can correct the text.
   }

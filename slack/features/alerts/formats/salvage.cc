@@ -5,6 +5,7 @@
 
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/ascii.h"
+#include "slack/base/text/printable.h"
 #include "slack/base/text/typed_text.h"
 #include "slack/base/text/utf8.h"
 #include "slack/features/alerts/formats/body.h"
@@ -99,6 +100,7 @@ std::string guess_title(const std::string& sample) {
     if (re2::RE2::Extract(sample, guess, R"(\1\2\3)", &title)) break;
   }
   if (const auto unescaped = parse_json('"' + title + '"')) title = scalar_text(*unescaped);
+  title = printable_text(std::move(title));
   std::ranges::replace_if(title, is_control, ' ');
   return to_valid_utf8(trim(title).substr(0, kGuessedTitleBytesMax));
 }

@@ -84,18 +84,22 @@ void add_sent_item(const Sources& sources, SentItem item, const nlohmann::json& 
 SentBody read_sent_list(const Sources& sources, std::string_view named,
                         const nlohmann::json& list) {
   SentBody sent;
-  for (std::size_t i = 0; i < std::min(list.size(), kListedEventsMax + 1); ++i) {
+  nlohmann::json unread = nlohmann::json::array();
+  for (std::size_t i = 0; i < list.size(); ++i) {
     auto item =
         i < kListedEventsMax
             ? read_sent_item(sources, named, list[i])
             : crdt::Error("a list can have " + std::to_string(kListedEventsMax) + " alerts");
     if (item) {
       add_sent_item(sources, *std::move(item), list[i], sent);
-    } else if (sent.error.empty()) {
-      sent.error = "$[" + std::to_string(i) + "]: " + item.error().message;
-      sent.unread = json_text(list[i]);
+      continue;
     }
+    if (unread.empty()) sent.error = "$[" + std::to_string(i) + "]: " + item.error().message;
+    unread.push_back(list[i]);
   }
+  if (unread.size() > 1)
+    sent.error += "; in all, " + std::to_string(unread.size()) + " items could not be read";
+  if (!unread.empty()) sent.unread = json_text(unread.size() > 1 ? unread : unread.front());
   return sent;
 }
 

@@ -145,6 +145,16 @@ TEST(AlertBodies, APrivateRuleSeesTheLabelsBeyondTheLimits) {
   EXPECT_EQ(team.read("/alerts", {team.sign_in_from_slack("U3")})["alerts"].size(), 0U);
 }
 
+TEST(AlertBodies, TheUnreadableItemsOfAListAreCounted) {
+  Shop team;
+  const std::string list = R"([{"name": "\u001b[31mOne"}, {"title": "a"}, {"name": "Two"}, 3])";
+  EXPECT_THAT(team.send_body(list).body, HasSubstr("3 items could not be read"));
+  json alert = alert_from_body(team, list);
+  EXPECT_EQ(alert["title"], "One (unreadable alert)");
+  EXPECT_THAT(alert.dump(), AllOf(HasSubstr("3 items"), HasSubstr("Two")));
+  EXPECT_EQ(team.listed("a")["state"], "firing");
+}
+
 TEST(AlertBodies, ALongListLetsOtherKeysPassButNotItsOwn) {
   Shop team;
   team.split_off(0);
