@@ -86,7 +86,10 @@ std::set<std::string> services_addressed(const AlertConfig& config, const SentBo
 
 SentItem item_for_service(SentItem item, const Intake& intake) {
   const oncall::Renames& renames = intake.config.renames;
-  item.event.key += " for " + renames.first_service(renames.present_service(intake.service));
+  const std::string suffix =
+      " for " + renames.first_service(renames.present_service(intake.service));
+  item.event.key += suffix;
+  if (!item.event.former_key.empty()) item.event.former_key += suffix;
   return item;
 }
 

@@ -5,6 +5,7 @@
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/calendar.h"
 #include "slack/base/text/typed_text.h"
+#include "slack/features/alerts/formats/delivery.h"
 #include "slack/features/alerts/front/reception.h"
 #include "slack/features/alerts/mail/recipients.h"
 #include "slack/features/alerts/mail/settings.h"
@@ -112,7 +113,7 @@ crdt::Result<void> Mailbox::store(std::string_view message) {
   if (!config) return config.error();
   if (!setup_.sources().corrupt.empty())
     return crdt::Error("a source's mapping is corrupt on this peer");
-  SentBody sent = setup_.sources().read(kMailSource, message);
+  SentBody sent = read_sent_bytes(setup_.sources(), kMailSource, message);
   sent.recipients = without_own_name(std::move(sent.recipients), context_.settings());
   note_mailed_names(context_, sent.recipients);
   Allowance& allowance = setup_.allowance_of(kMailboxSender, (*config)->safeguards.alerts_per_hour);

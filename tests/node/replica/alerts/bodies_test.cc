@@ -67,6 +67,16 @@ TEST(AlertBodies, AnAlertThatAnEarlierReleaseGarbledIsRepeatedAndResolved) {
   }
 }
 
+TEST(AlertBodies, AGarbledMailToAServiceIsResolved) {
+  Shop team;
+  team.post_alerts("To: alerts+shop@a.test\nSubject: 5 \xC2\x80 due", 0, "email");
+  team.wait(1s);
+  EXPECT_EQ(team.attentions().size(), 1U);
+  team.post_alerts("To: alerts+shop@a.test\nSubject: OK: 5 \x80 due", 0, "email");
+  team.wait(1s);
+  EXPECT_THAT(team.attentions(), IsEmpty());
+}
+
 TEST(AlertBodies, OneInvalidEscapeMakesTheBackslashesOfItsStringLiteral) {
   Shop team;
   for (const char* title :
