@@ -11,8 +11,8 @@ set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 find_program(MUSTER_CCACHE ccache)
 if(MUSTER_CCACHE)
   # DEPEND avoids a second preprocessor run on a miss, INODECACHE hashes large files only once, and
-  # SLOPPINESS is required to cache files that use a precompiled header.
-  set(CMAKE_CXX_COMPILER_LAUNCHER env CCACHE_DEPEND=1 CCACHE_INODECACHE=1
+  # the other two are for tests/cmake/precompiled.cmake.
+  set(CMAKE_CXX_COMPILER_LAUNCHER env CCACHE_DEPEND=1 CCACHE_INODECACHE=1 CCACHE_PCH_EXTSUM=1
                                   CCACHE_SLOPPINESS=pch_defines,time_macros ${MUSTER_CCACHE})
   set(CMAKE_C_COMPILER_LAUNCHER ${CMAKE_CXX_COMPILER_LAUNCHER})
 endif()
@@ -26,8 +26,9 @@ if(MUSTER_MOLD)
 endif()
 # The presets decide whether warnings are errors, with CMAKE_COMPILE_WARNING_AS_ERROR.
 add_compile_options(-Wall -Wextra -Wpedantic -Wno-missing-field-initializers)
-if(CMAKE_UNITY_BUILD)  # g++ treats the sources included by a unity file as headers.
-  add_compile_options($<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
+# g++ treats the sources included by a unity file as headers.
+if(CMAKE_UNITY_BUILD AND CMAKE_CXX_COMPILER_ID STREQUAL GNU)
+  add_compile_options(-Wno-subobject-linkage)
 endif()
 # The tests run on amd64, where char is signed and floating-point operations are not fused.
 if(CMAKE_SYSTEM_PROCESSOR STREQUAL aarch64)

@@ -3,15 +3,17 @@
 # "address" enables ASan and UBSan. "thread" enables TSan.
 set(MUSTER_SANITIZE "" CACHE STRING "empty, address or thread")
 if(MUSTER_SANITIZE STREQUAL "address")
-  # g++ reports false uses of uninitialized values in instrumented code.
-  add_compile_options(-fsanitize=address,undefined -fno-sanitize-recover=all -fno-omit-frame-pointer
-                      $<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>)
+  add_compile_options(-fsanitize=address,undefined -fno-sanitize-recover=all -fno-omit-frame-pointer)
   add_link_options(-fsanitize=address,undefined)
   # UBSan's pointer checks inside library headers cost a quarter of the compile time. ASan still
   # checks every access there, and UBSan still checks the arithmetic.
   file(CONFIGURE OUTPUT ubsan_ignore.txt
        CONTENT "[null|alignment|vptr|pointer-overflow|object-size|function]\nsrc:/usr/*\n")
-  add_compile_options($<$<CXX_COMPILER_ID:Clang>:-fsanitize-ignorelist=ubsan_ignore.txt>)
+  if(CMAKE_CXX_COMPILER_ID STREQUAL Clang)
+    add_compile_options(-fsanitize-ignorelist=ubsan_ignore.txt)
+  else()  # g++ reports false uses of uninitialized values in instrumented code.
+    add_compile_options(-Wno-maybe-uninitialized)
+  endif()
 elseif(MUSTER_SANITIZE STREQUAL "thread")
   add_compile_options(-fsanitize=thread -fno-omit-frame-pointer -Wno-tsan)  # Asio uses fences.
   add_link_options(-fsanitize=thread)
