@@ -14,7 +14,7 @@ endforeach()
 # Adds a target that compiles the further arguments with those settings.
 function(muster_lint_target target)
   add_library(${target} OBJECT EXCLUDE_FROM_ALL ${ARGN})
-  set_target_properties(${target} PROPERTIES UNITY_BUILD OFF)
+  set_target_properties(${target} PROPERTIES UNITY_BUILD OFF COMPILE_WARNING_AS_ERROR ON)
   target_compile_options(${target} PRIVATE -O0 -g0)
   target_include_directories(${target} SYSTEM PRIVATE ${lint_includes})
   target_compile_definitions(${target} PRIVATE ${lint_definitions})
