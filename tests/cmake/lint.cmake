@@ -83,25 +83,22 @@ endif()
 foreach(unit ${tidy_units})
   set(file ${CMAKE_BINARY_DIR}/tidy/${unit}.cc)
   file(CONFIGURE OUTPUT ${file} CONTENT "${tidy_text_${unit}}")
-  # The dependency file reruns a unit when anything it includes changes. clang-tidy drops -MD, so
-  # the options go directly to the preprocessor.
+  set_source_files_properties(${file}.checked PROPERTIES SYMBOLIC ON)  # The script decides.
   add_custom_command(
-    OUTPUT ${file}.ok
-    COMMAND ${clang_tidy} --quiet -p ${CMAKE_BINARY_DIR} ${tidy_options}
+    OUTPUT ${file}.checked
+    COMMAND tests/lint/cached_tidy.sh ${CMAKE_BINARY_DIR} ${file} ${clang_tidy} ${tidy_options}
             --extra-arg=-Wno-unknown-warning-option  # The compile command may be for g++.
-            --extra-arg=-Wp,-dependency-file,${file}.d,-MT,${file}.ok,-sys-header-deps ${file}
-    COMMAND ${CMAKE_COMMAND} -E touch ${file}.ok
-    DEPENDS ${file} ${CMAKE_SOURCE_DIR}/.clang-tidy
-    DEPFILE ${file}.d
+    WORKING_DIRECTORY ${CMAKE_SOURCE_DIR}
     COMMENT "clang-tidy ${unit}"
     VERBATIM)
   list(APPEND tidy_files ${file})
-  list(APPEND tidy_stamps ${file}.ok)
+  list(APPEND tidy_runs ${file}.checked)
 endforeach()
 
 # Never built. It adds the units to compile_commands.json.
 muster_lint_target(tidy_files ${tidy_files})
-add_custom_target(tidy DEPENDS ${tidy_stamps})
+add_custom_target(tidy COMMAND ${CMAKE_SOURCE_DIR}/tests/lint/cached_tidy_test.sh ${clang_tidy}
+                  DEPENDS ${tidy_runs} VERBATIM)
 add_dependencies(tidy schemas)
 
 # The tests are built with clang, so product_syntax checks that the package's compiler accepts the
