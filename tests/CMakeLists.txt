@@ -57,6 +57,7 @@ function(muster_tests program prefix)
     target_link_libraries(${program} PRIVATE test_places)
     muster_prefer_optimized(${program} ${peer_libraries} fake_slack test_support)
   endif()
+  use_jemalloc(${program})
   muster_plantable(${program})
   muster_entries(${program} ${prefix} ${entries} LABELS ${arg_LABELS} SOURCES ${files}
                  RECORD ${arg_RECORD})
@@ -197,6 +198,7 @@ muster_entries(tidy_test tidy SPLIT suite LABELS quick COST 800 SOURCES ${style_
 muster_sources(smoke_sources cluster/smoke)
 muster_test_program(smoke_test ${smoke_sources} cluster/cluster.cc)
 target_link_libraries(smoke_test PRIVATE demo test_support quick_places)
+muster_prefer_optimized(smoke_test test_support)
 add_dependencies(smoke_test ${quick}muster-demo)
 muster_entries(smoke_test cluster SPLIT case WAITS LABELS quick cluster COST 200
                SOURCES ${smoke_sources})

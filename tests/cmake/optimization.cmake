@@ -28,6 +28,9 @@ foreach(target ${product_targets} ${test_targets})
   set(level "")
   if(NOT target IN_LIST optimized AND NOT target MATCHES "_optimized$")
     set(level -O0)
+  elseif(MUSTER_OPTIMIZE_ONLY)  # Inlining only small functions saves much of the compile time.
+    target_compile_options(${target} PRIVATE "SHELL:-mllvm -inline-threshold=40"
+                                             "SHELL:-mllvm -inlinehint-threshold=60")
   endif()
   target_compile_options(${target} PRIVATE ${level})
   if(MUSTER_PRECOMPILE AND level AND target IN_LIST test_targets)

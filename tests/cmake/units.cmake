@@ -11,9 +11,8 @@ set(unit_patterns_target node/cli node/migrate)
 set(unit_patterns_part ${unit_patterns_target} slack/domain slack/features slack/workspace
     "slack/workspace/(chat|view)" "simulation/(run|incident|report|cli)" simulation/long_run
     tests/node/replica)
-# Without optimization, a further unit costs little, and these make the usual edits cheap.
-set(unit_patterns_subject ${unit_patterns_part} slack/domain/alert slack/domain/incident
-    slack/features/alerts slack/features/paging "tests/node/replica/(alerts|paging|services)")
+# Each further unit costs about 15 seconds. This one makes an edit of the paging rules cheap.
+set(unit_patterns_subject ${unit_patterns_part} slack/domain/alert)
 
 # Unlike batches of a fixed size, these units do not change when a file is added to another one, so
 # ccache keeps its results.
