@@ -205,8 +205,14 @@ list(REMOVE_ITEM simulation_sources ${maelstrom_sources}
                                     ${CMAKE_CURRENT_SOURCE_DIR}/simulation/cluster/link_tap.cc
                                     ${CMAKE_CURRENT_SOURCE_DIR}/simulation/providers/fake_providers.cc
                                     ${CMAKE_CURRENT_SOURCE_DIR}/simulation/cli/main.cc)
-muster_library(simulation "${simulation_sources}" replica lmdb_store link_tap fake_slack
-               fake_providers nlohmann_json::nlohmann_json)
+# Runs a plan's commands and faults, without the features' workloads. The quick tests need only this.
+set(simulation_core_sources ${simulation_sources})
+set(folders "core|plan|disk|cluster|nemesis|check|replication|audit|operators")
+set(files "paging/arrivals|run/(run|run_settings|traffic|faulty_peers|violation|diagram_recorder)")
+list(FILTER simulation_core_sources INCLUDE REGEX "/simulation/((${folders})/[^/]+|${files})\\.cc$")
+list(REMOVE_ITEM simulation_sources ${simulation_core_sources})
+muster_library(simulation_core "${simulation_core_sources}" replica lmdb_store link_tap fake_slack)
+muster_library(simulation "${simulation_sources}" simulation_core fake_providers)
 include(simulation/report/page/files.cmake)
 
 add_executable(muster-sim simulation/cli/main.cc)

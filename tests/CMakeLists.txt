@@ -76,8 +76,9 @@ foreach(folder crdt gossip slack node simulation fuzz)
 endforeach()
 muster_sources(bench_files node/bench)
 muster_sources(maelstrom_files simulation/maelstrom)
+muster_sources(simulation_smoke_files simulation/smoke)
 list(REMOVE_ITEM node_files ${bench_files})
-list(REMOVE_ITEM simulation_files ${maelstrom_files})
+list(REMOVE_ITEM simulation_files ${maelstrom_files} ${simulation_smoke_files})
 
 foreach(folder crdt gossip slack)
   set(common ${folder} FILES ${${folder}_files} LINK ${folder})
@@ -96,9 +97,11 @@ muster_tests(node_slow_test node FILES ${node_files} LINK demo fake_providers LA
 add_dependencies(node_slow_test muster)
 muster_tests(benchmarks_test node FILES ${bench_files} LINK benchmarks LABELS rest fast)
 
+muster_tests(simulation_smoke_test simulation FILES ${simulation_smoke_files} LINK simulation_core
+             LABELS quick)
 muster_tests(simulation_test simulation FILES ${simulation_files} LINK simulation
              LABELS rest simulator)
-muster_prefer_optimized(simulation_test simulation)
+muster_prefer_optimized(simulation_test simulation_core simulation)
 add_dependencies(simulation_test muster-sim)
 set(common maelstrom FILES ${maelstrom_files} LINK maelstrom simulation)
 muster_tests(maelstrom_test ${common} LABELS interop simulator FAST)

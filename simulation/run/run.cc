@@ -39,7 +39,7 @@ Time last_duplicate_of(const Plan& plan) {
 
 class Runner {
  public:
-  Runner(const Plan& plan, const RunSettings& settings)
+  Runner(const Plan& plan, const RunSettings& settings, MakeWorkloads workloads)
       : plan_(plan),
         trace_(trace_of(settings)),
         archive_(scheduler_, coverage_, verdict_, plan.options.retention),
@@ -61,9 +61,9 @@ class Runner {
         status_checker_(cluster_.machines(),
                         [this](Duration time) { return pass(time), passing(); }),
         faulty_peers_(plan, scheduler_, coverage_, verdict_),
-        workloads_(make_workloads({plan, cluster_, scheduler_, coverage_, verdict_, admin_, oracle_,
-                                   [this] { return fault_free(Nemesis::kRecoveryTime); },
-                                   [this](Duration time) { pass(time); }})),
+        workloads_(workloads({plan, cluster_, scheduler_, coverage_, verdict_, admin_, oracle_,
+                              [this] { return fault_free(Nemesis::kRecoveryTime); },
+                              [this](Duration time) { pass(time); }})),
         check_random_(plan.options.seed, "looks") {
     for (NodeIndex node = 0; node < cluster_.size(); ++node) {
       archive_.add_node(cluster_.machine(node).disk());
@@ -454,17 +454,17 @@ class Runner {
   RecoveryChecker recovery_;
   StatusChecker status_checker_;
   FaultyPeers faulty_peers_;
-  std::vector<std::unique_ptr<Workload>> workloads_;
+  Workloads workloads_;
   RandomStream check_random_;
   std::optional<DiagramRecorder> recorder_;
 };
 
 }  // namespace
 
-Report run(const Plan& plan, const RunSettings& settings) {
+Report run(const Plan& plan, const RunSettings& settings, MakeWorkloads workloads) {
   clear_shared_secret_cache();
   clear_signature_cache();
-  return Runner(plan, settings).run();
+  return Runner(plan, settings, workloads).run();
 }
 
 }  // namespace simulation

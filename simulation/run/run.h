@@ -16,6 +16,7 @@
 #include "simulation/core/failure.h"
 #include "simulation/paging/paged_alert.h"
 #include "simulation/plan/plan.h"
+#include "simulation/run/workload.h"
 
 namespace simulation {
 
@@ -54,6 +55,8 @@ struct Report {
   std::vector<std::string> notices;  // The nodes' last log lines, if the run failed.
 };
 
-[[nodiscard]] Report run(const Plan& plan, const RunSettings& settings);
+// The workloads run beside the plan's commands and operator actions.
+[[nodiscard]] Report run(const Plan& plan, const RunSettings& settings,
+                         MakeWorkloads workloads = make_workloads);
 
 }  // namespace simulation

@@ -110,8 +110,8 @@ class AuditedWebhooks final : public Workload {
 
 }  // namespace
 
-std::vector<std::unique_ptr<Workload>> make_workloads(const WorkloadContext& context) {
-  std::vector<std::unique_ptr<Workload>> all;
+Workloads make_workloads(const WorkloadContext& context) {
+  Workloads all;
   all.push_back(std::make_unique<AlertWorkload>(context.plan, context.cluster.machines(),
                                                 context.cluster.placement(), context.scheduler,
                                                 context.coverage, context.verdict, context.admin));

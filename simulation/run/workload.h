@@ -56,7 +56,10 @@ struct WorkloadContext {
   std::function<void(Duration)> pass;  // Runs the cluster for some time.
 };
 
+using Workloads = std::vector<std::unique_ptr<Workload>>;
+using MakeWorkloads = Workloads (*)(const WorkloadContext& context);
+
 // Returns all workloads, in the order of their audits.
-[[nodiscard]] std::vector<std::unique_ptr<Workload>> make_workloads(const WorkloadContext& context);
+[[nodiscard]] Workloads make_workloads(const WorkloadContext& context);
 
 }  // namespace simulation

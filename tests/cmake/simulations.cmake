@@ -61,13 +61,10 @@ muster_simulation(simulation.lmdb_seeds 4 20 --store lmdb --minutes 2 --faults
 muster_test(simulation.long_seeds LABEL rest NEEDS muster-sim PROPERTIES COST 900 ${busy}
             COMMAND $<TARGET_FILE:muster-sim> --days 7 --seeds 6 --jobs 1)
 
-# A few short runs, which are fast enough without optimization.
-function(muster_quick_simulation name)
-  muster_test(simulation.${name} LABEL quick NEEDS ${quick}muster-sim PROPERTIES COST 900 ${busy}
-              COMMAND $<TARGET_FILE:${quick}muster-sim> --nodes 3 --minutes 1 ${ARGN})
-endfunction()
-muster_quick_simulation(quick_partition --seeds 2 --jobs 1 --faults partition,crash)
-muster_quick_simulation(quick_paging --seed 3 --pages 1 --faults partition,crash)
+# Three peers, which is the usual size of a cluster.
+set(three_peers --nodes 3 --minutes 1 --faults partition,crash)
+muster_simulation(simulation.three_peers 2 2 ${three_peers})
+muster_simulation(simulation.three_peers_paging 1 1 --seed 3 --pages 1 ${three_peers})
 
 # A seed must produce the same steps with other code and another memory layout.
 if(MUSTER_TIERS)

@@ -9,8 +9,7 @@ set(MUSTER_UNITS folder CACHE STRING "the size of a unit: folder, subject, part 
 set(unit_patterns_target node/cli node/migrate)
 # These keep two cores busy, and bound the memory.
 set(unit_patterns_part ${unit_patterns_target} slack/domain slack/features slack/workspace
-    "slack/workspace/(chat|view)" "simulation/(run|incident|report|cli)" simulation/long_run
-    tests/node/replica)
+    "slack/workspace/(chat|view)" simulation/long_run tests/node/replica)
 # Each further unit costs about 15 seconds. This one makes an edit of the paging rules cheap.
 set(unit_patterns_subject ${unit_patterns_part} slack/domain/alert)
 

@@ -1,0 +1,26 @@
+// Simulated partitions for the quick tests, which build none of the features' workloads.
+#include <gtest/gtest.h>
+
+#include "simulation/run/run.h"
+
+namespace {
+
+using namespace simulation;
+
+TEST(SimulatedPartition, LosesNoAcknowledgedCommand) {
+  for (const std::uint64_t seed : {1, 2}) {
+    Options options;
+    options.seed = seed;
+    options.nodes = 3;
+    options.length = 1min;
+    options.faults = *parse_faults("partition,crash");
+    const Plan plan = draw_plan(draw_options(options, false));
+    ASSERT_NE(to_text(plan).find(" fault partition "), std::string::npos);
+
+    const Report report = run(plan, {}, [](const WorkloadContext&) { return Workloads{}; });
+    ASSERT_FALSE(report.failure) << "seed " << seed << ": " << report.failure->detail;
+    EXPECT_GT(report.acknowledged, 0U);
+  }
+}
+
+}  // namespace
