@@ -1,9 +1,9 @@
 #!/bin/sh
-# Runs a script of this folder in Node, with Playwright and axe-core. Exit code 77 means skipped.
+# Runs a script in Node, with Playwright and axe-core. Exit code 77 means skipped.
 #
 #   tests/browser/run.sh SCRIPT MUSTER [ARGUMENT...]
 #
-# MUSTER is the program under test.
+# SCRIPT is a path from this folder, without ".mjs". MUSTER is the program under test.
 set -eu
 
 if [ $# -lt 2 ]; then
@@ -21,7 +21,7 @@ if ! CHROMIUM=$(command -v chromium); then
   exit 77
 fi
 case $script in
-  */story_test.mjs | */setup_test.mjs | */paging_*.mjs | */alert_intake_bench.mjs)
+  */story_test.mjs | */setup_test.mjs | */paging*.mjs | */alert_intake.mjs)
     if ! command -v prometheus-alertmanager >/dev/null; then
       echo "skipped: prometheus-alertmanager is not installed"
       exit 77

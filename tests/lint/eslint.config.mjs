@@ -17,5 +17,5 @@ export default [
   },
   // Browser tests also hold functions that run in the page.
   { files: ["tests/**"], languageOptions: { globals: globals.node } },
-  { files: ["tests/browser/**"], languageOptions: { globals: globals.browser } },
+  { files: ["tests/browser/**", "tests/bench/**"], languageOptions: { globals: globals.browser } },
 ];

@@ -2,9 +2,9 @@
 //
 // Each team has ten people, a schedule, a policy and a service. Each service has ten firing alerts.
 import { setTimeout as sleep } from "node:timers/promises";
-import { startSinglePeer } from "./joined_cluster.mjs";
+import { startSinglePeer } from "../../browser/support/joined_cluster.mjs";
 import { named, range } from "./numbered.mjs";
-import { listen } from "./providers.mjs";
+import { listen } from "../../browser/support/providers.mjs";
 
 const TEAM_SIZE = 10;
 // So many that no contact gets enough messages to be slowed down.

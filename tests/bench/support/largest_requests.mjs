@@ -2,7 +2,7 @@
 //
 // Texts and limits come from the document. The tables below add what it cannot express.
 import { readFileSync } from "node:fs";
-import { require } from "./browser.mjs";
+import { require } from "../../browser/support/browser.mjs";
 import { companyFile, membersOf } from "./company.mjs";
 import { named, range } from "./numbered.mjs";
 

@@ -2,9 +2,9 @@
 //
 // It has 20 services with five routes each, and 20 rules. Every alert has its own labels, and has
 // been resolved. Each run has a service `probeN`, which pages the topic `tN`.
-import { startSinglePeer } from "./joined_cluster.mjs";
+import { startSinglePeer } from "../../browser/support/joined_cluster.mjs";
 import { named, range } from "./numbered.mjs";
-import { listen } from "./providers.mjs";
+import { listen } from "../../browser/support/providers.mjs";
 
 export const ALERTS = 60_000;
 const PER_DELIVERY = 200;

@@ -1,8 +1,8 @@
-// Measures the time from a write on one peer to the change in the DOM of a browser on another.
+// The time from a write on one peer to its display in the console of another
 //
-//   tests/browser/run.sh latency build/release/muster [WRITES]
+//   ./run bench console_latency [WRITES]
 import { setTimeout as sleep } from "node:timers/promises";
-import { World } from "./support/browser.mjs";
+import { World } from "../browser/support/browser.mjs";
 
 const writes = Number(process.argv[2] ?? 200);
 const PAUSE_MS_MAX = 300; // Random pauses, so that writes fall into every phase of the page's loop.

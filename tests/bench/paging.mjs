@@ -5,12 +5,12 @@
 // The parts are calm, kills, failover, storm, alertmanager and idle.
 import { readFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
-import { Alertmanager } from "./support/alertmanager.mjs";
+import { Alertmanager } from "../browser/support/alertmanager.mjs";
 import { cpuMicroseconds } from "./support/cpu.mjs";
-import { linked, startJoinedCluster } from "./support/joined_cluster.mjs";
+import { linked, startJoinedCluster } from "../browser/support/joined_cluster.mjs";
 import { range } from "./support/numbered.mjs";
-import { freeAddress, listen } from "./support/providers.mjs";
-import { until } from "./support/waiting.mjs";
+import { freeAddress, listen } from "../browser/support/providers.mjs";
+import { until } from "../browser/support/waiting.mjs";
 
 const PAGES = 1000;
 const PAGE_EVERY_MS = 200;

@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import { setTimeout as sleep } from "node:timers/promises";
 import { ALERTS, RUNS, peerWithStoredAlerts, servicesWith } from "./support/stored_alerts.mjs";
-import { until } from "./support/waiting.mjs";
+import { until } from "../browser/support/waiting.mjs";
 
 const { peer, provider, arrivals } = await peerWithStoredAlerts();
 const change = { services: servicesWith({ match: { env: "staging" }, notify: false }) };

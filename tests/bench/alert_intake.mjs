@@ -8,11 +8,11 @@
 import { readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { Alertmanager } from "./support/alertmanager.mjs";
+import { Alertmanager } from "../browser/support/alertmanager.mjs";
 import { cpuMicroseconds } from "./support/cpu.mjs";
-import { startSinglePeer } from "./support/joined_cluster.mjs";
+import { startSinglePeer } from "../browser/support/joined_cluster.mjs";
 import { range } from "./support/numbered.mjs";
-import { listen } from "./support/providers.mjs";
+import { listen } from "../browser/support/providers.mjs";
 
 const ALERTS = Number(process.env.ALERTS ?? 20_000);
 const BURST = 50;

@@ -6,10 +6,10 @@
 import { once } from "node:events";
 import { connect } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
-import { startSinglePeer } from "./support/joined_cluster.mjs";
+import { startSinglePeer } from "../browser/support/joined_cluster.mjs";
 import { range } from "./support/numbered.mjs";
-import { freeAddress, listen } from "./support/providers.mjs";
-import { until } from "./support/waiting.mjs";
+import { freeAddress, listen } from "../browser/support/providers.mjs";
+import { until } from "../browser/support/waiting.mjs";
 
 const INCIDENTS = 1000;
 const COMPONENTS = 10;
