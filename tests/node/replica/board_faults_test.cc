@@ -31,7 +31,7 @@ void add(Workspace& work, const std::string& text, const std::string& channel = 
 
 // Returns the blocks of the channel's only message.
 std::string shown(Workspace& work, const std::string& channel = "C1") {
-  const auto& messages = work.slack.in(channel);
+  const auto& messages = work.slack.messages(channel);
   return messages.size() == 1 ? messages[0].blocks : std::to_string(messages.size()) + " messages";
 }
 
@@ -57,7 +57,7 @@ TEST(BoardFaults, AnUpdateOfADeadOwnerThatArrivesLateIsCorrected) {
   add(work, "charlie", "C1", (owner + 1) % 3);
   ASSERT_THAT(shown(work), HasSubstr("charlie"));
   work.cluster.pass(15s);
-  work.board()[0].blocks = stale;
+  work.apply_late_update(stale);
   work.cluster.pass(15s);
   EXPECT_THAT(shown(work), HasSubstr("charlie"));
 }
@@ -108,7 +108,7 @@ TEST(BoardFaults, APostThatWasNotSentIsRepeatedWithoutASearch) {
   fail_calls(work, {.unsent = true}, [&](auto, auto&) { return ++calls == 1; });
   add(work, "alpha");
   EXPECT_THAT(shown(work), HasSubstr("alpha"));
-  EXPECT_EQ(work.slack.count("conversations.history"), 0U);
+  EXPECT_EQ(work.count("conversations.history"), 0U);
 }
 
 TEST(BoardFaults, AServerErrorInOneChannelIsReportedAndDelaysNoOther) {
@@ -126,7 +126,7 @@ TEST(BoardFaults, AServerErrorInOneChannelIsReportedAndDelaysNoOther) {
 
 TEST(BoardFaults, APinThatCannotFindAnExistingBoardPostsNoOther) {
   Workspace work(1);
-  work.slack.errors["pins.add"] = "message_not_found";
+  work.slack.refuse("pins.add", "message_not_found");
   add(work, "alpha");
   work.cluster.pass(1min);
   EXPECT_THAT(work.board(), SizeIs(1));
@@ -135,13 +135,13 @@ TEST(BoardFaults, APinThatCannotFindAnExistingBoardPostsNoOther) {
 TEST(BoardFaults, ADirectMessageHasNoBoard) {
   Workspace work(1);
   add(work, "alpha", "D1");
-  EXPECT_THAT(work.slack.called(), SizeIs(0));
+  EXPECT_THAT(work.called, SizeIs(0));
   EXPECT_EQ(backlog(work, 0), kNoBacklog);
 }
 
 TEST(BoardFaults, AMissingScopeStopsOneMethodAndIsReportedByEveryPeerUntilGranted) {
   Workspace work(3);
-  work.slack.errors["pins.add"] = "missing_scope";
+  work.slack.refuse("pins.add", "missing_scope");
   add(work, "alpha");
   add(work, "bravo", "C2");
   add(work, "charlie");
@@ -150,9 +150,9 @@ TEST(BoardFaults, AMissingScopeStopsOneMethodAndIsReportedByEveryPeerUntilGrante
   for (std::size_t node = 0; node < 3; ++node) {
     EXPECT_EQ(backlog(work, node)["missing_scopes"], json::array({"pins:write"}));
   }
-  work.slack.errors.clear();
+  work.slack.refuse("pins.add", "");
   work.cluster.pass(30s);
-  EXPECT_TRUE(work.board().at(0).pinned && work.slack.in("C2").at(0).pinned);
+  EXPECT_TRUE(work.board().at(0).pinned && work.slack.messages("C2").at(0).pinned);
   for (std::size_t node = 0; node < 3; ++node) EXPECT_EQ(backlog(work, node), kNoBacklog);
 }
 
@@ -164,13 +164,14 @@ TEST(BoardFaults, AnErrorInOneChannelIsRetriedWithBackoffAndDelaysNoOther) {
     Workspace work(1);
     add(work, "alpha", "C2");
     add(work, "alpha");
-    work.slack.errors["C1"] = error;
+    work.refused_channel = "C1";
+    work.refusal = error;
     add(work, "bravo");
     work.cluster.pass(3min);
-    EXPECT_LE(work.slack.count("chat.update"), 8U);
+    EXPECT_LE(work.count("chat.update"), 8U);
     add(work, "charlie", "C2");
     EXPECT_THAT(shown(work, "C2"), HasSubstr("charlie"));
-    work.slack.errors.clear();
+    work.refusal.clear();
     work.cluster.pass(65s);
     EXPECT_THAT(shown(work), HasSubstr("bravo"));
     EXPECT_EQ(backlog(work, 0), kNoBacklog);
@@ -180,12 +181,12 @@ TEST(BoardFaults, AnErrorInOneChannelIsRetriedWithBackoffAndDelaysNoOther) {
 TEST(BoardFaults, WorkRefusedForABadTokenSurvivesARestart) {
   Workspace work(1);
   add(work, "alpha");
-  work.slack.refusal = "token_revoked";
+  work.refusal = "token_revoked";
   add(work, "bravo");
   for (int i = 0; i < 5; ++i) add(work, "charlie", "C2");
   EXPECT_EQ(backlog(work, 0)["refused"], json({{"T1", "token_revoked"}}));
   work.cluster.crash(0);
-  work.slack.refusal.clear();
+  work.refusal.clear();
   work.cluster.start(0);
   work.cluster.pass(5s);
   EXPECT_THAT(shown(work), HasSubstr("bravo"));
@@ -196,7 +197,7 @@ TEST(BoardFaults, WorkRefusedForABadTokenSurvivesARestart) {
 TEST(BoardFaults, ABoardThatCannotBeEditedIsReplaced) {
   Workspace work(2);
   add(work, "alpha");
-  work.slack.errors["chat.update"] = "edit_window_closed";
+  work.slack.refuse("chat.update", "edit_window_closed");
   add(work, "bravo");
   work.cluster.pass(5s);
   EXPECT_THAT(shown(work), HasSubstr("bravo"));
@@ -208,7 +209,8 @@ TEST(BoardFaults, AReplacedBoardThatCannotBeDeletedIsUnpinned) {
   for (const char* error : {"cant_delete_message", "no_permission"}) {
     Workspace work(1);
     add(work, "alpha");
-    work.slack.errors = {{"chat.update", "edit_window_closed"}, {"chat.delete", error}};
+    work.slack.refuse("chat.update", "edit_window_closed");
+    work.slack.refuse("chat.delete", error);
     add(work, "bravo");
     work.cluster.pass(5s);
     ASSERT_THAT(work.board(), SizeIs(2));
@@ -226,7 +228,7 @@ TEST(BoardFaults, MoreChannelsThanThePeerTracksAllGetBoardsWhilePinsFail) {
       return features;
     };
   });
-  work.slack.errors["pins.add"] = "missing_scope";
+  work.slack.refuse("pins.add", "missing_scope");
   for (int i = 0; i < 12; ++i) work.cluster.type(0, "add alpha", "U1", "C" + std::to_string(i));
   EXPECT_EQ(backlog(work, 0)["waiting"], 4);
   work.cluster.pass(1min);

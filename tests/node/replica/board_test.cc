@@ -13,7 +13,6 @@ using namespace std::chrono_literals;
 using testing::HasSubstr;
 using testing::Not;
 using testing::SizeIs;
-using tests::ScriptedSlack;
 using tests::Workspace;
 
 TEST(BoardKeeper, PostsOneBoardPinsItAndKeepsItUpToDate) {
@@ -28,7 +27,7 @@ TEST(BoardKeeper, PostsOneBoardPinsItAndKeepsItUpToDate) {
   work.cluster.pass(5s);
   ASSERT_THAT(work.board(), SizeIs(1));
   EXPECT_THAT(work.board()[0].blocks, HasSubstr("!yellow"));
-  EXPECT_EQ(work.slack.count("chat.postMessage"), 1u);
+  EXPECT_EQ(work.count("chat.postMessage"), 1u);
 }
 
 TEST(BoardKeeper, PostsABoardAfterAChangeByAUserWithALongId) {
@@ -42,10 +41,10 @@ TEST(BoardKeeper, CoalescesManyChangesIntoOneUpdate) {
   Workspace work(2);
   work.cluster.type(0, "add one");
   work.cluster.pass(5s);
-  const std::size_t before = work.slack.count("chat.update");
+  const std::size_t before = work.count("chat.update");
   for (int i = 0; i < 20; ++i) work.cluster.type(i % 2, "add task " + std::to_string(i));
   work.cluster.pass(5s);
-  EXPECT_LE(work.slack.count("chat.update"), before + 2);
+  EXPECT_LE(work.count("chat.update"), before + 2);
   EXPECT_THAT(work.board()[0].blocks, HasSubstr("task 19"));
 }
 
@@ -53,20 +52,20 @@ TEST(BoardKeeper, MakesNoCallWithoutAChange) {
   Workspace work(3);
   work.cluster.type(0, "add one");
   work.cluster.pass(5s);
-  const std::size_t calls = work.slack.called().size();
+  const std::size_t calls = work.called.size();
   work.cluster.type(1, "list");
   work.cluster.pass(60s);
-  EXPECT_EQ(work.slack.called().size(), calls);
+  EXPECT_EQ(work.called.size(), calls);
 }
 
 TEST(BoardKeeper, FindsTheBoardAfterALostResponse) {
   Workspace work(2);
-  work.slack.fault = ScriptedSlack::Fault::kAnswerLost;
+  work.fault = Workspace::Fault::kAnswerLost;
   work.cluster.type(0, "add one");
   work.cluster.pass(60s);
   ASSERT_THAT(work.board(), SizeIs(1));
   EXPECT_TRUE(work.board()[0].pinned);
-  EXPECT_EQ(work.slack.count("chat.postMessage"), 1u);
+  EXPECT_EQ(work.count("chat.postMessage"), 1u);
 }
 
 TEST(BoardKeeper, FindsTheBoardAfterALostResponseDespiteAWrongClock) {
@@ -74,7 +73,7 @@ TEST(BoardKeeper, FindsTheBoardAfterALostResponseDespiteAWrongClock) {
     Workspace work(1);
     work.cluster.type(0, "add one");
     work.cluster.set_ahead(0, ahead);
-    work.slack.fault = ScriptedSlack::Fault::kAnswerLost;
+    work.fault = Workspace::Fault::kAnswerLost;
     work.cluster.pass(60s);
     work.cluster.set_ahead(0, 0s);
     work.cluster.pass(60s);
@@ -86,7 +85,7 @@ TEST(BoardKeeper, FindsTheBoardOfAChangeWithAFutureTimestamp) {
   Workspace work(1);
   work.slack_behind = 120s;
   work.cluster.type(0, "add one");
-  work.slack.fault = ScriptedSlack::Fault::kAnswerLost;
+  work.fault = Workspace::Fault::kAnswerLost;
   work.cluster.pass(60s);
   EXPECT_THAT(work.board(), SizeIs(1));
 }
@@ -99,7 +98,7 @@ TEST(BoardKeeper, FindsTheBoardOfAChangeFromAPeerWithAFastClock) {
   work.cluster.set_ahead(right, -600s);
   work.slack_behind = 600s;
   work.cluster.pass(11min);  // Until the last Slack timestamp has expired.
-  work.slack.fault = ScriptedSlack::Fault::kAnswerLost;
+  work.fault = Workspace::Fault::kAnswerLost;
   work.cluster.type(1 - right, "add one");
   work.cluster.pass(60s);
   EXPECT_THAT(work.board(), SizeIs(1));
@@ -115,11 +114,11 @@ TEST(BoardKeeper, PostsTheFirstBoardThoughItsClockIsDaysFast) {
 
 TEST(BoardKeeper, RepeatsAPostThatNeverArrived) {
   Workspace work(2);
-  work.slack.fault = ScriptedSlack::Fault::kCallLost;
+  work.fault = Workspace::Fault::kCallLost;
   work.cluster.type(0, "add one");
   work.cluster.pass(60s);
   EXPECT_THAT(work.board(), SizeIs(1));
-  EXPECT_EQ(work.slack.count("chat.postMessage"), 2u);
+  EXPECT_EQ(work.count("chat.postMessage"), 2u);
 }
 
 // Slack may apply a call long after the caller has timed out.
@@ -129,15 +128,15 @@ TEST(BoardKeeper, ShowsTheLastChangeIfSlackAppliesAnUnansweredCallLate) {
     Workspace work(2);
     work.cluster.type(0, "add one");
     work.cluster.pass(5s);
-    work.slack.fault = ScriptedSlack::Fault::kAnswerLost;
+    work.fault = Workspace::Fault::kAnswerLost;
     work.cluster.type(0, "1 !red");
     work.cluster.pass(2s);
     const std::string late = work.board()[0].blocks;
     ASSERT_THAT(late, HasSubstr("!red"));
     work.cluster.type(1, last);
     work.cluster.pass(20s);
-    work.board()[0].blocks = late;
-    work.slack.fault = ScriptedSlack::Fault::kRateLimited;  // The correction must be retried.
+    work.apply_late_update(late);
+    work.fault = Workspace::Fault::kRateLimited;  // The correction must be retried.
     work.cluster.pass(60s);
     EXPECT_THAT(work.board()[0].blocks, Not(HasSubstr("!red"))) << last;
   }
@@ -145,27 +144,27 @@ TEST(BoardKeeper, ShowsTheLastChangeIfSlackAppliesAnUnansweredCallLate) {
 
 TEST(BoardKeeper, WaitsAsLongAsSlackAsks) {
   Workspace work(1);
-  work.slack.fault = ScriptedSlack::Fault::kRateLimited;
+  work.fault = Workspace::Fault::kRateLimited;
   work.cluster.type(0, "add one");
   work.cluster.pass(9s);
-  EXPECT_THAT(work.slack.called(), SizeIs(1));
+  EXPECT_THAT(work.called, SizeIs(1));
   work.cluster.pass(5s);
   EXPECT_THAT(work.board(), SizeIs(1));
   // A rate-limited call had no effect, so no search is needed.
-  EXPECT_EQ(work.slack.count("conversations.history"), 0u);
+  EXPECT_EQ(work.count("conversations.history"), 0u);
 }
 
 TEST(BoardKeeper, LeavesOneBoardIfAnotherPeerPostsDuringARateLimit) {
   Workspace work(2);
-  work.slack.fault = ScriptedSlack::Fault::kRateLimited;
-  work.slack.retry_after = 100s;
+  work.fault = Workspace::Fault::kRateLimited;
+  work.retry_after = 100s;
   work.cluster.type(0, "add one");
   work.cluster.pass(3s);
-  ASSERT_THAT(work.slack.called(), SizeIs(1));
+  ASSERT_THAT(work.called, SizeIs(1));
   work.cluster.cut(0, 1);
   work.cluster.pass(80s);
   ASSERT_THAT(work.board(), SizeIs(1));  // The other peer's.
-  work.slack.fault = ScriptedSlack::Fault::kAnswerLost;
+  work.fault = Workspace::Fault::kAnswerLost;
   work.cluster.pass(22s);
   ASSERT_THAT(work.board(), SizeIs(2));
   work.cluster.heal();
@@ -230,16 +229,16 @@ TEST(BoardKeeper, RedrawsABoardThatOneSideOfAPartitionUpdated) {
   work.cluster.heal();
   work.cluster.pass(60s);
   EXPECT_THAT(work.board()[0].blocks, Not(HasSubstr("This side of a split")));
-  EXPECT_THAT(work.slack.in("C2")[0].blocks, Not(HasSubstr("This side of a split")));
+  EXPECT_THAT(work.slack.messages("C2")[0].blocks, Not(HasSubstr("This side of a split")));
 }
 
 TEST(BoardKeeper, CallsOncePerChangeIfTheChannelIsArchived) {
   Workspace work(1);
-  work.slack.refusal = "is_archived";
+  work.refusal = "is_archived";
   work.cluster.type(0, "add one");
   work.cluster.pass(300s);
-  EXPECT_THAT(work.slack.called(), SizeIs(1));
-  work.slack.refusal.clear();
+  EXPECT_THAT(work.called, SizeIs(1));
+  work.refusal.clear();
   work.cluster.type(0, "add two");
   work.cluster.pass(5s);
   EXPECT_THAT(work.board(), SizeIs(1));
@@ -249,7 +248,7 @@ TEST(BoardKeeper, ReplacesADeletedBoard) {
   Workspace work(1);
   work.cluster.type(0, "add one");
   work.cluster.pass(5s);
-  work.board().clear();
+  work.slack.people().erase(work.slack_time(), "C1", std::string(work.board().at(0).ts));
   work.cluster.type(0, "add two");
   work.cluster.pass(10s);
   EXPECT_THAT(work.board(), SizeIs(1));

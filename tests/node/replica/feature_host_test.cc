@@ -157,7 +157,7 @@ TEST(FeatureHost, SharesOneRateLimitAndRoutesResultsToTheCaller) {
   work.cluster.type(0, "add one");
   work.cluster.pass(59s);
   EXPECT_TRUE(work.board().at(0).pinned);
-  EXPECT_EQ(work.slack.count("pins.add"), 18U);
+  EXPECT_EQ(work.count("pins.add"), 18U);
   EXPECT_EQ(probe.calls_completed, 17);
   json status = json::parse(work.cluster.ask(0, ReplicaCluster::get("/status")).body);
   EXPECT_EQ(status["backlogs"]["tally"]["waiting"], 83);

@@ -51,7 +51,7 @@ TEST(BoardButtons, ApplyOnceWhicheverPeerGetsTheRetry) {
   work.cluster.type(1, "1 -<@U2>");
   EXPECT_EQ(work.cluster.ask(1, taken), "");
   EXPECT_THAT(list(work, 0), testing::Not(HasSubstr("<@U2>")));
-  EXPECT_EQ(work.slack.count("chat.postEphemeral"), 0u);
+  EXPECT_EQ(work.count("chat.postEphemeral"), 0u);
   work.cluster.pass(5s);
   EXPECT_THAT(work.board()[0].blocks, HasSubstr("disk full"));
 }
@@ -64,7 +64,7 @@ TEST(BoardButtons, DoNotOverwriteAnUnseenChangeAndNotifyTheUser) {
   work.cluster.type(1, "1 !red");
   EXPECT_EQ(work.cluster.ask(0, stale), "");
   EXPECT_THAT(list(work, 0), HasSubstr("!red"));
-  EXPECT_EQ(work.slack.count("chat.postEphemeral"), 1u);
+  EXPECT_EQ(work.count("chat.postEphemeral"), 1u);
   work.cluster.pass(5s);
   work.cluster.ask(0, press(work, "Done", "U2", "press-2"));
   EXPECT_THAT(list(work, 0), HasSubstr("!done"));
@@ -78,15 +78,15 @@ TEST(BoardButtons, DelayTheirRepliesDuringARateLimit) {
   const auto second = press(work, "Done", "U2", "press-2");
   const auto third = press(work, "Done", "U2", "press-3");
   work.cluster.type(0, "1 !red");
-  work.slack.fault = tests::ScriptedSlack::Fault::kRateLimited;
+  work.fault = Workspace::Fault::kRateLimited;
   work.cluster.ask(0, first);
   work.cluster.ask(0, second);
-  EXPECT_EQ(work.slack.count("chat.postEphemeral"), 1u);
+  EXPECT_EQ(work.count("chat.postEphemeral"), 1u);
   work.cluster.pass(11s);
-  EXPECT_EQ(work.slack.count("chat.postEphemeral"), 2u);
+  EXPECT_EQ(work.count("chat.postEphemeral"), 2u);
   work.cluster.pass(11s);
   work.cluster.ask(0, third);
-  EXPECT_EQ(work.slack.count("chat.postEphemeral"), 3u);
+  EXPECT_EQ(work.count("chat.postEphemeral"), 3u);
 }
 
 TEST(BoardButtons, WaitUntilThePeerHasTheVersionThatTheBoardShows) {
@@ -103,7 +103,7 @@ TEST(BoardButtons, WaitUntilThePeerHasTheVersionThatTheBoardShows) {
   EXPECT_EQ(work.cluster.reply(1, pressed), nullptr);
   work.cluster.pass(1s);  // The change does not arrive within a second.
   ASSERT_NE(work.cluster.reply(1, pressed), nullptr);
-  EXPECT_EQ(work.slack.count("chat.postEphemeral"), 1u);
+  EXPECT_EQ(work.count("chat.postEphemeral"), 1u);
   EXPECT_THAT(list(work, 1), testing::Not(HasSubstr("!done")));
 }
 
