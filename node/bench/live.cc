@@ -23,9 +23,9 @@ bool set_realtime_priority() {
 
 }  // namespace
 
-crdt::Result<std::unique_ptr<LiveTraffic>> LiveTraffic::start(const BenchCluster& cluster, int peer,
-                                                              std::uint64_t first) {
-  const std::uint16_t port = cluster.slack_port(peer);
+crdt::Result<std::unique_ptr<LiveTraffic>> LiveTraffic::start(const cli::LocalCluster& cluster,
+                                                              int peer, std::uint64_t first) {
+  const std::uint16_t port = cluster[peer].slack_port();
   auto generator = LoadGenerator::connect("127.0.0.1", port, kLiveConnections);
   if (!generator) return generator.error();
   return std::unique_ptr<LiveTraffic>(

@@ -24,9 +24,8 @@ class LiveTraffic {
 
   // Starts sending to `peer`, beginning with command number `first`. Numbers must not be reused,
   // because the peer treats a repeated command as a retry and writes nothing.
-  [[nodiscard]] static crdt::Result<std::unique_ptr<LiveTraffic>> start(const BenchCluster& cluster,
-                                                                        int peer,
-                                                                        std::uint64_t first);
+  [[nodiscard]] static crdt::Result<std::unique_ptr<LiveTraffic>> start(
+      const cli::LocalCluster& cluster, int peer, std::uint64_t first);
   ~LiveTraffic() { static_cast<void>(end()); }
 
   // Stops sending. Returns the latencies, or the error of the first request that failed.

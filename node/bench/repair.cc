@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <memory>
 #include <nlohmann/json.hpp>
+#include <optional>
 #include <string>
 #include <thread>
 
@@ -30,6 +31,7 @@ constexpr std::uint64_t kComparisons = 4;
 constexpr std::uint64_t kTries = 3;  // Per measurement, because the number of probes varies.
 constexpr std::chrono::seconds kLiveBaselineDuration{5};
 constexpr std::chrono::minutes kEqualWithin{3};
+constexpr std::chrono::milliseconds kEqualPollEvery{10};
 constexpr std::chrono::milliseconds kFillPollEvery{50};
 constexpr std::chrono::milliseconds kCursorStoreWait =
     gossip::Peer::kStoreCursorsAfter + kFillPollEvery * 10;
@@ -67,32 +69,32 @@ class RepairBenchmark {
   crdt::Result<double> bytes_until_equal();
   void kill_both();
   BenchStore store_of(int peer) const {
-    return {cluster_->store_of(peer), BenchCluster::kCluster, cluster_->name_of(peer)};
+    return {(*cluster_)[peer].store(), kBenchClusterName, (*cluster_)[peer].name()};
   }
 
   const BenchRepairOptions& options_;
   BenchProgress& progress_;
-  std::unique_ptr<BenchCluster> cluster_;
+  std::optional<cli::LocalCluster> cluster_;
   RepairFigures figures_;
   std::uint64_t live_sent_ = 0;  // The next unused command number for LiveTraffic.
 };
 
 crdt::Result<void> RepairBenchmark::begin(const char* folder) {
-  auto cluster = BenchCluster::create(options_.folder / folder, options_.binary, 2);
+  auto cluster = create_with_roster(options_.folder / folder, options_.binary, 2);
   if (!cluster) return cluster.error();
-  cluster_ = std::move(*cluster);
+  cluster_.emplace(std::move(*cluster));
   return {};
 }
 
 void RepairBenchmark::kill_both() {
-  cluster_->kill(1);
-  cluster_->kill(2);
+  (*cluster_)[1].kill();
+  (*cluster_)[2].kill();
 }
 
 crdt::Result<double> RepairBenchmark::bytes_sent() {
   double sum = 0;
   for (int peer = 1; peer <= 2; ++peer) {
-    const auto status = cluster_->status(peer);
+    const auto status = (*cluster_)[peer].admin().ask("GET", "/status");
     if (!status) return status.error();
     sum += status->at("system").at("link_bytes_sent").get<double>();
   }
@@ -105,7 +107,9 @@ crdt::Result<double> RepairBenchmark::bytes_sent() {
 crdt::Result<double> RepairBenchmark::bytes_until_equal() {
   kill_both();
   if (const auto started = cluster_->start_all(); !started) return started.error();
-  if (const auto equal = cluster_->await_equal(2, 1, kEqualWithin); !equal) return equal.error();
+  crdt::Result<void> equal;
+  const auto is_equal = [&] { return (equal = cluster_->settled()).has_value(); };
+  if (!cli::poll_until(is_equal, kEqualPollEvery, kEqualWithin)) return equal.error();
   for (double before = -1;;) {
     const auto sent = bytes_sent();
     if (!sent || *sent == before) return sent;
@@ -131,25 +135,24 @@ crdt::Result<void> RepairBenchmark::compare_empty() {
 crdt::Result<void> RepairBenchmark::fill() {
   progress_.part("making a store, channels");
   if (const auto begun = begin("full"); !begun) return begun;
-  if (const auto made = make_dir(cluster_->store_of(1)); !made) return made;
+  if (const auto made = make_dir((*cluster_)[1].store()); !made) return made;
   const auto show = [this](std::uint64_t done) { progress_.show(done, options_.channels); };
   if (const auto filled = fill_store(store_of(1), options_.channels, show); !filled) return filled;
   std::error_code unknown;
-  const auto size = std::filesystem::file_size(cluster_->store_of(1) / "data.mdb", unknown);
+  const auto size = std::filesystem::file_size((*cluster_)[1].store() / "data.mdb", unknown);
   figures_.store_mib = unknown ? 0 : static_cast<double>(size) / (1 << 20);
-  return cluster_->start(1);
+  return (*cluster_)[1].start();
 }
 
 // Starts peer 1 and returns the seconds until it has answered a command.
 crdt::Result<double> RepairBenchmark::first_answer() {
   const crdt::Instant began = read_clock().steady;
-  if (const auto started = cluster_->start(1); !started) return started.error();
+  if (const auto started = (*cluster_)[1].start(); !started) return started.error();
   cli::SlashCommand command;
   command.channel_id = "C000000001";
   command.trigger_id = cli::fresh_trigger_id();
   command.text = "add after the crash";
-  HttpClient client("127.0.0.1", cluster_->slack_port(1), BenchCluster::kAnswerWithin);
-  const auto answer = client.call(cli::signed_call(command, cluster_->signing_secret()));
+  const auto answer = (*cluster_)[1].send(cli::signed_call(command, cluster_->signing_secret()));
   const Seconds took = read_clock().steady - began;
   if (!answer) return answer.error();
   if (answer->status != 200) return crdt::Error("the restarted peer refuses: " + answer->body);
@@ -160,7 +163,7 @@ crdt::Result<void> RepairBenchmark::restart() {
   progress_.part("kill -9 of a peer that holds it");
   std::vector<double> times;
   for (std::uint64_t i = 0; i < kRestarts; ++i) {
-    cluster_->kill(1);
+    (*cluster_)[1].kill();
     const auto took = first_answer();
     if (!took) return took.error();
     times.push_back(*took);
@@ -172,17 +175,17 @@ crdt::Result<void> RepairBenchmark::restart() {
 // Pins each peer to its own core, as if on its own machine. Otherwise the kernel can make one wait
 // for the other's core while another core is idle.
 crdt::Result<FillFigures> RepairBenchmark::fill_peer(const std::filesystem::path& store) {
-  cluster_->kill(2);
+  (*cluster_)[2].kill();
   if (const auto made = make_dir(store); !made) return made.error();
   std::error_code error;
   // Removes only the symbolic link, because deleting the previous store would keep the disk busy.
-  std::filesystem::remove(cluster_->store_of(2), error);
-  std::filesystem::create_directory_symlink(std::filesystem::absolute(store), cluster_->store_of(2),
-                                            error);
+  std::filesystem::remove((*cluster_)[2].store(), error);
+  std::filesystem::create_directory_symlink(std::filesystem::absolute(store),
+                                            (*cluster_)[2].store(), error);
   if (error) {
     return crdt::Error("cannot give the new peer " + store.string() + ": " + error.message());
   }
-  figures_.own_cores = pin_to_core(cluster_->pid_of(1), 0);
+  figures_.own_cores = pin_to_core((*cluster_)[1].pid(), 0);
   auto alone = LiveTraffic::start(*cluster_, 1, live_sent_);
   if (!alone) return alone.error();
   std::this_thread::sleep_for(kLiveBaselineDuration);
@@ -192,11 +195,11 @@ crdt::Result<FillFigures> RepairBenchmark::fill_peer(const std::filesystem::path
   auto live = LiveTraffic::start(*cluster_, 1, live_sent_);
   if (!live) return live.error();
   const crdt::Instant began = read_clock().steady;
-  if (const auto started = cluster_->start(2); !started) return started.error();
-  figures_.own_cores = pin_to_core(cluster_->pid_of(2), 1) && figures_.own_cores;
+  if (const auto started = (*cluster_)[2].start(); !started) return started.error();
+  figures_.own_cores = pin_to_core((*cluster_)[2].pid(), 1) && figures_.own_cores;
   for (bool filled = false; !filled;) {
     std::this_thread::sleep_for(kFillPollEvery);
-    const auto status = cluster_->status(2);
+    const auto status = (*cluster_)[2].admin().ask("GET", "/status");
     if (!status) return status.error();
     const auto documents = status->at("documents").get<std::uint64_t>();
     progress_.show(documents, options_.channels);
@@ -234,7 +237,7 @@ crdt::Result<void> RepairBenchmark::fill_peers_on_other_disk() {
   if (options_.other_disk.empty()) return {};
   const auto folder = ScratchFolder::make_anywhere(options_.other_disk, false);
   if (!folder) return folder.error();
-  if (const auto started = cluster_->start(1); !started) return started;
+  if (const auto started = (*cluster_)[1].start(); !started) return started;
   const auto filled = fill_peers_in((*folder)->path());
   kill_both();
   if (!filled) return filled.error();
@@ -246,8 +249,8 @@ crdt::Result<void> RepairBenchmark::fill_peers() {
   const auto filled = fill_peers_in(options_.folder);
   if (!filled) return filled.error();
   figures_.fill = *filled;
-  figures_.rss_anon_mib = rss_anon_mib(cluster_->pid_of(1)).value_or(0);
-  figures_.rss_anon_filled_mib = rss_anon_mib(cluster_->pid_of(2)).value_or(0);
+  figures_.rss_anon_mib = rss_anon_mib((*cluster_)[1].pid()).value_or(0);
+  figures_.rss_anon_filled_mib = rss_anon_mib((*cluster_)[2].pid()).value_or(0);
   return {};
 }
 
@@ -258,7 +261,7 @@ crdt::Result<void> RepairBenchmark::compare() {
   const auto compare_once = [&](bool cursors, bool differ, double& bytes,
                                 double& payload) -> crdt::Result<void> {
     if (cursors) {
-      if (const auto linked = cluster_->await_links(kEqualWithin); !linked) return linked;
+      if (const auto linked = await_links(*cluster_, kEqualWithin); !linked) return linked;
       std::this_thread::sleep_for(kCursorStoreWait);
     }
     progress_.show(++comparisons, kTries * kComparisons);

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <map>
 #include <nlohmann/json.hpp>
+#include <optional>
 #include <set>
 #include <thread>
 
@@ -73,12 +74,14 @@ class ReplicationBenchmark {
 
   crdt::Result<double> write_everywhere(std::size_t bytes);
   crdt::Result<std::uint64_t> encrypted_bytes();
-  void watch(const BenchCluster::OnLine& on_line);
+  void watch(const PeerLogs::OnLine& on_line);
   std::map<int, crdt::WallTime> await_line(std::set<int> from, const std::string& text);
 
   const BenchReplicationOptions& options_;
   std::filesystem::path folder_;
-  std::unique_ptr<BenchCluster> cluster_;
+  std::optional<cli::LocalCluster> cluster_;
+  std::map<int, crdt::Record> removals_;
+  PeerLogs logs_;
   crdt::Instant linked_at_;
   std::uint64_t written_ = 0;
   int crashed_ = 0;
@@ -88,27 +91,28 @@ class ReplicationBenchmark {
 
 crdt::Result<void> ReplicationBenchmark::start() {
   progress_.part("starting peers");
-  auto cluster = BenchCluster::create(folder_, options_.binary, static_cast<int>(options_.peers));
+  auto cluster =
+      create_with_roster(folder_, options_.binary, static_cast<int>(options_.peers), &removals_);
   if (!cluster) return cluster.error();
-  cluster_ = std::move(*cluster);
+  cluster_.emplace(std::move(*cluster));
   const crdt::Instant began = read_clock().steady;
   for (int peer = 1; peer <= cluster_->size(); ++peer) {
-    if (const auto started = cluster_->start(peer); !started) return started;
+    if (const auto started = (*cluster_)[peer].start(); !started) return started;
     progress_.show(static_cast<std::uint64_t>(peer), options_.peers);
   }
-  if (const auto linked = cluster_->await_links(kLinkedWithin); !linked) return linked;
+  if (const auto linked = await_links(*cluster_, kLinkedWithin); !linked) return linked;
   linked_at_ = read_clock().steady;
   // Discards the logs so far, which can report a peer that started late as dead.
-  cluster_->read_logs([](int, crdt::WallTime, std::string_view) {});
+  logs_.read(*cluster_, [](int, crdt::WallTime, std::string_view) {});
   figures_.start_s = Seconds(linked_at_ - began).count();
   return {};
 }
 
 // All log reads go through this function, so that it counts every false death.
-void ReplicationBenchmark::watch(const BenchCluster::OnLine& on_line) {
+void ReplicationBenchmark::watch(const PeerLogs::OnLine& on_line) {
   const std::string crashed =
-      crashed_ > 0 ? " " + cluster_->name_of(crashed_) + " is dead:" : std::string("\n");
-  cluster_->read_logs([&](int peer, crdt::WallTime logged_at, std::string_view text) {
+      crashed_ > 0 ? " " + (*cluster_)[crashed_].name() + " is dead:" : std::string("\n");
+  logs_.read(*cluster_, [&](int peer, crdt::WallTime logged_at, std::string_view text) {
     const bool death = text.find(" is dead:") != std::string_view::npos;
     if (death && text.find(crashed) == std::string_view::npos) ++figures_.false_deaths;
     on_line(peer, logged_at, text);
@@ -137,7 +141,7 @@ crdt::Result<double> ReplicationBenchmark::write_everywhere(std::size_t bytes) {
   value.resize(bytes, 'x');
   const crdt::Instant began = read_clock().steady;
   const auto answer =
-      cluster_->admin(1).ask("PUT", "/config/bench?wait=all&timeout=10s", {{"value", value}});
+      (*cluster_)[1].admin().ask("PUT", "/config/bench?wait=all&timeout=10s", {{"value", value}});
   const Milliseconds took = read_clock().steady - began;
   if (!answer) return answer.error();
   return answer->at("wait").value("satisfied", false) ? took.count() : -1;
@@ -191,7 +195,7 @@ crdt::Result<void> ReplicationBenchmark::write() {
 crdt::Result<std::uint64_t> ReplicationBenchmark::encrypted_bytes() {
   std::uint64_t sum = 0;
   for (int peer = 1; peer <= cluster_->size(); ++peer) {
-    const auto status = cluster_->status(peer);
+    const auto status = (*cluster_)[peer].admin().ask("GET", "/status");
     if (!status) return status.error();
     sum += status->at("system").at("link_bytes_sent").get<std::uint64_t>();
   }
@@ -256,8 +260,8 @@ crdt::Result<void> ReplicationBenchmark::crash() {
   std::set<int> others;
   for (int peer = 1; peer < crashed_; ++peer) others.insert(peer);
   const crdt::WallTime began = read_clock().wall;
-  cluster_->kill(crashed_);
-  const auto seen = await_line(others, cluster_->name_of(crashed_) + " is dead:");
+  (*cluster_)[crashed_].kill();
+  const auto seen = await_line(others, (*cluster_)[crashed_].name() + " is dead:");
   CrashFigures& crash = figures_.crash;
   crash.unseen = others.size() - seen.size();
   for (const auto& [peer, logged_at] : seen) {
@@ -271,11 +275,11 @@ crdt::Result<void> ReplicationBenchmark::crash() {
 // Restarts the crashed peer first, because the removal must reach all peers.
 crdt::Result<void> ReplicationBenchmark::revoke() {
   progress_.part("removal");
-  if (const auto back = cluster_->start(crashed_); !back) return back;
-  if (const auto settled = cluster_->await_links(kLinkedWithin); !settled) return settled;
+  if (const auto back = (*cluster_)[crashed_].start(); !back) return back;
+  if (const auto settled = await_links(*cluster_, kLinkedWithin); !settled) return settled;
   watch([](int, crdt::WallTime, std::string_view) {});
   const int removed = std::max(2, cluster_->size() - 1);
-  const auto status = cluster_->status(removed);
+  const auto status = (*cluster_)[removed].admin().ask("GET", "/status");
   if (!status) return status.error();
   std::set<std::string> linked;  // In a large cluster, only the peer's neighbours.
   for (const auto& peer : status->at("peers")) {
@@ -283,15 +287,15 @@ crdt::Result<void> ReplicationBenchmark::revoke() {
   }
   std::set<int> others;
   for (int peer = 1; peer <= cluster_->size(); ++peer) {
-    if (linked.contains(cluster_->name_of(peer))) others.insert(peer);
+    if (linked.contains((*cluster_)[peer].name())) others.insert(peer);
   }
-  const auto entry = cluster_->removal_of(removed);
+  const crdt::Record& entry = removals_.at(removed);
   const crdt::WallTime began = read_clock().wall;
   const auto taken =
-      cluster_->admin(1).ask("POST", "/peers/entries", {{"entry", crdt::to_hex(entry.value)}});
+      (*cluster_)[1].admin().ask("POST", "/peers/entries", {{"entry", crdt::to_hex(entry.value)}});
   if (!taken) return taken.error();
   // Either end may be the first to close it.
-  const auto closed = await_line(others, "link with " + cluster_->name_of(removed));
+  const auto closed = await_line(others, "link with " + (*cluster_)[removed].name());
   figures_.revoke.open = others.size() - closed.size();
   for (const auto& [peer, logged_at] : closed) {
     figures_.revoke.all_s = std::max(figures_.revoke.all_s, Seconds(logged_at - began).count());

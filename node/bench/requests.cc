@@ -7,14 +7,13 @@
 #include <iostream>
 #include <memory>
 #include <nlohmann/json.hpp>
-#include <thread>
 
 #include "node/bench/load/disk.h"
 #include "node/bench/load/load.h"
 #include "node/bench/load/scratch.h"
 #include "node/bench/load/system.h"
 #include "node/bench/raw_store.h"
-#include "node/demo/harness/demo_cluster.h"
+#include "node/demo/harness/local_cluster.h"
 #include "node/os/named_file.h"
 #include "slack/workspace/inbound/request.h"
 
@@ -116,102 +115,63 @@ crdt::Result<Measured> warm_up_and_measure(const BenchRequestsOptions& options,
   return measure(generator, requests, plan_of(options), servers);
 }
 
-// The peers that the benchmark starts when it has no --target.
+// The benchmark starts its own peers when it has no --target. Peer 1 gets the load.
 
-class OwnCluster {
- public:
-  static crdt::Result<std::unique_ptr<OwnCluster>> start(const BenchRequestsOptions& options,
-                                                         const std::filesystem::path& folder) {
-    cli::DemoCluster::Options wanted;
-    wanted.folder = folder;
-    wanted.binary = options.binary;
-    wanted.peers = static_cast<int>(options.peers);
-    wanted.relayed = false;
-    auto made = cli::DemoCluster::create(wanted);
-    if (!made) return made.error();
-    std::unique_ptr<OwnCluster> own(new OwnCluster(std::move(*made)));
-    for (int peer = 1; peer <= own->cluster_->size(); ++peer) {
-      if (auto started = own->cluster_->start(peer); !started) return started.error();
-    }
-    if (auto settled = own->settle(); !settled) return settled.error();
-    return own;
-  }
+SignedRequests::Destination destination_in(const cli::LocalCluster& own) {
+  return {"127.0.0.1:" + std::to_string(own[1].slack_port()), std::string(slack::kCommandsPath),
+          own.signing_secret()};
+}
 
-  SignedRequests::Destination destination() const {
-    return {"127.0.0.1:" + std::to_string(cluster_->slack_port(1)),
-            std::string(slack::kCommandsPath), cluster_->signing_secret()};
-  }
-  std::uint16_t port() const { return cluster_->slack_port(1); }
+// Reads a counter from the peer's status, such as "/system/commits".
+crdt::Result<std::uint64_t> status_counter(cli::LocalPeer& peer, const char* pointer) {
+  const auto status = peer.admin().ask("GET", "/status");
+  if (!status) return status.error();
+  const auto at = nlohmann::json::json_pointer(pointer);
+  if (status->contains(at)) return status->at(at).get<std::uint64_t>();
+  return crdt::Error(std::string("the peer's status does not count ") + pointer);
+}
 
-  std::vector<pid_t> processes() const {
-    std::vector<pid_t> all;
-    for (int peer = 1; peer <= cluster_->size(); ++peer) all.push_back(cluster_->pid_of(peer));
-    return all;
-  }
-
-  crdt::Result<void> settle() {
-    return cluster_->settle(
-        [](std::chrono::milliseconds pause) {
-          std::this_thread::sleep_for(pause);
-          return true;
-        },
-        kSettle);
-  }
-
-  // Reads a counter from the status of the peer under load, such as "/system/commits".
-  crdt::Result<std::uint64_t> counter(const char* pointer) const {
-    const auto answer = cluster_->status_text(1);
-    if (!answer) return answer.error();
-    const auto json = nlohmann::json::parse(*answer, nullptr, false);
-    const auto at = nlohmann::json::json_pointer(pointer);
-    if (json.is_discarded() || !json.contains(at)) {
-      return crdt::Error(std::string("the peer's status does not count ") + pointer);
-    }
-    return json.at(at).get<std::uint64_t>();
-  }
-
- private:
-  explicit OwnCluster(std::unique_ptr<cli::DemoCluster> cluster) : cluster_(std::move(cluster)) {}
-
-  std::unique_ptr<cli::DemoCluster> cluster_;
-};
-
-crdt::Result<void> fill(OwnCluster& own, LoadGenerator& generator, const Workload& workload) {
-  const auto requests = SignedRequests::sign_fill(own.destination(), workload);
+crdt::Result<void> fill(const cli::LocalCluster& own, LoadGenerator& generator,
+                        const Workload& workload) {
+  const auto requests = SignedRequests::sign_fill(destination_in(own), workload);
   LoadGenerator::Plan plan;
   plan.duration = std::chrono::minutes(2);
   const LoadResult result = generator.run(requests, plan);
-  if (result.completed == requests.size()) return own.settle();
+  if (result.completed == requests.size()) return own.settle({}, kSettle);
   return crdt::Error("the channels could not be filled: " + result.first_error);
 }
 
 crdt::Result<BenchFigures> run_own(const BenchRequestsOptions& options) {
   const auto folder = ScratchFolder::make(options.dir, options.keep);
   if (!folder) return folder.error();
-  auto own = OwnCluster::start(options, (*folder)->path());
+  const auto own = cli::LocalCluster::create({.folder = (*folder)->path(),
+                                              .binary = options.binary,
+                                              .peers = static_cast<int>(options.peers)});
   if (!own) return own.error();
-  auto generator = LoadGenerator::connect("127.0.0.1", (*own)->port(), options.connections);
+  if (auto started = own->start_all(); !started) return started.error();
+  if (auto settled = own->settle({}, kSettle); !settled) return settled.error();
+  auto generator = LoadGenerator::connect("127.0.0.1", (*own)[1].slack_port(), options.connections);
   if (!generator) return generator.error();
   const Workload workload({Workload::Kind::kIncidents, options.channels, options.tasks, "/ir"});
-  if (auto filled = fill(**own, **generator, workload); !filled) return filled.error();
+  if (auto filled = fill(*own, **generator, workload); !filled) return filled.error();
   std::uint64_t commits = 0;
   std::uint64_t changes = 0;
   const auto count = [&]() -> crdt::Result<void> {
-    if (auto settled = (*own)->settle(); !settled) return settled.error();
-    const auto committed = (*own)->counter("/system/commits");
-    const auto changed = (*own)->counter("/counters/changes");
+    if (auto settled = own->settle({}, kSettle); !settled) return settled.error();
+    const auto committed = status_counter((*own)[1], "/system/commits");
+    const auto changed = status_counter((*own)[1], "/counters/changes");
     if (!committed) return committed.error();
     if (!changed) return changed.error();
     commits = *committed - commits;
     changes = *changed - changes;
     return {};
   };
-  const auto measured = warm_up_and_measure(options, **generator, (*own)->destination(), workload,
-                                            (*own)->processes(), count);
+  const auto measured = warm_up_and_measure(options, **generator, destination_in(*own), workload,
+                                            own->processes(), count);
   if (!measured) return measured.error();
   BenchFigures figures = figures_of(options, *measured);
   double rss = 0;
-  for (const pid_t process : (*own)->processes()) rss += rss_anon_mib(process).value_or(0);
+  for (const pid_t process : own->processes()) rss += rss_anon_mib(process).value_or(0);
   figures.rss_anon_mib = rss;
   if (auto counted = count(); !counted) return counted.error();
   figures.requests_without_change = figures.requests - std::min(changes, figures.requests);

@@ -1,11 +1,8 @@
 #include "node/demo/demo.h"
 
-#include <stdlib.h>
 #include <unistd.h>
 
 #include <CLI/CLI.hpp>
-#include <cerrno>
-#include <cstring>
 #include <filesystem>
 #include <iostream>
 #include <memory>
@@ -13,8 +10,9 @@
 
 #include "node/cli/program/launcher.h"
 #include "node/demo/browser/page.h"
-#include "node/demo/harness/demo_cluster.h"
+#include "node/demo/harness/local_cluster.h"
 #include "node/demo/harness/loopback_port.h"
+#include "node/demo/harness/membership.h"
 #include "node/demo/prompt/line.h"
 #include "node/demo/prompt/line_input.h"
 #include "node/demo/prompt/people.h"
@@ -37,64 +35,26 @@ struct DemoOptions {
   bool serve = false;
 };
 
-// The demo's folder. A temporary one is deleted on destruction unless it is kept.
-class DemoFolder {
- public:
-  static crdt::Result<DemoFolder> choose(const DemoOptions& options) {
-    if (!options.dir.empty()) return DemoFolder(options.dir, false);
-    std::error_code error;
-    const auto base = std::filesystem::temp_directory_path(error);
-    if (error) {
-      return crdt::Error("cannot find a directory for temporary files: " + error.message() +
-                         "; set TMPDIR or use --dir");
-    }
-    std::string path = (base / "muster-demo-XXXXXX").string();
-    if (::mkdtemp(path.data()) == nullptr) {
-      return crdt::Error("cannot create a directory in " + base.string() + ": " +
-                         std::strerror(errno) + "; choose another with --dir");
-    }
-    return DemoFolder(path, !options.keep);
-  }
-
-  DemoFolder(DemoFolder&& other) noexcept
-      : path_(std::exchange(other.path_, {})), remove_(std::exchange(other.remove_, false)) {}
-
-  ~DemoFolder() {
-    std::error_code ignored;
-    if (remove_) std::filesystem::remove_all(path_, ignored);
-  }
-
-  const std::filesystem::path& path() const { return path_; }
-  bool removed_at_end() const { return remove_; }
-  void keep() { remove_ = false; }
-
- private:
-  DemoFolder(std::filesystem::path path, bool remove) : path_(std::move(path)), remove_(remove) {}
-
-  std::filesystem::path path_;
-  bool remove_;
-};
-
-void introduce(const DemoFolder& folder, DemoCluster& cluster, const std::string& server) {
+void introduce(const LocalCluster& cluster, const std::string& server) {
   std::cout << "Three peers, each a process with its own store. Their files are in "
-            << folder.path().string()
-            << (folder.removed_at_end()
+            << cluster.folder().string()
+            << (cluster.deletes_folder()
                     ? ", which is deleted when the demo ends unless you pass --keep"
                     : ", which is kept")
             << ".\n";
   for (int peer = 1; peer <= cluster.size(); ++peer) {
-    std::cout << "  peer " << peer << "  process " << cluster.pid_of(peer)
-              << "  slack http://127.0.0.1:" << cluster.slack_port(peer)
-              << "  admin http://127.0.0.1:" << cluster.admin_port(peer)
-              << "  status http://127.0.0.1:" << cluster.status_port(peer) << "\n";
+    std::cout << "  peer " << peer << "  process " << cluster[peer].pid()
+              << "  slack http://127.0.0.1:" << cluster[peer].slack_port()
+              << "  admin http://127.0.0.1:" << cluster[peer].admin_port()
+              << "  status http://127.0.0.1:" << cluster[peer].status_port() << "\n";
   }
   std::cout << "To inspect a peer from another terminal: " << server << " status --data "
-            << (folder.path() / "peer-1" / "store").string() << "\n"
+            << (cluster.folder() / "peer-1" / "store").string() << "\n"
             << std::flush;
 }
 
 // Runs the interactive prompt. A line that fails is reported, and the prompt continues.
-int run_prompt(LineInput& input, DemoSession& session, const DemoCluster& cluster) {
+int run_prompt(LineInput& input, DemoSession& session, const LocalCluster& cluster) {
   std::cout << "Try 1> /ir add disk full on db-3 @ann !red   then   2> /ir list   or help.\n"
                "For personas, try 1> /persona   then   2> status :palm_tree:\n";
   while (!session.chat().quit()) {
@@ -111,7 +71,7 @@ int run_prompt(LineInput& input, DemoSession& session, const DemoCluster& cluste
 }
 
 // Runs a script from standard input, and stops at the first line that fails.
-int run_script(LineInput& input, DemoSession& session, DemoCluster& cluster) {
+int run_script(LineInput& input, DemoSession& session, LocalCluster& cluster) {
   const auto pause = [&input](std::chrono::milliseconds time) { return input.pause(time); };
   for (int number = 1; !session.chat().quit(); ++number) {
     const auto text = input.next();
@@ -152,30 +112,27 @@ int play(const DemoOptions& options, LineInput& input, const DemoWorld& world) {
 }
 
 // Points the peers at the fake Slack's OAuth and at the phone, and adds the user's own settings.
-crdt::Result<void> configure_peers(const DemoOptions& options, const DemoFolder& folder,
-                                   DemoCluster& cluster, const DemoPhone& phone) {
-  const auto oauth =
-      write_oauth_settings(folder.path(), "http://" + loopback_address(cluster.slack_port(1)));
+crdt::Result<void> configure_peers(const DemoOptions& options, const LocalCluster& cluster,
+                                   const DemoPhone& phone) {
+  auto oauth =
+      write_oauth_settings(cluster.folder(), "http://" + loopback_address(cluster[1].slack_port()));
   if (!oauth) return oauth.error();
-  if (auto enabled = cluster.enable_oauth(*oauth); !enabled) return enabled;
-  cluster.add_settings({{"paging", {{"ntfy", {{"url", phone.url()}}}}}});
-  if (options.settings.empty()) return {};
+  (*oauth)["paging"]["ntfy"]["url"] = phone.url();
+  if (options.settings.empty()) return enable_oauth(cluster, *oauth);
   const auto file = read_text_file(options.settings);
   if (!file) return file.error();
   const auto settings = slack::parse_json(without_padding(file->text));
   if (!settings || !settings->is_object()) {
     return crdt::Error(options.settings + ": expected a JSON object");
   }
-  cluster.add_settings(*settings);
-  return {};
+  oauth->merge_patch(*settings);
+  return enable_oauth(cluster, *oauth);
 }
 
 int demo(const DemoOptions& options) {
   LineInput input;  // Must be constructed before any thread starts.
   const auto server = find_server();
   if (!server) return failed(server.error(), kUnusable);
-  auto folder = DemoFolder::choose(options);
-  if (!folder) return failed(folder.error(), kUnusable);
   const auto slack = DemoSlack::open({kDemoTeam});
   if (!slack) return failed(slack.error(), kUnusable);
   // The stores of an earlier run in the same folder still know that run's channels.
@@ -184,31 +141,32 @@ int demo(const DemoOptions& options) {
         static_cast<std::uint64_t>(read_clock().wall.time_since_epoch() / std::chrono::seconds(1)) *
         100;
   });
-  DemoCluster::Options wanted;
-  wanted.binary = *server;
-  wanted.folder = folder->path();
-  wanted.slack_api_url = (*slack)->url();
-  wanted.bot_token = kDemoToken;
-  wanted.serves_status_page = true;
-  const auto cluster = DemoCluster::create(wanted);
-  if (!cluster) return failed(cluster.error(), kUnusable);
+  auto created = LocalCluster::create({.folder = options.dir,
+                                       .binary = *server,
+                                       .relayed = true,
+                                       .serves_status_page = true,
+                                       .slack_api_url = (*slack)->url(),
+                                       .bot_token = kDemoToken});
+  if (!created) return failed(created.error(), kUnusable);
+  LocalCluster& cluster = *created;
+  if (options.keep) cluster.keep_folder();
   const auto phone = DemoPhone::open();
   if (!phone) return failed(phone.error(), kUnusable);
-  if (auto done = configure_peers(options, *folder, **cluster, **phone); !done) {
+  if (auto done = configure_peers(options, cluster, **phone); !done) {
     return failed(done.error(), kUnusable);
   }
   const auto pause = [&input](std::chrono::milliseconds time) { return input.pause(time); };
-  DemoPersonas personas(**cluster, **slack, pause);
-  for (int peer = 1; peer <= (*cluster)->size(); ++peer) {
+  DemoPersonas personas(cluster, **slack, pause);
+  for (int peer = 1; peer <= cluster.size(); ++peer) {
     if (input.interrupted()) return kInterrupted;
-    if (auto started = (*cluster)->start(peer); !started) {
-      folder->keep();
+    if (auto started = cluster[peer].start(); !started) {
+      cluster.keep_folder();
       return failed(crdt::Error(started.error().message + "; its log is in " +
-                                (*cluster)->folder_of(peer).string()));
+                                cluster[peer].folder().string()));
     }
   }
-  if (auto ready = set_up_samples((*cluster)->admin(1),
-                                  "http://" + loopback_address((*cluster)->status_port(1)));
+  if (auto ready = set_up_samples(cluster[1].admin(),
+                                  "http://" + loopback_address(cluster[1].status_port()));
       !ready) {
     std::cerr << "The sample settings are not set up: " << ready.error().message << "\n";
   }
@@ -216,10 +174,10 @@ int demo(const DemoOptions& options) {
     if (input.interrupted()) return kInterrupted;
     std::cerr << "The sample personas are not set up: " << ready.error().message << "\n";
   }
-  introduce(*folder, **cluster, *server);
-  DemoControls controls(**cluster, **slack, personas);
-  const int code = play(options, input, {**cluster, **slack, personas, controls, **phone});
-  (*cluster)->stop_all();
+  introduce(cluster, *server);
+  DemoControls controls(cluster, **slack, personas);
+  const int code = play(options, input, {cluster, **slack, personas, controls, **phone});
+  cluster.stop_all();
   std::cout << "All peers have stopped." << std::endl;
   return code;
 }

@@ -12,7 +12,7 @@
 
 namespace {
 
-using tests::Deployment;
+using tests::LocalCluster;
 
 constexpr double kAcknowledgementTargetMs = 50;
 
@@ -23,11 +23,11 @@ void measure_acknowledgement(const bench::Sizes& sizes) {
     ++hanging_calls;
     return false;
   });
-  const Deployment cluster({.api_url = slack->url(), .bot_token = node::cli::kDemoToken});
+  const LocalCluster cluster = tests::start_invited({.slack_api_url = slack->url()});
   tests::await_convergence(cluster);
   bench::declare_incidents(cluster);
 
-  const std::vector<pid_t> pids = {cluster.pid(0), cluster.pid(1), cluster.pid(2)};
+  const std::vector<pid_t> pids = cluster.processes();
   const auto cpu_before = node::bench::cpu_time_of(pids).value();
   node::bench::Latencies latencies = bench::run_command_mix(cluster, 0, sizes[0], sizes[1]);
   const std::chrono::duration<double, std::micro> cpu =

@@ -61,9 +61,9 @@ std::size_t write_history(const std::string& config, std::size_t events, std::si
   return written;
 }
 
-bool is_built_everywhere(const tests::Deployment& cluster, const std::string& name) {
-  return std::ranges::all_of(tests::Deployment::kPeers, [&](std::size_t peer) {
-    const nlohmann::json list = cluster.admin_client(peer).ask("GET", "/models").value();
+bool is_built_everywhere(const tests::LocalCluster& cluster, const std::string& name) {
+  return std::ranges::all_of(tests::kThreePeers, [&](int peer) {
+    const nlohmann::json list = cluster[peer].admin().ask("GET", "/models").value();
     return std::ranges::any_of(list["models"], [&](const nlohmann::json& model) {
       return model["name"] == name && model["state"] == "live";
     });
@@ -71,11 +71,11 @@ bool is_built_everywhere(const tests::Deployment& cluster, const std::string& na
 }
 
 // Returns the count of all events, which must be the same on every peer.
-std::uint64_t count_events(const tests::Deployment& cluster) {
+std::uint64_t count_events(const tests::LocalCluster& cluster) {
   std::set<nlohmann::json> answers;
-  for (const std::size_t peer : tests::Deployment::kPeers) {
+  for (const int peer : tests::kThreePeers) {
     tests::await(cluster, "a complete result", [&] {
-      const nlohmann::json result = cluster.admin_client(peer).ask("GET", "/models/work").value();
+      const nlohmann::json result = cluster[peer].admin().ask("GET", "/models/work").value();
       if (result["partial"] == false) answers.insert(result["rows"]);
       return result["partial"] == false;
     });
@@ -92,32 +92,32 @@ double seconds_since(crdt::Instant start) {
 
 void measure_back_fill(const bench::Sizes& sizes) {
   const auto slack = node::cli::DemoSlack::open().value();
-  tests::Deployment cluster(
-      {.api_url = slack->url(), .bot_token = node::cli::kDemoToken, .drain_ms = 0});
+  tests::LocalCluster cluster =
+      tests::start_invited({.slack_api_url = slack->url(), .settings = {{"drain_ms", 0}}});
   tests::await_convergence(cluster);
-  if (!cluster.stop(0)) throw std::runtime_error(cluster.logs());
-  const std::size_t written = write_history(cluster.config(0), sizes[0], sizes[1]);
-  cluster.start(0);
+  if (!cluster[1].stop()) throw std::runtime_error(tests::logs_of(cluster));
+  const std::size_t written = write_history(cluster[1].config(), sizes[0], sizes[1]);
+  cluster[1].start().value();
   // Copying the history can take longer than await_convergence() allows.
-  while (!cluster.converged()) std::this_thread::sleep_for(std::chrono::seconds(1));
+  while (!tests::converged(cluster)) std::this_thread::sleep_for(std::chrono::seconds(1));
   bench::declare_incidents(cluster);
-  for (const std::size_t peer : tests::Deployment::kPeers) {
+  for (const int peer : tests::kThreePeers) {
     tests::await(cluster, "the built-in model", [&] {
-      return cluster.admin_client(peer).ask("GET", "/models/stats").value()["partial"] == false;
+      return cluster[peer].admin().ask("GET", "/models/stats").value()["partial"] == false;
     });
   }
 
   double before_mib = 0;
-  for (const std::size_t peer : tests::Deployment::kPeers) {
-    before_mib = std::max(before_mib, node::bench::rss_anon_mib(cluster.pid(peer)).value());
+  for (const int peer : tests::kThreePeers) {
+    before_mib = std::max(before_mib, node::bench::rss_anon_mib(cluster[peer].pid()).value());
   }
   const crdt::Instant start = node::read_clock().steady;
-  cluster.admin_client(0).ask("POST", "/apply", nlohmann::json::parse(kBackFillFile)).value();
+  cluster[1].admin().ask("POST", "/apply", nlohmann::json::parse(kBackFillFile)).value();
   double peak_mib = 0;
   auto built = std::async(std::launch::async, [&] {
     tests::await(cluster, "the back-fill", [&] {
-      for (const std::size_t peer : tests::Deployment::kPeers) {
-        peak_mib = std::max(peak_mib, node::bench::rss_anon_mib(cluster.pid(peer)).value());
+      for (const int peer : tests::kThreePeers) {
+        peak_mib = std::max(peak_mib, node::bench::rss_anon_mib(cluster[peer].pid()).value());
       }
       return is_built_everywhere(cluster, "work");
     });
@@ -142,7 +142,7 @@ void measure_back_fill(const bench::Sizes& sizes) {
   bench::row("command p99", latencies.summary().p99_ms, "ms", kBackFillCommandTargetMs, "");
   for (const std::string name : {"work", "stats"}) {
     const crdt::Instant asked = node::read_clock().steady;
-    cluster.admin_client(0).ask("GET", "/models/" + name).value();
+    cluster[1].admin().ask("GET", "/models/" + name).value();
     bench::row("query of " + name, 1000 * seconds_since(asked), "ms", 0, "");
   }
 }

@@ -13,7 +13,7 @@
 
 #include "node/demo/prompt/slack.h"
 #include "tests/bench/stopwatch.h"
-#include "tests/support/deployment.h"
+#include "tests/cluster/cluster.h"
 
 namespace {
 
@@ -39,13 +39,12 @@ int position_of_sev1(DemoSlack& slack) {
 void measure(const std::string& binary) {
   const auto slack = DemoSlack::open().value();
   slack->with([](auto& api) { api.users().add({node::cli::SlashCommand{}.user_id}); });
-  const tests::Deployment cluster(
-      {.api_url = slack->url(), .bot_token = node::cli::kDemoToken, .binary = binary});
-  if (!tests::poll_until([&] { return cluster.converged(); }))
-    throw std::runtime_error(cluster.logs());
+  const tests::LocalCluster cluster =
+      tests::start_invited({.binary = binary, .slack_api_url = slack->url()});
+  tests::await_convergence(cluster);
   const auto declare = [&](const std::string& text) {
-    if (!cluster.command(0, "C0BENCH", "declare --new " + text)) {
-      throw std::runtime_error(cluster.logs());
+    if (!tests::send_balanced(cluster, 1, "C0BENCH", "declare --new " + text)) {
+      throw std::runtime_error(tests::logs_of(cluster));
     }
   };
   slack->set_down(true).value();
@@ -56,7 +55,8 @@ void measure(const std::string& binary) {
   slack->set_down(false).value();
   const auto back = Clock::now();
   while (position_of_sev1(*slack) == 0) {
-    if (Clock::now() > back + kPatience) throw std::runtime_error("no channel\n" + cluster.logs());
+    if (Clock::now() > back + kPatience)
+      throw std::runtime_error("no channel\n" + tests::logs_of(cluster));
     std::this_thread::sleep_for(std::chrono::milliseconds(100));
   }
   bench::heading("Channels after a Slack outage, three peers");

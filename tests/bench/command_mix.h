@@ -9,7 +9,7 @@
 
 namespace bench {
 
-inline constexpr std::size_t kPeerCount = tests::Deployment::kPeers.size();
+inline constexpr std::size_t kPeerCount = tests::kThreePeers.size();
 inline constexpr std::size_t kIncidents =
     200;  // Coprime with kPeerCount: every peer sees every incident.
 inline constexpr std::size_t kInitialTasks = 12;
@@ -71,47 +71,49 @@ inline void require_accepted(const std::string& reply) {
 }
 
 // Also runs each command of the mix once.
-inline void declare_incidents(const tests::Deployment& cluster) {
+inline void declare_incidents(const tests::LocalCluster& cluster) {
   std::string tasks;
   for (std::size_t i = 0; i < kInitialTasks; ++i) {
     tasks.append("add look at the slow queries on db-").append(std::to_string(i)).append("\n");
   }
   for (std::size_t i = 0; i < kIncidents; ++i) {
     for (const std::string& text : {std::string("declare Checkout is slow sev 2"), tasks}) {
-      require_accepted(cluster.reply(i % kPeerCount, incident_channel(i), text));
+      require_accepted(
+          tests::reply_on(cluster[tests::kThreePeers[i % kPeerCount]], incident_channel(i), text));
     }
   }
   tests::await_convergence(cluster);
   for (std::size_t i = 0; i < kCommandMix.size(); ++i) {
-    require_accepted(cluster.deliver(
-        0, node::cli::signed_call(mixed_command(i), tests::Deployment::kSigningSecret)));
+    require_accepted(tests::deliver_to(
+        cluster[1], node::cli::signed_call(mixed_command(i), tests::kSigningSecret)));
   }
 }
 
 // Sends the mix from its command number `first` on. Latency counts from the time at which a command
 // was due. Throws if a command fails.
-inline node::bench::Latencies run_command_mix(const tests::Deployment& cluster, std::size_t first,
+inline node::bench::Latencies run_command_mix(const tests::LocalCluster& cluster, std::size_t first,
                                               std::size_t seconds, std::size_t per_second) {
   const double rate = static_cast<double>(per_second) / kPeerCount;
-  const auto load_peer = [&](std::size_t peer) {
+  const auto load_peer = [&](int peer) {
     const auto requests = node::bench::SignedRequests::sign_each(
-        {"127.0.0.1", "/slack/commands", tests::Deployment::kSigningSecret},
-        [&](std::uint64_t index) { return mixed_command(first + index * kPeerCount + peer); },
+        {"127.0.0.1", "/slack/commands", tests::kSigningSecret},
+        [&](std::uint64_t index) { return mixed_command(first + index * kPeerCount + peer - 1); },
         {.count = static_cast<std::uint64_t>(rate * static_cast<double>(seconds)),
          .per_second = rate});
     const auto generator = node::bench::LoadGenerator::connect(
-                               "127.0.0.1", cluster.public_port(peer), kConnectionsPerPeer)
+                               "127.0.0.1", cluster[peer].slack_port(), kConnectionsPerPeer)
                                .value();
     return generator->run(requests, {std::chrono::seconds(seconds), rate});
   };
   std::array<std::future<node::bench::LoadResult>, kPeerCount> loads;
-  for (const std::size_t peer : tests::Deployment::kPeers) {
-    loads.at(peer) = std::async(std::launch::async, load_peer, peer);
+  for (const int peer : tests::kThreePeers) {
+    loads.at(peer - 1) = std::async(std::launch::async, load_peer, peer);
   }
   node::bench::Latencies latencies;
   for (auto& load : loads) {
     const node::bench::LoadResult result = load.get();
-    if (result.errors > 0) throw std::runtime_error(result.first_error + "\n" + cluster.logs());
+    if (result.errors > 0)
+      throw std::runtime_error(result.first_error + "\n" + tests::logs_of(cluster));
     latencies.add(result.latencies);
   }
   return latencies;

@@ -19,8 +19,8 @@
 #include "tests/bench/arguments.h"
 #include "tests/bench/stopwatch.h"
 #include "tests/bench/store_writer.h"
+#include "tests/cluster/cluster.h"
 #include "tests/cluster/persona/driver.h"
-#include "tests/support/deployment.h"
 #include "tests/support/places.h"
 
 namespace {
@@ -215,24 +215,24 @@ std::vector<QueryKind> draw_queries(const Texts& texts, Prose& prose) {
 }
 
 // Returns the peer's largest anonymous memory after a request, in MiB.
-double time_queries(tests::Deployment& cluster, const QueryKind& kind, std::size_t requests) {
+double time_queries(tests::LocalCluster& cluster, const QueryKind& kind, std::size_t requests) {
   using std::chrono::duration_cast;
   using std::chrono::microseconds;
-  auto admin = cluster.admin_client(0);
-  const auto cpu_time = [&] { return node::bench::cpu_time_of(cluster.pid(0)).value(); };
+  auto& admin = cluster[1].admin();
+  const auto cpu_time = [&] { return node::bench::cpu_time_of(cluster[1].pid()).value(); };
   node::bench::Latencies wall;
   node::bench::Latencies cpu;
   double memory_mib = 0;
   for (std::size_t i = 0; i < requests; ++i) {
     const Query& query = kind.queries[i % kind.queries.size()];
-    if (!cluster.command(1, "CLIVE", "add task " + std::to_string(i)))
-      throw std::runtime_error(cluster.logs());
+    if (!tests::send_balanced(cluster, 2, "CLIVE", "add task " + std::to_string(i)))
+      throw std::runtime_error(tests::logs_of(cluster));
     const std::chrono::nanoseconds cpu_before = cpu_time();
     const crdt::Instant asked = node::read_clock().steady;
     const nlohmann::json page = admin.ask("GET", "/api/v1/" + query.target).value();
     wall.add(duration_cast<microseconds>(node::read_clock().steady - asked));
     cpu.add(duration_cast<microseconds>(cpu_time() - cpu_before));
-    memory_mib = std::max(memory_mib, node::bench::rss_anon_mib(cluster.pid(0)).value());
+    memory_mib = std::max(memory_mib, node::bench::rss_anon_mib(cluster[1].pid()).value());
     if (page.at(query.list).size() != query.expected || page.at("partial") == true)
       throw std::runtime_error("wrong result for " + query.target);
   }
@@ -245,12 +245,12 @@ double time_queries(tests::Deployment& cluster, const QueryKind& kind, std::size
 
 void measure_lists(const bench::Sizes& sizes) {
   const auto slack = node::cli::DemoSlack::open().value();
-  tests::Deployment cluster(
-      {.api_url = slack->url(), .bot_token = node::cli::kDemoToken, .drain_ms = 0});
+  tests::LocalCluster cluster =
+      tests::start_invited({.slack_api_url = slack->url(), .settings = {{"drain_ms", 0}}});
   tests::await_convergence(cluster);
-  if (!cluster.stop(0)) throw std::runtime_error(cluster.logs());
+  if (!cluster[1].stop()) throw std::runtime_error(tests::logs_of(cluster));
   Prose prose;
-  const Texts texts = write_incidents(cluster.config(0), sizes[0], prose);
+  const Texts texts = write_incidents(cluster[1].config(), sizes[0], prose);
   const std::vector<QueryKind> kinds = draw_queries(texts, prose);
   std::size_t bytes = 0;
   for (const std::string& text : texts) bytes += text.size();
@@ -258,14 +258,14 @@ void measure_lists(const bench::Sizes& sizes) {
               sizes[0], bytes / sizes[0], prose.size(), sizes[1]);
 
   const crdt::Instant started = node::read_clock().steady;
-  cluster.start(0);
-  auto admin = cluster.admin_client(0);
+  cluster[1].start().value();
+  auto& admin = cluster[1].admin();
   while (admin.ask("GET", "/api/v1/incidents").value()["partial"] == true) continue;
   const std::chrono::duration<double> indexing = node::read_clock().steady - started;
-  const std::chrono::duration<double> cpu = node::bench::cpu_time_of(cluster.pid(0)).value();
+  const std::chrono::duration<double> cpu = node::bench::cpu_time_of(cluster[1].pid()).value();
   bench::row("first index", indexing.count(), "s", 0,
              "CPU " + std::to_string(std::lround(cpu.count())) + " s; two peers copy the store");
-  while (!cluster.converged()) std::this_thread::sleep_for(std::chrono::seconds(1));
+  while (!tests::converged(cluster)) std::this_thread::sleep_for(std::chrono::seconds(1));
 
   double memory_mib = 0;
   for (const QueryKind& kind : kinds)

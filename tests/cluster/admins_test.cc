@@ -18,35 +18,29 @@ using nlohmann::json;
 using testing::AllOf;
 using testing::HasSubstr;
 using testing::Not;
-using tests::Cluster;
+using tests::LocalCluster;
 using tests::run_muster;
 
 struct Admins : testing::Test {
-  void SetUp() override { ASSERT_EQ(cluster.problem(), ""); }
-
-  std::string config_of(int peer) {
-    return (cluster.peers().folder_of(peer) / "config.json").string();
-  }
-
   std::string admins(int peer, std::vector<std::string> command, int expected = 0) {
     command.insert(command.begin(), "admins");
-    command.insert(command.end(), {"--config", config_of(peer)});
+    command.insert(command.end(), {"--config", cluster[peer].config()});
     return run_muster(std::move(command), expected);
   }
 
   // Queries a peer using only its address and a token.
   std::string look(int peer, const std::string& token_file, int expected) {
-    const auto port = static_cast<std::uint16_t>(cluster.peers().admin_port(peer));
+    const auto port = static_cast<std::uint16_t>(cluster[peer].admin_port());
     return run_muster(
         {"status", "--address", node::cli::loopback_address(port), "--token-file", token_file},
         expected);
   }
 
-  Cluster cluster;
+  LocalCluster cluster = tests::start_listed();
 };
 
 TEST_F(Admins, ATokenWorksOnEveryPeerUntilItIsRevoked) {
-  const std::string file = (cluster.peers().folder_of(1) / "alice.token").string();
+  const std::string file = cluster[1].file("alice.token");
   EXPECT_THAT(admins(1, {"grant", "alice", "--to", file, "--wait", "all", "--timeout", "60s"}),
               HasSubstr("alice has the role reader"));
   struct stat info {};
@@ -55,7 +49,7 @@ TEST_F(Admins, ATokenWorksOnEveryPeerUntilItIsRevoked) {
   for (int peer = 1; peer <= 3; ++peer) EXPECT_THAT(look(peer, file, 0), HasSubstr("linked"));
   const auto as_alice =
       run_muster({"config", "set", "k", "v", "--address",
-                  node::cli::loopback_address(cluster.peers().admin_port(2)), "--token-file", file},
+                  node::cli::loopback_address(cluster[2].admin_port()), "--token-file", file},
                  1);
   EXPECT_THAT(as_alice, HasSubstr("\"alice\" has the role reader"));
   EXPECT_THAT(admins(2, {"list"}), HasSubstr("alice  reader  granted  operator"));
@@ -70,9 +64,9 @@ TEST_F(Admins, ATokenWorksOnEveryPeerUntilItIsRevoked) {
 
 TEST_F(Admins, RevokeCountsTheFiringAlertsThatAnotherTokenCanContinue) {
   const auto send = [&](const std::string& granted, const json& event) {
-    const node::cli::AdminOptions options{
-        "", "", node::cli::loopback_address(cluster.peers().admin_port(1)),
-        json::parse(granted).value("token", "")};
+    const node::cli::AdminOptions options{"", "",
+                                          node::cli::loopback_address(cluster[1].admin_port()),
+                                          json::parse(granted).value("token", "")};
     auto client = node::cli::AdminClient::open(options);
     return client.value().ask("POST", "/api/v1/alerts/generic", event).value().value("action", "");
   };
@@ -90,27 +84,28 @@ TEST_F(Admins, ARefusedGrantLeavesNoTokenAndATokenCanBePrintedAsJson) {
       json::parse(admins(1, {"grant", "bob", "--role", "operator", "--to", "-", "--json"}));
   EXPECT_EQ(made["name"], "bob");
   EXPECT_THAT(made["token"].get<std::string>(), testing::StartsWith("bob."));
-  const std::string file = (cluster.peers().folder_of(1) / "bob.token").string();
+  const std::string file = cluster[1].file("bob.token");
   EXPECT_THAT(admins(1, {"grant", "bob", "--to", file}, 1), HasSubstr("bob"));
   EXPECT_FALSE(fs::exists(file));
   EXPECT_THAT(admins(1, {"grant", "carol", "--wait", "bogus"}, 2), HasSubstr("wait must be local"));
 }
 
 TEST_F(Admins, UnusableInputExitsWith2AndAnEmptyWaitNamesNoPeer) {
-  const std::string missing = config_of(1) + ".missing";
+  const std::string missing = cluster[1].config() + ".missing";
   EXPECT_THAT(run_muster({"status", "--config", missing}, 2), HasSubstr("missing"));
   const std::string channel = "T0MUSTER/C0NONE";
-  EXPECT_THAT(run_muster({"forget", "--channel", channel, "--yes", "--config", config_of(1),
+  EXPECT_THAT(run_muster({"forget", "--channel", channel, "--yes", "--config", cluster[1].config(),
                           "--wait", "bogus"},
                          2),
               HasSubstr("wait must be local"));
-  EXPECT_THAT(run_muster({"forget", "--channel", "C0NONE", "--yes", "--config", config_of(1)}, 2),
-              HasSubstr("a workspace id, a slash"));
+  EXPECT_THAT(
+      run_muster({"forget", "--channel", "C0NONE", "--yes", "--config", cluster[1].config()}, 2),
+      HasSubstr("a workspace id, a slash"));
   EXPECT_THAT(admins(1, {"grant", "no name!"}, 2), HasSubstr("name"));
   EXPECT_THAT(admins(1, {"grant", "dora", "--wait", "5"}, 2), HasSubstr("wait"));
-  cluster.send(1, tests::UserCommand{.text = "add x", .channel = "room"});
+  tests::send_to(cluster[1], tests::UserCommand{.text = "add x", .channel = "room"});
   const std::string room = "T0MUSTER/" + node::cli::channel_id_of("room");
-  EXPECT_THAT(run_muster({"forget", "--channel", room, "--yes", "--config", config_of(1)}),
+  EXPECT_THAT(run_muster({"forget", "--channel", room, "--yes", "--config", cluster[1].config()}),
               AllOf(HasSubstr("Purged 1 task"), Not(HasSubstr("not known to be durable"))));
 }
 

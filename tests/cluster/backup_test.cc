@@ -15,9 +15,10 @@ namespace {
 namespace fs = std::filesystem;
 using testing::AllOf;
 using testing::HasSubstr;
-using tests::Cluster;
+using tests::LocalCluster;
 using tests::Process;
 using tests::run_muster;
+using tests::settle;
 using tests::UserCommand;
 
 std::string load_channel(int peer) { return "load-" + std::to_string(peer); }
@@ -26,13 +27,13 @@ std::string load_channel(int peer) { return "load-" + std::to_string(peer); }
 // own.
 class TaskWriters {
  public:
-  TaskWriters(Cluster& cluster, int peer)
-      : thread_([this, &cluster, peer, port = cluster.peers().slack_port(peer)] {
-          node::HttpClient client("127.0.0.1", port, Cluster::kPatience);
+  TaskWriters(LocalCluster& cluster, int peer)
+      : thread_([this, peer, port = cluster[peer].slack_port()] {
+          node::HttpClient client("127.0.0.1", port, tests::kClusterPatience);
           while (!stop_) {
             const std::string text = "add task-" + std::to_string(acknowledged_ + 1) + "-of-load";
             const auto call =
-                cluster.sign(tests::slash({.text = text, .channel = load_channel(peer)}));
+                tests::sign_command(tests::slash({.text = text, .channel = load_channel(peer)}));
             const auto answer = client.call(call);
             const bool added = answer && answer->body.find("-of-load") != std::string::npos;
             EXPECT_TRUE(added) << (answer ? answer->body : answer.error().message);
@@ -57,15 +58,14 @@ class TaskWriters {
   std::thread thread_;
 };
 
-void expect_all_listed(Cluster& cluster, int channel, int tasks) {
-  const std::string list = cluster.list(1, load_channel(channel));
+void expect_all_listed(LocalCluster& cluster, int channel, int tasks) {
+  const std::string list = tests::list_on(cluster[1], load_channel(channel));
   EXPECT_EQ(tests::count_of(list, "-of-load"), tasks) << "channel of peer " << channel;
 }
 
 TEST(Backup, RestoreAfterDiskLossKeepsEveryAcknowledgedChange) {
-  Cluster cluster;
-  ASSERT_EQ(cluster.problem(), "");
-  const fs::path folder = cluster.peers().folder_of(1);
+  LocalCluster cluster = tests::start_listed();
+  const fs::path& folder = cluster[1].folder();
   const std::string store = (folder / "store").string();
   const std::string config = (folder / "config.json").string();
   const std::string file = (folder / "backup").string();
@@ -85,9 +85,9 @@ TEST(Backup, RestoreAfterDiskLossKeepsEveryAcknowledgedChange) {
     while (load.acknowledged() < at_backup + 5) std::this_thread::yield();
     first = load.stop();
   }
-  ASSERT_EQ(cluster.settle(), "");
+  ASSERT_EQ(settle(cluster), "");
   const fs::path old_copy = folder / "old-copy";
-  cluster.peers().stop(1);
+  cluster[1].stop();
   fs::copy(store, old_copy, fs::copy_options::recursive);
 
   // The disk is lost while the other peers keep serving.
@@ -99,49 +99,48 @@ TEST(Backup, RestoreAfterDiskLossKeepsEveryAcknowledgedChange) {
                 AllOf(HasSubstr("restored "), HasSubstr("Firing alerts may be stale")));
     EXPECT_THAT(run_muster({"restore", file, "--config", config}, 2),
                 HasSubstr("there is a store in"));
-    ASSERT_TRUE(cluster.peers().start(1));
+    ASSERT_TRUE(cluster[1].start());
     second = load.stop();
   }
-  ASSERT_EQ(cluster.settle(), "");
+  ASSERT_EQ(settle(cluster), "");
   expect_all_listed(cluster, 1, first);
   expect_all_listed(cluster, 2, second);
   EXPECT_THAT(node::read_text_file((folder / "log").string())->text,
               AllOf(HasSubstr("restored from a backup"), HasSubstr("caught up")));
-  EXPECT_THAT(cluster.send(1, UserCommand{.text = "add another"}), HasSubstr("another"));
+  EXPECT_THAT(tests::send_to(cluster[1], UserCommand{.text = "add another"}), HasSubstr("another"));
 
   // The folder is replaced with an old copy, without `muster restore`.
-  ASSERT_EQ(cluster.settle(), "");
-  cluster.peers().stop(1);
+  ASSERT_EQ(settle(cluster), "");
+  cluster[1].stop();
   fs::remove_all(store);
   fs::rename(old_copy, store);
-  ASSERT_TRUE(cluster.peers().start(1));
-  ASSERT_EQ(cluster.settle(), "");
+  ASSERT_TRUE(cluster[1].start());
+  ASSERT_EQ(settle(cluster), "");
   EXPECT_THAT(node::read_text_file((folder / "log").string())->text,
               HasSubstr("its data file is a copy of the one that it last used"));
   expect_all_listed(cluster, 2, second);
 }
 
 TEST(Backup, ExportsAndImportsAreReadableAndUndoNothing) {
-  Cluster cluster;
-  ASSERT_EQ(cluster.problem(), "");
-  const fs::path folder = cluster.peers().folder_of(1);
+  LocalCluster cluster = tests::start_listed();
+  const fs::path& folder = cluster[1].folder();
   const std::string config = (folder / "config.json").string();
   const std::string file = (folder / "export").string();
-  cluster.send(1, UserCommand{.text = "add disk full"});
+  tests::send_to(cluster[1], UserCommand{.text = "add disk full"});
   EXPECT_THAT(run_muster({"export", "--config", config, "--to", file}),
               HasSubstr("exported 1 document and"));
   EXPECT_THAT(node::read_text_file(file)->text, HasSubstr("disk full"));
-  cluster.send(1, UserCommand{.text = "1 !done"});
-  ASSERT_EQ(cluster.settle(), "");
-  const std::string hash = cluster.hash_of(1);
+  tests::send_to(cluster[1], UserCommand{.text = "1 !done"});
+  ASSERT_EQ(settle(cluster), "");
+  const std::string hash = tests::hash_on(cluster[1]);
   EXPECT_THAT(run_muster({"import", file, "--config", config, "--wait", "all", "--json"}),
               AllOf(HasSubstr(R"("changed":0)"), HasSubstr(R"("satisfied":true)")));
-  cluster.peers().stop(1);
+  cluster[1].stop();
   EXPECT_THAT(run_muster({"import", file, "--config", config}), HasSubstr("0 contained new data"));
   EXPECT_THAT(run_muster({"import", file, "--config", config, "--wait", "all"}, 2),
               HasSubstr("needs a running peer"));
   // The import succeeds, but one of the three peers cannot acknowledge it.
-  const std::string other = (cluster.peers().folder_of(2) / "config.json").string();
+  const std::string other = cluster[2].config();
   const std::vector<std::string> waits{"--config", other, "--wait", "all", "--timeout", "50ms"};
   const auto waiting = [&](std::vector<std::string> command) {
     command.insert(command.end(), waits.begin(), waits.end());
@@ -154,9 +153,9 @@ TEST(Backup, ExportsAndImportsAreReadableAndUndoNothing) {
               HasSubstr("from 1 to 3"));
   EXPECT_THAT(run_muster({"import", file, "--config", other, "--timeout", "soon"}, 2),
               HasSubstr("--timeout must be a duration such as"));
-  ASSERT_TRUE(cluster.peers().start(1));
-  ASSERT_EQ(cluster.settle(), "");
-  EXPECT_EQ(cluster.hash_of(1), hash);
+  ASSERT_TRUE(cluster[1].start());
+  ASSERT_EQ(settle(cluster), "");
+  EXPECT_EQ(tests::hash_on(cluster[1]), hash);
   EXPECT_THAT(
       run_muster({"config", "set", "greeting", "hello", "--config", config, "--wait", "all"}),
       HasSubstr("durable on"));

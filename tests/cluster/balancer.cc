@@ -4,10 +4,10 @@
 #include <cstdlib>
 #include <fstream>
 #include <sstream>
-#include <thread>
 #include <vector>
 
 #include "node/demo/harness/loopback_port.h"
+#include "node/demo/harness/poll_until.h"
 #include "node/net/http_client.h"
 #include "node/os/text_file.h"
 #include "tests/cluster/proxy/proxy_file.h"
@@ -23,16 +23,6 @@ std::vector<std::string> split(const std::string& line, char at) {
   std::istringstream in(line);
   for (std::string field; std::getline(in, field, at);) fields.push_back(field);
   return fields;
-}
-
-template <class Look>
-bool wait_for(Look look) {
-  const auto deadline = std::chrono::steady_clock::now() + Process::kPatience;
-  while (!look()) {
-    if (std::chrono::steady_clock::now() >= deadline) return false;
-    std::this_thread::sleep_for(kLookEvery);
-  }
-  return true;
 }
 
 std::string name_of(int peer) { return std::string(kProxiedPeerPrefix) + std::to_string(peer); }
@@ -107,10 +97,11 @@ std::string Balancer::ask(const std::string& server, const std::string& column) 
 }
 
 bool Balancer::wait_until(int peer, bool up) const {
-  return wait_for([&] {
+  const auto has_changed = [&] {
     const std::string status = ask(name_of(peer), "status");
     return up ? status == "UP" : status.starts_with("DOWN");
-  });
+  };
+  return node::cli::poll_until(has_changed, kLookEvery, Process::kPatience);
 }
 
 bool Balancer::wait_until_all_up() const {

@@ -9,7 +9,6 @@
 #include "slack/base/text/ascii.h"
 #include "tests/cluster/balancer.h"
 #include "tests/cluster/cluster.h"
-#include "tests/cluster/roster_cluster.h"
 #include "tests/support/npm_packages.h"
 #include "tests/support/places.h"
 #include "tests/support/webhook_phone.h"
@@ -26,21 +25,16 @@ void make_certificate(const std::string& pem) {
 struct ConsoleBehindTls : testing::Test {
   void SetUp() override {
     if (!tests::Balancer::missing().empty()) GTEST_SKIP() << tests::Balancer::missing();
-    ASSERT_EQ(cluster.problem(), "");
     ASSERT_NO_FATAL_FAILURE(make_certificate(pem));
     tests::Balancer::Console console{{}, pem, node::cli::free_loopback_ports(1).value().front()};
     console.admits_only_monitors = admits_only_monitors;
-    std::vector<std::uint16_t> slack_ports;
-    for (int peer = 1; peer <= 3; ++peer) {
-      slack_ports.push_back(cluster.peers().slack_port(peer));
-      console.admin_ports.push_back(cluster.peers().admin_port(peer));
-    }
+    for (const tests::LocalPeer& peer : cluster) console.admin_ports.push_back(peer.admin_port());
     origin = "https://" + node::cli::loopback_address(console.port);
-    auto started = tests::Balancer::start(slack_ports, 3, scratch.path(),
+    auto started = tests::Balancer::start(cluster.slack_ports(), 3, scratch.path(),
                                           tests::Balancer::Channels::kStick, console);
     ASSERT_TRUE(started) << started.error().message;
     proxy = std::move(*started);
-    const auto file = node::read_text_file(cluster.peers().folder_of(1) / "store/operator.token");
+    const auto file = node::read_text_file(cluster[1].file("store/operator.token"));
     token = slack::trim(file.value().text);
   }
 
@@ -57,9 +51,8 @@ struct ConsoleBehindTls : testing::Test {
 
   std::string new_routing_key() {
     const nlohmann::json grant{{"name", "pd"}, {"role", "alerts"}, {"routing_key", true}};
-    std::string key =
-        cluster.peers().admin(1).ask("POST", "/api/v1/tokens", grant).value()["token"];
-    EXPECT_EQ(cluster.settle(), "");
+    std::string key = cluster[1].admin().ask("POST", "/api/v1/tokens", grant).value()["token"];
+    EXPECT_EQ(tests::settle(cluster), "");
     return key;
   }
 
@@ -71,7 +64,7 @@ struct ConsoleBehindTls : testing::Test {
   }
 
   bool admits_only_monitors = false;
-  tests::Cluster cluster;
+  tests::LocalCluster cluster = tests::start_listed();
   tests::TemporaryFolder scratch;
   std::string pem = scratch.path() / "muster.pem";
   std::string origin;
@@ -97,7 +90,7 @@ TEST_F(ConsoleBehindTls, PublishesOnlyTheConsoleAndKeepsASessionThroughTheLossOf
   const std::string page = fetch("/ui/");
   ASSERT_THAT(page, StartsWith("HTTP/2 200"));
   const int first = peer_of(page);
-  const auto own = node::read_text_file(cluster.peers().folder_of(first) / "store/operator.token");
+  const auto own = node::read_text_file(cluster[first].file("store/operator.token"));
   const std::string body = nlohmann::json{{"token", own.value().text}}.dump();
   for (const std::string& header : {std::string("Accept: */*"), "Origin: " + origin}) {
     const std::string response =
@@ -107,8 +100,8 @@ TEST_F(ConsoleBehindTls, PublishesOnlyTheConsoleAndKeepsASessionThroughTheLossOf
   }
   for (int i = 0; i < 3; ++i) EXPECT_EQ(peer_of(fetch("/api/v1/session")), first);
 
-  ASSERT_EQ(cluster.settle(), "");
-  cluster.peers().kill(first);
+  ASSERT_EQ(tests::settle(cluster), "");
+  cluster[first].kill();
   const std::string moved = fetch("/api/v1/session");
   EXPECT_THAT(moved, StartsWith("HTTP/2 200"));
   EXPECT_NE(peer_of(moved), first);
@@ -152,7 +145,7 @@ TEST_F(ConsoleBehindTls, TakesEventsFromCurlAndFromPagerDutysOwnClient) {
 
   const auto home = tests::npm_packages();
   // One peer takes all events, so that each finds the previous one.
-  for (const int peer : {2, 3}) cluster.peers().kill(peer);
+  for (const int peer : {2, 3}) cluster[peer].kill();
   ASSERT_TRUE(proxy->wait_until(2, false) && proxy->wait_until(3, false));
   ASSERT_TRUE(proxy->wait_until(1, true));
   tests::Process client({"/usr/bin/env", "NODE_EXTRA_CA_CERTS=" + pem, "node",
@@ -183,32 +176,30 @@ struct DrainedBehindBalancer : testing::Test {
   void SetUp() override {
     if (!tests::Balancer::missing().empty()) GTEST_SKIP() << tests::Balancer::missing();
     ASSERT_NO_FATAL_FAILURE(make_certificate(pem));
-    cluster.configure("a", "/paging/webhook/url", phone.url());
-    ASSERT_TRUE(cluster.serve("a"));
-    ASSERT_EQ(cluster.join("b", cluster.invite()).code, 0);
-    ASSERT_TRUE(cluster.serve("b"));
+    cluster[1].merge_settings({{"paging", {{"webhook", {{"url", phone.url()}}}}}}).value();
+    cluster.start_all().value();
     const std::string file = scratch.path() / "muster.json";
     std::ofstream(file) << R"({"people": {"U1": {"contacts": [{"webhook": true}]}},
         "policies": {"all": {"steps": [{"notify": [{"person": "U1"}]}]}},
         "alerts": {"rules": [{"page": "all"}]}})";
-    const std::string config = "--config=" + cluster.dir("a") + "/config.json";
-    ASSERT_EQ(cluster.muster({"apply", file, config}).code, 0);
+    const std::string config = "--config=" + cluster[1].config();
+    ASSERT_EQ(run_cli(cluster, {"apply", file, config}).code, 0);
     ASSERT_EQ(
-        cluster.muster({"admins", "grant", "monitor", "--role=alerts", "--to", token, config}).code,
+        run_cli(cluster, {"admins", "grant", "monitor", "--role=alerts", "--to", token, config})
+            .code,
         0);
     auto started = tests::Balancer::start(
-        {cluster.slack_port("a"), cluster.slack_port("b")}, 2, scratch.path(),
-        tests::Balancer::Channels::kStick,
-        tests::Balancer::Console{{cluster.admin_port("a"), cluster.admin_port("b")}, pem, port});
+        cluster.slack_ports(), 2, scratch.path(), tests::Balancer::Channels::kStick,
+        tests::Balancer::Console{{cluster[1].admin_port(), cluster[2].admin_port()}, pem, port});
     ASSERT_TRUE(started) << started.error().message;
     proxy = std::move(*started);
     for (const char* name : {"b", "a"})
-      ASSERT_EQ(cluster.operate({"peers", "drain", name}).code, 0);
+      ASSERT_EQ(run_as_operator(cluster, {"peers", "drain", name}).code, 0);
     ASSERT_TRUE(proxy->wait_until(1, false) && proxy->wait_until(2, false));
   }
 
   tests::WebhookPhone phone;
-  tests::RosterCluster cluster;
+  tests::LocalCluster cluster = tests::found_cluster(2);
   tests::TemporaryFolder scratch;
   std::string pem = scratch.path() / "muster.pem";
   std::string token = scratch.path() / "monitor.token";
@@ -227,7 +218,7 @@ TEST_F(DrainedBehindBalancer, TakeAnAlertPageAndTakeTheAnswer) {
   const node::HttpCall press =
       tests::WebhookPhone::acknowledgement_of(phone.await("U1", "Backup failed"));
   node::HttpClient client("127.0.0.1", proxy->port(), std::chrono::seconds(5));
-  EXPECT_TRUE(cluster.eventually([&] {
+  EXPECT_TRUE(tests::poll_until([&] {
     const auto answer = client.call(press);
     return answer && answer->status == 200;
   }));

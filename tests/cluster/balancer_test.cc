@@ -21,7 +21,6 @@
 
 namespace {
 
-using node::cli::DemoCluster;
 using testing::IsEmpty;
 using tests::Balancer;
 using namespace std::chrono_literals;
@@ -43,30 +42,10 @@ std::string task_of(int number) {
 struct BehindBalancer : testing::Test {
   void SetUp() override {
     if (!Balancer::missing().empty()) GTEST_SKIP() << "left out: " << Balancer::missing();
-    // The drain never times out. A second signal ends it once HAProxy has noticed it.
-    auto made = DemoCluster::create({.folder = scratch.path() / "peers",
-                                     .binary = tests::muster_binary(),
-                                     .peers = kPeers,
-                                     .drain = 10min,
-                                     .relayed = false});
-    ASSERT_TRUE(made) << made.error().message;
-    backends = std::move(*made);
-    for (int peer = 1; peer <= kPeers; ++peer) start(peer);
-    std::vector<std::uint16_t> ports;
-    for (int peer = 1; peer <= kPeers; ++peer) ports.push_back(backends->slack_port(peer));
-    auto balancer = Balancer::start(ports, kPeers, scratch.path(), routing);
+    backends.start_all().value();
+    auto balancer = Balancer::start(backends.slack_ports(), kPeers, scratch.path(), routing);
     ASSERT_TRUE(balancer) << balancer.error().message;
     proxy = std::move(*balancer);
-  }
-
-  // Starts the peer on the port that HAProxy has for it.
-  void start(int peer) {
-    const std::uint16_t port = backends->slack_port(peer);
-    const auto started = backends->start(peer);
-    ASSERT_TRUE(started) << started.error().message;
-    if (proxy) {
-      ASSERT_EQ(backends->slack_port(peer), port) << "its port was taken meanwhile";
-    }
   }
 
   node::HttpCall sign(const std::string& target, const char* type, const std::string& body) const {
@@ -75,7 +54,7 @@ struct BehindBalancer : testing::Test {
         std::chrono::system_clock::now().time_since_epoch());
     call.headers = {{"Content-Type", type},
                     {"X-Slack-Request-Timestamp", std::to_string(now.count())},
-                    {"X-Slack-Signature", slack::sign(backends->signing_secret(), now, body)}};
+                    {"X-Slack-Signature", slack::sign(backends.signing_secret(), now, body)}};
     return call;
   }
 
@@ -87,19 +66,15 @@ struct BehindBalancer : testing::Test {
   }
 
   void expect_each_task_once_everywhere(int typed) {
-    const auto pause = [](std::chrono::milliseconds time) {
-      std::this_thread::sleep_for(time);  // The polling interval.
-      return true;
-    };
-    const auto settled = backends->settle(pause, tests::Process::kPatience);
+    const auto settled = backends.settle({}, tests::Process::kPatience);
     ASSERT_TRUE(settled) << settled.error().message;
     for (int peer = 1; peer <= kPeers; ++peer) {
       std::string list;
       for (int number = 0; number < typed; ++number) {
         if (number % kTasksPerChannel == 0) {
           const tests::UserCommand input{.text = "list all", .channel = channel_of(number)};
-          const auto answer = backends->send(
-              peer, node::cli::signed_call(tests::slash(input), backends->signing_secret()));
+          const auto answer = backends[peer].send(
+              node::cli::signed_call(tests::slash(input), backends.signing_secret()));
           ASSERT_TRUE(answer) << answer.error().message;
           list = answer->body;
         }
@@ -110,7 +85,9 @@ struct BehindBalancer : testing::Test {
 
   Balancer::Channels routing = Balancer::Channels::kStick;
   tests::TemporaryFolder scratch;
-  std::unique_ptr<DemoCluster> backends;
+  // The drain never times out. A second signal ends it once HAProxy has noticed it.
+  tests::LocalCluster backends =
+      tests::create_cluster({.peers = kPeers, .settings = {{"drain_ms", 600'000}}});
   std::unique_ptr<Balancer> proxy;
 };
 
@@ -260,19 +237,23 @@ TEST_F(BehindBalancer, OnlySlacksPathsAreServed) {
 // A new secret is rolled out peer by peer, and a peer with the wrong one refuses Slack's requests.
 // Retries must reach every peer. With a hash they can alternate between two.
 TEST_F(BehindBalancer, NoRequestFailsIfMostPeersHaveAnotherSigningSecret) {
-  for (const int peer : {1, 2, 3}) backends->kill(peer);
+  for (const int peer : {1, 2, 3}) backends[peer].kill();
   // The shared file stays as it is, because the running peers would reload it.
   const auto other_secret = scratch.path() / "other-secret";
   std::ofstream(other_secret) << "another";
-  backends->add_settings({{"slack", {{"signing_secret_file", other_secret.string()}}}});
-  for (const int peer : {1, 2, 3}) start(peer);
+  for (const int peer : {1, 2, 3}) {
+    backends[peer]
+        .merge_settings({{"slack", {{"signing_secret_file", other_secret.string()}}}})
+        .value();
+    backends[peer].start().value();
+  }
   ASSERT_TRUE(proxy->wait_until_all_up());
   const long before = proxy->redispatched();
   node::HttpClient client("127.0.0.1", proxy->port(), 3s);
   for (int i = 0; i < 20; ++i) {
     const tests::UserCommand input{.text = "list", .channel = "C0ROOM" + std::to_string(i)};
     const auto answer =
-        client.call(node::cli::signed_call(tests::slash(input), backends->signing_secret()));
+        client.call(node::cli::signed_call(tests::slash(input), backends.signing_secret()));
     ASSERT_TRUE(answer) << answer.error().message;
     EXPECT_EQ(answer->status, 200) << answer->body;
   }
@@ -284,34 +265,34 @@ TEST_F(BehindBalancer, NoRequestFailsOrIsLostWhilePeersAreRestartedKilledAndStop
   // HAProxy ties a channel to the peer that first answers for it.
   for (int number = 0; number < kAtFirst; number += kTasksPerChannel) {
     const tests::UserCommand input{.text = "list", .channel = channel_of(number)};
-    peer_of(node::cli::signed_call(tests::slash(input), backends->signing_secret()));
+    peer_of(node::cli::signed_call(tests::slash(input), backends.signing_secret()));
   }
-  Load load(*proxy, backends->signing_secret());
+  Load load(*proxy, backends.signing_secret());
   ASSERT_TRUE(load.wait_for_commands(kAtFirst));
   const auto [together, all] = load.answered();
   EXPECT_GE(together * 10, all * 9) << "channels do not stay on one peer";
 
   const long before = proxy->redispatched();
   for (int peer = 1; peer <= kPeers; ++peer) {
-    ::kill(backends->pid_of(peer), SIGTERM);
+    backends[peer].signal(SIGTERM);
     ASSERT_TRUE(proxy->wait_until(peer, false)) << "a draining peer looks ready";
-    EXPECT_TRUE(backends->running(peer)) << "it did not wait for HAProxy to look away";
-    EXPECT_TRUE(backends->stop(peer));  // The second signal.
+    EXPECT_TRUE(backends[peer].running()) << "it did not wait for HAProxy to look away";
+    EXPECT_TRUE(backends[peer].stop());  // The second signal.
     ASSERT_TRUE(load.wait_for_commands(20));
-    start(peer);
+    backends[peer].start().value();
     ASSERT_TRUE(proxy->wait_until_all_up());
   }
   const long rolling = proxy->redispatched() - before;
 
-  backends->kill(2);
+  backends[2].kill();
   ASSERT_TRUE(load.wait_for_commands(100));
-  start(2);
+  backends[2].start().value();
   ASSERT_TRUE(proxy->wait_until_all_up());
 
-  ::kill(backends->pid_of(3), SIGSTOP);
+  backends[3].signal(SIGSTOP);
   ASSERT_TRUE(load.wait_for_commands(100));
   ASSERT_TRUE(proxy->wait_until(3, false));
-  ::kill(backends->pid_of(3), SIGCONT);
+  backends[3].signal(SIGCONT);
   ASSERT_TRUE(proxy->wait_until_all_up());
   ASSERT_TRUE(load.wait_for_commands(50));
   load.finish();
@@ -331,7 +312,7 @@ struct BehindBalancerWithoutAffinity : BehindBalancer {
 };
 
 TEST_F(BehindBalancerWithoutAffinity, NoChangeIsLostOrDuplicated) {
-  Load load(*proxy, backends->signing_secret());
+  Load load(*proxy, backends.signing_secret());
   ASSERT_TRUE(load.wait_for_commands(200));
   load.finish();
   const auto [together, all] = load.answered();

@@ -1,20 +1,105 @@
 #include "tests/cluster/cluster.h"
-#include "tests/support/places.h"
 
 #include <gtest/gtest.h>
 
 #include <algorithm>
-#include <thread>
 
 #include "node/cli/common/blocks_text.h"
 #include "node/demo/prompt/people.h"
-#include "node/demo/prompt/slack.h"
 #include "node/os/clock.h"
-#include "node/os/text_file.h"
 
 namespace tests {
+namespace {
 
-using node::cli::DemoCluster;
+node::HttpCall signed_in_channel(const std::string& team, const std::string& channel,
+                                 const std::string& text) {
+  return sign_command({.team_id = team,
+                       .channel_id = channel,
+                       .text = text,
+                       .trigger_id = node::cli::fresh_trigger_id()});
+}
+
+}  // namespace
+
+LocalCluster create_cluster(LocalCluster::Options options) {
+  if (options.binary.empty()) options.binary = muster_binary();
+  options.signing_secret = kSigningSecret;
+  if (options.membership != LocalCluster::kListed) {  // Such peers drain before they stop.
+    options.timeouts = {Process::kPatience, Process::kPatience,
+                        node::cli::AdminClient::kAnswerWithin};
+  }
+  return LocalCluster::create(std::move(options)).value();
+}
+
+LocalCluster found_cluster(int peers) {
+  return create_cluster({.peers = peers, .membership = LocalCluster::kInvited});
+}
+
+LocalCluster start_listed(const std::string& slack_api_url) {
+  LocalCluster cluster = create_cluster(
+      {.relayed = true, .slack_api_url = slack_api_url, .bot_token = node::cli::kDemoToken});
+  cluster.start_all().value();
+  if (const std::string problem = settle(cluster); !problem.empty())
+    throw std::runtime_error(problem);
+  return cluster;
+}
+
+LocalCluster start_invited(LocalCluster::Options options, OAuth oauth) {
+  options.membership = LocalCluster::kInvited;
+  if (options.bot_token.empty()) options.bot_token = node::cli::kDemoToken;
+  LocalCluster cluster = create_cluster(std::move(options));
+  for (LocalPeer& peer : cluster) {
+    if (peer.number() > 1) invite_and_join(cluster, peer).value();
+    if (oauth == OAuth::kOn) add_oauth_settings(peer);
+    peer.start().value();
+  }
+  return cluster;
+}
+
+void add_oauth_settings(const LocalPeer& peer) {
+  peer.merge_settings(node::cli::write_oauth_settings(peer.folder(), kPublicUrl).value()).value();
+}
+
+std::string settle(const LocalCluster& cluster) {
+  const auto settled = cluster.settle({}, kClusterPatience);
+  return settled ? std::string() : settled.error().message + logs_of(cluster);
+}
+
+bool converged(const LocalCluster& cluster, const std::vector<int>& running) {
+  for (LocalPeer& peer : cluster) {
+    const auto status = peer.status();
+    const bool should_run = std::ranges::count(running, peer.number()) > 0;
+    if (should_run ? !status || !status->ready : peer.running()) return false;
+  }
+  return cluster.settled().has_value();
+}
+
+void await_convergence(const LocalCluster& cluster, const std::vector<int>& running) {
+  await(cluster, "convergence", [&] { return converged(cluster, running); });
+}
+
+std::string logs_of(const LocalCluster& cluster) {
+  std::string out;
+  for (LocalPeer& peer : cluster) {
+    out += "\n--- peer " + std::to_string(peer.number());
+    if (const auto status = peer.status()) {
+      out += ": log " + std::to_string(status->log_head) + " " + status->state_hash;
+      for (const auto& link : status->peers) out += ", " + link.name + " " + link.state;
+    } else {
+      out += ": " + status.error().message;
+    }
+    for (const std::string& file : {peer.file("log"), peer.file("output")}) {
+      if (std::filesystem::exists(file))
+        out += "\n" + checked_output({"/usr/bin/tail", "-20", file});
+    }
+  }
+  return out;
+}
+
+std::string hash_on(LocalPeer& peer) {
+  const auto status = peer.status();
+  return status ? status->state_hash : "?";
+}
 
 node::cli::SlashCommand slash(const UserCommand& input) {
   node::cli::SlashCommand command;
@@ -27,38 +112,26 @@ node::cli::SlashCommand slash(const UserCommand& input) {
   return command;
 }
 
-Cluster::Cluster(const std::string& slack_api_url) {
-  auto made = DemoCluster::create({.folder = folder_.path() / "demo",
-                                   .binary = tests::muster_binary(),
-                                   .slack_api_url = slack_api_url,
-                                   .bot_token = node::cli::kDemoToken});
-  if (!made) {
-    problem_ = made.error().message;
-    return;
-  }
-  peers_ = std::move(*made);
-  for (int peer = 1; peer <= peers_->size() && problem_.empty(); ++peer) {
-    if (auto started = peers_->start(peer); !started) problem_ = started.error().message;
-  }
-  if (problem_.empty()) problem_ = settle();
-}
-
-node::HttpCall Cluster::sign(const node::cli::SlashCommand& command,
-                             std::chrono::seconds ago) const {
+node::HttpCall sign_command(const node::cli::SlashCommand& command, std::chrono::seconds ago) {
   const auto now =
       std::chrono::floor<std::chrono::seconds>(node::read_clock().wall.time_since_epoch());
-  return node::cli::signed_call(command, peers_->signing_secret(), now - ago);
+  return node::cli::signed_call(command, kSigningSecret, now - ago);
 }
 
-std::string Cluster::send(int peer, const node::HttpCall& call) {
-  const auto answer = peers_->send(peer, call);
+std::string send_to(LocalPeer& peer, const node::HttpCall& call) {
+  const auto answer = peer.send(call);
   if (!answer) return "FAILED: " + answer.error().message;
   const std::string text = node::cli::draw_body(answer->body, {false, node::cli::demo_names()});
   return answer->status == 200 ? text : "FAILED: " + std::to_string(answer->status) + " " + text;
 }
 
-std::string Cluster::list(int peer, std::string_view channel) {
-  std::string pages = send(peer, UserCommand{.text = "list all", .channel = std::string(channel)});
+std::string send_to(LocalPeer& peer, const UserCommand& input) {
+  return send_to(peer, sign_command(slash(input)));
+}
+
+std::string list_on(LocalPeer& peer, std::string_view channel) {
+  std::string pages =
+      send_to(peer, UserCommand{.text = "list all", .channel = std::string(channel)});
   constexpr std::string_view kFooter = "Page 1 of ";
   const std::size_t footer = pages.rfind(kFooter);
   const int count =
@@ -66,55 +139,64 @@ std::string Cluster::list(int peer, std::string_view channel) {
   for (int page = 2; page <= count; ++page) {
     const std::string text = "list all page " + std::to_string(page);
     pages.append("\n").append(
-        send(peer, UserCommand{.text = text, .channel = std::string(channel)}));
+        send_to(peer, UserCommand{.text = text, .channel = std::string(channel)}));
   }
   return pages;
 }
 
-std::string Cluster::settle(std::chrono::milliseconds patience) {
-  const auto pause = [](std::chrono::milliseconds time) {
-    std::this_thread::sleep_for(time);  // The polling interval.
-    return true;
+node::HttpClient public_client(const LocalPeer& peer) {
+  return {"127.0.0.1", peer.slack_port(), Process::kPatience};
+}
+
+std::string deliver_to(const LocalPeer& peer, const node::HttpCall& call) {
+  const node::HttpAnswer answer = public_client(peer).call(call).value();
+  if (answer.status == 200) return answer.body;
+  throw std::runtime_error(call.target + ": " + std::to_string(answer.status) + " " + answer.body);
+}
+
+std::string reply_on(const LocalPeer& peer, const std::string& channel, const std::string& text) {
+  return deliver_to(peer, signed_in_channel("T1", channel, text));
+}
+
+bool send_balanced(const LocalCluster& cluster, int first, const std::string& channel,
+                   const std::string& text, const std::string& team) {
+  node::HttpCall call = signed_in_channel(team, channel, text);
+  call.headers.emplace_back("X-Muster-Balanced", "1");  // Makes a peer decline with 503.
+  int turn = first - 1;
+  const auto accepted = [&] {
+    const auto answer = public_client(cluster[1 + turn++ % cluster.size()]).call(call);
+    return answer && answer->status == 200;
   };
-  auto settled = peers_->settle(pause, patience);
-  return settled ? std::string() : settled.error().message + evidence();
+  return poll_until(accepted, std::chrono::milliseconds(10));
 }
 
-std::string Cluster::evidence() {
-  constexpr std::size_t kTailBytes = 3000;  // The last twenty lines or so.
-  std::string out;
-  for (int peer = 1; peer <= peers_->size(); ++peer) {
-    out += "\n--- peer " + std::to_string(peer);
-    const auto status = peers_->status(peer);
-    if (!status) out += ": " + status.error().message;
-    if (status) out += ": log " + std::to_string(status->log_head) + " " + status->state_hash;
-    if (status) {
-      for (const auto& link : status->peers) out += ", " + link.name + " " + link.state;
-    }
-    const auto log = node::read_text_file((peers_->folder_of(peer) / "log").string());
-    if (log) {
-      const std::size_t size = log->text.size();
-      out += "\n" + log->text.substr(size - std::min(size, kTailBytes));
-    }
-  }
-  return out;
+std::string run_slack(const LocalPeer& peer, const std::string& text) {
+  Process process({peer.binary, "slack", "--url",
+                   "http://" + node::cli::loopback_address(peer.slack_port()), "--secret-file",
+                   peer.file("../signing-secret"), "--user", "U1", "--channel", "C1",
+                   "/ir " + text});
+  process.finish();
+  return process.output();
 }
 
-void Cluster::isolate(int peer) {
-  for (int other = 1; other <= peers_->size(); ++other) {
-    if (other != peer) peers_->cut({peer, other});
-  }
+std::string readiness_of(const LocalPeer& peer) {
+  node::HttpClient client("127.0.0.1", peer.admin_port(), std::chrono::seconds(5));
+  const auto answer = client.call({"GET", "/readyz"});
+  return answer ? answer->body : "FAILED: " + answer.error().message;
 }
 
-void Cluster::rejoin(int peer) {
-  for (int other = 1; other <= peers_->size(); ++other) {
-    if (other != peer) peers_->heal({peer, other});
-  }
+nlohmann::json roster_on(const LocalPeer& peer) {
+  Process list({peer.binary, "peers", "list", "--json", "--config", peer.config()});
+  if (list.finish() != 0) return nullptr;
+  return nlohmann::json::parse(list.output(), nullptr, false);
 }
 
-std::string Cluster::hash_of(int peer) {
-  const auto status = peers_->status(peer);
-  return status ? status->state_hash : "?";
+int links_on(const LocalPeer& peer) {
+  const nlohmann::json roster = roster_on(peer);
+  if (!roster.is_object()) return -1;
+  int count = 0;
+  for (const nlohmann::json& other : roster["peers"]) count += other["link"] == "linked" ? 1 : 0;
+  return count;
 }
 
 std::string run_muster(std::vector<std::string> words, int expected) {

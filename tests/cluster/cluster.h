@@ -1,21 +1,67 @@
-// Three real peers in a temporary folder, for tests that send them commands.
+// Starts a LocalCluster of this build's `muster` for a test, sends it commands and waits for it.
 //
-// Wraps node/demo/harness/demo_cluster.h. Every wait is for a condition, such as equal state
-// hashes, with a deadline that only a hang reaches. Only sign() is thread-safe.
+// Every wait is for a condition, with a deadline that only a hang reaches. Setup failures throw.
 #pragma once
 
+#include <array>
 #include <chrono>
-#include <memory>
+#include <functional>
+#include <nlohmann/json.hpp>
 #include <string>
 #include <string_view>
-#include <utility>
 #include <vector>
 
 #include "node/cli/common/slack_request.h"
-#include "node/demo/harness/demo_cluster.h"
+#include "node/demo/harness/local_cluster.h"
+#include "node/demo/harness/loopback_port.h"
+#include "node/demo/harness/membership.h"
+#include "node/demo/prompt/slack.h"
+#include "node/os/text_file.h"
+#include "tests/support/places.h"
 #include "tests/support/process.h"
 
 namespace tests {
+
+using node::cli::LocalCluster;
+using node::cli::LocalPeer;
+using node::cli::poll_until;
+
+inline constexpr std::array kThreePeers = {1, 2, 3};
+inline constexpr std::chrono::seconds kClusterPatience{60};  // For a sanitizer on a busy machine.
+inline constexpr const char* kSigningSecret = "signing-secret-for-tests";
+// The browser of the tests maps this to a peer's port, as a load balancer would.
+inline constexpr const char* kPublicUrl = "https://muster.test";
+
+// Adds kSigningSecret, and this build's program unless `options` names another. Starts no peer.
+[[nodiscard]] LocalCluster create_cluster(LocalCluster::Options options);
+// Like create_cluster(), with invited peers. Only the first is a member yet.
+[[nodiscard]] LocalCluster found_cluster(int peers);
+
+// Starts three listed peers whose links can be cut, and waits until they have settled. If
+// `slack_api_url` is set, they call the fake Slack there.
+[[nodiscard]] LocalCluster start_listed(const std::string& slack_api_url = {});
+
+enum class OAuth { kOff, kOn };
+// Starts invited peers, which may not be linked yet. The default bot token is the fake Slack's.
+[[nodiscard]] LocalCluster start_invited(LocalCluster::Options options, OAuth oauth = OAuth::kOff);
+void add_oauth_settings(const LocalPeer& peer);
+
+// The peers' states and the ends of their logs, for failure messages.
+[[nodiscard]] std::string logs_of(const LocalCluster& cluster);
+// Returns "" once LocalCluster::settled() holds. On a timeout, returns the reason and logs_of().
+std::string settle(const LocalCluster& cluster);
+// Whether exactly these peers run, and are ready and settled.
+[[nodiscard]] bool converged(const LocalCluster& cluster,
+                             const std::vector<int>& running = {1, 2, 3});
+// On a timeout, these two throw with `what` and logs_of().
+inline void await(const LocalCluster& cluster, const std::string& what,
+                  const std::function<bool()>& condition) {
+  if (poll_until(condition, std::chrono::milliseconds(20))) return;
+  throw std::runtime_error("timed out waiting for " + what + logs_of(cluster));
+}
+void await_convergence(const LocalCluster& cluster, const std::vector<int>& running = {1, 2, 3});
+// Returns the peer's state hash, or "?" if the peer does not respond.
+[[nodiscard]] std::string hash_on(LocalPeer& peer);
 
 // A slash command with its user and channel. It gets a fresh trigger id unless one is given.
 struct UserCommand {
@@ -26,48 +72,36 @@ struct UserCommand {
 };
 
 [[nodiscard]] node::cli::SlashCommand slash(const UserCommand& input);
+// Signs the command with a timestamp of `ago` before now.
+[[nodiscard]] node::HttpCall sign_command(const node::cli::SlashCommand& command,
+                                          std::chrono::seconds ago = {});
 
-class Cluster {
- public:
-  static constexpr std::chrono::seconds kPatience{60};  // Enough for a sanitizer on a busy machine.
+// Returns the reply as text. Any result other than status 200 begins with "FAILED".
+std::string send_to(LocalPeer& peer, const node::HttpCall& call);
+std::string send_to(LocalPeer& peer, const UserCommand& input);
+// Returns every page of `/ir list all`.
+std::string list_on(LocalPeer& peer, std::string_view channel = "incident");
 
-  // Starts all peers and waits until they are linked. problem() is empty on success. If
-  // `slack_api_url` is set, the peers call the fake Slack there.
-  explicit Cluster(const std::string& slack_api_url = {});
+// These four use a connection of their own, and are thread-safe.
+[[nodiscard]] node::HttpClient public_client(const LocalPeer& peer);
+// Returns the response's body. Throws unless its status is 200.
+[[nodiscard]] std::string deliver_to(const LocalPeer& peer, const node::HttpCall& call);
+// Delivers `/ir text` from the workspace T1, and returns the reply as JSON text.
+[[nodiscard]] std::string reply_on(const LocalPeer& peer, const std::string& channel,
+                                   const std::string& text);
+// Like a load balancer, offers `/ir text` to the peers in turn, beginning with `first`. That number
+// wraps around. Returns false if no peer accepts it.
+[[nodiscard]] bool send_balanced(const LocalCluster& cluster, int first, const std::string& channel,
+                                 const std::string& text, const std::string& team = "T1");
 
-  [[nodiscard]] const std::string& problem() const { return problem_; }
-  [[nodiscard]] node::cli::DemoCluster& peers() { return *peers_; }
-
-  // Signs the command with a timestamp of `ago` before now.
-  [[nodiscard]] node::HttpCall sign(const node::cli::SlashCommand& command,
-                                    std::chrono::seconds ago = std::chrono::seconds(0)) const;
-
-  // Returns the reply as text. Any result other than status 200 begins with "FAILED".
-  std::string send(int peer, const node::HttpCall& call);
-  std::string send(int peer, const UserCommand& input) { return send(peer, sign(slash(input))); }
-
-  // Returns every page of `/ir list all` on that peer. Changes nothing.
-  std::string list(int peer, std::string_view channel = "incident");
-
-  // Waits until the peers have converged (DemoCluster::settle) and returns "". On a timeout,
-  // returns the reason and the tails of the logs.
-  std::string settle(std::chrono::milliseconds patience = kPatience);
-
-  // Partitions the peer from all others, or reconnects it.
-  void isolate(int peer);
-  void rejoin(int peer);
-
-  // Returns the peer's state hash, or "?" if the peer does not respond.
-  std::string hash_of(int peer);
-
-  // The peers' states and the tails of their logs, for failure messages.
-  std::string evidence();
-
- private:
-  TemporaryFolder folder_;
-  std::unique_ptr<node::cli::DemoCluster> peers_;
-  std::string problem_;
-};
+// Sends `/ir text` with `muster slack`, and returns that command's output.
+std::string run_slack(const LocalPeer& peer, const std::string& text);
+// Returns the body of GET /readyz.
+[[nodiscard]] std::string readiness_of(const LocalPeer& peer);
+// Returns the result of `muster peers list`, or null if the peer does not respond.
+[[nodiscard]] nlohmann::json roster_on(const LocalPeer& peer);
+// Returns the number of members that the peer is linked to, or -1 if it does not respond.
+[[nodiscard]] int links_on(const LocalPeer& peer);
 
 // Runs `muster` with these arguments, expects the exit code `expected` and returns the output.
 std::string run_muster(std::vector<std::string> words, int expected = 0);

@@ -7,7 +7,6 @@
 #include "node/demo/harness/loopback_port.h"
 #include "node/os/text_file.h"
 #include "tests/cluster/cluster.h"
-#include "tests/support/deployment.h"
 
 namespace {
 
@@ -17,33 +16,31 @@ using testing::Not;
 
 struct IrClient : testing::Test {
   void SetUp() override {
-    ASSERT_EQ(cluster.problem(), "");
     as_operator({"admins", "grant", "ann", "--role", "responder", "--to", token_file(), "--wait",
                  "all", "--timeout", "60s"});
   }
 
-  std::string token_file() { return cluster.peers().folder_of(1) / "ann.token"; }
+  std::string token_file() { return cluster[1].file("ann.token"); }
 
   std::string as_operator(std::vector<std::string> words) {
-    words.insert(words.end(), {"--config", cluster.peers().folder_of(1) / "config.json"});
+    words.insert(words.end(), {"--config", cluster[1].config()});
     return tests::run_muster(std::move(words), 0);
   }
 
   std::string ir(std::vector<std::string> words, int exit_code = 0) {
     words.insert(words.begin(), "ir");
-    words.insert(words.end(),
-                 {"--address", node::cli::loopback_address(cluster.peers().admin_port(2)),
-                  "--token-file", token_file()});
+    words.insert(words.end(), {"--address", node::cli::loopback_address(cluster[2].admin_port()),
+                               "--token-file", token_file()});
     return tests::run_muster(std::move(words), exit_code);
   }
 
-  tests::Cluster cluster;
+  tests::LocalCluster cluster = tests::start_listed();
 };
 
 TEST_F(IrClient, ResolvesOldIncidentsExceptThoseThatStillNeedSomeone) {
   const std::string token =
       as_operator({"admins", "grant", "script", "--role", "operator", "--wait", "all"});
-  node::HttpClient http("127.0.0.1", cluster.peers().admin_port(2), tests::Cluster::kPatience);
+  node::HttpClient http("127.0.0.1", cluster[2].admin_port(), tests::kClusterPatience);
   const auto post = [&](const std::string& route, const nlohmann::json& body) {
     const std::string bearer = "Bearer " + token.substr(0, token.find('\n'));
     return nlohmann::json::parse(
@@ -99,11 +96,11 @@ TEST_F(IrClient, WorksAnIncidentAndPurgesItByItsId) {
 }
 
 TEST_F(IrClient, PrintsALinkForThePeersOperator) {
-  const std::string config = cluster.peers().folder_of(1) / "config.json";
+  const std::string config = cluster[1].config();
   const std::string url = tests::run_muster({"sign-ins", "link", "--operator", "--config", config});
   const std::string path = url.substr(0, url.find('?'));
   const nlohmann::json body = {{"link", path.substr(path.rfind('/') + 1)}};
-  node::HttpClient browser("127.0.0.1", cluster.peers().admin_port(1), std::chrono::seconds(60));
+  node::HttpClient browser("127.0.0.1", cluster[1].admin_port(), std::chrono::seconds(60));
   EXPECT_THAT(
       browser.call({"POST", "/api/v1/session", {{"X-Muster-CSRF", "1"}}, body.dump()})->body,
       HasSubstr(R"("role":"operator")"));
@@ -112,7 +109,7 @@ TEST_F(IrClient, PrintsALinkForThePeersOperator) {
 }
 
 TEST_F(IrClient, ListsAndRevokesSignIns) {
-  node::HttpClient browser("127.0.0.1", cluster.peers().admin_port(1), std::chrono::seconds(60));
+  node::HttpClient browser("127.0.0.1", cluster[1].admin_port(), std::chrono::seconds(60));
   const nlohmann::json body = {{"token", node::read_text_file(token_file()).value().text}};
   ASSERT_EQ(browser.call({"POST", "/api/v1/session", {{"X-Muster-CSRF", "1"}}, body.dump()})
                 .value()
@@ -129,16 +126,14 @@ TEST(SignInLink, IsPrintedForAnIdANameOrAnAddressWhileSlackIsDown) {
     api.users().add({.id = "UANN", .real_name = "Ann Lee", .email = "ann@example.com"});
     api.users().add({.id = "UGUS", .guest = true, .real_name = "Gus Lee"});
   });
-  tests::Cluster cluster(slack->url());
-  ASSERT_EQ(cluster.problem(), "");
+  tests::LocalCluster cluster = tests::start_listed(slack->url());
   const auto muster = [&](std::vector<std::string> words, int exit_code = 0) {
-    words.insert(words.end(), {"--config", cluster.peers().folder_of(1) / "config.json"});
+    words.insert(words.end(), {"--config", cluster[1].config()});
     return tests::run_muster(std::move(words), exit_code);
   };
   muster({"config", "set", "incident/people/UBOB", "{}"});  // Starts the reading of the members.
-  node::HttpClient browser("127.0.0.1", cluster.peers().admin_port(1), std::chrono::seconds(60));
-  auto admin =
-      node::cli::AdminClient::open({.data = cluster.peers().folder_of(1) / "store"}).value();
+  node::HttpClient browser("127.0.0.1", cluster[1].admin_port(), std::chrono::seconds(60));
+  auto admin = node::cli::AdminClient::open({.data = cluster[1].store()}).value();
   ASSERT_TRUE(tests::poll_until(
       [&] { return admin.ask("GET", "/api/v1/people?q=lee").value()["people"].size() == 2; }));
   ASSERT_TRUE(slack->set_down(true));

@@ -6,64 +6,76 @@
 #include <fstream>
 #include <tuple>
 
+#include "gossip/roster/join.h"
+#include "gossip/roster/token.h"
+#include "node/cli/cluster/operator_key.h"
 #include "node/config/config.h"
+#include "node/os/clock.h"
 #include "node/os/text_file.h"
 #include "slack/domain/people/oidc_settings.h"
-#include "tests/cluster/roster_cluster.h"
+#include "tests/cluster/cluster.h"
 
 namespace {
 
+using node::cli::CommandResult;
 using testing::HasSubstr;
 using testing::Not;
-using tests::CommandResult;
-using tests::RosterCluster;
+using tests::found_cluster;
+using tests::links_on;
+using tests::LocalCluster;
+using tests::poll_until;
+using tests::readiness_of;
+using tests::roster_on;
+using tests::run_slack;
 
 TEST(RosterCluster, PeersJoinByTokenDrainAndAreRemovedWhileItRuns) {
-  RosterCluster cluster;
-  ASSERT_TRUE(cluster.serve("a"));
-  for (const char* name : {"b", "c"}) {
-    const CommandResult joined = cluster.join(name, cluster.invite());
-    ASSERT_EQ(joined.code, 0) << joined.output;
-    ASSERT_TRUE(cluster.serve(name));
+  LocalCluster cluster = found_cluster(4);
+  ASSERT_TRUE(cluster[1].start());
+  for (const int peer : {2, 3}) {
+    invite_and_join(cluster, cluster[peer]).value();
+    ASSERT_TRUE(cluster[peer].start());
   }
-  EXPECT_THAT(cluster.say("a", "add disk full"), HasSubstr("disk full"));
+  EXPECT_THAT(run_slack(cluster[1], "add disk full"), HasSubstr("disk full"));
 
-  const std::string token = cluster.invite();
-  const CommandResult joined = cluster.join("d", token);
+  const std::string token = new_join_token(cluster).value();
+  const CommandResult joined = join_with_token(cluster, cluster[4], token);
   ASSERT_EQ(joined.code, 0) << joined.output;
-  ASSERT_TRUE(cluster.serve("d"));
-  for (const char* name : {"a", "b", "c", "d"}) {
-    EXPECT_TRUE(cluster.eventually([&] { return cluster.linked(name) == 3; })) << name;
-    EXPECT_TRUE(cluster.eventually([&] { return cluster.get(name, "/readyz") == "ready\n"; }))
-        << name << ": " << cluster.get(name, "/readyz");
+  ASSERT_TRUE(cluster[4].start());
+  for (const int peer : {1, 2, 3, 4}) {
+    EXPECT_TRUE(poll_until([&] { return links_on(cluster[peer]) == 3; })) << peer;
+    EXPECT_TRUE(poll_until([&] { return readiness_of(cluster[peer]) == "ready\n"; }))
+        << peer << ": " << readiness_of(cluster[peer]);
   }
-  EXPECT_THAT(cluster.say("d", "list all"), HasSubstr("disk full"));
-  EXPECT_THAT(cluster.say("d", "add from the fourth"), HasSubstr("from the fourth"));
-  EXPECT_TRUE(cluster.eventually(
-      [&] { return cluster.say("a", "list all").find("from the fourth") != std::string::npos; }));
+  EXPECT_THAT(run_slack(cluster[4], "list all"), HasSubstr("disk full"));
+  EXPECT_THAT(run_slack(cluster[4], "add from the fourth"), HasSubstr("from the fourth"));
+  EXPECT_TRUE(poll_until([&] {
+    return run_slack(cluster[1], "list all").find("from the fourth") != std::string::npos;
+  }));
 
-  const CommandResult drained = cluster.operate({"peers", "drain", "d"});
+  const CommandResult drained = run_as_operator(cluster, {"peers", "drain", "d"});
   EXPECT_EQ(drained.code, 0) << drained.output;
-  EXPECT_TRUE(cluster.eventually([&] { return cluster.get("d", "/readyz") == "draining\n"; }));
-  EXPECT_THAT(cluster.say("d", "add while it drains"), HasSubstr("while it drains"));
-  EXPECT_TRUE(cluster.eventually(
-      [&] { return cluster.say("a", "list all").find("while it drains") != std::string::npos; }));
+  EXPECT_TRUE(poll_until([&] { return readiness_of(cluster[4]) == "draining\n"; }));
+  EXPECT_THAT(run_slack(cluster[4], "add while it drains"), HasSubstr("while it drains"));
+  EXPECT_TRUE(poll_until([&] {
+    return run_slack(cluster[1], "list all").find("while it drains") != std::string::npos;
+  }));
 
-  const CommandResult removed = cluster.operate({"peers", "remove", "d"});
+  const CommandResult removed = run_as_operator(cluster, {"peers", "remove", "d"});
   EXPECT_EQ(removed.code, 0) << removed.output;
-  for (const char* name : {"a", "b", "c"}) {
-    EXPECT_TRUE(cluster.eventually([&] { return cluster.linked(name) == 2; })) << name;
+  for (const int peer : {1, 2, 3}) {
+    EXPECT_TRUE(poll_until([&] { return links_on(cluster[peer]) == 2; })) << peer;
   }
-  EXPECT_TRUE(cluster.eventually([&] { return cluster.get("d", "/readyz") == "removed\n"; }));
-  EXPECT_THAT(cluster.say("d", "add too late"), AllOf(HasSubstr("was removed from its cluster"),
-                                                      HasSubstr("muster: the peer answered 503")));
+  EXPECT_TRUE(poll_until([&] { return readiness_of(cluster[4]) == "removed\n"; }));
+  EXPECT_THAT(
+      run_slack(cluster[4], "add too late"),
+      AllOf(HasSubstr("was removed from its cluster"), HasSubstr("muster: the peer answered 503")));
 
   // The removal survives a restart of either side.
-  ASSERT_TRUE(cluster.serve("d"));
-  ASSERT_TRUE(cluster.serve("a"));
-  EXPECT_TRUE(cluster.eventually([&] { return cluster.linked("a") == 2; }));
-  EXPECT_EQ(cluster.linked("d"), 0);
-  EXPECT_THAT(cluster.say("a", "list all"),
+  ASSERT_TRUE(cluster[4].restart());
+  ASSERT_TRUE(cluster[1].restart());
+  EXPECT_TRUE(poll_until([&] { return links_on(cluster[1]) == 2; }));
+  EXPECT_EQ(links_on(cluster[4]), 0);
+  EXPECT_THAT(run_slack(cluster[1], "list all"),
               AllOf(HasSubstr("from the fourth"), HasSubstr("while it drains"),
                     Not(HasSubstr("too late"))));
 }
@@ -71,42 +83,38 @@ TEST(RosterCluster, PeersJoinByTokenDrainAndAreRemovedWhileItRuns) {
 // The founder's membership file lists only itself. It must not mistake its empty store for a new
 // cluster and acknowledge writes that no other peer receives.
 TEST(RosterCluster, AFounderThatLostItsStoreServesNothingUntilItHasResynced) {
-  RosterCluster cluster;
-  ASSERT_TRUE(cluster.serve("a"));
-  ASSERT_TRUE(cluster.serve("a"));
-  EXPECT_EQ(cluster.get("a", "/readyz"), "ready\n") << "it has lost nothing";
-  const CommandResult joined = cluster.join("b", cluster.invite());
-  ASSERT_EQ(joined.code, 0) << joined.output;
-  ASSERT_TRUE(cluster.serve("b"));
-  ASSERT_TRUE(cluster.eventually([&] { return cluster.get("b", "/readyz") == "ready\n"; }));
-  EXPECT_THAT(cluster.say("b", "add disk full"), HasSubstr("disk full"));
-  for (const char* name : {"a", "b"}) cluster.kill(name);
-  std::filesystem::remove_all(cluster.dir("a") + "/store");
-  cluster.serve("a");
-  EXPECT_EQ(cluster.get("a", "/readyz"), "catching up\n");
-  EXPECT_THAT(cluster.say("a", "add alone"), HasSubstr("nothing was changed"));
-  ASSERT_TRUE(cluster.serve("b"));
-  EXPECT_TRUE(cluster.eventually([&] { return cluster.get("a", "/readyz") == "ready\n"; }));
-  EXPECT_THAT(cluster.say("a", "list all"), AllOf(HasSubstr("disk full"), Not(HasSubstr("alone"))));
+  LocalCluster cluster = found_cluster(2);
+  ASSERT_TRUE(cluster[1].start());
+  ASSERT_TRUE(cluster[1].restart());
+  EXPECT_EQ(readiness_of(cluster[1]), "ready\n") << "it has lost nothing";
+  invite_and_join(cluster, cluster[2]).value();
+  ASSERT_TRUE(cluster[2].start());
+  ASSERT_TRUE(poll_until([&] { return readiness_of(cluster[2]) == "ready\n"; }));
+  EXPECT_THAT(run_slack(cluster[2], "add disk full"), HasSubstr("disk full"));
+  for (const int peer : {1, 2}) cluster[peer].kill();
+  std::filesystem::remove_all(cluster[1].store());
+  ASSERT_TRUE(cluster[1].start());
+  EXPECT_EQ(readiness_of(cluster[1]), "catching up\n");
+  EXPECT_THAT(run_slack(cluster[1], "add alone"), HasSubstr("nothing was changed"));
+  ASSERT_TRUE(cluster[2].start());
+  EXPECT_TRUE(poll_until([&] { return readiness_of(cluster[1]) == "ready\n"; }));
+  EXPECT_THAT(run_slack(cluster[1], "list all"),
+              AllOf(HasSubstr("disk full"), Not(HasSubstr("alone"))));
 }
 
 TEST(RosterCluster, AStoreWithCorruptPagesIsSetAsideAndResynced) {
-  RosterCluster cluster;
-  ASSERT_TRUE(cluster.serve("a"));
-  const CommandResult joined = cluster.join("b", cluster.invite());
-  ASSERT_EQ(joined.code, 0) << joined.output;
-  ASSERT_TRUE(cluster.serve("b"));
-  ASSERT_TRUE(cluster.eventually([&] { return cluster.linked("b") == 1; }));
-  EXPECT_THAT(cluster.say("a", "add disk full"), HasSubstr("disk full"));
-  cluster.kill("b");
-  const std::string data = cluster.dir("b") + "/store/data.mdb";
+  LocalCluster cluster = found_cluster(2);
+  cluster.start_all().value();
+  ASSERT_TRUE(poll_until([&] { return links_on(cluster[2]) == 1; }));
+  EXPECT_THAT(run_slack(cluster[1], "add disk full"), HasSubstr("disk full"));
+  cluster[2].kill();
+  const std::string data = cluster[2].file("store/data.mdb");
   const auto size = std::filesystem::file_size(data);
   std::ofstream(data, std::ios::binary) << std::string(size, '\x5a');
-  ASSERT_TRUE(cluster.serve("b"));
-  EXPECT_TRUE(cluster.eventually([&] { return cluster.get("b", "/readyz") == "ready\n"; }));
-  EXPECT_THAT(cluster.say("b", "list all"), HasSubstr("disk full"));
-  const CommandResult doctor =
-      cluster.muster({"doctor", "--config", cluster.dir("b") + "/config.json"});
+  ASSERT_TRUE(cluster[2].start());
+  EXPECT_TRUE(poll_until([&] { return readiness_of(cluster[2]) == "ready\n"; }));
+  EXPECT_THAT(run_slack(cluster[2], "list all"), HasSubstr("disk full"));
+  const CommandResult doctor = run_cli(cluster, {"doctor", "--config", cluster[2].config()});
   EXPECT_THAT(doctor.output, HasSubstr("store-put-aside"));
 }
 
@@ -121,110 +129,135 @@ void corrupt_journal(const std::string& peer_dir) {
 }
 
 TEST(RosterCluster, ACleanRestartSurvivesAJournalThatWasCorruptedSinceTheLastCheck) {
-  RosterCluster cluster;
-  cluster.configure("a", "/drain_ms", 0);
-  ASSERT_TRUE(cluster.serve("a"));
-  for (int i = 0; i < 5; ++i) cluster.say("a", "add task " + std::to_string(i));
-  corrupt_journal(cluster.dir("a"));
-  ASSERT_TRUE(cluster.stop("a"));
-  ASSERT_TRUE(cluster.serve("a"));
-  const std::string tasks = cluster.say("a", "list");
+  LocalCluster cluster = found_cluster(1);
+  cluster[1].merge_settings({{"drain_ms", 0}}).value();
+  ASSERT_TRUE(cluster[1].start());
+  for (int i = 0; i < 5; ++i) run_slack(cluster[1], "add task " + std::to_string(i));
+  corrupt_journal(cluster[1].folder());
+  ASSERT_TRUE(cluster[1].stop());
+  ASSERT_TRUE(cluster[1].start());
+  const std::string tasks = run_slack(cluster[1], "list");
   for (int i = 0; i < 5; ++i) EXPECT_THAT(tasks, HasSubstr("task " + std::to_string(i)));
 }
 
 // Such a backup would be nearly empty, yet look valid.
 TEST(RosterCluster, BackupRefusesAJournalThatWasCorruptedWhileThePeerRuns) {
-  RosterCluster cluster;
-  ASSERT_TRUE(cluster.serve("a"));
-  for (int i = 0; i < 5; ++i) cluster.say("a", "add task " + std::to_string(i));
-  const std::string config = cluster.dir("a") + "/config.json";
-  const std::string file = cluster.dir("a") + "/backup";
-  const auto back_up = [&] { return cluster.muster({"backup", "--config", config, "--to", file}); };
+  LocalCluster cluster = found_cluster(1);
+  ASSERT_TRUE(cluster[1].start());
+  for (int i = 0; i < 5; ++i) run_slack(cluster[1], "add task " + std::to_string(i));
+  const std::string config = cluster[1].config();
+  const std::string file = cluster[1].file("backup");
+  const auto back_up = [&] {
+    return run_cli(cluster, {"backup", "--config", config, "--to", file});
+  };
   ASSERT_EQ(back_up().code, 0);
   std::filesystem::remove(file);
-  corrupt_journal(cluster.dir("a"));
+  corrupt_journal(cluster[1].folder());
   const CommandResult refused = back_up();
   EXPECT_EQ(refused.code, 1);
   EXPECT_THAT(refused.output, HasSubstr("the journal of the store is damaged"));
   EXPECT_FALSE(std::filesystem::exists(file));
-  EXPECT_THAT(cluster.muster({"doctor", "--config", config}).output, HasSubstr("bad-store"));
+  EXPECT_THAT(run_cli(cluster, {"doctor", "--config", config}).output, HasSubstr("bad-store"));
 }
 
 TEST(RosterCluster, ABackupOfAnotherClusterOfTheSameNameIsNotRestored) {
-  RosterCluster other;
-  ASSERT_TRUE(other.serve("a"));
-  other.say("a", "add secret of others");
-  const std::string file = other.dir("a") + "/backup";
-  const std::string own_config = other.dir("a") + "/config.json";
-  ASSERT_EQ(other.muster({"backup", "--config", own_config, "--to", file}).code, 0);
-  RosterCluster cluster;
-  ASSERT_TRUE(cluster.serve("a"));
-  cluster.kill("a");
-  std::filesystem::remove_all(cluster.dir("a") + "/store");
+  LocalCluster other = found_cluster(1);
+  ASSERT_TRUE(other[1].start());
+  run_slack(other[1], "add secret of others");
+  const std::string file = other[1].file("backup");
+  const std::string own_config = other[1].config();
+  ASSERT_EQ(run_cli(other, {"backup", "--config", own_config, "--to", file}).code, 0);
+  LocalCluster cluster = found_cluster(1);
+  ASSERT_TRUE(cluster[1].start());
+  cluster[1].kill();
+  std::filesystem::remove_all(cluster[1].store());
   const auto restore = [&](const std::string& config) {
-    return cluster.muster({"restore", file, "--config", config});
+    return run_cli(cluster, {"restore", file, "--config", config});
   };
-  const CommandResult refused = restore(cluster.dir("a") + "/config.json");
+  const CommandResult refused = restore(cluster[1].config());
   EXPECT_EQ(refused.code, 1);
   EXPECT_THAT(refused.output, HasSubstr("is from another cluster named"));
-  EXPECT_FALSE(std::filesystem::exists(cluster.dir("a") + "/store/data.mdb"));
-  other.kill("a");
-  std::filesystem::remove_all(other.dir("a") + "/store");
+  EXPECT_FALSE(std::filesystem::exists(cluster[1].file("store/data.mdb")));
+  other[1].kill();
+  std::filesystem::remove_all(other[1].store());
   EXPECT_EQ(restore(own_config).code, 0);
 }
 
 TEST(RosterCluster, ASuffixReservedByATokenGoesToNoOtherPeer) {
-  RosterCluster cluster;
-  ASSERT_TRUE(cluster.serve("a"));
-  cluster.invite();
-  const std::string promised = cluster.peers("a").at("invitations").at(0).at("letter");
-  const CommandResult given = cluster.operate({"peers", "letter", "a", promised});
+  LocalCluster cluster = found_cluster(1);
+  ASSERT_TRUE(cluster[1].start());
+  new_join_token(cluster).value();
+  const std::string promised = roster_on(cluster[1]).at("invitations").at(0).at("letter");
+  const CommandResult given = run_as_operator(cluster, {"peers", "letter", "a", promised});
   EXPECT_EQ(given.code, 1);
   EXPECT_THAT(given.output, HasSubstr("is reserved by the token"));
 }
 
 TEST(RosterCluster, AJoinerGetsTheSigningSecretAndTheBotToken) {
-  RosterCluster cluster;
-  ASSERT_TRUE(node::write_new_file(cluster.dir("a") + "/bot-token", "xoxb-test\n"));
-  cluster.configure("a", "/slack/api_url", "http://127.0.0.1:1/api/");  // Nothing listens there.
-  ASSERT_TRUE(cluster.serve("a"));
-  const CommandResult joined = cluster.join("b", cluster.invite());
-  ASSERT_EQ(joined.code, 0) << joined.output;
+  LocalCluster cluster = found_cluster(2);
+  ASSERT_TRUE(node::write_new_file(cluster[1].file("bot-token"), "xoxb-test\n"));
+  // Nothing listens there.
+  cluster[1].merge_settings({{"slack", {{"api_url", "http://127.0.0.1:1/api/"}}}}).value();
+  ASSERT_TRUE(cluster[1].start());
+  invite_and_join(cluster, cluster[2]).value();
   for (const char* name : {"signing-secret", "bot-token"}) {
-    const auto given = node::read_text_file(cluster.dir("b") + "/" + name);
+    const auto given = node::read_text_file(cluster[2].file(name));
     ASSERT_TRUE(given) << given.error().message;
-    EXPECT_EQ(given->text, node::read_text_file(cluster.dir("a") + "/" + name)->text);
+    EXPECT_EQ(given->text, node::read_text_file(cluster[1].file(name))->text);
     EXPECT_FALSE(given->world_readable);
   }
 }
 
 TEST(RosterCluster, AJoinerGetsTheSettingsForSingleSignOn) {
-  RosterCluster cluster;
-  ASSERT_TRUE(node::write_new_file(cluster.dir("a") + "/sso", "hush\n"));
-  cluster.configure("a", "/oidc", nlohmann::json::parse(R"({"url": "https://id.test",
-      "client_id": "muster", "client_secret_file": "sso", "user_claim": "slack_id"})"));
-  ASSERT_TRUE(cluster.serve("a"));
-  const CommandResult joined = cluster.join("b", cluster.invite());
-  ASSERT_EQ(joined.code, 0) << joined.output;
-  const std::string config = cluster.dir("b") + "/config.json";
+  LocalCluster cluster = found_cluster(2);
+  ASSERT_TRUE(node::write_new_file(cluster[1].file("sso"), "hush\n"));
+  const auto oidc = nlohmann::json::parse(R"({"url": "https://id.test",
+      "client_id": "muster", "client_secret_file": "sso", "user_claim": "slack_id"})");
+  cluster[1].merge_settings({{"oidc", oidc}}).value();
+  ASSERT_TRUE(cluster[1].start());
+  invite_and_join(cluster, cluster[2]).value();
+  const std::string config = cluster[2].config();
   EXPECT_EQ(node::load_config(config).value().replica.app.of<slack::OidcSettings>(),
             (slack::OidcSettings{"https://id.test", "muster", "hush", "slack_id", false}));
   EXPECT_THAT(node::read_text_file(config).value().text, Not(HasSubstr("hush")));
-  EXPECT_EQ(node::read_text_file(cluster.dir("b") + "/sso").value().text, "hush\n");
+  EXPECT_EQ(node::read_text_file(cluster[2].file("sso")).value().text, "hush\n");
+}
+
+// Signs a token with any key, cluster name and lifetime, including ones that `muster invite` never
+// uses.
+gossip::Token forge_token(const tests::LocalPeer& sponsor, const std::string& cluster,
+                          const gossip::SigningSeed& signer, std::chrono::seconds valid) {
+  const std::string hex = node::read_text_file(sponsor.file("cluster-secret")).value().text;
+  gossip::PreSharedKey secret;
+  secret.bytes = gossip::private_key_from_hex(hex.substr(0, 64)).value().bytes;
+  const std::string own = node::read_text_file(sponsor.file("identity.key")).value().text;
+  gossip::Token token;
+  token.cluster = cluster;
+  token.seed.bytes.fill(42);
+  gossip::TokenId id{};
+  id.fill(static_cast<std::uint8_t>(valid.count() & 0xff));
+  token.permit = make_permit(cluster, signer, id, node::read_clock().wall + valid, 'z',
+                             verify_key_of(token.seed));
+  token.pre_shared_key = gossip::joining_key(secret, id);
+  token.sponsors = {{node::cli::loopback_address(sponsor.peers_port()),
+                     public_key_of(gossip::private_key_from_hex(own.substr(0, 64)).value())}};
+  return token;
 }
 
 TEST(RosterCluster, EveryBadTokenIsRefusedWithAReasonAndLeavesNoFiles) {
-  RosterCluster cluster;
-  ASSERT_TRUE(cluster.serve("a"));
-  const std::string token = cluster.invite();
-  ASSERT_EQ(cluster.join("b", token).code, 0);
+  LocalCluster cluster = found_cluster(2);
+  ASSERT_TRUE(cluster[1].start());
+  const std::string token = new_join_token(cluster).value();
+  ASSERT_EQ(join_with_token(cluster, cluster[2], token).code, 0);
   using namespace std::chrono_literals;
+  const gossip::SigningSeed signer =
+      node::cli::read_operator_key(cluster.folder() / "operator/operator.key").value().seed;
   gossip::SigningSeed unknown_signer;
   unknown_signer.bytes.fill(7);
   const auto text = [](const gossip::Token& token) { return exposed_text(token); };
-  const gossip::Token expired = cluster.forge("test", cluster.operator_seed(), -7200s);
-  const gossip::Token forged = cluster.forge("test", unknown_signer, 3600s);
-  const gossip::Token foreign = cluster.forge("other", cluster.operator_seed(), 3601s);
+  const gossip::Token expired = forge_token(cluster[1], "test", signer, -7200s);
+  const gossip::Token forged = forge_token(cluster[1], "test", unknown_signer, 3600s);
+  const gossip::Token foreign = forge_token(cluster[1], "other", signer, 3601s);
   constexpr int kRefused = 1;
   constexpr int kUnusable = 2;  // No peer was contacted.
   const std::vector<std::tuple<std::string, int, std::string>> cases = {
@@ -237,88 +270,86 @@ TEST(RosterCluster, EveryBadTokenIsRefusedWithAReasonAndLeavesNoFiles) {
   };
   int number = 0;
   for (const auto& [bad, code, sentence] : cases) {
-    const std::string name = "x" + std::to_string(++number);
-    const CommandResult refused = cluster.join(name, bad);
+    const int peer = cluster.add("x" + std::to_string(++number)).value();
+    const CommandResult refused = join_with_token(cluster, cluster[peer], bad);
     EXPECT_EQ(refused.code, code) << sentence;
     EXPECT_THAT(refused.output, HasSubstr(sentence));
-    EXPECT_FALSE(std::filesystem::exists(cluster.dir(name)));
+    EXPECT_FALSE(std::filesystem::exists(cluster[peer].folder()));
   }
   // The peer lists every refused attempt that reached it.
-  EXPECT_EQ(cluster.peers("a")["refused"].size(), 4U);
-  EXPECT_EQ(cluster.peers("a")["peers"].size(), 2U);
+  EXPECT_EQ(roster_on(cluster[1])["refused"].size(), 4U);
+  EXPECT_EQ(roster_on(cluster[1])["peers"].size(), 2U);
 }
 
 // Both tokens are issued before either is used, so both could reserve the suffix b.
 TEST(RosterCluster, ConcurrentInvitationsReserveDistinctSuffixesAndCanBeWithdrawn) {
-  RosterCluster cluster;
-  ASSERT_TRUE(cluster.serve("a"));
-  const std::string first = cluster.invite();
-  const std::string second = cluster.invite();
-  const std::string third = cluster.invite();
-  ASSERT_EQ(cluster.peers("a")["invitations"].size(), 3U);
+  LocalCluster cluster = found_cluster(4);
+  ASSERT_TRUE(cluster[1].start());
+  const std::string first = new_join_token(cluster).value();
+  const std::string second = new_join_token(cluster).value();
+  const std::string third = new_join_token(cluster).value();
+  ASSERT_EQ(roster_on(cluster[1])["invitations"].size(), 3U);
   constexpr int kDay = 86'400;
-  EXPECT_NEAR(cluster.peers("a")["invitations"][0]["expires_in_s"].get<int>(), kDay, 300);
-  const CommandResult withdrawn = cluster.operate({"invite", "--withdraw", third});
+  EXPECT_NEAR(roster_on(cluster[1])["invitations"][0]["expires_in_s"].get<int>(), kDay, 300);
+  const CommandResult withdrawn = run_as_operator(cluster, {"invite", "--withdraw", third});
   EXPECT_EQ(withdrawn.code, 0) << withdrawn.output;
-  EXPECT_THAT(cluster.join("d", third).output, HasSubstr("withdrawn by an operator"));
-  EXPECT_FALSE(std::filesystem::exists(cluster.dir("d")));
-  for (const auto& [name, token] : {std::pair("b", second), std::pair("c", first)}) {
-    const CommandResult joined = cluster.join(name, token);
+  EXPECT_THAT(join_with_token(cluster, cluster[4], third).output,
+              HasSubstr("withdrawn by an operator"));
+  EXPECT_FALSE(std::filesystem::exists(cluster[4].folder()));
+  for (const auto& [peer, token] : {std::pair(2, second), std::pair(3, first)}) {
+    const CommandResult joined = join_with_token(cluster, cluster[peer], token);
     ASSERT_EQ(joined.code, 0) << joined.output;
-    ASSERT_TRUE(cluster.serve(name));
+    ASSERT_TRUE(cluster[peer].start());
   }
-  const auto roster = cluster.peers("a");
+  const auto roster = roster_on(cluster[1]);
   EXPECT_EQ(roster["peers"][1]["letter"], "c");
   EXPECT_EQ(roster["peers"][2]["letter"], "b");
   EXPECT_EQ(roster["invitations"].size(), 0U);
-  EXPECT_THAT(cluster.operate({"peers", "letter", "b", "b"}).output, HasSubstr("belongs to c"));
-  const CommandResult set_suffix = cluster.operate({"peers", "letter", "b", "x"});
+  EXPECT_THAT(run_as_operator(cluster, {"peers", "letter", "b", "b"}).output,
+              HasSubstr("belongs to c"));
+  const CommandResult set_suffix = run_as_operator(cluster, {"peers", "letter", "b", "x"});
   EXPECT_EQ(set_suffix.code, 0) << set_suffix.output;
-  EXPECT_EQ(cluster.peers("a")["peers"][1]["letter"], "x");
+  EXPECT_EQ(roster_on(cluster[1])["peers"][1]["letter"], "x");
 }
 
 TEST(RosterCluster, RemovingTheConnectedPeerNeedsForceAndARemovedPeerCannotDrain) {
-  RosterCluster cluster;
-  ASSERT_TRUE(cluster.serve("a"));
-  ASSERT_EQ(cluster.join("b", cluster.invite()).code, 0);
-  ASSERT_TRUE(cluster.serve("b"));
-  ASSERT_TRUE(cluster.eventually([&] { return cluster.linked("a") == 1; }));
-  const CommandResult asked = cluster.operate({"peers", "remove", "a"});
+  LocalCluster cluster = found_cluster(2);
+  cluster.start_all().value();
+  ASSERT_TRUE(poll_until([&] { return links_on(cluster[1]) == 1; }));
+  const CommandResult asked = run_as_operator(cluster, {"peers", "remove", "a"});
   EXPECT_EQ(asked.code, 1);
   EXPECT_THAT(asked.output,
               AllOf(HasSubstr("the peer that this command is connected to"), HasSubstr("--force")));
-  ASSERT_EQ(cluster.operate({"peers", "remove", "b", "--force"}).code, 0);
-  const CommandResult drained = cluster.operate({"peers", "drain", "b"});
+  ASSERT_EQ(run_as_operator(cluster, {"peers", "remove", "b", "--force"}).code, 0);
+  const CommandResult drained = run_as_operator(cluster, {"peers", "drain", "b"});
   EXPECT_EQ(drained.code, 1);
   EXPECT_THAT(drained.output, HasSubstr("was removed permanently"));
-  const CommandResult again = cluster.operate({"peers", "remove", "b"});
+  const CommandResult again = run_as_operator(cluster, {"peers", "remove", "b"});
   EXPECT_EQ(again.code, 0);
   EXPECT_THAT(again.output, HasSubstr("was already removed"));
 }
 
 TEST(RosterCluster, RemovingAnOfflinePeerNeedsForceAndWarnsOfDataLoss) {
-  RosterCluster cluster;
-  ASSERT_TRUE(cluster.serve("a"));
-  ASSERT_EQ(cluster.join("b", cluster.invite()).code, 0);
-  ASSERT_TRUE(cluster.serve("b"));
-  ASSERT_TRUE(cluster.eventually([&] { return cluster.linked("a") == 1; }));
-  cluster.kill("b");
-  ASSERT_TRUE(cluster.eventually([&] { return cluster.linked("a") == 0; }));
-  const CommandResult refused = cluster.operate({"peers", "remove", "b"});
+  LocalCluster cluster = found_cluster(2);
+  cluster.start_all().value();
+  ASSERT_TRUE(poll_until([&] { return links_on(cluster[1]) == 1; }));
+  cluster[2].kill();
+  ASSERT_TRUE(poll_until([&] { return links_on(cluster[1]) == 0; }));
+  const CommandResult refused = run_as_operator(cluster, {"peers", "remove", "b"});
   EXPECT_EQ(refused.code, 1);
   EXPECT_THAT(refused.output, AllOf(HasSubstr("b is unreachable"), HasSubstr("--force")));
-  EXPECT_EQ(cluster.peers("a")["peers"][1]["name"], "b");  // It stays visible.
-  const CommandResult forced = cluster.operate({"peers", "remove", "b", "--force"});
+  EXPECT_EQ(roster_on(cluster[1])["peers"][1]["name"], "b");  // It stays visible.
+  const CommandResult forced = run_as_operator(cluster, {"peers", "remove", "b", "--force"});
   EXPECT_EQ(forced.code, 0) << forced.output;
   EXPECT_THAT(forced.output, HasSubstr("may exist on no other peer"));
-  EXPECT_EQ(cluster.peers("a")["peers"][1]["state"], "removed");
+  EXPECT_EQ(roster_on(cluster[1])["peers"][1]["state"], "removed");
 }
 
 TEST(RosterCluster, APeerFolderGivenAsDataDirLeadsToItsConfiguration) {
-  RosterCluster cluster;
-  const CommandResult asked = cluster.muster({"status", "--data", cluster.dir("a")});
+  LocalCluster cluster = found_cluster(1);
+  const CommandResult asked = run_cli(cluster, {"status", "--data", cluster[1].folder().string()});
   EXPECT_EQ(asked.code, 2);
-  EXPECT_THAT(asked.output, HasSubstr("use --config " + cluster.dir("a") + "/config.json"));
+  EXPECT_THAT(asked.output, HasSubstr("use --config " + cluster[1].config()));
 }
 
 }  // namespace

@@ -3,7 +3,8 @@
 
 #include <filesystem>
 
-#include "tests/support/deployment.h"
+#include "tests/support/places.h"
+#include "tests/support/process.h"
 
 namespace tests {
 

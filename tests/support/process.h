@@ -7,6 +7,7 @@
 #include <chrono>
 #include <filesystem>
 #include <optional>
+#include <stdexcept>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -52,6 +53,15 @@ class Process {
   int out_ = -1;
   std::string output_;
 };
+
+// Runs a program and returns its output. Throws unless it exits with 0.
+inline std::string checked_output(const std::vector<std::string>& command,
+                                  std::chrono::seconds timeout = Process::kPatience) {
+  Process process(command);
+  process.end_input();
+  if (process.finish(timeout) != 0) throw std::runtime_error(command[0] + ": " + process.output());
+  return process.output();
+}
 
 // A new temporary folder. The destructor deletes it recursively unless keep() was called.
 class TemporaryFolder {

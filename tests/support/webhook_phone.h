@@ -3,10 +3,13 @@
 
 #include <mutex>
 #include <nlohmann/json.hpp>
+#include <stdexcept>
 #include <string>
 #include <vector>
 
-#include "tests/support/deployment.h"
+#include "node/demo/harness/loopback_port.h"
+#include "node/demo/harness/poll_until.h"
+#include "node/net/http_client.h"
 #include "tests/support/loopback_server.h"
 
 namespace tests {
@@ -33,7 +36,7 @@ class WebhookPhone {
 
   // Waits for the first such page. Throws if none comes.
   nlohmann::json await(const std::string& person, const std::string& title) const {
-    if (!poll_until([&] { return !pages(person, title).empty(); }))
+    if (!node::cli::poll_until([&] { return !pages(person, title).empty(); }))
       throw std::runtime_error(person + " was not paged about " + title);
     return pages(person, title).front();
   }

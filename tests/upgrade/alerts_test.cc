@@ -37,12 +37,12 @@ struct UpgradeAlerts : Upgrade {
       if (name != "unanswered") steps.push_back(step(person(name) + '2', "1h"));
       file["alerts"]["rules"].push_back({{"match", {{"alertname", name}}}, {"page", name}});
     }
-    ASSERT_TRUE(cluster.admin_client(0).ask("POST", "/apply", file));
+    ASSERT_TRUE(cluster[1].admin().ask("POST", "/apply", file));
     await_convergence(cluster);
   }
 
   // Returns the path of its incident.
-  std::string report(std::size_t peer, const std::string& name, const char* status = "firing") {
+  std::string report(int peer, const std::string& name, const char* status = "firing") {
     const json alert{{"status", status},
                      {"labels", {{"alertname", name}, {"severity", "critical"}}},
                      {"startsAt", "2026-01-01T00:00:00Z"}};
@@ -67,12 +67,12 @@ struct UpgradeAlerts : Upgrade {
   }
 
   void await_message(const std::string& user) {
-    ASSERT_TRUE(poll_until([&] { return messages().contains(user); })) << user << cluster.logs();
+    ASSERT_TRUE(poll_until([&] { return messages().contains(user); })) << user << logs_of(cluster);
   }
 
   [[nodiscard]] std::map<std::string, std::string> attentions() const {
     std::map<std::string, std::string> found;
-    const json listed = api(0, "GET", "/alerts");
+    const json listed = api(1, "GET", "/alerts");
     for (const json& alert : listed.at("alerts"))
       found[alert.at("title")] += alert.value("attention", "");
     return found;
@@ -85,31 +85,31 @@ TEST_F(UpgradeAlerts, NoStepIsLostAndNoEndedPageWakesAnyone) {
   await_convergence(cluster);
   configure();
   const json window =
-      api(0, "POST", "/maintenance", {{"match", {{"alertname", "held"}}}, {"duration", "1h"}});
+      api(1, "POST", "/maintenance", {{"match", {{"alertname", "held"}}}, {"duration", "1h"}});
   std::map<std::string, std::string> incidents;
   for (const char* name : {"held", "unanswered", "answered", "closed", "running", "keyed"})
-    incidents[name] = report(0, name);
+    incidents[name] = report(1, name);
   for (const char* name : {"answered", "closed", "running", "keyed"}) await_message(person(name));
-  api(0, "POST", incidents["answered"] + "/commands", {{"text", "ack"}});
-  api(0, "POST", incidents["closed"] + "/commands", {{"text", "resolve"}});
+  api(1, "POST", incidents["answered"] + "/commands", {{"text", "ack"}});
+  api(1, "POST", incidents["closed"] + "/commands", {{"text", "resolve"}});
   ASSERT_TRUE(poll_until(
-      [&] { return api(0, "GET", incidents["unanswered"])["pages"][0]["state"] == "unanswered"; }));
+      [&] { return api(1, "GET", incidents["unanswered"])["pages"][0]["state"] == "unanswered"; }));
   await_convergence(cluster);
 
   // Each release takes an alert that the other one then resolves.
-  upgrade(0);
-  for (const auto& [name, peer] : {std::pair("old", 2U), {"new", 0U}}) {
+  upgrade(1);
+  for (const auto& [name, peer] : {std::pair("old", 3), {"new", 1}}) {
     report(peer, name);
     await_message(person(name));
     await_convergence(cluster);
-    report(2 - peer, name, "resolved");
+    report(4 - peer, name, "resolved");
   }
-  upgrade(1);
   upgrade(2);
+  upgrade(3);
   const json safeguards{{"repeat_after", "1s"}, {"mute_after_resolve", "1s"}, {"fallback", "new"}};
-  ASSERT_TRUE(cluster.admin_client(0).ask("POST", "/apply", {{"safeguards", safeguards}}));
-  for (const char* name : {"unanswered", "answered", "closed", "running"}) report(1, name);
-  api(1, "DELETE", "/maintenance/" + window.value("id", ""));
+  ASSERT_TRUE(cluster[1].admin().ask("POST", "/apply", {{"safeguards", safeguards}}));
+  for (const char* name : {"unanswered", "answered", "closed", "running"}) report(2, name);
+  api(2, "DELETE", "/maintenance/" + window.value("id", ""));
   for (const char* user : {"UHELD", "URUNNING2", "UKEYED2"}) await_message(user);
   ASSERT_TRUE(poll_until([&] { return messages().contains("UHELD2"); }, std::chrono::seconds(60)));
 
@@ -122,7 +122,7 @@ TEST_F(UpgradeAlerts, NoStepIsLostAndNoEndedPageWakesAnyone) {
                                                               {"answered", "acknowledged"},
                                                               {"unanswered", "unattended"},
                                                               {"closed", "unattended"}}));
-  report(2, "keyed", "resolved");
+  report(3, "keyed", "resolved");
   EXPECT_TRUE(poll_until([&] { return !attentions().contains("keyed"); }));
 }
 

@@ -11,8 +11,8 @@
 #include "node/demo/harness/event_sender.h"
 #include "node/net/host_port.h"
 #include "node/os/clock.h"
+#include "tests/cluster/cluster.h"
 #include "tests/cluster/persona/driver.h"
-#include "tests/support/deployment.h"
 #include "tests/upgrade/release.h"
 
 namespace tests {
@@ -21,22 +21,22 @@ inline constexpr int kDrainMs = 500;  // Long enough for commands to reach a dra
 
 struct Upgrade : testing::Test {
   // Release 0.1.0 does not accept the OAuth settings.
-  void start_upgraded(std::size_t peer) {
-    cluster.set_binary(peer, muster_binary());
-    cluster.enable_oauth(peer);
-    cluster.start(peer);
+  void start_upgraded(int peer) {
+    cluster[peer].binary = muster_binary();
+    add_oauth_settings(cluster[peer]);
+    cluster[peer].start().value();
   }
 
   // Restarts a running peer with the current binary, and waits until all peers agree.
-  void upgrade(std::size_t peer) {
-    ASSERT_TRUE(cluster.stop(peer)) << cluster.logs();
+  void upgrade(int peer) {
+    ASSERT_TRUE(cluster[peer].stop()) << logs_of(cluster);
     start_upgraded(peer);
     await_convergence(cluster);
   }
 
-  nlohmann::json api(std::size_t peer, const std::string& method, const std::string& path,
+  nlohmann::json api(int peer, const std::string& method, const std::string& path,
                      const nlohmann::json& body = {}) const {
-    return cluster.admin_client(peer).ask(method, "/api/v1" + path, body).value();
+    return cluster[peer].admin().ask(method, "/api/v1" + path, body).value();
   }
 
   // A release may add keys to an object, but no element to a list.
@@ -49,7 +49,7 @@ struct Upgrade : testing::Test {
   }
 
   // Posts a message and pins it. Only `peer` gets the events.
-  void pin_message(std::size_t peer, const std::string& channel, const std::string& text) {
+  void pin_message(int peer, const std::string& channel, const std::string& text) {
     std::vector<slack::fake::OutgoingEvent> events;
     slack->with([&](auto& api) {
       const auto now = node::read_clock().wall;
@@ -57,37 +57,36 @@ struct Upgrade : testing::Test {
       events = api.events().take();
     });
     for (const auto& event : events) {
-      std::ignore =
-          cluster.deliver(peer, node::cli::signed_body(event.body, Deployment::kSigningSecret));
+      std::ignore = deliver_to(cluster[peer], node::cli::signed_body(event.body, kSigningSecret));
     }
   }
 
-  node::HttpAnswer call(std::size_t peer, const node::HttpCall& request) const {
-    const auto address = node::parse_host_port(cluster.admin_client(peer).address()).value();
+  node::HttpAnswer call(int peer, const node::HttpCall& request) const {
+    const auto address = node::parse_host_port(cluster[peer].admin().address()).value();
     return node::HttpClient(address.host, address.port, Process::kPatience).call(request).value();
   }
 
   // The fake Slack answers any Web API call with status 200, so it can stand for a receiver.
-  void add_webhook(std::size_t peer) {
-    const std::string secret = cluster.dir(peer) + "/hook-secret";
+  void add_webhook(int peer) {
+    const std::string secret = cluster[peer].file("hook-secret");
     node::replace_file(secret, "whsec_YSBzZWNyZXQgdGhhdCBpcyBvbmx5IGZvciB0ZXN0cyE=").value();
     const nlohmann::json webhook = {{"name", "all"},
                                     {"url", slack->url() + "hook"},
                                     {"secret_file", secret},
                                     {"events", {"incident.declared"}}};
-    cluster.merge_settings(peer, {{"webhooks", {webhook}}});
+    cluster[peer].merge_settings({{"webhooks", {webhook}}}).value();
   }
 
-  // Returns a new token for the role, which peer 0 grants.
+  // Returns a new token for the role, which peer 1 grants.
   std::string grant(const std::string& role) const {
     return nlohmann::json::parse(
-        checked_output({cluster.binary(0), "admins", "grant", role, "--role", role, "--json",
-                        "--config", cluster.config(0)}))["token"];
+        checked_output({cluster[1].binary, "admins", "grant", role, "--role", role, "--json",
+                        "--config", cluster[1].config()}))["token"];
   }
 
-  // Signs in on peer 0, and returns the headers that the browser then sends.
+  // Signs in on peer 1, and returns the headers that the browser then sends.
   node::HttpHeaders sign_in(const std::string& token) const {
-    const auto session = call(0, {"POST",
+    const auto session = call(1, {"POST",
                                   "/api/v1/session",
                                   {{"X-Muster-CSRF", "1"}},
                                   nlohmann::json{{"token", token}}.dump()});
@@ -105,21 +104,20 @@ struct Upgrade : testing::Test {
   }
 
   // Whether no webhook waits, and this peer has delivered `count`.
-  bool is_delivered(std::size_t peer, std::size_t count) const {
-    const std::string metrics = cluster.admin_client(peer).call("GET", "/metrics").value().body;
+  bool is_delivered(int peer, std::size_t count) const {
+    const std::string metrics = cluster[peer].admin().call("GET", "/metrics").value().body;
     const nlohmann::json state =
-        cluster.admin_client(peer).ask("GET", "/api/v1/webhooks").value()["webhooks"][0];
+        cluster[peer].admin().ask("GET", "/api/v1/webhooks").value()["webhooks"][0];
     return state["waiting"] == 0 && state["last_success_at"].is_string() &&
            metrics.find("\nmuster_webhooks_delivered_total " + std::to_string(count) + '\n') !=
                std::string::npos;
   }
 
   std::unique_ptr<node::cli::DemoSlack> slack = node::cli::DemoSlack::open().value();
-  Deployment cluster{{.api_url = slack->url(),
-                      .bot_token = node::cli::kDemoToken,
-                      .binary = released_binary(),
-                      .drain_ms = kDrainMs,
-                      .oauth = !released_has_only_tasks()}};
+  LocalCluster cluster = start_invited({.binary = released_binary(),
+                                        .slack_api_url = slack->url(),
+                                        .settings = {{"drain_ms", kDrainMs}}},
+                                       released_has_only_tasks() ? OAuth::kOff : OAuth::kOn);
 };
 
 }  // namespace tests

@@ -13,30 +13,30 @@ TEST_F(Upgrade, OneUpgradedPeerFollowsAFileForTheReleasedOnes) {
   if (const std::string reason = Minio::install(); !reason.empty()) GTEST_SKIP() << reason;
   const Minio minio;
   await_convergence(cluster);
-  ASSERT_TRUE(cluster.stop(0));
-  cluster.merge_settings(0, minio.settings(cluster.dir(0)));
-  start_upgraded(0);
+  ASSERT_TRUE(cluster[1].stop());
+  cluster[1].merge_settings(minio.settings(cluster[1].folder())).value();
+  start_upgraded(1);
   await_convergence(cluster);
   const nlohmann::json source = {{"follow", "s3://archive"}, {"every_seconds", 1}};
-  cluster.admin_client(1).ask("PUT", "/config/incident/personas", {{"value", source}}).value();
+  cluster[2].admin().ask("PUT", "/config/incident/personas", {{"value", source}}).value();
 
   PersonaDriver driver(cluster, *slack);
   driver.add_user("U1");
-  const std::size_t reader = released_has_only_tasks() ? 0 : 1;
-  const auto await_pairs = [&](std::size_t peer, const std::string& text) {
+  const int reader = released_has_only_tasks() ? 1 : 2;
+  const auto await_pairs = [&](int peer, const std::string& text) {
     await(cluster, text, [&] { return driver.entry(peer, "U1").dump().find(text) != text.npos; });
   };
   minio.put("U1/a.png", driver.away_photo);
   minio.put("users.json", R"({"U1": {"tea": {"picture": "a"}, "plam_tree": {"name": "Typo"}}})");
   await_pairs(reader, "muster:");
-  await_pairs(0, "is not an emoji");
+  await_pairs(1, "is not an emoji");
   await_convergence(cluster);
 
-  cluster.admin_client(reader).ask("POST", "/personas/remove?team=T1&user=U1&emoji=tea").value();
+  cluster[reader].admin().ask("POST", "/personas/remove?team=T1&user=U1&emoji=tea").value();
   minio.put("users.json", R"({"U1": {"tea": {"picture": "a"}, "fire": {"name": "Busy"}}})");
   await_pairs(reader, "Busy");
   await_convergence(cluster);
-  EXPECT_EQ(driver.entry(0, "U1").at("pairs").size(), 1U) << driver.entry(0, "U1");
+  EXPECT_EQ(driver.entry(1, "U1").at("pairs").size(), 1U) << driver.entry(1, "U1");
 }
 
 }  // namespace

@@ -28,31 +28,31 @@ struct UpgradeHistories : Upgrade {
   void SetUp() override {
     if (!released_has_histories()) GTEST_SKIP() << "this release stores none of them";
     await_convergence(cluster);
-    const std::string secret = cluster.dir(0) + "/page-secret";
+    const std::string secret = cluster[1].file("page-secret");
     node::replace_file(secret, "whsec_YSBzZWNyZXQgdGhhdCBpcyBvbmx5IGZvciB0ZXN0cyE=").value();
-    checked_output({cluster.binary(0), "providers", "set", "webhook", "url=" + phone.url(),
-                    "secret_file=" + secret, "--config", cluster.config(0)});
-    cluster.admin_client(0).ask("POST", "/apply", json::parse(kFileBeforeRenames)).value();
-    api(0, "POST", "/maintenance", {{"match", {{"alertname", "held"}}}, {"duration", "1h"}});
-    for (const char* title : {"held", "unwanted"}) report(0, title);
+    checked_output({cluster[1].binary, "providers", "set", "webhook", "url=" + phone.url(),
+                    "secret_file=" + secret, "--config", cluster[1].config()});
+    cluster[1].admin().ask("POST", "/apply", json::parse(kFileBeforeRenames)).value();
+    api(1, "POST", "/maintenance", {{"match", {{"alertname", "held"}}}, {"duration", "1h"}});
+    for (const char* title : {"held", "unwanted"}) report(1, title);
     for (const auto& [title, text] : {std::pair("acknowledged", "ack"), {"snoozed", "snooze 1h"}}) {
-      report(0, title);
+      report(1, title);
       phone.await("P-ann", title);
-      api(0, "POST", "/alerts/" + ids[title] + "/commands", {{"text", text}});
+      api(1, "POST", "/alerts/" + ids[title] + "/commands", {{"text", text}});
     }
-    cluster.admin_client(0).ask("POST", "/apply", json::parse(kFileWithRenames)).value();
+    cluster[1].admin().ask("POST", "/apply", json::parse(kFileWithRenames)).value();
     await_convergence(cluster);
     for (const auto& [title, id] : ids) {
-      silences[title] = api(0, "GET", "/alerts/" + id).at("silence");
-      histories[title] = api(0, "GET", "/alerts/" + id + "/history").at("events");
+      silences[title] = api(1, "GET", "/alerts/" + id).at("silence");
+      histories[title] = api(1, "GET", "/alerts/" + id + "/history").at("events");
       ASSERT_TRUE(silences[title].contains("reason")) << title;
       ASSERT_FALSE(histories[title].empty()) << title;
     }
-    settings = settings_on(0);
+    settings = settings_on(1);
   }
 
   // The monitor always uses the service's first name.
-  void report(std::size_t peer, const std::string& title) {
+  void report(int peer, const std::string& title) {
     const json labels{{"team", "shop"}, {"alertname", title}};
     api(peer, "POST", "/alerts/generic",
         {{"title", title}, {"severity", "error"}, {"labels", labels}});
@@ -60,12 +60,12 @@ struct UpgradeHistories : Upgrade {
     for (const json& alert : listed.at("alerts")) ids[alert.at("title")] = alert.at("id");
   }
 
-  [[nodiscard]] json settings_on(std::size_t peer) const {
+  [[nodiscard]] json settings_on(int peer) const {
     return {api(peer, "GET", "/configuration?section=services"),
             api(peer, "GET", "/configuration?section=policies")};
   }
 
-  void expect_kept_on(std::size_t peer) const {
+  void expect_kept_on(int peer) const {
     expect_only_new_keys(settings, settings_on(peer));
     for (const auto& [title, silence] : silences) {
       SCOPED_TRACE(title);
@@ -78,7 +78,7 @@ struct UpgradeHistories : Upgrade {
   }
 
   // The page needs the service's former name, the renamed policy and the cluster's provider.
-  void expect_a_page_from(std::size_t peer) {
+  void expect_a_page_from(int peer) {
     const std::string title = "new on " + std::to_string(peer);
     report(peer, title);
     EXPECT_EQ(api(peer, "GET", "/alerts/" + ids[title])["service"], "checkout");
@@ -96,25 +96,25 @@ struct UpgradeHistories : Upgrade {
 };
 
 TEST_F(UpgradeHistories, EveryPeerKeepsThemDuringARollingUpgrade) {
-  for (const std::size_t upgraded : Deployment::kPeers) {
+  for (const int upgraded : kThreePeers) {
     upgrade(upgraded);
     expect_a_page_from(upgraded);
-    for (const std::size_t peer : Deployment::kPeers) expect_kept_on(peer);
+    for (const int peer : kThreePeers) expect_kept_on(peer);
   }
 }
 
 TEST_F(UpgradeHistories, ABackupKeepsThem) {
-  const std::string backup = cluster.dir(0) + "/backup";
-  checked_output({cluster.binary(0), "backup", "--config", cluster.config(0), "--to", backup});
-  for (const std::size_t peer : Deployment::kPeers) cluster.kill(peer);
-  for (const std::size_t peer : Deployment::kPeers) {
-    std::filesystem::remove_all(cluster.dir(peer) + "/store");
-    checked_output({muster_binary(), "restore", backup, "--config", cluster.config(peer)});
+  const std::string backup = cluster[1].file("backup");
+  checked_output({cluster[1].binary, "backup", "--config", cluster[1].config(), "--to", backup});
+  for (const int peer : kThreePeers) cluster[peer].kill();
+  for (const int peer : kThreePeers) {
+    std::filesystem::remove_all(cluster[peer].store());
+    checked_output({muster_binary(), "restore", backup, "--config", cluster[peer].config()});
     start_upgraded(peer);
   }
   await_convergence(cluster);
-  expect_a_page_from(1);
-  expect_kept_on(1);
+  expect_a_page_from(2);
+  expect_kept_on(2);
 }
 
 }  // namespace

@@ -12,22 +12,23 @@ namespace {
 
 class IncidentWorkload final : public UpgradeWorkload {
  public:
-  IncidentWorkload(const Deployment& cluster, const node::cli::DemoSlack& slack)
+  IncidentWorkload(const LocalCluster& cluster, const node::cli::DemoSlack& slack)
       : cluster_(cluster), slack_(slack) {}
 
   void step() override {
     const std::size_t task = acknowledged_;
-    const std::size_t peer = task % Deployment::kPeers.size();
-    ASSERT_TRUE(cluster_.command(peer, channel_id(task % kBusyChannels), "add " + text_of(task)));
+    const int peer = kThreePeers[task % kThreePeers.size()];
+    ASSERT_TRUE(
+        send_balanced(cluster_, peer, channel_id(task % kBusyChannels), "add " + text_of(task)));
     ++acknowledged_;
   }
 
   // A new channel must get a pinned board, and every busy board must count a task sent during this
   // stage. The release pins only once a channel is quiet, so check_final() checks the other pins.
-  void check_stage(std::size_t upgraded) override {
+  void check_stage(int upgraded) override {
     const std::size_t sent = acknowledged_ + 1;
     const std::size_t fresh = channels_++;
-    ASSERT_TRUE(cluster_.command(upgraded, channel_id(fresh), "add only-task"));
+    ASSERT_TRUE(send_balanced(cluster_, upgraded + 1, channel_id(fresh), "add only-task"));
     ASSERT_TRUE(poll_until([&] { return pinned_with(fresh, 1); })) << describe(fresh);
     for (std::size_t channel = 0; channel < kBusyChannels; ++channel) {
       ASSERT_TRUE(poll_until([&] { return shown_in(channel) > share_of(channel, sent); }))
@@ -44,7 +45,7 @@ class IncidentWorkload final : public UpgradeWorkload {
       ASSERT_TRUE(poll_until([&] { return pinned_with(channel, expected); }))
           << "expected " << expected << " tasks in " << describe(channel);
     }
-    for (const std::size_t peer : Deployment::kPeers) {
+    for (const int peer : kThreePeers) {
       const std::string stored = documents_of(peer);
       for (std::size_t task = 0; task < acknowledged_; ++task) {
         ASSERT_NE(stored.find(text_of(task)), std::string::npos)
@@ -87,9 +88,9 @@ class IncidentWorkload final : public UpgradeWorkload {
   }
 
   // Leaves out records, where the timeline also mentions each task.
-  [[nodiscard]] std::string documents_of(std::size_t peer) const {
+  [[nodiscard]] std::string documents_of(int peer) const {
     std::istringstream lines(
-        checked_output({cluster_.binary(peer), "export", "--config", cluster_.config(peer)}));
+        checked_output({cluster_[peer].binary, "export", "--config", cluster_[peer].config()}));
     std::string documents;
     for (std::string line; std::getline(lines, line);) {
       if (line.find("\"leaves\"") != std::string::npos) documents += line;
@@ -97,7 +98,7 @@ class IncidentWorkload final : public UpgradeWorkload {
     return documents;
   }
 
-  const Deployment& cluster_;
+  const LocalCluster& cluster_;
   const node::cli::DemoSlack& slack_;
   std::atomic<std::size_t> acknowledged_ = 0;
   std::size_t channels_ = kBusyChannels;  // The busy channels, then one for each stage.
@@ -106,7 +107,7 @@ class IncidentWorkload final : public UpgradeWorkload {
 
 }  // namespace
 
-std::unique_ptr<UpgradeWorkload> incident_workload(const Deployment& cluster,
+std::unique_ptr<UpgradeWorkload> incident_workload(const LocalCluster& cluster,
                                                    const node::cli::DemoSlack& slack) {
   return std::make_unique<IncidentWorkload>(cluster, slack);
 }

@@ -7,7 +7,7 @@
 #include <sstream>
 
 #include "node/demo/prompt/slack.h"
-#include "tests/support/deployment.h"
+#include "tests/cluster/cluster.h"
 #include "tests/upgrade/release.h"
 
 namespace tests {
@@ -61,13 +61,13 @@ void add_metrics(const std::string& text, Names& names) {
 }
 
 // Calls every route without a body and adds it with its status code.
-void add_routes(const Deployment& cluster, Names& names) {
+void add_routes(const LocalCluster& cluster, Names& names) {
   const auto add = [&](const std::string& access, const node::HttpCall& call,
                        const crdt::Result<node::HttpAnswer>& answer) {
     names.insert(access + " " + call.method + " " + call.target + " " +
                  std::to_string(answer.value().status));
   };
-  auto admin = cluster.admin_client(0);
+  auto& admin = cluster[1].admin();
   const nlohmann::json index = admin.ask("GET", "/").value();
   for (const auto& route : index.at("routes")) {
     node::HttpCall call{route.at("method"), route.at("path")};
@@ -80,26 +80,25 @@ void add_routes(const Deployment& cluster, Names& names) {
   // The index does not list these.
   for (const char* path : {"/healthz", "/readyz"}) {
     add("admin", {"GET", path}, admin.call("GET", path));
-    add("public", {"GET", path}, cluster.public_client(0).call({"GET", path}));
+    add("public", {"GET", path}, public_client(cluster[1]).call({"GET", path}));
   }
   for (const char* path : {"/slack/commands", "/slack/events", "/slack/interactions"}) {
-    add("public", {"POST", path}, cluster.public_client(0).call({"POST", path}));
+    add("public", {"POST", path}, public_client(cluster[1]).call({"POST", path}));
   }
   if (!released_has_paging()) return;
   for (const char* path : {"/paging/ack", "/paging/sign-in", "/paging/twilio/sms",
                            "/paging/twilio/call", "/paging/twilio/status"}) {
-    add("public", {"POST", path}, cluster.public_client(0).call({"POST", path}));
+    add("public", {"POST", path}, public_client(cluster[1]).call({"POST", path}));
   }
 }
 
 Names http_interface_of(const std::string& binary) {
   const auto slack = node::cli::DemoSlack::open().value();
-  const Deployment cluster(
-      {.api_url = slack->url(), .bot_token = node::cli::kDemoToken, .binary = binary});
-  EXPECT_TRUE(poll_until([&] { return cluster.converged(); })) << cluster.logs();
-  EXPECT_TRUE(cluster.command(0, "C1", "add first-task"));
+  const LocalCluster cluster = start_invited({.binary = binary, .slack_api_url = slack->url()});
+  EXPECT_TRUE(poll_until([&] { return converged(cluster); })) << logs_of(cluster);
+  EXPECT_TRUE(send_balanced(cluster, 1, "C1", "add first-task"));
   // Some keys appear only while a peer lags, so both binaries are compared at rest.
-  auto admin = cluster.admin_client(0);
+  auto& admin = cluster[1].admin();
   nlohmann::json status;
   EXPECT_TRUE(poll_until([&] {
     status = admin.ask("GET", "/status").value();

@@ -11,7 +11,7 @@ namespace {
 
 class PersonaWorkload final : public UpgradeWorkload {
  public:
-  PersonaWorkload(const Deployment& cluster, node::cli::DemoSlack& slack)
+  PersonaWorkload(const LocalCluster& cluster, node::cli::DemoSlack& slack)
       : cluster_(cluster), slack_(slack), driver_(cluster, slack) {
     driver_.add_user(kBystander);
   }
@@ -24,20 +24,20 @@ class PersonaWorkload final : public UpgradeWorkload {
 
   // A released peer ignores events, so the status goes to an upgraded one. The events that Muster's
   // own profile writes cause may reach any peer.
-  void check_stage(std::size_t upgraded) override {
+  void check_stage(int upgraded) override {
     if (upgraded == 0) return;
-    const std::string user = user_of(upgraded - 1);
-    driver_.enroll(upgraded - 1, user);
-    driver_.await_idle(0, user);
-    driver_.set_status(0, user, PersonaDriver::kAway);
+    const std::string user = user_of(upgraded);
+    driver_.enroll(upgraded, user);
+    driver_.await_idle(1, user);
+    driver_.set_status(1, user, PersonaDriver::kAway);
     driver_.await_away(user);
     await_convergence(cluster_);
   }
 
   void check_final() override {
-    for (const std::size_t peer : Deployment::kPeers) {
+    for (const int peer : kThreePeers) {
       driver_.await_away(user_of(peer));
-      driver_.set_status((peer + 1) % Deployment::kPeers.size(), user_of(peer), "");
+      driver_.set_status(peer % cluster_.size() + 1, user_of(peer), "");
       driver_.await_own(user_of(peer));
       EXPECT_TRUE(driver_.entry(peer, kBystander).empty());
     }
@@ -46,16 +46,16 @@ class PersonaWorkload final : public UpgradeWorkload {
  private:
   static constexpr const char* kBystander = "UBYSTANDER";
 
-  static std::string user_of(std::size_t peer) { return "UPEER" + std::to_string(peer); }
+  static std::string user_of(int peer) { return "UPEER" + std::to_string(peer); }
 
-  const Deployment& cluster_;
+  const LocalCluster& cluster_;
   node::cli::DemoSlack& slack_;
   PersonaDriver driver_;
 };
 
 }  // namespace
 
-std::unique_ptr<UpgradeWorkload> persona_workload(const Deployment& cluster,
+std::unique_ptr<UpgradeWorkload> persona_workload(const LocalCluster& cluster,
                                                   node::cli::DemoSlack& slack) {
   return std::make_unique<PersonaWorkload>(cluster, slack);
 }

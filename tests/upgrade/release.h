@@ -5,7 +5,7 @@
 #include <stdexcept>
 #include <string>
 
-#include "tests/support/deployment.h"
+#include "tests/cluster/cluster.h"
 
 namespace tests {
 

@@ -19,8 +19,7 @@ using testing::HasSubstr;
 constexpr std::chrono::milliseconds kStepInterval{100};
 
 TEST_F(Upgrade, RollingUpgradeUnderTrafficLosesNothing) {
-  const auto converged = [&] { return cluster.converged(); };
-  ASSERT_TRUE(poll_until(converged)) << cluster.logs();
+  await_convergence(cluster);
 
   const std::array workloads = {incident_workload(cluster, *slack),
                                 lifecycle_workload(cluster, *slack),
@@ -32,30 +31,29 @@ TEST_F(Upgrade, RollingUpgradeUnderTrafficLosesNothing) {
     }
   });
 
-  for (std::size_t upgraded = 0; upgraded <= Deployment::kPeers.size(); ++upgraded) {
+  for (int upgraded = 0; upgraded <= cluster.size(); ++upgraded) {
     if (upgraded > 0) {
-      const std::size_t peer = upgraded - 1;
-      ASSERT_TRUE(cluster.stop(peer)) << cluster.logs();
+      ASSERT_TRUE(cluster[upgraded].stop()) << logs_of(cluster);
       std::this_thread::sleep_for(10 * kStepInterval);  // Gives the peer writes to catch up on.
-      start_upgraded(peer);
+      start_upgraded(upgraded);
     }
     std::cout << "upgraded peers: " << upgraded << std::endl;
-    ASSERT_TRUE(poll_until(converged)) << cluster.logs();
+    await_convergence(cluster);
     for (const auto& workload : workloads) workload->check_stage(upgraded);
-    ASSERT_FALSE(HasFailure()) << cluster.logs();
+    ASSERT_FALSE(HasFailure()) << logs_of(cluster);
   }
 
   traffic.request_stop();
   traffic.join();
-  ASSERT_TRUE(poll_until(converged)) << cluster.logs();
+  await_convergence(cluster);
   for (const auto& workload : workloads) workload->check_final();
-  EXPECT_TRUE(poll_until(converged)) << cluster.logs();
+  await_convergence(cluster);
 }
 
-// Peer 2 runs the release throughout: it writes events, and forwards the model to peer 1.
+// Peer 3 runs the release throughout: it writes events, and forwards the model to peer 2.
 TEST_F(Upgrade, ReadModelsCountTheEventsOfTheRelease) {
   const auto run = [&](const std::string& text) {
-    ASSERT_THAT(cluster.reply(2, "C1", text), HasSubstr("#"));
+    ASSERT_THAT(reply_on(cluster[3], "C1", text), HasSubstr("#"));
   };
   await_convergence(cluster);
   const char* second = released_has_paging() ? "add two" : "two";  // It would ask about one word.
@@ -63,99 +61,99 @@ TEST_F(Upgrade, ReadModelsCountTheEventsOfTheRelease) {
     run(text);
   }
   await_convergence(cluster);
-  ASSERT_TRUE(cluster.stop(0) && cluster.stop(1));
-  start_upgraded(0);
-  await_convergence(cluster, {0, 2});
+  ASSERT_TRUE(cluster[1].stop() && cluster[2].stop());
+  start_upgraded(1);
+  await_convergence(cluster, {1, 3});
   const auto file = nlohmann::json::parse(
       R"({"models": {"all": {"events": "*", "group_by": "type", "aggregate": "count"}}})");
-  ASSERT_TRUE(cluster.admin_client(0).ask("POST", "/apply", file));
-  await_convergence(cluster, {0, 2});
-  ASSERT_TRUE(cluster.stop(0));
+  ASSERT_TRUE(cluster[1].admin().ask("POST", "/apply", file));
+  await_convergence(cluster, {1, 3});
+  ASSERT_TRUE(cluster[1].stop());
   run("3 !done");
-  start_upgraded(1);
-  await_convergence(cluster, {1, 2});
-  cluster.start(0);
+  start_upgraded(2);
+  await_convergence(cluster, {2, 3});
+  cluster[1].start().value();
   await_convergence(cluster);
-  for (const std::size_t peer : {0, 1}) {
+  for (const int peer : {1, 2}) {
     EXPECT_EQ(checked_output({muster_binary(), "models", "show", "all", "--csv", "--complete",
-                              "--config", cluster.config(peer)}),
+                              "--config", cluster[peer].config()}),
               "type,count\r\ntask.added,3\r\ntask.assigned,2\r\ntask.finished,3\r\n"
               "task.status_changed,1\r\n");
   }
 }
 
-// Peer 1 can get the entries only from the released peer.
+// Peer 2 can get the entries only from the released peer.
 TEST_F(Upgrade, AReleasedPeerStoresAndForwardsAuditEntries) {
   await_convergence(cluster);
-  ASSERT_TRUE(cluster.stop(0) && cluster.stop(1));
-  start_upgraded(0);
-  await_convergence(cluster, {0, 2});
-  // Release 0.2.0 has audited the invitations of the other peers.
-  const std::size_t before = cluster.admin_client(0).ask("GET", "/audit").value()["entries"].size();
-  ASSERT_TRUE(cluster.admin_client(0).ask("PUT", "/config/k", {{"value", 1}}));
-  ASSERT_TRUE(cluster.admin_client(0).ask("DELETE", "/config/k"));
-  const nlohmann::json log = cluster.admin_client(0).ask("GET", "/audit").value();
-  ASSERT_EQ(log["entries"].size(), before + 2);
-  await_convergence(cluster, {0, 2});
-  ASSERT_TRUE(cluster.stop(0) && cluster.stop(2));
-  cluster.start(2);
+  ASSERT_TRUE(cluster[1].stop() && cluster[2].stop());
   start_upgraded(1);
-  await_convergence(cluster, {1, 2});
-  EXPECT_EQ(cluster.admin_client(1).ask("GET", "/audit").value(), log);
+  await_convergence(cluster, {1, 3});
+  // Release 0.2.0 has audited the invitations of the other peers.
+  const std::size_t before = cluster[1].admin().ask("GET", "/audit").value()["entries"].size();
+  ASSERT_TRUE(cluster[1].admin().ask("PUT", "/config/k", {{"value", 1}}));
+  ASSERT_TRUE(cluster[1].admin().ask("DELETE", "/config/k"));
+  const nlohmann::json log = cluster[1].admin().ask("GET", "/audit").value();
+  ASSERT_EQ(log["entries"].size(), before + 2);
+  await_convergence(cluster, {1, 3});
+  ASSERT_TRUE(cluster[1].stop() && cluster[3].stop());
+  cluster[3].start().value();
+  start_upgraded(2);
+  await_convergence(cluster, {2, 3});
+  EXPECT_EQ(cluster[2].admin().ask("GET", "/audit").value(), log);
 }
 
-// Peers 0 and 1 never run together after the write, so the data can only travel through peer 2.
+// Peers 1 and 2 never run together after the write, so the data can only travel through peer 3.
 TEST_F(Upgrade, AReleasedPeerStoresAndForwardsTokensPairsAndPictures) {
   await_convergence(cluster);
-  ASSERT_TRUE(cluster.stop(0) && cluster.stop(1));
-  start_upgraded(0);
-  await_convergence(cluster, {0, 2});
+  ASSERT_TRUE(cluster[1].stop() && cluster[2].stop());
+  start_upgraded(1);
+  await_convergence(cluster, {1, 3});
   PersonaDriver driver(cluster, *slack);
   driver.away_photo = noisy_photo(1, 1'024);
-  driver.enroll(0, "UANN");
-  await_convergence(cluster, {0, 2});
+  driver.enroll(1, "UANN");
+  await_convergence(cluster, {1, 3});
 
-  ASSERT_TRUE(cluster.stop(0) && cluster.stop(2));
-  cluster.start(2);
-  start_upgraded(1);
-  await_convergence(cluster, {1, 2});
-  ASSERT_EQ(driver.entry(1, "UANN")["state"], "active");
-  driver.set_status(1, "UANN", PersonaDriver::kAway);
+  ASSERT_TRUE(cluster[1].stop() && cluster[3].stop());
+  cluster[3].start().value();
+  start_upgraded(2);
+  await_convergence(cluster, {2, 3});
+  ASSERT_EQ(driver.entry(2, "UANN")["state"], "active");
+  driver.set_status(2, "UANN", PersonaDriver::kAway);
   driver.await_away("UANN");
-  driver.set_status(1, "UANN", "");
+  driver.set_status(2, "UANN", "");
   driver.await_own("UANN");
 }
 
-// As above, peer 1 can get the new data only from the released peer, which also changes it.
+// As above, peer 2 can get the new data only from the released peer, which also changes it.
 TEST_F(Upgrade, AReleasedPeerStoresAndForwardsIncidentsLinksNotesAndPins) {
   const std::string link = "<https://ci.example.com/4127|deploy 4127>";
-  const auto run = [&](std::size_t peer, const std::string& text) {
-    return cluster.reply(peer, "C1", text);
+  const auto run = [&](int peer, const std::string& text) {
+    return reply_on(cluster[peer], "C1", text);
   };
   await_convergence(cluster);
-  ASSERT_THAT(run(0, "add restart the cache"), HasSubstr("#1"));
-  ASSERT_THAT(run(0, "add page the vendor"), HasSubstr("#2"));
+  ASSERT_THAT(run(1, "add restart the cache"), HasSubstr("#1"));
+  ASSERT_THAT(run(1, "add page the vendor"), HasSubstr("#2"));
   await_convergence(cluster);
-  ASSERT_TRUE(cluster.stop(0) && cluster.stop(1));
-  start_upgraded(0);
-  await_convergence(cluster, {0, 2});
-  ASSERT_THAT(run(0, "declare Checkout is down sev 1"), HasSubstr("declared"));
-  ASSERT_THAT(run(0, "add roll back " + link), HasSubstr(link));
-  ASSERT_THAT(run(0, "note the errors began at noon"), HasSubstr("noted"));
-  ASSERT_THAT(run(0, "note 2 their ticket is 881"), HasSubstr("noted"));
-  pin_message(0, "C1", "the pool is exhausted");
-  await_convergence(cluster, {0, 2});
-
-  ASSERT_TRUE(cluster.stop(0) && cluster.stop(2));
-  cluster.start(2);
+  ASSERT_TRUE(cluster[1].stop() && cluster[2].stop());
   start_upgraded(1);
-  await_convergence(cluster, {1, 2});
-  EXPECT_THAT(run(2, "list"), AllOf(HasSubstr("*3 tasks* of 3"), HasSubstr("deploy 4127")));
-  ASSERT_THAT(run(2, "3 !red"), HasSubstr("!red"));
-  await_convergence(cluster, {1, 2});
-  EXPECT_THAT(run(1, "status"),
+  await_convergence(cluster, {1, 3});
+  ASSERT_THAT(run(1, "declare Checkout is down sev 1"), HasSubstr("declared"));
+  ASSERT_THAT(run(1, "add roll back " + link), HasSubstr(link));
+  ASSERT_THAT(run(1, "note the errors began at noon"), HasSubstr("noted"));
+  ASSERT_THAT(run(1, "note 2 their ticket is 881"), HasSubstr("noted"));
+  pin_message(1, "C1", "the pool is exhausted");
+  await_convergence(cluster, {1, 3});
+
+  ASSERT_TRUE(cluster[1].stop() && cluster[3].stop());
+  cluster[3].start().value();
+  start_upgraded(2);
+  await_convergence(cluster, {2, 3});
+  EXPECT_THAT(run(3, "list"), AllOf(HasSubstr("*3 tasks* of 3"), HasSubstr("deploy 4127")));
+  ASSERT_THAT(run(3, "3 !red"), HasSubstr("!red"));
+  await_convergence(cluster, {2, 3});
+  EXPECT_THAT(run(2, "status"),
               AllOf(HasSubstr("SEV1 · Checkout is down"), HasSubstr(link + " · !red")));
-  EXPECT_THAT(run(1, "history 2"), HasSubstr("their ticket is 881"));
+  EXPECT_THAT(run(2, "history 2"), HasSubstr("their ticket is 881"));
   // Release 0.1.0 records only what was typed, in no order within a second.
   const bool typed = released_has_only_tasks();
   const auto is_complete =
@@ -163,53 +161,53 @@ TEST_F(Upgrade, AReleasedPeerStoresAndForwardsIncidentsLinksNotesAndPins) {
             HasSubstr(typed ? "ran “add page the vendor”" : "added #2 “page the vendor”"),
             testing::ContainsRegex("declared the incident.*added #3.*began at noon.*ticket is 881"),
             HasSubstr("the pool is exhausted"), HasSubstr(typed ? "ran “3 !red”" : "!red"));
-  EXPECT_THAT(run(1, "timeline"), is_complete);
+  EXPECT_THAT(run(2, "timeline"), is_complete);
 
-  ASSERT_TRUE(cluster.stop(2));
-  start_upgraded(2);
-  cluster.start(0);
+  ASSERT_TRUE(cluster[3].stop());
+  start_upgraded(3);
+  cluster[1].start().value();
   await_convergence(cluster);
-  for (const std::size_t peer : Deployment::kPeers) EXPECT_THAT(run(peer, "timeline"), is_complete);
+  for (const int peer : kThreePeers) EXPECT_THAT(run(peer, "timeline"), is_complete);
 }
 
-// A peer of 0.1.0 carries a session, an incident, an alert and webhook receipts from peer 0 to
-// peer 1. It gives the new roles nothing.
+// A peer of 0.1.0 carries a session, an incident, an alert and webhook receipts from peer 1 to
+// peer 2. It gives the new roles nothing.
 TEST_F(Upgrade, AReleasedPeerForwardsSessionsAndRefusesTheNewRoles) {
   if (!released_has_only_tasks()) GTEST_SKIP() << "this release has these roles";
   await_convergence(cluster);
-  ASSERT_THAT(cluster.reply(2, "C1", "add from the release"), HasSubstr("#1"));
+  ASSERT_THAT(reply_on(cluster[3], "C1", "add from the release"), HasSubstr("#1"));
   await_convergence(cluster);
-  ASSERT_TRUE(cluster.stop(0) && cluster.stop(1));
-  for (const std::size_t peer : {0, 1}) add_webhook(peer);
-  start_upgraded(0);
-  await_convergence(cluster, {0, 2});
+  ASSERT_TRUE(cluster[1].stop() && cluster[2].stop());
+  for (const int peer : {1, 2}) add_webhook(peer);
+  start_upgraded(1);
+  await_convergence(cluster, {1, 3});
   const std::map<std::string, std::string> tokens = {{"responder", grant("responder")},
                                                      {"alerts", grant("alerts")}};
   const node::HttpHeaders browser = sign_in(tokens.at("responder"));
   ASSERT_EQ(
-      call(0, {"POST", "/api/v1/incidents", browser, R"({"title": "From the console"})"}).status,
+      call(1, {"POST", "/api/v1/incidents", browser, R"({"title": "From the console"})"}).status,
       201);
   const node::HttpCall alert = firing_alert(tokens.at("alerts"));
-  ASSERT_EQ(call(0, alert).status, 200);
-  ASSERT_TRUE(poll_until([&] { return is_delivered(0, 2); })) << cluster.logs();
-  await_convergence(cluster, {0, 2});
+  ASSERT_EQ(call(1, alert).status, 200);
+  ASSERT_TRUE(poll_until([&] { return is_delivered(1, 2); })) << logs_of(cluster);
+  await_convergence(cluster, {1, 3});
   for (const auto& [role, token] : tokens) {
-    EXPECT_EQ(call(2, {"GET", "/status", {{"Authorization", "Bearer " + token}}}).status, 401)
+    EXPECT_EQ(call(3, {"GET", "/status", {{"Authorization", "Bearer " + token}}}).status, 401)
         << role;
   }
-  EXPECT_EQ(call(2, {"GET", "/status", browser}).status, 401);
+  EXPECT_EQ(call(3, {"GET", "/status", browser}).status, 401);
 
-  ASSERT_TRUE(cluster.stop(0));
-  start_upgraded(1);
-  await_convergence(cluster, {1, 2});
-  ASSERT_EQ(call(1, alert).status, 200);
-  EXPECT_THAT(call(1, {"GET", "/api/v1/incidents", browser}).body,
+  ASSERT_TRUE(cluster[1].stop());
+  start_upgraded(2);
+  await_convergence(cluster, {2, 3});
+  ASSERT_EQ(call(2, alert).status, 200);
+  EXPECT_THAT(call(2, {"GET", "/api/v1/incidents", browser}).body,
               AllOf(HasSubstr("From the console"), HasSubstr("DiskFull")));
-  const nlohmann::json all = cluster.admin_client(1).ask("GET", "/api/v1/incidents").value();
+  const nlohmann::json all = cluster[2].admin().ask("GET", "/api/v1/incidents").value();
   EXPECT_EQ(all["incidents"].size(), 3);
   EXPECT_THAT(all.dump(), HasSubstr("from the release"));
-  ASSERT_EQ(call(1, {"POST", "/api/v1/incidents", browser, R"({"title": "Third"})"}).status, 201);
-  EXPECT_TRUE(poll_until([&] { return is_delivered(1, 1); })) << cluster.logs();
+  ASSERT_EQ(call(2, {"POST", "/api/v1/incidents", browser, R"({"title": "Third"})"}).status, 201);
+  EXPECT_TRUE(poll_until([&] { return is_delivered(2, 1); })) << logs_of(cluster);
 }
 
 }  // namespace

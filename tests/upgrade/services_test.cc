@@ -28,29 +28,31 @@ struct UpgradeServices : Upgrade, testing::WithParamInterface<std::string> {
   void SetUp() override {
     if (!released_has_services()) GTEST_SKIP() << "this release has no services";
     await_convergence(cluster);
-    for (const std::size_t peer : Deployment::kPeers) {
-      ASSERT_TRUE(cluster.stop(peer));
-      const std::string listen = node::cli::loopback_address(status_ports[peer]);
-      cluster.merge_settings(peer, {{"paging", {{"webhook", {{"url", phone.url()}}}}},
-                                    {"status", {{"listen", listen}}}});
-      cluster.start(peer);
+    for (const int peer : kThreePeers) {
+      ASSERT_TRUE(cluster[peer].stop());
+      const std::string listen = node::cli::loopback_address(status_ports[peer - 1]);
+      cluster[peer]
+          .merge_settings(
+              {{"paging", {{"webhook", {{"url", phone.url()}}}}}, {"status", {{"listen", listen}}}})
+          .value();
+      cluster[peer].start().value();
     }
     await_convergence(cluster);
-    cluster.admin_client(0).ask("POST", "/apply", json::parse(kCompanyFile)).value();
-    api(0, "POST", "/status/incidents",
+    cluster[1].admin().ask("POST", "/apply", json::parse(kCompanyFile)).value();
+    api(1, "POST", "/status/incidents",
         {{"title", "Slow checkout"}, {"body", "On it"}, {"components", {{"api", "major_outage"}}}});
   }
 
   // Returns the page that Ann gets.
   json fire(const std::string& title, const std::string& service = "shop") {
-    api(0, "POST", "/alerts/generic",
+    api(1, "POST", "/alerts/generic",
         {{"title", title}, {"severity", GetParam()}, {"labels", {{"team", service}}}});
     json page = phone.await("P-ann", title);
     await_convergence(cluster);
     return page;
   }
 
-  [[nodiscard]] json alert(const std::string& title, std::size_t peer = 0) const {
+  [[nodiscard]] json alert(const std::string& title, int peer = 1) const {
     const json all = api(peer, "GET", "/alerts?state=all");
     for (const json& one : all.at("alerts")) {
       if (one.at("title") == title) return one;
@@ -63,7 +65,7 @@ struct UpgradeServices : Upgrade, testing::WithParamInterface<std::string> {
     const bool is_for_incident = text == "resolve" && GetParam() == "critical";
     const std::string path = is_for_incident ? "/incidents/" + found.value("incident", "")
                                              : "/alerts/" + found.value("id", "");
-    api(0, "POST", path + "/commands", {{"text", text}});
+    api(1, "POST", path + "/commands", {{"text", text}});
     await_convergence(cluster);
   }
 
@@ -76,7 +78,7 @@ struct UpgradeServices : Upgrade, testing::WithParamInterface<std::string> {
   }
 
   // What must be the same before and after the upgrade.
-  [[nodiscard]] json stored_on(std::size_t peer) const {
+  [[nodiscard]] json stored_on(int peer) const {
     json all;
     for (const char* path : {"/configuration?section=people", "/configuration?section=services",
                              "/people/ann/contacts", "/status/incidents"})
@@ -88,7 +90,7 @@ struct UpgradeServices : Upgrade, testing::WithParamInterface<std::string> {
     }
     // The upgrade from 0.4.0 gives it an end.
     if (!released_has_histories()) all["acknowledged"].erase("attention_until");
-    node::HttpClient reader("127.0.0.1", status_ports[peer], Process::kPatience);
+    node::HttpClient reader("127.0.0.1", status_ports[peer - 1], Process::kPatience);
     all["public"] = json::parse(reader.call({"GET", "/api/v2/summary.json"}).value().body);
     return all;
   }
@@ -110,22 +112,22 @@ TEST_P(UpgradeServices, AnswersHoldEscalationsGoOnAndTheStatusPageStays) {
   const json unanswered = fire("escalating");
   fire("next step", "search");
   const std::size_t pages_before = pages_about_answered();
-  const json before = stored_on(0);
+  const json before = stored_on(1);
   EXPECT_EQ(before["acknowledged"]["attention"], "acknowledged");
   EXPECT_EQ(before["snoozed"]["attention"], "muted");
   EXPECT_EQ(before["closed"]["state"], "closed");
   EXPECT_EQ(before["escalating"]["attention"], "escalating");
   EXPECT_THAT(before["public"].dump(), testing::HasSubstr("Slow checkout"));
 
-  for (const std::size_t upgraded : Deployment::kPeers) {
+  for (const int upgraded : kThreePeers) {
     upgrade(upgraded);
-    for (const std::size_t peer : Deployment::kPeers) expect_only_new_keys(before, stored_on(peer));
+    for (const int peer : kThreePeers) expect_only_new_keys(before, stored_on(peer));
   }
   phone.await("P-bob", "next step");
   EXPECT_EQ(pages_about_answered(), pages_before);
 
-  EXPECT_EQ(call(2, WebhookPhone::acknowledgement_of(unanswered)).status, 200);
-  EXPECT_EQ(alert("escalating", 2)["attention"], "acknowledged");
+  EXPECT_EQ(call(3, WebhookPhone::acknowledgement_of(unanswered)).status, 200);
+  EXPECT_EQ(alert("escalating", 3)["attention"], "acknowledged");
   say("snoozed", "snooze 1s");
   EXPECT_TRUE(poll_until([&] { return pages_about_answered() > pages_before; }));
 }
@@ -134,11 +136,11 @@ TEST_P(UpgradeServices, AnOpsgenieAlertWithoutAPriorityStaysQuietUntilItsNextFir
   if (released_has_histories()) GTEST_SKIP() << "such an alert is urgent in this release";
   const auto report = [&](const char* title) {
     const json body{{"message", title}, {"alias", title}, {"details", {{"team", "shop"}}}};
-    EXPECT_EQ(cluster.admin_client(0).call("POST", "/v2/alerts", body).value().status, 202);
+    EXPECT_EQ(cluster[1].admin().call("POST", "/v2/alerts", body).value().status, 202);
     return alert(title)["urgent"];
   };
   EXPECT_EQ(report("old"), false);
-  for (const std::size_t peer : Deployment::kPeers) upgrade(peer);
+  for (const int peer : kThreePeers) upgrade(peer);
   EXPECT_EQ(report("old"), false);
   EXPECT_EQ(report("new"), true);
 }
@@ -146,32 +148,32 @@ TEST_P(UpgradeServices, AnOpsgenieAlertWithoutAPriorityStaysQuietUntilItsNextFir
 TEST_P(UpgradeServices, ARuleThatNotifiesNobodyWaitsForTheLastPeer) {
   if (released_has_histories()) GTEST_SKIP() << "this release knows such rules";
   const json file = json::parse(R"({"alerts": {"rules": [{"notify": false}]}})");
-  for (const std::size_t peer : Deployment::kPeers) {
+  for (const int peer : kThreePeers) {
     upgrade(peer);
-    EXPECT_EQ(cluster.admin_client(0).ask("POST", "/apply", file).has_value(), peer == 2);
+    EXPECT_EQ(cluster[1].admin().ask("POST", "/apply", file).has_value(), peer == 3);
   }
 }
 
 TEST_P(UpgradeServices, ABackupKeepsAnswersClosuresAndTheNextStep) {
   answer_three_alerts();
   // A link also answers the earlier alerts that its message lists.
-  call(0, WebhookPhone::acknowledgement_of(fire("by link")));
+  call(1, WebhookPhone::acknowledgement_of(fire("by link")));
   fire("escalating");
-  api(0, "POST", "/alerts/generic", {{"title", "unrouted"}, {"severity", "error"}});
+  api(1, "POST", "/alerts/generic", {{"title", "unrouted"}, {"severity", "error"}});
   fire("next step", "search");
-  const std::string backup = cluster.dir(0) + "/backup";
-  checked_output({cluster.binary(0), "backup", "--config", cluster.config(0), "--to", backup});
-  const json before = stored_on(0);
+  const std::string backup = cluster[1].file("backup");
+  checked_output({cluster[1].binary, "backup", "--config", cluster[1].config(), "--to", backup});
+  const json before = stored_on(1);
   EXPECT_EQ(before["escalating"]["attention"], "escalating");
-  for (const std::size_t peer : Deployment::kPeers) cluster.kill(peer);
+  for (const int peer : kThreePeers) cluster[peer].kill();
   const std::size_t pages_before = pages_about_answered();
-  for (const std::size_t peer : Deployment::kPeers) {
-    std::filesystem::remove_all(cluster.dir(peer) + "/store");
-    checked_output({muster_binary(), "restore", backup, "--config", cluster.config(peer)});
+  for (const int peer : kThreePeers) {
+    std::filesystem::remove_all(cluster[peer].store());
+    checked_output({muster_binary(), "restore", backup, "--config", cluster[peer].config()});
     start_upgraded(peer);
   }
   phone.await("P-bob", "next step");
-  expect_only_new_keys(before, stored_on(0));
+  expect_only_new_keys(before, stored_on(1));
   EXPECT_EQ(pages_about_answered(), pages_before);
   EXPECT_EQ(alert("by link")["silence"]["reason"], "acknowledged");
   EXPECT_TRUE(alert("by link")["silence"]["until"].is_string());
@@ -181,8 +183,8 @@ TEST_P(UpgradeServices, ABackupKeepsAnswersClosuresAndTheNextStep) {
     EXPECT_EQ(alert("unrouted")["silence"]["reason"], "stale");
   }
   const std::string id = alert("by link")["id"];
-  EXPECT_EQ(api(0, "GET", "/alerts/" + id + "/history")["events"][0]["type"], "history.fired");
-  EXPECT_EQ(api(0, "GET", "/firings?q=by+link")["firings"][0]["alert"]["id"], id);
+  EXPECT_EQ(api(1, "GET", "/alerts/" + id + "/history")["events"][0]["type"], "history.fired");
+  EXPECT_EQ(api(1, "GET", "/firings?q=by+link")["firings"][0]["alert"]["id"], id);
 }
 
 INSTANTIATE_TEST_SUITE_P(Severities, UpgradeServices, testing::Values("error", "critical"));

@@ -6,7 +6,7 @@
 #include <memory>
 
 #include "node/demo/prompt/slack.h"
-#include "tests/support/deployment.h"
+#include "tests/cluster/cluster.h"
 
 namespace tests {
 
@@ -19,17 +19,17 @@ class UpgradeWorkload {
 
   // Checks that the feature makes progress while the first `upgraded` peers run the current binary.
   // Runs concurrently with step().
-  virtual void check_stage(std::size_t upgraded) = 0;
+  virtual void check_stage(int upgraded) = 0;
 
   // Checks the result after traffic has stopped and the peers have converged.
   virtual void check_final() = 0;
 };
 
-std::unique_ptr<UpgradeWorkload> incident_workload(const Deployment& cluster,
+std::unique_ptr<UpgradeWorkload> incident_workload(const LocalCluster& cluster,
                                                    const node::cli::DemoSlack& slack);
-std::unique_ptr<UpgradeWorkload> lifecycle_workload(const Deployment& cluster,
+std::unique_ptr<UpgradeWorkload> lifecycle_workload(const LocalCluster& cluster,
                                                     const node::cli::DemoSlack& slack);
-std::unique_ptr<UpgradeWorkload> persona_workload(const Deployment& cluster,
+std::unique_ptr<UpgradeWorkload> persona_workload(const LocalCluster& cluster,
                                                   node::cli::DemoSlack& slack);
 
 }  // namespace tests

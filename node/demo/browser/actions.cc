@@ -176,8 +176,8 @@ PageActions::Done PageActions::set_status(const ChatActor& actor, const Json& re
 
 PageActions::Done PageActions::connect(const ChatActor& actor, const Json&) {
   if (auto up = world_.slack.require_up(); !up) return up;
-  if (!world_.cluster.running(actor.peer)) return crdt::Error(name_of(actor.peer) + " is down");
-  const std::uint16_t port = world_.cluster.slack_port(actor.peer);
+  if (!world_.cluster[actor.peer].running()) return crdt::Error(name_of(actor.peer) + " is down");
+  const std::uint16_t port = world_.cluster[actor.peer].slack_port();
   return DemoSlack::consent(actor.user, {port, port});
 }
 
@@ -188,9 +188,9 @@ PageActions::Done PageActions::acknowledge(const ChatActor& actor, const Json& r
   const std::size_t path =
       push == pushes.end() ? std::string::npos : push->action_url.find("/paging/");
   if (path == std::string::npos) return crdt::Error("this page has ended");
-  if (!world_.cluster.running(actor.peer)) return crdt::Error(name_of(actor.peer) + " is down");
+  if (!world_.cluster[actor.peer].running()) return crdt::Error(name_of(actor.peer) + " is down");
   const auto answer =
-      world_.cluster.send(actor.peer, {"POST", push->action_url.substr(path), {}, ""});
+      world_.cluster[actor.peer].send({"POST", push->action_url.substr(path), {}, ""});
   if (!answer) return answer.error();
   if (answer->status != 200)
     return crdt::Error(name_of(actor.peer) + " refused the acknowledgement");

@@ -14,15 +14,15 @@ void ConsoleSession::prepare() {
 
 crdt::Result<std::string> ConsoleSession::cookie_for(int peer) {
   constexpr const char* kPath = "/api/v1/session";
-  if (!cluster_.running(peer)) return crdt::Error(name_of(peer) + " is down");
-  HttpClient http("127.0.0.1", cluster_.admin_port(peer), DemoCluster::kAnswerWithin);
+  if (!cluster_[peer].running()) return crdt::Error(name_of(peer) + " is down");
+  HttpClient http("127.0.0.1", cluster_[peer].admin_port(), cluster_.options().timeouts.answer);
   if (!set_cookie_.empty()) {
     const std::string cookie = set_cookie_.substr(0, set_cookie_.find(';'));
     const auto known = http.call({"GET", kPath, {{"Cookie", cookie}}, ""});
     if (!known) return known.error();
     if (known->status == 200) return set_cookie_;
   }
-  const auto token = read_token(operator_token_file(cluster_.folder_of(peer) / "store"));
+  const auto token = read_token(operator_token_file(cluster_[peer].store()));
   if (!token) return token.error();
   const auto answer = http.call({"POST",
                                  kPath,

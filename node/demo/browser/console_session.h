@@ -8,13 +8,13 @@
 #include <string>
 
 #include "crdt/base/result.h"
-#include "node/demo/harness/demo_cluster.h"
+#include "node/demo/harness/local_cluster.h"
 
 namespace node::cli {
 
 class ConsoleSession {
  public:
-  explicit ConsoleSession(DemoCluster& cluster) : cluster_(cluster) {}
+  explicit ConsoleSession(LocalCluster& cluster) : cluster_(cluster) {}
 
   // Starts the session if there is none, so that it replicates before a link is cut.
   void prepare();
@@ -23,7 +23,7 @@ class ConsoleSession {
   [[nodiscard]] crdt::Result<std::string> cookie_for(int peer);
 
  private:
-  DemoCluster& cluster_;
+  LocalCluster& cluster_;
   std::string set_cookie_;
 };
 

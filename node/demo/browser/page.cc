@@ -167,9 +167,9 @@ HttpAnswer DemoPage::open_console(const slack::Form& query) {
     return page_refusal(400, "the console has no such page");
   HttpAnswer redirect = page_answer(302, "text/plain", "");
   redirect.headers.emplace_back("set-cookie", *cookie);
-  redirect.headers.emplace_back("location", "http://" +
-                                                loopback_address(world_.cluster.admin_port(peer)) +
-                                                "/ui/" + (place.empty() ? "" : '#' + place));
+  redirect.headers.emplace_back(
+      "location", "http://" + loopback_address(world_.cluster[peer].admin_port()) + "/ui/" +
+                      (place.empty() ? "" : '#' + place));
   return redirect;
 }
 

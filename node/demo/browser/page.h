@@ -10,7 +10,7 @@
 //   GET  /KEY/simulation            The report of a simulated run.
 //   POST /KEY/ACTION                See PageActions. Needs the header X-Muster-CSRF.
 //
-// Requests with another Host or Origin are refused. The server has no thread, because DemoCluster
+// Requests with another Host or Origin are refused. The server has no thread, because LocalCluster
 // must stay on the one that starts the peers.
 #pragma once
 
@@ -57,7 +57,7 @@ class DemoPage {
   PageActions actions_{world_};
   ConsoleSession console_{world_.cluster};
   SampleHistory history_{world_.cluster};
-  SimulationReport report_{world_.cluster.folder_of(1).parent_path()};
+  SimulationReport report_{world_.cluster[1].folder().parent_path()};
   std::string prefix_;  // "/KEY/"
   std::string origin_;
   boost::asio::io_context io_{1};

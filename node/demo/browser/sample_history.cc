@@ -17,7 +17,7 @@ void report_missing_history(const crdt::Error& error) {
 
 AdminClient* SampleHistory::any_admin() {
   for (int peer = 1; peer <= cluster_.size(); ++peer) {
-    if (cluster_.running(peer)) return &cluster_.admin(peer);
+    if (cluster_[peer].running()) return &cluster_[peer].admin();
   }
   return nullptr;
 }

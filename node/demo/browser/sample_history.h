@@ -6,13 +6,13 @@
 #include <nlohmann/json.hpp>
 #include <thread>
 
-#include "node/demo/harness/demo_cluster.h"
+#include "node/demo/harness/local_cluster.h"
 
 namespace node::cli {
 
 class SampleHistory {
  public:
-  explicit SampleHistory(DemoCluster& cluster) : cluster_(cluster) {}
+  explicit SampleHistory(LocalCluster& cluster) : cluster_(cluster) {}
 
   // Adds the teams, and begins to compute their month. Does nothing if the cluster has a team.
   void start();
@@ -24,7 +24,7 @@ class SampleHistory {
   // Returns nullptr if no peer is running.
   [[nodiscard]] AdminClient* any_admin();
 
-  DemoCluster& cluster_;
+  LocalCluster& cluster_;
   std::future<crdt::Result<nlohmann::json>> month_;
   std::jthread worker_;
 };

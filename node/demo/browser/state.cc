@@ -80,21 +80,21 @@ nlohmann::json newest_open_incident(AdminClient& admin) {
   return incidents.is_array() && !incidents.empty() ? incidents.front() : nlohmann::json();
 }
 
-nlohmann::json page_peer(DemoCluster& cluster, int number) {
+nlohmann::json page_peer(LocalCluster& cluster, int number) {
   nlohmann::json peer = {{"number", number},
-                         {"up", cluster.running(number)},
-                         {"status_port", cluster.status_port(number)},
+                         {"up", cluster[number].running()},
+                         {"status_port", cluster[number].status_port()},
                          {"state_hash", ""},
                          {"linked", nlohmann::json::array()},
                          {"cut", nlohmann::json::array()},
                          {"incident", nullptr}};
   for (int other = 1; other <= cluster.size(); ++other) {
-    if (cluster.is_cut(number, other)) peer["cut"].push_back(other);
+    if (cluster.links().is_cut(number, other)) peer["cut"].push_back(other);
   }
-  const auto status = cluster.status(number);
+  const auto status = cluster[number].status();
   if (!status) return peer;
   peer["state_hash"] = status->state_hash;
-  peer["incident"] = newest_open_incident(cluster.admin(number));
+  peer["incident"] = newest_open_incident(cluster[number].admin());
   for (const LinkStatus& link : status->peers) {
     if (link.state == "linked") peer["linked"].push_back(link.name);
   }
@@ -138,12 +138,12 @@ nlohmann::json demo_slack_state(DemoSlack& slack, const std::string& user, std::
   return state;
 }
 
-nlohmann::json demo_paging_state(DemoCluster& cluster) {
+nlohmann::json demo_paging_state(LocalCluster& cluster) {
   nlohmann::json state = {{"alerts", nlohmann::json::array()}};
   for (int peer = 1; peer <= cluster.size(); ++peer) {
-    state["sent"].push_back(cluster.running(peer) ? pages_sent_by(cluster.admin(peer)) : 0);
-    if (!cluster.running(peer) || !state["alerts"].empty()) continue;
-    if (const auto list = cluster.admin(peer).ask("GET", "/api/v1/alerts"))
+    state["sent"].push_back(cluster[peer].running() ? pages_sent_by(cluster[peer].admin()) : 0);
+    if (!cluster[peer].running() || !state["alerts"].empty()) continue;
+    if (const auto list = cluster[peer].admin().ask("GET", "/api/v1/alerts"))
       state["alerts"] = slack::child(*list, "alerts");
   }
   return state;

@@ -19,6 +19,6 @@ namespace node::cli {
 [[nodiscard]] nlohmann::json demo_cluster_state(const DemoWorld& world);
 
 // Only the tour needs this, so it is not part of every poll.
-[[nodiscard]] nlohmann::json demo_paging_state(DemoCluster& cluster);
+[[nodiscard]] nlohmann::json demo_paging_state(LocalCluster& cluster);
 
 }  // namespace node::cli

@@ -1,7 +1,7 @@
 // The parts of the demo that the page shares with the prompt. Use them only on the main thread.
 #pragma once
 
-#include "node/demo/harness/demo_cluster.h"
+#include "node/demo/harness/local_cluster.h"
 #include "node/demo/harness/phone.h"
 #include "node/demo/prompt/controls.h"
 #include "node/demo/prompt/personas.h"
@@ -10,7 +10,7 @@
 namespace node::cli {
 
 struct DemoWorld {
-  DemoCluster& cluster;
+  LocalCluster& cluster;
   DemoSlack& slack;
   DemoPersonas& personas;
   DemoControls& controls;

@@ -15,6 +15,7 @@ crdt::Result<PeerStatus> parse_peer_status(std::string_view body) {
     status.conflicts = json.value("conflicts", std::uint64_t{0});
     status.state_hash = json.at("state_hash");
     status.read_only = json.at("read_only");
+    status.ready = json.at("ready");
     for (const nlohmann::json& peer : json.at("peers")) {
       status.peers.push_back(
           {peer.at("name"), peer.at("state"), peer.value("lag", std::uint64_t{0})});

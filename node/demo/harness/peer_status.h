@@ -26,6 +26,7 @@ struct PeerStatus {
   std::uint64_t conflicts = 0;  // Also 0 if the peer did not count them.
   std::string state_hash;       // Equal on two peers exactly if their states are equal.
   bool read_only = false;
+  bool ready = false;
   std::vector<LinkStatus> peers;
 };
 

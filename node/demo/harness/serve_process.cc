@@ -46,12 +46,13 @@ bool await_ready_line(int ready, std::chrono::milliseconds timeout) {
 crdt::Result<ChildProcess> start_serving(const std::filesystem::path& binary,
                                          const std::filesystem::path& config,
                                          const std::filesystem::path& output,
-                                         std::chrono::milliseconds timeout) {
+                                         std::chrono::milliseconds timeout,
+                                         std::vector<std::string> launcher) {
   int ready[2];
   if (::pipe2(ready, O_CLOEXEC) != 0) return crdt::Error("cannot create a pipe");
-  auto process = ChildProcess::start({binary.string(), "serve", "--config", config.string(),
-                                      "--ready-fd", std::to_string(ready[1])},
-                                     output, ready[1]);
+  launcher.insert(launcher.end(),
+                  {binary, "serve", "--config", config, "--ready-fd", std::to_string(ready[1])});
+  auto process = ChildProcess::start(std::move(launcher), output, ready[1]);
   ::close(ready[1]);
   const bool listens = process && await_ready_line(ready[0], timeout);
   ::close(ready[0]);

@@ -13,13 +13,13 @@ std::string demo_channel_id(DemoSlack::Workspace& workspace, const std::string& 
   return known != nullptr ? known->id : channel_id_of(name);
 }
 
-ChatRoute route_to(DemoCluster& cluster) {
+ChatRoute route_to(LocalCluster& cluster) {
   const auto require_running = [&cluster](int peer) -> crdt::Result<void> {
-    if (cluster.running(peer)) return {};
+    if (cluster[peer].running()) return {};
     return crdt::Error(name_of(peer) + " is down");
   };
   return {require_running,
-          [&cluster](int peer, const HttpCall& call) { return cluster.send(peer, call); },
+          [&cluster](int peer, const HttpCall& call) { return cluster[peer].send(call); },
           cluster.signing_secret()};
 }
 

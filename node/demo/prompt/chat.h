@@ -8,7 +8,7 @@
 #include <utility>
 
 #include "crdt/base/result.h"
-#include "node/demo/harness/demo_cluster.h"
+#include "node/demo/harness/local_cluster.h"
 #include "node/demo/prompt/slack.h"
 
 namespace node::cli {
@@ -29,7 +29,7 @@ struct ChatRoute {
   std::string signing_secret;
 };
 
-[[nodiscard]] ChatRoute route_to(DemoCluster& cluster);
+[[nodiscard]] ChatRoute route_to(LocalCluster& cluster);
 
 class DemoChat {
  public:
@@ -39,7 +39,7 @@ class DemoChat {
   // `on_answer` sees the peers' responses, except those to submit().
   DemoChat(ChatRoute route, DemoSlack& slack, OnAnswer on_answer = {})
       : route_(std::move(route)), slack_(slack), on_answer_(std::move(on_answer)) {}
-  DemoChat(DemoCluster& cluster, DemoSlack& slack) : DemoChat(route_to(cluster), slack) {}
+  DemoChat(LocalCluster& cluster, DemoSlack& slack) : DemoChat(route_to(cluster), slack) {}
 
   // Sends a slash command as typed. Returns the ts of the reply, or an empty string if the response
   // contained none.

@@ -19,8 +19,6 @@ namespace node::cli {
 
 class ChatSession {
  public:
-  using Pause = PromptOutput::Pause;
-
   using Messages = std::vector<slack::fake::ChannelMessage>;
 
   // `numbers_peers`: a line names the peer that receives it, so hints must do so too.

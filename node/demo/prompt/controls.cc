@@ -1,5 +1,6 @@
 #include "node/demo/prompt/controls.h"
 
+#include <csignal>
 #include <nlohmann/json.hpp>
 
 #include "node/os/clock.h"
@@ -7,33 +8,31 @@
 
 namespace node::cli {
 DemoControls::Report DemoControls::perform(const CutLine& line) {
-  cluster_.cut(line.pair);
+  cluster_.links().cut(line.pair.first, line.pair.second);
   return "nothing passes between " + name_of(line.pair.first) + " and " + name_of(line.pair.second);
 }
 
 DemoControls::Report DemoControls::perform(const HealLine& line) {
   if (line.pair) {
-    cluster_.heal(*line.pair);
+    cluster_.links().heal(line.pair->first, line.pair->second);
     return name_of(line.pair->first) + " and " + name_of(line.pair->second) + " can link again";
   }
-  for (int a = 1; a <= cluster_.size(); ++a) {
-    for (int b = a + 1; b <= cluster_.size(); ++b) cluster_.heal({a, b});
-  }
+  cluster_.links().heal_all();
   return std::string("all peers can link again");
 }
 
 DemoControls::Report DemoControls::perform(const PeerLine& line) {
   if (line.action == PeerAction::kStart) {
-    if (auto started = cluster_.start(line.peer); !started) return started.error();
+    if (auto started = cluster_[line.peer].start(); !started) return started.error();
     personas_.route_events();
     return name_of(line.peer) + " is up";
   }
-  if (!cluster_.running(line.peer)) return crdt::Error(name_of(line.peer) + " is down already");
+  if (!cluster_[line.peer].running()) return crdt::Error(name_of(line.peer) + " is down already");
   if (line.action == PeerAction::kKill) {
-    cluster_.kill(line.peer);
+    cluster_[line.peer].kill();
     return name_of(line.peer) + " is dead";
   }
-  if (!cluster_.stop(line.peer)) {
+  if (!cluster_[line.peer].stop() && cluster_[line.peer].exit_code() == -SIGKILL) {
     return crdt::Error(name_of(line.peer) + " did not stop when asked and was killed");
   }
   return name_of(line.peer) + " has stopped";
@@ -45,10 +44,10 @@ DemoControls::Report DemoControls::perform(const OutageLine& line) {
 }
 
 DemoControls::Report DemoControls::perform(const AlertLine& line) {
-  if (!cluster_.running(line.peer)) return crdt::Error(name_of(line.peer) + " is down");
+  if (!cluster_[line.peer].running()) return crdt::Error(name_of(line.peer) + " is down");
   const auto body = alerts_.notification(read_clock().wall, line);
   if (!body) return body.error();
-  const auto answer = cluster_.admin(line.peer).ask("POST", "/api/v1/alerts/alertmanager", *body);
+  const auto answer = cluster_[line.peer].admin().ask("POST", "/api/v1/alerts/alertmanager", *body);
   if (!answer) return answer.error();
   if (!line.firing) alerts_.forget(line.name);
   const std::string incident = slack::string_at(*answer, "incident");

@@ -5,7 +5,7 @@
 #include <string>
 
 #include "crdt/base/result.h"
-#include "node/demo/harness/demo_cluster.h"
+#include "node/demo/harness/local_cluster.h"
 #include "node/demo/prompt/alerts.h"
 #include "node/demo/prompt/line.h"
 #include "node/demo/prompt/personas.h"
@@ -17,7 +17,7 @@ class DemoControls {
  public:
   using Report = crdt::Result<std::string>;  // One line that says what happened.
 
-  DemoControls(DemoCluster& cluster, DemoSlack& slack, DemoPersonas& personas)
+  DemoControls(LocalCluster& cluster, DemoSlack& slack, DemoPersonas& personas)
       : cluster_(cluster), slack_(slack), personas_(personas) {}
 
   [[nodiscard]] Report perform(const CutLine& line);
@@ -29,7 +29,7 @@ class DemoControls {
   [[nodiscard]] const DemoAlerts& alerts() const { return alerts_; }
 
  private:
-  DemoCluster& cluster_;
+  LocalCluster& cluster_;
   DemoSlack& slack_;
   DemoPersonas& personas_;
   DemoAlerts alerts_;

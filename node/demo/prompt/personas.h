@@ -4,7 +4,7 @@
 #include <string>
 
 #include "crdt/base/result.h"
-#include "node/demo/harness/demo_cluster.h"
+#include "node/demo/harness/local_cluster.h"
 #include "node/demo/prompt/profiles.h"
 #include "node/demo/prompt/slack.h"
 
@@ -12,7 +12,7 @@ namespace node::cli {
 
 class DemoPersonas : public DemoProfiles {
  public:
-  DemoPersonas(DemoCluster& cluster, DemoSlack& slack, DemoCluster::Pause pause);
+  DemoPersonas(LocalCluster& cluster, DemoSlack& slack, Pause pause);
 
   // Sends Slack's events to the peers' current ports.
   void route_events();
@@ -31,8 +31,8 @@ class DemoPersonas : public DemoProfiles {
  private:
   [[nodiscard]] crdt::Result<void> wait_for_queue(int peer, const std::string& user);
 
-  DemoCluster& cluster_;
-  DemoCluster::Pause pause_;
+  LocalCluster& cluster_;
+  Pause pause_;
 };
 
 }  // namespace node::cli

@@ -9,6 +9,7 @@
 
 #include "crdt/base/result.h"
 #include "node/cli/common/mrkdwn_text.h"
+#include "node/demo/harness/poll_until.h"
 
 namespace node::cli {
 
@@ -17,8 +18,6 @@ class PromptOutput {
   static constexpr std::chrono::seconds kExpectWithin{60};  // Covers the retry of a lost post.
 
   using View = std::function<std::string(const TextStyle&)>;
-  // Sleeps. Returns false if the program is to stop.
-  using Pause = std::function<bool(std::chrono::milliseconds)>;
 
   PromptOutput(std::ostream& out, bool colours);
 

@@ -7,9 +7,8 @@
 #include <vector>
 
 namespace node::cli {
-DemoSession::DemoSession(DemoCluster& cluster, DemoSlack& slack, DemoPersonas& personas,
-                         DemoControls& controls, std::ostream& out, bool colours,
-                         ChatSession::Pause pause)
+DemoSession::DemoSession(LocalCluster& cluster, DemoSlack& slack, DemoPersonas& personas,
+                         DemoControls& controls, std::ostream& out, bool colours, Pause pause)
     : chat_(route_to(cluster), slack, personas, out, colours, std::move(pause), true),
       cluster_(cluster),
       personas_(personas),
@@ -49,7 +48,7 @@ crdt::Result<void> DemoSession::perform_one(const StatusLine&) {
 std::string DemoSession::draw_peer(int peer, const TextStyle& style,
                                    const crdt::Result<PeerStatus>& status, bool equal) {
   const std::string head = paint(style, "1", name_of(peer)) + "  ";
-  if (!cluster_.running(peer)) return head + paint(style, "31", "down");
+  if (!cluster_[peer].running()) return head + paint(style, "31", "down");
   if (!status) return head + paint(style, "31", status.error().message);
   std::string links;
   for (const LinkStatus& link : status->peers) {
@@ -72,7 +71,7 @@ std::string DemoSession::draw_status(const TextStyle& style) {
   std::vector<std::pair<int, std::string>> hashes;
   std::vector<crdt::Result<PeerStatus>> all;
   for (int peer = 1; peer <= cluster_.size(); ++peer) {
-    all.push_back(cluster_.status(peer));
+    all.push_back(cluster_[peer].status());
     if (all.back()) hashes.emplace_back(peer, all.back()->state_hash);
   }
   const bool equal = std::all_of(hashes.begin(), hashes.end(), [&](const auto& entry) {

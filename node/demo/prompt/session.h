@@ -5,7 +5,7 @@
 #include <string>
 
 #include "crdt/base/result.h"
-#include "node/demo/harness/demo_cluster.h"
+#include "node/demo/harness/local_cluster.h"
 #include "node/demo/prompt/chat_session.h"
 #include "node/demo/prompt/controls.h"
 #include "node/demo/prompt/personas.h"
@@ -14,8 +14,8 @@ namespace node::cli {
 
 class DemoSession {
  public:
-  DemoSession(DemoCluster& cluster, DemoSlack& slack, DemoPersonas& personas,
-              DemoControls& controls, std::ostream& out, bool colours, ChatSession::Pause pause);
+  DemoSession(LocalCluster& cluster, DemoSlack& slack, DemoPersonas& personas,
+              DemoControls& controls, std::ostream& out, bool colours, Pause pause);
 
   [[nodiscard]] crdt::Result<void> perform(const DemoLine& line);
 
@@ -36,7 +36,7 @@ class DemoSession {
                                       const crdt::Result<PeerStatus>& status, bool equal);
 
   ChatSession chat_;
-  DemoCluster& cluster_;
+  LocalCluster& cluster_;
   DemoPersonas& personas_;
   DemoControls& controls_;
 };

@@ -22,7 +22,7 @@ crdt::Error no_socket_peer() {
   return crdt::Error("no peer is connected; start one with muster serve, and type peers to check");
 }
 
-ChatRoute route_over_socket(DemoSlack& slack, const ChatSession::Pause& pause) {
+ChatRoute route_over_socket(DemoSlack& slack, const Pause& pause) {
   const auto require_running = [&slack](int) -> crdt::Result<void> {
     if (slack.socket_connections() > 0) return {};
     return no_socket_peer();
@@ -87,7 +87,7 @@ crdt::Result<ConsentRoute> consent_route_in(const std::string& blocks) {
 }  // namespace
 
 SocketSession::SocketSession(DemoSlack& slack, const DemoProfiles& profiles, std::ostream& out,
-                             bool colours, const ChatSession::Pause& pause)
+                             bool colours, const Pause& pause)
     : chat_(route_over_socket(slack, pause), slack, profiles, out, colours, pause, false),
       slack_(slack),
       profiles_(profiles) {}

@@ -14,7 +14,7 @@ namespace node::cli {
 class SocketSession {
  public:
   SocketSession(DemoSlack& slack, const DemoProfiles& profiles, std::ostream& out, bool colours,
-                const ChatSession::Pause& pause);
+                const Pause& pause);
 
   [[nodiscard]] crdt::Result<void> perform(std::string_view text);
 

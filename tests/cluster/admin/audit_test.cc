@@ -5,7 +5,6 @@
 #include <nlohmann/json.hpp>
 
 #include "tests/cluster/cluster.h"
-#include "tests/cluster/roster_cluster.h"
 #include "tests/support/places.h"
 
 namespace {
@@ -15,19 +14,15 @@ using testing::HasSubstr;
 using testing::Not;
 
 TEST(AuditCommand, ShowsWhoRanACommandOnAnotherPeer) {
-  tests::Cluster cluster;
-  ASSERT_EQ(cluster.problem(), "");
-  const auto config = [&](int peer) {
-    return (cluster.peers().folder_of(peer) / "config.json").string();
-  };
+  tests::LocalCluster cluster = tests::start_listed();
   const auto set = [&](const std::string& user, const std::string& key) {
     tests::Process process({"/usr/bin/env", "SUDO_USER=" + user, tests::muster_binary(), "config",
                             "set", key, "1", "--wait", "all", "--timeout", "60s", "--config",
-                            config(1)});
+                            cluster[1].config()});
     EXPECT_EQ(process.finish(), 0) << process.output();
   };
   const auto audit = [&](std::vector<std::string> words, int code = 0) {
-    words.insert(words.begin(), {"audit", "--config", config(2)});
+    words.insert(words.begin(), {"audit", "--config", cluster[2].config()});
     return tests::run_muster(words, code);
   };
   EXPECT_THAT(audit({}), HasSubstr("No audit entries"));
@@ -48,22 +43,22 @@ TEST(AuditCommand, ShowsWhoRanACommandOnAnotherPeer) {
 }
 
 TEST(AuditCommand, RecordsRosterChanges) {
-  tests::RosterCluster cluster;
-  ASSERT_TRUE(cluster.serve("a"));
+  tests::LocalCluster cluster = tests::found_cluster(2);
+  ASSERT_TRUE(cluster[1].start());
   const auto run = [&](const std::vector<std::string>& words) {
-    const tests::CommandResult ran = cluster.operate(words);
+    const node::cli::CommandResult ran = run_as_operator(cluster, words);
     EXPECT_EQ(ran.code, 0) << ran.output;
   };
   const auto entries = [&] {
-    const tests::CommandResult ran =
-        cluster.muster({"audit", "--json", "--config", cluster.dir("a") + "/config.json"});
+    const node::cli::CommandResult ran =
+        run_cli(cluster, {"audit", "--json", "--config", cluster[1].config()});
     return nlohmann::json::parse(ran.output).at("entries");
   };
-  ASSERT_EQ(cluster.join("b", cluster.invite()).code, 0);
-  ASSERT_TRUE(cluster.serve("b"));
-  ASSERT_TRUE(cluster.eventually([&] { return cluster.get("b", "/readyz") == "ready\n"; }));
-  ASSERT_TRUE(cluster.settle({"a", "b"}));
-  const std::string unused = cluster.invite();
+  invite_and_join(cluster, cluster[2]).value();
+  ASSERT_TRUE(cluster[2].start());
+  ASSERT_TRUE(tests::poll_until([&] { return tests::readiness_of(cluster[2]) == "ready\n"; }));
+  ASSERT_EQ(tests::settle(cluster), "");
+  const std::string unused = new_join_token(cluster).value();
   run({"invite", "--withdraw", entries().at(0).at("target")});
   run({"peers", "drain", "b"});
   run({"peers", "activate", "b"});

@@ -7,8 +7,8 @@
 #include <fstream>
 
 #include "node/config/local_access.h"
-#include "node/demo/harness/demo_cluster.h"
 #include "node/demo/harness/loopback_port.h"
+#include "tests/cluster/cluster.h"
 #include "tests/node/net/raw_client.h"
 #include "tests/support/places.h"
 #include "tests/support/process.h"
@@ -20,7 +20,7 @@ using testing::HasSubstr;
 using testing::StartsWith;
 
 struct LargeBodies : testing::Test {
-  void SetUp() override { ASSERT_TRUE(peers->start(1)); }
+  void SetUp() override { ASSERT_TRUE(cluster[1].start()); }
 
   // Returns `start`, then copies of `item` and a comma up to about `bytes`, then `item` and `end`.
   static std::string filled(std::string start, const std::string& item, const std::string& end,
@@ -33,8 +33,8 @@ struct LargeBodies : testing::Test {
 
   // Like most HTTP libraries, this sends the whole body before it reads.
   std::string send(const std::string& line, const std::string& body) {
-    const std::string store = (peers->folder_of(1) / "store").string();
-    tests::RawClient client(peers->admin(1).address());
+    const std::string store = cluster[1].store();
+    tests::RawClient client(cluster[1].admin().address());
     client.send(line + " HTTP/1.1\r\nHost: x\r\nAuthorization: Bearer " +
                 node::read_token(node::operator_token_file(store)).value() +
                 "\r\nContent-Length: " + std::to_string(body.size()) + "\r\n\r\n");
@@ -44,7 +44,7 @@ struct LargeBodies : testing::Test {
 
   // Returns a field of the peer's /proc/PID/status.
   std::size_t memory_kib(const std::string& field) {
-    std::ifstream status("/proc/" + std::to_string(peers->pid_of(1)) + "/status");
+    std::ifstream status("/proc/" + std::to_string(cluster[1].pid()) + "/status");
     std::string word;
     while (status >> word && word != field) {
     }
@@ -58,24 +58,18 @@ struct LargeBodies : testing::Test {
 #ifndef MUSTER_SANITIZE
     const rlim_t bytes = (memory_kib("VmData:") << 10) + (mib << 20);
     const rlimit limit{bytes, bytes};
-    ASSERT_EQ(::prlimit(peers->pid_of(1), RLIMIT_DATA, &limit, nullptr), 0);
+    ASSERT_EQ(::prlimit(cluster[1].pid(), RLIMIT_DATA, &limit, nullptr), 0);
 #endif
   }
 
   void expect_peak_below([[maybe_unused]] std::size_t mib) {
-    EXPECT_TRUE(peers->running(1));
+    EXPECT_TRUE(cluster[1].running());
 #ifndef MUSTER_SANITIZE  // A sanitizer keeps freed memory.
     EXPECT_LT(memory_kib("VmHWM:") >> 10, mib);
 #endif
   }
 
-  tests::TemporaryFolder folder;
-  std::unique_ptr<node::cli::DemoCluster> peers =
-      node::cli::DemoCluster::create({.folder = folder.path(),
-                                      .binary = tests::muster_binary(),
-                                      .peers = 1,
-                                      .serves_status_page = true})
-          .value();
+  tests::LocalCluster cluster = tests::create_cluster({.peers = 1, .serves_status_page = true});
 };
 
 TEST_F(LargeBodies, AConfigValueOfEmptyObjectsIsRefusedUnread) {
@@ -103,7 +97,7 @@ TEST_F(LargeBodies, EventsThatAreTooLargeDeepOrWideAreRefusedWithAndWithoutAToke
   cap_growth(64);
   const auto send_anonymously = [&](const std::string& line, std::size_t length,
                                     const std::string& body) {
-    tests::RawClient client(peers->admin(1).address());
+    tests::RawClient client(cluster[1].admin().address());
     client.send(line + " HTTP/1.1\r\nHost: x\r\nContent-Length: " + std::to_string(length) +
                 "\r\n\r\n" + body);
     return client.read_answer();
@@ -143,18 +137,18 @@ void publish_long_history(node::cli::AdminClient& admin) {
 
 TEST_F(LargeBodies, SlowReadersOfTheStatusPageShareOneCopyWhileThePeerTakesAlerts) {
   constexpr std::size_t kReaders = 900;  // Within the usual limit of 1,024 descriptors.
-  ASSERT_NO_FATAL_FAILURE(publish_long_history(peers->admin(1)));
-  node::HttpClient fast("127.0.0.1", peers->status_port(1), tests::Process::kPatience);
+  ASSERT_NO_FATAL_FAILURE(publish_long_history(cluster[1].admin()));
+  node::HttpClient fast("127.0.0.1", cluster[1].status_port(), tests::Process::kPatience);
   const std::string file = fast.call({"GET", "/api/v2/incidents.json"}).value().body;
   ASSERT_GT(file.size() * kReaders, 500U << 20);
 
   std::deque<tests::RawClient> readers;
   while (readers.size() < kReaders)
-    readers.emplace_back(node::cli::loopback_address(peers->status_port(1)));
+    readers.emplace_back(node::cli::loopback_address(cluster[1].status_port()));
   for (auto& reader : readers) reader.send("GET /api/v2/incidents.json HTTP/1.0\r\n\r\n");
   for (auto& reader : readers)
     ASSERT_THAT(reader.read_until("\r\n\r\n"), testing::StartsWith("HTTP/1.1 200"));
-  EXPECT_TRUE(peers->admin(1).ask("POST", "/api/v1/alerts/generic", {{"title", "Disk full"}}));
+  EXPECT_TRUE(cluster[1].admin().ask("POST", "/api/v1/alerts/generic", {{"title", "Disk full"}}));
   expect_peak_below(128);
   EXPECT_TRUE(readers.front().read_to_end() == file);
 }

@@ -35,22 +35,21 @@ void expect_removals_to_win(bool removes_first) {
     file.merge_patch(patch);
     return file;
   };
-  tests::Cluster cluster;
-  ASSERT_EQ(cluster.problem(), "");
+  tests::LocalCluster cluster = tests::start_listed();
   const auto apply = [&](int peer, const Json& file) {
-    const auto answer = cluster.peers().admin(peer).ask("POST", "/apply?prune=true", file);
+    const auto answer = cluster[peer].admin().ask("POST", "/apply?prune=true", file);
     ASSERT_TRUE(answer) << answer.error().message;
   };
   apply(1, base);
-  ASSERT_EQ(cluster.settle(), "");
-  cluster.isolate(3);
+  ASSERT_EQ(tests::settle(cluster), "");
+  cluster.links().isolate(3);
   apply(1, patched(base, removes_first ? removals : edits));
   apply(3, patched(base, removes_first ? edits : removals));
-  cluster.rejoin(3);
-  ASSERT_EQ(cluster.settle(), "");
+  cluster.links().rejoin(3);
+  ASSERT_EQ(tests::settle(cluster), "");
 
   for (int peer = 1; peer <= 3; ++peer) {
-    const std::string config = cluster.peers().folder_of(peer) / "config.json";
+    const std::string config = cluster[peer].config();
     const std::string dump = tests::run_muster({"config", "dump", "--json", "--config", config});
     EXPECT_EQ(Json::parse(dump.substr(dump.find('{'))), patched(patched(base, edits), removals));
     EXPECT_THAT(tests::run_muster({"doctor", "--config", config}, 1),

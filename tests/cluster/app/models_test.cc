@@ -14,10 +14,8 @@ using testing::HasSubstr;
 using testing::Not;
 
 struct ModelCommands : testing::Test {
-  void SetUp() override { ASSERT_EQ(cluster.problem(), ""); }
-
   std::string muster(int peer, std::vector<std::string> words, int expected = 0) {
-    words.insert(words.end(), {"--config", cluster.peers().folder_of(peer) / "config.json"});
+    words.insert(words.end(), {"--config", cluster[peer].config()});
     return run_muster(words, expected);
   }
 
@@ -30,13 +28,13 @@ struct ModelCommands : testing::Test {
   }
 
   TemporaryFolder folder;
-  Cluster cluster;
+  LocalCluster cluster = start_listed();
   const std::string added = R"("added": {"events": ["task.added"], "aggregate": "count"})";
 };
 
 TEST_F(ModelCommands, ApplyShowAndReplayOnEveryPeerIncludingAnEmptyOne) {
-  cluster.send(1, {.text = "add one\nadd two"});
-  cluster.send(2, {.text = "role =sum(a1) me"});
+  send_to(cluster[1], {.text = "add one\nadd two"});
+  send_to(cluster[2], {.text = "role =sum(a1) me"});
   const std::string file = "\xEF\xBB\xBF{\"models\": {\r\n" + added + R"(,
       "roles": {"events": "incident.role_changed", "group_by": "value", "aggregate": "count"}},
       "settings": {"channel_prefix": "x-"}})";
@@ -50,10 +48,10 @@ TEST_F(ModelCommands, ApplyShowAndReplayOnEveryPeerIncludingAnEmptyOne) {
       muster(2, {"config", "get", "incident/applied"}),
       AllOf(HasSubstr("\"by\":\"operator ("), HasSubstr("commit 1a2b"), HasSubstr("muster.json")));
 
-  cluster.peers().kill(3);
-  std::filesystem::remove_all(cluster.peers().folder_of(3) / "store");
-  ASSERT_TRUE(cluster.peers().start(3));
-  ASSERT_EQ(cluster.settle(), "");
+  cluster[3].kill();
+  std::filesystem::remove_all(cluster[3].store());
+  ASSERT_TRUE(cluster[3].start());
+  ASSERT_EQ(settle(cluster), "");
   EXPECT_THAT(muster(2, {"replay", "added"}), HasSubstr("On this peer it is live"));
   for (const int peer : {1, 2, 3}) {
     EXPECT_EQ(muster(peer, {"models", "show", "added", "--complete"}), "  count\n  2\n");

@@ -26,10 +26,8 @@ class OnboardCommand : public testing::Test {
   void SetUp() override { start_new_peer("first"); }
 
   void start_new_peer(const std::string& name) {
-    peer = node::cli::DemoCluster::create(
-               {.folder = scratch.path() / name, .binary = tests::muster_binary(), .peers = 1})
-               .value();
-    config = peer->folder_of(1) / "config.json";
+    cluster.emplace(tests::create_cluster({.folder = scratch.path() / name, .peers = 1}));
+    config = (*cluster)[1].config();
     const std::string secret = scratch.path() / name / "client-secret";
     node::write_new_file(secret, "secret").value();
     json settings;
@@ -38,8 +36,8 @@ class OnboardCommand : public testing::Test {
                          {"public_url", "https://muster.example.com"},
                          {"workspaces", json::array({"*"})}};
     settings["personas"]["allow_private_addresses"] = true;
-    peer->enable_oauth(settings).value();
-    peer->start(1).value();
+    enable_oauth(*cluster, settings).value();
+    (*cluster)[1].start().value();
   }
 
   // Conversion leaves it unchanged.
@@ -65,7 +63,7 @@ class OnboardCommand : public testing::Test {
   }
 
   json exported() const { return result({"personas", "export"})["users"]; }
-  std::string state_hash() const { return peer->status(1).value().state_hash; }
+  std::string state_hash() const { return (*cluster)[1].status().value().state_hash; }
 
   // Six pairs with three distinct pictures.
   void put_sample() const {
@@ -100,7 +98,7 @@ class OnboardCommand : public testing::Test {
   tests::TemporaryFolder scratch;
   fs::path input = scratch.path() / "input";
   fs::path output = scratch.path() / "output";
-  std::unique_ptr<node::cli::DemoCluster> peer;
+  std::optional<tests::LocalCluster> cluster;
   std::string config;
 };
 
@@ -141,7 +139,7 @@ TEST_F(OnboardCommand, ADryRunChangesNothingAndNeedsNoPeer) {
   const std::string before = state_hash();
   EXPECT_THAT(muster({"onboard", input, "--dry-run"}), HasSubstr("change 6 pairs and upload 3"));
   EXPECT_EQ(state_hash(), before);
-  peer->kill(1);
+  (*cluster)[1].kill();
   EXPECT_THAT(tests::run_muster({"onboard", input, "--dry-run"}),
               HasSubstr("3 users, 6 pairs and 3 local pictures"));
   EXPECT_THAT(muster({"onboard", input, "--dry-run"}, 1),

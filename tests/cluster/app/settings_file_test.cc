@@ -31,10 +31,8 @@ services:
 )";
 
 struct SettingsFile : testing::Test {
-  void SetUp() override { ASSERT_EQ(cluster.problem(), ""); }
-
   std::string muster(std::vector<std::string> words, int expected = 0, int peer = 1) {
-    words.insert(words.end(), {"--config", cluster.peers().folder_of(peer) / "config.json"});
+    words.insert(words.end(), {"--config", cluster[peer].config()});
     return run_muster(words, expected);
   }
 
@@ -50,7 +48,7 @@ struct SettingsFile : testing::Test {
 
   TemporaryFolder folder;
   std::string path = folder.path() / "muster.yaml";
-  Cluster cluster;
+  LocalCluster cluster = start_listed();
 };
 
 TEST_F(SettingsFile, IsReadAsMeantAndItsDumpAppliesWithoutChanges) {
@@ -100,7 +98,7 @@ TEST_F(SettingsFile, HoldsACompanyOf2000PeopleAnd200Teams) {
       node::replace_file(path, people.str() + teams.str() + schedules.str() + services.str()));
   // On a slow machine, a peer can stall for long enough to start a new epoch, which ends a --wait.
   EXPECT_THAT(muster({"apply", path}), HasSubstr("Applied 2800 changes"));
-  ASSERT_EQ(cluster.settle(), "");
+  ASSERT_EQ(settle(cluster), "");
   const std::string dump = muster({"config", "dump"}, 0, 3);
   EXPECT_THAT(dump, AllOf(HasSubstr("person-1999:"), HasSubstr("second-199:")));
   check(dump, 0);

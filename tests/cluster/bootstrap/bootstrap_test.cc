@@ -1,4 +1,5 @@
-// `muster bootstrap` with real processes. Peer N has the loopback address 127.0.0.1N.
+// `muster bootstrap` with real processes. The numbers are those in the names of the peers, which
+// begin at 0. Peer N links on the loopback address 127.0.0.1N.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -11,7 +12,7 @@
 #include <utility>
 #include <vector>
 
-#include "tests/support/deployment.h"
+#include "tests/cluster/cluster.h"
 
 namespace tests {
 namespace {
@@ -19,11 +20,12 @@ namespace {
 class Bootstrap : public testing::Test {
  protected:
   Bootstrap() {
-    node::write_new_file(path("signing-secret"), Deployment::kSigningSecret).value();
+    for (const int peer : {0, 1, 2, 3}) cluster_.add(name(peer)).value();
     checked_output(init_command());
   }
 
-  [[nodiscard]] std::string path(const std::string& name) const { return folder_.path() / name; }
+  [[nodiscard]] std::string path(const std::string& name) const { return cluster_.folder() / name; }
+  [[nodiscard]] LocalPeer& member(int peer) const { return cluster_[peer + 1]; }
   static std::string name(int peer) { return "muster-" + std::to_string(peer); }
   [[nodiscard]] std::string config(int peer) const { return path(name(peer)) + "/config.json"; }
 
@@ -38,21 +40,17 @@ class Bootstrap : public testing::Test {
             "--operator-dir",
             path("operator"),
             "--address",
-            "127.0.0.1{number}:" + std::to_string(ports_[0])};
+            "127.0.0.1{number}:" + std::to_string(port_)};
   }
 
   // Does what a container does at every start.
   void start(int peer) {
-    const auto at = [&](int port) { return host(peer) + ":" + std::to_string(ports_.at(port)); };
-    const nlohmann::json settings{
-        {"peers", {{"listen", at(0)}}},
-        {"slack", {{"listen", at(1)}, {"signing_secret_file", path("signing-secret")}}},
-        {"admin", {{"listen", at(2)}}}};
+    nlohmann::json settings = member(peer).listen_settings();
+    settings["peers"]["listen"] = host(peer) + ":" + std::to_string(port_);
+    settings["slack"]["signing_secret_file"] = path("signing-secret");
     checked_output({muster_binary(), "bootstrap", "peer", "--file", path("keys.json"), "--name",
                     name(peer), "--dir", path(name(peer)), "--settings", settings.dump()});
-    processes_.at(peer) = node::cli::start_serving(muster_binary(), config(peer),
-                                                   path(name(peer) + ".log"), Process::kPatience)
-                              .value();
+    member(peer).start().value();
   }
   // Returns the exit code and the output of `muster bootstrap peer` for peer 0.
   [[nodiscard]] std::pair<int, std::string> prepare(const std::string& settings,
@@ -65,7 +63,7 @@ class Bootstrap : public testing::Test {
     const int code = process.finish();
     return {code, process.output()};
   }
-  void kill(int peer) { processes_.at(peer).reset(); }
+  void kill(int peer) { member(peer).kill(); }
   void lose_volume(int peer) {
     kill(peer);
     std::filesystem::remove_all(path(name(peer)));
@@ -76,35 +74,24 @@ class Bootstrap : public testing::Test {
   }
 
   [[nodiscard]] std::string readiness(int peer) const {
-    node::HttpCall call;
-    call.method = "GET";
-    call.target = "/readyz";
-    return client(peer).call(call).value().body;
+    return public_client(member(peer)).call({"GET", "/readyz"}).value().body;
   }
   [[nodiscard]] bool becomes(int peer, const std::string& state) const {
     return poll_until([&] { return readiness(peer) == state + "\n"; }, kPoll);
   }
 
   // Waits until the peers are ready, are linked to each other and hold the same state.
-  [[nodiscard]] bool converges(const std::vector<int>& peers) const {
-    const auto converged = [&] {
-      std::set<std::string> hashes;
-      for (const int peer : peers) {
-        const nlohmann::json now = status(peer);
-        if (now.at("ready") != true || links(now) != peers.size() - 1) return false;
-        hashes.insert(now.at("state_hash").get<std::string>());
-      }
-      return hashes.size() == 1;
-    };
-    return poll_until(converged, kPoll);
+  [[nodiscard]] bool converges(std::vector<int> peers) const {
+    for (int& peer : peers) peer = member(peer).number();
+    return poll_until([&] { return converged(cluster_, peers); }, kPoll);
   }
   [[nodiscard]] bool links_once(int peer) const {
-    return poll_until([&] { return links(status(peer)) == 1; }, kPoll);
+    return poll_until([&] { return links_on(member(peer)) == 1; }, kPoll);
   }
 
   std::string command(int peer, const std::string& text) {
     const node::cli::SlashCommand slash{.text = text, .trigger_id = node::cli::fresh_trigger_id()};
-    return client(peer).call(signed_call(slash, Deployment::kSigningSecret)).value().body;
+    return public_client(member(peer)).call(signed_call(slash, kSigningSecret)).value().body;
   }
 
   // Runs `muster peers WORDS` at peer 0.
@@ -120,22 +107,9 @@ class Bootstrap : public testing::Test {
   static constexpr std::chrono::milliseconds kPoll{20};
 
   static std::string host(int peer) { return "127.0.0.1" + std::to_string(peer); }
-  [[nodiscard]] node::HttpClient client(int peer) const {
-    return {host(peer), ports_[1], Process::kPatience};
-  }
-  [[nodiscard]] nlohmann::json status(int peer) const {
-    auto admin = node::cli::AdminClient::open({.config = config(peer)}, Process::kPatience).value();
-    return admin.ask("GET", "/status").value();
-  }
-  static std::size_t links(const nlohmann::json& status) {
-    std::size_t count = 0;
-    for (const auto& other : status.at("peers")) count += other.at("state") == "linked" ? 1 : 0;
-    return count;
-  }
 
-  TemporaryFolder folder_;
-  std::vector<std::uint16_t> ports_ = node::cli::free_loopback_ports(3).value();
-  std::array<std::optional<node::ChildProcess>, 4> processes_;
+  LocalCluster cluster_ = create_cluster({.peers = 0, .membership = LocalCluster::kCustom});
+  std::uint16_t port_ = node::cli::free_loopback_ports(1).value().front();
 };
 
 TEST_F(Bootstrap, PeersStartInAnyOrderAndLaterNeedNoOtherPeer) {
@@ -154,7 +128,9 @@ TEST_F(Bootstrap, PeersStartInAnyOrderAndLaterNeedNoOtherPeer) {
 }
 
 TEST_F(Bootstrap, OnlyAStoreThatWasDeletedIsLoggedAsDeleted) {
-  const auto log = [&](int peer) { return node::read_text_file(path(name(peer) + ".log"))->text; };
+  const auto log = [&](int peer) {
+    return node::read_text_file(member(peer).file("output"))->text;
+  };
   const auto unalarming = testing::Not(testing::ContainsRegex("was deleted|accept-restored"));
   for (int starts = 0; starts < 2; ++starts) {
     kill(0);
@@ -236,8 +212,7 @@ TEST_F(Bootstrap, InvalidSettingsNeverReplaceAValidConfiguration) {
               Pair(2, HasSubstr("absent")));
   EXPECT_THAT(prepare("{"), Pair(2, HasSubstr("invalid JSON")));
   EXPECT_EQ(node::read_text_file(config(0)).value().text, before);
-  EXPECT_TRUE(
-      node::cli::start_serving(muster_binary(), config(0), path("kept.log"), Process::kPatience));
+  EXPECT_TRUE(member(0).start());
 }
 
 TEST_F(Bootstrap, ANewPeerNeedsValidSettingsButNotItsSecrets) {

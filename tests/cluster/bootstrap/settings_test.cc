@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "node/os/text_file.h"
-#include "tests/support/deployment.h"
+#include "tests/cluster/cluster.h"
 
 namespace tests {
 namespace {

@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-#include "tests/cluster/faults/fault_cluster.h"
+#include "tests/cluster/faults/peer_faults.h"
 
 namespace tests {
 
@@ -35,8 +35,5 @@ struct FaultPlanOptions {
 
 // Returns text such as "peer 2 killed", without the time.
 [[nodiscard]] std::string describe_fault(const Fault& fault);
-
-void begin(FaultCluster& cluster, const Fault& fault);
-void end(FaultCluster& cluster, const Fault& fault);
 
 }  // namespace tests

@@ -3,16 +3,19 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
+#include <csignal>
 #include <cstdio>
 #include <cstdlib>
 #include <functional>
 #include <map>
 #include <random>
+#include <set>
 #include <thread>
 #include <utility>
 
 #include "node/os/text_file.h"
 #include "tests/cluster/faults/people.h"
+#include "tests/support/seed.h"
 
 namespace tests {
 namespace {
@@ -31,11 +34,15 @@ std::string subject_of(const std::string& violation) {
   return violation.substr(job, violation.find(',', job) - job);
 }
 
-Listeners listeners_of(const FaultCluster& cluster) {
+Listeners listeners_of(const LocalCluster& cluster) {
   return {.count = cluster.size(),
           .signing_secret = cluster.signing_secret(),
-          .port = [&cluster](int peer) { return cluster.slack_port(peer); },
+          .port = [&cluster](int peer) { return cluster[peer].slack_port(); },
           .peer = [](int peer, const node::HttpAnswer&) { return peer; }};
+}
+
+void start_if_down(LocalPeer& peer) {
+  if (!peer.running()) peer.start().value();
 }
 
 std::string how_to_repeat(const FaultPlanOptions& options) {
@@ -64,8 +71,97 @@ std::chrono::seconds cluster_length(std::chrono::seconds otherwise) {
 
 FaultRun::FaultRun(FaultPlanOptions options, std::vector<Fault> faults)
     : options_(std::move(options)),
-      cluster_(options_.peers, options_.seed),
-      faults_(std::move(faults)) {}
+      cluster_(create_cluster({.peers = options_.peers,
+                               .relayed = true,
+                               .seed = seed_of(options_.seed),
+                               .settings = {{"store", {{"disk_reserve_bytes", 0}}}},
+                               .timeouts = {.start = kClusterPatience}})),
+      faults_(std::move(faults)) {
+  for (int peer = 2; peer <= cluster_.size(); peer += 2) use_fake_clock(cluster_[peer]);
+}
+
+void FaultRun::begin(const Fault& fault) {
+  const std::chrono::milliseconds delay(fault.amount);
+  node::cli::PeerLinks& links = cluster_.links();
+  LocalPeer& peer = cluster_[fault.peer];
+  switch (fault.kind) {
+    case FaultKind::kCut:
+      return links.cut(fault.peer, fault.other);
+    case FaultKind::kOneWay:
+      return links.set_faults(fault.peer, fault.other, {.held = true});
+    case FaultKind::kSlow:
+      return links.set_faults(fault.peer, fault.other, {.delay = delay, .jitter = delay});
+    case FaultKind::kLossy:
+      return links.set_faults(fault.peer, fault.other, {.resets_per_mille = fault.amount});
+    case FaultKind::kKill:
+      return peer.kill();
+    case FaultKind::kStop:
+      return peer.signal(SIGSTOP);
+    case FaultKind::kDiskFull:
+      return fill_disk(peer);
+    case FaultKind::kIoError:
+      sync_breakers_[fault.peer] = break_syncs(peer);
+      return;
+    case FaultKind::kClock:
+      return step_clock(peer, std::chrono::seconds(fault.amount));
+  }
+}
+
+void FaultRun::end(const Fault& fault) {
+  LocalPeer& peer = cluster_[fault.peer];
+  switch (fault.kind) {
+    case FaultKind::kCut:
+      return cluster_.links().heal(fault.peer, fault.other);
+    case FaultKind::kOneWay:
+    case FaultKind::kSlow:
+    case FaultKind::kLossy:
+      return cluster_.links().set_faults(fault.peer, fault.other, {});
+    case FaultKind::kKill:
+      return start_if_down(peer);
+    case FaultKind::kStop:
+      return peer.signal(SIGCONT);
+    case FaultKind::kDiskFull:
+      return free_disk(peer);
+    case FaultKind::kIoError:
+      restore_syncs(fault.peer);
+      return start_if_down(peer);  // The peer is allowed to have exited.
+    case FaultKind::kClock:
+      return step_clock(peer, std::chrono::seconds(0));
+  }
+}
+
+void FaultRun::restore_syncs(int peer) {
+  if (auto& breaker = sync_breakers_[peer]) breaker->stop(kClusterPatience);
+}
+
+void FaultRun::heal_all() {
+  cluster_.links().heal_all();
+  for (LocalPeer& peer : cluster_) {
+    peer.signal(SIGCONT);
+    restore_syncs(peer.number());
+    free_disk(peer);
+    step_clock(peer, std::chrono::seconds(0));
+    start_if_down(peer);
+  }
+}
+
+// Waits until all peers take changes and have the same state hash, and returns it.
+crdt::Result<std::string> FaultRun::common_hash() {
+  std::set<std::string> hashes;
+  const auto are_equal = [&] {
+    hashes.clear();
+    for (LocalPeer& peer : cluster_) {
+      // A peer whose disk keeps failing may exit, even a little later. Restart it as systemd would.
+      if (!peer.running() && peer.exit_code() == 1 && !peer.start()) return false;
+      const auto seen = peer.status();
+      if (!seen || seen->read_only) return false;
+      hashes.insert(seen->state_hash);
+    }
+    return hashes.size() == 1;
+  };
+  if (poll_until(are_equal, std::chrono::milliseconds(5), kClusterPatience)) return *hashes.begin();
+  return crdt::Error("the peers did not become equal and writable" + logs_of(cluster_));
+}
 
 // Begins and ends each fault at its scheduled time.
 void FaultRun::run_faults() {
@@ -73,16 +169,16 @@ void FaultRun::run_faults() {
   for (const Fault& fault : faults_) {
     agenda.emplace(fault.at, [this, &fault] {
       history_.note(describe_fault(fault));
-      begin(cluster_, fault);
+      begin(fault);
     });
     agenda.emplace(fault.at + fault.lasts, [this, &fault] {
       history_.note("over: " + describe_fault(fault));
-      end(cluster_, fault);
+      end(fault);
     });
   }
   const auto start = Clock::now();
   for (const auto& [at, act] : agenda) {
-    if (at >= options_.length || !cluster_.problem().empty()) break;
+    if (at >= options_.length) break;
     std::this_thread::sleep_until(start + at);
     act();
   }
@@ -90,14 +186,19 @@ void FaultRun::run_faults() {
 }
 
 std::vector<std::string> FaultRun::run() {
-  if (!cluster_.problem().empty()) return {"start: " + cluster_.problem()};
+  if (const auto started = cluster_.start_all(); !started)
+    return {"start: " + started.error().message};
+  if (const auto hash = common_hash(); !hash) return {"start: " + hash.error().message};
   People people(listeners_of(cluster_), history_, options_.seed);
-  run_faults();
-  history_.note("everything heals");
-  cluster_.heal_all();
+  try {
+    run_faults();
+    history_.note("everything heals");
+    heal_all();
+  } catch (const std::runtime_error& error) {  // No injected fault explains it.
+    return {std::string("trouble: ") + error.what()};
+  }
   people.finish();
   print_figures();
-  if (!cluster_.problem().empty()) return {"trouble: " + cluster_.problem()};
   if (std::string problem = collect(people.rooms()); !problem.empty()) {
     return {"unequal: " + problem};
   }
@@ -107,18 +208,18 @@ std::vector<std::string> FaultRun::run() {
 // A peer that was paused may still process queued requests after the hashes match. The lists
 // therefore count only if the hash is the same before and after reading them.
 std::string FaultRun::collect(const std::vector<std::string>& rooms) {
-  const auto deadline = Clock::now() + FaultCluster::kPatience;
+  const auto deadline = Clock::now() + kClusterPatience;
   for (;;) {
-    const auto before = cluster_.settle();
+    const auto before = common_hash();
     if (!before) return before.error().message;
     for (int peer = 1; peer <= cluster_.size(); ++peer) {
       for (const std::string& room : rooms) {
-        const auto list = list_of(cluster_.slack_port(peer), cluster_.signing_secret(), room);
+        const auto list = list_of(cluster_[peer].slack_port(), cluster_.signing_secret(), room);
         if (!list) return "peer " + std::to_string(peer) + ": " + list.error().message;
         at_the_end_[peer][room] = *list;
       }
     }
-    const auto after = cluster_.settle();
+    const auto after = common_hash();
     if (after && *after == *before) return {};
     if (Clock::now() >= deadline) return "the peers do not come to rest";
   }
@@ -138,7 +239,7 @@ void FaultRun::print_figures() const {
       "%llu resets\n",
       static_cast<unsigned long long>(options_.seed), history_.commands().size(), acknowledged,
       attempts, faults_.size(), by_kind.size(),
-      static_cast<unsigned long long>(cluster_.resets_drawn()));
+      static_cast<unsigned long long>(cluster_.links().resets_drawn()));
   for (const FaultKind kind : options_.kinds) {
     if (std::string lack = missing_support(kind); !lack.empty()) {
       std::printf("left out: %s\n", lack.c_str());
@@ -156,7 +257,11 @@ std::string FaultRun::failure_report(const std::vector<std::string>& violations)
       subjects.push_back(subject);
     }
   }
-  const std::string folder = cluster_.keep();
+  cluster_.keep_folder();
+  const LocalPeer& last = cluster_[cluster_.size()];  // Its small disk disappears with this object.
+  std::error_code ignored;
+  std::filesystem::copy(last.store(), last.file("store-copy"), ignored);
+  const std::string folder = cluster_.folder();
   static_cast<void>(node::write_new_file(folder + "/history", history_.text({})));
   for (std::size_t i = 0; i < std::min(subjects.size(), kHistoriesShown); ++i) {
     out += "What was said and done about " + subjects[i] + ":\n" + history_.text(subjects[i]);

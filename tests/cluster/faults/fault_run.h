@@ -4,15 +4,19 @@
 // the commands, but not their interleaving, so the history of a failure is more useful than its
 // seed. The report has both.
 //
+// The last peer has a small disk, and even-numbered peers have a fake clock.
+//
 // Not thread-safe. run() starts and joins the threads of People.
 #pragma once
 
+#include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
-#include "tests/cluster/faults/fault_cluster.h"
 #include "tests/cluster/faults/fault_plan.h"
 #include "tests/cluster/faults/history.h"
+#include "tests/cluster/faults/peer_faults.h"
 
 namespace tests {
 
@@ -29,12 +33,19 @@ class FaultRun {
   [[nodiscard]] std::string failure_report(const std::vector<std::string>& violations);
 
  private:
+  void begin(const Fault& fault);
+  void end(const Fault& fault);
+  void restore_syncs(int peer);
+  void heal_all();
   void run_faults();
+  [[nodiscard]] crdt::Result<std::string> common_hash();
   [[nodiscard]] std::string collect(const std::vector<std::string>& rooms);
   void print_figures() const;
 
   FaultPlanOptions options_;
-  FaultCluster cluster_;
+  LocalCluster cluster_;
+  SmallDisk disk_{cluster_[cluster_.size()]};
+  std::map<int, std::optional<node::ChildProcess>> sync_breakers_;  // By peer.
   History history_;
   std::vector<Fault> faults_;
   FinalLists at_the_end_;

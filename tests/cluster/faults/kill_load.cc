@@ -5,7 +5,6 @@
 #include <atomic>
 #include <condition_variable>
 #include <cstdio>
-#include <deque>
 #include <mutex>
 #include <random>
 #include <thread>
@@ -30,10 +29,7 @@ std::string task_of(int number) {
 // that killing it always interrupts requests.
 class Clients {
  public:
-  explicit Clients(Cluster& cluster) : cluster_(cluster) {
-    for (int peer = 1; peer <= cluster.peers().size(); ++peer) {
-      ports_.emplace_back(cluster.peers().slack_port(peer));
-    }
+  explicit Clients(LocalCluster& cluster) : cluster_(cluster) {
     for (int client = 0; client < kClients; ++client) {
       threads_.emplace_back([this, client] { run(client); });
     }
@@ -57,9 +53,6 @@ class Clients {
   }
 
   void aim_at(int peer) { target_ = peer; }
-
-  // A restarted peer may have another port.
-  void moved(int peer, std::uint16_t port) { ports_[static_cast<std::size_t>(peer - 1)] = port; }
 
   // Waits until `acknowledged` commands have succeeded. Returns false if a client gave up.
   bool wait_for(int acknowledged) {
@@ -88,11 +81,11 @@ class Clients {
 
   bool send_until_acknowledged(int number) {
     const node::HttpCall call =
-        cluster_.sign(slash({.text = "add " + task_of(number), .channel = channel_of(number)}));
-    const auto deadline = std::chrono::steady_clock::now() + Cluster::kPatience;
+        sign_command(slash({.text = "add " + task_of(number), .channel = channel_of(number)}));
+    const auto deadline = std::chrono::steady_clock::now() + kClusterPatience;
     for (int attempt = 0; std::chrono::steady_clock::now() < deadline; ++attempt) {
-      const auto peer = static_cast<std::size_t>(target_ - 1 + attempt) % ports_.size();
-      node::HttpClient client("127.0.0.1", ports_[peer], std::chrono::seconds(3));
+      const int peer = 1 + (target_ - 1 + attempt) % cluster_.size();
+      node::HttpClient client("127.0.0.1", cluster_[peer].slack_port(), std::chrono::seconds(3));
       const auto answer = client.call(call);
       // A refusal also has status 200, so that Slack shows it. Only an acknowledgement names the
       // task.
@@ -101,13 +94,12 @@ class Clients {
       }
       ++retried_;
       // No peer accepted it. Pause briefly, so that retries overlap the restart.
-      if (peer + 1 == ports_.size()) std::this_thread::sleep_for(std::chrono::milliseconds(1));
+      if (peer == cluster_.size()) std::this_thread::sleep_for(std::chrono::milliseconds(1));
     }
     return false;
   }
 
-  Cluster& cluster_;
-  std::deque<std::atomic<std::uint16_t>> ports_;
+  LocalCluster& cluster_;
   std::atomic<int> target_{1};
   std::atomic<int> retried_{0};
   std::mutex mutex_;
@@ -119,13 +111,13 @@ class Clients {
 };
 
 // Kills and restarts the peer `first`, or all peers beginning with that one.
-std::string restart(node::cli::DemoCluster& peers, int first, bool all) {
+std::string restart(LocalCluster& peers, int first, bool all) {
   const int count = all ? peers.size() : 1;
   const auto nth = [&](int i) { return 1 + (first - 1 + i) % peers.size(); };
-  for (int i = 0; i < count; ++i) ::kill(peers.pid_of(nth(i)), SIGKILL);  // Kill all at once.
-  for (int i = 0; i < count; ++i) peers.kill(nth(i));                     // Then reap them.
+  for (int i = 0; i < count; ++i) peers[nth(i)].signal(SIGKILL);  // Kill all at once.
+  for (int i = 0; i < count; ++i) peers[nth(i)].kill();           // Then reap them.
   for (int i = 0; i < count; ++i) {
-    if (auto started = peers.start(nth(i)); !started) return started.error().message;
+    if (auto started = peers[nth(i)].start(); !started) return started.error().message;
   }
   return {};
 }
@@ -133,8 +125,6 @@ std::string restart(node::cli::DemoCluster& peers, int first, bool all) {
 }  // namespace
 
 std::string KillLoad::run() {
-  if (!cluster_.problem().empty()) return cluster_.problem();
-  node::cli::DemoCluster& peers = cluster_.peers();
   const unsigned seed = std::random_device()();
   std::mt19937 random(seed);
   Clients clients(cluster_);
@@ -147,26 +137,25 @@ std::string KillLoad::run() {
     // Kills at a random point of a request, possibly between its commit and its reply.
     std::this_thread::sleep_for(std::chrono::microseconds(random() % 4000));
     const bool all = options_.all_every > 0 && kill % options_.all_every == 0;
-    if (std::string problem = restart(peers, target, all); !problem.empty()) return problem;
-    for (int peer = 1; peer <= peers.size(); ++peer) clients.moved(peer, peers.slack_port(peer));
+    if (std::string problem = restart(cluster_, target, all); !problem.empty()) return problem;
     target = 1 + static_cast<int>(random() % 3);
   }
   clients.allow(kCommands);
   if (!clients.wait_for(kCommands)) return "a command found no peer";
   clients.join();
   if (options_.all_every > 0) {
-    if (std::string problem = restart(peers, target, true); !problem.empty()) return problem;
+    if (std::string problem = restart(cluster_, target, true); !problem.empty()) return problem;
   }
   std::printf("%d commands, %d kills at moments drawn from %u, %d attempts were retried\n",
               kCommands, kKills, seed, clients.retried());
-  return cluster_.settle();
+  return settle(cluster_);
 }
 
 std::vector<std::string> KillLoad::violations() {
   std::vector<std::string> violations;
-  for (int peer = 1; peer <= cluster_.peers().size(); ++peer) {
+  for (int peer = 1; peer <= cluster_.size(); ++peer) {
     for (int first = 0; first < kCommands; first += kTasksPerChannel) {
-      const std::string list = cluster_.list(peer, channel_of(first));
+      const std::string list = list_on(cluster_[peer], channel_of(first));
       for (int number = first; number < first + kTasksPerChannel; ++number) {
         const int count = count_of(list, task_of(number));
         const std::string where = task_of(number) + " on peer " + std::to_string(peer);

@@ -34,7 +34,7 @@ class KillLoad {
 
  private:
   Options options_;
-  Cluster cluster_;
+  LocalCluster cluster_ = start_listed();
 };
 
 }  // namespace tests

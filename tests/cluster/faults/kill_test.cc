@@ -7,8 +7,8 @@
 namespace {
 
 using testing::IsEmpty;
-using tests::Cluster;
 using tests::KillLoad;
+using tests::LocalCluster;
 using tests::UserCommand;
 
 TEST(Kill, FiftyKillsNeitherLoseNorDuplicateAnAcknowledgedCommand) {
@@ -20,23 +20,22 @@ TEST(Kill, FiftyKillsNeitherLoseNorDuplicateAnAcknowledgedCommand) {
 TEST(Kill, RestartingAllPeersKeepsAllData) {
   constexpr int kTasks = 10;
   const auto name = [](int number) { return "job-" + std::to_string(number); };
-  Cluster cluster;
-  ASSERT_EQ(cluster.problem(), "");
+  LocalCluster cluster = tests::start_listed();
   for (int number = 0; number < kTasks; ++number) {
-    cluster.send(1 + number % 3, UserCommand{.text = "add " + name(number)});
+    tests::send_to(cluster[1 + number % 3], UserCommand{.text = "add " + name(number)});
   }
-  ASSERT_EQ(cluster.settle(), "");
-  const std::string hash = cluster.hash_of(1);
-  for (int peer = 1; peer <= 3; ++peer) cluster.peers().kill(peer);
+  ASSERT_EQ(tests::settle(cluster), "");
+  const std::string hash = tests::hash_on(cluster[1]);
+  for (int peer = 1; peer <= 3; ++peer) cluster[peer].kill();
   for (int peer = 1; peer <= 3; ++peer) {
-    const auto started = cluster.peers().start(peer);
+    const auto started = cluster[peer].start();
     ASSERT_TRUE(started) << started.error().message;
   }
-  ASSERT_EQ(cluster.settle(), "");
+  ASSERT_EQ(tests::settle(cluster), "");
   for (int peer = 1; peer <= 3; ++peer) {
-    EXPECT_EQ(cluster.hash_of(peer), hash);
+    EXPECT_EQ(tests::hash_on(cluster[peer]), hash);
     for (int number = 0; number < kTasks; ++number) {
-      EXPECT_EQ(tests::count_of(cluster.list(peer), name(number)), 1);
+      EXPECT_EQ(tests::count_of(tests::list_on(cluster[peer]), name(number)), 1);
     }
   }
 }

@@ -7,7 +7,6 @@
 
 #include "slack/base/json/json_reader.h"
 #include "tests/cluster/cluster.h"
-#include "tests/support/deployment.h"
 
 namespace tests {
 
@@ -36,7 +35,7 @@ struct WithAlertmanager : testing::Test {
 
   Json tell_manager(const std::string& method, const std::string& path, const Json& body) const {
     const auto answer =
-        node::HttpClient("127.0.0.1", port, Cluster::kPatience)
+        node::HttpClient("127.0.0.1", port, kClusterPatience)
             .call({method, "/api/v2" + path, {{"Content-Type", "application/json"}}, body.dump()});
     EXPECT_EQ(answer.value().status, 200) << answer->body;
     return slack::parse_json(answer->body).value_or(nullptr);

@@ -15,16 +15,14 @@ using testing::AllOf;
 using testing::HasSubstr;
 
 struct AlertCommands : testing::Test {
-  void SetUp() override { ASSERT_EQ(cluster.problem(), ""); }
-
-  std::string file(const std::string& name) { return cluster.peers().folder_of(1) / name; }
+  std::string file(const std::string& name) { return cluster[1].folder() / name; }
 
   std::string muster(std::vector<std::string> words, int exit_code = 0) {
     words.insert(words.end(), {"--config", file("config.json")});
     return tests::run_muster(std::move(words), exit_code);
   }
 
-  tests::Cluster cluster;
+  tests::LocalCluster cluster = tests::start_listed();
 };
 
 TEST_F(AlertCommands, AGrantedSenderDeliversMegabytesAndDoctorNamesARefusal) {
@@ -38,7 +36,7 @@ TEST_F(AlertCommands, AGrantedSenderDeliversMegabytesAndDoctorNamesARefusal) {
                                 {"startsAt", slack::timestamp_text(node::read_clock().wall)}});
     }
     const auto answer =
-        node::HttpClient("127.0.0.1", cluster.peers().admin_port(peer), tests::Cluster::kPatience)
+        node::HttpClient("127.0.0.1", cluster[peer].admin_port(), tests::kClusterPatience)
             .call({"POST",
                    "/api/v1/alerts/grafana?wait=all&timeout=60s",
                    {{"Authorization", "Bearer " + token.substr(0, token.find('\n'))}},

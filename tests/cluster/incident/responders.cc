@@ -6,7 +6,7 @@
 #include "node/demo/harness/event_sender.h"
 #include "node/os/clock.h"
 #include "slack/base/markup/reply_phrases.h"
-#include "tests/support/deployment.h"
+#include "tests/cluster/cluster.h"
 
 namespace tests {
 namespace {
@@ -18,10 +18,7 @@ bool has_effect_kind(const slack::fake::ChannelMessage& message, const std::stri
 }  // namespace
 
 Responders::Responders(const std::string& channel_name) {
-  if (!cluster_.problem().empty()) throw std::runtime_error(cluster_.problem());
-  auto& peers = cluster_.peers();
-  slack_->send_events_to({peers.slack_port(1), peers.slack_port(2), peers.slack_port(3)},
-                         peers.signing_secret());
+  slack_->send_events_to(cluster_.slack_ports(), kSigningSecret);
   // The app has not been invited, so it has to join by itself.
   slack_->with([&](auto& api) {
     api.directory().add({.id = kChannel, .name = channel_name, .has_everyone = true});
@@ -41,8 +38,7 @@ void Responders::add_user(const std::string& id, const std::string& real_name) {
 }
 
 void Responders::configure(const std::string& key, const std::string& json) {
-  checked_output({muster_binary(), "config", "set", key, json, "--config",
-                  cluster_.peers().folder_of(1) / "config.json"});
+  checked_output({muster_binary(), "config", "set", key, json, "--config", cluster_[1].config()});
   settle();
 }
 
@@ -67,7 +63,7 @@ void Responders::press(int peer, const std::string& user, const std::string& but
 }
 
 void Responders::settle() {
-  if (const std::string problem = cluster_.settle(); !problem.empty()) {
+  if (const std::string problem = tests::settle(cluster_); !problem.empty()) {
     throw std::runtime_error(problem);
   }
 }
@@ -119,9 +115,9 @@ std::string Responders::ask(int peer, const std::string& user, const std::string
 
 int Responders::notifying_peer() {
   std::pair<std::uint64_t, int> most;
-  for (int peer = 1; peer <= cluster_.peers().size(); ++peer) {
-    if (!cluster_.peers().running(peer)) continue;
-    const auto status = nlohmann::json::parse(cluster_.peers().status_text(peer).value());
+  for (int peer = 1; peer <= cluster_.size(); ++peer) {
+    if (!cluster_[peer].running()) continue;
+    const auto status = nlohmann::json::parse(cluster_[peer].status_text().value());
     most = std::max(most, {status.at("counters").at("notices_posted").get<std::uint64_t>(), peer});
   }
   return most.second;
@@ -131,7 +127,7 @@ void Responders::await(const std::string& what, const std::function<bool()>& con
   if (poll_until(condition, std::chrono::milliseconds(20))) return;
   std::string problem = "timed out waiting for " + what;
   for (const auto& message : posted(kChannel)) problem.append("\n").append(message.blocks);
-  throw std::runtime_error(problem + cluster_.evidence());
+  throw std::runtime_error(problem + logs_of(cluster_));
 }
 
 void Responders::await_board(const std::string& text) {
@@ -146,11 +142,7 @@ void Responders::await_notice(const std::string& text) {
 }
 
 std::string Responders::deliver(int peer, const std::string& body) {
-  auto& peers = cluster_.peers();
-  node::HttpClient client("127.0.0.1", peers.slack_port(peer), Cluster::kPatience);
-  const auto answer = client.call(node::cli::signed_body(body, peers.signing_secret())).value();
-  if (answer.status == 200) return answer.body;
-  throw std::runtime_error("status " + std::to_string(answer.status) + ": " + answer.body);
+  return deliver_to(cluster_[peer], node::cli::signed_body(body, kSigningSecret));
 }
 
 Responders::Messages containing(Responders::Messages messages, std::string_view text) {

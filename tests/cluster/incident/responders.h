@@ -24,7 +24,7 @@ class Responders {
 
   explicit Responders(const std::string& channel_name);
 
-  [[nodiscard]] Cluster& cluster() { return cluster_; }
+  [[nodiscard]] LocalCluster& cluster() { return cluster_; }
   void add_user(const std::string& id, const std::string& real_name);
   // Runs `muster config set` and waits until all peers have the value.
   void configure(const std::string& key, const std::string& json);
@@ -63,7 +63,7 @@ class Responders {
   std::unique_ptr<node::cli::DemoSlack> slack_ = node::cli::DemoSlack::open().value();
   node::cli::Relay relay_;
   std::uint16_t lane_ = 0;
-  Cluster cluster_{open_lane()};
+  LocalCluster cluster_ = start_listed(open_lane());
 };
 
 // The messages whose blocks contain `text`.

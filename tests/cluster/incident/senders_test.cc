@@ -9,22 +9,19 @@
 #include "tests/cluster/cluster.h"
 #include "tests/cluster/incident/alertmanager.h"
 #include "tests/support/alert_samples.h"
-#include "tests/support/deployment.h"
 
 namespace {
 
 struct RealAlertmanager : tests::WithAlertmanager {
   void set_up_peers() override {
-    ASSERT_EQ(cluster.problem(), "");
     const std::string file = scratch.path() / "key";
     tests::run_muster({"admins", "grant", "am", "--role", "alerts", "--routing-key", "--to", file,
-                       "--wait", "all", "--timeout", "60s", "--config",
-                       cluster.peers().folder_of(1) / "config.json"});
+                       "--wait", "all", "--timeout", "60s", "--config", cluster[1].config()});
     key = slack::trim(node::read_text_file(file).value().text);
   }
 
   std::string url_of(int peer) {
-    return "http://" + node::cli::loopback_address(cluster.peers().admin_port(peer));
+    return "http://" + node::cli::loopback_address(cluster[peer].admin_port());
   }
 
   // Starts Alertmanager with one receiver, which gets each group again every second.
@@ -40,7 +37,7 @@ struct RealAlertmanager : tests::WithAlertmanager {
   }
 
   nlohmann::json read(int peer, const std::string& path) {
-    return cluster.peers().admin(peer).ask("GET", path).value();
+    return cluster[peer].admin().ask("GET", path).value();
   }
 
   // The receiver must name peers 1 and 2. Peer 3 learns everything from them.
@@ -66,14 +63,14 @@ struct RealAlertmanager : tests::WithAlertmanager {
     EXPECT_EQ(incidents[0]["severity"]["name"], "1");
     EXPECT_THAT(timeline, testing::AllOf(testing::HasSubstr("Only 1% is free"),
                                          testing::HasSubstr("team=db")));
-    ASSERT_EQ(cluster.settle(), "");
+    ASSERT_EQ(tests::settle(cluster), "");
     for (int peer = 1; peer <= 3; ++peer) {
       EXPECT_EQ(read(peer, "/api/v1/incidents")["incidents"].size(), 1U);
       EXPECT_THAT(read(peer, "/status")["refused_alerts"], testing::IsEmpty());
     }
   }
 
-  tests::Cluster cluster;
+  tests::LocalCluster cluster = tests::start_listed();
   std::string key;
 };
 
@@ -97,7 +94,7 @@ TEST_F(RealAlertmanager, ItsWatchdogFeedsAHeartbeatUntilItEnds) {
       {"url", url_of(1) + "/api/v1/alerts/heartbeats/watchdog"},
       {"http_config", {{"basic_auth", {{"username", "am"}, {"password", key}}}}}};
   ASSERT_NO_FATAL_FAILURE(start({{"webhook_configs", nlohmann::json::array({webhook})}}));
-  ASSERT_TRUE(cluster.peers().admin(1).ask("POST", "/apply?wait=all&timeout=60s", file));
+  ASSERT_TRUE(cluster[1].admin().ask("POST", "/apply?wait=all&timeout=60s", file));
   report("Watchdog", false);
   const auto state = [&] { return read(2, "/api/v1/heartbeats")["heartbeats"][0]["state"]; };
   ASSERT_TRUE(tests::poll_until([&] { return state() == "ok"; }));
@@ -109,14 +106,11 @@ TEST_F(RealAlertmanager, ItsWatchdogFeedsAHeartbeatUntilItEnds) {
 }
 
 TEST(SendersToken, ReachesNoFileOfAPeerThatLogsAtDebugLevel) {
-  const tests::TemporaryFolder folder;
-  const auto peers = node::cli::DemoCluster::create(
-                         {.folder = folder.path(), .binary = tests::muster_binary(), .peers = 1})
-                         .value();
-  peers->add_settings({{"log", {{"level", "debug"}}}});
-  ASSERT_TRUE(peers->start(1));
+  const auto peers =
+      tests::create_cluster({.peers = 1, .settings = {{"log", {{"level", "debug"}}}}});
+  ASSERT_TRUE(peers[1].start());
   const nlohmann::json grant{{"name", "am"}, {"role", "alerts"}, {"routing_key", true}};
-  const std::string key = peers->admin(1).ask("POST", "/api/v1/tokens", grant).value()["token"];
+  const std::string key = peers[1].admin().ask("POST", "/api/v1/tokens", grant).value()["token"];
   const std::string basic = slack::to_base64("am:" + key);
   const std::string generic = tests::alert_sample("generic");
   const std::string event =
@@ -136,15 +130,15 @@ TEST(SendersToken, ReachesNoFileOfAPeerThatLogsAtDebugLevel) {
       {{"POST", "/api/v1/alert/generic?token=" + key, {}, generic}, 401},
       {{"POST", "/api/v1/alerts/generic?token=" + key, {}, std::string(2 << 20, ' ')}, 413}};
   for (const auto& [call, status] : calls) {
-    node::HttpClient client("127.0.0.1", peers->admin_port(1), tests::Cluster::kPatience);
+    node::HttpClient client("127.0.0.1", peers[1].admin_port(), tests::kClusterPatience);
     EXPECT_EQ(client.call(call).value().status, status) << call.target;
   }
-  EXPECT_EQ(peers->send(1, calls[0].first).value().status, 404) << "on Slack's listener";
-  EXPECT_THAT(peers->status_text(1).value(), testing::Not(testing::HasSubstr(key)));
-  ASSERT_TRUE(peers->stop(1));
-  EXPECT_THAT(node::read_text_file(peers->folder_of(1) / "log").value().text,
+  EXPECT_EQ(peers[1].send(calls[0].first).value().status, 404) << "on Slack's listener";
+  EXPECT_THAT(peers[1].status_text().value(), testing::Not(testing::HasSubstr(key)));
+  ASSERT_TRUE(peers[1].stop());
+  EXPECT_THAT(node::read_text_file(peers[1].file("log")).value().text,
               testing::HasSubstr("POST /api/v1/alerts/generic"));
-  tests::Process grep({"/bin/grep", "-raF", "-e", key, "-e", basic, folder.path()});
+  tests::Process grep({"/bin/grep", "-raF", "-e", key, "-e", basic, peers.folder()});
   EXPECT_EQ(grep.finish(), 1) << grep.output();
 }
 

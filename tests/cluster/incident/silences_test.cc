@@ -5,7 +5,6 @@ namespace {
 
 struct AlertmanagerSilences : tests::WithAlertmanager {
   void set_up_peers() override {
-    ASSERT_EQ(cluster.problem(), "");
     workspace->with([](auto& api) { api.users().add({.id = "U012AB3CD", .real_name = "Ann"}); });
     ask("POST", "/apply?wait=all&timeout=60s", Json::parse(R"({
         "policies": {"web": {"steps": [{"notify": [{"person": "U012AB3CD"}], "wait": "2s"}]}},
@@ -22,19 +21,19 @@ struct AlertmanagerSilences : tests::WithAlertmanager {
         "inhibit_rules": [{"source_matchers": ["alertname=Down"],
                            "target_matchers": ["alertname=Slow"]}]})");
     Json& webhook = config["receivers"][0]["webhook_configs"][0];
-    webhook["url"] = "http://" + node::cli::loopback_address(cluster.peers().admin_port(1)) +
+    webhook["url"] = "http://" + node::cli::loopback_address(cluster[1].admin_port()) +
                      "/api/v1/alerts/alertmanager";
     webhook["http_config"]["authorization"]["credentials"] = token;
     start_manager(config);
   }
 
   Json ask(const std::string& method, const std::string& path, const Json& body = {}) {
-    return cluster.peers().admin(1).ask(method, path, body).value();
+    return cluster[1].admin().ask(method, path, body).value();
   }
 
   // Returns the reason for the alert's silence, "loud" without one, or "" unless it fires.
   std::string silence_of(const std::string& name) {
-    const Json list = cluster.peers().admin(2).ask("GET", "/api/v1/alerts").value();
+    const Json list = cluster[2].admin().ask("GET", "/api/v1/alerts").value();
     for (const Json& alert : list.at("alerts")) {
       if (!slack::string_at(alert, "title").starts_with(name)) continue;
       const Json& silence = alert.at("silence");
@@ -59,7 +58,7 @@ struct AlertmanagerSilences : tests::WithAlertmanager {
 
   // Pages must arrive, because an alert of which nobody has heard does not fall silent.
   std::unique_ptr<node::cli::DemoSlack> workspace = node::cli::DemoSlack::open().value();
-  tests::Cluster cluster{workspace->url()};
+  tests::LocalCluster cluster = tests::start_listed(workspace->url());
 };
 
 TEST_F(AlertmanagerSilences, ASilencedAlertIsStaleUntilItIsReportedAgain) {

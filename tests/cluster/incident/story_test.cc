@@ -81,13 +81,13 @@ class IncidentStory : public testing::Test {
 
   // Both sides can reach Slack. Chen's status is the later one, so Ben's loses.
   void collide_across_a_partition() {
-    team.cluster().isolate(3);
+    team.cluster().links().isolate(3);
     team.settle();
     team.type(3, kBen, "/ir 2 !red");
     team.type(3, kBen, "/ir add Alert on connection pool saturation <@UBEN|ben>");
     wait_for_next_second();
     team.type(1, kChen, "/ir 2 !green");
-    team.cluster().rejoin(3);
+    team.cluster().links().rejoin(3);
     team.settle();
 
     team.await("the DM about the collision", [&] { return !collision_messages(kBen).empty(); });
@@ -108,7 +108,7 @@ class IncidentStory : public testing::Test {
     team.set_slack_down(true);
     team.type(killed, kBen, "/ir done 2");
     team.type(killed, kChen, "/ir note 2 All pods run the previous build again.");
-    team.cluster().peers().kill(killed);
+    team.cluster()[killed].kill();
     team.type(survivor, kDana, "/ir done 3 4");
     team.type(survivor % 3 + 1, kAmara, "/ir status monitoring The error rate is back to normal.");
     EXPECT_EQ(team.notices().size(), notices_before);
@@ -122,7 +122,7 @@ class IncidentStory : public testing::Test {
     EXPECT_THAT(team.notices().back().blocks,
                 testing::ContainsRegex("<@UBEN> finished #2.*<@UDANA> finished #3.*finished #4.*"
                                        "<@UAMARA> moved the incident to monitoring"));
-    team.cluster().peers().start(killed).value();
+    team.cluster()[killed].start().value();
     team.settle();
     restarted = killed;
   }

@@ -11,12 +11,9 @@ namespace tests {
 
 using node::cli::DemoSlack;
 
-Deployment::Options persona_options(const DemoSlack& slack, const nlohmann::json& settings) {
-  return {.api_url = slack.url(),
-          .bot_token = node::cli::kDemoToken,
-          .drain_ms = 0,
-          .oauth = true,
-          .settings = settings};
+LocalCluster start_with_oauth(const DemoSlack& slack, nlohmann::json settings) {
+  settings["drain_ms"] = 0;
+  return start_invited({.slack_api_url = slack.url(), .settings = settings}, OAuth::kOn);
 }
 
 std::string file_bytes(const std::string& path) {
@@ -27,10 +24,10 @@ std::string file_bytes(const std::string& path) {
   return bytes.str();
 }
 
-PersonaDriver::PersonaDriver(const Deployment& cluster, DemoSlack& slack, std::size_t workspace)
+PersonaDriver::PersonaDriver(const LocalCluster& cluster, DemoSlack& slack, std::size_t workspace)
     : cluster_(cluster), slack_(slack), workspace_(workspace) {
   slack_.with([&](auto& api) { team_ = api.setup().team; }, workspace_);
-  slack_.send_events_to(cluster_.public_ports(), Deployment::kSigningSecret);
+  slack_.send_events_to(cluster_.slack_ports(), kSigningSecret);
 }
 
 void PersonaDriver::add_user(const std::string& user, bool admin) {
@@ -41,25 +38,24 @@ void PersonaDriver::add_user(const std::string& user, bool admin) {
       workspace_);
 }
 
-void PersonaDriver::install(std::size_t peer) {
+void PersonaDriver::install(int peer) {
   const std::string admin = "UADMIN" + team_;
-  const std::uint16_t port = cluster_.public_port(peer);
+  const std::uint16_t port = cluster_[peer].slack_port();
   add_user(admin, true);
   DemoSlack::consent(admin, {port, port, node::cli::kInstallLink}).value();
 }
 
-void PersonaDriver::onboard(std::size_t peer, const std::string& user) {
-  auto admin = cluster_.admin_client(peer);
-  node::cli::PersonaAdmin(admin, team_, user)
+void PersonaDriver::onboard(int peer, const std::string& user) {
+  node::cli::PersonaAdmin(cluster_[peer].admin(), team_, user)
       .onboard({{kAway, away_name(user), away_photo}})
       .value();
 }
 
-void PersonaDriver::connect(std::size_t peer, const std::string& user) {
-  DemoSlack::consent(user, {cluster_.public_port(peer), cluster_.public_port(peer)}).value();
+void PersonaDriver::connect(int peer, const std::string& user) {
+  DemoSlack::consent(user, {cluster_[peer].slack_port(), cluster_[peer].slack_port()}).value();
 }
 
-void PersonaDriver::enroll(std::size_t peer, const std::string& user) {
+void PersonaDriver::enroll(int peer, const std::string& user) {
   const std::uint64_t reads = calls("users.profile.get");
   add_user(user);
   onboard(peer, user);
@@ -68,21 +64,19 @@ void PersonaDriver::enroll(std::size_t peer, const std::string& user) {
   await_idle(peer, user);
 }
 
-node::HttpAnswer PersonaDriver::deliver(std::size_t peer, const std::string& body) {
-  const node::HttpCall call = node::cli::signed_body(body, Deployment::kSigningSecret);
-  node::HttpAnswer answer = cluster_.public_client(peer).call(call).value();
+node::HttpAnswer PersonaDriver::deliver(int peer, const std::string& body) {
+  const node::HttpCall call = node::cli::signed_body(body, kSigningSecret);
+  node::HttpAnswer answer = public_client(cluster_[peer]).call(call).value();
   if (answer.status == 200) return answer;
   throw std::runtime_error(call.target + ": " + std::to_string(answer.status) + " " + answer.body);
 }
 
-std::string PersonaDriver::set_status(std::size_t peer, const std::string& user,
-                                      const std::string& emoji) {
+std::string PersonaDriver::set_status(int peer, const std::string& user, const std::string& emoji) {
   return std::string(deliver(peer, slack_.status_event(user, emoji)).header("x-request-id"));
 }
 
-nlohmann::json PersonaDriver::entry(std::size_t peer, const std::string& user) const {
-  auto admin = cluster_.admin_client(peer);
-  return node::cli::PersonaAdmin(admin, team_, user).entry();
+nlohmann::json PersonaDriver::entry(int peer, const std::string& user) const {
+  return node::cli::PersonaAdmin(cluster_[peer].admin(), team_, user).entry();
 }
 
 std::uint64_t PersonaDriver::calls(const std::string& method) {
@@ -91,7 +85,7 @@ std::uint64_t PersonaDriver::calls(const std::string& method) {
   return count;
 }
 
-void PersonaDriver::await_idle(std::size_t peer, const std::string& user) const {
+void PersonaDriver::await_idle(int peer, const std::string& user) const {
   await(cluster_, user + " to be idle", [&] {
     nlohmann::json now = entry(peer, user);
     return now["state"] == "active" && now["queue"] == "" && !slack_.sending_events();

@@ -47,7 +47,7 @@ class PersonaProxy : public testing::Test {
 
   // Returns the status of an event's delivery, and " no retry" if Slack must not send it again.
   std::string outcome(const std::string& event, std::size_t retry) const {
-    const auto answer = send(node::cli::signed_body(event, Deployment::kSigningSecret, retry));
+    const auto answer = send(node::cli::signed_body(event, kSigningSecret, retry));
     return std::to_string(answer.status) +
            (answer.header("x-slack-no-retry") == "1" ? " no retry" : "");
   }
@@ -63,14 +63,14 @@ class PersonaProxy : public testing::Test {
 
 TEST_F(PersonaProxy, FullQueuesReachSlackAs503) {
   constexpr std::size_t kSize = 10;
-  const Deployment cluster(persona_options(
-      *slack, {{"personas", {{"queue_size", kSize}, {"dead_letter_size", kSize}}}}));
-  start_proxy(cluster.public_ports());
+  const LocalCluster cluster = start_with_oauth(
+      *slack, {{"personas", {{"queue_size", kSize}, {"dead_letter_size", kSize}}}});
+  start_proxy(cluster.slack_ports());
   await_convergence(cluster);
   PersonaDriver driver(cluster, *slack);
   driver.own_photo = driver.away_photo = "";
   const auto user = [](std::size_t number) { return "U" + std::to_string(number); };
-  for (std::size_t i = 0; i <= 2 * kSize; ++i) driver.enroll(i % 3, user(i));
+  for (std::size_t i = 0; i <= 2 * kSize; ++i) driver.enroll(kThreePeers[i % 3], user(i));
   const auto next_event = [&](std::size_t i) {
     await_convergence(cluster);
     return slack->status_event(user(i), PersonaDriver::kAway);
@@ -87,7 +87,7 @@ TEST_F(PersonaProxy, FullQueuesReachSlackAs503) {
   EXPECT_EQ(outcome(last, 0), "503 no retry");
   EXPECT_EQ(outcome(last, 1), "503 no retry");
   for (std::size_t i = 0; i < 2 * kSize; ++i) {
-    EXPECT_EQ(driver.entry(1, user(i))["queue"], i < kSize ? "request" : "dead_letter") << i;
+    EXPECT_EQ(driver.entry(2, user(i))["queue"], i < kSize ? "request" : "dead_letter") << i;
   }
 
   slack->with([](auto& api) { api.refuse("users.profile.set", ""); });
@@ -96,8 +96,8 @@ TEST_F(PersonaProxy, FullQueuesReachSlackAs503) {
 }
 
 TEST_F(PersonaProxy, OAuthAndOnboardingArePublicAndTheCodeIsNotLogged) {
-  const Deployment cluster(persona_options(*slack));
-  start_proxy(cluster.public_ports());
+  const LocalCluster cluster = start_with_oauth(*slack);
+  start_proxy(cluster.slack_ports());
   await_convergence(cluster);
   PersonaDriver driver(cluster, *slack);
   driver.add_user("UANN", true);
@@ -118,8 +118,8 @@ TEST_F(PersonaProxy, OAuthAndOnboardingArePublicAndTheCodeIsNotLogged) {
   EXPECT_EQ(onboard_as("UBOB").status, 403);
   ASSERT_EQ(onboard_as("UANN").status, 200);
   await_convergence(cluster);
-  EXPECT_EQ(driver.entry(0, "UBOB")["state"], "active");
-  EXPECT_EQ(driver.entry(0, "UBOB")["pairs"][":x:"]["name"], "Out");
+  EXPECT_EQ(driver.entry(1, "UBOB")["state"], "active");
+  EXPECT_EQ(driver.entry(1, "UBOB")["pairs"][":x:"]["name"], "Out");
   EXPECT_EQ(send({"GET", "/personas"}).status, 404);
 
   const std::string log = file_bytes(folder.path() / "haproxy.log");

@@ -18,17 +18,17 @@ namespace {
 class PersonaPeers : public testing::Test {
  protected:
   explicit PersonaPeers(const char* log_level = "info")
-      : cluster(persona_options(*slack, {{"log", {{"level", log_level}}}})) {
+      : cluster(start_with_oauth(*slack, {{"log", {{"level", log_level}}}})) {
     await_convergence(cluster);
   }
 
   // Waits for a log line that has both texts, and returns its peer.
-  std::size_t peer_that_logged(const std::string& id, const std::string& text,
-                               std::optional<std::size_t> except = {}) {
-    std::optional<std::size_t> found;
+  int peer_that_logged(const std::string& id, const std::string& text,
+                       std::optional<int> except = {}) {
+    std::optional<int> found;
     await(cluster, "a log line with " + id + " and " + text, [&] {
-      for (const std::size_t peer : Deployment::kPeers) {
-        std::istringstream log(file_bytes(cluster.dir(peer) + "/output"));
+      for (const int peer : kThreePeers) {
+        std::istringstream log(file_bytes(cluster[peer].file("output")));
         for (std::string line; peer != except && std::getline(log, line);) {
           if (line.find(id) != line.npos && line.find(text) != line.npos) found = peer;
         }
@@ -38,7 +38,7 @@ class PersonaPeers : public testing::Test {
     return *found;
   }
 
-  std::string type(std::size_t peer, const std::string& line) {
+  std::string type(int peer, const std::string& line) {
     std::string body;
     slack->with(
         [&](auto& api) { body = api.client().command(node::read_clock().wall, ann, line); });
@@ -47,9 +47,9 @@ class PersonaPeers : public testing::Test {
 
   // Opens the modal through one peer and submits it through another.
   void upload_pair(const std::string& file) {
-    type(1, "/persona add");
+    type(2, "/persona add");
     await(cluster, "the modal", [&] { return !slack->modal(ann).is_null(); });
-    const auto send = [&](const std::string& body) { return driver.deliver(2, body); };
+    const auto send = [&](const std::string& body) { return driver.deliver(3, body); };
     slack->submit_modal(ann, {{"emoji", "pizza"}, {"name", "Lunch"}, {"upload", file}}, send)
         .value();
   }
@@ -58,7 +58,7 @@ class PersonaPeers : public testing::Test {
   nlohmann::json uploaded_pair() {
     nlohmann::json pair;
     await(cluster, "the conversion", [&] {
-      pair = driver.entry(0, ann)["pairs"][":pizza:"];
+      pair = driver.entry(1, ann)["pairs"][":pizza:"];
       return pair.is_object() && pair["picture_state"] != "fetching";
     });
     return pair;
@@ -68,16 +68,16 @@ class PersonaPeers : public testing::Test {
   std::atomic<bool> photos_hang = true;
   std::atomic<bool> photo_sent = false;
   std::unique_ptr<node::cli::DemoSlack> slack = node::cli::DemoSlack::open().value();
-  Deployment cluster;
+  LocalCluster cluster;
   PersonaDriver driver{cluster, *slack};
 };
 
 TEST_F(PersonaPeers, AnotherPeerSetsThePhotoWhenTheOwnerIsKilledAfterTheName) {
   driver.add_user(ann);
-  driver.onboard(0, ann);
-  EXPECT_EQ(driver.entry(0, ann)["state"], "pending");
-  driver.connect(1, ann);
-  driver.await_idle(2, ann);
+  driver.onboard(1, ann);
+  EXPECT_EQ(driver.entry(1, ann)["state"], "pending");
+  driver.connect(2, ann);
+  driver.await_idle(3, ann);
   await_convergence(cluster);
 
   slack->filter_requests([this](const node::HttpRequest& request) {
@@ -85,26 +85,26 @@ TEST_F(PersonaPeers, AnotherPeerSetsThePhotoWhenTheOwnerIsKilledAfterTheName) {
     photo_sent = true;
     return !photos_hang;
   });
-  const std::string id = driver.set_status(2, ann, PersonaDriver::kAway);
+  const std::string id = driver.set_status(3, ann, PersonaDriver::kAway);
   ASSERT_EQ(id.size(), 36u);
   await(cluster, "users.setPhoto", [&] { return photo_sent.load(); });
   driver.await_profile(ann, PersonaDriver::away_name(ann), driver.own_photo);
-  EXPECT_EQ(peer_that_logged(id, "user_change"), 2u);
-  const std::size_t owner = peer_that_logged(id, "users.profile.set");
+  EXPECT_EQ(peer_that_logged(id, "user_change"), 3);
+  const int owner = peer_that_logged(id, "users.profile.set");
   slack->with([&](auto&) {  // Slack serves no request between these two steps.
-    ::kill(cluster.pid(owner), SIGKILL);
+    cluster[owner].signal(SIGKILL);
     photos_hang = false;
   });
-  cluster.kill(owner);
+  cluster[owner].kill();
 
   driver.await_away(ann);
-  const std::size_t successor = peer_that_logged(id, "users.setPhoto", owner);
+  const int successor = peer_that_logged(id, "users.setPhoto", owner);
   driver.set_status(successor, ann, "");
   driver.await_own(ann);
 
   // The old owner still has the unfinished request in its store.
   driver.await_idle(successor, ann);
-  cluster.start(owner);
+  cluster[owner].start().value();
   await_convergence(cluster);
   driver.await_idle(owner, ann);
   driver.await_own(ann);
@@ -113,28 +113,28 @@ TEST_F(PersonaPeers, AnotherPeerSetsThePhotoWhenTheOwnerIsKilledAfterTheName) {
 
 TEST_F(PersonaPeers, APictureUploadedInTheModalIsConvertedAndApplied) {
   driver.own_photo.clear();
-  driver.enroll(0, ann);
+  driver.enroll(1, ann);
   await_convergence(cluster);
   const std::string wide = node::encode_jpeg(node::solid_image(2'400, 1'600, {10, 180, 90}));
   const std::string square = node::convert_picture(wide).value().bytes;
   ASSERT_TRUE(square != wide);
   upload_pair(wide);
   ASSERT_EQ(uploaded_pair()["picture_error"], "");
-  EXPECT_THAT(type(0, "/persona list"), testing::HasSubstr("Lunch"));
+  EXPECT_THAT(type(1, "/persona list"), testing::HasSubstr("Lunch"));
 
-  driver.set_status(0, ann, ":pizza:");
+  driver.set_status(1, ann, ":pizza:");
   driver.await_profile(ann, "Lunch", square);
-  driver.set_status(1, ann, "");
+  driver.set_status(2, ann, "");
   driver.await_own(ann);
 }
 
 TEST_F(PersonaPeers, ABrokenUploadGetsAReasonAndTheNameStillApplies) {
-  driver.enroll(0, ann);
+  driver.enroll(1, ann);
   await_convergence(cluster);
   const std::string truncated = driver.away_photo.substr(0, 100);
   upload_pair(truncated);
   EXPECT_EQ(uploaded_pair()["picture_error"], node::convert_picture(truncated).error().message);
-  driver.set_status(0, ann, ":pizza:");
+  driver.set_status(1, ann, ":pizza:");
   driver.await_profile(ann, "Lunch", driver.own_photo);
 }
 
@@ -159,21 +159,21 @@ struct VerbosePersonaPeers : PersonaPeers {
   VerbosePersonaPeers() : PersonaPeers("debug") {}
 
   // Stops the peer and returns its log, exports, backup and store files, by name.
-  std::map<std::string, std::string> everything_written_by(std::size_t peer) {
-    const std::string dir = cluster.dir(peer);
+  std::map<std::string, std::string> everything_written_by(int peer) {
+    const std::string dir = cluster[peer].folder();
     std::map<std::string, std::string> all;
     for (const char* route : {"/status", "/metrics", "/personas", "/personas/export?team=T1"}) {
-      const node::HttpAnswer answer = cluster.admin_client(peer).call("GET", route).value();
+      const node::HttpAnswer answer = cluster[peer].admin().call("GET", route).value();
       EXPECT_EQ(answer.status, 200) << route;
       all[route] = answer.body;
     }
     for (const char* command : {"export", "backup"}) {
       const std::string file = std::filesystem::path(dir) / command;
-      checked_output({muster_binary(), command, "--config", cluster.config(peer), "--to", file});
+      checked_output({muster_binary(), command, "--config", cluster[peer].config(), "--to", file});
       all[command] = file_bytes(file);
     }
     all["export"] += binary_values_in(all["export"]);
-    EXPECT_TRUE(cluster.stop(peer));
+    EXPECT_TRUE(cluster[peer].stop());
     all["log"] = file_bytes(dir + "/output");
     for (const auto& file : std::filesystem::recursive_directory_iterator(dir + "/store")) {
       if (file.is_regular_file()) all["store"] += file_bytes(file.path());
@@ -185,17 +185,17 @@ struct VerbosePersonaPeers : PersonaPeers {
 TEST_F(VerbosePersonaPeers, NoSecretReachesLogsExportsBackupsOrTheStore) {
   std::vector<std::string> secrets;
   slack->with([](auto& api) { api.setup().token_lifetime = std::chrono::hours(12); });
-  driver.install(0);
-  driver.enroll(1, ann);
+  driver.install(1);
+  driver.enroll(2, ann);
   await_convergence(cluster);
-  driver.set_status(2, ann, PersonaDriver::kAway);
+  driver.set_status(3, ann, PersonaDriver::kAway);
   driver.await_away(ann);
   await_convergence(cluster);
   slack->with([&](auto& api) { secrets = api.oauth().issued(); });
   ASSERT_GE(secrets.size(), 5u);  // The configured token, and two access and two refresh tokens.
   secrets.insert(secrets.end(), {node::cli::kDemoClientSecret, "callback?code="});
 
-  for (const std::size_t peer : Deployment::kPeers) {
+  for (const int peer : kThreePeers) {
     const auto written = everything_written_by(peer);
     // Shows that the search would find a value stored in clear.
     for (const char* name : {"export", "backup", "store"}) {

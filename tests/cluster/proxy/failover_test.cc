@@ -5,26 +5,26 @@
 #include <csignal>
 #include <future>
 
+#include "tests/cluster/cluster.h"
 #include "tests/cluster/proxy/shipped_proxy.h"
-#include "tests/support/deployment.h"
 
 namespace {
 
 class BehindProxy : public testing::Test {
  protected:
-  void start_proxy(const std::string& file, std::size_t peer_count = 3) {
+  void start_proxy(const std::string& file, int peer_count = 3) {
     const auto setup = nlohmann::json::parse(R"({"services": {"shop": {"policy": "shop"}},
         "policies": {"shop": {"steps": [{"notify": [{"person": "UANN"}]}]}}})");
     tests::await_convergence(cluster);
-    cluster.admin_client(0).ask("POST", "/apply", setup).value();
+    cluster[1].admin().ask("POST", "/apply", setup).value();
     token = nlohmann::json::parse(
         tests::checked_output({tests::muster_binary(), "admins", "grant", "monitor", "--service",
-                               "shop", "--json", "--config", cluster.config(0)}))["token"];
+                               "shop", "--json", "--config", cluster[1].config()}))["token"];
     tests::await_convergence(cluster);
     std::vector<tests::ProxiedPeer> peers;
-    while (peers.size() < peer_count) {
-      peers.push_back({node::cli::loopback_address(cluster.public_port(peers.size())),
-                       cluster.admin_client(peers.size()).address()});
+    for (int peer = 1; peer <= peer_count; ++peer) {
+      peers.push_back({node::cli::loopback_address(cluster[peer].slack_port()),
+                       cluster[peer].admin().address()});
     }
     proxy = std::make_unique<tests::ShippedProxy>(file, peers);
   }
@@ -38,7 +38,7 @@ class BehindProxy : public testing::Test {
   void send_both() {
     const std::string name = "item-" + std::to_string(sent.size());
     sent.insert(name);
-    std::array<std::future<node::HttpAnswer>, tests::Deployment::kPeers.size()> reports;
+    std::array<std::future<node::HttpAnswer>, tests::kThreePeers.size()> reports;
     for (auto& report : reports) {
       report = std::async(std::launch::async, [&] {
         return post("/api/v1/alerts/generic", {{"title", name}, {"severity", "info"}});
@@ -49,7 +49,7 @@ class BehindProxy : public testing::Test {
                                           .text = "add " + name,
                                           .trigger_id = node::cli::fresh_trigger_id()};
     const node::HttpAnswer reply =
-        proxy->to_slack(node::cli::signed_call(command, tests::Deployment::kSigningSecret));
+        proxy->to_slack(node::cli::signed_call(command, tests::kSigningSecret));
     EXPECT_EQ(reply.status, 200) << name << ": " << reply.body;
     for (auto& report : reports) EXPECT_EQ(report.get().status, 200) << name;
   }
@@ -66,7 +66,7 @@ class BehindProxy : public testing::Test {
   void expect_each_stored_once() {
     tests::await_convergence(cluster);
     const auto names = [&](const std::string& path, const char* list, const char* key) {
-      const nlohmann::json body = cluster.admin_client(0).ask("GET", path).value();
+      const nlohmann::json body = cluster[1].admin().ask("GET", path).value();
       std::multiset<std::string> found;
       for (const nlohmann::json& one : body.at(list)) found.insert(one.value(key, ""));
       return found;
@@ -77,7 +77,7 @@ class BehindProxy : public testing::Test {
 
   static constexpr std::chrono::milliseconds kPause{300};
   std::unique_ptr<node::cli::DemoSlack> slack = node::cli::DemoSlack::open().value();
-  tests::Deployment cluster{{.api_url = slack->url(), .bot_token = node::cli::kDemoToken}};
+  tests::LocalCluster cluster = tests::start_invited({.slack_api_url = slack->url()});
   std::unique_ptr<tests::ShippedProxy> proxy;
   std::string token;
   std::multiset<std::string> sent;
@@ -88,25 +88,25 @@ struct BehindEachProxy : BehindProxy, testing::WithParamInterface<std::string> {
 };
 
 TEST_P(BehindEachProxy, NoRequestFailsWhileEachPeerIsKilledFrozenAndRestarted) {
-  for (const std::size_t peer : tests::Deployment::kPeers) {
+  for (const int peer : tests::kThreePeers) {
     send_both();
-    cluster.kill(peer);
+    cluster[peer].kill();
     send_for_a_while();
     ASSERT_FALSE(HasFailure()) << "killed " << peer << '\n' << proxy->log();
-    cluster.start(peer);
+    cluster[peer].start().value();
     tests::await_convergence(cluster);
     send_for_a_while();
 
-    ::kill(cluster.pid(peer), SIGSTOP);
+    cluster[peer].signal(SIGSTOP);
     send_for_a_while();
-    ::kill(cluster.pid(peer), SIGCONT);
+    cluster[peer].signal(SIGCONT);
     ASSERT_FALSE(HasFailure()) << "frozen " << peer << '\n' << proxy->log();
     send_for_a_while();
 
-    auto stopped = std::async(std::launch::async, [&] { return cluster.stop(peer); });
+    auto stopped = std::async(std::launch::async, [&] { return cluster[peer].stop(); });
     while (stopped.wait_for(kPause) != std::future_status::ready) send_both();
     EXPECT_TRUE(stopped.get());
-    cluster.start(peer);
+    cluster[peer].start().value();
     send_both();
     tests::await_convergence(cluster);
     ASSERT_FALSE(HasFailure()) << "restarted " << peer << '\n' << proxy->log();
@@ -123,13 +123,13 @@ TEST_P(BehindEachProxy, AnAliasThatLooksLikeAPathCanBeClosed) {
     EXPECT_EQ(proxy->to_console({"POST", path + "&token=" + token, {}, "{}"}).status, 202) << alias;
   }
   tests::await_convergence(cluster);
-  EXPECT_EQ(cluster.admin_client(0).ask("GET", "/api/v1/alerts").value()["alerts"].size(), 0U);
+  EXPECT_EQ(cluster[1].admin().ask("GET", "/api/v1/alerts").value()["alerts"].size(), 0U);
   for (const char* path : {"/healthz", "/v2/alerts/..%2F../healthz", "/v2/alerts/..%5C../healthz"})
     EXPECT_EQ(proxy->to_console({"GET", path}).status / 100, 4) << path;
 }
 
 TEST_P(BehindEachProxy, AnOutageIsAnErrorAndLeavesNoTokenInTheLog) {
-  for (const std::size_t peer : tests::Deployment::kPeers) cluster.kill(peer);
+  for (const int peer : tests::kThreePeers) cluster[peer].kill();
   const node::HttpCall call{
       "POST", "/api/v1/alerts/generic?token=" + token, {{"X-Routing-Key", token}}, "{}"};
   EXPECT_EQ(proxy->to_console(call).status / 100, 5);
@@ -146,11 +146,11 @@ INSTANTIATE_TEST_SUITE_P(Shipped, BehindEachProxy,
 
 TEST_F(BehindProxy, CaddyHoldsRequestsWhileItsOnlyPeerRestarts) {
   start_proxy("Caddyfile", 1);
-  cluster.kill(0);
+  cluster[1].kill();
   ASSERT_TRUE(tests::poll_until([&] { return proxy->log().find("refused") != std::string::npos; }));
   auto requests = std::async(std::launch::async, [&] { send_both(); });
   EXPECT_EQ(requests.wait_for(kPause), std::future_status::timeout);
-  cluster.start(0);
+  cluster[1].start().value();
   requests.get();
   expect_each_stored_once();
 }

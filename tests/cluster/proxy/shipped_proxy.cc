@@ -2,7 +2,7 @@
 
 #include <regex>
 
-#include "tests/support/deployment.h"
+#include "tests/cluster/cluster.h"
 
 namespace tests {
 namespace {

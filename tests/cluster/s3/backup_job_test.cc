@@ -8,9 +8,9 @@
 #include "node/backup/s3/job.h"
 #include "node/backup/s3/transfer.h"
 #include "node/os/clock.h"
+#include "tests/cluster/cluster.h"
 #include "tests/cluster/s3/minio.h"
 #include "tests/node/disk/store.h"
-#include "tests/support/deployment.h"
 
 namespace {
 

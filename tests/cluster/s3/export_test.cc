@@ -4,10 +4,11 @@
 
 #include <ctime>
 
+#include "node/demo/harness/serve_process.h"
 #include "node/demo/prompt/slack.h"
 #include "slack/workspace/inbound/signature.h"
+#include "tests/cluster/cluster.h"
 #include "tests/cluster/s3/minio.h"
-#include "tests/support/deployment.h"
 
 namespace {
 

@@ -11,11 +11,10 @@ namespace {
 
 using testing::HasSubstr;
 
-void add_minio_settings(Deployment& cluster, const Minio& minio) {
-  for (const std::size_t peer : Deployment::kPeers) {
-    cluster.merge_settings(peer, minio.settings(cluster.dir(peer)));
-    cluster.kill(peer);
-    cluster.start(peer);
+void add_minio_settings(LocalCluster& cluster, const Minio& minio) {
+  for (const int peer : kThreePeers) {
+    cluster[peer].merge_settings(minio.settings(cluster[peer].folder())).value();
+    cluster[peer].restart().value();
   }
 }
 
@@ -27,7 +26,7 @@ class S3Follow : public testing::Test {
 
   std::string muster(std::vector<std::string> words) const {
     words.insert(words.begin(), muster_binary());
-    words.insert(words.end(), {"--config", cluster.config(1)});
+    words.insert(words.end(), {"--config", cluster[2].config()});
     Process process(words);
     process.end_input();
     static_cast<void>(process.finish());
@@ -36,13 +35,13 @@ class S3Follow : public testing::Test {
 
   void await_report(const std::string& text) const {
     await(cluster, text, [&] {
-      const auto report = cluster.admin_client(1).ask("GET", "/personas/follow");
+      const auto report = cluster[2].admin().ask("GET", "/personas/follow");
       return report && report->dump().find(text) != std::string::npos;
     });
   }
 
   std::unique_ptr<node::cli::DemoSlack> slack = node::cli::DemoSlack::open().value();
-  Deployment cluster{persona_options(*slack)};
+  LocalCluster cluster = start_with_oauth(*slack);
   PersonaDriver driver{cluster, *slack};
 };
 
@@ -64,21 +63,21 @@ TEST_F(S3Follow, AppliesTheBucketsChangesAndReportsABrokenFile) {
       R"({"lastUpdatedAt": "1", "users": {"U1": {":palm_tree:": {"name": "U1 away", )"
       R"("picture": "été 1+1&2"}, ":plam_tree:": {"name": "Typo"}}}})";
   driver.add_user("U1");
-  driver.connect(0, "U1");
+  driver.connect(1, "U1");
   minio.put("our team/users.json", file);
   await_report("there is no picture");
   minio.put("our team/U1/été 1+1&2.png", driver.away_photo);
-  driver.await_idle(0, "U1");
-  driver.set_status(0, "U1", PersonaDriver::kAway);
+  driver.await_idle(1, "U1");
+  driver.set_status(1, "U1", PersonaDriver::kAway);
   driver.await_away("U1");
   driver.away_photo = node::cli::sample_photo({10, 200, 90});
   minio.put("our team/U1/été 1+1&2.png", driver.away_photo);
   driver.await_away("U1");
   await_report(":plam_tree: is not an emoji");
   EXPECT_THAT(muster({"personas", "list"}), HasSubstr(":plam_tree: (does not exist)"));
-  node::replace_file(cluster.dir(1) + "/typo.json", R"({"U1": {"plam_tree": {"name": "N"}}})")
+  node::replace_file(cluster[2].file("typo.json"), R"({"U1": {"plam_tree": {"name": "N"}}})")
       .value();
-  EXPECT_THAT(muster({"onboard", cluster.dir(1) + "/typo.json", "--dry-run"}),
+  EXPECT_THAT(muster({"onboard", cluster[2].file("typo.json"), "--dry-run"}),
               HasSubstr("Warning: :plam_tree: is not an emoji"));
 
   minio.put("our team/users.json",
@@ -87,9 +86,9 @@ TEST_F(S3Follow, AppliesTheBucketsChangesAndReportsABrokenFile) {
   minio.put("our team/users.json", file.substr(0, file.size() / 2));
   await_report("the file ends too early");
   EXPECT_THAT(muster({"doctor", "--json"}), HasSubstr("failing-persona-file"));
-  EXPECT_THAT(cluster.admin_client(1).call("GET", "/metrics").value().body,
+  EXPECT_THAT(cluster[2].admin().call("GET", "/metrics").value().body,
               HasSubstr("\nmuster_persona_file_failing 1\n"));
-  EXPECT_EQ(driver.entry(1, "U1").at("pairs").size(), 2U);
+  EXPECT_EQ(driver.entry(2, "U1").at("pairs").size(), 2U);
   minio.put("our team/users.json", R"({"users": {}})");
   driver.await_own("U1");
   await_report(R"("state":"applied")");

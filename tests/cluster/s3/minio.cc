@@ -4,7 +4,7 @@
 
 #include "node/net/web_client.h"
 #include "node/s3/protocol.h"
-#include "tests/support/deployment.h"
+#include "tests/cluster/cluster.h"
 
 namespace tests {
 namespace {

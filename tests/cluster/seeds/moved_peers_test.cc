@@ -9,7 +9,7 @@
 
 #include "node/demo/harness/loopback_port.h"
 #include "node/net/tcp.h"
-#include "tests/cluster/roster_cluster.h"
+#include "tests/cluster/cluster.h"
 #include "tests/support/places.h"
 
 namespace {
@@ -17,60 +17,54 @@ namespace {
 using nlohmann::json;
 using testing::HasSubstr;
 using testing::Not;
-using tests::RosterCluster;
+using tests::LocalCluster;
 
 class MovedCluster : public testing::Test {
  protected:
   void SetUp() override {
-    ASSERT_TRUE(cluster.serve("a"));
-    for (const char* name : {"b", "c"}) {
-      const tests::CommandResult joined = cluster.join(name, cluster.invite());
-      ASSERT_EQ(joined.code, 0) << joined.output;
-      ASSERT_TRUE(cluster.serve(name));
-    }
+    cluster.start_all().value();
     ASSERT_TRUE(all_linked());
-    ASSERT_TRUE(RosterCluster::eventually([&] { return all_active(); }));
-    for (const std::string& name : names) cluster.kill(name);
+    ASSERT_TRUE(tests::poll_until([&] { return all_active(); }));
+    for (tests::LocalPeer& peer : cluster) peer.kill();
   }
 
   bool all_active() {
-    const json roster = cluster.peers("a");
-    return roster.dump().find("joining") == std::string::npos && cluster.settle(names);
+    const json roster = tests::roster_on(cluster[1]);
+    return roster.dump().find("joining") == std::string::npos && cluster.settled();
   }
 
   bool all_linked() {
-    return RosterCluster::eventually([&] {
-      return std::ranges::all_of(names,
-                                 [&](const auto& name) { return cluster.linked(name) == 2; });
+    return tests::poll_until([&] {
+      return std::ranges::all_of(cluster,
+                                 [](const auto& peer) { return tests::links_on(peer) == 2; });
     });
   }
 
-  void move(const std::string& name, const std::string& address, const json& seeds) {
-    cluster.configure(name, "/peers/listen", address);
-    cluster.configure(name, "/peers/address", address);
-    cluster.configure(name, "/peers/seeds", seeds);
+  void move(int peer, const std::string& address, const json& seeds) {
+    const json section{{"listen", address}, {"address", address}, {"seeds", seeds}};
+    cluster[peer].merge_settings({{"peers", section}}).value();
   }
 
   // Moves all peers to new ports of `host`. The only seed is the new address of "b".
   void restart_on(const std::string& host) {
-    const auto ports = node::cli::free_loopback_ports(names.size()).value();
-    const auto address = [&](std::size_t i) { return host + ":" + std::to_string(ports[i]); };
-    for (std::size_t i = 0; i < names.size(); ++i) {
-      move(names[i], address(i), json::array({address(1)}));
-      ASSERT_TRUE(cluster.serve(names[i]));
+    const auto ports = node::cli::free_loopback_ports(3).value();
+    const auto address = [&](int peer) { return host + ":" + std::to_string(ports[peer - 1]); };
+    for (const int peer : tests::kThreePeers) {
+      move(peer, address(peer), json::array({address(2)}));
+      ASSERT_TRUE(cluster[peer].start());
     }
   }
 
   void expect_reunion() {
-    for (const std::string& name : names) cluster.say(name, "add written on " + name);
+    for (tests::LocalPeer& peer : cluster) tests::run_slack(peer, "add written on " + peer.name());
     ASSERT_TRUE(all_linked());
-    ASSERT_TRUE(cluster.settle(names));
-    const std::string list = cluster.say("c", "list");
-    for (const std::string& name : names) EXPECT_THAT(list, HasSubstr("written on " + name));
+    ASSERT_EQ(tests::settle(cluster), "");
+    const std::string list = tests::run_slack(cluster[3], "list");
+    for (tests::LocalPeer& peer : cluster)
+      EXPECT_THAT(list, HasSubstr("written on " + peer.name()));
   }
 
-  const std::vector<std::string> names{"a", "b", "c"};
-  RosterCluster cluster;
+  LocalCluster cluster = tests::found_cluster(3);
 };
 
 TEST_F(MovedCluster, ReunitesThroughOneSeed) {
@@ -100,28 +94,34 @@ std::vector<std::string> with_private_hosts(const std::string& folder,
 }
 
 TEST_F(MovedCluster, ReunitesThroughANameThatOnlyOnePeerHasAndThatResolvesLate) {
-  const std::string folder = cluster.dir("operator");
+  const std::string folder = cluster.folder();
   std::ofstream(folder + "/hosts") << "127.0.0.1 localhost\n";
   std::ofstream(folder + "/nsswitch.conf") << "hosts: files\n";
   if (tests::Process probe(with_private_hosts(folder, {"true"})); probe.finish() != 0) {
     GTEST_SKIP() << "cannot give a process its own /etc/hosts: " << probe.output();
   }
   const std::string port = std::to_string(node::cli::free_loopback_ports(1).value().front());
-  move("a", "127.0.0.2:" + port, json::array({"muster.test:" + port}));
-  move("b", "127.0.0.3:" + port, json::array());
-  move("c", "127.0.0.4:" + port, json::array());
-  ASSERT_TRUE(cluster.serve("b"));
-  ASSERT_TRUE(cluster.serve("c"));
-  tests::Process a(with_private_hosts(
-      folder, {tests::muster_binary(), "serve", "--config", cluster.dir("a") + "/config.json"}));
-  ASSERT_TRUE(a.read_until("seed muster.test:" + port + ": ")) << a.output();
+  move(1, "127.0.0.2:" + port, json::array({"muster.test:" + port}));
+  move(2, "127.0.0.3:" + port, json::array());
+  move(3, "127.0.0.4:" + port, json::array());
+  ASSERT_TRUE(cluster[2].start());
+  ASSERT_TRUE(cluster[3].start());
+  tests::LocalPeer& a = cluster[1];
+  std::filesystem::remove(a.file("output"));
+  const auto output = [&] { return node::read_text_file(a.file("output")).value().text; };
+  const auto logs = [&](const std::string& text) {
+    return tests::poll_until([&] { return tests::count_of(output(), text) > 0; });
+  };
+  a.launcher = with_private_hosts(folder, {});
+  a.start().value();
+  ASSERT_TRUE(logs("seed muster.test:" + port + ": ")) << output();
 
   std::ofstream(folder + "/hosts", std::ios::app)  // Nothing listens on the last address.
       << "127.0.0.2 muster.test\n127.0.0.3 muster.test\n127.0.0.4 muster.test\n"
          "127.0.0.5 muster.test\n";
   expect_reunion();
-  EXPECT_TRUE(a.read_until("linked with b at 127.0.0.3:")) << a.output();
-  EXPECT_THAT(a.output(), Not(HasSubstr("unknown peer")));
+  EXPECT_TRUE(logs("linked with b at 127.0.0.3:")) << output();
+  EXPECT_THAT(output(), Not(HasSubstr("unknown peer")));
 }
 
 }  // namespace

@@ -49,10 +49,10 @@ class FirstRun : public testing::Test {
   }
 
   void add_peer(const std::string& name) {
-    const tests::CommandResult invited = home.run({"invite"});
+    const node::cli::CommandResult invited = home.run({"invite"});
     ASSERT_EQ(invited.code, 0) << invited.output;
     const std::string token = "muster-join-1." + printed_after(invited.output, "muster-join-1.");
-    const tests::CommandResult joined = home.run(
+    const node::cli::CommandResult joined = home.run(
         home.on_free_ports({"join", "--name", name, "--dir", home.path(name)}, name), token + "\n");
     ASSERT_EQ(joined.code, 0) << joined.output;
     // Without the API URL, the new peer would send the tokens to Slack itself.
@@ -68,7 +68,7 @@ class FirstRun : public testing::Test {
     const std::string mark = "# step " + std::to_string(++steps) + ".";
     slack->type(lines + "\n" + mark + "\n");
     ASSERT_TRUE(slack->read_until(mark)) << slack->output();
-    ASSERT_TRUE(tests::RosterCluster::eventually([&] {
+    ASSERT_TRUE(tests::poll_until([&] {
       std::set<std::string> hashes;
       for (const std::string name : {"a", "b", "c"}) {
         const auto status = home.run({"status", "--json", "--data", home.path(name + "/store")});
@@ -105,7 +105,7 @@ TEST(FakeSlackCommand, AScriptEndsAtItsFirstFailure) {
   for (const auto& [line, reason] : {std::pair("/ir list", "line 1: no peer is connected"),
                                      std::pair("kill 1", "works only in muster demo"),
                                      std::pair("@bob press", "as in press Undo")}) {
-    const tests::CommandResult ran =
+    const node::cli::CommandResult ran =
         home.run({"fake-slack", "--port", "0"}, std::string(line) + "\n");
     EXPECT_EQ(ran.code, 1);
     EXPECT_THAT(ran.output, HasSubstr(reason));

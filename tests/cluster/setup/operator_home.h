@@ -11,7 +11,7 @@
 
 #include "node/demo/harness/loopback_port.h"
 #include "node/os/text_file.h"
-#include "tests/cluster/roster_cluster.h"
+#include "tests/cluster/cluster.h"
 #include "tests/support/places.h"
 #include "tests/support/process.h"
 
@@ -61,7 +61,7 @@ class OperatorHome {
     return std::make_unique<Process>(command, input);
   }
 
-  CommandResult run(const Words& words, const std::string& input = "") {
+  node::cli::CommandResult run(const Words& words, const std::string& input = "") {
     const auto process = start(words);
     if (!input.empty()) process->type(input);
     process->end_input();

@@ -17,12 +17,12 @@
 
 namespace {
 
+using node::cli::CommandResult;
 using node::cli::DemoSlack;
 using testing::AllOf;
 using testing::HasSubstr;
 using testing::Not;
 using tests::answer_prompt;
-using tests::CommandResult;
 using tests::Process;
 
 class SetupCommand : public testing::Test {

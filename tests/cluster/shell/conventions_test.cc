@@ -8,7 +8,7 @@
 #include <sstream>
 #include <string>
 
-#include "tests/support/deployment.h"
+#include "tests/cluster/cluster.h"
 
 namespace {
 
@@ -44,13 +44,14 @@ TEST(ShellCompletion, OffersCommandsOptionsAndChoices) {
 class PeerInAShell : public testing::Test {
  protected:
   std::unique_ptr<node::cli::DemoSlack> slack = node::cli::DemoSlack::open().value();
-  tests::Deployment cluster{{.api_url = slack->url(),
-                             .bot_token = node::cli::kDemoToken,
-                             .settings = {{"log", {{"file", "peer.log"}, {"format", "json"}}}}}};
+  tests::LocalCluster cluster =
+      tests::start_invited({.slack_api_url = slack->url(),
+                            .settings = {{"log", {{"file", "peer.log"}, {"format", "json"}}}}});
 };
 
 TEST_F(PeerInAShell, IsFoundThroughTheVariableAndReadsPipes) {
-  const std::string in_peer = "cd " + cluster.dir(0) + "; export MUSTER_CONFIG=config.json; ";
+  const std::string in_peer =
+      "cd " + cluster[1].folder().string() + "; export MUSTER_CONFIG=config.json; ";
   const auto name_in = [](const std::string& json) { return nlohmann::json::parse(json)["name"]; };
   EXPECT_EQ(name_in(bash_output(in_peer + "muster status --json")), "a");
   EXPECT_EQ(name_in(bash_output(in_peer + "muster status --json --config ../b/config.json")), "b");
@@ -58,7 +59,8 @@ TEST_F(PeerInAShell, IsFoundThroughTheVariableAndReadsPipes) {
   EXPECT_EQ(name_in(bash_output(in_peer + "muster status --json --token-file - --address " +
                                 "$(<../b/store/admin.address) < ../b/store/reader.token")),
             "b");
-  ASSERT_TRUE(tests::poll_until([&] { return cluster.command(0, "C1", "add rotate the logs"); }));
+  ASSERT_TRUE(tests::poll_until(
+      [&] { return tests::send_balanced(cluster, 1, "C1", "add rotate the logs"); }));
   EXPECT_THAT(bash_output(in_peer + "muster export | tee copy | muster import - && cat copy"),
               HasSubstr("rotate the logs"));
   EXPECT_THAT(bash_output(in_peer + "echo '[5]' | muster config set k --file -"),
@@ -69,14 +71,15 @@ TEST_F(PeerInAShell, IsFoundThroughTheVariableAndReadsPipes) {
 }
 
 TEST_F(PeerInAShell, WritesJsonAndReopensItsLogOnSigusr1) {
-  const std::string log = cluster.dir(0) + "/peer.log";
+  const std::string log = cluster[1].file("peer.log");
   std::filesystem::rename(log, log + ".old");
-  ASSERT_EQ(::kill(cluster.pid(0), SIGUSR1), 0);
+  ASSERT_EQ(::kill(cluster[1].pid(), SIGUSR1), 0);
   ASSERT_TRUE(tests::poll_until([&] {
     const auto file = node::read_text_file(log);
     return file && file->text.find("reopened the log") != std::string::npos;
   }));
-  EXPECT_TRUE(tests::poll_until([&] { return cluster.command(0, "C1", "add still serving"); }));
+  EXPECT_TRUE(tests::poll_until(
+      [&] { return tests::send_balanced(cluster, 1, "C1", "add still serving"); }));
 
   const std::string rotated = node::read_text_file(log + ".old").value().text;
   EXPECT_THAT(rotated, HasSubstr(R"("level":"info","message":"listening: a of )"));

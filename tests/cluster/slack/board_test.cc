@@ -3,12 +3,12 @@
 #include <gtest/gtest.h>
 
 #include "slack/features.h"
+#include "tests/cluster/cluster.h"
 #include "tests/cluster/slack/emulator.h"
-#include "tests/support/deployment.h"
 
 namespace {
 
-using tests::Deployment;
+using tests::LocalCluster;
 using tests::poll_until;
 using tests::SlackEmulator;
 
@@ -27,14 +27,12 @@ class EmulatedSlack : public testing::Test {
   }
 
   void deploy(const std::string& token) {
-    cluster.emplace(Deployment::Options{.api_url = emulator.url(),
-                                        .bot_token = token,
-                                        .team = SlackEmulator::kTeam,
-                                        .drain_ms = 0});
+    cluster.emplace(tests::start_invited(
+        {.slack_api_url = emulator.url(), .bot_token = token, .settings = {{"drain_ms", 0}}}));
   }
 
   void TearDown() override {
-    if (HasFailure() && cluster) ADD_FAILURE() << cluster->logs();
+    if (HasFailure() && cluster) ADD_FAILURE() << tests::logs_of(*cluster);
   }
 
   // Waits until the channel's only message, apart from notices, contains `text`. Fails if that is
@@ -57,11 +55,11 @@ class EmulatedSlack : public testing::Test {
     return failure;
   }
 
-  testing::AssertionResult doctor_reports(std::size_t peer,
-                                          const testing::Matcher<std::string>& expected) {
+  testing::AssertionResult doctor_reports(int peer, const testing::Matcher<std::string>& expected) {
     std::string report;
     const bool matched = poll_until([&] {
-      tests::Process doctor({cluster->binary(peer), "doctor", "--config", cluster->config(peer)});
+      tests::Process doctor(
+          {(*cluster)[peer].binary, "doctor", "--config", (*cluster)[peer].config()});
       const int code = doctor.finish();
       report = doctor.output();
       return (code == 0 || code == 1) && expected.Matches(report);
@@ -69,12 +67,16 @@ class EmulatedSlack : public testing::Test {
     return testing::AssertionResult(matched) << "peer " << peer << ": " << report;
   }
 
+  bool command(int peer, const std::string& channel, const std::string& text) {
+    return tests::send_balanced(*cluster, peer, channel, text, SlackEmulator::kTeam);
+  }
+
   bool converges() {
-    return poll_until([&] { return cluster->converged(); });
+    return poll_until([&] { return tests::converged(*cluster); });
   }
 
   SlackEmulator emulator{tokens()};
-  std::optional<Deployment> cluster;
+  std::optional<LocalCluster> cluster;
 
  private:
   std::map<std::string, std::string> board_ts_;  // By channel.
@@ -83,11 +85,11 @@ class EmulatedSlack : public testing::Test {
 TEST_F(EmulatedSlack, ThreePeersPostPinAndUpdateOneBoard) {
   const std::string channel = emulator.create_channel("outage");
   deploy(kFullToken);
-  ASSERT_TRUE(cluster->command(0, channel, "add restart the database"));
+  ASSERT_TRUE(command(1, channel, "add restart the database"));
   ASSERT_TRUE(board_shows(channel, "restart the database"));
-  ASSERT_TRUE(cluster->command(1, channel, "add notify customers"));
+  ASSERT_TRUE(command(2, channel, "add notify customers"));
   ASSERT_TRUE(board_shows(channel, "notify customers"));
-  ASSERT_TRUE(cluster->command(2, channel, "done 1"));
+  ASSERT_TRUE(command(3, channel, "done 1"));
   ASSERT_TRUE(board_shows(channel, "*1 unfinished task* of 2"));
   ASSERT_TRUE(poll_until([&] { return emulator.messages(channel).size() > 1; }));
   const auto messages = emulator.messages(channel);  // Newest first.
@@ -98,18 +100,18 @@ TEST_F(EmulatedSlack, ThreePeersPostPinAndUpdateOneBoard) {
 TEST_F(EmulatedSlack, TheBoardUpdatesAfterAnyPeerIsKilled) {
   const std::string channel = emulator.create_channel("outage");
   deploy(kFullToken);
-  ASSERT_TRUE(cluster->command(0, channel, "add first-task"));
+  ASSERT_TRUE(command(1, channel, "add first-task"));
   ASSERT_TRUE(board_shows(channel, "first-task"));
-  for (const std::size_t peer : Deployment::kPeers) {
+  for (const int peer : tests::kThreePeers) {
     const std::string task = "failover-" + std::to_string(peer);
     ASSERT_TRUE(converges());
-    cluster->kill(peer);
-    ASSERT_TRUE(cluster->command(peer + 1, channel, "add " + task));
+    (*cluster)[peer].kill();
+    ASSERT_TRUE(command(peer + 1, channel, "add " + task));
     ASSERT_TRUE(board_shows(channel, task));
-    cluster->start(peer);
+    (*cluster)[peer].start().value();
   }
   ASSERT_TRUE(converges());
-  ASSERT_TRUE(cluster->command(2, channel, "add last-task"));
+  ASSERT_TRUE(command(3, channel, "add last-task"));
   ASSERT_TRUE(board_shows(channel, "*5 unfinished tasks* of 5"));
 }
 
@@ -118,22 +120,22 @@ TEST_F(EmulatedSlack, AMissingPinScopeDelaysOnlyThePins) {
   deploy(kNoPinsToken);
   for (const std::string task : {"first-task", "second-task"}) {
     for (const std::string& channel : channels) {
-      ASSERT_TRUE(cluster->command(0, channel, "add " + task));
+      ASSERT_TRUE(command(1, channel, "add " + task));
       ASSERT_TRUE(board_shows(channel, task, Pinned::kNo));
     }
   }
-  for (const std::size_t peer : Deployment::kPeers) {
+  for (const int peer : tests::kThreePeers) {
     ASSERT_TRUE(doctor_reports(peer, testing::HasSubstr("pins:write")));
   }
 
-  for (const std::size_t peer : Deployment::kPeers) {
-    ASSERT_TRUE(cluster->stop(peer));
-    cluster->set_bot_token(peer, kFullToken);
-    cluster->start(peer);
+  for (const int peer : tests::kThreePeers) {
+    ASSERT_TRUE((*cluster)[peer].stop());
+    node::replace_file((*cluster)[peer].file("bot-token"), kFullToken).value();
+    (*cluster)[peer].start().value();
     ASSERT_TRUE(converges());
   }
   for (const std::string& channel : channels) ASSERT_TRUE(board_shows(channel, "second-task"));
-  for (const std::size_t peer : Deployment::kPeers) {
+  for (const int peer : tests::kThreePeers) {
     ASSERT_TRUE(doctor_reports(peer, testing::Not(testing::ContainsRegex("pins:write|scope"))));
   }
 }

@@ -9,7 +9,7 @@
 #include "node/os/text_file.h"
 #include "slack/base/text/form.h"
 #include "slack/fake/core/wire.h"
-#include "tests/support/deployment.h"
+#include "tests/cluster/cluster.h"
 #include "tests/support/npm_packages.h"
 #include "tests/support/places.h"
 
@@ -19,7 +19,7 @@ namespace {
 constexpr const char* kObserverToken = "xoxb-observer";
 
 std::string emulator_seed(const SlackEmulator::Tokens& tokens, const nlohmann::json& manifest) {
-  nlohmann::json slack = {{"strict_scopes", true}, {"signing_secret", Deployment::kSigningSecret}};
+  nlohmann::json slack = {{"strict_scopes", true}, {"signing_secret", kSigningSecret}};
   slack["users"][0]["name"] = "muster";
   for (const auto& [token, scopes] : tokens) {
     slack["tokens"].push_back({{"token", token}, {"user", "muster"}, {"scopes", scopes}});

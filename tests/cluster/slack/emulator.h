@@ -33,7 +33,7 @@ class SlackEmulator {
   };
 
   // Installs the emulator under the build folder on first use. Returns when it accepts calls.
-  // A `manifest` registers that app for OAuth, with the credentials that Deployment uses.
+  // A `manifest` registers that app for OAuth, with the credentials of add_oauth_settings().
   explicit SlackEmulator(Tokens tokens, const nlohmann::json& manifest = {});
 
   [[nodiscard]] std::string url() const;

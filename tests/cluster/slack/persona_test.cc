@@ -17,8 +17,8 @@ class EmulatedPersonas : public testing::Test {
     await_convergence(cluster);
     // With no photo URL and no pair with a picture, the peers have nothing to download.
     ASSERT_EQ(emulator.user().dump().find("://"), std::string::npos);
-    emulator.subscribe(cluster.public_port(2));
-    emulator.consent({cluster.public_port(0), cluster.public_port(1), node::cli::kInstallLink});
+    emulator.subscribe(cluster[3].slack_port());
+    emulator.consent({cluster[1].slack_port(), cluster[2].slack_port(), node::cli::kInstallLink});
   }
 
   void expect_name_after(const nlohmann::json& change, const std::string& name) {
@@ -28,25 +28,24 @@ class EmulatedPersonas : public testing::Test {
   }
 
   void await_idle() {
-    await(cluster, "an empty queue", [&] { return cluster.converged() && !persona.queued(); });
+    await(cluster, "an empty queue", [&] { return converged(cluster) && !persona.queued(); });
     EXPECT_EQ(persona.entry()["state"], "active");
     EXPECT_EQ(persona.entry()["error"], "");
   }
 
-  SlackEmulator emulator{{}, slack::app_manifest({.public_url = Deployment::kPublicUrl})};
-  Deployment cluster{
-      {.api_url = emulator.url(),
-       .team = SlackEmulator::kTeam,
-       .oauth = true,
-       .settings = {
-           {"slack", {{"bot_token_file", nullptr}, {"workspaces", {SlackEmulator::kTeam}}}}}}};
-  node::cli::AdminClient admin = cluster.admin_client(0);
+  SlackEmulator emulator{{}, slack::app_manifest({.public_url = kPublicUrl})};
+  LocalCluster cluster = start_invited(
+      {.slack_api_url = emulator.url(),
+       .settings = {{"slack",
+                     {{"bot_token_file", nullptr}, {"workspaces", {SlackEmulator::kTeam}}}}}},
+      OAuth::kOn);
+  node::cli::AdminClient& admin = cluster[1].admin();
   node::cli::PersonaAdmin persona{admin, SlackEmulator::kTeam, SlackEmulator::kUser};
 };
 
 TEST_F(EmulatedPersonas, TheInstalledBotTokenPostsABoard) {
   const std::string channel = emulator.create_channel("outage");
-  ASSERT_TRUE(cluster.command(2, channel, "add restart the database"));
+  ASSERT_TRUE(send_balanced(cluster, 3, channel, "add restart the database", SlackEmulator::kTeam));
   await(cluster, "a board", [&] { return !emulator.messages(channel).empty(); });
   EXPECT_NE(emulator.messages(channel)[0].blocks.find("restart the database"), std::string::npos);
 }
@@ -54,7 +53,7 @@ TEST_F(EmulatedPersonas, TheInstalledBotTokenPostsABoard) {
 TEST_F(EmulatedPersonas, AStatusChangesTheNameAndItsEchoIsNotTakenForTheUsersOwn) {
   const std::string own = emulator.user()["profile"]["display_name"];
   persona.onboard({{":palm_tree:", "Zoë & co (away)"}, {":pizza:", "At lunch"}}).value();
-  emulator.consent({cluster.public_port(1), cluster.public_port(2)});
+  emulator.consent({cluster[2].slack_port(), cluster[3].slack_port()});
   await_idle();
   expect_name_after({{"status_emoji", ":palm_tree:"}}, "Zoë & co (away)");
   expect_name_after({{"status_emoji", ":pizza:"}}, "At lunch");

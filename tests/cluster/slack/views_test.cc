@@ -29,14 +29,13 @@ class EmulatedViews : public testing::Test {
     await_convergence(cluster);
   }
 
-  std::string send(std::size_t peer, const std::string& body) {
-    std::string response =
-        cluster.deliver(peer, node::cli::signed_body(body, Deployment::kSigningSecret));
+  std::string send(int peer, const std::string& body) {
+    std::string response = deliver_to(cluster[peer], node::cli::signed_body(body, kSigningSecret));
     await_convergence(cluster);
     return response;
   }
 
-  std::string type(std::size_t peer, const std::string& text) {
+  std::string type(int peer, const std::string& text) {
     return send(peer, node::cli::form_of({.team_id = SlackEmulator::kTeam,
                                           .channel_id = channel,
                                           .user_id = SlackEmulator::kUser,
@@ -45,20 +44,20 @@ class EmulatedViews : public testing::Test {
   }
 
   // A trigger id expires after three seconds, so a slow machine needs another attempt.
-  Json open_modal(std::size_t peer, const std::string& command) {
+  Json open_modal(int peer, const std::string& command) {
     const std::size_t before = emulator.views("modal").size();
     const auto opened = [&] {
       if (emulator.views("modal").size() == before) type(peer, command);
       return emulator.views("modal").size() > before;
     };
     if (!poll_until(opened, std::chrono::seconds(1))) {
-      throw std::runtime_error("no modal for " + command + "\n" + cluster.logs());
+      throw std::runtime_error("no modal for " + command + "\n" + logs_of(cluster));
     }
     return emulator.views("modal").back();
   }
 
   // Submits the initial values, except that `typed` replaces the text inputs that it names.
-  std::string submit(std::size_t peer, Json view, const std::map<std::string, std::string>& typed) {
+  std::string submit(int peer, Json view, const std::map<std::string, std::string>& typed) {
     Json values = Json::object();
     for (const Json& block : view.at("blocks")) {
       if (block.at("type") != "input") continue;
@@ -77,7 +76,7 @@ class EmulatedViews : public testing::Test {
     return interact(peer, {{"type", "view_submission"}, {"view", view}});
   }
 
-  std::string interact(std::size_t peer, Json payload) {
+  std::string interact(int peer, Json payload) {
     payload["api_app_id"] = kAppId;
     payload["team"]["id"] = payload["user"]["team_id"] = SlackEmulator::kTeam;
     payload["user"]["id"] = SlackEmulator::kUser;
@@ -85,7 +84,7 @@ class EmulatedViews : public testing::Test {
     return send(peer, slack::form_encode("payload", payload.dump()));
   }
 
-  void open_home(std::size_t peer) {
+  void open_home(int peer) {
     const Json event = {
         {"type", "app_home_opened"}, {"user", SlackEmulator::kUser}, {"tab", "home"}};
     const Json envelope = {{"type", "event_callback"},
@@ -106,19 +105,18 @@ class EmulatedViews : public testing::Test {
 
   SlackEmulator emulator{{{kToken, slack::bot_scopes()}}};
   std::string channel = emulator.create_channel("outage");
-  Deployment cluster{
-      {.api_url = emulator.url(), .bot_token = kToken, .team = SlackEmulator::kTeam}};
+  LocalCluster cluster = start_invited({.slack_api_url = emulator.url(), .bot_token = kToken});
 };
 
 // Each form is submitted to another peer than the one that opened it.
 TEST_F(EmulatedViews, EveryFormOpensAndItsSubmissionTakesEffect) {
-  EXPECT_EQ(submit(1, open_modal(0, "declare"), {{"title", "Checkout is down"}}), "");
-  EXPECT_EQ(submit(2, open_modal(1, "add"), {{"text", "restart the cache"}}), "");
-  const Json edit = open_modal(2, "edit 1");
+  EXPECT_EQ(submit(2, open_modal(1, "declare"), {{"title", "Checkout is down"}}), "");
+  EXPECT_EQ(submit(3, open_modal(2, "add"), {{"text", "restart the cache"}}), "");
+  const Json edit = open_modal(3, "edit 1");
   EXPECT_EQ(edit.at("user_id"), SlackEmulator::kUser);
   EXPECT_EQ(edit.at("/blocks/0/element/initial_value"_json_pointer), "restart the cache");
-  EXPECT_EQ(submit(0, edit, {{"text", "flush the cache"}}), "");
-  EXPECT_EQ(submit(1, open_modal(0, "update"), {{"update", "The cache was stale"}}), "");
+  EXPECT_EQ(submit(1, edit, {{"text", "flush the cache"}}), "");
+  EXPECT_EQ(submit(2, open_modal(1, "update"), {{"update", "The cache was stale"}}), "");
 
   const auto is_final_board = AllOf(HasSubstr("Checkout is down"), HasSubstr("flush the cache"),
                                     HasSubstr("The cache was stale"));
@@ -130,27 +128,27 @@ TEST_F(EmulatedViews, EveryFormOpensAndItsSubmissionTakesEffect) {
 }
 
 TEST_F(EmulatedViews, AStaleFormWarnsBeforeItOverwrites) {
-  type(0, "add restart the cache");
-  const Json stale = open_modal(0, "edit 1");
-  type(1, "1: flush the cache");
-  const Json response = Json::parse(submit(2, stale, {{"text", "replace the cache"}}));
+  type(1, "add restart the cache");
+  const Json stale = open_modal(1, "edit 1");
+  type(2, "1: flush the cache");
+  const Json response = Json::parse(submit(3, stale, {{"text", "replace the cache"}}));
   EXPECT_EQ(response.at("response_action"), "update");
   EXPECT_THAT(response.dump(), HasSubstr("flush the cache"));
-  EXPECT_THAT(type(0, "list"), HasSubstr("flush the cache"));
+  EXPECT_THAT(type(1, "list"), HasSubstr("flush the cache"));
 
   Json warned = stale;
   warned.update(response.at("view"));
-  EXPECT_EQ(submit(0, warned, {}), "");
-  EXPECT_THAT(type(1, "list"), HasSubstr("replace the cache"));
+  EXPECT_EQ(submit(1, warned, {}), "");
+  EXPECT_THAT(type(2, "list"), HasSubstr("replace the cache"));
 }
 
 TEST_F(EmulatedViews, AppHomeListsIncidentsAndOwnTasksAndItsButtonFinishesOne) {
-  type(0, "declare Checkout is down sev 1");
-  type(1, std::string("add restart the cache <@") + SlackEmulator::kUser + ">");
-  type(2, "add page the vendor");
+  type(1, "declare Checkout is down sev 1");
+  type(2, std::string("add restart the cache <@") + SlackEmulator::kUser + ">");
+  type(3, "add page the vendor");
   Json home;
   await(cluster, "the task in App Home", [&] {
-    open_home(2);  // The peer's list of incidents follows its store after a delay.
+    open_home(3);  // The peer's list of incidents follows its store after a delay.
     home = home_with("Declare an incident");
     return home.dump().find("restart the cache") != std::string::npos;
   });
@@ -168,12 +166,12 @@ TEST_F(EmulatedViews, AppHomeListsIncidentsAndOwnTasksAndItsButtonFinishesOne) {
   ASSERT_FALSE(done.is_null()) << home;
   done["action_ts"] = "1700000000.000001";
   home["id"] = home.at("view_id");
-  interact(0, {{"type", "block_actions"},
+  interact(1, {{"type", "block_actions"},
                {"container", {{"type", "view"}, {"view_id", home.at("id")}}},
                {"view", home},
                {"actions", Json::array({done})}});
   home_with("You have no open tasks");
-  EXPECT_THAT(type(1, "list finished"), HasSubstr("restart the cache"));
+  EXPECT_THAT(type(2, "list finished"), HasSubstr("restart the cache"));
 }
 
 }  // namespace

@@ -2,7 +2,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "tests/support/deployment.h"
+#include "tests/cluster/cluster.h"
 #include "tests/support/webhook_phone.h"
 
 namespace {
@@ -10,33 +10,33 @@ namespace {
 TEST(RealPaging, GoesOnWhenTheSendingPeerIsKilled) {
   tests::WebhookPhone phone;
   const auto slack = node::cli::DemoSlack::open().value();
-  tests::Deployment cluster({.api_url = slack->url(), .bot_token = node::cli::kDemoToken});
+  tests::LocalCluster cluster = tests::start_invited({.slack_api_url = slack->url()});
   tests::await_convergence(cluster);
   // The path of a page's request names its sender.
-  for (const std::size_t peer : tests::Deployment::kPeers) {
-    cluster.kill(peer);
+  for (const int peer : tests::kThreePeers) {
+    cluster[peer].kill();
     const std::string url = phone.url() + '/' + std::to_string(peer);
-    cluster.merge_settings(peer, {{"paging", {{"webhook", {{"url", url}}}}}});
-    cluster.start(peer);
+    cluster[peer].merge_settings({{"paging", {{"webhook", {{"url", url}}}}}}).value();
+    cluster[peer].start().value();
   }
-  const auto post = [&](std::size_t peer, const std::string& path, const char* body) {
-    cluster.admin_client(peer).ask("POST", path, nlohmann::json::parse(body)).value();
+  const auto post = [&](int peer, const std::string& path, const char* body) {
+    cluster[peer].admin().ask("POST", path, nlohmann::json::parse(body)).value();
   };
   tests::await_convergence(cluster);
-  post(0, "/apply", R"({
+  post(1, "/apply", R"({
       "people": {"ann": {"contacts": [{"webhook": true}]},
                  "bob": {"contacts": [{"webhook": true}]}},
       "policies": {"shop": {"steps": [{"notify": [{"person": "ann"}], "wait": "3s"},
                                       {"notify": [{"person": "bob"}], "wait": "1h"}]}},
       "alerts": {"rules": [{"page": "shop"}]}})");
-  post(0, "/api/v1/alerts/generic?wait=all&timeout=30s", R"({"title": "Disk"})");
-  const std::size_t sender = std::stoul(phone.await("P-ann", "Disk").value("path", "").substr(1));
-  cluster.kill(sender);
+  post(1, "/api/v1/alerts/generic?wait=all&timeout=30s", R"({"title": "Disk"})");
+  const int sender = std::stoi(phone.await("P-ann", "Disk").value("path", "").substr(1));
+  cluster[sender].kill();
 
-  const std::size_t survivor = (sender + 1) % 3;
+  const int survivor = sender % 3 + 1;
   const node::HttpCall press =
       tests::WebhookPhone::acknowledgement_of(phone.await("P-bob", "Disk"));
-  EXPECT_THAT(cluster.deliver(survivor, press), testing::HasSubstr("Acknowledged"));
+  EXPECT_THAT(tests::deliver_to(cluster[survivor], press), testing::HasSubstr("Acknowledged"));
   post(survivor, "/api/v1/alerts/generic", R"({"title": "Queue"})");
   EXPECT_NE(phone.await("P-ann", "Queue")["path"], '/' + std::to_string(sender));
 }

@@ -31,44 +31,16 @@ json first_button_action(const std::string& blocks) {
 class SocketModePeers : public testing::Test {
  protected:
   SocketModePeers() {
-    create("a", {"init", "--socket-mode", "--cluster", "test", "--operator-dir", dir("operator")});
-    node::replace_file(dir("a") + "/app-token", SocketSlack::kAppToken).value();
-    node::replace_file(dir("a") + "/bot-token", SocketSlack::kBotToken).value();
+    node::replace_file(cluster[1].file("app-token"), SocketSlack::kAppToken).value();
   }
 
   void TearDown() override {
     slack.run([&] { EXPECT_THAT(slack.sockets.violations(), testing::IsEmpty()); });
-    for (const auto& [name, process] : peers) {
-      const std::string log = node::read_text_file(dir(name) + "/output").value().text;
+    for (const tests::LocalPeer& peer : cluster) {
+      const std::string log = node::read_text_file(peer.file("output")).value().text;
       EXPECT_THAT(log, Not(testing::AnyOf(HasSubstr("xapp-"), HasSubstr("ticket="))));
       if (HasFailure()) ADD_FAILURE() << log;
     }
-  }
-
-  [[nodiscard]] std::string dir(const std::string& name) const { return folder.path() / name; }
-  [[nodiscard]] std::string config(const std::string& name) const {
-    return dir(name) + "/config.json";
-  }
-
-  void create(const std::string& name, std::vector<std::string> words) {
-    using node::cli::loopback_address;
-    const auto ports = node::cli::free_loopback_ports(3).value();
-    slack_port = ports[0];
-    words.insert(words.end(), {"--name", name, "--dir", dir(name), "--slack-listen",
-                               loopback_address(ports[0]), "--admin-listen",
-                               loopback_address(ports[1]), "--listen", loopback_address(ports[2])});
-    tests::run_muster(words);
-    json settings = json::parse(node::read_text_file(config(name)).value().text);
-    settings["slack"]["api_url"] = slack.api_url();
-    settings["drain_ms"] = 600'000;
-    node::replace_file(config(name), settings.dump()).value();
-  }
-
-  void start(const std::string& name) {
-    peers.erase(name);
-    peers.emplace(name, node::cli::start_serving(tests::muster_binary(), config(name),
-                                                 dir(name) + "/output", tests::Process::kPatience)
-                            .value());
   }
 
   bool connections_reach(std::size_t count) {
@@ -77,11 +49,9 @@ class SocketModePeers : public testing::Test {
   std::string type(const std::string& text) {
     return slack.ask("slash_commands", slack.command(text)).dump();
   }
-  json status() {
-    return node::cli::AdminClient::open({.config = config("a")})->ask("GET", "/status").value();
-  }
+  json status() { return cluster[1].admin().ask("GET", "/status").value(); }
   std::string doctor() {
-    tests::Process process({tests::muster_binary(), "doctor", "--config", config("a")});
+    tests::Process process({tests::muster_binary(), "doctor", "--config", cluster[1].config()});
     process.finish();
     return process.output();
   }
@@ -90,13 +60,16 @@ class SocketModePeers : public testing::Test {
   }
 
   SocketSlack slack;
-  tests::TemporaryFolder folder;
-  std::uint16_t slack_port = 0;  // Of the peer that was created last.
-  std::map<std::string, node::ChildProcess> peers;
+  tests::LocalCluster cluster = tests::create_cluster({.peers = 1,
+                                                       .membership = tests::LocalCluster::kInvited,
+                                                       .slack_api_url = slack.api_url(),
+                                                       .bot_token = SocketSlack::kBotToken,
+                                                       .settings = {{"drain_ms", 600'000}},
+                                                       .init_arguments = {"--socket-mode"}});
 };
 
 TEST_F(SocketModePeers, ServeACommandAPressAnEventAndARefresh) {
-  start("a");
+  cluster[1].start().value();
   ASSERT_TRUE(connections_reach(1));
   const json command = slack.command("add restart the database");
   EXPECT_THAT(slack.ask("slash_commands", command).dump(), HasSubstr("Added *#1*"));
@@ -124,36 +97,34 @@ TEST_F(SocketModePeers, ServeACommandAPressAnEventAndARefresh) {
   });
   EXPECT_THAT(type("add notify customers"), HasSubstr("Added *#2*"));
 
-  peers.at("a").kill();
+  cluster[1].kill();
   ASSERT_TRUE(connections_reach(0));
-  start("a");
+  cluster[1].start().value();
   ASSERT_TRUE(connections_reach(1));
   EXPECT_THAT(type("list all"), HasSubstr("notify customers"));
 }
 
 TEST_F(SocketModePeers, RefuseHttpRequestsSignedWithAnEmptySecret) {
-  start("a");
-  node::HttpClient client("127.0.0.1", slack_port, tests::Process::kPatience);
+  cluster[1].start().value();
+  node::HttpClient client = tests::public_client(cluster[1]);
   const auto call = node::cli::signed_call(tests::slash({.text = "add a task"}), "");
   EXPECT_EQ(client.call(call).value().status, 401);
   EXPECT_EQ(status()["counters"]["changes"], 0);
 }
 
 TEST_F(SocketModePeers, AJoinedPeerGetsTheTokenAndTakesOverFromADrainingOne) {
-  start("a");
-  const std::string text = tests::run_muster(
-      {"invite", "--config", config("a"), "--operator-key", dir("operator") + "/operator.key"});
-  const std::size_t at = text.find("muster-join-");
-  create("b", {"join", text.substr(at, text.find_first_of(" \n", at) - at)});
-  start("b");
+  cluster[1].start().value();
+  tests::LocalPeer& joiner = cluster[cluster.add("b").value()];
+  invite_and_join(cluster, joiner).value();
+  joiner.start().value();
   ASSERT_TRUE(connections_reach(2));
 
-  ::kill(peers.at("a").pid(), SIGTERM);
+  cluster[1].signal(SIGTERM);
   ASSERT_TRUE(connections_reach(1));
   EXPECT_EQ(status()["not_ready"], "draining");
   EXPECT_THAT(type("add a task"), HasSubstr("Added *#1"));
-  EXPECT_TRUE(peers.at("a").stop(tests::Process::kPatience));
-  EXPECT_EQ(peers.at("a").ending(), "exit code 0");
+  EXPECT_TRUE(cluster[1].stop());
+  EXPECT_EQ(cluster[1].exit_code(), 0);
 }
 
 TEST_F(SocketModePeers, DoctorReportsARefusedTokenAndALostConnection) {
@@ -161,7 +132,7 @@ TEST_F(SocketModePeers, DoctorReportsARefusedTokenAndALostConnection) {
   EXPECT_THAT(doctor(), testing::AllOf(HasSubstr("refused-app-token"), HasSubstr("invalid_auth"),
                                        Not(HasSubstr("xapp-"))));
   slack.run([&] { slack.sockets.refuse(""); });
-  start("a");
+  cluster[1].start().value();
   ASSERT_TRUE(connections_reach(1));
   EXPECT_THAT(type("add a task"), HasSubstr("Added"));
   EXPECT_THAT(doctor(), Not(testing::AnyOf(HasSubstr("socket-mode"), HasSubstr("app-token\n"))));

@@ -7,8 +7,8 @@
 #include "node/demo/harness/slack_site.h"
 #include "node/demo/harness/socket_site.h"
 #include "node/os/clock.h"
+#include "tests/cluster/cluster.h"
 #include "tests/node/net/io_loop.h"
-#include "tests/support/deployment.h"
 
 namespace tests {
 

@@ -10,11 +10,10 @@ using testing::HasSubstr;
 using testing::StartsWith;
 
 TEST(ConfigCommands, SetListAndDeleteKeepValuesAsWritten) {
-  tests::Cluster cluster;
-  ASSERT_EQ(cluster.problem(), "");
+  tests::LocalCluster cluster = tests::start_listed();
   const auto config = [&](int peer, std::vector<std::string> words, int expected = 0) {
     words.insert(words.begin(), "config");
-    words.insert(words.end(), {"--config", cluster.peers().folder_of(peer) / "config.json"});
+    words.insert(words.end(), {"--config", cluster[peer].config()});
     return tests::run_muster(std::move(words), expected);
   };
   EXPECT_THAT(config(1, {"set", "a/ts", "1712345678.000100"}), StartsWith("1712345678.000100\n"));

@@ -6,7 +6,6 @@
 #include "node/demo/harness/loopback_port.h"
 #include "node/os/named_file.h"
 #include "tests/cluster/cluster.h"
-#include "tests/support/deployment.h"
 
 namespace {
 
@@ -18,21 +17,18 @@ using tests::Process;
 
 struct Streams : testing::Test {
   void SetUp() override {
-    ASSERT_EQ(cluster.problem(), "");
-    token_file = cluster.peers().folder_of(1) / "alice.token";
+    token_file = cluster[1].file("alice.token");
     change({"admins", "grant", "alice", "--role", "operator", "--to", token_file});
   }
 
   // Runs a command on peer 3, which no test stops.
   void change(std::vector<std::string> words, bool wait = true) {
-    words.insert(words.end(), {"--config", cluster.peers().folder_of(3) / "config.json"});
+    words.insert(words.end(), {"--config", cluster[3].config()});
     if (wait) words.insert(words.end(), {"--wait", "all", "--timeout", "60s"});
     tests::run_muster(std::move(words));
   }
 
-  std::string address(int peer) {
-    return node::cli::loopback_address(cluster.peers().admin_port(peer));
-  }
+  std::string address(int peer) { return node::cli::loopback_address(cluster[peer].admin_port()); }
 
   std::vector<std::string> curl(int peer, const std::string& last_id) {
     return {"/usr/bin/curl",
@@ -54,7 +50,7 @@ struct Streams : testing::Test {
     return words;
   }
 
-  tests::Cluster cluster;
+  tests::LocalCluster cluster = tests::start_listed();
   std::string token_file;
 };
 
@@ -64,7 +60,7 @@ TEST_F(Streams, CurlFollowsAWatchLosesItsPeerAndResumesOnAnother) {
   ASSERT_TRUE(first.read_until("event: synced")) << first.output();
   change({"config", "set", "app/ts", "1712345678.000100"});
   ASSERT_TRUE(first.read_until("\"value\":1712345678.000100,")) << first.output();
-  cluster.peers().kill(1);
+  cluster[1].kill();
   EXPECT_NE(first.finish(), 0);
 
   change({"config", "delete", "app/deleted"}, false);
@@ -76,14 +72,14 @@ TEST_F(Streams, CurlFollowsAWatchLosesItsPeerAndResumesOnAnother) {
   ASSERT_TRUE(second.read_until(R"("value":"missed")")) << second.output();
   change({"config", "set", "app/live", "3"}, false);
   ASSERT_TRUE(second.read_until("app/live")) << second.output();
-  EXPECT_TRUE(cluster.peers().stop(2));
+  EXPECT_TRUE(cluster[2].stop());
   EXPECT_EQ(second.finish(), 0) << second.output();
 }
 
 TEST_F(Streams, CommandsFailOverWithoutRepeatsUntilTheTokenIsRevoked) {
   change({"config", "set", "app/a", "1.10"});
   change({"config", "set", "app/b", "two\nlines"});
-  cluster.send(1, {.text = "add before"});
+  tests::send_to(cluster[1], {.text = "add before"});
   Process watch(roaming({"config", "watch", "app/"}));
   Process as_json(roaming({"config", "watch", "app/", "--json"}));
   Process events(roaming({"events", "--follow"}));
@@ -91,11 +87,11 @@ TEST_F(Streams, CommandsFailOverWithoutRepeatsUntilTheTokenIsRevoked) {
       << watch.output();
   ASSERT_TRUE(as_json.read_until("\"value\":1.10,")) << as_json.output();
   ASSERT_TRUE(events.read_until("\ttask.added\t1\t\tbefore\n")) << events.output();
-  ASSERT_EQ(cluster.settle(), "");
+  ASSERT_EQ(tests::settle(cluster), "");
 
-  cluster.peers().kill(1);
+  cluster[1].kill();
   change({"config", "delete", "app/b"}, false);
-  cluster.send(3, {.text = "add after"});
+  tests::send_to(cluster[3], {.text = "add after"});
   ASSERT_TRUE(watch.read_until("delete\tapp/b\n")) << watch.output();
   ASSERT_TRUE(as_json.read_until(R"("event":"delete")")) << as_json.output();
   ASSERT_TRUE(events.read_until("\tafter\n")) << events.output();
@@ -122,19 +118,19 @@ TEST_F(Streams, CommandsExplainWhyTheyCannotStart) {
   EXPECT_THAT(output(roaming({"events", "--since", "May"}), 2),
               HasSubstr("must be an age such as"));
   EXPECT_THAT(output(roaming({"config", "watch", "a*"}), 2), Not(HasSubstr("trying")));
-  token_file = cluster.peers().folder_of(3) / "store/operator.token";
+  token_file = cluster[3].file("store/operator.token");
   EXPECT_THAT(output(roaming({"config", "watch"}), 1),
               ContainsRegex("does not know this token.*trying.*does not know this token"));
 }
 
 TEST(StreamsOfAMember, EndWhenThePeerIsRemoved) {
   const auto slack = node::cli::DemoSlack::open().value();
-  const tests::Deployment cluster({.api_url = slack->url(), .bot_token = node::cli::kDemoToken});
-  ASSERT_TRUE(tests::poll_until([&] { return cluster.converged(); }));
-  Process watch({tests::muster_binary(), "config", "watch", "--config", cluster.config(1)});
+  const tests::LocalCluster cluster = tests::start_invited({.slack_api_url = slack->url()});
+  tests::await_convergence(cluster);
+  Process watch({tests::muster_binary(), "config", "watch", "--config", cluster[2].config()});
   ASSERT_TRUE(watch.read_until("synced")) << watch.output();
-  tests::run_muster({"peers", "remove", "b", "--force", "--config", cluster.config(1),
-                     "--operator-key", cluster.dir(1) + "/../operator/operator.key"});
+  tests::run_muster({"peers", "remove", "b", "--force", "--config", cluster[2].config(),
+                     "--operator-key", cluster[2].file("../operator/operator.key")});
   EXPECT_TRUE(watch.read_until("this peer was removed")) << watch.output();
 }
 

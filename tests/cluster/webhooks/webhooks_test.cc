@@ -8,7 +8,6 @@
 
 #include "node/os/text_file.h"
 #include "tests/cluster/cluster.h"
-#include "tests/support/deployment.h"
 #include "tests/support/loopback_server.h"
 #include "tests/support/npm_packages.h"
 #include "tests/support/places.h"
@@ -22,27 +21,24 @@ struct WebhookPeers : testing::Test {
   // Adds the endpoint to the running peers. Peer `odd` gets `odd_url` instead of `url`.
   void configure(const std::string& url, int odd = 0, const std::string& odd_url = {}) {
     for (int peer = 1; peer <= 3; ++peer) {
-      const std::filesystem::path folder = cluster.peers().folder_of(peer);
+      const std::filesystem::path& folder = cluster[peer].folder();
       node::replace_file(folder / "hook-secret", kSecret).value();
       node::replace_file(folder / "hook-previous", kPrevious).value();
-      auto config =
-          nlohmann::json::parse(node::read_text_file(folder / "config.json").value().text);
+      nlohmann::json config;
       config["webhooks"] = {{{"name", "tickets"},
                              {"url", peer == odd ? odd_url : url},
                              {"secret_file", "hook-secret"},
                              {"previous_secret_file", "hook-previous"},
                              {"events", {"followup.*"}},
                              {"include_private", true}}};
-      node::write_new_file(folder / "next.json", config.dump()).value();
-      std::filesystem::rename(folder / "next.json", folder / "config.json");
+      cluster[peer].merge_settings(config).value();
     }
     for (int peer = 1; peer <= 3; ++peer) {
       ASSERT_TRUE(tests::poll_until([&] {
-        return cluster.peers().status_text(peer).value().find("webhook:tickets") !=
-               std::string::npos;
+        return cluster[peer].status_text().value().find("webhook:tickets") != std::string::npos;
       }));
     }
-    ASSERT_EQ(cluster.settle(), "");
+    ASSERT_EQ(tests::settle(cluster), "");
   }
 
   // Waits until a peer has counted a failed request, and returns that peer.
@@ -56,18 +52,17 @@ struct WebhookPeers : testing::Test {
   }
 
   long counter(int peer, const std::string& name) {
-    const std::string metrics = cluster.peers().admin(peer).call("GET", "/metrics").value().body;
+    const std::string metrics = cluster[peer].admin().call("GET", "/metrics").value().body;
     const std::string label = "\nmuster_" + name + "_total ";
     return std::stol(metrics.substr(metrics.find(label) + label.size()));
   }
 
-  tests::Cluster cluster;
+  tests::LocalCluster cluster = tests::start_listed();
   tests::TemporaryFolder switches;
 };
 
 TEST_F(WebhookPeers, SignPerTheStandardAndKeepTheIdWhenTheSenderIsKilled) {
   const auto home = tests::npm_packages();
-  ASSERT_EQ(cluster.problem(), "");
   std::ofstream(switches.path() / "down").put('x');
   tests::Process receiver({"/usr/bin/env", "node",
                            tests::source_dir() + "/tests/cluster/webhooks/receiver.mjs", home,
@@ -77,7 +72,7 @@ TEST_F(WebhookPeers, SignPerTheStandardAndKeepTheIdWhenTheSenderIsKilled) {
   ASSERT_NO_FATAL_FAILURE(configure("http://127.0.0.1:" + std::to_string(port) + "/in/?key=hush"));
 
   for (const char* text : {"declare Checkout is down", "add Grüße \"an\" 😀", "resolve"}) {
-    cluster.send(1, {.text = text});
+    tests::send_to(cluster[1], {.text = text});
   }
   const std::string event = " /in/?key=hush followup.created Grüße \"an\" 😀 msg_";
   ASSERT_TRUE(receiver.read_until("refused" + event)) << receiver.output();
@@ -86,8 +81,8 @@ TEST_F(WebhookPeers, SignPerTheStandardAndKeepTheIdWhenTheSenderIsKilled) {
   // A peer counts a failure before it stores its status.
   std::string doctor;
   EXPECT_TRUE(tests::poll_until([&] {
-    tests::Process process({tests::muster_binary(), "doctor", "--json", "--config",
-                            cluster.peers().folder_of(other) / "config.json"});
+    tests::Process process(
+        {tests::muster_binary(), "doctor", "--json", "--config", cluster[other].config()});
     const int code = process.finish();
     doctor = process.output();
     return code == 1 && doctor.find("failing-webhook") != doctor.npos;
@@ -96,20 +91,19 @@ TEST_F(WebhookPeers, SignPerTheStandardAndKeepTheIdWhenTheSenderIsKilled) {
               testing::AllOf(testing::HasSubstr("failing-webhook"), testing::HasSubstr("HTTP 500"),
                              testing::Not(testing::HasSubstr("hush"))));
 
-  cluster.peers().kill(sender);
+  cluster[sender].kill();
   std::filesystem::remove(switches.path() / "down");
   const std::string id = receiver.output().substr(receiver.output().find("msg_") + 4, 32);
   EXPECT_TRUE(receiver.read_until("verified" + event + id)) << receiver.output();
   EXPECT_TRUE(tests::poll_until([&] {
     const auto listed =
-        cluster.peers().admin(other).ask("GET", "/api/v1/webhooks").value()["webhooks"][0];
+        cluster[other].admin().ask("GET", "/api/v1/webhooks").value()["webhooks"][0];
     return listed["waiting"] == 0 && listed["last_success_at"].is_string();
   }));
   EXPECT_THAT(receiver.output(), testing::Not(testing::HasSubstr("forged")));
 }
 
 TEST_F(WebhookPeers, EveryEventArrivesOnceWhenOnePeerCannotReachTheEndpoint) {
-  ASSERT_EQ(cluster.problem(), "");
   std::mutex mutex;
   std::multiset<std::string> ids;
   const tests::LoopbackServer receiver([&](int socket, int) {
@@ -131,20 +125,21 @@ TEST_F(WebhookPeers, EveryEventArrivesOnceWhenOnePeerCannotReachTheEndpoint) {
   };
   ASSERT_NO_FATAL_FAILURE(configure(url_of(receiver)));
   for (const char* text : {"declare Checkout is down", "add first", "resolve"}) {
-    cluster.send(1, {.text = text});
+    tests::send_to(cluster[1], {.text = text});
   }
-  ASSERT_TRUE(tests::poll_until([&] { return delivered() == 1; })) << cluster.evidence();
+  ASSERT_TRUE(tests::poll_until([&] { return delivered() == 1; })) << tests::logs_of(cluster);
   int owner = 1;
   while (counter(owner, "webhooks_delivered") == 0) ++owner;
 
   ASSERT_NO_FATAL_FAILURE(configure(url_of(receiver), owner, url_of(firewall)));
   ASSERT_TRUE(tests::poll_until([&] {
-    const auto listed = cluster.peers().admin(owner).ask("GET", "/api/v1/webhooks").value();
+    const auto listed = cluster[owner].admin().ask("GET", "/api/v1/webhooks").value();
     return listed["webhooks"][0]["host"] == "127.0.0.1:" + std::to_string(firewall.port());
   }));
-  for (int i = 0; i < 9; ++i) cluster.send(1 + i % 3, {.text = "add task " + std::to_string(i)});
-  ASSERT_TRUE(tests::poll_until([&] { return delivered() == 10; })) << cluster.evidence();
-  ASSERT_EQ(cluster.settle(), "");
+  for (int i = 0; i < 9; ++i)
+    tests::send_to(cluster[1 + i % 3], {.text = "add task " + std::to_string(i)});
+  ASSERT_TRUE(tests::poll_until([&] { return delivered() == 10; })) << tests::logs_of(cluster);
+  ASSERT_EQ(tests::settle(cluster), "");
   EXPECT_GT(counter(owner, "webhook_attempts_failed"), 0);
   EXPECT_EQ(counter(owner, "webhooks_delivered"), 1);
   const std::lock_guard lock(mutex);
