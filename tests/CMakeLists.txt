@@ -244,5 +244,3 @@ endforeach()
 use_jemalloc(bench_documents)  # Like muster. Allocation is a fifth of the cost of a join.
 use_jemalloc(bench_store_age)
 muster_prefer_optimized(bench_store_age ${peer_libraries})
-# bench_replication runs these programs.
-add_dependencies(bench_replication muster-bench bench_wire bench_documents)

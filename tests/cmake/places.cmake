@@ -7,13 +7,12 @@ function(muster_places name muster)
   set(place_source_dir ${CMAKE_SOURCE_DIR})
   set(place_muster_binary $<TARGET_FILE:${muster}>)
   set(place_maelstrom_binary $<TARGET_FILE:muster-maelstrom>)
-  set(place_bench_dir ${CMAKE_CURRENT_BINARY_DIR})
   set(place_power_loss_shim "")
   if(NOT MUSTER_SANITIZE)  # A sanitizer's runtime must be the first library loaded.
     set(place_power_loss_shim $<TARGET_FILE:power_loss>)
   endif()
   set(definitions "#include \"tests/support/places.h\"\n")
-  foreach(place source_dir muster_binary maelstrom_binary bench_dir power_loss_shim)
+  foreach(place source_dir muster_binary maelstrom_binary power_loss_shim)
     string(APPEND definitions "const std::string& tests::${place}() {\n"
                               "  static const std::string kPlace = \"${place_${place}}\";\n"
                               "  return kPlace;\n}\n")

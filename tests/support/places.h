@@ -9,7 +9,6 @@ namespace tests {
 const std::string& source_dir();
 const std::string& muster_binary();
 const std::string& maelstrom_binary();
-const std::string& bench_dir();
 // Empty in sanitizer builds, which cannot preload libraries.
 const std::string& power_loss_shim();
 
