@@ -659,6 +659,8 @@ paths:
       x-roles: [responder, operator]
       parameters:
         - $ref: '#/components/parameters/Name'
+        - $ref: '#/components/parameters/Wait'
+        - $ref: '#/components/parameters/Timeout'
       requestBody:
         content: {application/json: {schema: {type: object, properties: {routing_key: {type: boolean}}}}}
       responses:
@@ -688,6 +690,8 @@ paths:
       x-roles: [responder, operator]
       parameters:
         - $ref: '#/components/parameters/Name'
+        - $ref: '#/components/parameters/Wait'
+        - $ref: '#/components/parameters/Timeout'
       requestBody:
         required: true
         content: {application/json: {schema: {$ref: '#/components/schemas/TokenName'}}}
@@ -1356,6 +1360,7 @@ paths:
         '503': {$ref: '#/components/responses/Error'}
   /alerts/heartbeats/{name}/{result}:
     parameters:
+      - {name: status, in: query, description: '`down` or `fail` reports a failure.', schema: {type: string}}
       - {name: name, in: path, required: true, schema: {type: string}}
       - name: result
         in: path
@@ -1735,10 +1740,14 @@ paths:
       operationId: listModels
       summary: List the read models
       x-roles: [reader, operator]
+      parameters:
+        - {name: format, in: query, schema: {enum: [json, csv]}}
       responses:
         '200':
           description: The models.
-          content: {application/json: {schema: {$ref: '#/components/schemas/Models'}}}
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/Models'}}
+            text/csv: {schema: {type: string}}
         4XX: {$ref: '#/components/responses/Error'}
         '503': {$ref: '#/components/responses/Error'}
   /models/{name}:

@@ -27,6 +27,7 @@ namespace node {
 namespace {
 
 using slack::Access;
+using slack::lenient;
 
 constexpr std::string_view kPrometheus = "text/plain; version=0.0.4";
 
@@ -50,18 +51,18 @@ void serve_metrics(AdminContext& context, const AdminRequest& request) {
   reply(context.effects, request.http, 200, to_prometheus(context.status()), kPrometheus);
 }
 
-std::array<std::span<const AdminRoute>, 2> route_tables(const AdminContext& context) {
-  return {admin_routes(), context.more_routes};
+std::array<std::span<const slack::Route>, 3> route_tables(const AdminContext& context) {
+  return {admin_routes(), context.feature_routes, context.web_routes};
 }
 
 void serve_routes(AdminContext& context, const AdminRequest& request) {
   nlohmann::json routes = nlohmann::json::array();
   for (const auto table : route_tables(context)) {
-    for (const AdminRoute& route : table) {
+    for (const slack::Route& route : table) {
       routes.push_back({{"method", route.method},
                         {"path", route.path},
                         {"role", to_string(route.access)},
-                        {"what", route.what},
+                        {"what", route.description},
                         {"body_bytes_max", route.body_bytes_max}});
     }
   }
@@ -71,70 +72,21 @@ void serve_routes(AdminContext& context, const AdminRequest& request) {
 // The largest value takes 96 KiB if every character is escaped. The rest is for indentation.
 constexpr std::size_t kConfigBodyBytesMax = 256 << 10;
 
-constexpr std::array kRoutes{
-    AdminRoute{"GET", "/", Access::kReader, "List the routes", serve_routes},
-    AdminRoute{"GET", "/admins", Access::kReader, "List the granted tokens", serve_admins},
-    AdminRoute{"POST", "/admins/grant", Access::kOperator,
-               "Grant a token on all peers: {name, role, hash}; ?wait=local|N|all&timeout=2s",
-               serve_grant},
-    AdminRoute{"POST", "/admins/revoke", Access::kOperator,
-               "Revoke a token permanently: {name}; ?wait=local|N|all&timeout=2s", serve_revoke},
-    AdminRoute{"POST", "/apply", Access::kOperator,
-               "Apply a file of models and settings; ?dry_run=true&prune=true&wait=local|N|all",
-               serve_apply, kApplyFileBytesMax, BodyFormat::kRaw},
-    AdminRoute{"GET", "/audit", Access::kOperator,
-               "Read the audit log, newest first; ?since=T&actor=A&action=A&limit=N&after=NEXT",
-               serve_audit},
-    AdminRoute{"GET", "/config", Access::kReader,
-               "List keys and their values; ?prefix=P&after=NEXT", serve_config_list},
-    AdminRoute{"GET", "/config/", Access::kReader, "Read a key's value and version",
-               serve_config_get},
-    AdminRoute{"PUT", "/config/", Access::kOperator, "Set a key: {value, if_version}",
-               serve_config_put, kConfigBodyBytesMax},
-    AdminRoute{"DELETE", "/config/", Access::kOperator,
-               "Delete a key; ?if_version=V&wait=local|N|all&timeout=2s", serve_config_delete},
-    AdminRoute{"GET", "/events", Access::kOperator,
-               "Stream incident events; ?type=T&incident=T1/C1&since=S&follow=false", serve_events},
-    AdminRoute{"POST", "/forget", Access::kOperator,
-               "Purge data from all peers: {before: seconds} or {channel: \"T1/C1\"}; "
-               "?wait=local|N|all&timeout=2s",
-               serve_forget},
-    AdminRoute{"POST", "/import", Access::kOperator,
-               "Merge the lines of an export: {\"lines\": [...]}; ?wait=local|N|all&timeout=2s",
-               serve_import, kImportBodyBytesMax, BodyFormat::kRaw},
-    AdminRoute{"GET", "/metrics", Access::kReader, "Read the Prometheus metrics", serve_metrics},
-    AdminRoute{"GET", "/peers", Access::kReader, "List the cluster's members", serve_peers},
-    AdminRoute{"GET", "/peers/", Access::kReader, "List the signed roster entries for a peer's key",
-               serve_peer_entries},
-    AdminRoute{"POST", "/peers/entries", Access::kOperator, "Submit a signed roster entry: {entry}",
-               serve_peers_entry},
-    AdminRoute{"POST", "/peers/invite", Access::kOperator,
-               "Register a signed invitation and return the joining details: {permit}",
-               serve_peers_invite},
-    AdminRoute{"POST", "/peers/remove", Access::kOperator,
-               "Remove a peer once this one has all its data: {entry}; ?timeout=10s",
-               serve_peers_remove},
-    AdminRoute{"POST", "/peers/withdraw", Access::kOperator, "Withdraw an invitation: {withdrawal}",
-               serve_peers_withdraw},
-    AdminRoute{"GET", "/status", Access::kReader, "Show the state of this peer and its links",
-               serve_status},
-    AdminRoute{"GET", "/watch", Access::kReader, "Stream keys and their changes; ?prefix=P",
-               serve_watch},
-};
-
 struct RouteMatch {
-  const AdminRoute* route = nullptr;
+  const slack::Route* route = nullptr;
   std::vector<std::string_view> parts;  // The result of slack::match_path().
   std::string allowed;                  // If no route matches: the methods that the path accepts.
+  bool is_of_feature = false;
 };
 
 RouteMatch find_route(const AdminContext& context, std::string_view method, std::string_view path) {
   RouteMatch match;
   for (const auto table : route_tables(context)) {
-    for (const AdminRoute& route : table) {
+    for (const slack::Route& route : table) {
       auto parts = slack::match_path(route.path, path);
       if (!parts) continue;
-      if (route.method == method) return {&route, *std::move(parts), {}};
+      if (route.method == method)
+        return {&route, *std::move(parts), {}, table.data() == context.feature_routes.data()};
       match.allowed.append(match.allowed.empty() ? "" : ", ").append(route.method);
     }
   }
@@ -149,9 +101,16 @@ std::string roles_with(Access access) {
   return roles + "operator";
 }
 
+// What the handlers from on_node() are called with.
+struct NodeRouteRequest : slack::RouteRequest {
+  AdminContext& context;
+  const HttpRequest& http;
+  const AdminToken& token;
+};
+
 // Returns nothing if the body is invalid.
-std::optional<nlohmann::json> read_body(const AdminRoute& route, std::string_view text) {
-  if (text.empty() || route.body_format == BodyFormat::kRaw) return nlohmann::json();
+std::optional<nlohmann::json> read_body(BodyFormat format, std::string_view text) {
+  if (text.empty() || format == BodyFormat::kRaw) return nlohmann::json();
   auto body = slack::parse_exact_json(text);
   if (body && !body->is_object()) return std::nullopt;
   return body;
@@ -159,7 +118,7 @@ std::optional<nlohmann::json> read_body(const AdminRoute& route, std::string_vie
 
 void serve_caller(AdminContext& context, const HttpRequest& http, RouteMatch match,
                   const Identity& identity) {
-  const AdminRoute* route = match.route;
+  const slack::Route* route = match.route;
   if (route == nullptr && match.allowed.empty()) {
     return refuse(context.effects, http, 404, "unknown path; GET / lists the routes");
   }
@@ -182,32 +141,104 @@ void serve_caller(AdminContext& context, const HttpRequest& http, RouteMatch mat
   if (http.body.size() > route->body_bytes_max) {
     return refuse(context.effects, http, 413, BodyLimit{route->body_bytes_max}.refusal());
   }
-  if (route->serve == nullptr)
+  if (match.is_of_feature)
     return context.serve_feature(*route, http, std::move(match.parts), caller);
   const std::string_view target = http.target;
   const std::string_view path = target.substr(0, target.find('?'));
   const std::string named = "rest=" + std::string(match.parts.empty() ? "" : match.parts.back());
   const auto rest = slack::Form::parse(named);
-  auto query = slack::Form::parse(target.substr(std::min(path.size() + 1, target.size())));
+  const auto query = slack::Form::parse(target.substr(std::min(path.size() + 1, target.size())));
   if (!rest || !query || rest->size() > 1) {
     return refuse(context.effects, http, 400,
                   "the URL is malformed; encode special characters as %XX");
   }
-  auto body = read_body(*route, http.body);
-  if (!body) {
-    return refuse(
-        context.effects, http, 400,
-        "the body " + slack::json_limit_exceeded(http.body).value_or("must be one JSON object"));
-  }
-  const AdminRequest request{
-      http,  std::string(rest->at("rest")), std::move(*query), std::move(*body), identity.token,
-      caller};
-  route->serve(context, request);
+  if (const auto known = route->parameters.check(*query); !known)
+    return refuse(context.effects, http, 400, known.error().message);
+  route->serve(NodeRouteRequest{{*route, *query, {}, {}, http.body, {rest->at("rest")}, caller},
+                                context,
+                                http,
+                                identity.token},
+               {});
 }
 
 }  // namespace
 
-std::span<const AdminRoute> admin_routes() { return kRoutes; }
+slack::RouteHandler on_node(AdminHandler serve, BodyFormat format) {
+  return [serve, format](const slack::RouteRequest& request, const slack::Respond&) {
+    const auto& call = static_cast<const NodeRouteRequest&>(request);
+    auto body = read_body(format, call.body);
+    if (!body) {
+      return refuse(
+          call.context.effects, call.http, 400,
+          "the body " + slack::json_limit_exceeded(call.body).value_or("must be one JSON object"));
+    }
+    serve(call.context, {call.http, std::string(call.parts.at(0)), call.query, *std::move(body),
+                         call.token, call.caller});
+  };
+}
+
+std::span<const slack::Route> admin_routes() {
+  static const std::vector<slack::Route> kRoutes{
+      {"GET", "/", Access::kReader, "List the routes", on_node(serve_routes), lenient()},
+      {"GET", "/admins", Access::kReader, "List the granted tokens", on_node(serve_admins),
+       lenient()},
+      {"POST", "/admins/grant", Access::kOperator,
+       "Grant a token on all peers: {name, role, hash}; ?wait=local|N|all&timeout=2s",
+       on_node(serve_grant), lenient({"wait", "timeout"})},
+      {"POST", "/admins/revoke", Access::kOperator,
+       "Revoke a token permanently: {name}; ?wait=local|N|all&timeout=2s", on_node(serve_revoke),
+       lenient({"wait", "timeout"})},
+      {"POST", "/apply", Access::kOperator,
+       "Apply a file of models and settings; ?dry_run=true&prune=true&wait=local|N|all",
+       on_node(serve_apply, BodyFormat::kRaw),
+       slack::QueryNames({"dry_run", "prune", "strict", "user", "file", "message", "if_version",
+                          "wait", "timeout"}),
+       kApplyFileBytesMax},
+      {"GET", "/audit", Access::kOperator,
+       "Read the audit log, newest first; ?since=T&actor=A&action=A&limit=N&after=NEXT",
+       on_node(serve_audit), slack::QueryNames({"since", "actor", "action", "limit", "after"})},
+      {"GET", "/config", Access::kReader, "List keys and their values; ?prefix=P&after=NEXT",
+       on_node(serve_config_list), lenient({"prefix", "after"})},
+      {"GET", "/config/", Access::kReader, "Read a key's value and version",
+       on_node(serve_config_get), lenient()},
+      {"PUT", "/config/", Access::kOperator, "Set a key: {value, if_version}",
+       on_node(serve_config_put), lenient({"if_version", "wait", "timeout"}), kConfigBodyBytesMax},
+      {"DELETE", "/config/", Access::kOperator,
+       "Delete a key; ?if_version=V&wait=local|N|all&timeout=2s", on_node(serve_config_delete),
+       slack::QueryNames({"if_version", "wait", "timeout"})},
+      {"GET", "/events", Access::kOperator,
+       "Stream incident events; ?type=T&incident=T1/C1&since=S&follow=false", on_node(serve_events),
+       slack::QueryNames({"type", "incident", "since", "follow"})},
+      {"POST", "/forget", Access::kOperator,
+       "Purge data from all peers: {before: seconds} or {channel: \"T1/C1\"}; "
+       "?wait=local|N|all&timeout=2s",
+       on_node(serve_forget), lenient({"wait", "timeout"})},
+      {"POST", "/import", Access::kOperator,
+       "Merge the lines of an export: {\"lines\": [...]}; ?wait=local|N|all&timeout=2s",
+       on_node(serve_import, BodyFormat::kRaw), lenient({"wait", "timeout"}), kImportBodyBytesMax},
+      {"GET", "/metrics", Access::kReader, "Read the Prometheus metrics", on_node(serve_metrics),
+       lenient()},
+      {"GET", "/peers", Access::kReader, "List the cluster's members", on_node(serve_peers),
+       lenient()},
+      {"GET", "/peers/", Access::kReader, "List the signed roster entries for a peer's key",
+       on_node(serve_peer_entries), lenient()},
+      {"POST", "/peers/entries", Access::kOperator, "Submit a signed roster entry: {entry}",
+       on_node(serve_peers_entry), lenient()},
+      {"POST", "/peers/invite", Access::kOperator,
+       "Register a signed invitation and return the joining details: {permit}",
+       on_node(serve_peers_invite), lenient()},
+      {"POST", "/peers/remove", Access::kOperator,
+       "Remove a peer once this one has all its data: {entry}; ?timeout=10s",
+       on_node(serve_peers_remove), lenient({"timeout"})},
+      {"POST", "/peers/withdraw", Access::kOperator, "Withdraw an invitation: {withdrawal}",
+       on_node(serve_peers_withdraw), lenient()},
+      {"GET", "/status", Access::kReader, "Show the state of this peer and its links",
+       on_node(serve_status), lenient()},
+      {"GET", "/watch", Access::kReader, "Stream keys and their changes; ?prefix=P",
+       on_node(serve_watch), slack::QueryNames({"prefix"})},
+  };
+  return kRoutes;
+}
 
 bool serve_admin(AdminContext& context, const HttpRequest& http) {
   const std::string_view path = slack::route_path(http.target);

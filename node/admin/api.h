@@ -35,7 +35,6 @@ class PendingPreviews;
 class SettingsCopy;
 class PendingRemoval;
 struct AdminRequest;
-struct AdminRoute;
 
 // Whether this peer can reach Slack.
 struct SlackState {
@@ -61,9 +60,10 @@ struct AdminContext {
   std::function<void(const AdminRequest&, std::uint64_t seq, const WriteConcern& concern,
                      nlohmann::json body)>
       answer_when_replicated;
-  // The routes beyond admin_routes(). One without a handler is passed to serve_feature.
-  const std::vector<AdminRoute>& more_routes;
-  std::function<void(const AdminRoute&, const HttpRequest&, std::vector<std::string_view> parts,
+  // The routes beyond admin_routes(). A request for a feature's is passed to serve_feature.
+  std::span<const slack::Route> feature_routes;
+  std::span<const slack::Route> web_routes;
+  std::function<void(const slack::Route&, const HttpRequest&, std::vector<std::string_view> parts,
                      const slack::Caller&)>
       serve_feature;
   AdminStreams& streams;
@@ -80,7 +80,7 @@ struct AdminContext {
 struct AdminRequest {
   const HttpRequest& http;
   std::string rest;  // The decoded rest of the path, if the route's path ends with '/'.
-  slack::Form query;
+  const slack::Form& query;
   // An object from slack::parse_exact_json(). Null if the body is empty or BodyFormat::kRaw.
   nlohmann::json body;
   const AdminToken& token;  // Has no role unless the caller sent a bearer token.
@@ -91,18 +91,11 @@ using AdminHandler = void (*)(AdminContext& context, const AdminRequest& request
 
 enum class BodyFormat { kJsonObject, kRaw };  // With kRaw, the handler parses the body.
 
-struct AdminRoute {
-  std::string_view method;
-  std::string_view path;  // A pattern for slack::match_path().
-  slack::Access access = slack::Access::kOperator;
-  std::string_view what;  // Shown by GET /.
-  AdminHandler serve = nullptr;
-  std::size_t body_bytes_max = slack::kSmallBodyBytesMax;
-  BodyFormat body_format = BodyFormat::kJsonObject;
-  std::size_t feature_route = 0;  // Identifies a route without a handler to serve_feature.
-};
+// Makes the handler of a row in admin_routes() or web_routes(). Only serve_admin() may call it.
+[[nodiscard]] slack::RouteHandler on_node(AdminHandler serve,
+                                          BodyFormat format = BodyFormat::kJsonObject);
 
-[[nodiscard]] std::span<const AdminRoute> admin_routes();
+[[nodiscard]] std::span<const slack::Route> admin_routes();
 
 // Always replies. Returns false if the request was refused for lack of valid credentials.
 [[nodiscard]] bool serve_admin(AdminContext& context, const HttpRequest& http);

@@ -12,7 +12,6 @@
 #include "node/admin/people_changes.h"
 #include "node/admin/previews.h"
 #include "node/admin/settings_copy.h"
-#include "node/state/parameters.h"
 #include "slack/base/json/json_file.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/ascii.h"
@@ -30,9 +29,6 @@ constexpr std::size_t kApplyUserBytesMax = 24;  // With a token's name, fits crd
 constexpr std::size_t kApplyNoteBytesMax = 500;
 
 crdt::Result<void> check_apply_query(const slack::Form& query) {
-  auto known = check_parameters(query, {"dry_run", "prune", "strict", "user", "file", "message",
-                                        "if_version", "wait", "timeout"});
-  if (!known) return known;
   for (const std::string flag : {"dry_run", "prune", "strict"}) {
     if (query.has(flag) && query.at(flag) != "true" && query.at(flag) != "false") {
       return crdt::Error(flag + " must be true or false");

@@ -4,7 +4,6 @@
 
 #include "node/audit/query.h"
 #include "node/audit/writer.h"
-#include "node/state/parameters.h"
 
 namespace node {
 
@@ -25,9 +24,6 @@ std::uint64_t record_audit(AdminContext& context, const AdminRequest& request,
 }
 
 void serve_audit(AdminContext& context, const AdminRequest& request) {
-  const auto known =
-      check_parameters(request.query, {"since", "actor", "action", "limit", "after"});
-  if (!known) return refuse(context, request, 400, known.error().message);
   const auto query = parse_audit_query(request.query);
   if (!query) return refuse(context, request, 400, query.error().message);
   const auto page = read_audit_page(context.repository, *query);

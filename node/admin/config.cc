@@ -5,7 +5,6 @@
 #include "node/admin/apply.h"
 #include "node/admin/audit.h"
 #include "node/admin/people_changes.h"
-#include "node/state/parameters.h"
 #include "slack/base/json/exact_json.h"
 #include "slack/base/json/json_file.h"
 #include "slack/features.h"
@@ -148,8 +147,6 @@ void serve_config_put(AdminContext& context, const AdminRequest& request) {
 }
 
 void serve_config_delete(AdminContext& context, const AdminRequest& request) {
-  const auto known = check_parameters(request.query, {"if_version", "wait", "timeout"});
-  if (!known) return refuse(context, request, 400, known.error().message);
   change_config(context, request, std::nullopt);
 }
 

@@ -2,7 +2,6 @@
 
 #include "node/admin/config_key.h"
 #include "node/admin/streams.h"
-#include "node/state/parameters.h"
 #include "slack/base/json/exact_json.h"
 
 namespace node {
@@ -36,8 +35,6 @@ crdt::Result<std::vector<FeedMessage>> read_config_change(FeedSource& source,
 }  // namespace
 
 void serve_watch(AdminContext& context, const AdminRequest& request) {
-  const auto known = check_parameters(request.query, {"prefix"});
-  if (!known) return refuse(context, request, 400, known.error().message);
   const std::string_view prefix = request.query.at("prefix");
   if (const auto valid = check_config_prefix(prefix); !valid) {
     return refuse(context, request, 400, valid.error().message);

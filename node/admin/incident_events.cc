@@ -8,7 +8,6 @@
 #include "crdt/base/parse_integer.h"
 #include "node/admin/streams.h"
 #include "node/feed/event_json.h"
-#include "node/state/parameters.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/domain/alert/history_text.h"
 #include "slack/domain/incident/model/history.h"
@@ -139,8 +138,6 @@ crdt::Result<Feed> incident_feed(const slack::Form& query) {
 }  // namespace
 
 void serve_events(AdminContext& context, const AdminRequest& request) {
-  const auto known = check_parameters(request.query, {"type", "incident", "since", "follow"});
-  if (!known) return refuse(context, request, 400, known.error().message);
   const std::string_view follow = request.query.has("follow") ? request.query.at("follow") : "true";
   if (follow != "true" && follow != "false") {
     return refuse(context, request, 400, "\"follow\" must be true or false");

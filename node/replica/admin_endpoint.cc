@@ -15,9 +15,7 @@
 namespace node {
 
 AdminEndpoint::AdminEndpoint(ReplicaCore& core, FeatureRoutes& routes, HeldReplies& held)
-    : core_(core), routes_(routes), held_(held), more_routes_(routes.admin_routes()) {
-  more_routes_.insert(more_routes_.end(), web_routes().begin(), web_routes().end());
-}
+    : core_(core), routes_(routes), held_(held) {}
 
 crdt::Result<std::uint64_t> AdminEndpoint::apply(const crdt::Change& change) {
   if (const auto unavailable = core_.why_unavailable(); !unavailable.empty())
@@ -51,11 +49,9 @@ void AdminEndpoint::serve(const crdt::Now& now, const HttpRequest& http,
       core_.why_unavailable(),
       [this](const crdt::Change& change) { return apply(change); },
       answer_when_replicated,
-      more_routes_,
-      [this](const AdminRoute& route, const HttpRequest& request,
-             std::vector<std::string_view> parts, const slack::Caller& caller) {
-        routes_.dispatch(route.feature_route, request, std::move(parts), caller);
-      },
+      routes_.admin_routes(),
+      web_routes(),
+      std::bind_front(&FeatureRoutes::dispatch, &routes_),
       streams_,
       removal_,
       previews_,

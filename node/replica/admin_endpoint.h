@@ -3,7 +3,6 @@
 
 #include <functional>
 #include <optional>
-#include <vector>
 
 #include "node/admin/previews.h"
 #include "node/admin/removal.h"
@@ -39,7 +38,6 @@ class AdminEndpoint {
   ReplicaCore& core_;
   FeatureRoutes& routes_;
   HeldReplies& held_;
-  std::vector<AdminRoute> more_routes_;
   // The end of the log, and the state of the grants, when publish_grants() last ran.
   std::optional<std::uint64_t> grants_checked_at_;
   crdt::VersionVector grants_published_;

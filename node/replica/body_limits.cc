@@ -29,13 +29,11 @@ BodyLimit body_limit_of(const slack::Route* route) {
 
 BodyLimits::BodyLimits() : public_routes_{{"GET", "/healthz"}, {"GET", "/readyz"}} {
   admin_routes_ = public_routes_;
-  for (const auto table : {admin_routes(), web_routes()}) {
-    for (const AdminRoute& route : table) {
-      admin_routes_.push_back({route.method, route.path, route.access, {}, route.body_bytes_max});
-    }
-  }
+  for (const auto table : {admin_routes(), web_routes()})
+    admin_routes_.insert(admin_routes_.end(), table.begin(), table.end());
   for (const auto& feature : slack::make_features()) {
-    for (const slack::Route& route : feature->manifest().routes) {
+    for (slack::Route& route : feature->routes()) {
+      route.serve = {};  // It would outlive its feature.
       if (route.access == slack::Access::kPublic) public_routes_.push_back(route);
       if (is_on_admin_listener(route.access)) admin_routes_.push_back(route);
     }

@@ -66,10 +66,16 @@ slack::Outcome FeatureHost::handle(const Uuid& uuid, const slack::Request& reque
   return slack_feature_->handle(*this, request, key);
 }
 
-void FeatureHost::serve(const Uuid& uuid, const slack::RouteRequest& request,
-                        const slack::Respond& respond) {
-  request_ = uuid;
-  feature_->serve(request, respond);
+std::vector<slack::Route> FeatureHost::routes() {
+  std::vector<slack::Route> routes = feature_->routes();
+  for (slack::Route& route : routes) {
+    route.serve = [this, serve = route.serve](const slack::RouteRequest& request,
+                                              const slack::Respond& respond) {
+      request_ = {request.trace.high, request.trace.low};
+      serve(request, respond);
+    };
+  }
+  return routes;
 }
 
 std::optional<crdt::Instant> FeatureHost::tick(const crdt::Now& now) {

@@ -32,7 +32,7 @@ class FeatureHost final : private slack::FeatureContext {
   }
   [[nodiscard]] slack::Outcome handle(const Uuid& uuid, const slack::Request& request,
                                       const std::string& key);
-  void serve(const Uuid& uuid, const slack::RouteRequest& request, const slack::Respond& respond);
+  [[nodiscard]] std::vector<slack::Route> routes();
   // Runs the feature's background work and returns its next deadline.
   [[nodiscard]] std::optional<crdt::Instant> tick(const crdt::Now& now);
 

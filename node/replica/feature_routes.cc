@@ -13,12 +13,9 @@ namespace node {
 FeatureRoutes::FeatureRoutes(ReplicaCore& core, const FeatureHosts& hosts, HeldReplies& held)
     : core_(core), held_(held) {
   for (const auto& host : hosts) {
-    for (const slack::Route& route : host->manifest().routes) {
-      if (is_on_admin_listener(route.access)) {
-        admin_routes_.push_back({route.method, route.path, route.access, route.description, nullptr,
-                                 route.body_bytes_max, BodyFormat::kRaw, routes_.size()});
-      }
-      routes_.push_back({host.get(), &route});
+    for (slack::Route& route : host->routes()) {
+      auto& table = is_on_admin_listener(route.access) ? admin_routes_ : public_routes_;
+      table.push_back(std::move(route));
     }
   }
 }
@@ -26,8 +23,7 @@ FeatureRoutes::FeatureRoutes(ReplicaCore& core, const FeatureHosts& hosts, HeldR
 bool FeatureRoutes::serve(const HttpRequest& http, slack::Access access) {
   const auto path = std::string_view(http.target).substr(0, http.target.find('?'));
   std::string_view allowed;
-  for (std::size_t i = 0; i < routes_.size(); ++i) {
-    const slack::Route& route = *routes_[i].route;
+  for (const slack::Route& route : public_routes_) {
     if (route.access != access) continue;
     auto parts = slack::match_path(route.path, path);
     if (!parts) continue;
@@ -37,7 +33,7 @@ bool FeatureRoutes::serve(const HttpRequest& http, slack::Access access) {
       core_.reply(http, 413,
                   slack::error_response(413, BodyLimit{route.body_bytes_max}.refusal()).body);
     } else {
-      dispatch(i, http, *std::move(parts), {});
+      dispatch(route, http, *std::move(parts), {});
     }
     return true;
   }
@@ -62,9 +58,8 @@ slack::Respond FeatureRoutes::responder(ExchangeId exchange,
   };
 }
 
-void FeatureRoutes::dispatch(std::size_t feature_route, const HttpRequest& http,
+void FeatureRoutes::dispatch(const slack::Route& route, const HttpRequest& http,
                              std::vector<std::string_view> parts, const slack::Caller& caller) {
-  const slack::Route& route = *routes_.at(feature_route).route;
   slack::Respond respond = responder(http.exchange);
   const bool is_for_readers = route.access == slack::Access::kStatusPage;
   if (const auto unavailable = core_.why_unavailable(); !unavailable.empty()) {
@@ -81,6 +76,8 @@ void FeatureRoutes::dispatch(std::size_t feature_route, const HttpRequest& http,
   const auto query = slack::Form::parse(
       is_for_readers ? "" : target.substr(std::min(path.size() + 1, target.size())));
   if (!query) return respond(slack::error_response(400, "invalid query: " + query.error().message));
+  if (const auto known = route.parameters.check(*query); !known)
+    return respond(slack::error_response(400, known.error().message));
   if (route.access == slack::Access::kAlerts && query->has("wait") && core_.peer) {
     const auto concern = parse_write_concern(*query, 1 + core_.peer->holders(0).size());
     if (!concern) return respond(slack::error_response(400, concern.error().message));
@@ -99,11 +96,19 @@ void FeatureRoutes::dispatch(std::size_t feature_route, const HttpRequest& http,
       if (slack::equal_ignoring_case(name, wanted)) headers.back() = value;
     }
   }
-  routes_[feature_route].host->serve(
-      http.uuid,
-      {route, *query, bearer_token(http.authorization), http.cookie, http.body, std::move(parts),
-       caller, http.idempotency_key, audit, http.target, std::move(headers)},
-      respond);
+  route.serve({route,
+               *query,
+               bearer_token(http.authorization),
+               http.cookie,
+               http.body,
+               std::move(parts),
+               caller,
+               http.idempotency_key,
+               audit,
+               http.target,
+               std::move(headers),
+               {http.uuid.high, http.uuid.low}},
+              respond);
 }
 
 }  // namespace node

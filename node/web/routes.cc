@@ -1,6 +1,6 @@
 #include "node/web/routes.h"
 
-#include <array>
+#include <vector>
 
 #include "node/admin/apply.h"
 #include "node/admin/apply_plan.h"
@@ -18,6 +18,7 @@ namespace node {
 namespace {
 
 using slack::Access;
+using slack::lenient;
 
 void serve_console(AdminContext& context, const AdminRequest& request) {
   send_console_file(context, request, request.rest);
@@ -67,55 +68,68 @@ void serve_health(AdminContext& context, const AdminRequest& request) {
   answer(context, request, {{"findings", findings_json(found)}});
 }
 
-constexpr std::array kWebRoutes{
-    AdminRoute{"GET", "/ui", Access::kOpen, "Redirect to the console", redirect_to_console},
-    AdminRoute{"GET", "/ui/*", Access::kOpen, "Read a file of the console", serve_console},
-    AdminRoute{"GET", "/api/v1/openapi.yaml", Access::kOpen, "Describe the API", serve_openapi},
-    AdminRoute{"GET", "/api/v1/cluster", Access::kReader,
-               "Show this peer's status and health findings", serve_cluster},
-    AdminRoute{"GET", "/api/v1/health", Access::kReader,
-               "Show the findings about paging, settings and deliveries", serve_health},
-    AdminRoute{"GET", "/api/v1/sign-in", Access::kOpen, "List the ways to sign in",
-               serve_sign_in_methods},
-    AdminRoute{"POST", "/api/v1/session", Access::kOpen, "Sign in: {token} or {link}",
-               serve_sign_in},
-    AdminRoute{"GET", "/api/v1/session", Access::kViewer, "Show the caller and this peer's state",
-               serve_session},
-    AdminRoute{"DELETE", "/api/v1/session", Access::kViewer, "Sign out", serve_sign_out},
-    AdminRoute{"GET", "/api/v1/sign-ins", Access::kOperator, "List who is signed in",
-               serve_sign_ins},
-    AdminRoute{"DELETE", "/api/v1/sign-ins/", Access::kOperator,
-               "End all sessions of a user or a token; ?wait=local|N|all", serve_revoke_sign_ins},
-    AdminRoute{"GET", "/api/v1/configuration", Access::kResponder,
-               "Read settings, as an operator or a manager; ?section=SECTION&name=NAME",
-               serve_section},
-    AdminRoute{"POST", "/api/v1/configuration", Access::kResponder,
-               "Apply settings, as an operator or a manager; ?if_version=V", serve_apply,
-               kConsoleApplyBytesMax, BodyFormat::kRaw},
-    AdminRoute{"GET", "/api/v1/providers", Access::kOperator, "List the paging providers",
-               serve_providers},
-    AdminRoute{"PATCH", "/api/v1/providers/{}", Access::kOperator,
-               "Set a provider for the cluster; ?wait=local|N|all", serve_set_provider,
-               crdt::kValueBytesMax, BodyFormat::kRaw},
-    AdminRoute{"DELETE", "/api/v1/providers/{}", Access::kOperator,
-               "Remove the cluster's settings of a provider", serve_remove_provider},
-    AdminRoute{"GET", "/api/v1/tokens", Access::kOperator, "List the granted tokens", serve_admins},
-    AdminRoute{"POST", "/api/v1/tokens", Access::kOperator, "Grant a new token: {name, role}",
-               serve_new_token},
-    AdminRoute{"POST", "/api/v1/services/{}/tokens", Access::kResponder,
-               "Grant a monitor's token, as an operator or a manager: {routing_key}",
-               serve_new_service_token},
-    AdminRoute{"GET", "/api/v1/services/{}/tokens", Access::kResponder,
-               "List a service's tokens, as an operator or a manager", serve_service_tokens},
-    AdminRoute{"POST", "/api/v1/services/{}/tokens/revoke", Access::kResponder,
-               "Revoke a monitor's token, as an operator or a manager: {name}",
-               serve_revoke_service_token},
-    AdminRoute{"POST", "/api/v1/tokens/revoke", Access::kOperator, "Revoke a token: {name}",
-               serve_revoke},
-};
-
 }  // namespace
 
-std::span<const AdminRoute> web_routes() { return kWebRoutes; }
+std::span<const slack::Route> web_routes() {
+  static const std::vector<slack::Route> kWebRoutes{
+      {"GET", "/ui", Access::kOpen, "Redirect to the console", on_node(redirect_to_console),
+       lenient()},
+      {"GET", "/ui/*", Access::kOpen, "Read a file of the console", on_node(serve_console),
+       lenient({"v"})},
+      {"GET", "/api/v1/openapi.yaml", Access::kOpen, "Describe the API", on_node(serve_openapi),
+       lenient()},
+      {"GET", "/api/v1/cluster", Access::kReader, "Show this peer's status and health findings",
+       on_node(serve_cluster), lenient()},
+      {"GET", "/api/v1/health", Access::kReader,
+       "Show the findings about paging, settings and deliveries", on_node(serve_health), lenient()},
+      {"GET", "/api/v1/sign-in", Access::kOpen, "List the ways to sign in",
+       on_node(serve_sign_in_methods), lenient()},
+      {"POST", "/api/v1/session", Access::kOpen, "Sign in: {token} or {link}",
+       on_node(serve_sign_in), lenient()},
+      {"GET", "/api/v1/session", Access::kViewer, "Show the caller and this peer's state",
+       on_node(serve_session), lenient()},
+      {"DELETE", "/api/v1/session", Access::kViewer, "Sign out", on_node(serve_sign_out),
+       lenient()},
+      {"GET", "/api/v1/sign-ins", Access::kOperator, "List who is signed in",
+       on_node(serve_sign_ins), lenient({"after"})},
+      {"DELETE", "/api/v1/sign-ins/", Access::kOperator,
+       "End all sessions of a user or a token; ?wait=local|N|all", on_node(serve_revoke_sign_ins),
+       lenient({"wait", "timeout"})},
+      {"GET", "/api/v1/configuration", Access::kResponder,
+       "Read settings, as an operator or a manager; ?section=SECTION&name=NAME",
+       on_node(serve_section), lenient({"section", "name"})},
+      {"POST", "/api/v1/configuration", Access::kResponder,
+       "Apply settings, as an operator or a manager; ?if_version=V",
+       on_node(serve_apply, BodyFormat::kRaw),
+       slack::QueryNames({"dry_run", "prune", "strict", "user", "file", "message", "if_version",
+                          "wait", "timeout"}),
+       kConsoleApplyBytesMax},
+      {"GET", "/api/v1/providers", Access::kOperator, "List the paging providers",
+       on_node(serve_providers), lenient()},
+      {"PATCH", "/api/v1/providers/{}", Access::kOperator,
+       "Set a provider for the cluster; ?wait=local|N|all",
+       on_node(serve_set_provider, BodyFormat::kRaw), lenient({"wait", "timeout"}),
+       crdt::kValueBytesMax},
+      {"DELETE", "/api/v1/providers/{}", Access::kOperator,
+       "Remove the cluster's settings of a provider", on_node(serve_remove_provider),
+       lenient({"wait", "timeout"})},
+      {"GET", "/api/v1/tokens", Access::kOperator, "List the granted tokens", on_node(serve_admins),
+       lenient()},
+      {"POST", "/api/v1/tokens", Access::kOperator, "Grant a new token: {name, role}",
+       on_node(serve_new_token), lenient({"wait", "timeout"})},
+      {"POST", "/api/v1/services/{}/tokens", Access::kResponder,
+       "Grant a monitor's token, as an operator or a manager: {routing_key}",
+       on_node(serve_new_service_token), lenient({"wait", "timeout"})},
+      {"GET", "/api/v1/services/{}/tokens", Access::kResponder,
+       "List a service's tokens, as an operator or a manager", on_node(serve_service_tokens),
+       lenient()},
+      {"POST", "/api/v1/services/{}/tokens/revoke", Access::kResponder,
+       "Revoke a monitor's token, as an operator or a manager: {name}",
+       on_node(serve_revoke_service_token), lenient({"wait", "timeout"})},
+      {"POST", "/api/v1/tokens/revoke", Access::kOperator, "Revoke a token: {name}",
+       on_node(serve_revoke), lenient({"wait", "timeout"})},
+  };
+  return kWebRoutes;
+}
 
 }  // namespace node

@@ -7,6 +7,6 @@
 
 namespace node {
 
-[[nodiscard]] std::span<const AdminRoute> web_routes();
+[[nodiscard]] std::span<const slack::Route> web_routes();
 
 }  // namespace node

@@ -111,10 +111,12 @@ struct Provider {
   bool (*is_acknowledged)(const HttpResult& polled) = nullptr;
   std::chrono::minutes polled_for{0};  // From the sending.
 
-  // --- Requests from the provider. Both listeners take them, and `serve` authenticates them. ---
+  // --- Requests from the provider. Both listeners take them, and a handler checks the sender. ---
 
-  std::vector<Route> routes{};
-  RouteResponse (*serve)(const AppSettings&, const RouteRequest&, PageAnswers&) = nullptr;
+  using Handler =
+      std::function<RouteResponse(const AppSettings&, const RouteRequest&, PageAnswers&)>;
+  using Bind = std::function<RouteHandler(const Handler&)>;
+  std::vector<Route> (*routes)(const Bind&) = nullptr;
   // Returns the request that tells the provider where these routes are, if it should be made.
   std::optional<HttpCall> (*registration)(const AppSettings&) = nullptr;
 

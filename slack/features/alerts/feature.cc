@@ -35,33 +35,12 @@ constexpr std::size_t kLargeDeliveriesMax = 4;
 constexpr std::chrono::milliseconds kRelistTurn{400};
 constexpr std::size_t kRelistTurnsMax = 4;
 
-std::vector<Route> alert_routes() {
-  std::vector<Route> routes = delivery_routes();
-  for (const char* method : {"POST", "GET"}) {
-    routes.push_back(
-        {method, kBeatPath, Access::kAlerts, "Receive a heartbeat", kEventBodyBytesMax});
-    routes.push_back({method, kBeatResultPath, Access::kAlerts,
-                      "Receive the result of a heartbeat's job", kEventBodyBytesMax});
-  }
-  for (const char* method : {"POST", "GET", "PUT", "PATCH"}) {
-    routes.push_back({method, kOpsgeniePingPath, Access::kAlerts, "Receive an Opsgenie heartbeat",
-                      kEventBodyBytesMax});
-  }
-  routes.push_back({"GET", kHeartbeatListPath, Access::kViewer, "List the heartbeats"});
-  routes.push_back(
-      {"GET", kMailboxPath, Access::kViewer, "Show whether the mailbox is being read"});
-  routes.push_back({"POST", kMailboxTestPath, Access::kOperator, "Try the mailbox's settings"});
-  std::ranges::move(ServiceDesk::routes(), std::back_inserter(routes));
-  return routes;
-}
-
 class AlertFeature final : public Feature {
  public:
   [[nodiscard]] Manifest manifest() const override {
     return {
         .name = "alerts",
         .version = kDecodedKeysVersion,
-        .routes = alert_routes(),
         .key_prefixes = {kGroupKeyPrefix, kChannelKeyPrefix, kEventRecordPrefix,
                          kGroupedRecordPrefix, kBeatKeyPrefix, kHeartbeatConfigPrefix,
                          kSafeguardsDocument, kServiceConfigPrefix},
@@ -91,22 +70,35 @@ class AlertFeature final : public Feature {
     repairs_.emplace(context, work::QueuePolicy{.size_max = kRepairsWaitingMax});
   }
 
-  void serve(const RouteRequest& request, const Respond& respond) override {
-    if (request.route.path == kBeatPath || request.route.path == kBeatResultPath ||
-        request.route.path == kOpsgeniePingPath)
-      return respond(serve_beat(*context_, request));
-    if (request.route.path == kHeartbeatListPath)
-      return respond(list_heartbeats(*context_, request));
-    if (request.route.path == kMailboxPath) return respond(mailbox_->serve_status());
-    if (request.route.path == kMailboxTestPath) return mailbox_->serve_test(respond);
-    if (ServiceDesk::serves(request.route)) return respond(services_->serve(request));
-    const auto finish = [this, caller = request.caller, respond](RouteResponse response) {
-      services_->note_delivery(caller, response);
-      respond(std::move(response));
-    };
-    // A peer that takes no alerts may get no ticks.
-    deliveries_.start(serve_delivery(*setup_, request), finish,
-                      context_->takes_alerts() && deliveries_.size() < kLargeDeliveriesMax);
+  [[nodiscard]] std::vector<Route> routes() override {
+    std::vector<Route> routes = delivery_routes([this](const BeginDelivery& begin) -> RouteHandler {
+      return std::bind_front(&AlertFeature::deliver, this, begin);
+    });
+    const QueryNames beat_parameters = lenient({"status", "wait", "timeout"});
+    for (const char* method : {"POST", "GET"}) {
+      routes.push_back({method, "/api/v1/alerts/heartbeats/{}", Access::kAlerts,
+                        "Receive a heartbeat", with_context(serve_beat), beat_parameters,
+                        kEventBodyBytesMax});
+      routes.push_back({method, "/api/v1/alerts/heartbeats/{}/{}", Access::kAlerts,
+                        "Receive the result of a heartbeat's job", with_context(serve_beat),
+                        beat_parameters, kEventBodyBytesMax});
+    }
+    for (const char* method : {"POST", "GET", "PUT", "PATCH"}) {
+      routes.push_back({method, "/v2/heartbeats/{}/ping", Access::kAlerts,
+                        "Receive an Opsgenie heartbeat", with_context(serve_opsgenie_ping),
+                        beat_parameters, kEventBodyBytesMax});
+    }
+    routes.insert(
+        routes.end(),
+        {{"GET", kHeartbeatListPath, Access::kViewer, "List the heartbeats",
+          with_context(list_heartbeats), lenient()},
+         {"GET", kMailboxPath, Access::kViewer, "Show whether the mailbox is being read",
+          [this](const RouteRequest&) { return mailbox_->serve_status(); }, lenient()},
+         {"POST", kMailboxTestPath, Access::kOperator, "Try the mailbox's settings",
+          [this](const RouteRequest&, const Respond& respond) { mailbox_->serve_test(respond); },
+          lenient()}});
+    std::ranges::move(ServiceDesk::routes(services_), std::back_inserter(routes));
+    return routes;
   }
 
   bool changed(FeatureContext& context, std::string_view key, std::uint64_t row) override {
@@ -162,6 +154,20 @@ class AlertFeature final : public Feature {
   }
 
  private:
+  RouteHandler with_context(RouteResponse (*serve)(FeatureContext&, const RouteRequest&)) {
+    return [this, serve](const RouteRequest& request) { return serve(*context_, request); };
+  }
+
+  void deliver(const BeginDelivery& begin, const RouteRequest& request, const Respond& respond) {
+    const auto finish = [this, caller = request.caller, respond](RouteResponse response) {
+      services_->note_delivery(caller, response);
+      respond(std::move(response));
+    };
+    // A peer that takes no alerts may get no ticks.
+    deliveries_.start(begin(*setup_, request), finish,
+                      context_->takes_alerts() && deliveries_.size() < kLargeDeliveriesMax);
+  }
+
   // Returns whether the record may need a repair.
   bool index_record(const std::string& key) {
     const auto record = load_record(*context_, key);

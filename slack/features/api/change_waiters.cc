@@ -7,7 +7,7 @@
 namespace slack::api {
 
 void ChangeWaiters::serve(const ApiRequest& call, const Respond& respond) {
-  const Inputs in(call, Inputs::Source::kQuery, {"version", "incident"});
+  const Inputs in(call);
   if (auto refusal = in.refusal()) return respond(*refusal);
   if (context_.read_only()) {
     return respond(error_response(503, "this peer cannot store changes, so it receives none"));

@@ -63,7 +63,7 @@ std::function<void(Draft&)> read_corrections(const Inputs& in) {
 RouteResponse patch_note(const ApiRequest& call) {
   const auto incident = open_incident(call);
   if (!incident) return incident.error();
-  const Inputs in(call, Inputs::Source::kBody, {"text"});
+  const Inputs in(call, {"text"});
   const Inputs::Text text = Inputs::text(in.required("text"), kTextCharsMax);
   if (auto refusal = in.refusal()) return *refusal;
   return write_note(call, *incident, text);

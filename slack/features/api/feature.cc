@@ -12,57 +12,12 @@
 namespace slack::api {
 namespace {
 
-struct ApiRoute {
-  std::string_view method;
-  std::string_view path;
-  std::string_view description;
-  RouteResponse (*serve)(const ApiRequest&) = nullptr;  // Null if the route answers later.
-  IndexReadResult (*read_index)(const ApiRequest&) = nullptr;
-};
-
 // The longest command, even if every character is escaped.
 constexpr std::size_t kApiBodyBytesMax = 128 << 10;
 
-constexpr ApiRoute kApiRoutes[] = {
-    {"GET", "/api/v1/changes", "Wait for a change; ?version=V&incident=ID"},
-    {"GET", "/api/v1/people", "List known people; ?q=TEXT", get_people},
-    {"GET", "/api/v1/settings", "List statuses, severities, phases and playbooks", get_settings},
-    {"GET", "/api/v1/incidents", "List and search incidents", nullptr, list_incidents},
-    {"GET", "/api/v1/tasks", "List open tasks; ?follow_up=true&assignee=me", nullptr, list_tasks},
-    {"GET", "/api/v1/insights", "Show figures about incidents; ?weeks=N", nullptr,
-     compute_insights},
-    {"POST", "/api/v1/incidents", "Declare an incident", post_incident},
-    {"GET", "/api/v1/incidents/{}/{}", "Read an incident; ?at=TIME", get_incident},
-    {"PATCH", "/api/v1/incidents/{}/{}", "Change an incident", patch_incident},
-    {"POST", "/api/v1/incidents/{}/{}/commands", "Run an /ir command", post_command},
-    {"POST", "/api/v1/incidents/{}/{}/pages", "Page someone: {to, reason}", post_page},
-    {"POST", "/api/v1/incidents/{}/{}/conflicts", "Settle a conflict", settle_conflict},
-    {"GET", "/api/v1/incidents/{}/{}/postmortem", "Read the postmortem; ?format=md|json|sections",
-     get_postmortem},
-    {"PATCH", "/api/v1/incidents/{}/{}/postmortem", "Write the postmortem", patch_postmortem},
-    {"GET", "/api/v1/incidents/{}/{}/tasks", "List the tasks", get_tasks},
-    {"POST", "/api/v1/incidents/{}/{}/tasks", "Add a task", post_task},
-    {"PATCH", "/api/v1/incidents/{}/{}/tasks/{}", "Change a task", patch_task},
-    {"DELETE", "/api/v1/incidents/{}/{}/tasks/{}", "Remove a task", delete_task},
-    {"GET", "/api/v1/incidents/{}/{}/timeline", "Read the timeline", get_timeline},
-    {"POST", "/api/v1/incidents/{}/{}/timeline", "Add a note", post_note},
-    {"PATCH", "/api/v1/incidents/{}/{}/timeline/{}", "Edit a note", patch_note},
-    {"DELETE", "/api/v1/incidents/{}/{}/timeline/{}", "Remove a note", delete_note},
-    {"POST", "/api/v1/incidents/{}/{}/updates", "Post a status update", post_update},
-};
-
 class ApiFeature final : public Feature {
  public:
-  [[nodiscard]] Manifest manifest() const override {
-    Manifest manifest{.name = "api"};
-    for (const ApiRoute& route : kApiRoutes) {
-      const bool reads = route.method == "GET";
-      manifest.routes.push_back({route.method, route.path,
-                                 reads ? Access::kViewer : Access::kResponder, route.description,
-                                 reads ? kSmallBodyBytesMax : kApiBodyBytesMax});
-    }
-    return manifest;
-  }
+  [[nodiscard]] Manifest manifest() const override { return {.name = "api"}; }
 
   void start(FeatureContext& context) override {
     context_ = &context;
@@ -70,14 +25,51 @@ class ApiFeature final : public Feature {
     waiters_ = std::make_unique<ChangeWaiters>(context);
   }
 
-  void serve(const RouteRequest& request, const Respond& respond) override {
-    const ApiRequest call{*context_, request, settings_.get(*context_)};
-    for (const ApiRoute& route : kApiRoutes) {
-      if (route.method != request.route.method || route.path != request.route.path) continue;
-      if (route.serve != nullptr) return respond(route.serve(call));
-      if (route.read_index != nullptr) return lists_->serve(route.read_index(call), respond);
-    }
-    waiters_->serve(call, respond);
+  [[nodiscard]] std::vector<Route> routes() override {
+    const auto wait_for_change = [this](const ApiRequest& call, const Respond& respond) {
+      waiters_->serve(call, respond);
+    };
+    return {
+        {"GET", "/api/v1/changes", Access::kViewer, "Wait for a change; ?version=V&incident=ID",
+         with_call(wait_for_change), QueryNames({"version", "incident"})},
+        {"GET", "/api/v1/people", Access::kViewer, "List known people; ?q=TEXT",
+         with_call(get_people), QueryNames({"q"})},
+        {"GET", "/api/v1/settings", Access::kViewer,
+         "List statuses, severities, phases and playbooks", with_call(get_settings), lenient()},
+        {"GET", "/api/v1/incidents", Access::kViewer, "List and search incidents",
+         from_index(list_incidents),
+         QueryNames({"q", "state", "severity", "phase", "lead", "participant", "since", "until",
+                     "mark", "alert", "paged", "at_night", "acknowledged", "team", "limit",
+                     "after"})},
+        {"GET", "/api/v1/tasks", Access::kViewer, "List open tasks; ?follow_up=true&assignee=me",
+         from_index(list_tasks),
+         QueryNames({"assignee", "follow_up", "overdue", "limit", "after"})},
+        {"GET", "/api/v1/insights", Access::kViewer, "Show figures about incidents; ?weeks=N",
+         from_index(compute_insights), QueryNames({"weeks", "team"})},
+        change("POST", "/api/v1/incidents", "Declare an incident", post_incident),
+        {"GET", "/api/v1/incidents/{}/{}", Access::kViewer, "Read an incident; ?at=TIME",
+         with_call(get_incident), QueryNames({"at"})},
+        change("PATCH", "/api/v1/incidents/{}/{}", "Change an incident", patch_incident),
+        change("POST", "/api/v1/incidents/{}/{}/commands", "Run an /ir command", post_command),
+        change("POST", "/api/v1/incidents/{}/{}/pages", "Page someone: {to, reason}", post_page),
+        change("POST", "/api/v1/incidents/{}/{}/conflicts", "Settle a conflict", settle_conflict),
+        {"GET", "/api/v1/incidents/{}/{}/postmortem", Access::kViewer,
+         "Read the postmortem; ?format=md|json|sections", with_call(get_postmortem),
+         QueryNames({"format"})},
+        change("PATCH", "/api/v1/incidents/{}/{}/postmortem", "Write the postmortem",
+               patch_postmortem),
+        {"GET", "/api/v1/incidents/{}/{}/tasks", Access::kViewer, "List the tasks",
+         with_call(get_tasks), lenient()},
+        change("POST", "/api/v1/incidents/{}/{}/tasks", "Add a task", post_task),
+        change("PATCH", "/api/v1/incidents/{}/{}/tasks/{}", "Change a task", patch_task),
+        change("DELETE", "/api/v1/incidents/{}/{}/tasks/{}", "Remove a task", delete_task),
+        {"GET", "/api/v1/incidents/{}/{}/timeline", Access::kViewer, "Read the timeline",
+         with_call(get_timeline), lenient()},
+        change("POST", "/api/v1/incidents/{}/{}/timeline", "Add a note", post_note),
+        change("PATCH", "/api/v1/incidents/{}/{}/timeline/{}", "Edit a note", patch_note),
+        change("DELETE", "/api/v1/incidents/{}/{}/timeline/{}", "Remove a note", delete_note),
+        change("POST", "/api/v1/incidents/{}/{}/updates", "Post a status update", post_update),
+    };
   }
 
   std::optional<crdt::Instant> tick(FeatureContext&) override {
@@ -87,6 +79,24 @@ class ApiFeature final : public Feature {
   }
 
  private:
+  RouteHandler with_call(const HandlerOf<const ApiRequest&>& serve) {
+    return [this, serve](const RouteRequest& request, const Respond& respond) {
+      serve({*context_, request, settings_.get(*context_)}, respond);
+    };
+  }
+
+  RouteHandler from_index(IndexReadResult (*begin)(const ApiRequest&)) {
+    return with_call([this, begin](const ApiRequest& call, const Respond& respond) {
+      lists_->serve(begin(call), respond);
+    });
+  }
+
+  Route change(std::string_view method, std::string_view path, std::string_view description,
+               RouteResponse (*serve)(const ApiRequest&)) {
+    return {method,           path,      Access::kResponder, description,
+            with_call(serve), lenient(), kApiBodyBytesMax};
+  }
+
   FeatureContext* context_ = nullptr;
   SettingsCache settings_;
   std::unique_ptr<ListService> lists_;

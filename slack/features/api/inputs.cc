@@ -29,18 +29,15 @@ bool is_token_actor(std::string_view text) {
 
 }  // namespace
 
-Inputs::Inputs(const ApiRequest& call, Source source, std::initializer_list<std::string_view> keys)
-    : call_(call), source_(source) {
+Inputs::Inputs(const ApiRequest& call) : call_(call), is_query_(true) {
+  for (const auto& [name, value] : call.request.query.fields()) {
+    if (!value.empty()) json_[std::string(name)] = value;
+  }
+}
+
+Inputs::Inputs(const ApiRequest& call, std::initializer_list<std::string_view> keys) : call_(call) {
   const RouteRequest& request = call.request;
-  if (source == Source::kQuery) {
-    std::size_t known = 0;
-    for (const std::string_view key : keys) {
-      if (request.query.has(key)) ++known;
-      if (!request.query.at(key).empty()) json_[std::string(key)] = request.query.at(key);
-    }
-    if (known == request.query.size()) return;
-    error_ = crdt::Error("unknown parameter; the parameters are " + comma_list(keys));
-  } else if (request.body.empty()) {
+  if (request.body.empty()) {
     error_ = crdt::Error("the request needs a JSON object as its body");
   } else if (auto parsed = parse_json_file(request.body); !parsed) {
     error_ = crdt::Error("the body is not valid JSON: " + parsed.error().message);
@@ -185,7 +182,7 @@ std::optional<TeamFilter> Inputs::team(const ValueReader& value) const {
 std::optional<RouteResponse> Inputs::refusal() const {
   if (!error_) return std::nullopt;
   const std::string& message = error_->message;
-  const bool names_parameter = source_ == Source::kQuery && message.starts_with("$.");
+  const bool names_parameter = is_query_ && message.starts_with("$.");
   return error_response(400, names_parameter ? "parameter " + message.substr(2) : message);
 }
 

@@ -17,11 +17,12 @@ namespace slack::api {
 // After an error, methods return harmless values. Each returns nothing for an absent or null value.
 class Inputs {
  public:
-  enum class Source { kBody, kQuery };
   using Text = std::optional<std::string>;
 
-  // `keys` are the names that the source may have. The call must outlive this object.
-  Inputs(const ApiRequest& call, Source source, std::initializer_list<std::string_view> keys);
+  // Reads the query. The call must outlive this object.
+  explicit Inputs(const ApiRequest& call);
+  // Reads the body, which may have these keys.
+  Inputs(const ApiRequest& call, std::initializer_list<std::string_view> keys);
   Inputs(const Inputs&) = delete;
   Inputs& operator=(const Inputs&) = delete;
 
@@ -55,7 +56,7 @@ class Inputs {
 
  private:
   const ApiRequest& call_;
-  Source source_;
+  bool is_query_ = false;
   std::optional<crdt::Error> error_;
   nlohmann::json json_ = nlohmann::json::object();
   ValueReader root_{json_, error_};

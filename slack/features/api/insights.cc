@@ -150,7 +150,7 @@ class Insights final : public IndexRead {
 }  // namespace
 
 IndexReadResult compute_insights(const ApiRequest& call) {
-  const Inputs in(call, Inputs::Source::kQuery, {"weeks", "team"});
+  const Inputs in(call);
   std::optional<TeamFilter> team = in.team(in["team"]);
   const std::uint32_t weeks = Inputs::count(in["weeks"], 12, kInsightWeeksMax);
   if (auto refusal = in.refusal()) return *refusal;

@@ -164,9 +164,7 @@ class Listing final : public IndexRead {
 }  // namespace
 
 IndexReadResult list_incidents(const ApiRequest& call) {
-  const Inputs in(call, Inputs::Source::kQuery,
-                  {"q", "state", "severity", "phase", "lead", "participant", "since", "until",
-                   "mark", "alert", "paged", "at_night", "acknowledged", "team", "limit", "after"});
+  const Inputs in(call);
   std::unique_ptr<IndexRead> listing = std::make_unique<Listing>(call, in);
   if (auto refusal = in.refusal()) return *refusal;
   return listing;

@@ -134,7 +134,7 @@ ApiResult<std::map<std::string, std::string_view>> key_events_in(const ApiReques
 }  // namespace
 
 RouteResponse get_postmortem(const ApiRequest& call) {
-  const Inputs in(call, Inputs::Source::kQuery, {"format"});
+  const Inputs in(call);
   const std::string format =
       Inputs::one_of(in["format"], {"md", "json", "sections"}).value_or("md");
   if (auto refusal = in.refusal()) return *refusal;
@@ -161,9 +161,8 @@ RouteResponse get_postmortem(const ApiRequest& call) {
 RouteResponse patch_postmortem(const ApiRequest& call) {
   const auto incident = open_incident(call);
   if (!incident) return incident.error();
-  const Inputs in(call, Inputs::Source::kBody,
-                  {"summary", "impact", "cause", "lessons", "versions", "state", "add_key_events",
-                   "remove_key_events"});
+  const Inputs in(call, {"summary", "impact", "cause", "lessons", "versions", "state",
+                         "add_key_events", "remove_key_events"});
   const std::vector<SectionWrite> writes = section_writes_in(in);
   const auto state =
       Inputs::one_of(in["state"], {std::begin(kPostmortemStates), std::end(kPostmortemStates)});

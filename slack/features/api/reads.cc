@@ -23,7 +23,7 @@ constexpr std::size_t kPeopleListedMax = 50;
 }  // namespace
 
 RouteResponse get_incident(const ApiRequest& call) {
-  const Inputs in(call, Inputs::Source::kQuery, {"at"});
+  const Inputs in(call);
   const auto at = Inputs::time(in["at"]);
   if (auto refusal = in.refusal()) return *refusal;
   auto incident = open_incident(call);
@@ -89,7 +89,7 @@ RouteResponse get_settings(const ApiRequest& call) {
 }
 
 RouteResponse get_people(const ApiRequest& call) {
-  const Inputs in(call, Inputs::Source::kQuery, {"q"});
+  const Inputs in(call);
   const std::string wanted = in["q"].present() ? casefold(in["q"].text(0, kTitleCharsMax)) : "";
   if (auto refusal = in.refusal()) return *refusal;
   const Caller& caller = call.request.caller;

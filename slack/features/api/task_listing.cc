@@ -113,8 +113,7 @@ class TaskListing final : public IndexRead {
 }  // namespace
 
 IndexReadResult list_tasks(const ApiRequest& call) {
-  const Inputs in(call, Inputs::Source::kQuery,
-                  {"assignee", "follow_up", "overdue", "limit", "after"});
+  const Inputs in(call);
   std::unique_ptr<IndexRead> listing = std::make_unique<TaskListing>(call, in);
   if (auto refusal = in.refusal()) return *refusal;
   return listing;

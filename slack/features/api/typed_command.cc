@@ -55,7 +55,7 @@ OffsetAt caller_offset(const ApiRequest& call) {
 RouteResponse post_command(const ApiRequest& call) {
   const auto incident = open_incident(call);
   if (!incident) return incident.error();
-  const Inputs in(call, Inputs::Source::kBody, {"text"});
+  const Inputs in(call, {"text"});
   const std::string text =
       markup_from_plain(Inputs::text(in.required("text"), kMarkupBytesMax).value_or(""));
   if (auto refusal = in.refusal()) return *refusal;

@@ -22,7 +22,6 @@ namespace slack::api {
 namespace {
 
 using FieldWrites = std::vector<SetField>;
-constexpr Inputs::Source kFromBody = Inputs::Source::kBody;
 
 std::optional<RouteResponse> apply_fields(Draft& draft, const FieldWrites& writes) {
   for (const SetField& set : writes) {
@@ -136,7 +135,7 @@ RouteResponse post_page(const ApiRequest& call) {
   if (!incident) return incident.error();
   if (call.request.caller.guest)
     return error_response(403, "on-call is only for members of the team");
-  const Inputs in(call, kFromBody, {"to", "reason"});
+  const Inputs in(call, {"to", "reason"});
   StartPage page = in.page(in.required("to")).value_or(StartPage());
   page.text = reason_in(in);
   if (auto refusal = in.refusal()) return *refusal;
@@ -151,8 +150,7 @@ RouteResponse post_page(const ApiRequest& call) {
 
 RouteResponse post_incident(const ApiRequest& call) {
   if (call.request.caller.guest) return error_response(403, "a guest cannot declare an incident");
-  const Inputs in(call, kFromBody,
-                  {"title", "severity", "lead", "private", "workspace", "page", "reason"});
+  const Inputs in(call, {"title", "severity", "lead", "private", "workspace", "page", "reason"});
   std::optional<StartPage> page = in.page(in["page"]);
   if (page) page->text = reason_in(in);
   const Declare declare{markup_from_plain(title_in(in.required("title")).value_or("")),
@@ -192,9 +190,8 @@ RouteResponse post_incident(const ApiRequest& call) {
 RouteResponse patch_incident(const ApiRequest& call) {
   const auto incident = open_incident(call);
   if (!incident) return incident.error();
-  const Inputs in(call, kFromBody,
-                  {"title", "severity", "lead", "phase", "roles", "versions", "started_at",
-                   "detected_at", "resolved_at", "mark", "duplicate_of", "call_url"});
+  const Inputs in(call, {"title", "severity", "lead", "phase", "roles", "versions", "started_at",
+                         "detected_at", "resolved_at", "mark", "duplicate_of", "call_url"});
   in["versions"].expect_keys({"title", "severity", "lead", "phase"});
   FieldWrites writes;
   const auto add = [&](const char* name, FieldKind kind, const Inputs::Text& value) {
@@ -223,7 +220,7 @@ RouteResponse patch_incident(const ApiRequest& call) {
 RouteResponse post_update(const ApiRequest& call) {
   const auto incident = open_incident(call);
   if (!incident) return incident.error();
-  const Inputs in(call, kFromBody, {"text", "phase"});
+  const Inputs in(call, {"text", "phase"});
   const SetIncident change{
       .phase = Inputs::phase(in["phase"]),
       .update = markup_from_plain(Inputs::text(in.required("text"), kTextCharsMax).value_or(""))};
@@ -239,7 +236,7 @@ RouteResponse post_update(const ApiRequest& call) {
 RouteResponse post_task(const ApiRequest& call) {
   const auto incident = open_incident(call);
   if (!incident) return incident.error();
-  const Inputs in(call, kFromBody, {"text", "assignees", "status", "due"});
+  const Inputs in(call, {"text", "assignees", "status", "due"});
   const Add add{markup_from_plain(Inputs::text(in.required("text"), kTextCharsMax).value_or("")),
                 {},
                 in.status(in["status"])};
@@ -268,8 +265,7 @@ RouteResponse patch_task(const ApiRequest& call) {
   if (!incident) return incident.error();
   const auto task = task_named(incident->document, call.request.parts.at(2));
   if (!task) return task.error();
-  const Inputs in(call, kFromBody,
-                  {"text", "status", "assign", "unassign", "removed", "due", "versions"});
+  const Inputs in(call, {"text", "status", "assign", "unassign", "removed", "due", "versions"});
   in["versions"].expect_keys({"text", "status"});
   const SetField restore{{FieldKind::kRemoved, *task}, std::string(kOff)};
   const bool removes = in["removed"].present() && in["removed"].boolean();
@@ -303,7 +299,7 @@ RouteResponse delete_task(const ApiRequest& call) {
 RouteResponse post_note(const ApiRequest& call) {
   const auto incident = open_incident(call);
   if (!incident) return incident.error();
-  const Inputs in(call, kFromBody, {"text", "task", "at"});
+  const Inputs in(call, {"text", "task", "at"});
   Note note{{}, markup_from_plain(Inputs::text(in.required("text"), kTextCharsMax).value_or(""))};
   const Inputs::Text named = Inputs::text(in["task"], kTitleCharsMax);
   const auto at = Inputs::time(in["at"]);
@@ -322,7 +318,7 @@ RouteResponse post_note(const ApiRequest& call) {
 RouteResponse settle_conflict(const ApiRequest& call) {
   const auto incident = open_incident(call);
   if (!incident) return incident.error();
-  const Inputs in(call, kFromBody, {"field", "choice", "version"});
+  const Inputs in(call, {"field", "choice", "version"});
   const auto field = FieldId::from_path(in.required("field").text(1, kTitleCharsMax));
   if (!field || !shows_conflicts(field->kind)) in["field"].fail("expected a conflict's field");
   const std::string choice = in.required("choice").text(1, kTitleCharsMax);

@@ -13,8 +13,6 @@
 namespace slack::history {
 namespace {
 
-constexpr std::string_view kAlertHistoryPath = "/api/v1/alerts/{}/history";
-constexpr std::string_view kFiringsPath = "/api/v1/firings";
 constexpr std::string_view kKeepEndedDocument = "config/incident/safeguards";
 constexpr std::size_t kWaitingQueriesMax = 64;
 constexpr std::chrono::seconds kIndexPatience{1};
@@ -52,11 +50,6 @@ class HistoryFeature final : public Feature {
 
   [[nodiscard]] Manifest manifest() const override {
     return {.name = "history",
-            .routes = {{"GET", kAlertHistoryPath, Access::kViewer, "Read an alert's history"},
-                       {"GET", kFiringsPath, Access::kViewer,
-                        "Search the alerts' firings; ?person=me&since=TIME"},
-                       {"GET", "/api/v1/insights/alerts", Access::kViewer,
-                        "Figures about noise and pages"}},
             .key_prefixes = {alerts::kHistoryPrefix, alerts::kEventRecordPrefix,
                              alerts::kGroupedRecordPrefix, crdt::kCutoffKey, kKeepEndedDocument,
                              alerts::kServiceStatusPrefix, incident::kServicePagesPrefix}};
@@ -68,15 +61,20 @@ class HistoryFeature final : public Feature {
     directory_->last_alert_of = std::bind_front(&HistoryFeature::last_alert_of, this);
   }
 
-  void serve(const RouteRequest& request, const Respond& respond) override {
-    if (request.route.path == kAlertHistoryPath) return respond(serve_history(*context_, request));
-    auto query = (request.route.path == kFiringsPath ? make_search : make_insights)(*context_,
-                                                                                    request.caller);
-    if (const auto read = query->read_parameters(request.query); !read)
-      return respond(error_response(400, read.error().message));
-    if (context_->read_only() || waiting_.size() == kWaitingQueriesMax)
-      return respond(error_response(503, "this peer cannot search now; try another peer"));
-    waiting_.push_back({std::move(query), respond, context_->now().steady + kIndexPatience});
+  [[nodiscard]] std::vector<Route> routes() override {
+    constexpr auto kOthers = QueryNames::Others::kIgnoredIfEmpty;
+    return {
+        {"GET", "/api/v1/alerts/{}/history", Access::kViewer, "Read an alert's history",
+         [this](const RouteRequest& request) { return serve_history(*context_, request); },
+         lenient()},
+        {"GET", "/api/v1/firings", Access::kViewer,
+         "Search the alerts' firings; ?person=me&since=TIME",
+         std::bind_front(&HistoryFeature::ask, this, make_search),
+         QueryNames({"service", "team", "person", "q", "state", "since", "until", "limit", "after"},
+                    kOthers)},
+        {"GET", "/api/v1/insights/alerts", Access::kViewer, "Figures about noise and pages",
+         std::bind_front(&HistoryFeature::ask, this, make_insights),
+         QueryNames({"service", "team", "since", "until"}, kOthers)}};
   }
 
   bool changed(FeatureContext&, std::string_view key, std::uint64_t row) override {
@@ -123,6 +121,15 @@ class HistoryFeature final : public Feature {
     crdt::Instant starts_by;
     std::optional<bool> is_partial{};  // Set when it begins to read.
   };
+
+  void ask(decltype(&make_search) make, const RouteRequest& request, const Respond& respond) {
+    auto query = make(*context_, request.caller);
+    if (const auto read = query->read_parameters(request.query); !read)
+      return respond(error_response(400, read.error().message));
+    if (context_->read_only() || waiting_.size() == kWaitingQueriesMax)
+      return respond(error_response(503, "this peer cannot search now; try another peer"));
+    waiting_.push_back({std::move(query), respond, context_->now().steady + kIndexPatience});
+  }
 
   std::string last_alert_of(const std::set<std::string>& ids) {
     index_->hurry();

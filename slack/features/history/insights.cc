@@ -111,11 +111,6 @@ class AlertInsights final : public FiringQuery {
   }
 
  private:
-  crdt::Result<void> set(const std::string& name, const std::string&) override {
-    return crdt::Error("there is no parameter " + quote_typed(name) +
-                       "; use service, team, since or until");
-  }
-
   bool add(FiringRow row) override {
     std::erase_if(row.paged,
                   [&](const PagedOne& one) { return one.is_quiet || !is_in_period(one.at); });

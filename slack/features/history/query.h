@@ -27,8 +27,10 @@ class FiringQuery {
 
  protected:
   // Takes a parameter other than service, team, since and until.
-  [[nodiscard]] virtual crdt::Result<void> set(const std::string& name,
-                                               const std::string& value) = 0;
+  [[nodiscard]] virtual crdt::Result<void> set(const std::string& /*name*/,
+                                               const std::string& /*value*/) {
+    return {};
+  }
   [[nodiscard]] virtual bool selects(const FiringRow&) const { return true; }
   // Takes each selected firing that the caller may see. Returns false to end the query.
   virtual bool add(FiringRow row) = 0;

@@ -56,9 +56,6 @@ class FiringSearch final : public FiringQuery {
       position = from_base64url(value);
       if (!position.starts_with('r') || position.size() > crdt::kAuthorBytesMax)
         return crdt::Error(R"(after: expected the "next" of a page)");
-    } else {
-      return crdt::Error("there is no parameter " + quote_typed(name) +
-                         "; use service, team, person, q, state, since, until, limit or after");
     }
     return {};
   }

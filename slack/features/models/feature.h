@@ -16,20 +16,14 @@ class ModelFeature final : public Feature {
   // The replayer reads changes to incidents from the log itself, when it needs them.
   [[nodiscard]] Manifest manifest() const override {
     return {.name = "models",
-            .routes = model_routes(),
             .key_prefixes = {kModelDocumentPrefix, kReplayDocumentPrefix, kSettingsDocument},
             .initial_rows = 0,
             .hooks = model_hooks()};
   }
 
-  void start(FeatureContext& context) override {
-    context_ = &context;
-    models_.start(context);
-  }
+  void start(FeatureContext& context) override { models_.start(context); }
 
-  void serve(const RouteRequest& request, const Respond& respond) override {
-    serve_model_route(*context_, models_, request, respond);
-  }
+  [[nodiscard]] std::vector<Route> routes() override { return model_routes(models_); }
 
   bool changed(FeatureContext&, std::string_view, std::uint64_t) override {
     models_.catalog_changed();
@@ -39,7 +33,6 @@ class ModelFeature final : public Feature {
   std::optional<crdt::Instant> tick(FeatureContext&) override { return models_.tick(); }
 
  private:
-  FeatureContext* context_ = nullptr;
   ReadModels models_;
 };
 

@@ -18,6 +18,7 @@ class ReadModels final : public StatsSource {
 
   // The context must outlive this object.
   void start(FeatureContext& context) { context_ = &context; }
+  [[nodiscard]] FeatureContext& context() const { return *context_; }
   void catalog_changed() { catalog_stale_ = true; }
 
   // Returns the current definitions. Fails while they are corrupt or the store is read-only.

@@ -8,9 +8,6 @@
 namespace slack::models {
 namespace {
 
-constexpr std::string_view kModelListPath = "/models";
-constexpr std::string_view kModelPath = "/models/";
-constexpr std::string_view kReplayPath = "/replay/";
 constexpr std::string_view kCsvType = "text/csv; charset=utf-8";
 
 nlohmann::json describe_model(const DeclaredModel& model, const Freshness& freshness) {
@@ -69,8 +66,8 @@ Query totals_query(const DeclaredModel& declared, OnTable on_table) {
                   const Freshness& freshness) { on_table(to_table(model, *totals), freshness); }};
 }
 
-void show_model(FeatureContext& context, ReadModels& models, const DeclaredModel& model,
-                const RouteRequest& request, const Respond& respond) {
+void show_model(ReadModels& models, const DeclaredModel& model, const RouteRequest& request,
+                const Respond& respond) {
   const slack::Form& query = request.query;
   const auto days = crdt::parse_integer<std::uint16_t>(query.at("days"));
   if (query.has("days") && (!model.built_in() || days.value_or(0) == 0)) {
@@ -83,7 +80,8 @@ void show_model(FeatureContext& context, ReadModels& models, const DeclaredModel
   const auto on_stats = [on_table](const StatsResult& result) {
     on_table(to_table(result.stats), result.freshness);
   };
-  const auto since = days ? unix_seconds(context.slack_time() - std::chrono::days(*days)) : 0;
+  const auto since =
+      days ? unix_seconds(models.context().slack_time() - std::chrono::days(*days)) : 0;
   Query question = model.built_in() ? stats_query(since, on_stats) : totals_query(model, on_table);
   if (request.caller.role != Role::kOperator) {
     question.admits = [](const ShareAccess& access) { return access.privacy == Privacy::kPublic; };
@@ -92,17 +90,47 @@ void show_model(FeatureContext& context, ReadModels& models, const DeclaredModel
   if (!asked) respond(error_response(503, asked.error().message));
 }
 
-RouteResponse replay_model(FeatureContext& context, ReadModels& models, const DeclaredModel& model,
-                           const Audit& audit) {
+RouteResponse replay_model(ReadModels& models, const DeclaredModel& model,
+                           const RouteRequest& request) {
+  FeatureContext& context = models.context();
   const bool stored =
       context.update(std::string(kReplayDocumentPrefix) + model.name, context.now().wall,
                      [](crdt::Edit& edit) { edit.write("requested", ""); });
   if (!stored) return error_response(503, "the request could not be stored");
-  audit({"model.replay", model.name});
+  request.audit({"model.replay", model.name});
   if (const auto catalog = models.catalog(); !catalog) {
     return error_response(503, catalog.error().message + "; try another peer");
   }
   return json_response(describe_model(model, models.freshness_of(model.name)));
+}
+
+RouteHandler with_catalog(ReadModels& models,
+                          const HandlerOf<const Catalog&, const RouteRequest&>& serve) {
+  return [&models, serve](const RouteRequest& request, const Respond& respond) {
+    const std::string_view format = request.query.at("format");
+    if (!format.empty() && format != "json" && format != "csv")
+      return respond(error_response(400, "format must be json or csv"));
+    const auto catalog = models.catalog();
+    if (!catalog)
+      return respond(error_response(503, catalog.error().message + "; try another peer"));
+    serve(**catalog, request, respond);
+  };
+}
+
+RouteHandler with_model(
+    ReadModels& models,
+    const HandlerOf<ReadModels&, const DeclaredModel&, const RouteRequest&>& serve) {
+  return with_catalog(models, [&models, serve](const Catalog& catalog, const RouteRequest& request,
+                                               const Respond& respond) {
+    const DeclaredModel* model = catalog.find(request.parts.at(0));
+    if (model == nullptr) {
+      const std::string names = comma_list(catalog.models, &DeclaredModel::name);
+      return respond(error_response(404, "there is no such model; the models are " + names));
+    }
+    if (!model->error.empty())
+      return respond(error_response(409, "this peer does not run the model: " + model->error));
+    serve(models, *model, request, respond);
+  });
 }
 
 }  // namespace
@@ -122,36 +150,21 @@ Table model_list_table(const nlohmann::json& models) {
   return table;
 }
 
-std::vector<Route> model_routes() {
-  return {{"GET", kModelListPath, Access::kReader, "List the read models; ?format=json|csv"},
-          {"GET", kModelPath, Access::kReader, "Read a model's result; ?format=json|csv"},
-          {"GET", "/api/v1/models", Access::kReader, "Same as /models"},
-          {"GET", "/api/v1/models/", Access::kReader, "Same as /models/"},
-          {"POST", kReplayPath, Access::kOperator, "Rebuild a read model on all peers"}};
-}
-
-void serve_model_route(FeatureContext& context, ReadModels& models, const RouteRequest& request,
-                       const Respond& respond) {
-  const std::string_view format = request.query.at("format");
-  if (!format.empty() && format != "json" && format != "csv") {
-    return respond(error_response(400, "format must be json or csv"));
-  }
-  const auto catalog = models.catalog();
-  if (!catalog) return respond(error_response(503, catalog.error().message + "; try another peer"));
-  if (request.parts.empty()) {
-    return respond(list_models(models, **catalog, format == "csv"));
-  }
-  const DeclaredModel* model = (*catalog)->find(request.parts.at(0));
-  if (model == nullptr) {
-    const std::string names = comma_list((*catalog)->models, &DeclaredModel::name);
-    return respond(error_response(404, "there is no such model; the models are " + names));
-  }
-  if (!model->error.empty()) {
-    return respond(error_response(409, "this peer does not run the model: " + model->error));
-  }
-  if (request.route.path == kReplayPath)
-    return respond(replay_model(context, models, *model, request.audit));
-  show_model(context, models, *model, request, respond);
+std::vector<Route> model_routes(ReadModels& models) {
+  const RouteHandler list =
+      with_catalog(models, [&models](const Catalog& catalog, const RouteRequest& request) {
+        return list_models(models, catalog, request.query.at("format") == "csv");
+      });
+  const RouteHandler show = with_model(models, show_model);
+  return {{"GET", "/models", Access::kReader, "List the read models; ?format=json|csv", list,
+           lenient({"format"})},
+          {"GET", "/models/", Access::kReader, "Read a model's result; ?format=json|csv", show,
+           lenient({"format", "days"})},
+          {"GET", "/api/v1/models", Access::kReader, "Same as /models", list, lenient({"format"})},
+          {"GET", "/api/v1/models/", Access::kReader, "Same as /models/", show,
+           lenient({"format", "days"})},
+          {"POST", "/replay/", Access::kOperator, "Rebuild a read model on all peers",
+           with_model(models, replay_model), lenient()}};
 }
 
 }  // namespace slack::models

@@ -8,12 +8,9 @@
 
 namespace slack::models {
 
-[[nodiscard]] std::vector<Route> model_routes();
+[[nodiscard]] std::vector<Route> model_routes(ReadModels& models);
 
 // One row for each item of the "models" that GET /models returns.
 [[nodiscard]] Table model_list_table(const nlohmann::json& models);
-
-void serve_model_route(FeatureContext& context, ReadModels& models, const RouteRequest& request,
-                       const Respond& respond);
 
 }  // namespace slack::models

@@ -40,88 +40,7 @@ constexpr std::string_view kPeopleConfigPrefix = "config/incident/people/";
 constexpr std::string_view kScheduleConfigPrefix = "config/incident/schedules/";
 constexpr std::string_view kRoomConfigPrefix = "config/incident/rooms/";
 constexpr std::string_view kPagingReceiptPrefix = "tpaging/outbox/";
-constexpr std::string_view kTestPagePath = "/api/v1/people/{}/test-page";
 constexpr std::string_view kIncidentConfigPrefix = "config/incident/";
-
-struct OnCallRoute {
-  Route route;
-  RouteResponse (*serve)(const OnCallRequest&) = nullptr;  // Null if the route answers later.
-};
-
-constexpr OnCallRoute kOnCallRoutes[] = {
-    {{"GET", "/api/v1/directory", Access::kViewer, "List people, teams and who is on call"},
-     get_directory},
-    {{"POST", "/api/v1/schedules/{}/preview", Access::kResponder, "Show a schedule's shifts",
-      crdt::kValueBytesMax},
-     preview_schedule},
-    {{"POST", "/api/v1/policies/{}/preview", Access::kResponder, "Show whom a policy would page",
-      crdt::kValueBytesMax},
-     preview_policy},
-    {{"GET", "/api/v1/people/{}/shifts", Access::kResponder, "List a person's next shifts"},
-     get_own_shifts},
-    {{"POST", kInvitationPath, Access::kResponder, "Invite a person: {link}"}},
-    {{"GET", "/api/v1/schedules", Access::kViewer, "List the schedules"}, get_schedules},
-    {{"GET", "/api/v1/schedules/{}", Access::kViewer, "Read the shifts; ?from=TIME&to=TIME"},
-     get_schedule},
-    {{"GET", "/api/v1/schedules/{}/on-call", Access::kViewer, "Who is on call; ?at=TIME"},
-     get_on_call},
-    {{"POST", "/api/v1/schedules/{}/overrides", Access::kResponder, "Add an override"},
-     post_override},
-    {{"DELETE", "/api/v1/schedules/{}/overrides/{}", Access::kResponder, "End an override"},
-     delete_override},
-    {{"POST", "/api/v1/schedules/{}/swaps", Access::kResponder, "Ask for a swap"}, post_swap},
-    {{"POST", "/api/v1/schedules/{}/swaps/{}/accept", Access::kResponder, "Accept a swap"},
-     answer_swap},
-    {{"DELETE", "/api/v1/schedules/{}/swaps/{}", Access::kResponder, "Withdraw a swap"},
-     answer_swap},
-    {{"GET", "/api/v1/on-call/hours", Access::kViewer, "Hours on call as CSV; ?from=TIME&to=TIME"},
-     get_on_call_hours},
-    {{"GET", "/api/v1/policies", Access::kViewer, "List the escalation policies"}, get_policies},
-    {{"GET", "/api/v1/maintenance", Access::kViewer, "List the maintenance windows"},
-     get_maintenance},
-    {{"POST", "/api/v1/maintenance", Access::kResponder, "Add a maintenance window"},
-     post_maintenance},
-    {{"POST", kWindowPreviewPath, Access::kResponder, "Count the alerts that a window would hold"},
-     post_maintenance},
-    {{"DELETE", "/api/v1/maintenance/{}", Access::kResponder, "End a maintenance window"},
-     delete_maintenance},
-    {{"GET", kOnCallWarningsPath, Access::kViewer, "What could keep a page from arriving"},
-     get_warnings},
-    {{"GET", "/api/v1/people/{}/contacts", Access::kResponder, "Read contacts"}, get_contacts},
-    {{"PUT", "/api/v1/people/{}/contacts", Access::kResponder, "Replace contacts"}, put_contacts},
-    {{"GET", "/api/v1/people/{}/notices", Access::kResponder, "Read which notices are on"},
-     serve_notice_choices},
-    {{"PATCH", "/api/v1/people/{}/notices", Access::kResponder, "Turn notices on or off"},
-     serve_notice_choices},
-    {{"POST", "/api/v1/people/{}/commands", Access::kResponder, "Answer all of a person's pages"},
-     post_own_command},
-    {{"POST", kTestPagePath, Access::kResponder, "Send a test page"}},
-    {{"POST", kRoomTestPath, Access::kOperator, "Send a test page to a room"}},
-    {{"POST", kProviderTestPath, Access::kOperator, "Send a test page through a provider: {to}"}},
-    {{"POST", "/api/v1/people/{}/calendar", Access::kResponder, "Get a calendar address"},
-     serve_calendar_address},
-    {{"DELETE", "/api/v1/people/{}/calendar", Access::kResponder, "Revoke a calendar address"},
-     serve_calendar_address},
-};
-
-// With Socket Mode, only the admin listener may be reachable, so both listeners serve these.
-std::vector<Route> routes_without_sign_in() {
-  std::vector<Route> routes;
-  for (const Access access : {Access::kPublic, Access::kOpen}) {
-    routes.insert(routes.end(),
-                  {{"GET", kAcknowledgePath, access, "Show a page; ?t=TOKEN"},
-                   {"POST", kAcknowledgePath, access, "Acknowledge a page; ?t=TOKEN"},
-                   {"GET", kSignInPath, access, "Offer to sign in; ?t=TOKEN"},
-                   {"POST", kSignInPath, access, "Sign in to the console; ?t=TOKEN"},
-                   {"GET", kCalendarFeedPath, access, "Shifts as iCalendar; ?t=TOKEN"}});
-    for (const Provider& provider : providers()) {
-      for (const Route& route : provider.routes) routes.emplace_back(route).access = access;
-    }
-  }
-  routes.push_back(
-      {"POST", kSignInRequestPath, Access::kOpen, "Request a sign-in link: {address}"});
-  return routes;
-}
 
 struct PagingParts {
   explicit PagingParts(FeatureContext& context)
@@ -169,25 +88,16 @@ class PagingFeature final : public Feature {
       : directory_(std::move(directory)) {}
 
   [[nodiscard]] Manifest manifest() const override {
-    Manifest manifest{
-        .name = "paging",
-        .version = kAlertRecordsVersion,
-        .routes = routes_without_sign_in(),
-        .key_prefixes = {kChannelKeyPrefix, kServicePagesPrefix, kIncidentConfigPrefix,
-                         alerts::kEventRecordPrefix, alerts::kGroupedRecordPrefix,
-                         kScheduleDocuments, kPersonDocuments, kPagingReceiptPrefix,
-                         kMaintenanceKey, kTeamNewsKey, kSecretMarksKey, users::kPersonKeyPrefix,
-                         users::kAccountDocuments, kActivityPrefix},
-        .initial_rows = 10'000,  // As for boards.
-        .counters = {kPageMessagesSent, kPageAttemptsFailed},
-        .hooks = paging_hooks()};
-    for (const OnCallRoute& one : kOnCallRoutes) manifest.routes.push_back(one.route);
-    manifest.routes.insert(
-        manifest.routes.end(),
-        {{"GET", kAlertListPath, Access::kViewer, "List alerts; ?state=firing&incident=ID"},
-         {"GET", kAlertPath, Access::kViewer, "Read an alert"},
-         {"POST", kAlertCommandsPath, Access::kResponder, "Run a command on an alert"}});
-    return manifest;
+    return {.name = "paging",
+            .version = kAlertRecordsVersion,
+            .key_prefixes = {kChannelKeyPrefix, kServicePagesPrefix, kIncidentConfigPrefix,
+                             alerts::kEventRecordPrefix, alerts::kGroupedRecordPrefix,
+                             kScheduleDocuments, kPersonDocuments, kPagingReceiptPrefix,
+                             kMaintenanceKey, kTeamNewsKey, kSecretMarksKey,
+                             users::kPersonKeyPrefix, users::kAccountDocuments, kActivityPrefix},
+            .initial_rows = 10'000,  // As for boards.
+            .counters = {kPageMessagesSent, kPageAttemptsFailed},
+            .hooks = paging_hooks()};
   }
 
   void start(FeatureContext& context) override {
@@ -198,19 +108,23 @@ class PagingFeature final : public Feature {
         homes.insert(some.begin(), some.end());
       return homes;
     };
-    const ServeRoute serve_now = [this](const RouteRequest& request) {
+    const ServeRoute serve_now = [this](const OnCallHandler& serve, const RouteRequest& request) {
       RouteResponse result;
-      answer(
-          request, [&result](RouteResponse response) { result = std::move(response); }, false);
+      with_setup(serve)(request,
+                        [&result](RouteResponse response) { result = std::move(response); });
       return result;
     };
     directory_->run =
         std::bind_front(run_pager_command, std::ref(context), std::cref(*directory_), serve_now);
   }
 
-  void serve(const RouteRequest& request, const Respond& respond) override {
-    // A peer that takes no alerts may get no ticks.
-    answer(request, respond, parts_->store.context().takes_alerts());
+  [[nodiscard]] std::vector<Route> routes() override {
+    // With Socket Mode, only the admin listener may be reachable, so both listeners serve links.
+    std::vector<Route> routes;
+    for (const auto& some :
+         {link_routes(Access::kPublic), link_routes(Access::kOpen), team_routes(), page_routes()})
+      routes.insert(routes.end(), some.begin(), some.end());
+    return routes;
   }
 
   bool changed(FeatureContext&, std::string_view key, std::uint64_t row) override {
@@ -281,33 +195,140 @@ class PagingFeature final : public Feature {
   }
 
  private:
-  void answer(const RouteRequest& request, const Respond& respond, bool may_wait) {
-    const std::string_view path = request.route.path;
-    if (path == kAcknowledgePath) return respond(serve_link(parts_->store, parts_->watch, request));
-    if (path == kSignInPath) return respond(serve_sign_in_link(parts_->store.context(), request));
-    if (path == kSignInRequestPath) return respond(parts_->link_requests.serve(request));
+  RouteHandler with_setup(const OnCallHandler& serve) {
+    return [this, serve](const RouteRequest& request, const Respond& respond) {
+      FeatureContext& context = parts_->store.context();
+      OnCallSetup setup(context);
+      serve({context, request, setup, parts_->watch, parts_->alert_pager, parts_->alert_notices,
+             *directory_},
+            respond);
+    };
+  }
+
+  RouteHandler member(const OnCallHandler& serve) { return with_setup(for_members(serve)); }
+
+  std::vector<Route> link_routes(Access access) {
+    const auto page = [this](bool answers) {
+      return [this, answers](const RouteRequest& request) {
+        return serve_link(parts_->store, parts_->watch, request, answers);
+      };
+    };
+    const auto sign_in = [this](bool signs_in) {
+      return [this, signs_in](const RouteRequest& request) {
+        return serve_sign_in_link(parts_->store.context(), request, signs_in);
+      };
+    };
+    std::vector<Route> routes{
+        {"GET", kAcknowledgePath, access, "Show a page; ?t=TOKEN", page(false), lenient({"t"})},
+        {"POST", kAcknowledgePath, access, "Acknowledge a page; ?t=TOKEN", page(true),
+         lenient({"t", "do"})},
+        {"GET", kSignInPath, access, "Offer to sign in; ?t=TOKEN", sign_in(false), lenient({"t"})},
+        {"POST", kSignInPath, access, "Sign in to the console; ?t=TOKEN", sign_in(true),
+         lenient({"t"})},
+        {"GET", kCalendarFeedPath, access, "Shifts as iCalendar; ?t=TOKEN",
+         with_setup(get_calendar_feed), lenient({"t", "schedule"})}};
+    const auto bind = [this](const Provider::Handler& serve) -> RouteHandler {
+      return [this, serve](const RouteRequest& request) {
+        ProviderAnswers answers(parts_->store, parts_->escalator, parts_->dispatcher.outcomes(),
+                                parts_->addresses);
+        return serve(parts_->store.context().settings(), request, answers);
+      };
+    };
     for (const Provider& provider : providers()) {
-      if (std::ranges::count(provider.routes, path, &Route::path) == 0) continue;
-      ProviderAnswers answers(parts_->store, parts_->escalator, parts_->dispatcher.outcomes(),
-                              parts_->addresses);
-      return respond(provider.serve(parts_->store.context().settings(), request, answers));
+      if (provider.routes == nullptr) continue;
+      for (const Route& route : provider.routes(bind)) routes.emplace_back(route).access = access;
     }
-    OnCallSetup setup(parts_->store.context());
-    const OnCallRequest call{
-        parts_->store.context(), request,    setup, parts_->watch, parts_->alert_pager,
-        parts_->alert_notices,   *directory_};
-    if (path.starts_with(kAlertListPath))
-      return long_replies_.start(serve_alerts(call), respond, may_wait);
-    if (path == kCalendarFeedPath) return respond(get_calendar_feed(call));
-    if (request.caller.guest || !setup.admits(request.caller.actor())) {
-      return respond(error_response(403, "on-call is only for members of the team"));
-    }
-    for (const OnCallRoute& one : kOnCallRoutes) {
-      if (one.route.method != request.route.method || one.route.path != path) continue;
-      if (one.serve != nullptr) return respond(one.serve(call));
-    }
-    path == kInvitationPath ? serve_invitation(call, respond)
-                            : parts_->test_pages.serve(call, respond);
+    return routes;
+  }
+
+  std::vector<Route> team_routes() {
+    return {
+        {"POST", kSignInRequestPath, Access::kOpen, "Request a sign-in link: {address}",
+         [this](const RouteRequest& request) { return parts_->link_requests.serve(request); },
+         lenient()},
+        {"GET", "/api/v1/directory", Access::kViewer, "List people, teams and who is on call",
+         member(get_directory), lenient()},
+        {"POST", "/api/v1/schedules/{}/preview", Access::kResponder, "Show a schedule's shifts",
+         member(preview_schedule), lenient(), crdt::kValueBytesMax},
+        {"POST", "/api/v1/policies/{}/preview", Access::kResponder, "Show whom a policy would page",
+         member(preview_policy), lenient(), crdt::kValueBytesMax},
+        {"GET", "/api/v1/people/{}/shifts", Access::kResponder, "List a person's next shifts",
+         member(get_own_shifts), lenient()},
+        {"POST", "/api/v1/people/{}/invitation", Access::kResponder, "Invite a person: {link}",
+         member(serve_invitation), lenient()},
+        {"GET", "/api/v1/schedules", Access::kViewer, "List the schedules", member(get_schedules),
+         lenient()},
+        {"GET", "/api/v1/schedules/{}", Access::kViewer, "Read the shifts; ?from=TIME&to=TIME",
+         member(get_schedule), lenient({"from", "to", "next"})},
+        {"GET", "/api/v1/schedules/{}/on-call", Access::kViewer, "Who is on call; ?at=TIME",
+         member(get_on_call), lenient({"at"})},
+        {"POST", "/api/v1/schedules/{}/overrides", Access::kResponder, "Add an override",
+         member(post_override), lenient()},
+        {"DELETE", "/api/v1/schedules/{}/overrides/{}", Access::kResponder, "End an override",
+         member(delete_override), lenient()},
+        {"POST", "/api/v1/schedules/{}/swaps", Access::kResponder, "Ask for a swap",
+         member(post_swap), lenient()},
+        {"POST", "/api/v1/schedules/{}/swaps/{}/accept", Access::kResponder, "Accept a swap",
+         member(accept_swap), lenient()},
+        {"DELETE", "/api/v1/schedules/{}/swaps/{}", Access::kResponder, "Withdraw a swap",
+         member(withdraw_swap), lenient()},
+        {"GET", "/api/v1/on-call/hours", Access::kViewer,
+         "Hours on call as CSV; ?from=TIME&to=TIME", member(get_on_call_hours),
+         QueryNames({"from", "to", "schedule"})},
+        {"GET", "/api/v1/policies", Access::kViewer, "List the escalation policies",
+         member(get_policies), lenient()},
+        {"GET", "/api/v1/maintenance", Access::kViewer, "List the maintenance windows",
+         member(get_maintenance), lenient()},
+        {"POST", "/api/v1/maintenance", Access::kResponder, "Add a maintenance window",
+         member(post_maintenance), lenient()},
+        {"POST", "/api/v1/maintenance/preview", Access::kResponder,
+         "Count the alerts that a window would hold", member(preview_maintenance), lenient()},
+        {"DELETE", "/api/v1/maintenance/{}", Access::kResponder, "End a maintenance window",
+         member(delete_maintenance), lenient()},
+        {"GET", kOnCallWarningsPath, Access::kViewer, "What could keep a page from arriving",
+         member(get_warnings), lenient()},
+    };
+  }
+
+  std::vector<Route> page_routes() {
+    const auto test = [this](const HandlerOf<TestPages&, const OnCallRequest&>& serve) {
+      return member([this, serve](const OnCallRequest& call, const Respond& respond) {
+        serve(parts_->test_pages, call, respond);
+      });
+    };
+    const auto get_alerts = [this](const OnCallRequest& call, const Respond& respond) {
+      // A peer that takes no alerts may get no ticks.
+      long_replies_.start(begin_alert_list(call), respond, call.context.takes_alerts());
+    };
+    return {
+        {"GET", "/api/v1/people/{}/contacts", Access::kResponder, "Read contacts",
+         member(get_contacts), lenient()},
+        {"PUT", "/api/v1/people/{}/contacts", Access::kResponder, "Replace contacts",
+         member(put_contacts), lenient()},
+        {"GET", "/api/v1/people/{}/notices", Access::kResponder, "Read which notices are on",
+         member(get_notice_choices), lenient()},
+        {"PATCH", "/api/v1/people/{}/notices", Access::kResponder, "Turn notices on or off",
+         member(patch_notice_choices), lenient()},
+        {"POST", "/api/v1/people/{}/commands", Access::kResponder, "Answer all of a person's pages",
+         member(post_own_command), lenient()},
+        {"POST", "/api/v1/people/{}/test-page", Access::kResponder, "Send a test page",
+         test(&TestPages::serve_person), lenient()},
+        {"POST", "/api/v1/rooms/{}/test-page", Access::kOperator, "Send a test page to a room",
+         test(&TestPages::serve_room), lenient()},
+        {"POST", "/api/v1/providers/{}/test-page", Access::kOperator,
+         "Send a test page through a provider: {to}", test(&TestPages::serve_provider), lenient()},
+        {"POST", "/api/v1/people/{}/calendar", Access::kResponder, "Get a calendar address",
+         member(post_calendar_address), lenient()},
+        {"DELETE", "/api/v1/people/{}/calendar", Access::kResponder, "Revoke a calendar address",
+         member(delete_calendar_address), lenient()},
+        {"GET", "/api/v1/alerts", Access::kViewer, "List alerts; ?state=firing&incident=ID",
+         with_setup(get_alerts),
+         QueryNames({"state", "incident", "service", "mine", "limit", "after"})},
+        {"GET", "/api/v1/alerts/{}", Access::kViewer, "Read an alert", with_setup(get_alert),
+         lenient()},
+        {"POST", "/api/v1/alerts/{}/commands", Access::kResponder, "Run a command on an alert",
+         with_setup(post_alert_command), lenient()},
+    };
   }
 
   [[nodiscard]] std::set<std::string> ids_of_entry(const std::string& name) const {

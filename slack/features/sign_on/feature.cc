@@ -11,6 +11,7 @@
 #include "slack/domain/people/oidc_settings.h"
 #include "slack/features/sign_on/find_user.h"
 #include "slack/features/sign_on/oidc_flow.h"
+#include "slack/runtime/feature/web_page.h"
 
 namespace slack::sign_on {
 namespace {
@@ -94,12 +95,7 @@ RouteResponse serve_operator_link(FeatureContext& context, const RouteRequest& r
 class SignOnFeature final : public Feature {
  public:
   [[nodiscard]] Manifest manifest() const override {
-    return {
-        .name = "sign_on",
-        .routes = {{"POST", kOperatorLinkPath, Access::kOperator, "Create a sign-in link: {user}"},
-                   {"GET", kOidcStartPath, Access::kOpen, "Start single sign-on"},
-                   {"GET", kOidcCallbackPath, Access::kOpen, "Finish single sign-on"}},
-        .hooks = sign_on_hooks()};
+    return {.name = "sign_on", .hooks = sign_on_hooks()};
   }
 
   void start(FeatureContext& context) override {
@@ -107,13 +103,27 @@ class SignOnFeature final : public Feature {
     flow_.emplace(context);
   }
 
-  void serve(const RouteRequest& request, const Respond& respond) override {
-    if (request.route.path == kOperatorLinkPath)
-      return respond(serve_operator_link(*context_, request));
-    flow_->serve(request, respond);
+  [[nodiscard]] std::vector<Route> routes() override {
+    return {
+        {"POST", kOperatorLinkPath, Access::kOperator, "Create a sign-in link: {user}",
+         [this](const RouteRequest& request) { return serve_operator_link(*context_, request); },
+         lenient()},
+        {"GET", kOidcStartPath, Access::kOpen, "Start single sign-on", with_flow(&OidcFlow::start),
+         lenient()},
+        {"GET", kOidcCallbackPath, Access::kOpen, "Finish single sign-on",
+         with_flow(&OidcFlow::finish), lenient({"state", "code", "iss", "error"})}};
   }
 
  private:
+  RouteHandler with_flow(const HandlerOf<OidcFlow&, const RouteRequest&>& serve) {
+    return [this, serve](const RouteRequest& request, const Respond& respond) {
+      if (!context_->settings().of<OidcSettings>().issuer.empty())
+        return serve(*flow_, request, respond);
+      respond(web_page(404, "Single sign-on is not set up",
+                       "An operator must configure oidc on this peer."));
+    };
+  }
+
   FeatureContext* context_ = nullptr;
   std::optional<OidcFlow> flow_;
 };

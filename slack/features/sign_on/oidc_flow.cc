@@ -52,17 +52,14 @@ crdt::Result<std::string> user_of_claims(FeatureContext& context, const OidcSett
 
 }  // namespace
 
-void OidcFlow::serve(const RouteRequest& request, const Respond& respond) {
+void OidcFlow::start(const RouteRequest&, const Respond& respond) {
+  discover({context_.settings().of<OidcSettings>(), context_.draw_secret(), respond},
+           [this](const Attempt& known) { redirect(known); });
+}
+
+void OidcFlow::finish(const RouteRequest& request, const Respond& respond) {
   Attempt attempt{context_.settings().of<OidcSettings>(),
                   std::string(cookie_in(request.cookies, kFlowCookie)), respond};
-  if (attempt.settings.issuer.empty()) {
-    return respond(web_page(404, "Single sign-on is not set up",
-                            "An operator must configure oidc on this peer."));
-  }
-  if (request.route.path == kOidcStartPath) {
-    attempt.secret = context_.draw_secret();
-    return discover(std::move(attempt), [this](const Attempt& known) { redirect(known); });
-  }
   if (attempt.secret.size() != kFlowSecretChars ||
       request.query.at("state") != flow_value(attempt.secret, "state")) {
     return fail(attempt, 400,

@@ -25,7 +25,9 @@ class OidcFlow {
 
   explicit OidcFlow(FeatureContext& context) : context_(context) {}
 
-  void serve(const RouteRequest& request, const Respond& respond);
+  // Both REQUIRE a configured issuer.
+  void start(const RouteRequest& request, const Respond& respond);
+  void finish(const RouteRequest& request, const Respond& respond);
 
  private:
   // What a callback's steps share.

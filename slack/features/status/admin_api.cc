@@ -190,8 +190,6 @@ RouteResponse StatusApi::overview() {
 
 RouteResponse StatusApi::list() {
   const Form& query = call_.request.query;
-  if (query.size() > (query.has("source") ? 1U : 0U))
-    return error_response(400, "unknown parameter; the only one is source");
   Json all = Json::array();
   if (query.has("source")) {
     const auto found = incidents_of(query.at("source"));
@@ -318,53 +316,41 @@ RouteResponse StatusApi::files() {
   return json_response(out);
 }
 
-struct StatusRoute {
-  std::string_view method;
-  std::string_view path;
-  std::string_view description;
-  RouteResponse (StatusApi::*serve)();
-};
-
-constexpr StatusRoute kStatusRoutes[] = {
-    {"GET", kStatusOverviewPath, "Show the status page and its copy", &StatusApi::overview},
-    {"GET", kStatusFilesPath, "Read the public files; ?after=NEXT", &StatusApi::files},
-    {"GET", "/api/v1/status/incidents", "List public incidents; ?source=ID", &StatusApi::list},
-    {"POST", "/api/v1/status/incidents", "Publish an incident or a maintenance",
-     &StatusApi::create},
-    {"GET", "/api/v1/status/incidents/{}", "Read a public incident", &StatusApi::show},
-    {"DELETE", "/api/v1/status/incidents/{}", "Withdraw a public incident", &StatusApi::remove},
-    {"POST", "/api/v1/status/incidents/{}/updates", "Publish an update", &StatusApi::update},
-    {"PATCH", "/api/v1/status/incidents/{}/updates/{}", "Correct the text of an update",
-     &StatusApi::amend},
-    {"DELETE", "/api/v1/status/incidents/{}/updates/{}", "Withdraw an update", &StatusApi::remove},
-};
-
 }  // namespace
 
-std::vector<Route> admin_routes() {
-  std::vector<Route> routes;
-  for (const StatusRoute& route : kStatusRoutes) {
-    routes.push_back({route.method, route.path,
-                      route.method == "GET" ? Access::kViewer : Access::kResponder,
-                      route.description,
-                      route.method == "POST" || route.method == "PATCH" ? kPublishBodyBytesMax
-                                                                        : kSmallBodyBytesMax});
-  }
-  return routes;
-}
-
-RouteResponse serve_admin(const StatusCall& call) {
-  const Route& asked = call.request.route;
-  const auto page = call.site.refresh();
-  if (!page) return unreadable_page();
-  if (*page == nullptr && asked.path != kStatusOverviewPath)
-    return error_response(404, kNoStatusPage);
-  if (call.request.idempotency_key.size() > kIdempotencyKeyBytesMax)
-    return error_response(400, "an Idempotency-Key has at most 255 bytes");
-  const auto* route = std::ranges::find_if(kStatusRoutes, [&](const StatusRoute& one) {
-    return one.method == asked.method && one.path == asked.path;
-  });
-  return (StatusApi(call, *page).*route->serve)();
+std::vector<Route> admin_routes(const std::function<StatusCall(const RouteRequest&)>& call_for) {
+  const auto api = [&](RouteResponse (StatusApi::*serve)(), bool needs_page = true) {
+    return [call_for, serve, needs_page](const RouteRequest& request) {
+      const StatusCall call = call_for(request);
+      const auto page = call.site.refresh();
+      if (!page) return unreadable_page();
+      if (*page == nullptr && needs_page) return error_response(404, kNoStatusPage);
+      if (request.idempotency_key.size() > kIdempotencyKeyBytesMax)
+        return error_response(400, "an Idempotency-Key has at most 255 bytes");
+      return (StatusApi(call, *page).*serve)();
+    };
+  };
+  return {
+      {"GET", kStatusOverviewPath, Access::kViewer, "Show the status page and its copy",
+       api(&StatusApi::overview, /*needs_page=*/false), lenient()},
+      {"GET", kStatusFilesPath, Access::kViewer, "Read the public files; ?after=NEXT",
+       api(&StatusApi::files), lenient({"after"})},
+      {"GET", "/api/v1/status/incidents", Access::kViewer, "List public incidents; ?source=ID",
+       api(&StatusApi::list), QueryNames({"source"})},
+      {"POST", "/api/v1/status/incidents", Access::kResponder,
+       "Publish an incident or a maintenance", api(&StatusApi::create), lenient(),
+       kPublishBodyBytesMax},
+      {"GET", "/api/v1/status/incidents/{}", Access::kViewer, "Read a public incident",
+       api(&StatusApi::show), lenient()},
+      {"DELETE", "/api/v1/status/incidents/{}", Access::kResponder, "Withdraw a public incident",
+       api(&StatusApi::remove), lenient()},
+      {"POST", "/api/v1/status/incidents/{}/updates", Access::kResponder, "Publish an update",
+       api(&StatusApi::update), lenient(), kPublishBodyBytesMax},
+      {"PATCH", "/api/v1/status/incidents/{}/updates/{}", Access::kResponder,
+       "Correct the text of an update", api(&StatusApi::amend), lenient(), kPublishBodyBytesMax},
+      {"DELETE", "/api/v1/status/incidents/{}/updates/{}", Access::kResponder, "Withdraw an update",
+       api(&StatusApi::remove), lenient()},
+  };
 }
 
 }  // namespace slack::status_page

@@ -19,9 +19,7 @@ struct StatusCall {
   const SiteCopy& copy;
 };
 
-[[nodiscard]] std::vector<Route> admin_routes();
-
-// REQUIRES a request for one of admin_routes().
-[[nodiscard]] RouteResponse serve_admin(const StatusCall& call);
+[[nodiscard]] std::vector<Route> admin_routes(
+    const std::function<StatusCall(const RouteRequest&)>& call_for);
 
 }  // namespace slack::status_page

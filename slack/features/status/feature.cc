@@ -70,22 +70,18 @@ Findings check_status_page(const nlohmann::json& response) {
 class StatusFeature final : public Feature {
  public:
   [[nodiscard]] Manifest manifest() const override {
-    Manifest manifest{.name = "status",
-                      .routes = admin_routes(),
-                      .key_prefixes = {kPublicIncidentPrefix, kPageSettingsDocument},
-                      .initial_rows = 0,  // Site reads everything when it is first used.
-                      .hooks = {.shared_keys = {{.key = kPageSettingsKey,
-                                                 .validate = validate_single<read_page_settings>,
-                                                 .read = read_page_settings,
-                                                 .section = "status_page",
-                                                 .review = review_status_page,
-                                                 .admit = admit_status_page,
-                                                 .is_merged = true,
-                                                 .resolve = resolve_publishers}},
-                                .health_checks = {{kStatusOverviewPath, check_status_page}}}};
-    manifest.routes.push_back(public_route());
-    for (const Route& route : console_site_routes()) manifest.routes.push_back(route);
-    return manifest;
+    return {.name = "status",
+            .key_prefixes = {kPublicIncidentPrefix, kPageSettingsDocument},
+            .initial_rows = 0,  // Site reads everything when it is first used.
+            .hooks = {.shared_keys = {{.key = kPageSettingsKey,
+                                       .validate = validate_single<read_page_settings>,
+                                       .read = read_page_settings,
+                                       .section = "status_page",
+                                       .review = review_status_page,
+                                       .admit = admit_status_page,
+                                       .is_merged = true,
+                                       .resolve = resolve_publishers}},
+                      .health_checks = {{kStatusOverviewPath, check_status_page}}}};
   }
 
   void start(FeatureContext& context) override {
@@ -94,10 +90,13 @@ class StatusFeature final : public Feature {
     copy_ = std::make_unique<SiteCopy>(context, *site_);
   }
 
-  void serve(const RouteRequest& request, const Respond& respond) override {
-    respond(request.route.access == Access::kStatusPage || request.route.access == Access::kOpen
-                ? serve_public(*site_, request)
-                : serve_admin({*context_, request, *site_, *copy_}));
+  [[nodiscard]] std::vector<Route> routes() override {
+    std::vector<Route> routes = admin_routes([this](const RouteRequest& request) {
+      return StatusCall{*context_, request, *site_, *copy_};
+    });
+    for (Route& route : site_routes([this]() -> Site& { return *site_; }))
+      routes.push_back(std::move(route));
+    return routes;
   }
 
   bool changed(FeatureContext&, std::string_view key, std::uint64_t) override {

@@ -18,26 +18,10 @@ RouteResponse public_response(int status, std::string_view content_type, std::st
            {"Content-Security-Policy", "default-src 'none'; style-src 'self'; img-src data:"}}};
 }
 
-}  // namespace
-
-Route public_route() { return {"GET", "/*", Access::kStatusPage, {}, 0, kConditionalHeaders}; }
-
-std::vector<Route> console_site_routes() {
-  return {{"GET", kConsoleSitePath, Access::kOpen, "Redirect to the status page"},
-          {"GET", "/ui/status/*", Access::kOpen, "Read a file of the status page",
-           kSmallBodyBytesMax, kConditionalHeaders}};
-}
-
-bool is_served_here(const AppSettings& settings, std::string_view page_url) {
-  return settings.serves_status_page ||
-         page_url.substr(0, page_url.find_last_not_of('/') + 1).ends_with(kConsoleSitePath);
-}
-
-RouteResponse serve_public(Site& site, const RouteRequest& request) {
+RouteResponse serve_public(Site& site, const RouteRequest& request, bool is_in_console) {
   const auto page = site.refresh();
   if (!page) return public_response(503, "text/plain", "This page is unavailable. Try again.\n");
-  if (*page == nullptr ||
-      (request.route.access == Access::kOpen && !(*page)->settings.url.ends_with(kConsoleSitePath)))
+  if (*page == nullptr || (is_in_console && !(*page)->settings.url.ends_with(kConsoleSitePath)))
     return public_response(404, "text/plain", "There is no status page.\n");
   if (request.parts.empty()) return {302, "text/plain", "", {{"Location", "status/"}}};
   const std::string path(request.parts.at(0));
@@ -53,6 +37,25 @@ RouteResponse serve_public(Site& site, const RouteRequest& request) {
   response.headers.emplace_back("ETag", tag);
   response.headers.emplace_back("Cache-Control", kPublicCacheControl);
   return response;
+}
+
+}  // namespace
+
+std::vector<Route> site_routes(const std::function<Site&()>& site) {
+  const auto serve = [&](bool is_in_console) {
+    return
+        [=](const RouteRequest& request) { return serve_public(site(), request, is_in_console); };
+  };
+  return {{"GET", "/*", Access::kStatusPage, "", serve(false), lenient(), 0, kConditionalHeaders},
+          {"GET", kConsoleSitePath, Access::kOpen, "Redirect to the status page", serve(true),
+           lenient()},
+          {"GET", "/ui/status/*", Access::kOpen, "Read a file of the status page", serve(true),
+           lenient(), kSmallBodyBytesMax, kConditionalHeaders}};
+}
+
+bool is_served_here(const AppSettings& settings, std::string_view page_url) {
+  return settings.serves_status_page ||
+         page_url.substr(0, page_url.find_last_not_of('/') + 1).ends_with(kConsoleSitePath);
 }
 
 }  // namespace slack::status_page

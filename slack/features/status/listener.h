@@ -6,14 +6,11 @@
 
 namespace slack::status_page {
 
-// It takes every path.
-[[nodiscard]] Route public_route();
-
-[[nodiscard]] RouteResponse serve_public(Site& site, const RouteRequest& request);
+// The one on the status listener takes every path.
+[[nodiscard]] std::vector<Route> site_routes(const std::function<Site&()>& site);
 
 // The admin listener serves the page too, if the page's `url` has this path. That needs no restart.
 inline constexpr std::string_view kConsoleSitePath = "/ui/status";
-[[nodiscard]] std::vector<Route> console_site_routes();
 [[nodiscard]] bool is_served_here(const AppSettings& settings, std::string_view page_url);
 
 }  // namespace slack::status_page

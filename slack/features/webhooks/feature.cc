@@ -30,19 +30,20 @@ class ListingFeature final : public Feature {
  public:
   [[nodiscard]] Manifest manifest() const override {
     return {.name = "webhooks",
-            .routes = {{"GET", "/api/v1/webhooks", Access::kReader,
-                        "the outgoing webhooks and their failures"}},
             .counters = {kWebhookCounters.begin(), kWebhookCounters.end()},
             .hooks = webhook_hooks()};
   }
 
   void start(FeatureContext& context) override { context_ = &context; }
 
-  void serve(const RouteRequest&, const Respond& respond) override {
-    respond(list_endpoints(*context_, [this](const std::string& name) {
+  [[nodiscard]] std::vector<Route> routes() override {
+    const auto waiting = [this](const std::string& name) {
       const auto found = endpoints_.find(name);
       return found == endpoints_.end() ? 0 : found->second->backlog().waiting;
-    }));
+    };
+    return {{"GET", "/api/v1/webhooks", Access::kReader, "the outgoing webhooks and their failures",
+             [this, waiting](const RouteRequest&) { return list_endpoints(*context_, waiting); },
+             lenient()}};
   }
 
   void add(const std::string& name, const Feature& endpoint) { endpoints_[name] = &endpoint; }

@@ -13,6 +13,7 @@
 #include "slack/runtime/feature/backlog.h"
 #include "slack/runtime/feature/context.h"
 #include "slack/runtime/feature/manifest.h"
+#include "slack/runtime/feature/route.h"
 
 namespace slack {
 
@@ -25,8 +26,8 @@ class Feature {
   // Called first. The feature may keep the context, but must not use it yet.
   virtual void start(FeatureContext&) {}
 
-  // Serves a route that the manifest lists. Call `respond` exactly once, now or later.
-  virtual void serve(const RouteRequest&, const Respond& /*respond*/) {}
+  // May be called before start(). The handlers run only after it.
+  [[nodiscard]] virtual std::vector<Route> routes() { return {}; }
 
   // --- Background work. Suspended while the peer is joining, catching up or read-only. ---
 

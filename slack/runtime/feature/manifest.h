@@ -6,7 +6,6 @@
 #include <string_view>
 #include <vector>
 
-#include "slack/runtime/feature/route.h"
 #include "slack/runtime/hooks/hooks.h"
 
 namespace slack {
@@ -20,8 +19,6 @@ struct CounterInfo {
 struct Manifest {
   std::string_view name;  // Announced to peers and stored with the log cursor. Never rename it.
   std::uint16_t version = 1;
-
-  std::vector<Route> routes{};  // For Feature::serve().
 
   // Prefixes of the document and record keys to report to Feature::changed().
   std::vector<std::string_view> key_prefixes{};

@@ -1,8 +1,11 @@
 #include "slack/runtime/feature/route.h"
 
+#include <algorithm>
 #include <nlohmann/json.hpp>
 
 #include "slack/base/json/json_reader.h"
+#include "slack/base/text/comma_list.h"
+#include "slack/base/text/typed_text.h"
 
 namespace slack {
 
@@ -31,6 +34,17 @@ std::optional<std::string> decode_path_part(std::string_view part) {
   for (const char c : part) field += c == '+' ? "%2B" : c == '&' ? "%26" : std::string(1, c);
   const auto form = Form::parse(field);
   return form ? std::optional<std::string>(form->at("part")) : std::nullopt;
+}
+
+crdt::Result<void> QueryNames::check(const Form& query) const {
+  if (others == Others::kIgnored) return {};
+  for (const auto& [name, value] : query.fields()) {
+    if (std::ranges::count(names, name) > 0 || (others == Others::kIgnoredIfEmpty && value.empty()))
+      continue;
+    return crdt::Error("unknown parameter " + quote_typed(name) + "; this route takes " +
+                       (names.empty() ? "none" : comma_list(names)));
+  }
+  return {};
 }
 
 crdt::RequestId keyed_request_id(const RouteRequest& request) {

@@ -1,8 +1,10 @@
-// HTTP routes that a feature serves to browsers and operators.
+// HTTP routes. Each is one row of a table, with its handler.
 #pragma once
 
+#include <concepts>
 #include <cstddef>
 #include <functional>
+#include <initializer_list>
 #include <nlohmann/json_fwd.hpp>
 #include <optional>
 #include <span>
@@ -50,15 +52,7 @@ inline constexpr std::string_view kTokenParameters[] = {"token", "apiKey", "auth
 // The body limit of a route that takes no body, or only a few short fields.
 inline constexpr std::size_t kSmallBodyBytesMax = 8 << 10;
 
-struct Route {
-  std::string_view method;
-  std::string_view path;  // A pattern for match_path().
-  Access access = Access::kOperator;
-  std::string_view description{};  // Shown in the admin API's index.
-  // A longer body gets 413 and never reaches the feature. Parsed JSON can take 40 times as much.
-  std::size_t body_bytes_max = kSmallBodyBytesMax;
-  std::span<const std::string_view> headers{};  // Static. Non-standard ones, or If-None-Match.
-};
+struct Route;
 
 // An administrative change, for the audit log (docs/guides/monitor.md). Entries are never
 // removed, so no field may hold a secret or content that can be purged.
@@ -73,7 +67,7 @@ struct AuditEvent {
 // that both are in one transaction.
 using Audit = std::function<void(const AuditEvent&)>;
 
-// Valid only during Feature::serve().
+// Valid only until the handler returns.
 struct RouteRequest {
   const Route& route;
   const Form& query;
@@ -83,9 +77,10 @@ struct RouteRequest {
   std::vector<std::string_view> parts{};  // The result of match_path().
   Caller caller{};                        // Has no role on a public route.
   std::string_view idempotency_key{};
-  Audit audit{};                            // A copy may be called after serve() has returned.
+  Audit audit{};                            // A copy may be called later.
   std::string_view target{};                // The path and the query, as sent.
   std::vector<std::string_view> headers{};  // The value, or "", for each of route.headers.
+  crdt::RequestId trace{};                  // Marks its log lines.
 };
 
 inline constexpr std::size_t kIdempotencyKeyBytesMax = 255;
@@ -101,6 +96,56 @@ struct RouteResponse {
 };
 
 using Respond = std::function<void(RouteResponse)>;
+
+// A function of `Args` that returns the response. To answer later, it takes a Respond as its last
+// argument instead, and calls that exactly once.
+template <class... Args>
+struct HandlerOf : std::function<void(Args..., const Respond&)> {
+  using Base = std::function<void(Args..., const Respond&)>;
+
+  HandlerOf() = default;
+  template <std::invocable<Args..., const Respond&> Later>
+  HandlerOf(Later serve) : Base(std::move(serve)) {}
+  template <std::invocable<Args...> Now>
+  HandlerOf(Now serve)
+      : Base([serve](Args... args, const Respond& respond) {
+          respond(std::invoke(serve, args...));
+        }) {}
+};
+
+using RouteHandler = HandlerOf<const RouteRequest&>;
+
+// The names that a route reads from its query. Any other gets 400, so that a mistyped condition or
+// flag is not silently ignored.
+struct QueryNames {
+  enum class Others { kRefused, kIgnoredIfEmpty, kIgnored };
+
+  QueryNames(std::initializer_list<std::string_view> known = {}, Others rule = Others::kRefused)
+      : names(known), others(rule) {}
+  [[nodiscard]] crdt::Result<void> check(const Form& query) const;
+
+  std::vector<std::string_view> names;
+  Others others;
+};
+
+// For a route that was released without the check, or whose callers add their own parameters.
+[[nodiscard]] inline QueryNames lenient(std::initializer_list<std::string_view> names = {}) {
+  return QueryNames(names, QueryNames::Others::kIgnored);
+}
+
+// The router checks the caller's role, the body's size and the parameters, and then calls `serve`.
+// All views must refer to static data.
+struct Route {
+  std::string_view method;
+  std::string_view path;  // A pattern for match_path().
+  Access access = Access::kOperator;
+  std::string_view description{};  // Shown in the admin API's index.
+  RouteHandler serve{};
+  QueryNames parameters{};
+  // A longer body gets 413. Parsed JSON can take 40 times as much.
+  std::size_t body_bytes_max = kSmallBodyBytesMax;
+  std::span<const std::string_view> headers{};  // Non-standard ones, or If-None-Match.
+};
 
 [[nodiscard]] RouteResponse json_response(const nlohmann::json& body, int status = 200);
 // The body is {"error": message}.

@@ -33,8 +33,6 @@ class InstallFeature final : public SlackFeature {
 
   [[nodiscard]] Manifest manifest() const override {
     return {.name = "install",
-            .routes = {{"GET", kInstallPath, Access::kPublic},
-                       {"GET", kOAuthCallbackPath, Access::kPublic}},
             .key_prefixes = {kTokenKeyPrefix},
             .initial_rows = 0,  // TokenKeeper scans the store.
             .counters = {{"oauth_grants", "Installations and user consents."},
@@ -50,8 +48,16 @@ class InstallFeature final : public SlackFeature {
     keeper_.emplace(context);
   }
 
-  void serve(const RouteRequest& request, const Respond& respond) override {
-    flow_->serve(request, respond);
+  [[nodiscard]] std::vector<Route> routes() override {
+    const auto with_flow = [this](const OAuthFlow::Step& step) {
+      return [this, step](const RouteRequest& request, const Respond& respond) {
+        flow_->serve(step, request, respond);
+      };
+    };
+    return {{"GET", kInstallPath, Access::kPublic, "", with_flow(&OAuthFlow::redirect),
+             lenient({"for", "team"})},
+            {"GET", kOAuthCallbackPath, Access::kPublic, "", with_flow(&OAuthFlow::redeem_code),
+             lenient({"code", "state"})}};
   }
 
   [[nodiscard]] std::string document_key(const Request& request) const override {

@@ -35,15 +35,14 @@ RouteResponse try_again(int status, const std::string& reason) {
 
 }  // namespace
 
-void OAuthFlow::serve(const RouteRequest& request, const Respond& respond) {
+void OAuthFlow::serve(const Step& step, const RouteRequest& request, const Respond& respond) {
   if (!context_.settings().oauth()) {
     return respond(
         web_page(404, "OAuth is not set up",
                  "The Muster operator must set slack.client_id, slack.client_secret_file "
                  "and slack.public_url."));
   }
-  if (request.route.path == kInstallPath) return respond(redirect(request));
-  redeem_code(request, respond);
+  step(*this, request, respond);
 }
 
 std::string OAuthFlow::callback_url() const {

@@ -18,11 +18,13 @@ class OAuthFlow {
   OAuthFlow(FeatureContext& context, const Scopes& scopes)
       : context_(context), scopes_(scopes), workspaces_(context) {}
 
-  void serve(const RouteRequest& request, const Respond& respond);
-
- private:
+  // Runs one of the two steps below, if OAuth is set up.
+  using Step = HandlerOf<OAuthFlow&, const RouteRequest&>;
+  void serve(const Step& step, const RouteRequest& request, const Respond& respond);
   [[nodiscard]] RouteResponse redirect(const RouteRequest& request);
   void redeem_code(const RouteRequest& request, const Respond& respond);
+
+ private:
   void accept(const ApiOutcome& outcome, bool for_user, const Respond& respond);
   [[nodiscard]] RouteResponse store(const ApiOutcome& outcome, const Tenant& tenant, bool for_user);
   [[nodiscard]] std::string callback_url() const;

@@ -35,12 +35,8 @@ struct PersonaParts {
 class PersonaFeature final : public SlackFeature {
  public:
   [[nodiscard]] Manifest manifest() const override {
-    std::vector<Route> routes = PersonaApi::routes();
-    routes.push_back(
-        {"GET", kFollowRoute, Access::kReader, "The state of the followed users.json"});
     return {.name = "persona",
             .version = 2,  // Version 1 follows no file and checks no emoji.
-            .routes = routes,
             .key_prefixes = {kUserKeyPrefix, kPictureKeyPrefix, kTokenKeyPrefix,
                              oncall::kPersonDocuments, kFollowDocument},
             .initial_rows = 0,  // Worker scans the store.
@@ -66,10 +62,14 @@ class PersonaFeature final : public SlackFeature {
 
   void start(FeatureContext& context) override { parts_.emplace(context); }
 
-  void serve(const RouteRequest& request, const Respond& respond) override {
-    if (request.route.path == kFollowRoute)
-      return respond(follow_response(read_follow_report(parts_->context)));
-    parts_->api.serve(request, respond);
+  [[nodiscard]] std::vector<Route> routes() override {
+    std::vector<Route> routes = PersonaApi::routes([this]() -> PersonaApi& { return parts_->api; });
+    const auto report = [this](const RouteRequest&) {
+      return follow_response(read_follow_report(parts_->context));
+    };
+    routes.push_back({"GET", kFollowRoute, Access::kReader, "The state of the followed users.json",
+                      report, lenient()});
+    return routes;
   }
 
   [[nodiscard]] std::string document_key(const Request& request) const override {

@@ -57,8 +57,8 @@ TEST_F(AdminApi, AReaderHasReadAccess) {
 
 TEST_F(AdminApi, ListsItsRoutes) {
   const json routes = json::parse(ask("/").body)["routes"];
-  for (const node::AdminRoute& route : node::admin_routes()) {
-    EXPECT_THAT(routes.dump(), HasSubstr(json(route.what).dump()));
+  for (const slack::Route& route : node::admin_routes()) {
+    EXPECT_THAT(routes.dump(), HasSubstr(json(route.description).dump()));
   }
   EXPECT_THAT(routes.dump(), HasSubstr("/onboard"));
   for (const json& route : routes) {

@@ -14,8 +14,14 @@ class BuggyFeature final : public slack::SlackFeature {
  public:
   explicit BuggyFeature(const bool& fails_always) : fails_always_(fails_always) {}
 
-  slack::Manifest manifest() const override {
-    return {.name = "buggy", .routes = {{"POST", "/api/v1/bugs/{}"}}};
+  slack::Manifest manifest() const override { return {.name = "buggy"}; }
+  std::vector<slack::Route> routes() override {
+    return {{"POST",
+             "/api/v1/bugs/{}",
+             slack::Access::kOperator,
+             "Fail",
+             std::bind_front(&BuggyFeature::serve, this),
+             {"n"}}};
   }
   slack::SlackManifest slack_manifest() const override { return {.commands = {{"/bug"}}}; }
   void start(slack::FeatureContext& context) override { context_ = &context; }
@@ -27,7 +33,7 @@ class BuggyFeature final : public slack::SlackFeature {
     throw std::out_of_range("in a command");
   }
 
-  void serve(const slack::RouteRequest& request, const slack::Respond& respond) override {
+  void serve(const slack::RouteRequest& request, const slack::Respond& respond) {
     const std::string how(request.parts.at(0));
     if (how == "tick" || how == "later") {
       fails_at_ = context_->now().steady + (how == "later" ? 100ms : 0ms);

@@ -22,11 +22,6 @@
 namespace slack::alerts {
 namespace {
 
-constexpr std::string_view kAlertmanagerPath = "/api/v1/alerts/alertmanager";
-constexpr std::string_view kGrafanaPath = "/api/v1/alerts/grafana";
-constexpr std::string_view kMailPath = "/api/v1/alerts/email";
-constexpr std::string_view kSourcePath = "/api/v1/alerts/{}";
-constexpr std::string_view kDryRunPath = "/api/v1/alert-rules/test";
 // Grafana's default body repeats every alert in its message, and takes up to 8 KiB for each.
 constexpr std::size_t kAlertBodyBytesMax = 16 << 20;
 constexpr std::size_t kPagerBodyBytesMax = 512 << 10;  // PagerDuty's limit.
@@ -60,15 +55,24 @@ std::size_t cost_of_item(const SentItem& item) {
   return std::max(kLeast, item.group ? item.group->alerts.size() : 0);
 }
 
+// How a route reads its requests and words its responses.
+struct DeliveryStyle {
+  enum Api { kOwn, kSourceInPath, kDryRun, kPagerDuty, kOpsgenie };
+
+  Api api = kOwn;
+  std::string_view source{};  // Empty if the request names it.
+  std::optional<OpsgenieAction> action{};
+};
+
 // One request to any of the routes.
 class DeliveryRequest {
  public:
-  DeliveryRequest(IntakeSetup& setup, const RouteRequest& request)
+  DeliveryRequest(const DeliveryStyle& style, IntakeSetup& setup, const RouteRequest& request)
       : setup_(setup),
         context_(setup.context()),
         request_(request),
-        path_(request.route.path),
-        dry_run_(path_ == kDryRunPath),
+        style_(style),
+        dry_run_(style_.api == DeliveryStyle::kDryRun),
         source_(find_source()) {}
 
   std::optional<RouteResponse> operator()() {
@@ -114,8 +118,7 @@ class DeliveryRequest {
     sent_ = read_body();
     address_items(*config);
     // An operator who tries a body sees the error.
-    raises_error_ =
-        !sent_.error.empty() && request_.caller.role == Role::kAlerts && !is_opsgenie_action();
+    raises_error_ = !sent_.error.empty() && request_.caller.role == Role::kAlerts && !style_.action;
     if (raises_error_) {
       secrets_.emplace_back(request_.bearer_token);
       for (const std::string_view name : kTokenParameters)
@@ -214,7 +217,7 @@ class DeliveryRequest {
   }
 
   crdt::Result<void> receive(Intake intake, const SentItem& item) {
-    const auto receipt = path_ == kOpsgeniePriorityPath
+    const auto receipt = style_.action && style_.action->sets_priority()
                              ? receive_opsgenie_priority(intake, item.event)
                              : receive_item(intake, item);
     if (!receipt) return receipt.error();
@@ -253,22 +256,16 @@ class DeliveryRequest {
   }
 
   [[nodiscard]] std::string find_source() const {
-    if (path_ == kPagerDutyEventsPath) return "pagerduty";
-    if (path_.starts_with(kOpsgenieCreatePath)) return "opsgenie";
-    if (path_ == kSourcePath) return to_lower(request_.parts.at(0));
-    if (!dry_run_) return std::string(path_.substr(path_.rfind('/') + 1));
+    if (!style_.source.empty()) return std::string(style_.source);
+    if (!dry_run_) return to_lower(request_.parts.at(0));
     const std::string named = to_lower(request_.query.at("source"));
     return named.empty() ? "alertmanager" : named;
   }
 
-  [[nodiscard]] bool is_opsgenie_action() const {
-    return path_.starts_with(kOpsgenieCreatePath) && path_ != kOpsgenieCreatePath;
-  }
-
   SentBody read_body() {
     const std::string_view charset = stated_charset(request_.headers.at(0));
-    if (is_opsgenie_action()) {
-      const auto event = read_opsgenie_action(request_, charset);
+    if (style_.action) {
+      const auto event = read_opsgenie_action(*style_.action, request_, charset);
       return event ? SentBody{{{source_, *event}}} : SentBody{.error = event.error().message};
     }
     if (setup_.sources().find(source_) == nullptr) {
@@ -278,7 +275,8 @@ class DeliveryRequest {
                        "uptime-kuma, or declare one under \"sources\" with `muster apply`",
               .unread = decode_body(request_.body, charset)};
     }
-    const std::string in_query = path_ == kSourcePath ? fields_in_query(request_) : "";
+    const std::string in_query =
+        style_.api == DeliveryStyle::kSourceInPath ? fields_in_query(request_) : "";
     SentBody sent = read_sent_bytes(setup_.sources(), source_,
                                     in_query.empty() ? request_.body : in_query, charset);
     for (SentItem& item : sent.items) {
@@ -291,11 +289,11 @@ class DeliveryRequest {
   [[nodiscard]] RouteResponse refuse(int status, const std::string& error) const {
     nlohmann::json body{{"error", error}};
     if (!stand_in_.empty()) body["alert"] = stand_in_;
-    if (path_ == kPagerDutyEventsPath) {
+    if (style_.api == DeliveryStyle::kPagerDuty) {
       body.update({{"status", status == 400 ? "invalid event" : "error"},
                    {"message", error},
                    {"errors", nlohmann::json::array({error})}});
-    } else if (path_.starts_with(kOpsgenieCreatePath)) {
+    } else if (style_.api == DeliveryStyle::kOpsgenie) {
       body["message"] = error;
     }
     return json_response(body, status);
@@ -311,9 +309,9 @@ class DeliveryRequest {
     context_.count("alert_deliveries");
     if (action_ == IntakeAction::kIgnored) context_.count("alert_deliveries_ignored");
     if (action_ == IntakeAction::kCapped) context_.count("alert_deliveries_capped");
-    if (path_ == kPagerDutyEventsPath) {
+    if (style_.api == DeliveryStyle::kPagerDuty) {
       body.update({{"status", "success"}, {"message", "Event processed"}, {"dedup_key", key_}});
-    } else if (path_.starts_with(kOpsgenieCreatePath)) {
+    } else if (style_.api == DeliveryStyle::kOpsgenie) {
       body.update({{"result", "Request will be processed"}, {"took", 0}, {"requestId", key_}});
     } else {
       if (!key_.empty()) body["key"] = key_;
@@ -325,7 +323,7 @@ class DeliveryRequest {
   IntakeSetup& setup_;
   FeatureContext& context_;
   const RouteRequest& request_;  // Valid only in the first part.
-  std::string_view path_;        // The route's pattern.
+  DeliveryStyle style_;
   bool dry_run_;
   std::string source_;
   std::string token_;
@@ -349,29 +347,60 @@ class DeliveryRequest {
 
 }  // namespace
 
-std::vector<Route> delivery_routes() {
+std::vector<Route> delivery_routes(
+    const std::function<RouteHandler(const BeginDelivery&)>& handler_for) {
+  const auto as = [&](const DeliveryStyle& style) {
+    return handler_for([style](IntakeSetup& setup, const RouteRequest& request) {
+      return DeliveryRequest(style, setup, request);
+    });
+  };
+  const auto request_status = [](IntakeSetup&, const RouteRequest& request) {
+    return [&request] { return serve_opsgenie_request_status(request); };
+  };
+  const QueryNames waits = lenient({"wait", "timeout"});
   std::vector<Route> routes{
-      {"POST", kAlertmanagerPath, Access::kAlerts, "Receive alerts from Alertmanager",
-       kAlertBodyBytesMax},
-      {"POST", kGrafanaPath, Access::kAlerts, "Receive alerts from Grafana", kAlertBodyBytesMax},
-      {"PUT", kGrafanaPath, Access::kAlerts, "Receive alerts from Grafana", kAlertBodyBytesMax},
-      {"POST", kMailPath, Access::kAlerts, "Receive an e-mail message as an alert",
-       kAlertBodyBytesMax},
-      {"POST", kSourcePath, Access::kAlerts,
-       "Receive an alert from any monitor, or from a named source", kEventBodyBytesMax},
+      {"POST", "/api/v1/alerts/alertmanager", Access::kAlerts, "Receive alerts from Alertmanager",
+       as({.source = "alertmanager"}), waits, kAlertBodyBytesMax},
+      {"POST", "/api/v1/alerts/grafana", Access::kAlerts, "Receive alerts from Grafana",
+       as({.source = "grafana"}), waits, kAlertBodyBytesMax},
+      {"PUT", "/api/v1/alerts/grafana", Access::kAlerts, "Receive alerts from Grafana",
+       as({.source = "grafana"}), waits, kAlertBodyBytesMax},
+      {"POST", "/api/v1/alerts/email", Access::kAlerts, "Receive an e-mail message as an alert",
+       as({.source = "email"}), waits, kAlertBodyBytesMax},
+      {"POST", "/api/v1/alerts/{}", Access::kAlerts,
+       "Receive an alert from any monitor, or from a named source",
+       as({DeliveryStyle::kSourceInPath}), waits, kEventBodyBytesMax},
       {"POST", kPagerDutyEventsPath, Access::kAlerts, "Receive a PagerDuty event",
-       kPagerBodyBytesMax},
-      {"POST", kDryRunPath, Access::kOperator,
-       "Show what a delivery would do; ?source=NAME&token=NAME", kEventBodyBytesMax}};
-  std::ranges::move(opsgenie_routes(kPagerBodyBytesMax), std::back_inserter(routes));
+       as({DeliveryStyle::kPagerDuty, "pagerduty"}), waits, kPagerBodyBytesMax},
+      {"POST", "/api/v1/alert-rules/test", Access::kOperator,
+       "Show what a delivery would do; ?source=NAME&token=NAME", as({DeliveryStyle::kDryRun}),
+       lenient({"source", "token"}), kEventBodyBytesMax},
+      {"POST", "/v2/alerts", Access::kAlerts, "Create an Opsgenie alert",
+       as({DeliveryStyle::kOpsgenie, "opsgenie"}), waits, kPagerBodyBytesMax},
+      {"GET", "/v2/alerts/requests/", Access::kAlerts, "Show the status of an Opsgenie request",
+       handler_for(request_status), waits}};
+  const auto add = [&](std::initializer_list<std::string_view> methods, std::string_view path,
+                       std::string_view description, const OpsgenieAction& action) {
+    for (const std::string_view method : methods) {
+      routes.push_back({method, path, Access::kAlerts, description,
+                        as({DeliveryStyle::kOpsgenie, "opsgenie", action}), waits,
+                        kPagerBodyBytesMax});
+    }
+  };
+  add({"POST"}, "/v2/alerts/{}/close", "Close an Opsgenie alert", {EventAction::kResolve});
+  add({"POST"}, "/v2/alerts/{}/acknowledge", "Acknowledge an Opsgenie alert",
+      {EventAction::kAcknowledge});
+  add({"POST"}, "/v2/alerts/{}/unacknowledge", "Take that back", {EventAction::kUnacknowledge});
+  add({"POST"}, "/v2/alerts/{}/notes", "Add a note to an Opsgenie alert",
+      {.key = "note", .text = &AlertEvent::note});
+  add({"POST", "PUT"}, "/v2/alerts/{}/message", "Change an Opsgenie alert's title",
+      {.key = "message", .text = &AlertEvent::title});
+  add({"POST", "PUT"}, "/v2/alerts/{}/description", "Change an Opsgenie alert's description",
+      {.key = "description", .text = &AlertEvent::description});
+  add({"POST", "PUT"}, "/v2/alerts/{}/priority", "Change an Opsgenie alert's priority",
+      {.key = "priority", .text = &AlertEvent::severity});
   for (Route& route : routes) route.headers = kDeliveryHeaders;
   return routes;
-}
-
-work::ReplyInParts serve_delivery(IntakeSetup& setup, const RouteRequest& request) {
-  if (request.route.path == kOpsgenieRequestPath)
-    return [&request] { return serve_opsgenie_request_status(request); };
-  return DeliveryRequest(setup, request);
 }
 
 }  // namespace slack::alerts

@@ -9,9 +9,10 @@
 
 namespace slack::alerts {
 
-[[nodiscard]] std::vector<Route> delivery_routes();
+// A large group or list takes several parts. The first part uses the request.
+using BeginDelivery = std::function<work::ReplyInParts(IntakeSetup&, const RouteRequest&)>;
 
-// A large group or list takes several parts. The first part uses `request`.
-[[nodiscard]] work::ReplyInParts serve_delivery(IntakeSetup& setup, const RouteRequest& request);
+[[nodiscard]] std::vector<Route> delivery_routes(
+    const std::function<RouteHandler(const BeginDelivery&)>& handler_for);
 
 }  // namespace slack::alerts

@@ -13,49 +13,10 @@
 #include "slack/features/alerts/store/events.h"
 
 namespace slack::alerts {
-namespace {
 
-struct OpsgenieAction {
-  std::string_view path;
-  std::string_view description;
-  EventAction action = EventAction::kAmend;
-  // For kAmend: the text's key in the body, and its place in the event.
-  std::string_view key{};
-  std::string AlertEvent::*text = nullptr;
-};
-
-constexpr OpsgenieAction kOpsgenieActions[] = {
-    {"/v2/alerts/{}/close", "Close an Opsgenie alert", EventAction::kResolve},
-    {"/v2/alerts/{}/acknowledge", "Acknowledge an Opsgenie alert", EventAction::kAcknowledge},
-    {"/v2/alerts/{}/unacknowledge", "Take that back", EventAction::kUnacknowledge},
-    {"/v2/alerts/{}/notes", "Add a note to an Opsgenie alert", EventAction::kAmend, "note",
-     &AlertEvent::note},
-    {"/v2/alerts/{}/message", "Change an Opsgenie alert's title", EventAction::kAmend, "message",
-     &AlertEvent::title},
-    {"/v2/alerts/{}/description", "Change an Opsgenie alert's description", EventAction::kAmend,
-     "description", &AlertEvent::description},
-    {kOpsgeniePriorityPath, "Change an Opsgenie alert's priority", EventAction::kAmend, "priority",
-     &AlertEvent::severity},
-};
-
-}  // namespace
-
-std::vector<Route> opsgenie_routes(std::size_t body_bytes_max) {
-  std::vector<Route> routes{
-      {"POST", kOpsgenieCreatePath, Access::kAlerts, "Create an Opsgenie alert", body_bytes_max},
-      {"GET", kOpsgenieRequestPath, Access::kAlerts, "Show the status of an Opsgenie request"}};
-  for (const OpsgenieAction& one : kOpsgenieActions) {
-    routes.push_back({"POST", one.path, Access::kAlerts, one.description, body_bytes_max});
-    if (one.key == "message" || one.key == "description" || one.key == "priority")
-      routes.push_back({"PUT", one.path, Access::kAlerts, one.description, body_bytes_max});
-  }
-  return routes;
-}
-
-crdt::Result<AlertEvent> read_opsgenie_action(const RouteRequest& request,
+crdt::Result<AlertEvent> read_opsgenie_action(const OpsgenieAction& chosen,
+                                              const RouteRequest& request,
                                               std::string_view charset) {
-  const OpsgenieAction& chosen =
-      *std::ranges::find(kOpsgenieActions, request.route.path, &OpsgenieAction::path);
   const auto alias = decode_path_part(request.parts.at(0));
   if (!alias) return crdt::Error("the URL is malformed; encode special characters as %XX");
   AlertEvent event{chosen.action, decode_text(trim(*alias), charset)};
@@ -64,7 +25,7 @@ crdt::Result<AlertEvent> read_opsgenie_action(const RouteRequest& request,
   const auto body = parse_event_body(decode_body(request.body, charset));
   if (!body) return body.error();
   event.*chosen.text = scalar_text(child(*body, chosen.key));
-  if (chosen.path == kOpsgeniePriorityPath && event.severity.empty())
+  if (chosen.sets_priority() && event.severity.empty())
     return crdt::Error(R"($.priority: is missing; expected "P1" to "P5")");
   return event;
 }

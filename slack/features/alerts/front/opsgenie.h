@@ -10,14 +10,18 @@
 
 namespace slack::alerts {
 
-inline constexpr std::string_view kOpsgenieCreatePath = "/v2/alerts";
-inline constexpr std::string_view kOpsgeniePriorityPath = "/v2/alerts/{}/priority";
-inline constexpr std::string_view kOpsgenieRequestPath = "/v2/alerts/requests/";
+// What a route does to the alert whose alias is in its path.
+struct OpsgenieAction {
+  EventAction action = EventAction::kAmend;
+  // For kAmend: the text's key in the body, and its place in the event.
+  std::string_view key{};
+  std::string AlertEvent::*text = nullptr;
 
-[[nodiscard]] std::vector<Route> opsgenie_routes(std::size_t body_bytes_max);
+  [[nodiscard]] bool sets_priority() const { return text == &AlertEvent::severity; }
+};
 
-// REQUIRES one of those routes that has an alias.
-[[nodiscard]] crdt::Result<AlertEvent> read_opsgenie_action(const RouteRequest& request,
+[[nodiscard]] crdt::Result<AlertEvent> read_opsgenie_action(const OpsgenieAction& chosen,
+                                                            const RouteRequest& request,
                                                             std::string_view charset);
 
 // Reports the stored alert again with the severity of `change`, unless it has ended. Changes

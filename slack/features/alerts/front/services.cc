@@ -17,10 +17,6 @@
 namespace slack::alerts {
 namespace {
 
-constexpr std::string_view kServiceRoute = "/api/v1/services/{}";
-constexpr std::string_view kTestAlertRoute = "/api/v1/services/{}/test-alert";
-constexpr std::string_view kTryMappingRoute = "/api/v1/services/{}/try-mapping";
-constexpr std::string_view kMonitorsRoute = "/api/v1/monitors";
 constexpr std::size_t kTriedMappingBytesMax = 64 << 10;
 constexpr std::string_view kTestedPath = "tested";
 constexpr const char* kTestAlertToken = "operator";  // Texts do not name this sender.
@@ -45,21 +41,22 @@ nlohmann::json status_json(const crdt::Document& status, const std::string& serv
 
 }  // namespace
 
-std::vector<Route> ServiceDesk::routes() {
-  return {{"GET", kServiceRoute, Access::kViewer, "Show a service's latest delivery and test"},
-          {"POST", kTestAlertRoute, Access::kResponder, "Send a test alert to a service"},
-          {"POST", kTryMappingRoute, Access::kResponder, "Show what a mapping reads from a body",
+std::vector<Route> ServiceDesk::routes(std::optional<ServiceDesk>& desk) {
+  const auto to = [&desk](Action action) {
+    return [&desk, action](const RouteRequest& request) { return desk->serve(action, request); };
+  };
+  return {{"GET", "/api/v1/services/{}", Access::kViewer,
+           "Show a service's latest delivery and test", to(Action::kShow), lenient()},
+          {"POST", "/api/v1/services/{}/test-alert", Access::kResponder,
+           "Send a test alert to a service", to(Action::kSendTest), lenient()},
+          {"POST", "/api/v1/services/{}/try-mapping", Access::kResponder,
+           "Show what a mapping reads from a body", to(Action::kTryMapping), lenient(),
            kTriedMappingBytesMax},
-          {"GET", kMonitorsRoute, Access::kViewer, "List the monitors that Muster knows"}};
+          {"GET", "/api/v1/monitors", Access::kViewer, "List the monitors that Muster knows",
+           [](const RouteRequest&) { return json_response(monitors_json()); }, lenient()}};
 }
 
-bool ServiceDesk::serves(const Route& route) {
-  return route.path == kServiceRoute || route.path == kTestAlertRoute ||
-         route.path == kTryMappingRoute || route.path == kMonitorsRoute;
-}
-
-RouteResponse ServiceDesk::serve(const RouteRequest& request) {
-  if (request.route.path == kMonitorsRoute) return json_response(monitors_json());
+RouteResponse ServiceDesk::serve(Action action, const RouteRequest& request) {
   const Caller& caller = request.caller;
   oncall::OnCallSetup on_call(context_);
   if (caller.guest || !on_call.admits(caller.actor()))
@@ -74,10 +71,9 @@ RouteResponse ServiceDesk::serve(const RouteRequest& request) {
   const auto team = teams.find(teams.owner_of(oncall::kServiceKeys, name));
   const bool may_test =
       caller.role == Role::kOperator || (team && team->members.contains(caller.user));
-  if (request.route.method == "POST") {
+  if (action != Action::kShow) {
     if (!may_test) return error_response(403, "only an operator or the service's team can test it");
-    return request.route.path == kTestAlertRoute ? send_test(name, caller)
-                                                 : try_mapping(request.body);
+    return action == Action::kSendTest ? send_test(name, caller) : try_mapping(request.body);
   }
   const auto status = context_.copy_of(status_key_of(first));
   nlohmann::json out = status_json(status ? *status : crdt::Document(), first);

@@ -5,6 +5,7 @@
 #pragma once
 
 #include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -17,20 +18,22 @@ class ServiceDesk {
  public:
   explicit ServiceDesk(IntakeSetup& setup) : setup_(setup), context_(setup.context()) {}
 
-  [[nodiscard]] static std::vector<Route> routes();
-  [[nodiscard]] static bool serves(const Route& route);
-  [[nodiscard]] RouteResponse serve(const RouteRequest& request);
+  // `desk` must have a value when a handler runs.
+  [[nodiscard]] static std::vector<Route> routes(std::optional<ServiceDesk>& desk);
 
   // Call it after each request of a sender. A token's outcome is stored once a minute, or when it
   // changes between acceptance and refusal.
   void note_delivery(const Caller& caller, const RouteResponse& response);
 
  private:
+  enum class Action { kShow, kSendTest, kTryMapping };
+
   struct Noted {
     crdt::Instant at;
     bool is_accepted = false;
   };
 
+  [[nodiscard]] RouteResponse serve(Action action, const RouteRequest& request);
   [[nodiscard]] RouteResponse send_test(const std::string& service, const Caller& caller);
 
   IntakeSetup& setup_;

@@ -30,7 +30,7 @@ bool is_failure_word(std::string_view word) {
 // and those for Uptime Kuma add "?status=down". Returns nothing for another path.
 std::optional<BeatKind> kind_of_beat(const RouteRequest& request) {
   if (is_failure_word(request.query.at("status"))) return BeatKind::kFailure;
-  if (request.route.path == kBeatResultPath) {
+  if (request.parts.size() > 1) {
     const std::string result = to_lower(request.parts.at(1));
     if (result == "start" || result == "log") return BeatKind::kNone;
     const auto code = crdt::parse_integer<std::int64_t>(result);
@@ -44,9 +44,7 @@ std::optional<BeatKind> kind_of_beat(const RouteRequest& request) {
   return in_body == "resolved" ? BeatKind::kNone : BeatKind::kSuccess;
 }
 
-}  // namespace
-
-RouteResponse serve_beat(FeatureContext& context, const RouteRequest& request) {
+RouteResponse receive_beat(FeatureContext& context, const RouteRequest& request, bool is_opsgenie) {
   const std::string name = to_lower(request.parts.at(0));
   const auto state = load_heartbeat(context, name);
   if (!state) return error_response(503, state.error().message);
@@ -64,9 +62,19 @@ RouteResponse serve_beat(FeatureContext& context, const RouteRequest& request) {
   }
   if (counts) context.count("heartbeats_received");
   nlohmann::json reply{{"heartbeat", name}, {"counted", counts}};
-  if (request.route.path != kOpsgeniePingPath) return json_response(reply);
+  if (!is_opsgenie) return json_response(reply);
   reply.update({{"result", "PONG - Heartbeat received"}, {"took", 0}, {"requestId", name}});
   return json_response(reply, 202);
+}
+
+}  // namespace
+
+RouteResponse serve_beat(FeatureContext& context, const RouteRequest& request) {
+  return receive_beat(context, request, /*is_opsgenie=*/false);
+}
+
+RouteResponse serve_opsgenie_ping(FeatureContext& context, const RouteRequest& request) {
+  return receive_beat(context, request, /*is_opsgenie=*/true);
 }
 
 RouteResponse list_heartbeats(FeatureContext& context, const RouteRequest& request) {

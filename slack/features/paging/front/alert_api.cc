@@ -41,13 +41,6 @@ struct AlertQuery {
 };
 
 crdt::Result<AlertQuery> read_alert_query(FeatureContext& context, const Form& form) {
-  for (const auto& field : form.fields()) {
-    if (std::ranges::count(std::array{"after", "incident", "limit", "mine", "service", "state"},
-                           field.name) > 0)
-      continue;
-    return crdt::Error("there is no parameter " + quote_typed(field.name) +
-                       "; use state, incident, service, mine, limit or after");
-  }
   AlertQuery query{to_lower(trim(form.at("state"))), alerts::record_key(form.at("after"))};
   query.service = to_lower(trim(form.at("service")));
   if (query.state.empty()) query.state = "firing";
@@ -295,16 +288,27 @@ class AlertLister {
   AlertOwners owners_of_{moment_.setup()};
 };
 
+RouteResponse repairing_rules() {
+  return error_response(503, "this peer is repairing the alert rules; try another peer");
+}
+
 }  // namespace
 
-work::ReplyInParts serve_alerts(const OnCallRequest& call) {
+RouteResponse get_alert(const OnCallRequest& call) {
+  if (call.watch.config() == nullptr) return repairing_rules();
+  return AlertLister(call.watch, call.request.caller).get(call.request.parts.at(0));
+}
+
+RouteResponse post_alert_command(const OnCallRequest& call) {
+  if (call.watch.config() == nullptr) return repairing_rules();
+  return AlertLister(call.watch, call.request.caller).run_command(call);
+}
+
+work::ReplyInParts begin_alert_list(const OnCallRequest& call) {
   const auto at_once = [](RouteResponse done) { return [done = std::move(done)] { return done; }; };
   const RouteRequest& request = call.request;
-  if (call.watch.config() == nullptr)
-    return at_once(error_response(503, "this peer is repairing the alert rules; try another peer"));
+  if (call.watch.config() == nullptr) return at_once(repairing_rules());
   AlertLister lister(call.watch, request.caller);
-  if (request.route.path == kAlertPath) return at_once(lister.get(request.parts.at(0)));
-  if (request.route.path == kAlertCommandsPath) return at_once(lister.run_command(call));
   const auto query = read_alert_query(call.context, request.query);
   if (!query) return at_once(error_response(400, query.error().message));
   if (query->mine) return at_once(lister.list_own(call, query->mine.value(), query->limit));

@@ -6,11 +6,9 @@
 
 namespace slack::paging {
 
-inline constexpr std::string_view kAlertListPath = "/api/v1/alerts";
-inline constexpr std::string_view kAlertPath = "/api/v1/alerts/{}";
-inline constexpr std::string_view kAlertCommandsPath = "/api/v1/alerts/{}/commands";
-
 // The result does not refer to the request.
-[[nodiscard]] work::ReplyInParts serve_alerts(const OnCallRequest& call);
+[[nodiscard]] work::ReplyInParts begin_alert_list(const OnCallRequest& call);
+[[nodiscard]] RouteResponse get_alert(const OnCallRequest& call);
+[[nodiscard]] RouteResponse post_alert_command(const OnCallRequest& call);
 
 }  // namespace slack::paging

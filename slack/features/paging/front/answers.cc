@@ -165,13 +165,13 @@ WebPage page_for_ticket(PageStore& store, AlertWatch& watch, const Ticket& ticke
 
 }  // namespace
 
-RouteResponse serve_link(PageStore& store, AlertWatch& watch, const RouteRequest& request) {
+RouteResponse serve_link(PageStore& store, AlertWatch& watch, const RouteRequest& request,
+                         bool answers) {
   FeatureContext& context = store.context();
   const auto ticket = valid_ticket(context, request.query.at("t"));
   if (!ticket) return web_page(404, "This link does not work", kInvalidTicket);
   const std::string query = '?' + form_encode("t", request.query.at("t"));
-  if (request.route.method == "GET")
-    return web_page(200, page_for_ticket(store, watch, *ticket, query));
+  if (!answers) return web_page(200, page_for_ticket(store, watch, *ticket, query));
 
   std::optional<std::string> reply;
   if (const std::string_view verb = request.query.at("do"); verb.empty()) {

@@ -7,9 +7,9 @@
 
 namespace slack::paging {
 
-// GET shows a button, and only POST acknowledges, because mail scanners open links.
+// GET shows a button, and only POST sets `answers`, because mail scanners open links.
 [[nodiscard]] RouteResponse serve_link(PageStore& store, AlertWatch& watch,
-                                       const RouteRequest& request);
+                                       const RouteRequest& request, bool answers);
 // For a press of a button whose value is a token, or a command such as `snooze 30m`, a colon and a
 // token. Returns markup for the user.
 [[nodiscard]] std::string answer_as(FeatureContext& context, std::string_view value,

@@ -74,6 +74,27 @@ std::string shift_events(const OnCallRequest& call, const std::string& name,
   return events;
 }
 
+RouteResponse change_calendar_address(const OnCallRequest& call, bool revokes) {
+  const auto user = own_user_in(call);
+  if (!user) return user.error();
+  std::string secret = call.context.draw_secret();
+  const auto lifetime = lifetime_of(call.setup.peer(), *user);
+  const bool stored =
+      lifetime &&
+      call.context.update(person_key(*user), call.setup.peer().now, [&](crdt::Edit& edit) {
+        const std::string path = feed_secret_path(*lifetime);
+        const crdt::Leaf* existing = edit.document().winner(path);
+        if (revokes) return edit.remove(path);
+        if (existing == nullptr) return edit.write(path, secret);
+        secret = existing->value;
+      });
+  if (!stored) return error_response(503, "this peer could not store the change; try another peer");
+  if (revokes) return json_response({{"url", nullptr}});
+  return json_response(
+      {{"url", public_base_url(call.context.settings()) + std::string(kCalendarFeedPath) +
+                   "?t=" + *user + '.' + secret}});
+}
+
 }  // namespace
 
 std::string calendar_line(std::string_view name, std::string_view text) {
@@ -97,26 +118,12 @@ std::string calendar_line(std::string_view name, std::string_view text) {
   return folded + "\r\n";
 }
 
-RouteResponse serve_calendar_address(const OnCallRequest& call) {
-  const auto user = own_user_in(call);
-  if (!user) return user.error();
-  const bool revokes = call.request.route.method == "DELETE";
-  std::string secret = call.context.draw_secret();
-  const auto lifetime = lifetime_of(call.setup.peer(), *user);
-  const bool stored =
-      lifetime &&
-      call.context.update(person_key(*user), call.setup.peer().now, [&](crdt::Edit& edit) {
-        const std::string path = feed_secret_path(*lifetime);
-        const crdt::Leaf* existing = edit.document().winner(path);
-        if (revokes) return edit.remove(path);
-        if (existing == nullptr) return edit.write(path, secret);
-        secret = existing->value;
-      });
-  if (!stored) return error_response(503, "this peer could not store the change; try another peer");
-  if (revokes) return json_response({{"url", nullptr}});
-  return json_response(
-      {{"url", public_base_url(call.context.settings()) + std::string(kCalendarFeedPath) +
-                   "?t=" + *user + '.' + secret}});
+RouteResponse post_calendar_address(const OnCallRequest& call) {
+  return change_calendar_address(call, /*revokes=*/false);
+}
+
+RouteResponse delete_calendar_address(const OnCallRequest& call) {
+  return change_calendar_address(call, /*revokes=*/true);
 }
 
 RouteResponse get_calendar_feed(const OnCallRequest& call) {

@@ -10,8 +10,9 @@ namespace slack::paging {
 
 inline constexpr std::string_view kCalendarFeedPath = "/paging/calendar.ics";
 
-// Returns the person's address. With POST it is created if there is none, and DELETE revokes it.
-[[nodiscard]] RouteResponse serve_calendar_address(const OnCallRequest& call);
+// Returns the person's address, which is created if there is none.
+[[nodiscard]] RouteResponse post_calendar_address(const OnCallRequest& call);
+[[nodiscard]] RouteResponse delete_calendar_address(const OnCallRequest& call);
 // The person's own shifts, or with `schedule`, everyone's in that schedule.
 [[nodiscard]] RouteResponse get_calendar_feed(const OnCallRequest& call);
 

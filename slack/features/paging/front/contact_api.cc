@@ -103,25 +103,30 @@ RouteResponse get_contacts(const OnCallRequest& call) {
   return user ? contacts_response(call, *user) : user.error();
 }
 
-RouteResponse serve_notice_choices(const OnCallRequest& call) {
+RouteResponse patch_notice_choices(const OnCallRequest& call) {
   const auto user = own_user_in(call);
   if (!user) return user.error();
-  const auto chosen = parse_input(
-      call.request.route.method == "GET" ? "{}" : call.request.body, [](const ValueReader& body) {
-        std::map<std::string, bool> kinds;
-        if (!body.json().is_object()) body.fail(R"(expected an object such as {"swap": false})");
-        for (const auto& one : body.json().items()) {
-          if (std::ranges::count(users::kNoticeKinds, one.key()) == 0)
-            body[one.key()].fail("there is no such kind; use " + comma_list(users::kNoticeKinds));
-          kinds[one.key()] = body[one.key()].boolean();
-        }
-        return kinds;
-      });
+  const auto chosen = parse_input(call.request.body, [](const ValueReader& body) {
+    std::map<std::string, bool> kinds;
+    if (!body.json().is_object()) body.fail(R"(expected an object such as {"swap": false})");
+    for (const auto& one : body.json().items()) {
+      if (std::ranges::count(users::kNoticeKinds, one.key()) == 0)
+        body[one.key()].fail("there is no such kind; use " + comma_list(users::kNoticeKinds));
+      kinds[one.key()] = body[one.key()].boolean();
+    }
+    return kinds;
+  });
   if (!chosen) return error_response(400, chosen.error().message);
   for (const auto& [kind, is_wanted] : *chosen) {
     if (!users::choose_notice(call.context, *user, kind, is_wanted))
       return error_response(503, "this peer could not store the change; try another peer");
   }
+  return get_notice_choices(call);
+}
+
+RouteResponse get_notice_choices(const OnCallRequest& call) {
+  const auto user = own_user_in(call);
+  if (!user) return user.error();
   nlohmann::json kinds;
   for (const std::string_view kind : users::kNoticeKinds)
     kinds[std::string(kind)] = users::wants_notice(call.context, *user, kind);
@@ -153,29 +158,35 @@ RouteResponse put_contacts(const OnCallRequest& call) {
   return contacts_response(call, *user);
 }
 
-void TestPages::serve(const OnCallRequest& call, const Respond& respond) {
-  if (call.request.route.path == kProviderTestPath) return serve_provider_test(call, respond);
-  const bool is_room = call.request.route.path == kRoomTestPath;
-  const boost::system::result<std::string, RouteResponse> user =
-      is_room ? PersonId::of_room(to_lower(call.request.parts.at(0))) : own_user_in(call);
-  if (!user) return respond(user.error());
-  if (is_room && call.setup.contacts(*user).empty())
+void TestPages::serve_person(const OnCallRequest& call, const Respond& respond) {
+  const auto user = own_user_in(call);
+  user ? test_contacts(call, *user, respond) : respond(user.error());
+}
+
+void TestPages::serve_room(const OnCallRequest& call, const Respond& respond) {
+  const std::string room = PersonId::of_room(to_lower(call.request.parts.at(0)));
+  if (call.setup.contacts(room).empty())
     return respond(error_response(404, "there is no such room"));
+  test_contacts(call, room, respond);
+}
+
+void TestPages::test_contacts(const OnCallRequest& call, const std::string& user,
+                              const Respond& respond) {
   FeatureContext& context = call.context;
   const crdt::Instant now = context.now().steady;
   std::erase_if(next_at_, [&](const auto& entry) { return entry.second <= now; });
-  if (!next_at_.try_emplace(*user, now + kTestPagePause).second) {
+  if (!next_at_.try_emplace(user, now + kTestPagePause).second) {
     return respond(error_response(429, "wait a few seconds before the next test page"));
   }
-  const std::vector<Contact> contacts = call.setup.contacts(*user);
+  const std::vector<Contact> contacts = call.setup.contacts(user);
   if (contacts.empty())
-    return respond(error_response(422, call.setup.is_deactivated(*user)
+    return respond(error_response(422, call.setup.is_deactivated(user)
                                            ? "this person is deactivated"
                                            : "this person has no contact"));
-  send(context, *user, contacts, respond);
+  send(context, user, contacts, respond);
 }
 
-void TestPages::serve_provider_test(const OnCallRequest& call, const Respond& respond) {
+void TestPages::serve_provider(const OnCallRequest& call, const Respond& respond) {
   std::string name = to_lower(call.request.parts.at(0));
   std::ranges::replace(name, '-', '_');
   const auto provider = std::ranges::find_if(providers(), [&](const Provider& one) {

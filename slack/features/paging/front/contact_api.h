@@ -10,17 +10,14 @@
 
 namespace slack::paging {
 
-inline constexpr std::string_view kRoomTestPath = "/api/v1/rooms/{}/test-page";
-inline constexpr std::string_view kProviderTestPath = "/api/v1/providers/{}/test-page";
-
 // Returns the user in the request's path, if the caller is that user or an operator.
 [[nodiscard]] boost::system::result<std::string, RouteResponse> own_user_in(
     const OnCallRequest& call);
 
 [[nodiscard]] RouteResponse get_contacts(const OnCallRequest& call);
 [[nodiscard]] RouteResponse put_contacts(const OnCallRequest& call);
-// Takes GET and PATCH.
-[[nodiscard]] RouteResponse serve_notice_choices(const OnCallRequest& call);
+[[nodiscard]] RouteResponse get_notice_choices(const OnCallRequest& call);
+[[nodiscard]] RouteResponse patch_notice_choices(const OnCallRequest& call);
 
 // Sends from this peer alone and without delays, so that the response can have the results. It does
 // so during a pause too, which is how a corrected account is tried.
@@ -28,10 +25,12 @@ class TestPages {
  public:
   TestPages(Outboxes& outboxes, Outcomes& outcomes) : outboxes_(outboxes), outcomes_(outcomes) {}
 
-  void serve(const OnCallRequest& call, const Respond& respond);
+  void serve_person(const OnCallRequest& call, const Respond& respond);
+  void serve_room(const OnCallRequest& call, const Respond& respond);
+  void serve_provider(const OnCallRequest& call, const Respond& respond);
 
  private:
-  void serve_provider_test(const OnCallRequest& call, const Respond& respond);
+  void test_contacts(const OnCallRequest& call, const std::string& user, const Respond& respond);
   void send(FeatureContext& context, const std::string& user, const std::vector<Contact>& contacts,
             const Respond& respond);
 

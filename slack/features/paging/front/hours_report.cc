@@ -65,11 +65,6 @@ std::string hours_csv(OnCallSetup& setup, const std::map<std::string, PersonHour
 RouteResponse get_on_call_hours(const OnCallRequest& call) {
   using namespace std::chrono;
   const PeerView& peer = call.setup.peer();
-  for (const auto& field : call.request.query.fields()) {
-    if (field.name != "from" && field.name != "to" && field.name != "schedule")
-      return error_response(
-          400, "there is no parameter " + quote_typed(field.name) + "; use from, to or schedule");
-  }
   const auto month_of = [](crdt::WallTime time, int later) {
     const year_month_day day(sys_days(floor<days>(time.time_since_epoch())));
     return crdt::WallTime(

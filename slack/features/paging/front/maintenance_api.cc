@@ -88,21 +88,7 @@ void tell_owners(const OnCallRequest& call, const Window& window) {
               teams_to_tell(call.setup, window.by, owners)});
 }
 
-}  // namespace
-
-RouteResponse get_maintenance(const OnCallRequest& call) {
-  const auto document = call.context.copy_of(std::string(kMaintenanceKey));
-  if (!document) return error_response(503, document.error().message);
-  const Maintenance maintenance(call.setup.people().reader());
-  nlohmann::json windows = nlohmann::json::array();
-  for (const Window& window : maintenance.windows()) {
-    if (window.end > call.context.cluster_time())
-      windows.push_back(window_json(call.context, window));
-  }
-  return json_response({{"windows", std::move(windows)}, {"may_change", may_change_windows(call)}});
-}
-
-RouteResponse post_maintenance(const OnCallRequest& call) {
+RouteResponse serve_new_window(const OnCallRequest& call, bool is_preview) {
   if (!may_change_windows(call)) return refuse_window_change();
   const auto body = parse_json_file(call.request.body);
   if (!body) return error_response(400, "the body: " + body.error().message);
@@ -119,7 +105,7 @@ RouteResponse post_maintenance(const OnCallRequest& call) {
                           "services: some peer may run a release without services, and would hold "
                           "all alerts; match the label service=NAME instead");
   }
-  if (call.request.route.path == kWindowPreviewPath) {
+  if (is_preview) {
     const bool is_operator = call.request.caller.role == Role::kOperator;
     return json_response({{"scope", scope_text(window)},
                           {"firing", firing_in_scope(call, window, is_operator).size()}});
@@ -142,6 +128,28 @@ RouteResponse post_maintenance(const OnCallRequest& call) {
                        {"end", timestamp_text(window.end)}}});
   tell_owners(call, window);
   return json_response(window_json(call.context, window), 201);
+}
+
+}  // namespace
+
+RouteResponse get_maintenance(const OnCallRequest& call) {
+  const auto document = call.context.copy_of(std::string(kMaintenanceKey));
+  if (!document) return error_response(503, document.error().message);
+  const Maintenance maintenance(call.setup.people().reader());
+  nlohmann::json windows = nlohmann::json::array();
+  for (const Window& window : maintenance.windows()) {
+    if (window.end > call.context.cluster_time())
+      windows.push_back(window_json(call.context, window));
+  }
+  return json_response({{"windows", std::move(windows)}, {"may_change", may_change_windows(call)}});
+}
+
+RouteResponse post_maintenance(const OnCallRequest& call) {
+  return serve_new_window(call, /*is_preview=*/false);
+}
+
+RouteResponse preview_maintenance(const OnCallRequest& call) {
+  return serve_new_window(call, /*is_preview=*/true);
 }
 
 RouteResponse delete_maintenance(const OnCallRequest& call) {

@@ -5,11 +5,9 @@
 
 namespace slack::paging {
 
-// post_maintenance() serves it too, and then stores nothing.
-inline constexpr std::string_view kWindowPreviewPath = "/api/v1/maintenance/preview";
-
 [[nodiscard]] RouteResponse get_maintenance(const OnCallRequest& call);
 [[nodiscard]] RouteResponse post_maintenance(const OnCallRequest& call);
+[[nodiscard]] RouteResponse preview_maintenance(const OnCallRequest& call);
 [[nodiscard]] RouteResponse delete_maintenance(const OnCallRequest& call);
 
 }  // namespace slack::paging

@@ -12,11 +12,12 @@
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/domain/people/people_list.h"
 #include "slack/features/paging/front/alert_api.h"
+#include "slack/features/paging/front/maintenance_api.h"
+#include "slack/features/paging/front/schedule_api.h"
 
 namespace slack::paging {
 namespace {
 
-constexpr std::string_view kWindowListPath = "/api/v1/maintenance";
 constexpr std::size_t kRepliedRowsMax = 10;
 constexpr std::size_t kRepliedEventsMax = 25;
 constexpr std::size_t kRepliedIdChars = 12;
@@ -42,6 +43,12 @@ std::string alert_state_markup(const nlohmann::json& alert) {
          (child(silence, "until").is_string() ? " until " + slack_time_at(silence, "until") : "");
 }
 
+RouteResponse whole_alert_list(const OnCallRequest& call) {
+  for (const auto next_part = begin_alert_list(call);;) {
+    if (auto response = next_part()) return *std::move(response);
+  }
+}
+
 struct PagerDesk {
   FeatureContext& context;
   const ServeRoute& serve;
@@ -50,11 +57,12 @@ struct PagerDesk {
   ReplyBuilder out{};
 
   // Puts a refusal into the reply, and then returns null.
-  nlohmann::json call(const Route& route, const std::string& part, const std::string& query = {},
-                      const nlohmann::json& body = {}) {
+  nlohmann::json call(const OnCallHandler& handler, const std::string& part,
+                      const std::string& query = {}, const nlohmann::json& body = {}) {
     const Audit audit = [this](const AuditEvent& event) { context.audit(caller.user, event); };
     const RouteResponse response = serve(
-        {route, Form::parse(query).value(), {}, {}, json_text(body), {part}, caller, id, audit});
+        handler,
+        {Route(), Form::parse(query).value(), {}, {}, json_text(body), {part}, caller, id, audit});
     nlohmann::json parsed = parse_json(response.body).value_or(nullptr);
     if (response.status / 100 == 2) return parsed;
     out.line(capitalized(markup_at(parsed, "error")));
@@ -97,7 +105,7 @@ struct PagerDesk {
     std::size_t total = 0;
     for (const std::string& query :
          service.empty() ? own : std::vector{form_encode("service", service)}) {
-      const nlohmann::json found = call({"GET", kAlertListPath}, "", query);
+      const nlohmann::json found = call(whole_alert_list, "", query);
       if (found.is_null()) return;
       total += found.value("total", found.at("alerts").size());
       for (const nlohmann::json& alert : found.at("alerts")) {
@@ -138,7 +146,7 @@ struct PagerDesk {
   }
 
   void list_shifts() {
-    const nlohmann::json found = call({"GET", "/api/v1/people/{}/shifts"}, "me");
+    const nlohmann::json found = call(for_members(get_own_shifts), "me");
     if (found.is_null()) return;
     const nlohmann::json& shifts = found.at("shifts");
     out.line(shifts.empty() ? "You have no shift in the next ten weeks." : "Your next shifts:");
@@ -158,15 +166,14 @@ struct PagerDesk {
 
   // Takes a window's id, or the service of running windows. Others may still hold the same pages.
   void end_maintenance(const std::string& name) {
-    const nlohmann::json found = call({"GET", kWindowListPath}, "");
+    const nlohmann::json found = call(for_members(get_maintenance), "");
     if (found.is_null()) return;
     std::size_t ended = 0;
     for (const nlohmann::json& window : found.at("windows")) {
       const bool is_meant =
           window.at("id") == name ||
           (window.at("active") == true && window.at("services") == nlohmann::json::array({name}));
-      if (is_meant && !call({"DELETE", "/api/v1/maintenance/{}"}, window.at("id")).is_null())
-        ++ended;
+      if (is_meant && !call(for_members(delete_maintenance), window.at("id")).is_null()) ++ended;
     }
     out.line(ended == 0 ? "I ended no window." : "The maintenance has ended.");
     if (ended == found.at("windows").size()) return;
@@ -177,13 +184,13 @@ struct PagerDesk {
   void maintain(const PagerCommand& command) {
     if (!command.name.empty()) {
       const nlohmann::json window =
-          call({"POST", kWindowListPath}, "", "",
+          call(for_members(post_maintenance), "", "",
                {{"services", nlohmann::json::array({command.name})},
                 {"duration", std::to_string(command.duration.count()) + 'm'}});
       if (!window.is_null()) write_window(window);
       return;
     }
-    const nlohmann::json found = call({"GET", kWindowListPath}, "");
+    const nlohmann::json found = call(for_members(get_maintenance), "");
     if (found.is_null()) return;
     const nlohmann::json& windows = found.at("windows");
     if (windows.empty())
@@ -204,9 +211,8 @@ Reply run_pager_command(FeatureContext& context, const alerts::PageDirectory& di
   if (command.kind == Kind::kAlerts) {
     desk.list_alerts(command.name);
   } else if (command.kind == Kind::kAnswer) {
-    const nlohmann::json answer =
-        desk.call({"POST", kAlertCommandsPath}, desk.whole_id(command.name), "",
-                  {{"text", plain_text(command.text)}});
+    const nlohmann::json answer = desk.call(post_alert_command, desk.whole_id(command.name), "",
+                                            {{"text", plain_text(command.text)}});
     if (!answer.is_null()) desk.out.line(markup_at(answer, "reply"));
   } else if (command.kind == Kind::kWhy) {
     const std::set<std::string> ids = users::PeopleList(context).ids_of(caller.user);

@@ -6,12 +6,13 @@
 
 #include "slack/domain/alert/own_pages.h"
 #include "slack/domain/incident/render/reply.h"
+#include "slack/features/paging/front/request.h"
 #include "slack/features/paging/scope.h"
 #include "slack/runtime/feature/route.h"
 
 namespace slack::paging {
 
-using ServeRoute = std::function<RouteResponse(const RouteRequest&)>;
+using ServeRoute = std::function<RouteResponse(const OnCallHandler&, const RouteRequest&)>;
 
 [[nodiscard]] Reply run_pager_command(FeatureContext& context,
                                       const alerts::PageDirectory& directory,

@@ -25,4 +25,14 @@ struct OnCallRequest {
   const alerts::PageDirectory& directory;
 };
 
+using OnCallHandler = HandlerOf<const OnCallRequest&>;
+
+[[nodiscard]] inline OnCallHandler for_members(const OnCallHandler& serve) {
+  return [serve](const OnCallRequest& call, const Respond& respond) {
+    if (call.request.caller.guest || !call.setup.admits(call.request.caller.actor()))
+      return respond(error_response(403, "on-call is only for members of the team"));
+    serve(call, respond);
+  };
+}
+
 }  // namespace slack::paging

@@ -65,11 +65,12 @@ void list_invitation(const OnCallRequest& call, const std::string& token) {
 
 }  // namespace
 
-RouteResponse serve_sign_in_link(FeatureContext& context, const RouteRequest& request) {
+RouteResponse serve_sign_in_link(FeatureContext& context, const RouteRequest& request,
+                                 bool signs_in) {
   const auto ticket = redeem_token(context, request.query.at("t"));
   const std::string expired = context.settings().console_url + "/ui/#/link/";
   if (!ticket) return redirect_to(expired);
-  if (request.route.method == "GET") {
+  if (!signs_in) {
     return web_page(200, "Sign in to Muster", "This link is personal, and works once.",
                     {{"Sign in"}});
   }

@@ -15,12 +15,11 @@
 namespace slack::paging {
 
 inline constexpr std::string_view kSignInRequestPath = "/api/v1/sign-in/link";
-inline constexpr std::string_view kInvitationPath = "/api/v1/people/{}/invitation";
 
 // GET shows a button, and only POST signs in, because mail scanners open links. A link that has
 // been used or has expired leads to the console without signing in.
-[[nodiscard]] RouteResponse serve_sign_in_link(FeatureContext& context,
-                                               const RouteRequest& request);
+[[nodiscard]] RouteResponse serve_sign_in_link(FeatureContext& context, const RouteRequest& request,
+                                               bool signs_in);
 
 // Sends the person an e-mail with a link that lasts a week. Only an operator gets to see one.
 void serve_invitation(const OnCallRequest& call, const Respond& respond);

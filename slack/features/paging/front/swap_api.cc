@@ -14,6 +14,21 @@ RouteResponse swap_needs_person() {
   return error_response(403, "a swap is between people, so sign in; a token can add an override");
 }
 
+RouteResponse answer_swap(const OnCallRequest& call, bool withdraws) {
+  const auto schedule = call.setup.schedule(schedule_name_in(call));
+  if (!schedule) return missing_schedule(call);
+  Swaps swaps(call.context, call.setup, schedule_name_in(call), *schedule);
+  const Swap* swap = swaps.find(std::string(call.request.parts.at(1)));
+  if (swap == nullptr)
+    return error_response(404, "there is no such swap; it may have been withdrawn");
+  const Caller& caller = call.request.caller;
+  if (withdraws && caller.user != swap->person && caller.role != Role::kOperator)
+    return error_response(403, "only the person who has asked can withdraw it");
+  if (!withdraws && caller.user.empty()) return swap_needs_person();
+  const auto done = withdraws ? swaps.withdraw(*swap) : swaps.accept(*swap, caller.user);
+  return done ? json_response({{"id", swap->id}}) : error_response(422, done.error().message);
+}
+
 }  // namespace
 
 nlohmann::json swaps_json(const Swaps& swaps) {
@@ -51,20 +66,12 @@ RouteResponse post_swap(const OnCallRequest& call) {
   return asked ? json_response({{"id", swap.id}}, 201) : error_response(422, asked.error().message);
 }
 
-RouteResponse answer_swap(const OnCallRequest& call) {
-  const auto schedule = call.setup.schedule(schedule_name_in(call));
-  if (!schedule) return missing_schedule(call);
-  Swaps swaps(call.context, call.setup, schedule_name_in(call), *schedule);
-  const Swap* swap = swaps.find(std::string(call.request.parts.at(1)));
-  if (swap == nullptr)
-    return error_response(404, "there is no such swap; it may have been withdrawn");
-  const Caller& caller = call.request.caller;
-  const bool withdraws = call.request.route.method == "DELETE";
-  if (withdraws && caller.user != swap->person && caller.role != Role::kOperator)
-    return error_response(403, "only the person who has asked can withdraw it");
-  if (!withdraws && caller.user.empty()) return swap_needs_person();
-  const auto done = withdraws ? swaps.withdraw(*swap) : swaps.accept(*swap, caller.user);
-  return done ? json_response({{"id", swap->id}}) : error_response(422, done.error().message);
+RouteResponse accept_swap(const OnCallRequest& call) {
+  return answer_swap(call, /*withdraws=*/false);
+}
+
+RouteResponse withdraw_swap(const OnCallRequest& call) {
+  return answer_swap(call, /*withdraws=*/true);
 }
 
 }  // namespace slack::paging

@@ -9,7 +9,7 @@ namespace slack::paging {
 [[nodiscard]] nlohmann::json swaps_json(const Swaps& swaps);
 
 [[nodiscard]] RouteResponse post_swap(const OnCallRequest& call);
-// With POST, accepts the swap. With DELETE, withdraws it.
-[[nodiscard]] RouteResponse answer_swap(const OnCallRequest& call);
+[[nodiscard]] RouteResponse accept_swap(const OnCallRequest& call);
+[[nodiscard]] RouteResponse withdraw_swap(const OnCallRequest& call);
 
 }  // namespace slack::paging

@@ -150,6 +150,11 @@ RouteResponse serve_telegram(const AppSettings& app, const RouteRequest& request
                     : "That acknowledges nothing. Press Acknowledge below the page."}});
 }
 
+std::vector<Route> telegram_routes(const Provider::Bind& bind) {
+  return {{"POST", kTelegramUpdatePath, Access::kPublic, "Receive an update from Telegram",
+           bind(serve_telegram), lenient(), kTelegramBodyBytesMax, kTelegramHeaders}};
+}
+
 }  // namespace
 
 Provider telegram_provider() {
@@ -166,9 +171,7 @@ Provider telegram_provider() {
           .section = &kSection,
           .send = send_by_telegram,
           .limits_each_address = true,
-          .routes = {{"POST", kTelegramUpdatePath, Access::kPublic,
-                      "Receive an update from Telegram", kTelegramBodyBytesMax, kTelegramHeaders}},
-          .serve = serve_telegram,
+          .routes = telegram_routes,
           .registration = telegram_registration};
 }
 

@@ -220,8 +220,7 @@ Provider sms_provider() {
           .send = send_text,
           .cap = [](const ProviderSettings& settings) { return kTextsMax.in(settings); },
           .rings = true,
-          .routes = text_routes(),
-          .serve = serve_twilio};
+          .routes = text_routes};
 }
 
 Provider voice_provider() {
@@ -235,8 +234,7 @@ Provider voice_provider() {
           .cap = [](const ProviderSettings& settings) { return kCallsMax.in(settings); },
           .rings = true,
           .takes_notices = false,
-          .routes = call_routes(),
-          .serve = serve_twilio};
+          .routes = call_routes};
 }
 
 }  // namespace slack::paging

@@ -121,7 +121,8 @@ std::string waiting_titles(PageAnswers& answers, const std::vector<WaitingPage>&
 // were sent to that number, and the response names them.
 //
 // Each response costs a text, so numbers that no page is waiting for get none.
-RouteResponse serve_text_reply(PageAnswers& answers, const Form& form) {
+RouteResponse serve_text_reply(const AppSettings&, PageAnswers& answers, const Form& /*query*/,
+                               const Form& form) {
   const Provider& sms = *find_provider("sms");
   if (serve_opt_out(answers, sms, form)) return twiml_response("Message", "");
   const TextReply reply = read_text_reply(form.at("Body"));
@@ -152,7 +153,8 @@ RouteResponse serve_text_reply(PageAnswers& answers, const Form& form) {
 }
 
 // Voicemail also completes a call. A key press has been reported before, and counts for more.
-RouteResponse serve_delivery_report(PageAnswers& answers, const Form& query, const Form& form) {
+RouteResponse serve_delivery_report(const AppSettings&, PageAnswers& answers, const Form& query,
+                                    const Form& form) {
   const std::string status(form.has("CallStatus") ? form.at("CallStatus")
                                                   : form.at("MessageStatus"));
   std::string error = "Twilio reported " + status;
@@ -191,9 +193,22 @@ RouteResponse serve_key_press(const AppSettings& app, PageAnswers& answers, cons
                        again + "wrong=" + std::to_string(wrong_keys))};
 }
 
-Route twilio_route(std::string_view path, std::string_view description,
-                   std::size_t body_bytes_max = kSmallBodyBytesMax) {
-  return {"POST", path, Access::kPublic, description, body_bytes_max, kTwilioHeaders};
+Provider::Handler from_twilio(decltype(&serve_key_press) serve, bool needs_ticket = true) {
+  return [=](const AppSettings& app, const RouteRequest& request, PageAnswers& answers) {
+    const ProviderSettings& twilio = app.of<PagingSettings>().section(kTwilioSection);
+    if (twilio.url.empty()) return error_response(404, "Twilio is not configured");
+    const auto form = Form::parse(request.body);
+    if (!form) return error_response(400, "invalid form: " + form.error().message);
+    if (!has_twilio_signature(twilio.secret, public_base_url(app) + std::string(request.target),
+                              *form, request.headers.at(0))) {
+      return error_response(403,
+                            "the signature does not match; check paging.public_url and "
+                            "paging.twilio.auth_token_file");
+    }
+    if (needs_ticket && !answers.is_valid(request.query.at("t")))
+      return twiml_response("Say", "This page is too old.");
+    return serve(app, answers, request.query, *form);
+  };
 }
 
 }  // namespace
@@ -211,33 +226,19 @@ std::string twiml_to_say(std::string_view speech, std::string_view action) {
          escape_xml(action) + R"(">)" + say + "</Gather></Response>";
 }
 
-std::vector<Route> text_routes() {
-  return {twilio_route(kTextReplyPath, "Receive a text from Twilio", kTwilioBodyBytesMax),
-          twilio_route(kDeliveryReportPath, "Receive a delivery report from Twilio")};
+std::vector<Route> text_routes(const Provider::Bind& bind) {
+  return {{"POST", kTextReplyPath, Access::kPublic, "Receive a text from Twilio",
+           bind(from_twilio(serve_text_reply, /*needs_ticket=*/false)), lenient(),
+           kTwilioBodyBytesMax, kTwilioHeaders},
+          {"POST", kDeliveryReportPath, Access::kPublic, "Receive a delivery report from Twilio",
+           bind(from_twilio(serve_delivery_report)), lenient({"t", "route", "attempts"}),
+           kSmallBodyBytesMax, kTwilioHeaders}};
 }
 
-std::vector<Route> call_routes() {
-  return {twilio_route(kKeyPressPath, "Receive a key press from Twilio")};
-}
-
-RouteResponse serve_twilio(const AppSettings& app, const RouteRequest& request,
-                           PageAnswers& answers) {
-  const ProviderSettings& twilio = app.of<PagingSettings>().section(kTwilioSection);
-  if (twilio.url.empty()) return error_response(404, "Twilio is not configured");
-  const auto form = Form::parse(request.body);
-  if (!form) return error_response(400, "invalid form: " + form.error().message);
-  if (!has_twilio_signature(twilio.secret, public_base_url(app) + std::string(request.target),
-                            *form, request.headers.at(0))) {
-    return error_response(403,
-                          "the signature does not match; check paging.public_url and "
-                          "paging.twilio.auth_token_file");
-  }
-  if (request.route.path == kTextReplyPath) return serve_text_reply(answers, *form);
-  if (!answers.is_valid(request.query.at("t")))
-    return twiml_response("Say", "This page is too old.");
-  if (request.route.path == kDeliveryReportPath)
-    return serve_delivery_report(answers, request.query, *form);
-  return serve_key_press(app, answers, request.query, *form);
+std::vector<Route> call_routes(const Provider::Bind& bind) {
+  return {{"POST", kKeyPressPath, Access::kPublic, "Receive a key press from Twilio",
+           bind(from_twilio(serve_key_press)), lenient({"t", "route", "attempts", "wrong"}),
+           kSmallBodyBytesMax, kTwilioHeaders}};
 }
 
 bool has_twilio_signature(std::string_view auth_token, const std::string& url, const Form& form,

@@ -29,10 +29,8 @@ struct TwilioError {
 // Returns the script of a call. Unless `action` is empty, it asks for a key and posts that there.
 [[nodiscard]] std::string twiml_to_say(std::string_view speech, std::string_view action);
 
-[[nodiscard]] std::vector<Route> text_routes();
-[[nodiscard]] std::vector<Route> call_routes();
-[[nodiscard]] RouteResponse serve_twilio(const AppSettings& app, const RouteRequest& request,
-                                         PageAnswers& answers);
+[[nodiscard]] std::vector<Route> text_routes(const Provider::Bind& bind);
+[[nodiscard]] std::vector<Route> call_routes(const Provider::Bind& bind);
 
 // `url` is the one that Twilio requested, with its query. Twilio may sign it without the port, or
 // with the default port.

@@ -14,12 +14,6 @@
 namespace slack::persona {
 namespace {
 
-constexpr std::string_view kOnboardRoute = "/onboard";
-constexpr std::string_view kListRoute = "/personas";
-constexpr std::string_view kExportRoute = "/personas/export";
-constexpr std::string_view kPictureRoute = "/personas/picture";
-constexpr std::string_view kRemoveRoute = "/personas/remove";
-
 constexpr std::size_t kOnboardBytesMax = 1 << 20;        // `muster onboard` splits a larger file.
 constexpr std::size_t kPictureUploadBytesMax = 1 << 20;  // A converted picture has up to 768 KiB.
 constexpr std::size_t kCursorBytesMax = 2 * kSlackIdCharsMax + 1;
@@ -35,30 +29,52 @@ RouteResponse not_stored() {
 
 }  // namespace
 
-std::vector<Route> PersonaApi::routes() {
+std::vector<Route> PersonaApi::routes(const std::function<PersonaApi&()>& api) {
+  const auto to = [&](void (PersonaApi::*serve)(const Call&), bool needs_team = false) {
+    return [api, serve, needs_team](const RouteRequest& request, const Respond& respond) {
+      auto call = read_call(request);
+      if (!call) return respond(error_response(400, call.error().message));
+      call->respond = respond;
+      if (!needs_team) return (api().*serve)(*call);
+      const std::string given = call->team;
+      api().with_team(given, respond,
+                      [api, serve, call = *std::move(call)](const std::string& team) mutable {
+                        call.team = team;
+                        (api().*serve)(call);
+                      });
+    };
+  };
+  const QueryNames of_pair{"team", "user", "emoji"};
+  const QueryNames of_file{"team", "dry_run", "user", "emoji"};  // The last two have no effect.
+  const QueryNames of_list = lenient({"team", "user", "after"});
   return {
-      {"POST", kOnboardRoute, Access::kPublic, {}, kOnboardBytesMax},
-      {"POST", kOnboardRoute, Access::kOperator, "Add the pairs in users.json; ?team&dry_run",
+      {"POST", "/onboard", Access::kPublic, "", to(&PersonaApi::onboard_as_admin), of_file,
        kOnboardBytesMax},
-      {"GET", kListRoute, Access::kReader, "List users and their pairs; ?team&user&after"},
-      {"GET", kExportRoute, Access::kOperator,
-       "Export the pairs as users.json; ?team&after&stored"},
-      {"GET", kPictureRoute, Access::kReader, "Read a stored picture; ?hash"},
-      {"POST", kPictureRoute, Access::kOperator, "Set a pair's picture; ?team&user&emoji",
-       kPictureUploadBytesMax},
-      {"POST", kRemoveRoute, Access::kOperator, "Remove a pair or a user; ?team&user&emoji"},
-      {"GET", "/api/v1/personas", Access::kReader, "Same as /personas"},
-      {"GET", "/api/v1/personas/picture", Access::kReader, "Same as /personas/picture"},
+      {"POST", "/onboard", Access::kOperator, "Add the pairs in users.json; ?team&dry_run",
+       to(&PersonaApi::onboard), of_file, kOnboardBytesMax},
+      {"GET", "/personas", Access::kReader, "List users and their pairs; ?team&user&after",
+       to(&PersonaApi::list), of_list},
+      {"GET", "/personas/export", Access::kOperator,
+       "Export the pairs as users.json; ?team&after&stored",
+       to(&PersonaApi::export_pairs, /*needs_team=*/true), lenient({"team", "after", "stored"})},
+      {"GET", "/personas/picture", Access::kReader, "Read a stored picture; ?hash",
+       to(&PersonaApi::send_picture), lenient({"hash"})},
+      {"POST", "/personas/picture", Access::kOperator, "Set a pair's picture; ?team&user&emoji",
+       to(&PersonaApi::upload_picture, /*needs_team=*/true), of_pair, kPictureUploadBytesMax},
+      {"POST", "/personas/remove", Access::kOperator, "Remove a pair or a user; ?team&user&emoji",
+       to(&PersonaApi::serve_removal, /*needs_team=*/true), of_pair},
+      {"GET", "/api/v1/personas", Access::kReader, "Same as /personas", to(&PersonaApi::list),
+       of_list},
+      {"GET", "/api/v1/personas/picture", Access::kReader, "Same as /personas/picture",
+       to(&PersonaApi::send_picture), lenient({"hash"})},
   };
 }
 
 crdt::Result<PersonaApi::Call> PersonaApi::read_call(const RouteRequest& request) {
   Call call;
   std::string error;
-  std::size_t known = 0;
   const auto read = [&](const std::string& name, std::string& into, const auto& parse) {
     if (!request.query.has(name)) return;
-    ++known;
     const crdt::Result<std::string> value = parse(request.query.at(name));
     if (value) into = *value;
     if (!value) error = "parameter " + name + ": " + value.error().message;
@@ -67,13 +83,8 @@ crdt::Result<PersonaApi::Call> PersonaApi::read_call(const RouteRequest& request
   read("user", call.user, [](auto text) { return parse_id(text, "UW"); });
   read("emoji", call.emoji, parse_pair_key);
   if (!error.empty()) return crdt::Error(error);
-  // A misspelled "emoji" or "dry_run" would change more than the caller intended.
-  if (request.route.path == kOnboardRoute && request.query.has("dry_run")) ++known;
-  if (request.route.method == "POST" && known < request.query.size()) {
-    return crdt::Error("unknown parameter; this route takes " +
-                       std::string(request.route.path == kOnboardRoute ? "team and dry_run"
-                                                                       : "team, user and emoji"));
-  }
+  call.hash = to_lower(request.query.at("hash"));
+  call.token = request.bearer_token;
   call.after = request.query.at("after").substr(0, kCursorBytesMax);
   call.dry_run = is_set(request.query, "dry_run");
   call.stored = is_set(request.query, "stored");
@@ -83,26 +94,16 @@ crdt::Result<PersonaApi::Call> PersonaApi::read_call(const RouteRequest& request
   return call;
 }
 
-void PersonaApi::serve(const RouteRequest& request, const Respond& respond) {
-  std::string_view path = request.route.path;
-  if (path.starts_with(kApiPrefix)) path.remove_prefix(kApiPrefix.size() - 1);
-  auto call = read_call(request);
-  if (!call) return respond(error_response(400, call.error().message));
-  call->respond = respond;
-  if (!call->from_operator) return onboard_as_admin(request.bearer_token, *call);
-  if (path == kOnboardRoute) return onboard(*call);
-  if (path == kListRoute) return respond(list_users(context_, *call));
-  if (path == kPictureRoute && request.route.method == "GET") {
-    const auto picture = store_.picture(to_lower(request.query.at("hash")));
-    if (!picture) return respond(error_response(404, "no stored picture has this hash"));
-    return respond({200, picture_media_type(picture->bytes), picture->bytes});
-  }
-  const std::string given = call->team;
-  with_team(given, respond, [this, path, call = *std::move(call)](const std::string& team) mutable {
-    call.team = team;
-    if (path == kPictureRoute) return upload_picture(call);
-    call.respond(path == kRemoveRoute ? remove(call) : export_users(context_, call, call.stored));
-  });
+void PersonaApi::list(const Call& call) { call.respond(list_users(context_, call)); }
+
+void PersonaApi::export_pairs(const Call& call) {
+  call.respond(export_users(context_, call, call.stored));
+}
+
+void PersonaApi::send_picture(const Call& call) {
+  const auto picture = store_.picture(call.hash);
+  if (!picture) return call.respond(error_response(404, "no stored picture has this hash"));
+  call.respond({200, picture_media_type(picture->bytes), picture->bytes});
 }
 
 void PersonaApi::with_team(const std::string& team, const Respond& respond,
@@ -114,9 +115,9 @@ void PersonaApi::with_team(const std::string& team, const Respond& respond,
   });
 }
 
-void PersonaApi::onboard_as_admin(std::string_view token, const Call& call) {
+void PersonaApi::onboard_as_admin(const Call& call) {
   admins_.authenticate(
-      token, call.respond,
+      call.token, call.respond,
       [this, call = call](const std::string& own, const std::string& admin) mutable {
         if (!call.team.empty() && call.team != own) {
           return call.respond(error_response(403, "you may onboard only the users of " + own));

@@ -15,13 +15,14 @@ class PersonaApi {
   PersonaApi(FeatureContext& context, PersonaStore& store, Onboarding& onboarding)
       : context_(context), store_(store), onboarding_(onboarding) {}
 
-  [[nodiscard]] static std::vector<Route> routes();
-  void serve(const RouteRequest& request, const Respond& respond);
+  [[nodiscard]] static std::vector<Route> routes(const std::function<PersonaApi&()>& api);
 
  private:
-  // A validated request, which can outlive serve().
+  // A validated request, which can outlive its handler.
   struct Call : Selection {
     std::string emoji;
+    std::string hash;
+    std::string token;
     bool dry_run = false;
     bool stored = false;
     bool from_operator = false;
@@ -34,12 +35,16 @@ class PersonaApi {
   // Runs `proceed` with the given team, or else with the default one.
   void with_team(const std::string& team, const Respond& respond,
                  const std::function<void(const std::string&)>& proceed);
-  void onboard_as_admin(std::string_view token, const Call& call);
+  void onboard_as_admin(const Call& call);
   void onboard(const Call& call);
   void submit_if_allowed(OnboardRequest request);
+  void list(const Call& call);
+  void export_pairs(const Call& call);
+  void send_picture(const Call& call);
   void upload_picture(const Call& call);
   [[nodiscard]] RouteResponse store_upload(const Account& account, const std::string& emoji,
                                            const Picture& picture, const Audit& audit);
+  void serve_removal(const Call& call) { call.respond(remove(call)); }
   [[nodiscard]] RouteResponse remove(const Call& call);
 
   FeatureContext& context_;

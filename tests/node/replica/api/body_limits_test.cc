@@ -66,7 +66,7 @@ TEST_F(RouteLimits, EveryAdminRouteRefusesOneByteMoreThanItsListedLimit) {
 
 TEST_F(RouteLimits, EveryPublicRouteHasItsOwn) {
   for (const auto& feature : slack::make_features()) {
-    for (const slack::Route& route : feature->manifest().routes) {
+    for (const slack::Route& route : feature->routes()) {
       if (route.access != slack::Access::kPublic) continue;
       const std::string line = std::string(route.method).append(" ").append(route.path);
       EXPECT_EQ(refusal(line, route.body_bytes_max, "", false), "") << line;

@@ -1,5 +1,6 @@
 // What a console learns about an outage of Slack.
 #include "slack/features/webhooks/settings.h"
+#include "slack/workspace/outbound/web_api.h"
 #include "tests/node/replica/api/client.h"
 #include "tests/node/replica/webhooks/receiver.h"
 
