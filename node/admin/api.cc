@@ -117,7 +117,7 @@ std::optional<nlohmann::json> read_body(BodyFormat format, std::string_view text
 }
 
 void serve_caller(AdminContext& context, const HttpRequest& http, RouteMatch match,
-                  const Identity& identity) {
+                  const Identity& identity, const slack::Respond& from_feature = {}) {
   const slack::Route* route = match.route;
   if (route == nullptr && match.allowed.empty()) {
     return refuse(context.effects, http, 404, "unknown path; GET / lists the routes");
@@ -142,7 +142,7 @@ void serve_caller(AdminContext& context, const HttpRequest& http, RouteMatch mat
     return refuse(context.effects, http, 413, BodyLimit{route->body_bytes_max}.refusal());
   }
   if (match.is_of_feature)
-    return context.serve_feature(*route, http, std::move(match.parts), caller);
+    return context.serve_feature(*route, http, std::move(match.parts), caller, from_feature);
   const std::string_view target = http.target;
   const std::string_view path = target.substr(0, target.find('?'));
   const std::string named = "rest=" + std::string(match.parts.empty() ? "" : match.parts.back());
@@ -268,18 +268,18 @@ void refuse(AdminContext& context, const AdminRequest& request, int status, std:
   refuse(context.effects, request.http, status, why);
 }
 
-HttpReply get_route(AdminContext& context, const AdminRequest& request, const std::string& target) {
-  HttpRequest http = request.http;
+void get_route(AdminContext& context, const slack::Caller& caller, const std::string& target,
+               const slack::Respond& respond) {
+  HttpRequest http;
   http.exchange = {UINT64_MAX};  // No client has it.
   http.target = target;
   serve_caller(context, http, find_route(context, "GET", slack::route_path(http.target)),
-               {request.token, request.caller});
+               {{}, caller}, respond);
   auto& replies = context.effects.replies;
-  if (replies.empty() || replies.back().exchange != http.exchange)
-    return {http.exchange, 0, kJson, "", false};
+  if (replies.empty() || replies.back().exchange != http.exchange) return;
   HttpReply last = std::move(replies.back());
   replies.pop_back();
-  return last;
+  respond({last.status, last.content_type, std::move(last.body)});
 }
 
 std::string_view why_unwritable(const AdminContext& context) {

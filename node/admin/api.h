@@ -31,10 +31,14 @@
 namespace node {
 
 class AdminStreams;
-class PendingPreviews;
 class SettingsCopy;
 class PendingRemoval;
+struct AdminContext;
 struct AdminRequest;
+struct ScannedPreview;
+
+// Like slack::LongWork.
+using AdminWork = std::function<bool(AdminContext&, slack::Budget&)>;
 
 // Whether this peer can reach Slack.
 struct SlackState {
@@ -64,17 +68,19 @@ struct AdminContext {
   std::span<const slack::Route> feature_routes;
   std::span<const slack::Route> web_routes;
   std::function<void(const slack::Route&, const HttpRequest&, std::vector<std::string_view> parts,
-                     const slack::Caller&)>
+                     const slack::Caller&, slack::Respond)>
       serve_feature;
   AdminStreams& streams;
   PendingRemoval& removal;
-  PendingPreviews& previews;
+  // See slack::FeatureContext::queue_long().
+  std::function<bool(const slack::LongKind&, AdminWork)> queue_long;
   SettingsCopy& settings;
   // Sends the reply once the linked peers have row `seq`, or after ReplicaConfig::reply_hold_max.
   std::function<void(std::uint64_t seq, HttpReply)> hold_reply;
   std::function<std::string()> draw_secret;
   std::function<slack::ClusterView()> cluster;
   std::function<SlackState()> slack_state;  // May send a probe, whose result a later call returns.
+  const ScannedPreview* preview = nullptr;  // Set if the request is served again after its scan.
 };
 
 struct AdminRequest {
@@ -106,10 +112,10 @@ void answer(AdminContext& context, const AdminRequest& request, const nlohmann::
             int status = 200);
 void refuse(AdminContext& context, const AdminRequest& request, int status, std::string_view why);
 
-// Returns the reply that the request's caller would get to GET `target`. Its status is 0 if the
-// route does not answer at once.
-[[nodiscard]] HttpReply get_route(AdminContext& context, const AdminRequest& request,
-                                  const std::string& target);
+// Passes the response that `caller` would get to GET `target` to `respond`, now or later.
+// REQUIRES a feature's route, or one that answers at once.
+void get_route(AdminContext& context, const slack::Caller& caller, const std::string& target,
+               const slack::Respond& respond);
 
 inline constexpr std::string_view kReadOnlyRefusal =
     "this peer is read-only because its disk is full or failing; try another peer";

@@ -301,7 +301,7 @@ void serve_apply(AdminContext& context, const AdminRequest& request) {
   if (!plan) return refuse_file(400, plan.error());
   if (!plan->refusal.empty()) return refuse_file(400, crdt::Error(plan->refusal));
   const auto scan =
-      context.previews.scan_for(request, *plan->proposal, context.settings.generation());
+      scan_for_preview(context, request, *plan->proposal, context.settings.generation());
   if (!scan) return refuse_file(503, scan.error());
   if (*scan == nullptr) return;
   if (const auto refusal = review_effects(request, **stored, **scan, *plan))

@@ -242,7 +242,7 @@ std::optional<Effects> Driver::step_all(const crdt::Now& now, crdt::Transaction&
   } catch (const std::exception& error) {
     const Event event = count < batch_.size() ? batch_[count] : Event(BatchEnd{});
     if (!bugs_ || !may_serve_a_request(event)) throw;
-    caught_ = CaughtBug{std::current_exception(), error.what()};
+    caught_ = CaughtBug{std::current_exception(), error.what(), replica_->interrupted_request()};
     if (const auto* request = std::get_if<HttpRequest>(&event)) caught_->request = *request;
     return std::nullopt;
   }

@@ -14,8 +14,14 @@
 
 namespace node {
 
-AdminEndpoint::AdminEndpoint(ReplicaCore& core, FeatureRoutes& routes, HeldReplies& held)
-    : core_(core), routes_(routes), held_(held) {}
+AdminEndpoint::AdminEndpoint(ReplicaCore& core, FeatureRoutes& routes, HeldReplies& held,
+                             std::function<Status()> status,
+                             std::function<SlackState()> slack_state)
+    : core_(core),
+      routes_(routes),
+      held_(held),
+      status_(std::move(status)),
+      slack_state_(std::move(slack_state)) {}
 
 crdt::Result<std::uint64_t> AdminEndpoint::apply(const crdt::Change& change) {
   if (const auto unavailable = core_.why_unavailable(); !unavailable.empty())
@@ -32,20 +38,26 @@ crdt::Result<std::uint64_t> AdminEndpoint::apply(const crdt::Change& change) {
   return outcome->seq;
 }
 
-void AdminEndpoint::serve(const crdt::Now& now, const HttpRequest& http,
-                          std::function<Status()> status, std::function<SlackState()> slack_state) {
+AdminContext AdminEndpoint::make_context() {
   const auto answer_when_replicated = [this](const AdminRequest& request, std::uint64_t seq,
                                              const WriteConcern& concern, nlohmann::json body) {
     held_.hold_for(concern, seq, {request.http.exchange, 200, kJson, {}, false}, std::move(body));
   };
-  AdminContext context{
-      now,
+  const auto queue_long = [this](const slack::LongKind& kind, AdminWork work) {
+    auto part = [this, work = std::move(work)](slack::Budget& budget) {
+      AdminContext context = make_context();
+      return work(context, budget);
+    };
+    return core_.long_requests.add(kind, std::move(part), core_.takes_alerts);
+  };
+  return {
+      core_.now,
       core_.config,
       core_.repository,
       core_.peer ? &*core_.peer : nullptr,
       core_.effects,
-      std::move(status),
-      slack_time(core_.slack_clock, now),
+      status_,
+      slack_time(core_.slack_clock, core_.now),
       core_.why_unavailable(),
       [this](const crdt::Change& change) { return apply(change); },
       answer_when_replicated,
@@ -54,12 +66,16 @@ void AdminEndpoint::serve(const crdt::Now& now, const HttpRequest& http,
       std::bind_front(&FeatureRoutes::dispatch, &routes_),
       streams_,
       removal_,
-      previews_,
+      queue_long,
       settings_,
       [this](std::uint64_t seq, HttpReply reply) { held_.send_after(seq - 1, std::move(reply)); },
       [this] { return core_.draw_secret(); },
       [this] { return cluster_view(core_); },
-      std::move(slack_state)};
+      slack_state_};
+}
+
+void AdminEndpoint::serve(const HttpRequest& http) {
+  AdminContext context = make_context();
   if (serve_admin(context, http)) return;
   ++core_.counters.admin_refused;
   core_.note(Level::kWarning, http.uuid, "refused an admin request without a valid token");
@@ -94,13 +110,11 @@ void AdminEndpoint::release(crdt::Instant now) {
 void AdminEndpoint::cancel(ExchangeId exchange) {
   streams_.cancel(exchange);
   removal_.cancel(exchange);
-  previews_.cancel(exchange);
 }
 
 std::optional<crdt::Instant> AdminEndpoint::wake_at() const {
   std::optional<crdt::Instant> at = streams_.wake_at(core_.now.steady);
   if (core_.peer) keep_earliest(at, removal_.wake_at(core_.now.steady, *core_.peer));
-  if (!previews_.idle()) keep_earliest(at, core_.now.steady + std::chrono::milliseconds(1));
   return at;
 }
 

@@ -4,7 +4,6 @@
 #include <functional>
 #include <optional>
 
-#include "node/admin/previews.h"
 #include "node/admin/removal.h"
 #include "node/admin/settings_copy.h"
 #include "node/admin/streams.h"
@@ -15,10 +14,10 @@ namespace node {
 
 class AdminEndpoint {
  public:
-  AdminEndpoint(ReplicaCore& core, FeatureRoutes& routes, HeldReplies& held);
+  AdminEndpoint(ReplicaCore& core, FeatureRoutes& routes, HeldReplies& held,
+                std::function<Status()> status, std::function<SlackState()> slack_state);
 
-  void serve(const crdt::Now& now, const HttpRequest& http, std::function<Status()> status,
-             std::function<SlackState()> slack_state);
+  void serve(const HttpRequest& http);
   void cancel(ExchangeId exchange);
   // Advances the removal of a peer, and ends the sessions of replaced tokens. Call in every batch,
   // before gossip ends it.
@@ -27,23 +26,24 @@ class AdminEndpoint {
   void release(crdt::Instant now);
 
   [[nodiscard]] AdminStreams& streams() { return streams_; }
-  [[nodiscard]] PendingPreviews& previews() { return previews_; }
-  [[nodiscard]] bool idle() const { return removal_.idle() && previews_.idle(); }
+  [[nodiscard]] bool idle() const { return removal_.idle(); }
   [[nodiscard]] std::optional<crdt::Instant> wake_at() const;
 
  private:
+  [[nodiscard]] AdminContext make_context();
   [[nodiscard]] crdt::Result<std::uint64_t> apply(const crdt::Change& change);
   void publish_grants();
 
   ReplicaCore& core_;
   FeatureRoutes& routes_;
   HeldReplies& held_;
+  std::function<Status()> status_;
+  std::function<SlackState()> slack_state_;
   // The end of the log, and the state of the grants, when publish_grants() last ran.
   std::optional<std::uint64_t> grants_checked_at_;
   crdt::VersionVector grants_published_;
   bool has_checked_sessions_ = false;
   AdminStreams streams_{core_.repository, core_.config, core_.effects};
-  PendingPreviews previews_{core_.repository};
   SettingsCopy settings_{core_.repository};
   PendingRemoval removal_{core_.repository, core_.effects};
 };

@@ -87,6 +87,9 @@ class FeatureHost final : private slack::FeatureContext {
   bool all_peers_hold(std::uint64_t row) override;
   slack::ClusterView cluster() const override { return cluster_view(core_); }
   std::vector<std::string> peer_names() const override;
+  bool queue_long(const slack::LongKind& kind, slack::LongWork work) override {
+    return core_.long_requests.add(kind, std::move(work), core_.takes_alerts);
+  }
   slack::TraceId trace() const override { return {request_.high, request_.low}; }
   void log(const slack::TraceId& trace, std::string text) override;
   void audit(const std::string& actor, const slack::AuditEvent& event) override;

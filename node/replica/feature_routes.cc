@@ -33,7 +33,7 @@ bool FeatureRoutes::serve(const HttpRequest& http, slack::Access access) {
       core_.reply(http, 413,
                   slack::error_response(413, BodyLimit{route.body_bytes_max}.refusal()).body);
     } else {
-      dispatch(route, http, *std::move(parts), {});
+      dispatch(route, http, *std::move(parts), {}, {});
     }
     return true;
   }
@@ -59,8 +59,9 @@ slack::Respond FeatureRoutes::responder(ExchangeId exchange,
 }
 
 void FeatureRoutes::dispatch(const slack::Route& route, const HttpRequest& http,
-                             std::vector<std::string_view> parts, const slack::Caller& caller) {
-  slack::Respond respond = responder(http.exchange);
+                             std::vector<std::string_view> parts, const slack::Caller& caller,
+                             slack::Respond respond) {
+  if (!respond) respond = responder(http.exchange);
   const bool is_for_readers = route.access == slack::Access::kStatusPage;
   if (const auto unavailable = core_.why_unavailable(); !unavailable.empty()) {
     // The reason is for operators.

@@ -23,9 +23,10 @@ class FeatureRoutes {
   bool serve(const HttpRequest& http, slack::Access access);
 
   // `parts` is the result of the match. REQUIRES that the caller is authorized and the body within
-  // its limit.
+  // its limit. If `respond` is set, it gets the response in place of the client.
   void dispatch(const slack::Route& route, const HttpRequest& http,
-                std::vector<std::string_view> parts, const slack::Caller& caller);
+                std::vector<std::string_view> parts, const slack::Caller& caller,
+                slack::Respond respond);
 
  private:
   // A successful response waits for the concern, if there is one.

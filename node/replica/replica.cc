@@ -13,6 +13,7 @@
 #include "node/replica/slack_endpoint.h"
 #include "node/replica/status_reporter.h"
 #include "node/state/alert_refusals.h"
+#include "slack/runtime/work/key_scan.h"
 
 namespace node {
 namespace {
@@ -42,6 +43,7 @@ class Replica::Impl {
     core_.transaction = &txn;
     core_.repository.use(txn);
     if (core_.peer) core_.peer->set_wall_time(now.wall);
+    core_.long_requests.set_current(std::get_if<HttpRequest>(&event));
     std::visit([&](const auto& kind) { on(now, kind); }, event);
     refusals_.collect();
     collect_gossip();
@@ -57,6 +59,10 @@ class Replica::Impl {
 
   [[nodiscard]] bool has_other_peers() const {
     return !core_.peer || core_.peer->reach().others > 0;
+  }
+
+  [[nodiscard]] std::optional<HttpRequest> interrupted_request() const {
+    return core_.long_requests.interrupted();
   }
 
   Effects release_replies() {
@@ -81,18 +87,14 @@ class Replica::Impl {
     }
     if (health_.serve(now, request)) return;
     refusals_.watch(request);
-    if (request.listener == Listener::kAdmin) return serve_admin_request(now, request);
+    if (request.listener == Listener::kAdmin) return admin_.serve(request);
     if (routes_.serve(request, slack::Access::kPublic)) return;
     core_.reply(request, 404, "Not found.\n", "text/plain");
   }
 
-  void serve_admin_request(const Now& now, const HttpRequest& request) {
-    admin_.serve(
-        now, request, [&] { return status(now); }, [&] { return slack_state(now); });
-  }
-
   void on(const Now&, const HttpGone& gone) {
     held_.cancel(gone.exchange);
+    core_.long_requests.cancel(gone.exchange);
     router_.cancel(gone.exchange);
     admin_.cancel(gone.exchange);
     refusals_.cancel(gone.exchange);
@@ -147,9 +149,10 @@ class Replica::Impl {
     core_.adopt_shared_providers();
     reporter_.tick(now.steady);
     calls_.watch_takeovers(now.steady);
+    const bool may_write = core_.why_unavailable().empty();
+    core_.long_requests.run_turn(may_write);
     router_.retry_deferred(now);
     admin_.tick(now);
-    if (const auto previewed = admin_.previews().tick()) serve_admin_request(now, *previewed);
     for (const auto& host : features_) keep_earliest(wake_at, host->calls().flush());
     if (core_.peer) {
       if (core_.why_unavailable().empty()) {
@@ -162,6 +165,8 @@ class Replica::Impl {
     admin_.release(now.steady);
     health_.tick(now);
 
+    if (!core_.long_requests.idle(may_write))
+      keep_earliest(wake_at, now.steady + slack::work::kSlicePause);
     keep_earliest(wake_at, router_.wake_at());
     keep_earliest(wake_at, held_.wake_at());
     keep_earliest(wake_at, admin_.wake_at());
@@ -234,7 +239,8 @@ class Replica::Impl {
   RequestRouter router_{core_, features_, held_};
   SlackEndpoint slack_{core_, router_};
   FeatureRoutes routes_{core_, features_, held_};
-  AdminEndpoint admin_{core_, routes_, held_};
+  AdminEndpoint admin_{core_, routes_, held_, [this] { return status(core_.now); },
+                       [this] { return slack_state(core_.now); }};
   AlertRefusals refusals_{core_.now, core_.effects, [this](std::string_view token) {
                             const std::string name = name_of_token(core_.repository, token);
                             const auto role = role_of_name(core_.repository, name);
@@ -258,6 +264,10 @@ std::optional<crdt::WallTime> Replica::take_slack_time() { return impl_->take_sl
 bool Replica::has_other_peers() const { return impl_->has_other_peers(); }
 
 Effects Replica::release_replies() { return impl_->release_replies(); }
+
+std::optional<HttpRequest> Replica::interrupted_request() const {
+  return impl_->interrupted_request();
+}
 
 Effects Replica::step(const Now& now, crdt::Transaction& txn, const Event& event) {
   return impl_->step(now, txn, event);

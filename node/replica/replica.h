@@ -46,6 +46,9 @@ class Replica {
   // between two batches, before dropping the Replica.
   [[nodiscard]] Effects release_replies();
 
+  // After an exception from step(): the long request that was being continued, if any.
+  [[nodiscard]] std::optional<HttpRequest> interrupted_request() const;
+
  private:
   class Impl;
   std::unique_ptr<Impl> impl_;

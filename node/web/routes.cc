@@ -1,5 +1,6 @@
 #include "node/web/routes.h"
 
+#include <memory>
 #include <vector>
 
 #include "node/admin/apply.h"
@@ -11,8 +12,10 @@
 #include "node/findings/status.h"
 #include "node/web/console_site.h"
 #include "node/web/sessions.h"
+#include "slack/base/json/exact_json.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/features.h"
+#include "slack/runtime/feature/long_work.h"
 
 namespace node {
 namespace {
@@ -53,19 +56,48 @@ void serve_cluster(AdminContext& context, const AdminRequest& request) {
   answer(context, request, {{"status", status}, {"findings", findings_json(found)}});
 }
 
+// Runs the features' checks one after the other. The routes that they read may answer in parts too.
+struct HealthReport {
+  ExchangeId exchange;
+  slack::Caller caller;
+  std::span<const slack::HealthCheck> checks = slack::app_hooks().health_checks;  // Those left.
+  std::string next_page{};  // Of the first check.
+  std::shared_ptr<std::optional<slack::RouteResponse>> awaited{};
+  Findings found{};
+
+  static nlohmann::json body_of(const slack::RouteResponse& response) {
+    if (response.status == 403 || response.status == 404) return nlohmann::json::object();
+    nlohmann::json body = slack::parse_json(response.body).value_or(nullptr);
+    if (response.status != 200) return slack::string_at(body, "error");
+    return body;
+  }
+
+  bool operator()(AdminContext& context, slack::Budget& budget) {
+    while (!checks.empty()) {
+      if (budget.left() == 0) return false;
+      if (awaited == nullptr) {
+        awaited = std::make_shared<std::optional<slack::RouteResponse>>();
+        get_route(context, caller, next_page.empty() ? std::string(checks[0].path) : next_page,
+                  [into = awaited](slack::RouteResponse response) { *into = std::move(response); });
+      }
+      if (!awaited->has_value()) return false;
+      budget.spend(slack::Budget::kItem + awaited->value().body.size());
+      next_page = checks[0].take(body_of(awaited->value()), found);
+      if (next_page.empty()) checks = checks.subspan(1);
+      awaited.reset();
+    }
+    context.effects.replies.push_back(
+        {exchange, 200, kJson, slack::exact_json_text({{"findings", findings_json(found)}})});
+    return true;
+  }
+};
+
 // These cost much more than the cluster's findings, so the console asks for them less often.
 void serve_health(AdminContext& context, const AdminRequest& request) {
-  const auto get = [&](const std::string& target) -> nlohmann::json {
-    const HttpReply reply = get_route(context, request, target);
-    if (reply.status == 403 || reply.status == 404) return nlohmann::json::object();
-    nlohmann::json body = slack::parse_json(reply.body).value_or(nullptr);
-    if (reply.status != 200) return slack::string_at(body, "error");
-    return body;
-  };
-  Findings found;
-  for (const slack::HealthCheck& check : slack::app_hooks().health_checks)
-    append_findings(found, check.run(get));
-  answer(context, request, {{"findings", findings_json(found)}});
+  static constexpr slack::LongKind kReports{"this peer is running too many checks; try again",
+                                            slack::LongKind::Order::kOneByOne, 256};
+  if (!context.queue_long(kReports, HealthReport{request.http.exchange, request.caller}))
+    refuse(context, request, 503, kReports.refusal);
 }
 
 }  // namespace

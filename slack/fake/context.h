@@ -58,6 +58,7 @@ class Context : public FeatureContext, public SlackServices {
   void call_soon(const CallTarget&, std::string, OnCallResult) override {}
   void convert_picture(const std::string&, PictureJob, OnPicture) override {}
   void request(HttpCall, OnHttpResult) override {}
+  bool queue_long(const LongKind&, LongWork) override { return false; }
 
   bool owns(std::string_view) const override { return position.working && position.index == 0; }
   OwnerRank owner_rank(std::string_view) const override { return position; }

@@ -65,28 +65,47 @@ enum class OtherAlerts { kNone, kPossible, kExpected };
 
 class RouteReview {
  public:
-  RouteReview(const AlertConfig& config, oncall::OnCallSetup& setup)
-      : config_(config), setup_(setup), settings_(config.settings), probe_(config) {
+  RouteReview(const AlertConfig& config, oncall::OnCallSetup& setup, Findings& findings)
+      : config_(config),
+        setup_(setup),
+        settings_(config.settings),
+        probe_(config),
+        findings_(findings) {
     probe_.safeguards.fallback = "any";
   }
 
-  Findings run(bool has_unrouted_alert) {
-    const std::map<std::string, std::vector<std::string>> routes = routes_by_target();
-    for (const auto& [target, causes] : routes) {
-      if (oncall::is_concerned_target(setup_.reader(), target)) review_target(target, causes);
-    }
+  void review_targets(work::Steps& steps) {
+    oncall::visit_references(steps, setup_.reader(), [this](const oncall::Reference& one) {
+      if (!one.is_target()) return;
+      std::vector<std::string>& causes = routes_[config_.renames.present_target(one.name)];
+      if (causes.empty() || causes.back() != one.holder()) causes.push_back(one.holder());
+    });
+    steps.for_each([this] { return routes_; },
+                   [this](const auto& route) {
+                     if (oncall::is_concerned_target(setup_.reader(), route.first))
+                       review_target(route.first, route.second);
+                   });
+    steps.for_each(
+        [this] { return quiet_policies(); },
+        [this](const std::string& name) {
+          if (oncall::is_concerned_target(setup_.reader(), name) && takes_only_urgent_pages(name))
+            only_urgent_.push_back(name);
+        });
+  }
+
+  void finish(bool has_unrouted_alert) {
     for (const auto& [name, service] : config_.services) {
       if (setup_.reader().is_concerned(oncall::kServiceKeys, name)) review_service(name, service);
     }
     review_trials();
     review_quiet_pages();
     const OtherAlerts others = review_senders();
-    if (!routes.empty() || !setup_.names(oncall::kPolicyKeys).empty()) {
+    if (!routes_.empty() || !setup_.names(oncall::kPolicyKeys).empty()) {
       review_unrouted_heartbeats();
       const bool is_unexplained = has_unrouted_alert && unrouted_heartbeats_.empty();
       review_severities(is_unexplained ? OtherAlerts::kExpected : others);
     }
-    if (!routes.empty() && config_.safeguards.fallback.empty()) {
+    if (!routes_.empty() && config_.safeguards.fallback.empty()) {
       findings_.push_back(
           {"no-fallback",
            "There is no fallback, so nobody else is paged when an urgent alert goes unanswered or "
@@ -94,20 +113,9 @@ class RouteReview {
            "Choose one under Settings > Safeguards, or set safeguards.fallback with `muster apply`",
            false});
     }
-    return std::move(findings_);
   }
 
  private:
-  [[nodiscard]] std::map<std::string, std::vector<std::string>> routes_by_target() const {
-    std::map<std::string, std::vector<std::string>> routes;
-    for (const oncall::Reference& one : oncall::all_references(setup_.reader())) {
-      if (!one.is_target()) continue;
-      std::vector<std::string>& causes = routes[config_.renames.present_target(one.name)];
-      if (causes.empty() || causes.back() != one.holder()) causes.push_back(one.holder());
-    }
-    return routes;
-  }
-
   static std::string rule_name(std::size_t index) {
     return "alerts.rules[" + std::to_string(index) + ']';
   }
@@ -218,21 +226,22 @@ class RouteReview {
     return has_contact;
   }
 
-  void review_quiet_pages() {
+  [[nodiscard]] std::set<std::string> quiet_policies() const {
     std::set<std::string> policies;
     for (const auto& [name, service] : config_.services) {
       for (const Severity& severity : settings_.severities) {
         if (!config_.is_urgent(service, &severity)) policies.merge(service.policies());
       }
     }
-    std::erase_if(policies, [&](const std::string& name) {
-      return !oncall::is_concerned_target(setup_.reader(), name) || !takes_only_urgent_pages(name);
-    });
-    if (policies.empty()) return;
+    return policies;
+  }
+
+  void review_quiet_pages() {
+    if (only_urgent_.empty()) return;
     findings_.push_back({"no-quiet-contact",
                          "Quiet alerts reach nobody through these policies, because their people's "
                          "contacts take only urgent pages: " +
-                             abridged_names({policies.begin(), policies.end()}),
+                             abridged_names(only_urgent_),
                          "Add a contact such as e-mail, or set `urgent_only: false` on one",
                          false});
   }
@@ -341,7 +350,9 @@ class RouteReview {
   // cluster that pages for no alert yet.
   mutable AlertConfig probe_;
   std::vector<std::string> unrouted_heartbeats_;
-  Findings findings_;
+  std::map<std::string, std::vector<std::string>> routes_;  // What pages each target.
+  std::vector<std::string> only_urgent_;  // Policies that get quiet alerts in vain.
+  Findings& findings_;
 };
 
 }  // namespace
@@ -359,9 +370,19 @@ Labels labels_of_heartbeat(const std::string& name, const nlohmann::json& heartb
   return labels;
 }
 
-Findings review_routes(const AlertConfig& config, oncall::OnCallSetup& setup,
-                       bool has_unrouted_alert) {
-  return RouteReview(config, setup).run(has_unrouted_alert);
+Findings review_routes(const AlertConfig& config, oncall::OnCallSetup& setup) {
+  Findings findings;
+  work::Steps steps;
+  review_routes(steps, config, setup, /*has_unrouted_alert=*/false, findings);
+  steps.run_all();
+  return findings;
+}
+
+void review_routes(work::Steps& steps, const AlertConfig& config, oncall::OnCallSetup& setup,
+                   bool has_unrouted_alert, Findings& findings) {
+  const auto state = std::make_shared<RouteReview>(config, setup, findings);
+  state->review_targets(steps);
+  steps.then([state, has_unrouted_alert] { state->finish(has_unrouted_alert); });
 }
 
 std::vector<std::string> review_alert(const AlertConfig& config, const Routing& routing,

@@ -14,9 +14,11 @@ namespace slack::alerts {
 // Returns the labels of the alert that the heartbeat raises when it stops.
 [[nodiscard]] Labels labels_of_heartbeat(const std::string& name, const nlohmann::json& heartbeat);
 
+[[nodiscard]] Findings review_routes(const AlertConfig& config, oncall::OnCallSetup& setup);
+// The same in steps, which append to `findings`. The arguments must outlive them.
 // `has_unrouted_alert` says whether an alert with Routing::lacks_route() is firing.
-[[nodiscard]] Findings review_routes(const AlertConfig& config, oncall::OnCallSetup& setup,
-                                     bool has_unrouted_alert = false);
+void review_routes(work::Steps& steps, const AlertConfig& config, oncall::OnCallSetup& setup,
+                   bool has_unrouted_alert, Findings& findings);
 
 // Returns a plain sentence for each reason why an alert would wake nobody now.
 [[nodiscard]] std::vector<std::string> review_alert(const AlertConfig& config,

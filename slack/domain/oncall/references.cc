@@ -98,12 +98,14 @@ Finding missing_entry_finding(std::string_view code, std::string holder, const E
           "Add the " + missing.noun() + ", or change or remove what names it", !code.empty()};
 }
 
-void review_lost_edits(users::SharedReader& reader, std::string_view family, Findings& findings) {
+void review_lost_edits(work::Steps& steps, users::SharedReader& reader, std::string_view family,
+                       Findings& findings) {
   const std::string prefix = users::config_key_of(family, "");
-  for (const std::string& key : reader.peer().document_keys(prefix)) {
+  const auto keys = [&reader, prefix] { return reader.peer().document_keys(prefix); };
+  steps.for_each(keys, [&reader, &findings, family, prefix](const std::string& key) {
     const crdt::Document document = reader.document(key);
     const crdt::Leaf* edit = document.winner("value");
-    if (edit == nullptr || read_entry(document)) continue;
+    if (edit == nullptr || read_entry(document)) return;
     const EntryId entry{family, key.substr(prefix.size())};
     findings.push_back(
         {"concurrent-values",
@@ -112,7 +114,7 @@ void review_lost_edits(users::SharedReader& reader, std::string_view family, Fin
              "that change is lost",
          "Make the change again if it is still needed. Then run `muster config delete " +
              entry.key() + '`'});
-  }
+  });
 }
 
 std::string mailbox_service(users::SharedReader& reader) {
@@ -189,17 +191,42 @@ void for_each_reference(const EntryId& entry, nlohmann::json& value,
 
 std::vector<Reference> all_references(users::SharedReader& reader) {
   std::vector<Reference> all;
+  work::Steps steps;
+  visit_references(steps, reader, [&](Reference one) { all.push_back(std::move(one)); });
+  steps.run_all();
+  return all;
+}
+
+void visit_references(work::Steps& steps, users::SharedReader& reader,
+                      const std::function<void(Reference)>& visit) {
   std::set<std::string_view> families;
   for (const ReferenceKind& kind : kReferenceKinds) {
     if (!families.insert(kind.from).second) continue;
-    for (const std::string& name : kind.from.ends_with('/') ? reader.concerned_names(kind.from)
-                                                            : std::vector<std::string>(1)) {
-      nlohmann::json value = reader.json(kind.from, name);
-      for_each_reference({kind.from, name}, value,
-                         [&](Reference one, nlohmann::json&) { all.push_back(std::move(one)); });
+    const auto visit_entry = [&reader, visit, family = kind.from](const std::string& name) {
+      nlohmann::json value = reader.json(family, name);
+      for_each_reference({family, name}, value,
+                         [&](Reference one, nlohmann::json&) { visit(std::move(one)); });
+    };
+    if (kind.from.ends_with('/')) {
+      reader.visit_concerned(steps, kind.from, visit_entry);
+    } else {
+      steps.then([visit_entry] { visit_entry(""); });
     }
   }
-  return all;
+}
+
+void add_named_people(work::Steps& steps, OnCallSetup& setup, std::set<std::string>& named) {
+  const auto add = [&named](const auto& people) { named.insert(people.begin(), people.end()); };
+  setup.reader().visit_names(steps, kPeopleKeys, [&](const std::string& name) {
+    named.insert(setup.people().id_of(name));
+  });
+  setup.reader().visit_names(steps, kScheduleKeys, [&setup, add](const std::string& name) {
+    add(setup.schedule(name).value_or(Schedule()).people());
+  });
+  setup.reader().visit_names(steps, kPolicyKeys, [&setup, add](const std::string& name) {
+    const Policy found = setup.policy(name).value_or(Policy());
+    for (const PolicyStep& step : found.steps) add(step.people);
+  });
 }
 
 std::set<std::string> mailed_names(users::SharedReader& reader) {
@@ -260,24 +287,32 @@ std::vector<StoredUse> stored_uses_of_schedules(OnCallSetup& setup) {
 
 Findings review_references(users::SharedReader& reader) {
   Findings findings;
-  for (const Reference& one : all_references(reader)) {
-    if (one.is_target() || one.resolve(reader)) continue;
+  work::Steps steps;
+  review_references(steps, reader, findings);
+  steps.run_all();
+  return findings;
+}
+
+void review_references(work::Steps& steps, users::SharedReader& reader, Findings& findings) {
+  visit_references(steps, reader, [&](const Reference& one) {
+    if (one.is_target() || one.resolve(reader)) return;
     Finding finding = missing_entry_finding(one.kind->code, one.holder(), one.named());
     finding.about = one.from.key();
     if (findings.empty() || findings.back() != finding) findings.push_back(std::move(finding));
-  }
-  for (const StoredUse& use : stored_uses_of_services(reader)) {
+  });
+  const auto uses = [&] { return stored_uses_of_services(reader); };
+  steps.for_each(uses, [&](const StoredUse& use) {
     // Most recipients of mail are not meant to name a service.
-    if (use.name.empty() || reader.has(use.entry.family, use.entry.name)) continue;
+    if (use.name.empty() || reader.has(use.entry.family, use.entry.name)) return;
     findings.push_back(missing_entry_finding(use.noun == "token" ? "route-to-nobody" : "",
                                              crdt::concat("the ", use.noun, " ", use.name),
                                              use.entry));
-  }
-  review_mailbox_namesake(reader, findings);
-  if (reader.is_preview()) return findings;
-  review_lost_edits(reader, kPeopleKeys, findings);
-  for (const std::string_view family : kRenamableKeys) review_lost_edits(reader, family, findings);
-  return findings;
+  });
+  steps.then([&] { review_mailbox_namesake(reader, findings); });
+  if (reader.is_preview()) return;
+  review_lost_edits(steps, reader, kPeopleKeys, findings);
+  for (const std::string_view family : kRenamableKeys)
+    review_lost_edits(steps, reader, family, findings);
 }
 
 }  // namespace slack::oncall

@@ -63,6 +63,11 @@ void for_each_reference(const EntryId& entry, nlohmann::json& value,
                         const std::function<void(Reference, nlohmann::json&)>& visit);
 // Leaves out those of the entries that a change does not concern.
 [[nodiscard]] std::vector<Reference> all_references(users::SharedReader& reader);
+// The same, with a step for each entry.
+void visit_references(work::Steps& steps, users::SharedReader& reader,
+                      const std::function<void(Reference)>& visit);
+// OnCallSetup::named_people(), with a step for each entry.
+void add_named_people(work::Steps& steps, OnCallSetup& setup, std::set<std::string>& named);
 
 // Something outside the configuration that depends on an entry.
 struct StoredUse {
@@ -90,5 +95,7 @@ inline constexpr std::chrono::days kMailedNameLifetime{30};
 // Reports the names that have no entry, except targets, which alerts::review_routes() follows
 // further. Also reports the edits that have lost to a concurrent deletion or rename.
 [[nodiscard]] Findings review_references(users::SharedReader& reader);
+// The same in steps, which append to `findings`. The arguments must outlive them.
+void review_references(work::Steps& steps, users::SharedReader& reader, Findings& findings);
 
 }  // namespace slack::oncall

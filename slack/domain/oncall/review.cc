@@ -53,18 +53,26 @@ bool notifies_only_rooms(const PolicyStep& step) {
 
 class OnCallReview {
  public:
-  explicit OnCallReview(OnCallSetup& setup) : setup_(setup), peer_(setup.peer()) {}
+  OnCallReview(OnCallSetup& setup, Findings& findings)
+      : setup_(setup), peer_(setup.peer()), findings_(findings) {}
 
-  Findings run() {
+  void review_entries(work::Steps& steps) {
     users::SharedReader& reader = setup_.reader();
-    for (const std::string& name : reader.concerned_names(kScheduleKeys)) review_schedule(name);
-    for (const std::string& name : reader.concerned_names(kPolicyKeys)) review_policy(name);
-    for (const std::string& name : reader.concerned_names(kServiceKeys))
+    const auto paged = [this] { return paged_; };
+    reader.visit_concerned(steps, kScheduleKeys,
+                           [this](const auto& name) { review_schedule(name); });
+    reader.visit_concerned(steps, kPolicyKeys, [this](const auto& name) { review_policy(name); });
+    reader.visit_concerned(steps, kServiceKeys, [this](const std::string& name) {
       paged_.merge(setup_.service(name).value_or(Service()).rooms);
-    for (const std::string& user : paged_) review_person(user);
-    for (const std::string& name : reader.concerned_names(kPeopleKeys))
+    });
+    steps.for_each(paged, [this](const std::string& user) { review_person(user); });
+    reader.visit_concerned(steps, kPeopleKeys, [this](const std::string& name) {
       paged_.insert(setup_.people().id_of(name));
-    for (const std::string& user : paged_) review_deliveries(user);
+    });
+    steps.for_each(paged, [this](const std::string& user) { review_deliveries(user); });
+  }
+
+  void finish() {
     about_.clear();
     review_peers();
     for (Finding& finding : review_tokens_of_leavers(setup_)) add(std::move(finding));
@@ -78,7 +86,6 @@ class OnCallReview {
           {code, std::to_string(count - kFindingsPerKindMax) + " more findings are not shown",
            "Correct the others first", false});
     }
-    return std::move(findings_);
   }
 
  private:
@@ -324,12 +331,24 @@ class OnCallReview {
   std::set<std::string_view> unusable_;        // Those that lack a setting for some address.
   std::map<std::string, std::size_t> counts_;  // By code.
   std::string about_;                          // Of the next findings.
-  Findings findings_;
+  Findings& findings_;
 };
 
 }  // namespace
 
-Findings review(OnCallSetup& setup) { return OnCallReview(setup).run(); }
+Findings review(OnCallSetup& setup) {
+  Findings findings;
+  work::Steps steps;
+  review(steps, setup, findings);
+  steps.run_all();
+  return findings;
+}
+
+void review(work::Steps& steps, OnCallSetup& setup, Findings& findings) {
+  const auto state = std::make_shared<OnCallReview>(setup, findings);
+  state->review_entries(steps);
+  steps.then([state] { state->finish(); });
+}
 
 void publish_zone_rules(FeatureContext& context, const std::string& zone) {
   const PeerView peer = view_of(context);

@@ -14,6 +14,7 @@
 #include "slack/base/text/typed_text.h"
 #include "slack/domain/oncall/overrides.h"
 #include "slack/domain/oncall/provider.h"
+#include "slack/domain/oncall/references.h"
 #include "slack/domain/oncall/room.h"
 #include "slack/domain/oncall/teams.h"
 #include "slack/domain/people/people.h"
@@ -111,15 +112,9 @@ std::string OnCallSetup::label(const std::string& user) {
 
 std::set<std::string> OnCallSetup::named_people() {
   std::set<std::string> named;
-  const auto add = [&](const auto& people) { named.insert(people.begin(), people.end()); };
-  for (const std::string& name : names(kPeopleKeys)) named.insert(people_.id_of(name));
-  for (const std::string& name : names(kScheduleKeys)) {
-    add(schedule(name).value_or(Schedule()).people());
-  }
-  for (const std::string& name : names(kPolicyKeys)) {
-    const Policy found = policy(name).value_or(Policy());
-    for (const PolicyStep& step : found.steps) add(step.people);
-  }
+  work::Steps steps;
+  add_named_people(steps, *this, named);
+  steps.run_all();
   return named;
 }
 

@@ -142,6 +142,24 @@ std::vector<std::string> SharedReader::concerned_names(std::string_view family) 
   return found;
 }
 
+void SharedReader::visit_names(work::Steps& steps, std::string_view family,
+                               const VisitName& visit) {
+  if (is_preview()) return steps.for_each([this, family] { return names(family); }, visit);
+  const std::string prefix = config_key_of(family, "");
+  steps.for_each([this, prefix] { return peer_.document_keys(prefix); },
+                 [this, family, prefix, visit](const std::string& key) {
+                   const std::string name = key.substr(prefix.size());
+                   if (has(family, name)) visit(name);
+                 });
+}
+
+void SharedReader::visit_concerned(work::Steps& steps, std::string_view family,
+                                   const VisitName& visit) {
+  visit_names(steps, family, [this, family, visit](const std::string& name) {
+    if (is_concerned(family, name)) visit(name);
+  });
+}
+
 const Profile& PeopleList::entry(const std::string& name) {
   const auto [known, added] = entries_.try_emplace(name);
   if (!added) return known->second;

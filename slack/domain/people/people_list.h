@@ -18,6 +18,7 @@
 
 #include "slack/runtime/feature/context.h"
 #include "slack/runtime/hooks/hooks.h"
+#include "slack/runtime/work/steps.h"
 
 namespace slack::users {
 
@@ -65,6 +66,10 @@ class SharedReader {
   // Both are limited by ApplyPreview::concerned.
   [[nodiscard]] bool is_concerned(std::string_view family, const std::string& name) const;
   [[nodiscard]] std::vector<std::string> concerned_names(std::string_view family);
+  // These add a step for each of names(), or of concerned_names(). `family` must be static.
+  using VisitName = std::function<void(const std::string&)>;
+  void visit_names(work::Steps& steps, std::string_view family, const VisitName& visit);
+  void visit_concerned(work::Steps& steps, std::string_view family, const VisitName& visit);
 
  private:
   PeerView peer_;

@@ -30,7 +30,7 @@ constexpr std::string_view kServiceConfigPrefix = "config/incident/services/";
 constexpr std::size_t kRepairsWaitingMax = 2000;  // Beyond this, the log waits.
 constexpr int kRepairAttemptsMax = 8;             // They span about three minutes.
 // Each waits in memory. With one more, all are stored at once, because a refusal could lose alerts.
-constexpr std::size_t kLargeDeliveriesMax = 4;
+constexpr LongKind kLargeDeliveries{"", LongKind::Order::kDeliveries, 4};
 // For an alert that is about to page. Paging waits two seconds for its incident.
 constexpr std::chrono::milliseconds kRelistTurn{400};
 constexpr std::size_t kRelistTurnsMax = 4;
@@ -140,7 +140,6 @@ class AlertFeature final : public Feature {
     auto deadline = repairs_->run([this](const std::string& key) { repair(key); });
     for (const std::string& key : index_->next_unindexed()) index_stored(key);
     if (!index_->is_complete()) keep_earliest(deadline, context_->now().steady + work::kSlicePause);
-    keep_earliest(deadline, deliveries_.tick(context_->now().steady));
     keep_earliest(deadline, monitor_->tick());
     keep_earliest(deadline, sender_->tick());
     keep_earliest(deadline, mailbox_->tick());
@@ -163,9 +162,7 @@ class AlertFeature final : public Feature {
       services_->note_delivery(caller, response);
       respond(std::move(response));
     };
-    // A peer that takes no alerts may get no ticks.
-    deliveries_.start(begin(*setup_, request), finish,
-                      context_->takes_alerts() && deliveries_.size() < kLargeDeliveriesMax);
+    now_or_in_parts(*context_, kLargeDeliveries, finish, begin(*setup_, request));
   }
 
   // Returns whether the record may need a repair.
@@ -256,7 +253,6 @@ class AlertFeature final : public Feature {
   std::optional<ServiceDesk> services_;
   std::optional<AlertIndex> index_;
   std::optional<AlertExpiry> expiry_;
-  work::LongReplies deliveries_;
   std::optional<work::Queue<std::string, work::Attempts>> repairs_;  // Document keys.
 };
 

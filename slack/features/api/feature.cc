@@ -3,7 +3,7 @@
 #include "crdt/base/deadline.h"
 #include "slack/features/api/change_waiters.h"
 #include "slack/features/api/corrections.h"
-#include "slack/features/api/list_service.h"
+#include "slack/features/api/lists.h"
 #include "slack/features/api/postmortem.h"
 #include "slack/features/api/reads.h"
 #include "slack/features/api/typed_command.h"
@@ -21,7 +21,7 @@ class ApiFeature final : public Feature {
 
   void start(FeatureContext& context) override {
     context_ = &context;
-    lists_ = std::make_unique<ListService>(context, settings_);
+    lists_ = std::make_unique<LiveIndex>(context, settings_);
     waiters_ = std::make_unique<ChangeWaiters>(context);
   }
 
@@ -73,7 +73,7 @@ class ApiFeature final : public Feature {
   }
 
   std::optional<crdt::Instant> tick(FeatureContext&) override {
-    std::optional<crdt::Instant> deadline = lists_->tick(waiters_->watches_list());
+    std::optional<crdt::Instant> deadline = lists_->update(waiters_->watches_list());
     keep_earliest(deadline, waiters_->tick(lists_->version()));
     return deadline;
   }
@@ -85,9 +85,9 @@ class ApiFeature final : public Feature {
     };
   }
 
-  RouteHandler from_index(IndexReadResult (*begin)(const ApiRequest&)) {
-    return with_call([this, begin](const ApiRequest& call, const Respond& respond) {
-      lists_->serve(begin(call), respond);
+  RouteHandler from_index(const HandlerOf<LiveIndex&, const ApiRequest&>& serve) {
+    return with_call([this, serve](const ApiRequest& call, const Respond& respond) {
+      serve(*lists_, call, respond);
     });
   }
 
@@ -99,7 +99,7 @@ class ApiFeature final : public Feature {
 
   FeatureContext* context_ = nullptr;
   SettingsCache settings_;
-  std::unique_ptr<ListService> lists_;
+  std::unique_ptr<LiveIndex> lists_;
   std::unique_ptr<ChangeWaiters> waiters_;
 };
 

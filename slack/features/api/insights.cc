@@ -5,14 +5,13 @@
 #include "slack/base/text/calendar.h"
 #include "slack/domain/incident/settings/store.h"
 #include "slack/domain/people/local_time.h"
-#include "slack/features/api/index_read.h"
 #include "slack/features/api/inputs.h"
+#include "slack/features/api/lists.h"
 #include "slack/features/api/render.h"
 
 namespace slack::api {
 namespace {
 
-constexpr std::size_t kInsightEntriesPerSlice = 4'000;
 constexpr std::size_t kInsightRanksShown = 20;
 constexpr std::uint32_t kInsightWeeksMax = 104;
 
@@ -43,7 +42,7 @@ nlohmann::json spread_of(std::vector<std::int64_t>& seconds) {
           {"p90_seconds", percentile(90)}};
 }
 
-class Insights final : public IndexRead {
+class Insights {
  public:
   // The period is the present week, from Monday in UTC, and the weeks before it.
   Insights(const ApiRequest& call, std::uint32_t weeks, std::optional<TeamFilter> team)
@@ -54,8 +53,8 @@ class Insights final : public IndexRead {
     since_ = users::start_of_week(now_) - std::chrono::weeks(weeks - 1);
   }
 
-  bool read(IncidentIndex& index) override {
-    std::size_t count = 0;
+  bool read(IncidentIndex& index, Budget& budget) {
+    bool exhausted = true;
     std::vector<PagedPerson> paged;
     index.scan(IncidentIndex::Range::kAll, std::string(position_), [&](const IndexEntry& entry) {
       const IncidentSummary summary = entry.summary();
@@ -63,16 +62,17 @@ class Insights final : public IndexRead {
           may_see(caller_, summary, context_.settings())) {
         add(summary, paged);
       }
-      if (++count == kInsightEntriesPerSlice) position_ = entry.key;
-      return count < kInsightEntriesPerSlice;
+      exhausted = budget.spend(Budget::kRow);
+      if (!exhausted) position_ = entry.key;
+      return exhausted;
     });
     // Time zones are in the store, which a scan must not use.
     for (const PagedPerson& one : paged)
       people_[one.user].at_night += clocks_.is_night(one.user, one.at) ? 1 : 0;
-    return count < kInsightEntriesPerSlice;
+    return exhausted;
   }
 
-  nlohmann::json answer(const Settings& settings) override {
+  nlohmann::json answer(const Settings& settings) {
     nlohmann::json out = {{"since", timestamp_text(since_)},
                           {"time_to_acknowledge", spread_of(to_acknowledge_)},
                           {"time_to_resolve", spread_of(to_resolve_)},
@@ -149,12 +149,12 @@ class Insights final : public IndexRead {
 
 }  // namespace
 
-IndexReadResult compute_insights(const ApiRequest& call) {
+void compute_insights(LiveIndex& index, const ApiRequest& call, const Respond& respond) {
   const Inputs in(call);
   std::optional<TeamFilter> team = in.team(in["team"]);
   const std::uint32_t weeks = Inputs::count(in["weeks"], 12, kInsightWeeksMax);
-  if (auto refusal = in.refusal()) return *refusal;
-  return std::unique_ptr<IndexRead>(std::make_unique<Insights>(call, weeks, std::move(team)));
+  if (auto refusal = in.refusal()) return respond(*refusal);
+  index.answer(std::make_shared<Insights>(call, weeks, std::move(team)), respond);
 }
 
 }  // namespace slack::api

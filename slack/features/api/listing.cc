@@ -2,22 +2,20 @@
 #include <algorithm>
 
 #include "slack/domain/people/local_time.h"
-#include "slack/features/api/index_read.h"
 #include "slack/features/api/inputs.h"
+#include "slack/features/api/lists.h"
 #include "slack/features/api/render.h"
 
 namespace slack::api {
 namespace {
 
-constexpr std::size_t kListedEntriesPerSlice = 10'000;
-constexpr std::size_t kSearchedIncidentsPerSlice = 500;
 constexpr std::size_t kMatchesShownMax = 3;
 
 // Indexed by PassageKind.
 constexpr std::string_view kPassageNames[] = {"name",   "title", "postmortem", "task",
                                               "update", "note",  "message",    "alert"};
 
-class Listing final : public IndexRead {
+class Listing {
  public:
   Listing(const ApiRequest& call, const Inputs& in)
       : context_(call.context),
@@ -47,10 +45,10 @@ class Listing final : public IndexRead {
     if (!position_.starts_with('o')) in["after"].fail("expected the \"next\" of a page");
   }
 
-  bool read(IncidentIndex& index) override {
+  bool read(IncidentIndex& index, Budget& budget) {
     if (!version_) version_ = index.version();
     std::vector<Found> candidates;
-    const bool exhausted = find_candidates(index, candidates);
+    const bool exhausted = find_candidates(index, budget, candidates);
     for (Found& one : candidates) {
       if (!was_paged(one.summary)) continue;
       if (!query_.empty() && !query_.matches(index.searched_text(one.name))) continue;
@@ -62,7 +60,7 @@ class Listing final : public IndexRead {
     return exhausted;
   }
 
-  nlohmann::json answer(const Settings& settings) override {
+  nlohmann::json answer(const Settings& settings) {
     Renderer render(context_, settings);
     nlohmann::json incidents = nlohmann::json::array();
     for (Found& one : found_) {
@@ -90,23 +88,23 @@ class Listing final : public IndexRead {
   };
 
   // Applies the filters that need no other row. Returns whether the index has no more entries.
-  bool find_candidates(IncidentIndex& index, std::vector<Found>& candidates) {
+  bool find_candidates(IncidentIndex& index, Budget& budget, std::vector<Found>& candidates) {
     using Range = IncidentIndex::Range;
     const Range range = !state_                          ? Range::kAll
                         : state_ == IncidentState::kOpen ? Range::kOpen
                                                          : Range::kNotOpen;
-    const std::size_t wanted = position_.empty() ? limit_ + 1 : kSearchedIncidentsPerSlice;
-    std::size_t count = 0;
+    const std::size_t wanted = position_.empty() ? limit_ + 1 : SIZE_MAX;
     bool exhausted = true;
     index.scan(range, std::string(position_), [&](const IndexEntry& entry) {
       if (query_.may_match(entry.search_filter)) {
         IncidentSummary summary = entry.summary();
         if (matches(summary) && may_see(caller_, summary, context_.settings())) {
+          budget.spend(Budget::kDocument);
           candidates.push_back(
               {std::string(entry.key), std::string(entry.name), std::move(summary)});
         }
       }
-      exhausted = ++count < kListedEntriesPerSlice && candidates.size() < wanted;
+      exhausted = budget.spend(Budget::kRow) && candidates.size() < wanted;
       if (!exhausted) position_ = entry.key;
       return exhausted;
     });
@@ -163,11 +161,11 @@ class Listing final : public IndexRead {
 
 }  // namespace
 
-IndexReadResult list_incidents(const ApiRequest& call) {
+void list_incidents(LiveIndex& index, const ApiRequest& call, const Respond& respond) {
   const Inputs in(call);
-  std::unique_ptr<IndexRead> listing = std::make_unique<Listing>(call, in);
-  if (auto refusal = in.refusal()) return *refusal;
-  return listing;
+  const auto listing = std::make_shared<Listing>(call, in);
+  if (auto refusal = in.refusal()) return respond(*refusal);
+  index.answer(listing, respond);
 }
 
 }  // namespace slack::api

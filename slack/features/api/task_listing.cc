@@ -6,16 +6,14 @@
 #include "slack/base/text/calendar.h"
 #include "slack/domain/incident/grammar/command.h"
 #include "slack/domain/people/people_list.h"
-#include "slack/features/api/index_read.h"
 #include "slack/features/api/inputs.h"
+#include "slack/features/api/lists.h"
 #include "slack/features/api/render.h"
 
 namespace slack::api {
 namespace {
 
-constexpr std::size_t kTaskRowsPerSlice = 1'000;
-
-class TaskListing final : public IndexRead {
+class TaskListing {
  public:
   TaskListing(const ApiRequest& call, const Inputs& in)
       : context_(call.context),
@@ -30,21 +28,21 @@ class TaskListing final : public IndexRead {
     if (after_.empty()) in["after"].fail("expected the \"next\" of a page");
   }
 
-  bool read(IncidentIndex& index) override {
+  bool read(IncidentIndex& index, Budget& budget) {
     if (!version_) version_ = index.version();
-    std::size_t count = 0;
+    bool exhausted = true;
     index.scan_tasks(std::string(position_), [&](std::string_view name, const IncidentTasks& row) {
       const bool wanted = !follow_up_ || *follow_up_ == has_follow_ups(row.summary);
       if (wanted && may_see(caller_, row.summary, context_.settings())) {
         for (const OpenTask& task : row.tasks) consider(name, row.summary, task);
       }
       position_ = name;
-      return ++count < kTaskRowsPerSlice;
+      return exhausted = budget.spend(Budget::kDocument);
     });
-    return count < kTaskRowsPerSlice;
+    return exhausted;
   }
 
-  nlohmann::json answer(const Settings& settings) override {
+  nlohmann::json answer(const Settings& settings) {
     const bool has_more = first_.size() > limit_;
     if (has_more) first_.erase(std::prev(first_.end()));
     Renderer render(context_, settings);
@@ -112,11 +110,11 @@ class TaskListing final : public IndexRead {
 
 }  // namespace
 
-IndexReadResult list_tasks(const ApiRequest& call) {
+void list_tasks(LiveIndex& index, const ApiRequest& call, const Respond& respond) {
   const Inputs in(call);
-  std::unique_ptr<IndexRead> listing = std::make_unique<TaskListing>(call, in);
-  if (auto refusal = in.refusal()) return *refusal;
-  return listing;
+  const auto listing = std::make_shared<TaskListing>(call, in);
+  if (auto refusal = in.refusal()) return respond(*refusal);
+  index.answer(listing, respond);
 }
 
 }  // namespace slack::api

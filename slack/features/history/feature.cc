@@ -1,7 +1,6 @@
 #include "slack/features/history/feature.h"
 
 #include <algorithm>
-#include <deque>
 #include <nlohmann/json.hpp>
 
 #include "slack/base/text/calendar.h"
@@ -14,7 +13,7 @@ namespace slack::history {
 namespace {
 
 constexpr std::string_view kKeepEndedDocument = "config/incident/safeguards";
-constexpr std::size_t kWaitingQueriesMax = 64;
+constexpr LongKind kFiringQueries{"this peer cannot search now; try another peer"};
 constexpr std::chrono::seconds kIndexPatience{1};
 constexpr std::size_t kRecentFiringsMax = 5000;  // Slack's `why` must answer at once.
 
@@ -96,39 +95,28 @@ class HistoryFeature final : public Feature {
     return index_->oldest_row();
   }
 
-  std::optional<crdt::Instant> tick(FeatureContext& context) override {
-    if (waiting_.empty()) return index_->tick();
-    const crdt::Instant now = context.now().steady;
-    Waiting& first = waiting_.front();
-    if (!first.is_partial) {
-      index_->hurry();
-      std::ignore = index_->tick();
-      if (index_->is_current() || now >= first.starts_by) first.is_partial = !index_->is_current();
-    }
-    if (first.is_partial && first.query->read(*index_)) {
-      nlohmann::json body = first.query->answer();
-      body["partial"] = *first.is_partial;
-      first.respond(json_response(body));
-      waiting_.pop_front();
-    }
-    return now + work::kSlicePause;
-  }
+  std::optional<crdt::Instant> tick(FeatureContext&) override { return index_->tick(); }
 
  private:
-  struct Waiting {
-    std::unique_ptr<FiringQuery> query;
-    Respond respond;
-    crdt::Instant starts_by;
-    std::optional<bool> is_partial{};  // Set when it begins to read.
-  };
-
   void ask(decltype(&make_search) make, const RouteRequest& request, const Respond& respond) {
-    auto query = make(*context_, request.caller);
+    const std::shared_ptr<FiringQuery> query = make(*context_, request.caller);
     if (const auto read = query->read_parameters(request.query); !read)
       return respond(error_response(400, read.error().message));
-    if (context_->read_only() || waiting_.size() == kWaitingQueriesMax)
-      return respond(error_response(503, "this peer cannot search now; try another peer"));
-    waiting_.push_back({std::move(query), respond, context_->now().steady + kIndexPatience});
+    auto part = [this, query, starts_by = context_->now().steady + kIndexPatience,
+                 is_partial = std::optional<bool>()](
+                    Budget& budget) mutable -> std::optional<RouteResponse> {
+      if (!is_partial) {  // It has not begun to read.
+        index_->hurry();
+        if (!index_->is_current() && !context_->read_only() && context_->now().steady < starts_by)
+          return std::nullopt;
+        is_partial = !index_->is_current();
+      }
+      if (!query->read(*index_, budget)) return std::nullopt;
+      nlohmann::json body = query->answer();
+      body["partial"] = *is_partial;
+      return json_response(body);
+    };
+    in_parts(*context_, kFiringQueries, respond, std::move(part));
   }
 
   std::string last_alert_of(const std::set<std::string>& ids) {
@@ -148,7 +136,6 @@ class HistoryFeature final : public Feature {
   std::shared_ptr<alerts::PageDirectory> directory_;
   FeatureContext* context_ = nullptr;
   std::unique_ptr<FiringIndex> index_;
-  std::deque<Waiting> waiting_;
 };
 
 }  // namespace

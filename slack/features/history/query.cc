@@ -49,11 +49,11 @@ bool FiringQuery::is_in_scope(const FiringRow& row) const {
          });
 }
 
-bool FiringQuery::read(FiringIndex& index) {
+bool FiringQuery::read(FiringIndex& index, Budget& budget) {
   constexpr std::size_t kRowsPerRead = 250;
-  constexpr int kReadsPerSlice = 24;
-  for (int i = 0; i < kReadsPerSlice; ++i) {
+  while (budget.left() > 0) {
     auto rows = index.read(position, kRowsPerRead);
+    budget.spend(rows.size() * Budget::kRow);
     for (auto& [key, row] : rows) {
       position = std::move(key);
       row.heading.service = present_service_(row.heading.service);

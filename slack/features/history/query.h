@@ -9,7 +9,7 @@
 #include "slack/domain/alert/access.h"
 #include "slack/domain/oncall/names.h"
 #include "slack/features/history/index.h"
-#include "slack/runtime/feature/route.h"
+#include "slack/runtime/feature/long_work.h"
 
 namespace slack::history {
 
@@ -22,7 +22,7 @@ class FiringQuery {
   // Reads the parameters. The error is for the user.
   [[nodiscard]] crdt::Result<void> read_parameters(const Form& form);
   // Reads a slice. Returns true when it has read enough.
-  [[nodiscard]] bool read(FiringIndex& index);
+  [[nodiscard]] bool read(FiringIndex& index, Budget& budget);
   [[nodiscard]] virtual nlohmann::json answer() = 0;
 
  protected:

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "slack/runtime/feature/long_work.h"
 #include "slack/runtime/feature/packed.h"
 #include "slack/runtime/work/key_scan.h"
 #include "slack/runtime/work/schedule.h"
@@ -12,7 +13,7 @@ namespace {
 
 // About 1 ms, which leaves half of each kSlicePause to requests.
 constexpr Work kWorkPerSlice = 800;
-constexpr Work kSharesPerStep = 256;
+constexpr LongKind kModelQueries{"too many queries are waiting"};
 // A failed read restarts the replica. This keeps that from being a busy loop.
 constexpr std::chrono::seconds kFirstSliceAfter{2};
 // A round reads the whole history of each changed incident, so costly rounds are made rarer.
@@ -66,56 +67,51 @@ Freshness ReadModels::freshness_of(const Waiting& waiting) const {
 }
 
 crdt::Result<void> ReadModels::ask(Query query) {
-  if (queries_.size() == kQueriesMax) return crdt::Error("too many queries are waiting");
   const ModelBuild* build = replayer_->build_of(query.model);
   if (build == nullptr) return crdt::Error("this peer does not run the model");
   const crdt::Instant until = context_->now().steady + query.patience;
-  queries_.push_back({std::move(query), build->generation, context_->log_head(), until});
-  return {};
+  wanted_row_ = context_->log_head();
+  Waiting waiting{std::move(query), build->generation, *wanted_row_, until};
+  if (context_->queue_long(kModelQueries,
+                           std::bind_front(&ReadModels::advance, this, std::move(waiting))))
+    return {};
+  return crdt::Error(std::string(kModelQueries.refusal));
 }
 
-std::optional<Work> ReadModels::step_query() {
-  auto ready = std::ranges::find_if(queries_, [](const Waiting& one) { return !!one.freshness; });
-  if (ready == queries_.end()) {
-    ready = std::ranges::find_if(queries_, [&](const Waiting& one) {
-      return one.until <= context_->now().steady || !freshness_of(one).partial();
-    });
-    if (ready == queries_.end()) return std::nullopt;
-    ready->freshness = freshness_of(*ready);
+bool ReadModels::advance(Waiting& waiting, Budget& budget) {
+  if (!waiting.freshness) {
+    if (context_->now().steady < waiting.until && freshness_of(waiting).partial()) return false;
+    waiting.freshness = freshness_of(waiting);
   }
-  const crdt::Bytes build = share_rows(ready->generation);
-  const std::string& installation = ready->query.installation;
-  Work work = 0;
+  const crdt::Bytes build = share_rows(waiting.generation);
+  const std::string& installation = waiting.query.installation;
   std::vector<std::string> corrupt;
-  context_->local_rows().scan(installation.empty() ? build : build + installation + '/',
-                              crdt::Bytes(ready->read),
-                              [&](crdt::BytesView key, const crdt::Result<crdt::BytesView>& share) {
-                                if (!share || !add_share(ready->query, *share))
-                                  corrupt.emplace_back(key.substr(build.size()));
-                                ready->read = key;
-                                work += 1 + (share ? static_cast<Work>(share->size() / 64) : 0);
-                                return work < kSharesPerStep;
-                              });
+  context_->local_rows().scan(
+      installation.empty() ? build : build + installation + '/', crdt::Bytes(waiting.read),
+      [&](crdt::BytesView key, const crdt::Result<crdt::BytesView>& share) {
+        if (!share || !add_share(waiting.query, *share))
+          corrupt.emplace_back(key.substr(build.size()));
+        waiting.read = key;
+        return budget.spend(Budget::kRow * (1 + (share ? share->size() / 64 : 0)));
+      });
   for (const std::string& incident : corrupt) replayer_->refold(incident);
-  if (!ready->freshness->partial() && !corrupt.empty())
-    ready->freshness = {ModelState::kCatchingUp};
-  if (work >= kSharesPerStep) return work;
-  if (std::exchange(ready->query.with_default, false)) {
-    ready->query.installation = kDefaultWorkspace;
-    ready->read.clear();
-    return work + 1;
+  if (!waiting.freshness->partial() && !corrupt.empty())
+    waiting.freshness = {ModelState::kCatchingUp};
+  if (budget.left() == 0) return false;
+  if (std::exchange(waiting.query.with_default, false)) {
+    waiting.query.installation = kDefaultWorkspace;
+    waiting.read.clear();
+    return advance(waiting, budget);
   }
-  const Waiting finished = std::move(*ready);
-  queries_.erase(ready);
-  const Freshness now = freshness_of(finished);
-  finished.query.done(now.state == ModelState::kBackFilling ? now : *finished.freshness);
-  return work + 1;
+  const Freshness now = freshness_of(waiting);
+  waiting.query.done(now.state == ModelState::kBackFilling ? now : *waiting.freshness);
+  return true;
 }
 
 void ReadModels::run_replayer(Work budget) {
-  const auto uncovered = [&](const Waiting& one) { return !replayer_->covers(one.row); };
   while (budget > 0 && context_->now().steady >= paused_until_) {
-    if (std::ranges::any_of(queries_, uncovered)) replayer_->start_round();
+    if (wanted_row_ && replayer_->covers(*wanted_row_)) wanted_row_.reset();
+    if (wanted_row_) replayer_->start_round();
     if (!replayer_->busy()) return;
     const auto work = replayer_->step();
     if (!work) paused_until_ = context_->now().steady + work::kRepairWait;
@@ -143,7 +139,7 @@ std::optional<crdt::Instant> ReadModels::tick() {
   const crdt::Instant now = context_->now().steady;
   if (!next_slice_) next_slice_ = now + kFirstSliceAfter;
   if (now < *next_slice_) return next_slice_;
-  if (catalog_stale_ && !refresh_catalog() && queries_.empty()) {
+  if (catalog_stale_ && !refresh_catalog() && !wanted_row_) {
     return next_slice_ = now + work::kRepairWait;
   }
   if (next_round_ && *next_round_ <= now) {
@@ -151,11 +147,9 @@ std::optional<crdt::Instant> ReadModels::tick() {
     recent_work_ = 0;
     replayer_->start_round();
   }
-  if (replayer_->busy() || !queries_.empty()) {
+  if (replayer_->busy() || wanted_row_) {
     run_replayer(kWorkPerSlice);
-    Work budget = kWorkPerSlice;
-    while (const auto work = budget > 0 ? step_query() : std::nullopt) budget -= *work;
-    if (queries_.empty() && now < paused_until_) return paused_until_;
+    if (now < paused_until_) return paused_until_;
     return next_slice_ = now + work::kSlicePause;
   }
   if (!next_round_ && !replayer_->covers(context_->log_head())) {

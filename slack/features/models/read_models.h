@@ -4,7 +4,6 @@
 // query.
 #pragma once
 
-#include <deque>
 #include <optional>
 
 #include "slack/domain/incident/fold/stats_source.h"
@@ -14,8 +13,6 @@ namespace slack::models {
 
 class ReadModels final : public StatsSource {
  public:
-  static constexpr std::size_t kQueriesMax = 64;
-
   // The context must outlive this object.
   void start(FeatureContext& context) { context_ = &context; }
   [[nodiscard]] FeatureContext& context() const { return *context_; }
@@ -26,7 +23,7 @@ class ReadModels final : public StatsSource {
   // Of the model as a whole, without waiting for recent changes. REQUIRES a successful catalog().
   [[nodiscard]] Freshness freshness_of(std::string_view model) const;
 
-  // Calls the query's functions during later ticks. Fails if too many queries are waiting.
+  // Calls the query's functions later. Fails if too many queries are waiting.
   // REQUIRES that catalog() has just succeeded.
   [[nodiscard]] crdt::Result<void> ask(Query query);
   void ask_stats(const StatsRequest& request, std::function<void(StatsAnswer)> done) override;
@@ -46,13 +43,13 @@ class ReadModels final : public StatsSource {
   [[nodiscard]] crdt::Result<void> refresh_catalog();
   [[nodiscard]] Freshness freshness_of(const Waiting& waiting) const;
   void run_replayer(Work budget);
-  // Returns nothing if no query is ready to read.
-  [[nodiscard]] std::optional<Work> step_query();
+  // Returns whether the query is answered.
+  [[nodiscard]] bool advance(Waiting& waiting, Budget& budget);
 
   FeatureContext* context_ = nullptr;
   std::optional<Replayer> replayer_;
   bool catalog_stale_ = true;
-  std::deque<Waiting> queries_;
+  std::optional<std::uint64_t> wanted_row_;  // A query waits for the replayer to get there.
   std::optional<crdt::Instant> next_slice_;
   crdt::Instant paused_until_ = crdt::Instant::min();  // The replayer waits for a repair.
   std::optional<crdt::Instant> next_round_;

@@ -162,14 +162,13 @@ class PagingFeature final : public Feature {
     parts_->accounts.update();
     for (const std::string& key : std::exchange(changed_settings_, {}))
       changes::carry_across_renames(context, key);
-    std::optional<crdt::Instant> deadline = long_replies_.tick(now);
     if (const auto starts_at = parts_->turns.starts_at())
-      return std::min(*starts_at, deadline.value_or(now + work::kPollEvery / 5));
+      return std::min(*starts_at, now + work::kPollEvery / 5);
     if (std::exchange(needs_key_, false)) ensure_ticket_key(context);
     for (const std::string& entry : std::exchange(changed_people_, {})) {
       for (const std::string& user : ids_of_entry(entry)) remove_replaced_contacts(context, user);
     }
-    keep_earliest(deadline, parts_->provider_setup.tick());
+    std::optional<crdt::Instant> deadline = parts_->provider_setup.tick();
     keep_earliest(deadline, parts_->alert_pager.tick());
     keep_earliest(deadline, parts_->escalator.tick());
     keep_earliest(deadline, parts_->handoffs.tick());
@@ -296,10 +295,6 @@ class PagingFeature final : public Feature {
         serve(parts_->test_pages, call, respond);
       });
     };
-    const auto get_alerts = [this](const OnCallRequest& call, const Respond& respond) {
-      // A peer that takes no alerts may get no ticks.
-      long_replies_.start(begin_alert_list(call), respond, call.context.takes_alerts());
-    };
     return {
         {"GET", "/api/v1/people/{}/contacts", Access::kResponder, "Read contacts",
          member(get_contacts), lenient()},
@@ -364,7 +359,6 @@ class PagingFeature final : public Feature {
 
   std::shared_ptr<alerts::PageDirectory> directory_;
   std::unique_ptr<PagingParts> parts_;
-  work::LongReplies long_replies_;
   std::set<std::string> changed_people_;
   std::set<std::string> changed_settings_;
   std::set<std::string> queued_news_;

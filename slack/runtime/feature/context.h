@@ -25,12 +25,17 @@
 
 namespace slack {
 
+class Budget;
 class SlackServices;
 struct AuditEvent;
+struct LongKind;
 
 // Returns false to end the scan.
 using RecordVisitor = std::function<bool(crdt::BytesView key, crdt::BytesView value)>;
 using LogVisitor = std::function<bool(std::uint64_t row, const crdt::LogRow& touched)>;
+
+// Does a part of a long request, and returns whether that is finished. See long_work.h.
+using LongWork = std::function<bool(Budget&)>;
 
 // The UUID that marks a request's log lines on all peers. Zero stands for none.
 using TraceId = crdt::RequestId;
@@ -147,6 +152,10 @@ class FeatureContext {
   [[nodiscard]] virtual ClusterView cluster() const = 0;
   // Returns the names of the cluster's members, this peer's first.
   [[nodiscard]] virtual std::vector<std::string> peer_names() const { return {""}; }
+
+  // Adds work for the current request to the replica's queue, which drops it if the client leaves.
+  // Returns false if too much of its kind is waiting.
+  [[nodiscard]] virtual bool queue_long(const LongKind& kind, LongWork work) = 0;
 
   // The request that the feature is processing.
   [[nodiscard]] virtual TraceId trace() const = 0;

@@ -10,19 +10,20 @@ namespace slack {
 
 Findings HealthCheck::run(const std::function<nlohmann::json(const std::string&)>& get) const {
   Findings all;
-  std::string target(path);
-  for (;;) {
-    const nlohmann::json response = get(target);
-    if (!response.is_object()) {
-      all.push_back(failed_check_finding(
-          path, response.is_string() ? response.get<std::string>() : "the response is invalid"));
-      return all;
-    }
-    for (Finding& finding : check(response)) all.push_back(std::move(finding));
-    const std::string next = string_at(response, "next");
-    if (!is_paged || next.empty()) return all;
-    target = std::string(path) + '&' + form_encode("after", next);
+  for (std::string target(path); !target.empty();) target = take(get(target), all);
+  return all;
+}
+
+std::string HealthCheck::take(const nlohmann::json& response, Findings& all) const {
+  if (!response.is_object()) {
+    all.push_back(failed_check_finding(
+        path, response.is_string() ? response.get<std::string>() : "the response is invalid"));
+    return "";
   }
+  for (Finding& finding : check(response)) all.push_back(std::move(finding));
+  const std::string next = string_at(response, "next");
+  if (!is_paged || next.empty()) return "";
+  return std::string(path) + '&' + form_encode("after", next);
 }
 
 void Hooks::add(const Hooks& other) {

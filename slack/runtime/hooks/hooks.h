@@ -166,6 +166,8 @@ struct HealthCheck {
 
   // If the request fails, `get` returns null or the reason as a string. That is a problem too.
   [[nodiscard]] Findings run(const std::function<nlohmann::json(const std::string&)>& get) const;
+  // One round of run(). Returns the target of the next request, or "" if there is none.
+  [[nodiscard]] std::string take(const nlohmann::json& response, Findings& all) const;
 };
 
 struct Hooks {

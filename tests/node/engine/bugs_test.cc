@@ -3,6 +3,7 @@
 
 #include "crdt/base/check.h"
 #include "slack/features.h"
+#include "slack/runtime/feature/long_work.h"
 #include "slack/workspace/feature/slack_feature.h"
 #include "tests/node/replica/paging/pager.h"
 
@@ -38,6 +39,14 @@ class BuggyFeature final : public slack::SlackFeature {
     if (how == "tick" || how == "later") {
       fails_at_ = context_->now().steady + (how == "later" ? 100ms : 0ms);
       return;
+    }
+    if (how == "part") {
+      static constexpr slack::LongKind kKind{"too many"};
+      return slack::in_parts(*context_, kKind, respond, [parts = 0](slack::Budget&) mutable {
+        ++parts;
+        CHECK(parts < 3);
+        return std::nullopt;
+      });
     }
     store(how);
     respond(slack::json_response(context_->document_keys("bugs/", "", 10)));
@@ -135,6 +144,11 @@ TEST_F(HandlerBugs, AFailureInALaterBatchEndsTheWaitingRequest) {
   }
   EXPECT_THAT(cluster.notices(0), Contains(HasSubstr("in a tick")));
   EXPECT_EQ(cluster.ask(0, post("after")).body, R"(["bugs/after"])");
+}
+
+TEST_F(HandlerBugs, ALaterPartOfALongRequestFailsThatRequest) {
+  for (int i = 0; i < 2; ++i) EXPECT_EQ(status_of("part"), 500);
+  EXPECT_THAT(cluster.notices(0), Contains(HasSubstr("bug: POST /api/v1/bugs/part")).Times(1));
 }
 
 TEST_F(HandlerBugs, ARepeatDoesNotRunForAMinute) {

@@ -75,8 +75,9 @@ class DeliveryRequest {
         dry_run_(style_.api == DeliveryStyle::kDryRun),
         source_(find_source()) {}
 
-  std::optional<RouteResponse> operator()() {
+  std::optional<RouteResponse> operator()(Budget& budget) {
     if (queued_keys_.empty()) return begin();
+    budget.spend(Budget::kTurn);
     const auto config = setup_.config();
     auto response = config ? store_part(**config) : refuse(503, config.error().message);
     if (!response) return std::nullopt;
@@ -355,7 +356,7 @@ std::vector<Route> delivery_routes(
     });
   };
   const auto request_status = [](IntakeSetup&, const RouteRequest& request) {
-    return [&request] { return serve_opsgenie_request_status(request); };
+    return [&request](Budget&) { return serve_opsgenie_request_status(request); };
   };
   const QueryNames waits = lenient({"wait", "timeout"});
   std::vector<Route> routes{

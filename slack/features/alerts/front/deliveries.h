@@ -4,13 +4,13 @@
 #include <vector>
 
 #include "slack/features/alerts/front/intake_setup.h"
+#include "slack/runtime/feature/long_work.h"
 #include "slack/runtime/feature/route.h"
-#include "slack/runtime/work/long_replies.h"
 
 namespace slack::alerts {
 
 // A large group or list takes several parts. The first part uses the request.
-using BeginDelivery = std::function<work::ReplyInParts(IntakeSetup&, const RouteRequest&)>;
+using BeginDelivery = std::function<ReplyInParts(IntakeSetup&, const RouteRequest&)>;
 
 [[nodiscard]] std::vector<Route> delivery_routes(
     const std::function<RouteHandler(const BeginDelivery&)>& handler_for);

@@ -24,7 +24,9 @@ namespace slack::paging {
 namespace {
 
 constexpr std::size_t kListedAlertsLimit = 20'000;  // Twice a very large storm.
-constexpr std::size_t kAlertsListedAtOnce = 100;
+constexpr LongKind kAlertLists{
+    "this peer is writing too many long lists; try again, or set a lower limit",
+    LongKind::Order::kOneByOne};
 constexpr std::array<std::string_view, 3> kAlertStateNames{"firing", "resolved", "closed"};
 
 nlohmann::json or_null(std::string_view text) {
@@ -86,11 +88,10 @@ class AlertLister {
     return {query, candidates(query)};
   }
 
-  std::optional<RouteResponse> continue_list(PartialAlertList& list) {
+  std::optional<RouteResponse> continue_list(PartialAlertList& list, Budget& budget) {
     const AlertQuery& query = list.query;
     const std::size_t total = std::min(list.keys.size(), query.limit);
-    for (const std::size_t end = std::min(total, list.done + kAlertsListedAtOnce);
-         list.done < end;) {
+    for (; list.done < total && budget.left() > 0; budget.spend(Budget::kItem)) {
       const auto alert = render(list.keys[list.done++], false, query.service);
       if (!alert) return repairing();
       if (alert->is_null() || (!query.state.empty() && alert->at("state") != query.state)) continue;
@@ -304,18 +305,24 @@ RouteResponse post_alert_command(const OnCallRequest& call) {
   return AlertLister(call.watch, call.request.caller).run_command(call);
 }
 
-work::ReplyInParts begin_alert_list(const OnCallRequest& call) {
-  const auto at_once = [](RouteResponse done) { return [done = std::move(done)] { return done; }; };
+ReplyInParts begin_alert_list(const OnCallRequest& call) {
+  const auto at_once = [](RouteResponse done) {
+    return [done = std::move(done)](Budget&) { return done; };
+  };
   const RouteRequest& request = call.request;
   if (call.watch.config() == nullptr) return at_once(repairing_rules());
   AlertLister lister(call.watch, request.caller);
   const auto query = read_alert_query(call.context, request.query);
   if (!query) return at_once(error_response(400, query.error().message));
   if (query->mine) return at_once(lister.list_own(call, query->mine.value(), query->limit));
-  return
-      [&watch = call.watch, caller = request.caller, list = lister.begin_list(*query)]() mutable {
-        return AlertLister(watch, caller).continue_list(list);
-      };
+  return [&watch = call.watch, caller = request.caller,
+          list = lister.begin_list(*query)](Budget& budget) mutable {
+    return AlertLister(watch, caller).continue_list(list, budget);
+  };
+}
+
+void get_alerts(const OnCallRequest& call, const Respond& respond) {
+  now_or_in_parts(call.context, kAlertLists, respond, begin_alert_list(call));
 }
 
 }  // namespace slack::paging

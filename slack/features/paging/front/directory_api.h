@@ -5,6 +5,6 @@
 
 namespace slack::paging {
 
-[[nodiscard]] RouteResponse get_directory(const OnCallRequest& call);
+void get_directory(const OnCallRequest& call, const Respond& respond);
 
 }  // namespace slack::paging

@@ -45,7 +45,8 @@ std::string alert_state_markup(const nlohmann::json& alert) {
 
 RouteResponse whole_alert_list(const OnCallRequest& call) {
   for (const auto next_part = begin_alert_list(call);;) {
-    if (auto response = next_part()) return *std::move(response);
+    Budget budget;
+    if (auto response = next_part(budget)) return *std::move(response);
   }
 }
 

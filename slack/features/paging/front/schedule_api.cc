@@ -22,6 +22,7 @@
 #include "slack/domain/people/people.h"
 #include "slack/domain/people/person_json.h"
 #include "slack/features/paging/front/contact_api.h"
+#include "slack/features/paging/front/setup_report.h"
 #include "slack/features/paging/front/swap_api.h"
 
 namespace slack::paging {
@@ -84,16 +85,15 @@ nlohmann::json shifts_json(const std::vector<Shift>& shifts) {
 }
 
 // A person sees what they can repair, and what everyone should know.
-bool concerns_caller(const OnCallRequest& call, const Finding& finding) {
-  const Caller& caller = call.request.caller;
+bool concerns_caller(OnCallSetup& setup, const Caller& caller, const Finding& finding) {
   if (caller.role != Role::kResponder || caller.user.empty() || finding.about == caller.user)
     return true;
   if (finding.code == "unattended-alerts" || finding.code == "in-maintenance") return true;
   const std::string family = finding.about.substr(0, finding.about.rfind('/') + 1);
   const std::string name = finding.about.substr(family.size());
-  Teams teams(call.setup);
+  Teams teams(setup);
   if (family == kScheduleKeys &&
-      std::ranges::count(call.setup.schedule(name).value_or(Schedule()).people(), caller.user) > 0)
+      std::ranges::count(setup.schedule(name).value_or(Schedule()).people(), caller.user) > 0)
     return true;
   if (!PersonId(finding.about).is_person())
     return !family.empty() && teams.may_edit(caller, family, name);
@@ -101,6 +101,21 @@ bool concerns_caller(const OnCallRequest& call, const Finding& finding) {
     return teams.find(team).value_or(Team()).members.contains(finding.about);
   });
 }
+
+struct WarningsReport : SetupReport {
+  using SetupReport::SetupReport;
+
+  void add(const Finding& finding) {
+    if (!concerns_caller(setup, caller, finding)) return;
+    body["warnings"].push_back({{"code", finding.code},
+                                {"message", finding.message},
+                                {"remedy", finding.remedy},
+                                {"urgent", finding.is_problem}});
+  }
+
+  std::optional<alerts::AlertConfig> config;
+  Findings findings;
+};
 
 bool may_change(const OnCallRequest& call, const Schedule& schedule) {
   const Caller& caller = call.request.caller;
@@ -324,8 +339,11 @@ RouteResponse get_policies(const OnCallRequest& call) {
       {{"policies", std::move(policies)}, {"names", names_json(call.context, people)}});
 }
 
-RouteResponse get_warnings(const OnCallRequest& call) {
-  Findings findings;
+void get_warnings(const OnCallRequest& call, const Respond& respond) {
+  static constexpr LongKind kReviews{"this peer is running too many checks; try again",
+                                     LongKind::Order::kOneByOne, 256};
+  const auto report = std::make_shared<WarningsReport>(call);
+  Findings& findings = report->findings;
   if (const std::size_t count = call.notices.stale_count(); count > 0) {
     findings.push_back({"stale-alerts",
                         count_of(count, "alert") + (count == 1 ? " is" : " are") +
@@ -343,20 +361,15 @@ RouteResponse get_warnings(const OnCallRequest& call) {
   }
   const bool has_unrouted_alert = call.watch.has_unrouted_alert();
   if (const alerts::AlertConfig* config = call.watch.config()) {
-    std::ranges::move(alerts::review_routes(*config, call.setup, has_unrouted_alert),
-                      std::back_inserter(findings));
+    alerts::review_routes(report->steps, report->config.emplace(*config), report->setup,
+                          has_unrouted_alert, findings);
   }
-  std::ranges::move(review_references(call.setup.reader()), std::back_inserter(findings));
-  std::ranges::move(review(call.setup), std::back_inserter(findings));
-  nlohmann::json warnings = nlohmann::json::array();
-  for (const Finding& finding : findings) {
-    if (!concerns_caller(call, finding)) continue;
-    warnings.push_back({{"code", finding.code},
-                        {"message", finding.message},
-                        {"remedy", finding.remedy},
-                        {"urgent", finding.is_problem}});
-  }
-  return json_response({{"warnings", std::move(warnings)}});
+  review_references(report->steps, report->setup.reader(), findings);
+  review(report->steps, report->setup, findings);
+  report->body["warnings"] = nlohmann::json::array();
+  report->steps.for_each([&findings] { return findings; },
+                         std::bind_front(&WarningsReport::add, report.get()));
+  SetupReport::send(report, kReviews, respond);
 }
 
 }  // namespace slack::paging

@@ -34,6 +34,6 @@ inline constexpr std::string_view kOnCallWarningsPath = "/api/v1/on-call/warning
 [[nodiscard]] RouteResponse post_override(const OnCallRequest& call);
 [[nodiscard]] RouteResponse delete_override(const OnCallRequest& call);
 [[nodiscard]] RouteResponse get_policies(const OnCallRequest& call);
-[[nodiscard]] RouteResponse get_warnings(const OnCallRequest& call);
+void get_warnings(const OnCallRequest& call, const Respond& respond);
 
 }  // namespace slack::paging
