@@ -2,7 +2,7 @@
 //
 //   ./run bench company [PART...] [PEOPLE...]
 //
-// The parts are costs, day and routes. support/company.mjs describes the company.
+// The parts are costs, day, reports and routes. support/company.mjs describes the company.
 import assert from "node:assert/strict";
 import { setTimeout as sleep } from "node:timers/promises";
 import { Company, scheduleOf } from "./support/company.mjs";
@@ -11,6 +11,7 @@ import { SAMPLE_NAMES, largestRequests } from "./support/largest_requests.mjs";
 import { range } from "./support/numbered.mjs";
 
 const DAY_MS = 20_000;
+const REPORT_READS = 20;
 const SLOWEST_SHOWN = 15;
 const HOME_SCREEN = ["/alerts?mine=pages&limit=20", "/alerts?mine=teams&limit=5", "/incidents"];
 
@@ -62,6 +63,24 @@ async function day(company) {
   report("  the slowest page", `${delay.toFixed(0)} ms`);
 }
 
+// Each report is read many times in a row, so that alerts arrive during every stage of it.
+async function reports(company) {
+  await company.addProbes();
+  await sleep(5000); // The peer assesses all alerts again after that change.
+  const idle = await company.longestDelayDuring(sleep(3000));
+  report("The slowest page without other requests", `${idle.toFixed(0)} ms`);
+  for (const path of ["/health", "/directory", "/on-call/warnings"]) {
+    const read = async () => {
+      for (let n = 0; n < REPORT_READS; ++n) {
+        const { response } = await company.request("GET", `/api/v1${path}`);
+        assert.equal(response.status, 200, path);
+      }
+    };
+    const delay = await company.longestDelayDuring(read());
+    report(`  during ${path}`, `${delay.toFixed(0)} ms`);
+  }
+}
+
 function filled(path, names) {
   return path
     .replace("{workspace}/{key}", names.incident)
@@ -100,7 +119,7 @@ async function routes(company) {
   }
 }
 
-const parts = { costs, day, routes };
+const parts = { costs, day, reports, routes };
 const chosen = (wanted, all) => {
   const given = process.argv.slice(2).filter(wanted);
   return given.length > 0 ? given : all;
