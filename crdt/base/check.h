@@ -1,5 +1,6 @@
 // CHECK aborts the process if an invariant is broken. It is enabled in every build, so that a bug
 // stops a peer before it writes wrong data, and the simulator can replay the failure from its seed.
+// While a real peer serves a request, it throws instead (crdt/base/throwing_checks.h).
 //
 // Report bad input with a Result (crdt/base/result.h), never with CHECK.
 #pragma once
