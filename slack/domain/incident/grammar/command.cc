@@ -23,40 +23,16 @@ bool holds_any_of(const Command& command) {
 }
 
 struct VerbNamer {
-  std::string_view operator()(const Add&) const { return "add"; }
-  std::string_view operator()(const Update&) const { return "update"; }
+  template <class T>
+  std::string_view operator()(const T&) const {
+    return T::kVerb;
+  }
   std::string_view operator()(const TaskAction& command) const {
     return grammar::name_of(command.action);
   }
-  std::string_view operator()(const Note&) const { return "note"; }
-  std::string_view operator()(const RunPlaybook&) const { return "playbook"; }
-  std::string_view operator()(const Undo&) const { return "undo"; }
-  std::string_view operator()(const Declare&) const { return "declare"; }
-  std::string_view operator()(const ReopenIncident&) const { return "reopen"; }
-  std::string_view operator()(const SetTime&) const { return "correct"; }
-  std::string_view operator()(const SetMark&) const { return "mark"; }
-  std::string_view operator()(const ChangeNote&) const { return "correct"; }
-  std::string_view operator()(const AddToPostmortem&) const { return "postmortem"; }
-  std::string_view operator()(const SetRole&) const { return "role"; }
-  std::string_view operator()(const SetCall&) const { return "call"; }
-  std::string_view operator()(const Publish&) const { return "publish"; }
-  std::string_view operator()(const Snooze&) const { return "snooze"; }
-  std::string_view operator()(const StartPage&) const { return "page"; }
-  std::string_view operator()(const Acknowledge&) const { return "ack"; }
-  std::string_view operator()(const OnCall&) const { return "oncall"; }
   std::string_view operator()(const PagerCommand& command) const {
-    constexpr std::string_view kVerbs[] = {"alerts", "alert",       "why",
-                                           "shifts", "maintenance", "maintenance"};
-    return kVerbs[static_cast<std::size_t>(command.kind)];
+    return PagerCommand::kVerbs[static_cast<std::size_t>(command.kind)];
   }
-  std::string_view operator()(const List&) const { return "list"; }
-  std::string_view operator()(const ShowTask&) const { return "show"; }
-  std::string_view operator()(const ShowPast&) const { return "at"; }
-  std::string_view operator()(const ShowStats&) const { return "stats"; }
-  std::string_view operator()(const OpenForm&) const { return "form"; }
-  std::string_view operator()(const Export&) const { return "export"; }
-  std::string_view operator()(const Help&) const { return "help"; }
-  std::string_view operator()(const Ask&) const { return "ask"; }
 
   std::string_view operator()(const SteerPage& command) const {
     constexpr std::string_view kSteeringVerbs[] = {"escalate", "reassign", "unack", "cancel-page"};
@@ -75,13 +51,7 @@ struct VerbNamer {
   }
 
   std::string_view operator()(const Show& command) const {
-    if (command.report == Report::kPlaybooks) return "playbooks";
-    if (command.report == Report::kSettings) return "settings";
-    if (command.report == Report::kNotes) return "notes";
-    if (command.report == Report::kFollowUps) return "follow-ups";
-    if (command.report == Report::kIncidents) return "incidents";
-    if (command.report == Report::kWebLink) return "web";
-    return command.report == Report::kHealth ? "health" : "board";
+    return grammar::name_of(command.report);
   }
 };
 

@@ -72,6 +72,9 @@ struct TypedTime {
   bool operator==(const TypedTime&) const = default;
 };
 
+[[nodiscard]] std::string to_text(const TaskRef& task);
+[[nodiscard]] std::string to_text(const TypedTime& time);
+
 // --- Commands that change tasks ---
 
 struct Add {
@@ -79,6 +82,7 @@ struct Add {
   std::vector<std::string> users{};
   std::optional<std::string> status{};
 
+  static constexpr std::string_view kVerb = "add";
   bool operator==(const Add&) const = default;
 };
 
@@ -90,6 +94,7 @@ struct Update {
   std::optional<std::string> status{};
   bool reassign = false;  // Also unassigns everyone who is not in `assign`.
 
+  static constexpr std::string_view kVerb = "update";
   bool operator==(const Update&) const = default;
 };
 
@@ -110,6 +115,7 @@ struct Note {
   // Set if no colon marks the end of `at`: the whole text, for when that time is implausible.
   std::string unsplit{};
 
+  static constexpr std::string_view kVerb = "note";
   bool operator==(const Note&) const = default;
 };
 
@@ -118,17 +124,20 @@ struct ChangeNote {
   std::string note;                   // Its number or its id. Empty for the sender's latest.
   std::optional<std::string> text{};  // Absent to remove the note.
 
+  static constexpr std::string_view kVerb = "correct";
   bool operator==(const ChangeNote&) const = default;
 };
 
 struct RunPlaybook {
   std::string name;  // In lower case. It may name no playbook.
 
+  static constexpr std::string_view kVerb = "playbook";
   bool operator==(const RunPlaybook&) const = default;
 };
 
 // Reverts the sender's latest change.
 struct Undo {
+  static constexpr std::string_view kVerb = "undo";
   bool operator==(const Undo&) const = default;
 };
 
@@ -142,6 +151,7 @@ struct Declare {
   std::optional<std::string> lead{};
   Place place = Place::kHere;
 
+  static constexpr std::string_view kVerb = "declare";
   bool operator==(const Declare&) const = default;
 };
 
@@ -157,6 +167,7 @@ struct SetIncident {
 };
 
 struct ReopenIncident {
+  static constexpr std::string_view kVerb = "reopen";
   bool operator==(const ReopenIncident&) const = default;
 };
 
@@ -170,6 +181,7 @@ struct SetTime {
   KeyTime which = KeyTime::kStarted;
   TypedTime time;
 
+  static constexpr std::string_view kVerb = "correct";
   bool operator==(const SetTime&) const = default;
 };
 
@@ -183,6 +195,7 @@ struct SetMark {
   MarkKind kind = MarkKind::kReal;
   std::string original{};  // Of a duplicate: a channel's id, an incident's id, or kPreviousWord.
 
+  static constexpr std::string_view kVerb = "mark";
   bool operator==(const SetMark&) const = default;
 };
 
@@ -191,6 +204,7 @@ struct AddToPostmortem {
   std::string section;  // One of kPostmortemSections.
   std::string text;
 
+  static constexpr std::string_view kVerb = "postmortem";
   bool operator==(const AddToPostmortem&) const = default;
 };
 
@@ -198,12 +212,14 @@ struct SetRole {
   std::string role;  // Plain text in lower case. Never "lead".
   std::string user;  // Empty for nobody.
 
+  static constexpr std::string_view kVerb = "role";
   bool operator==(const SetRole&) const = default;
 };
 
 struct SetCall {
   std::string url;  // Plain text. Empty for none.
 
+  static constexpr std::string_view kVerb = "call";
   bool operator==(const SetCall&) const = default;
 };
 
@@ -218,6 +234,7 @@ struct Snooze {
   std::chrono::seconds duration = std::chrono::hours(1);
   Subject subject = Subject::kUnnamed;
 
+  static constexpr std::string_view kVerb = "snooze";
   bool operator==(const Snooze&) const = default;
 };
 
@@ -227,12 +244,14 @@ struct StartPage {
   std::string name{};
   std::string text{};
 
+  static constexpr std::string_view kVerb = "page";
   bool operator==(const StartPage&) const = default;
 };
 
 struct Acknowledge {
   bool everywhere = false;  // `ack all`: also the sender's pages outside this incident.
 
+  static constexpr std::string_view kVerb = "ack";
   bool operator==(const Acknowledge&) const = default;
 };
 
@@ -262,12 +281,16 @@ struct OnCall {
   std::chrono::minutes duration{0};  // Zero for the rest of the current shift.
   Swap swap = Swap::kNone;           // With kAccept, `user` may say whose request it is.
 
+  static constexpr std::string_view kVerb = "oncall";
   bool operator==(const OnCall&) const = default;
 };
 
 // `alerts`, `alert`, `why`, `shifts` and `maintenance`. Only people can give these.
 struct PagerCommand {
   enum class Kind { kAlerts, kAnswer, kWhy, kShifts, kMaintenance, kEndMaintenance };
+  // Indexed by Kind.
+  static constexpr std::string_view kVerbs[] = {"alerts", "alert",       "why",
+                                                "shifts", "maintenance", "maintenance"};
 
   Kind kind = Kind::kAlerts;
   std::string name{};                // The start of an alert's id, a service, or a window's id.
@@ -288,6 +311,7 @@ struct Publish {
   std::map<std::string, std::string> components{};  // States by component, both as typed.
   std::string update{};  // With kWithdraw: the id of the update, or empty for the latest.
 
+  static constexpr std::string_view kVerb = "publish";
   bool operator==(const Publish&) const = default;
 };
 
@@ -299,12 +323,15 @@ struct List {
   std::vector<std::string> statuses{};
   std::uint32_t page = 1;
 
+  static constexpr std::string_view kVerb = "list";
   bool operator==(const List&) const = default;
 };
 
 struct ShowTask {
   TaskRef task;
 
+  static constexpr std::string_view kVerb = "show";
+  [[nodiscard]] std::string arguments() const { return to_text(task); }
   bool operator==(const ShowTask&) const = default;
 };
 
@@ -320,12 +347,18 @@ struct ShowTimeline {
 struct ShowPast {
   TypedTime time;
 
+  static constexpr std::string_view kVerb = "at";
+  [[nodiscard]] std::string arguments() const { return to_text(time); }
   bool operator==(const ShowPast&) const = default;
 };
 
 struct ShowStats {
   std::chrono::days period{30};  // Zero for all incidents.
 
+  static constexpr std::string_view kVerb = "stats";
+  [[nodiscard]] std::string arguments() const {
+    return period.count() == 0 ? "all" : std::to_string(period.count()) + 'd';
+  }
   bool operator==(const ShowStats&) const = default;
 };
 
@@ -353,6 +386,7 @@ struct OpenForm {
   FormKind kind = FormKind::kAddTask;
   std::optional<TaskRef> task{};  // Of kEditTask.
 
+  static constexpr std::string_view kVerb = "form";
   bool operator==(const OpenForm&) const = default;
 };
 
@@ -361,12 +395,18 @@ enum class ExportFormat { kMarkdown, kJson };
 struct Export {
   ExportFormat format = ExportFormat::kMarkdown;
 
+  static constexpr std::string_view kVerb = "export";
+  [[nodiscard]] std::string arguments() const {
+    return format == ExportFormat::kJson ? "json" : "";
+  }
   bool operator==(const Export&) const = default;
 };
 
 struct Help {
   std::string topic{};  // Empty, or one of help_topics() in slack/domain/incident/grammar/help.h.
 
+  static constexpr std::string_view kVerb = "help";
+  [[nodiscard]] std::string arguments() const { return topic; }
   bool operator==(const Help&) const = default;
 };
 
@@ -383,7 +423,15 @@ struct Ask {
   std::string message;            // Markup: one or two sentences of at most 1,000 characters.
   std::vector<Choice> choices{};  // At most five, the likeliest first.
 
+  static constexpr std::string_view kVerb = "ask";
   bool operator==(const Ask&) const = default;
+};
+
+// A command that only reads. Its text is its verb and its arguments, and its default label is
+// "Show" and that text.
+template <class T>
+concept QueryCommand = requires(const T& command) {
+  command.arguments();
 };
 
 using Command =
@@ -392,8 +440,6 @@ using Command =
                  Snooze, StartPage, Acknowledge, SteerPage, OnCall, PagerCommand, Publish, List,
                  ShowTask, ShowTimeline, ShowPast, ShowStats, OpenForm, Export, Help, Ask>;
 
-[[nodiscard]] std::string to_text(const TaskRef& task);
-[[nodiscard]] std::string to_text(const TypedTime& time);
 // Parses "3", "#3", "7b" or "7b-3f2a".
 [[nodiscard]] std::optional<TaskRef> parse_ref(std::string_view word);
 

@@ -161,7 +161,7 @@ class Guesser {
   [[nodiscard]] bool refers_to_task() const {
     const Verb* verb = task_verb();
     const bool hands =
-        verb != nullptr && (verb->shape == Shape::kAssign || verb->shape == Shape::kReassign);
+        verb != nullptr && (verb->shape() == Shape::kAssign || verb->shape() == Shape::kReassign);
     const auto noun = std::ranges::find_if(tokens_, [&](const Token& token) {
       return is(token, verb == nullptr ? "task" : "task one") &&
              std::ranges::all_of(after(token), is_slight);
@@ -194,7 +194,7 @@ class Guesser {
       act(Action::kDone);
     } else if (has("top")) {
       act(Action::kTop);
-    } else if (verb != nullptr && verb->shape == Shape::kAction) {
+    } else if (verb != nullptr && verb->shape() == Shape::kAction) {
       act(has("off") ? Action::kDrop : verb->action);
     } else if (const auto user = person(); user && *user != kMe) {
       guesses_.emplace_back(Update{.tasks = {*task}, .assign = {*user}});

@@ -42,7 +42,7 @@ std::string folded_name(Tokens tokens) {
 bool is_lead_word(const Token& token) {
   if (token.kind != Kind::kWord) return false;
   const auto found = verbs_called(token.key);
-  return !found.empty() && found.front()->shape == Shape::kLead;
+  return !found.empty() && found.front()->shape() == Shape::kLead;
 }
 
 // The parts of "@ann is the comms lead".

@@ -121,7 +121,7 @@ struct Labeler {
     return command.name.empty() ? "Show " + to_text(command)
                                 : "Run " + std::string(verb_of(command));
   }
-  std::string operator()(const ShowStats& show) const { return "Show " + to_text(show); }
+  std::string operator()(const QueryCommand auto& show) const { return "Show " + to_text(show); }
   std::string operator()(const ShowTask& show) const { return "Show " + numbers_of({show.task}); }
   std::string operator()(const SetRole& role) const { return "Set the role “" + role.role + "”"; }
   std::string operator()(const RunPlaybook& playbook) const {

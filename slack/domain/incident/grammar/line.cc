@@ -32,7 +32,7 @@ void split_glued_verb(std::vector<Token>& tokens, std::size_t first) {
   if (end == token.key.end()) return;
   const std::string verb(token.key.begin(), end);
   const auto found = verbs_called(verb);
-  const bool severity = !found.empty() && found.front()->shape == Shape::kSeverity;
+  const bool severity = !found.empty() && found.front()->name() == "sev";
   const bool takes_number =
       severity || has_word(kTaskNouns, verb) || (!found.empty() && found.front()->takes_tasks());
   const std::string number(end + (severity && (*end == '-' || *end == '=') ? 1 : 0),
@@ -41,96 +41,6 @@ void split_glued_verb(std::vector<Token>& tokens, std::size_t first) {
   token.key = verb;
   Token argument{Kind::kWord, token.raw.substr(token.raw.size()), number, false, token.literal};
   tokens.insert(tokens.begin() + static_cast<std::ptrdiff_t>(first) + 1, std::move(argument));
-}
-
-Match without_arguments(const Call& call, std::string_view fillers, Command command) {
-  if (!skip(call.arguments, fillers).empty()) return std::nullopt;
-  return Reading{std::move(command)};
-}
-
-Match read_undo(const Call& call) {
-  if (Match match = without_arguments(call, "that this it my the last change", Undo{}))
-    return match;
-  const Phrase phrase = scan_phrase(call.arguments, call.input.vocabulary.statuses);
-  if (!phrase.rest.empty() || phrase.tasks.empty() || !call.input.has_task(phrase.tasks[0]))
-    return std::nullopt;
-  return ask_or_add(call.input, {Undo{}, TaskAction{Action::kReopen, phrase.tasks}},
-                    "`undo` reverts your latest change, whichever task it was about.");
-}
-
-Match read_bare_verb(Shape shape, const Call& call) {
-  switch (shape) {
-    case Shape::kReopen:
-      return without_arguments(call, "the this incident", ReopenIncident{});
-    case Shape::kUndo:
-      return read_undo(call);
-    case Shape::kIncidents:
-      if (!call.input.from_person()) return std::nullopt;
-      return without_arguments(call, "open", Show{Report::kIncidents});
-    case Shape::kNotes:
-      if (!call.input.from_person()) return std::nullopt;
-      return without_arguments(call, "", Show{Report::kNotes});
-    case Shape::kFollowUps:
-      if (!call.input.from_person()) return std::nullopt;
-      return without_arguments(call, "", Show{Report::kFollowUps});
-    case Shape::kSettings:
-      return without_arguments(call, "", Show{Report::kSettings});
-    case Shape::kHealth:
-      return without_arguments(call, "", Show{Report::kHealth});
-    case Shape::kWeb:
-      return without_arguments(call, "", Show{Report::kWebLink});
-    default:
-      return std::nullopt;  // The verb need not come first, or it is `add`.
-  }
-}
-
-Match read_arguments(Shape shape, const Call& call) {
-  switch (shape) {
-    case Shape::kFilter:
-      return read_filter(call.input, call.arguments, /*has_verb=*/true);
-    case Shape::kNote:
-      return read_note(call);
-    case Shape::kHistory:
-      return read_history(call);
-    case Shape::kDeclaration:
-      return read_declaration(call);
-    case Shape::kSeverity:
-      return read_severity(call);
-    case Shape::kTitle:
-      return read_title(call);
-    case Shape::kRole:
-      return read_role(call);
-    case Shape::kPhase:
-      return read_phase(call);
-    case Shape::kStatusUpdate:
-      return read_status_update(call);
-    case Shape::kResolution:
-      return read_resolution(call);
-    case Shape::kPlaybook:
-      return read_playbook_command(call);
-    case Shape::kDuration:
-      return read_duration(call);
-    case Shape::kFormat:
-      return read_format(call);
-    case Shape::kTopic:
-      return read_topic(call);
-    case Shape::kPeriod:
-      return read_period(call);
-    case Shape::kMoment:
-      return read_moment(call);
-    case Shape::kPage:
-      return read_page(call);
-    case Shape::kOnCall:
-      return read_on_call(call);
-    case Shape::kAcknowledge:
-      return read_acknowledgement(call);
-    case Shape::kCall:
-      return read_call_link(call);
-    case Shape::kPublication:
-      return read_publication(call);
-    default:
-      return read_bare_verb(shape, call);
-  }
 }
 
 // Reads tokens that start with a verb whose arguments follow it.
@@ -143,8 +53,8 @@ Match read_call(const Input& input, Tokens tokens, bool marked) {
   // Punctuation joins the verb of "update, then restart" to a sentence.
   const bool joined = !colon && !skip(call.arguments).empty() && call.arguments[0].raw == ",";
   for (const Verb* found : verbs_called(help ? "help" : std::string_view(verb.key))) {
-    if (joined && found->shape != Shape::kAcknowledge) continue;
-    if (Match match = read_arguments(found->shape, call)) return match;
+    if (joined && found->name() != "ack") continue;
+    if (Match match = found->read(call)) return match;
   }
   return std::nullopt;
 }
@@ -287,7 +197,7 @@ std::size_t add_verb_size(Tokens tokens) {
     return at + 3;
   if (verb.kind != Kind::kWord && verb.kind != Kind::kPunctuation) return 0;
   const auto found = verbs_called(verb.key);
-  if (found.empty() || found.front()->shape != Shape::kDescription) return 0;
+  if (found.empty() || found.front()->shape() != Shape::kDescription) return 0;
   if (at + 1 == tokens.size() || tokens[at + 1].starts_word) return at + 1;
   return tokens[at + 1].kind == Kind::kColon ? at + 2 : 0;
 }

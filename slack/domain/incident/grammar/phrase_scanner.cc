@@ -8,12 +8,13 @@ namespace slack::incident::grammar {
 namespace {
 
 // "set" only announces the change, so another verb may follow: "mark 3 done".
-bool is_neutral(const Verb* verb) { return verb == nullptr || verb->shape == Shape::kChange; }
+bool is_neutral(const Verb* verb) { return verb == nullptr || verb->shape() == Shape::kChange; }
 
 // Whether the word is also another verb, whose argument may be any text.
 bool may_introduce_text(const Token& verb) {
-  return std::ranges::count_if(verbs_called(verb.key),
-                               [](const Verb* one) { return one->shape != Shape::kSteering; }) > 1;
+  return std::ranges::count_if(verbs_called(verb.key), [](const Verb* one) {
+           return one->shape() != Shape::kSteering;
+         }) > 1;
 }
 
 class PhraseScanner {
@@ -54,8 +55,8 @@ class PhraseScanner {
   }
 
   bool accept_user(const std::string& user) {
-    const bool assigns = phrase_.verb != nullptr && (phrase_.verb->shape == Shape::kAssign ||
-                                                     phrase_.verb->shape == Shape::kReassign);
+    const bool assigns = phrase_.verb != nullptr && (phrase_.verb->shape() == Shape::kAssign ||
+                                                     phrase_.verb->shape() == Shape::kReassign);
     const bool dash = at_ > 0 && tokens_[at_ - 1].kind == Kind::kDash;
     // The dash of "assign 3 - @ann" is a separator.
     const bool minus =
@@ -109,9 +110,9 @@ class PhraseScanner {
     if (verb == nullptr || !is(token, kParticles)) return false;
     const Tokens after = skip(tokens_.subspan(at_ + 1));
     const bool after_verb = &token == phrase_.verb_token + 1;
-    if (verb->shape == Shape::kReassign)
+    if (verb->shape() == Shape::kReassign)
       return after_verb || (!after.empty() && is(after[0], "to"));
-    return verb->shape == Shape::kAction && verb->action == Action::kDone &&
+    return verb->shape() == Shape::kAction && verb->action == Action::kDone &&
            (after_verb || after.empty());
   }
 
@@ -128,7 +129,7 @@ class PhraseScanner {
   }
 
   bool accept_verb(const Verb& verb, const Token& token) {
-    if (!is_neutral(phrase_.verb)) return verb.shape == Shape::kChange && token.key == "status";
+    if (!is_neutral(phrase_.verb)) return verb.shape() == Shape::kChange && token.key == "status";
     // In "1 !red done 2", the verb starts another command.
     if (tasks_ended_ && !phrase_.marks.statuses.empty()) return false;
     phrase_.verb = &verb;

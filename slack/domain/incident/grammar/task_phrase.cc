@@ -10,7 +10,7 @@
 namespace slack::incident::grammar {
 namespace {
 
-Shape shape_of(const Phrase& phrase) { return phrase.verb ? phrase.verb->shape : Shape::kChange; }
+Shape shape_of(const Phrase& phrase) { return phrase.verb ? phrase.verb->shape() : Shape::kChange; }
 
 bool has_action(const Phrase& phrase, Action action) {
   return shape_of(phrase) == Shape::kAction && phrase.verb->action == action;
@@ -18,7 +18,7 @@ bool has_action(const Phrase& phrase, Action action) {
 
 // Whether the verb is one that is a command even if the task does not exist.
 bool has_named_verb(const Phrase& phrase) {
-  return phrase.verb != nullptr && phrase.verb->shape != Shape::kChange &&
+  return phrase.verb != nullptr && phrase.verb->shape() != Shape::kChange &&
          has_word(phrase.verb->names, phrase.verb_token->key);
 }
 

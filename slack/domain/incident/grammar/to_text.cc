@@ -254,7 +254,6 @@ struct CommandWriter {
   std::string operator()(const ShowTimeline& show) const {
     return (show.task ? "history " + to_text(*show.task) : "timeline") + written_page(show.page);
   }
-  std::string operator()(const ShowPast& show) const { return "at " + to_text(show.time); }
   std::string operator()(const PagerCommand& command) const {
     std::string out(verb_of(command));
     if (command.kind == PagerCommand::Kind::kEndMaintenance) out += " end";
@@ -264,17 +263,10 @@ struct CommandWriter {
                ? out
                : out + ' ' + std::to_string(command.duration.count()) + 'm';
   }
-  std::string operator()(const ShowStats& show) const {
-    return "stats " +
-           (show.period.count() == 0 ? "all" : std::to_string(show.period.count()) + 'd');
+  std::string operator()(const QueryCommand auto& query) const {
+    const std::string arguments = query.arguments();
+    return crdt::concat(verb_of(query), arguments.empty() ? "" : " ", arguments);
   }
-  std::string operator()(const Export& command) const {
-    return command.format == ExportFormat::kJson ? "export json" : "export";
-  }
-  std::string operator()(const Help& help) const {
-    return help.topic.empty() ? "help" : "help " + help.topic;
-  }
-  std::string operator()(const ShowTask& show) const { return "show " + to_text(show.task); }
   std::string operator()(const Undo&) const { return "undo"; }
   std::string operator()(const ReopenIncident&) const { return "reopen"; }
   std::string operator()(const Ask&) const { CHECK(false); }

@@ -5,16 +5,42 @@
 
 #include "crdt/base/check.h"
 #include "slack/domain/incident/english/words.h"
+#include "slack/domain/incident/grammar/task_phrase.h"
 
 namespace slack::incident::grammar {
 namespace {
+
+Match without_arguments(const Call& call, std::string_view fillers, Command command) {
+  if (!skip(call.arguments, fillers).empty()) return std::nullopt;
+  return Reading{std::move(command)};
+}
+
+Match read_undo(const Call& call) {
+  if (Match match = without_arguments(call, "that this it my the last change", Undo{}))
+    return match;
+  const Phrase phrase = scan_phrase(call.arguments, call.input.vocabulary.statuses);
+  if (!phrase.rest.empty() || phrase.tasks.empty() || !call.input.has_task(phrase.tasks[0]))
+    return std::nullopt;
+  return ask_or_add(call.input, {Undo{}, TaskAction{Action::kReopen, phrase.tasks}},
+                    "`undo` reverts your latest change, whichever task it was about.");
+}
+
+Match read_reopening(const Call& call) {
+  return without_arguments(call, "the this incident", ReopenIncident{});
+}
+
+Match read_list_call(const Call& call) {
+  return read_filter(call.input, call.arguments, /*has_verb=*/true);
+}
+
+constexpr bool kOnlyPeople = true;
 
 constexpr Verb kVerbTable[] = {
     {Section::kTasks, Shape::kDescription, "add +", "", "add TEXT [@user] [!status]",
      "Add a task. The word `add` is optional if the text reads as one.",
      "With `add`, the text always becomes a task, even if it looks like a command. Each line is "
      "one task. `add` alone opens a form."},
-    {Section::kTasks, Shape::kFilter, "list ls", "show view board", "list [FILTER] [page N]",
+    {Section::kTasks, read_list_call, "list ls", "show view board", "list [FILTER] [page N]",
      "List unfinished tasks, or those that match a filter.",
      "The filters are `all`, `open`, `finished`, `mine`, `unassigned`, `removed`, users and "
      "statuses. The word `list` is optional: `mine !red`."},
@@ -50,63 +76,62 @@ constexpr Verb kVerbTable[] = {
     {Section::kTasks, Shape::kAction, "top", "prioritize", "top 3",
      "Move tasks to the top of the list.", "", Action::kTop},
 
-    {Section::kIncident, Shape::kDeclaration, "declare", "",
-     "declare [--new] TITLE [sev N] [@lead]", "Declare an incident here, or in a new channel.",
+    {Section::kIncident, read_declaration, "declare", "", "declare [--new] TITLE [sev N] [@lead]",
+     "Declare an incident here, or in a new channel.",
      "After a resolution, it starts the channel's next incident. `--new` creates a public channel "
      "and `--private` a private one. You can also end with \"in a "
      "new channel\". `declare` alone opens a form."},
-    {Section::kIncident, Shape::kPhase, "status", "phase", "status;status PHASE [TEXT]",
+    {Section::kIncident, read_phase, "status", "phase", "status;status PHASE [TEXT]",
      "Show the incident and its open tasks, or set its phase.",
      "The phases are `investigating`, `identified`, `monitoring` and `resolved`. The text is "
      "posted as a status update."},
-    {Section::kIncident, Shape::kStatusUpdate, "update", "", "update: TEXT",
-     "Post a status update.",
+    {Section::kIncident, read_status_update, "update", "", "update: TEXT", "Post a status update.",
      "The colon is required, because \"update the runbook\" is a task. `status: TEXT` does the "
      "same, and `update` alone opens a form."},
-    {Section::kIncident, Shape::kPublication, "publish unpublish", "",
+    {Section::kIncident, read_publication, "publish unpublish", "",
      "publish;publish [PHASE] [api=major_outage] [\"TITLE\"]: TEXT;unpublish",
      "Tell customers on the status page, or withdraw the latest update.",
      "You see a preview first. `publish` alone opens a form. Nothing of the incident is copied."},
-    {Section::kIncident, Shape::kSeverity, "sev severity", "", "sev N", "Set the severity."},
-    {Section::kIncident, Shape::kTitle, "title", "rename", "title: TEXT", "Set the title.",
+    {Section::kIncident, read_severity, "sev severity", "", "sev N", "Set the severity."},
+    {Section::kIncident, read_title, "title", "rename", "title: TEXT", "Set the title.",
      "Without the colon, Muster asks whether you meant a title or a task."},
     {Section::kIncident, Shape::kLead, "lead", "commander ic", "lead [@user]",
      "Set the lead. The default is you.", "`lead none` leaves the incident without a lead."},
-    {Section::kIncident, Shape::kRole, "role", "", "role NAME [@user]",
+    {Section::kIncident, read_role, "role", "", "role NAME [@user]",
      "Give someone a role. The default is you.",
      "`role comms none` clears the role. A name of several words needs a colon: `role customer "
      "liaison: @ann`."},
-    {Section::kIncident, Shape::kCall, "call", "", "call LINK",
+    {Section::kIncident, read_call_link, "call", "", "call LINK",
      "Set the link to the incident's call.",
      "The board and later pages show it. `call none` removes it."},
-    {Section::kIncident, Shape::kNote, "note", "comment", "note [3] TEXT",
+    {Section::kIncident, read_note, "note", "comment", "note [3] TEXT",
      "Add a note to the timeline, or to a task.",
      "All further lines of the message belong to the note."},
-    {Section::kIncident, Shape::kHistory, "timeline history", "", "timeline [page N];history 3",
+    {Section::kIncident, read_history, "timeline history", "", "timeline [page N];history 3",
      "Show the timeline, or the history of a task.", "`timeline TEXT` adds a note."},
-    {Section::kIncident, Shape::kMoment, "at", "", "at 14:05", "Show the board as it was then.",
+    {Section::kIncident, read_moment, "at", "", "at 14:05", "Show the board as it was then.",
      "The time is in your time zone. Also `at 2:05pm`, `at yesterday 23:30`, `at 2026-03-01 14:05 "
      "UTC` and `at 20m ago`."},
-    {Section::kIncident, Shape::kPlaybook, "playbook playbooks", "", "playbook NAME;playbooks",
+    {Section::kIncident, read_playbook_command, "playbook playbooks", "", "playbook NAME;playbooks",
      "Add a playbook's tasks, or list the playbooks."},
-    {Section::kIncident, Shape::kDuration, "snooze", "unsnooze", "snooze [2h];snooze off",
+    {Section::kIncident, read_duration, "snooze", "unsnooze", "snooze [2h];snooze off",
      "Pause or resume your pages, or if you have none, the reminders.",
      "The default is one hour. Durations look like `30m`, `2h` or `1d`, up to `7d`. In an "
      "incident, `snooze reminders` never pauses a page. In Slack, `snooze page` also pauses a page "
      "that went to someone else."},
-    {Section::kIncident, Shape::kResolution, "resolve", "", "resolve;resolve: TEXT",
+    {Section::kIncident, read_resolution, "resolve", "", "resolve;resolve: TEXT",
      "Resolve the incident.",
      "A closing update needs the colon, because \"resolve DNS issue\" may be a task."},
-    {Section::kIncident, Shape::kReopen, "reopen", "re-open unresolve", "reopen",
+    {Section::kIncident, read_reopening, "reopen", "re-open unresolve", "reopen",
      "Reopen the resolved incident."},
     {Section::kIncident, Shape::kCorrection, "impact cause", "", "impact: TEXT;cause: TEXT",
      "Add a paragraph to the postmortem.",
      "The colon is required. `summary:` and `lessons:` work too. To edit the text, use the "
      "console."},
-    {Section::kIncident, Shape::kFormat, "export", "postmortem post-mortem", "export [json]",
+    {Section::kIncident, read_format, "export", "postmortem post-mortem", "export [json]",
      "Export the postmortem as Markdown or JSON."},
-    {Section::kIncident, Shape::kFollowUps, "follow-ups followups", "", "follow-ups",
-     "List the open tasks of this channel's resolved incidents."},
+    {Section::kIncident, Shows{Report::kFollowUps, kOnlyPeople}, "follow-ups followups", "",
+     "follow-ups", "List the open tasks of this channel's resolved incidents."},
     {Section::kIncident, Shape::kPrevious, "previous", "", "previous [COMMAND]",
      "Show the channel's previous incident, or run a command on it.",
      "For example, `previous done 3` or `previous export`."},
@@ -116,7 +141,7 @@ constexpr Verb kVerbTable[] = {
      "Set when the incident started, was detected or was resolved.",
      "Times are in your time zone, and have the same forms as for `at`. The last command also "
      "resolves an open incident."},
-    {Section::kCorrections, Shape::kNotes, "notes", "",
+    {Section::kCorrections, Shows{Report::kNotes, kOnlyPeople}, "notes", "",
      "notes;note at 13:50: TEXT;edit note 2: TEXT;remove note 2",
      "List the notes, add one at a past time, or change one.",
      "Without a number, `edit note` and `remove note` mean your latest note."},
@@ -126,10 +151,10 @@ constexpr Verb kVerbTable[] = {
      "A false alarm or a duplicate is also resolved. A duplicate names a channel, an incident's "
      "id, or `previous`."},
 
-    {Section::kPaging, Shape::kPage, "page", "", "page @ann [TEXT];page POLICY[: TEXT]",
+    {Section::kPaging, read_page, "page", "", "page @ann [TEXT];page POLICY[: TEXT]",
      "Page people, or start an escalation policy.",
      "A schedule's name pages whoever is on call, and a service's name starts its policy."},
-    {Section::kPaging, Shape::kAcknowledge, "ack acknowledge", "acked acknowledged", "ack;ack all",
+    {Section::kPaging, read_acknowledgement, "ack acknowledge", "acked acknowledged", "ack;ack all",
      "Acknowledge your pages, which stops them.",
      "`ack all` includes your pages outside this incident."},
     {Section::kPaging, Shape::kSteering, "unack unacknowledge", "", "unack",
@@ -145,7 +170,7 @@ constexpr Verb kVerbTable[] = {
     {Section::kPaging, Shape::kSteering, "cancel unpage", "", "cancel page;stop paging;unpage",
      "End a page that a person started.",
      "An alert that still fires is only muted for `safeguards.mute_after_resolve`."},
-    {Section::kPaging, Shape::kOnCall, "oncall on-call", "",
+    {Section::kPaging, read_on_call, "oncall on-call", "",
      "oncall [NAME];oncall take [NAME] [2h];oncall give [NAME] @ann [2h];"
      "oncall swap [NAME];oncall accept [NAME];oncall withdraw [NAME]",
      "Show who is on call, or take, give or swap a shift.",
@@ -163,18 +188,20 @@ constexpr Verb kVerbTable[] = {
     {Section::kPaging, Shape::kPager, "shifts", "", "shifts", "List your next shifts."},
     {Section::kPaging, Shape::kPager, "maintenance", "", "maintenance;maintenance NAME 1h",
      "List the maintenance windows, or hold a service's pages."},
-    {Section::kOther, Shape::kUndo, "undo", "", "undo", "Revert your latest change.",
+    {Section::kOther, read_undo, "undo", "", "undo", "Revert your latest change.",
      "After a page, it cancels that page."},
-    {Section::kOther, Shape::kIncidents, "incidents", "", "incidents", "List the open incidents."},
-    {Section::kOther, Shape::kPeriod, "stats", "statistics", "stats [30d]",
+    {Section::kOther, Shows{Report::kIncidents, kOnlyPeople, "open"}, "incidents", "", "incidents",
+     "List the open incidents."},
+    {Section::kOther, read_period, "stats", "statistics", "stats [30d]",
      "Show statistics of this workspace's incidents.",
      "The period is 30 days, or one such as `7d`, `12w`, `6mo`, `1y` or `all`."},
-    {Section::kOther, Shape::kSettings, "settings config", "", "settings", "Show the settings."},
-    {Section::kOther, Shape::kHealth, "health", "", "health",
+    {Section::kOther, Shows{Report::kSettings}, "settings config", "", "settings",
+     "Show the settings."},
+    {Section::kOther, Shows{Report::kHealth}, "health", "", "health",
      "Show the state of the Muster cluster."},
-    {Section::kOther, Shape::kWeb, "web", "", "web", "Get a personal link to the web console.",
-     "The console keeps working while Slack is down."},
-    {Section::kOther, Shape::kTopic, "help ?", "usage commands man info", "help [VERB]",
+    {Section::kOther, Shows{Report::kWebLink}, "web", "", "web",
+     "Get a personal link to the web console.", "The console keeps working while Slack is down."},
+    {Section::kOther, read_topic, "help ?", "usage commands man info", "help [VERB]",
      "Show help."}};
 
 // Decides most comparisons without reading the words.
@@ -198,6 +225,13 @@ VerbIndex make_verb_index() {
 }
 
 }  // namespace
+
+Match Verb::read(const Call& call) const {
+  if (const auto* reader = std::get_if<CallReader>(&syntax)) return (*reader)(call);
+  const auto* shows = std::get_if<Shows>(&syntax);
+  if (shows == nullptr || (shows->needs_person && !call.input.from_person())) return std::nullopt;
+  return without_arguments(call, shows->fillers, Show{shows->report});
+}
 
 std::span<const Verb> verbs() { return kVerbTable; }
 
@@ -228,9 +262,17 @@ std::vector<std::string_view> names_near(std::string_view word) {
 
 std::string_view name_of(Action action) {
   for (const Verb& verb : verbs()) {
-    if (verb.shape == Shape::kAction && verb.action == action) return verb.name();
+    if (verb.shape() == Shape::kAction && verb.action == action) return verb.name();
   }
   CHECK(false);
+}
+
+std::string_view name_of(Report report) {
+  for (const Verb& verb : verbs()) {
+    const auto* shows = std::get_if<Shows>(&verb.syntax);
+    if (shows != nullptr && shows->report == report) return verb.name();
+  }
+  return report == Report::kPlaybooks ? "playbooks" : "board";
 }
 
 std::vector<std::string_view> split(std::string_view list, char separator) {

@@ -3,13 +3,14 @@
 
 #include <span>
 #include <string_view>
+#include <variant>
 #include <vector>
 
-#include "slack/domain/incident/grammar/command.h"
+#include "slack/domain/incident/grammar/readers.h"
 
 namespace slack::incident::grammar {
 
-// The arguments that a verb takes. Each shape has one reader.
+// How a verb is read if it need not come first in the line, or is `add`.
 enum class Shape {
   // Task numbers, users and a status in any order. See task_phrase.h.
   kAction,
@@ -19,50 +20,30 @@ enum class Shape {
   kAssign,
   kUnassign,
   kReassign,
-  // Arguments that follow the verb. See readers.h.
-  kDescription,
-  kFilter,
-  kNote,
-  kHistory,
-  kDeclaration,
-  kSeverity,
-  kTitle,
-  kLead,
-  kRole,
-  kCall,
-  kPhase,
-  kStatusUpdate,
-  kPublication,
-  kResolution,
-  kPlaybook,
-  kDuration,
-  kFormat,
-  kTopic,
-  kPeriod,
-  kMoment,
-  kPage,
-  kOnCall,
-  kPager,       // See read_pager_command().
-  kSteering,    // See read_steering().
-  kCorrection,  // See read_correction().
-  kPrevious,    // See after_previous().
-  // No arguments.
-  kAcknowledge,
-  kReopen,
-  kUndo,
-  kSettings,
-  kHealth,
-  kIncidents,
-  kNotes,
-  kFollowUps,
-  kWeb,
+  // Other forms.
+  kDescription,  // See description.h.
+  kLead,         // See read_lead().
+  kPager,        // See read_pager_command().
+  kSteering,     // See read_steering().
+  kCorrection,   // See read_correction().
+  kPrevious,     // See after_previous().
+  kOwn,          // The verb's row has a CallReader or Shows.
+};
+
+using CallReader = Match (*)(const Call&);
+
+// A verb without arguments that shows a report.
+struct Shows {
+  Report report;
+  bool needs_person = false;   // From a program, the word becomes a task.
+  std::string_view fillers{};  // Words that may follow the verb.
 };
 
 enum class Section { kTasks, kIncident, kCorrections, kPaging, kOther };
 
 struct Verb {
   Section section;
-  Shape shape;
+  std::variant<Shape, CallReader, Shows> syntax;
   // Separated by spaces. The first is the verb's name and its help topic.
   std::string_view names;
   // Further names that are also common in prose. They count only before tasks that exist.
@@ -73,7 +54,12 @@ struct Verb {
   Action action = Action::kDone;  // Of a kAction verb.
 
   [[nodiscard]] std::string_view name() const { return names.substr(0, names.find(' ')); }
-  [[nodiscard]] bool takes_tasks() const { return shape <= Shape::kReassign; }
+  [[nodiscard]] Shape shape() const {
+    return std::holds_alternative<Shape>(syntax) ? std::get<Shape>(syntax) : Shape::kOwn;
+  }
+  [[nodiscard]] bool takes_tasks() const { return shape() <= Shape::kReassign; }
+  // Returns nothing if the arguments do not fit, or if `syntax` is a Shape.
+  [[nodiscard]] Match read(const Call& call) const;
 };
 
 [[nodiscard]] std::span<const Verb> verbs();
@@ -85,6 +71,7 @@ struct Verb {
 [[nodiscard]] std::vector<std::string_view> names_near(std::string_view word);
 
 [[nodiscard]] std::string_view name_of(Action action);
+[[nodiscard]] std::string_view name_of(Report report);
 
 // Splits a list of the table at `separator`.
 [[nodiscard]] std::vector<std::string_view> split(std::string_view list, char separator);
