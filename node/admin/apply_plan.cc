@@ -12,6 +12,7 @@
 #include "slack/base/text/sha256.h"
 #include "slack/base/text/typed_text.h"
 #include "slack/domain/changes/dependents.h"
+#include "slack/domain/changes/key_table.h"
 #include "slack/domain/people/people_list.h"
 #include "slack/features.h"
 
@@ -208,8 +209,10 @@ crdt::Result<void> review_plan(const nlohmann::json& file, const slack::ApplyPre
   crdt::Result<void> result;
   for (const slack::SharedKey& shared : apply_sections()) {
     if (shared.review != nullptr) shared.review(after, plan.warnings);
-    if (shared.admit == nullptr || after.peer == nullptr) continue;
-    if (const auto admitted = shared.admit(after); !admitted) result = admitted;
+    if (after.peer == nullptr) continue;
+    auto admitted = slack::changes::admit_keys(after, shared);
+    if (admitted && shared.admit != nullptr) admitted = shared.admit(after);
+    if (!admitted) result = admitted;
   }
   return result;
 }

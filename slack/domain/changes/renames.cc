@@ -6,8 +6,8 @@
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/typed_text.h"
+#include "slack/domain/oncall/review.h"
 #include "slack/runtime/feature/shared_config.h"
-#include "slack/runtime/feature/token_service.h"
 
 namespace slack::changes {
 namespace {
@@ -104,11 +104,9 @@ class Renamer {
   }
 
   crdt::Result<void> record(const Rename& rename) {
-    const auto& has_older_peer = stored_.peer->has_older_peer;
-    if (has_older_peer && has_older_peer("alerts", kSilencesVersion))
-      return crdt::Error(
-          rename.to.path() +
-          ": some peers run a release that does not follow a rename; upgrade them first");
+    const auto ready =
+        oncall::require_release(stored_, kRelease05, rename.to.path(), "does not follow a rename");
+    if (!ready) return ready;
     const std::string_view family = rename.from.family;
     std::vector<std::string> was = oncall::history_of(before_, family, rename.from.name).was;
     if (std::ranges::count(was, rename.from.name) == 0) was.push_back(rename.from.name);

@@ -362,21 +362,16 @@ void publish_zone_rules(FeatureContext& context, const std::string& zone) {
   });
 }
 
-crdt::Result<void> require_services(const ApplyPreview& preview, const std::string& path) {
-  const PeerView* peer = preview.peer;
-  if (peer == nullptr || !peer->has_older_peer || !peer->has_older_peer("alerts", kServicesVersion))
-    return {};
-  return crdt::Error(path +
-                     ": some peers run a release that does not understand this, and would page "
-                     "nobody; upgrade them first");
-}
-
-crdt::Result<void> require_upgrade(const ApplyPreview& preview, const std::string& path) {
-  const PeerView* peer = preview.peer;
-  if (peer == nullptr || !peer->has_older_peer || !peer->has_older_peer("alerts", kSilencesVersion))
-    return {};
-  return crdt::Error(path +
-                     ": some peers run a release that would ignore this; upgrade them first");
+crdt::Result<void> require_release(const ApplyPreview& preview, Release release,
+                                   const std::string& path, std::string_view harm) {
+  const auto& has_older_peer = preview.peer->has_older_peer;
+  if (!has_older_peer || !has_older_peer("alerts", release.alerts)) return {};
+  if (harm.empty()) {
+    harm = release.alerts > kRelease04.alerts ? "would ignore this"
+                                              : "does not understand this, and would page nobody";
+  }
+  return crdt::Error(
+      crdt::concat(path, ": some peers run a release that ", harm, "; upgrade them first"));
 }
 
 crdt::Result<void> require_zone(const ApplyPreview& preview, const std::string& path,

@@ -7,6 +7,7 @@
 
 #include "slack/domain/oncall/setup.h"
 #include "slack/runtime/hooks/finding.h"
+#include "slack/runtime/hooks/release.h"
 
 namespace slack::oncall {
 
@@ -32,13 +33,11 @@ inline constexpr std::uint16_t kPagingIncidentVersion = 3;
 // The version of the feature "alerts" that has alert records, services and urgency.
 inline constexpr std::uint16_t kServicesVersion = 4;
 
-// For SharedKey::admit. Refuses what is at `path` while a peer would ignore the whole value.
-[[nodiscard]] crdt::Result<void> require_services(const ApplyPreview& preview,
-                                                  const std::string& path);
-
-// The same for a key that release 0.4.0 would skip.
-[[nodiscard]] crdt::Result<void> require_upgrade(const ApplyPreview& preview,
-                                                 const std::string& path);
+// Refuses what is at `path` while some peer runs a release before this one. `harm` says what such a
+// peer would do, if that is not the usual result of an unknown key. REQUIRES `preview.peer`.
+[[nodiscard]] crdt::Result<void> require_release(const ApplyPreview& preview, Release release,
+                                                 const std::string& path,
+                                                 std::string_view harm = {});
 
 // For SharedKey::admit, because only a running peer knows the zones. `path` has the key "zone".
 [[nodiscard]] crdt::Result<void> require_zone(const ApplyPreview& preview, const std::string& path,

@@ -88,8 +88,6 @@ crdt::Result<void> admit_profiles(const ApplyPreview& preview) {
     if (!is_handle(name) && !profile.slack.empty())
       return crdt::Error(path +
                          ".slack: only an entry that is named by a handle can have this key");
-    const auto known = require_zone(preview, path, profile.zone.empty() ? "UTC" : profile.zone);
-    if (!known) return known;
   }
   return {};
 }
@@ -203,7 +201,7 @@ crdt::Result<void> admit_people_and_teams(const ApplyPreview& preview) {
     if (!section.value().is_object()) continue;
     for (const auto& entry : section.value().items()) {
       if (needs_teams(section.key(), entry.key(), entry.value()))
-        return require_services(preview, "$." + section.key() + '.' + entry.key());
+        return require_release(preview, kRelease04, "$." + section.key() + '.' + entry.key());
     }
   }
   return {};

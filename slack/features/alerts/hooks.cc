@@ -173,18 +173,6 @@ void review_coverage(const ApplyPreview& preview, std::vector<std::string>& warn
 
 crdt::Result<void> admit_rules(const ApplyPreview& preview) {
   const auto rules = parse_stored(preview.value(kRulesKey), read_rules);
-  if (rules && !std::ranges::all_of(rules->rules, &Rule::notifies) && preview.peer != nullptr &&
-      preview.peer->has_older_peer && preview.peer->has_older_peer("alerts", kSilencesVersion)) {
-    return crdt::Error(
-        "$.alerts.rules[].notify: some peers run a release that would still page; upgrade them "
-        "first");
-  }
-  if (rules && std::ranges::any_of(rules->rules, &Rule::has_service))
-    return oncall::require_services(preview, "$.alerts.rules[].service");
-  for (const nlohmann::json& rule : child(child(preview.file, "alerts"), "rules")) {
-    if (std::ranges::any_of(child(rule, "match"), &nlohmann::json::is_object))
-      return oncall::require_services(preview, "$.alerts.rules[].match");
-  }
   if (!rules || !oncall::has_peer_without_paging(preview)) return {};
   const auto is_new = [](const Rule& rule) {
     return !rule.page.empty() || !rule.lead_schedule.empty();
@@ -263,20 +251,6 @@ void review_services(const ApplyPreview& preview, std::vector<std::string>& warn
   }
 }
 
-crdt::Result<void> admit_service(const ApplyPreview& preview, const std::string& path,
-                                 const oncall::Service& service) {
-  crdt::Result<void> result;
-  if (service.hours) result = oncall::require_zone(preview, path + ".hours", service.hours->zone);
-  if (result && service.group_by) result = oncall::require_upgrade(preview, path + ".group_by");
-  for (const oncall::ServiceRoute& route : service.routes) {
-    if (result && route.hours)
-      result = oncall::require_zone(preview, path + ".routes[].hours", route.hours->zone);
-    if (result && (route.hours || route.close_after || !route.service.empty()))
-      result = oncall::require_upgrade(preview, path + ".routes");
-  }
-  return result;
-}
-
 crdt::Result<void> admit_services(const ApplyPreview& preview) {
   const nlohmann::json& listed = child(preview.file, "services");
   if (listed.empty()) return {};
@@ -284,32 +258,11 @@ crdt::Result<void> admit_services(const ApplyPreview& preview) {
   const AlertConfig config = alert_config_of(preview);
   for (const auto& [name, service] : config.services) {
     const std::string path = "$.services." + name;
-    if (listed.contains(name)) {
-      if (const auto admitted = admit_service(preview, path, service); !admitted) return admitted;
-    }
     for (const std::string& key : service.keys) {
       const auto [owner, added] = owners.try_emplace(key, name);
       if (!added && (listed.contains(name) || listed.contains(owner->second)))
         return crdt::Error(path + ".keys: the service " + owner->second + " has the same key");
     }
-  }
-  return oncall::require_services(preview, "$.services");
-}
-
-crdt::Result<void> admit_heartbeats(const ApplyPreview& preview) {
-  for (const auto& entry : child(preview.file, "heartbeats").items()) {
-    const auto declared =
-        parse_stored(preview.value(std::string(kHeartbeatKeys) + entry.key()), read_heartbeat);
-    if (declared && declared->days) {
-      auto ready = oncall::require_upgrade(preview, "$.heartbeats." + entry.key() + ".days");
-      if (ready)
-        ready = oncall::require_zone(preview, "$.heartbeats." + entry.key(), declared->zone);
-      if (!ready) return ready;
-    }
-    const std::string service = to_lower(trim(string_at(entry.value(), "service")));
-    const std::string path = "$.heartbeats." + entry.key() + ".service";
-    if (service.empty()) continue;
-    if (const auto ready = oncall::require_services(preview, path); !ready) return ready;
   }
   return {};
 }
@@ -329,7 +282,7 @@ crdt::Result<void> admit_sources(const ApplyPreview& preview) {
   for (const auto& entry : child(preview.file, "sources").items()) {
     const auto mapping = parse_stored(json_text(entry.value()), read_mapping);
     if (mapping && extends_released_mappings(*mapping))
-      return oncall::require_upgrade(preview, "$.sources." + entry.key());
+      return oncall::require_release(preview, kRelease05, "$.sources." + entry.key());
   }
   return {};
 }
@@ -380,8 +333,7 @@ Hooks alert_hooks() {
                            .respell = oncall::respell_times,
                            .section = "heartbeats",
                            .count_max = kHeartbeatsMax,
-                           .review = review_constant_severities,
-                           .admit = admit_heartbeats}},
+                           .review = review_constant_severities}},
           .config_sections = {heartbeat_config_section()},
           .health_checks = {{"/config?prefix=incident/alerts", check_stored_rules},
                             {kHeartbeatListPath, check_heartbeats},

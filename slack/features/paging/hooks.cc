@@ -42,95 +42,6 @@ crdt::Result<void> validate_pageable(std::string_view name, std::string_view jso
   return error_of(parse_input(json, read_pageable));
 }
 
-// Whether release 0.3.0 would ignore the whole value.
-bool is_beyond_released(const Schedule& schedule, const nlohmann::json& value) {
-  constexpr std::size_t kReleasedLayersMax = 10;
-  const auto has_any = [](const nlohmann::json& object, std::initializer_list<const char*> keys) {
-    return std::ranges::any_of(keys,
-                               [&](const char* key) { return member(object, key) != nullptr; });
-  };
-  const auto has_group = [](const nlohmann::json& one) {
-    return std::ranges::any_of(child(one, "participants"), &nlohmann::json::is_array);
-  };
-  const auto is_new_layer = [&](const nlohmann::json& layer) {
-    return has_any(layer, {"effective_from", "lasts", "name", "with_previous", "zone"}) ||
-           has_group(layer) || std::ranges::any_of(child(layer, "edits"), has_group);
-  };
-  return schedule.layers.size() > kReleasedLayersMax || has_any(value, {"slack_group"}) ||
-         std::ranges::any_of(child(value, "layers"), is_new_layer) ||
-         std::ranges::any_of(child(value, "overrides"), [&](const nlohmann::json& one) {
-           return has_any(one, {"adds", "layer"});
-         });
-}
-
-crdt::Result<void> admit_schedules(const ApplyPreview& preview) {
-  for (const auto& [name, value] : child(preview.file, "schedules").items()) {
-    const auto schedule =
-        parse_stored(preview.value(std::string(kScheduleKeys) + name), read_schedule);
-    if (!schedule) continue;
-    for (const std::string& zone : schedule->zones()) {
-      if (const auto known = require_zone(preview, "$.schedules." + name, zone); !known)
-        return known;
-    }
-    const auto ready = require_services(preview, "$.schedules." + name);
-    if (!ready && is_beyond_released(*schedule, value)) return ready;
-  }
-  return {};
-}
-
-crdt::Result<void> admit_windows(const ApplyPreview& preview) {
-  const nlohmann::json& listed = child(preview.file, "maintenance");
-  users::SharedReader reader(preview);
-  for (const auto& [window, hours] : declared_windows(reader)) {
-    if (member(listed, window.id) == nullptr) continue;
-    const std::string path = "$.maintenance." + window.id;
-    if (const auto known = require_zone(preview, path + ".hours", hours ? hours->zone : "UTC");
-        !known)
-      return known;
-  }
-  return listed.empty() ? crdt::Result<void>() : require_services(preview, "$.maintenance");
-}
-
-crdt::Result<void> admit_people(const ApplyPreview& preview) {
-  for (const auto& person : child(preview.file, "people").items()) {
-    for (const nlohmann::json& contact : child(person.value(), "contacts")) {
-      if (member(contact, "urgent_only") != nullptr)
-        return require_services(preview, "$.people[].contacts[].urgent_only");
-      for (const Provider& provider : providers()) {
-        if (provider.needs_upgrade && member(contact, provider.name) != nullptr)
-          return require_services(preview, "$.people[].contacts[]." + std::string(provider.name));
-      }
-    }
-  }
-  return {};
-}
-
-crdt::Result<void> admit_policies(const ApplyPreview& preview) {
-  constexpr std::size_t kReleasedStepsMax = 10;
-  constexpr std::size_t kReleasedTargetsMax = 20;
-  for (const nlohmann::json& policy : child(preview.file, "policies")) {
-    for (const nlohmann::json& step : child(policy, "steps")) {
-      const auto is_next = [](const nlohmann::json& target) { return target.contains("next"); };
-      if (std::ranges::any_of(child(step, "notify"), is_next))
-        return require_upgrade(preview, "$.policies[].steps[].notify[].next");
-    }
-  }
-  for (const nlohmann::json& policy : child(preview.file, "policies")) {
-    if (member(policy, "delay") != nullptr) return require_services(preview, "$.policies[].delay");
-    for (const nlohmann::json& step : child(policy, "steps")) {
-      if (child(policy, "steps").size() > kReleasedStepsMax ||
-          child(step, "notify").size() > kReleasedTargetsMax ||
-          member(step, "take_turns") != nullptr)
-        return require_services(preview, "$.policies[].steps");
-      for (const nlohmann::json& target : child(step, "notify")) {
-        if (member(target, "room") != nullptr)
-          return require_services(preview, "$.policies[].steps[].notify[].room");
-      }
-    }
-  }
-  return {};
-}
-
 // Turns are counted from a layer's start, so a longer list can move the one that is running.
 void warn_of_changed_duty(OnCallSetup& applied, std::vector<std::string>& warnings) {
   const PeerView& peer = applied.peer();
@@ -186,7 +97,6 @@ Hooks paging_hooks() {
                            .respell = respell_times,
                            .section = "people",
                            .count_max = kOnCallEntriesMax,
-                           .admit = admit_people,
                            .is_private = true,
                            .is_merged = true,
                            .is_secret = is_address,
@@ -214,7 +124,6 @@ Hooks paging_hooks() {
                            .respell = respell_times,
                            .section = "schedules",
                            .count_max = kOnCallEntriesMax,
-                           .admit = admit_schedules,
                            .is_merged = true,
                            .resolve = resolve_schedules,
                            .authorize = authorize_manager},
@@ -226,8 +135,7 @@ Hooks paging_hooks() {
                            .read = read_declared_window,
                            .respell = respell_times,
                            .section = "maintenance",
-                           .count_max = kDeclaredWindowsMax,
-                           .admit = admit_windows},
+                           .count_max = kDeclaredWindowsMax},
                           {.key = kPolicyKeys,
                            .validate = validate_named<read_policy>,
                            .read = read_policy,
@@ -235,7 +143,6 @@ Hooks paging_hooks() {
                            .section = "policies",
                            .count_max = kOnCallEntriesMax,
                            .review = review_on_call,
-                           .admit = admit_policies,
                            .is_merged = true,
                            .resolve = users::resolve_to_handles,
                            .authorize = authorize_manager}},

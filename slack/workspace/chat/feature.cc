@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "slack/base/json/json_reader.h"
 #include "slack/domain/incident/hooks.h"
 #include "slack/domain/incident/links/links.h"
 #include "slack/domain/incident/links/series.h"
@@ -22,25 +21,6 @@
 namespace slack::chat {
 namespace {
 
-SharedKey& settings_key_in(Hooks& hooks) {
-  return *std::ranges::find(hooks.shared_keys, kSettingsKey, &SharedKey::key);
-}
-
-// Release 0.3.0 ignores all settings if they have a key that it does not know.
-crdt::Result<void> admit_archiving(const ApplyPreview& preview) {
-  Hooks hooks = incident_hooks();
-  const auto admitted = settings_key_in(hooks).admit(preview);
-  const auto settings = parse_json(preview.value(kSettingsKey));
-  if (!admitted || !settings || member(*settings, "archive_after_days") == nullptr) return admitted;
-  return oncall::require_services(preview, "$.settings.archive_after_days");
-}
-
-Hooks chat_hooks() {
-  Hooks hooks = incident_hooks();
-  settings_key_in(hooks).admit = admit_archiving;
-  return hooks;
-}
-
 class IncidentFeature final : public SlackFeature {
  public:
   explicit IncidentFeature(std::shared_ptr<Shared> shared) : shared_(std::move(shared)) {}
@@ -49,7 +29,7 @@ class IncidentFeature final : public SlackFeature {
   [[nodiscard]] Manifest manifest() const override {
     return {.name = "incident",
             .version = std::max(oncall::kPagingIncidentVersion, kSeriesVersion),
-            .hooks = chat_hooks()};
+            .hooks = incident_hooks()};
   }
 
   [[nodiscard]] SlackManifest slack_manifest() const override {

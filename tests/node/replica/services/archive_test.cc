@@ -1,4 +1,5 @@
 // Archiving the channels of resolved incidents.
+#include "slack/domain/changes/key_table.h"
 #include "slack/features.h"
 #include "tests/node/replica/services/shop.h"
 
@@ -97,7 +98,8 @@ TEST(ArchivingKey, IsRefusedWhileAnOlderPeerWouldIgnoreAllSettings) {
   const auto key = std::ranges::find(keys, "incident/settings", &slack::SharedKey::key);
   const auto admits = [&](const char* value, bool has_older_peer) {
     peer.has_older_peer = [=](std::string_view, std::uint16_t) { return has_older_peer; };
-    return key->admit({file, {{"incident/settings", value}}, &peer}).has_value();
+    return slack::changes::admit_keys({file, {{"incident/settings", value}}, &peer}, *key)
+        .has_value();
   };
   EXPECT_FALSE(admits(R"({"archive_after_days": 0})", true));
   EXPECT_TRUE(admits(R"({"archive_after_days": 7})", false));
