@@ -25,6 +25,7 @@
 #include "slack/domain/oncall/service_keys.h"
 #include "slack/domain/oncall/setup.h"
 #include "slack/runtime/feature/shared_config.h"
+#include "slack/runtime/hooks/release.h"
 
 namespace node {
 namespace {
@@ -316,7 +317,7 @@ void grant_token(AdminContext& context, const AdminRequest& request, const json&
   if (!continued) return refuse(context, request, 400, continued.error().message);
   if (!continued->empty()) {
     response["continues"] = *continued;
-    if (context.peer->knows_older("alerts", slack::kSilencesVersion))
+    if (context.peer->knows_older("alerts", slack::kRelease05.alerts))
       response["warning"] =
           "some peers run a release that takes this token for a new sender; upgrade them before "
           "the monitor uses it";

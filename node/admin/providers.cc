@@ -8,6 +8,7 @@
 #include "slack/base/text/typed_text.h"
 #include "slack/domain/changes/provider_form.h"
 #include "slack/runtime/feature/token_service.h"
+#include "slack/runtime/hooks/release.h"
 #include "slack/workspace/feature/vault.h"
 
 namespace node {
@@ -70,7 +71,7 @@ SealedForm sealed_change(AdminContext& context, const AdminRequest& request,
     return AccessRefusal{409,
                          "this peer has no cluster secret to encrypt the settings with; set "
                          "peers.cluster_secret_file on every peer"};
-  if (context.peer->knows_older("alerts", slack::kSilencesVersion))
+  if (context.peer->knows_older("alerts", slack::kRelease05.alerts))
     return AccessRefusal{
         409,
         "some peers run a release that reads providers only from its own file; upgrade them first"};

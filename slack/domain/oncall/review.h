@@ -21,13 +21,10 @@ void review(work::Steps& steps, OnCallSetup& setup, Findings& findings);
 // it at least once a day. Further calls on that day are cheap.
 void publish_zone_rules(FeatureContext& context, const std::string& zone);
 
-// The version of the feature "incident" from which rules, settings and playbooks can page.
-inline constexpr std::uint16_t kPagingIncidentVersion = 3;
-
 // An older peer ignores a whole value if it has a key that is new with paging.
 [[nodiscard]] inline bool has_peer_without_paging(const ApplyPreview& preview) {
   return preview.peer != nullptr && preview.peer->has_older_peer &&
-         preview.peer->has_older_peer("incident", kPagingIncidentVersion);
+         preview.peer->has_older_peer("incident", kRelease03.incident);
 }
 
 // The version of the feature "alerts" that has alert records, services and urgency.

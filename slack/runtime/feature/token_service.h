@@ -21,9 +21,6 @@ inline constexpr std::string_view kTokensPath = "token";      // Each value begi
 // "key:<service>:<start of the hash>" names the sender who has one of a service's `keys`. Release
 // 0.4.0 has the shared name "key:<service>" for all of them. No grant can have such a name.
 inline constexpr std::string_view kServiceKeyTokenPrefix = "key:";
-// The version of the feature "alerts" that keeps those senders apart, has former_senders(), and
-// stores a ReportPattern. An older peer would restart each page that a pattern stops.
-inline constexpr std::uint16_t kSilencesVersion = 5;
 inline constexpr std::size_t kFormerSendersMax = 8;
 
 // REQUIRES a name with kServiceKeyTokenPrefix.

@@ -1,13 +1,11 @@
 #include "slack/workspace/chat/feature.h"
 
-#include <algorithm>
 #include <utility>
 
 #include "slack/domain/incident/hooks.h"
 #include "slack/domain/incident/links/links.h"
-#include "slack/domain/incident/links/series.h"
-#include "slack/domain/oncall/review.h"
 #include "slack/runtime/feature/shared_config.h"
+#include "slack/runtime/hooks/release.h"
 #include "slack/workspace/chat/archiver.h"
 #include "slack/workspace/chat/board/feature.h"
 #include "slack/workspace/chat/front/commands.h"
@@ -27,9 +25,7 @@ class IncidentFeature final : public SlackFeature {
 
   // Operators may give the command any name, and board buttons have no common prefix.
   [[nodiscard]] Manifest manifest() const override {
-    return {.name = "incident",
-            .version = std::max(oncall::kPagingIncidentVersion, kSeriesVersion),
-            .hooks = incident_hooks()};
+    return {.name = "incident", .version = kThisRelease.incident, .hooks = incident_hooks()};
   }
 
   [[nodiscard]] SlackManifest slack_manifest() const override {

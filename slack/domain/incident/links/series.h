@@ -14,8 +14,6 @@
 
 namespace slack::incident {
 
-// Peers with an older version of the incident feature send every request to the first incident.
-inline constexpr std::uint16_t kSeriesVersion = 3;
 inline constexpr std::size_t kSeriesLengthMax = 100'000;
 
 // The keys of all incidents after the first start with this.

@@ -5,6 +5,7 @@
 
 #include "slack/features/alerts/store/events.h"
 #include "slack/features/alerts/store/groups.h"
+#include "slack/runtime/hooks/release.h"
 
 namespace slack::alerts {
 namespace {
@@ -27,7 +28,7 @@ crdt::Result<std::string> choose_sender(const Intake& intake, const RecordKeysOf
     }
   }
   // An older peer can get the next report, and knows only the shared name.
-  if (intake.token.starts_with(kServiceKeyTokenPrefix) && context.has_older_peer(kSilencesVersion))
+  if (intake.token.starts_with(kServiceKeyTokenPrefix) && context.has_older_peer(kRelease05.alerts))
     return std::string(shared_key_name(intake.token));
   return intake.token;
 }

@@ -11,6 +11,7 @@
 #include "slack/features/alerts/show/demands.h"
 #include "slack/features/alerts/show/episodes.h"
 #include "slack/features/alerts/show/storm.h"
+#include "slack/runtime/hooks/release.h"
 
 namespace slack::alerts {
 namespace {
@@ -67,7 +68,7 @@ crdt::Result<Group> find_group(const Intake& intake, const Payload& payload, con
   if (!own || !payload.repeats || knows_any(*own) || own->open_episode() != nullptr) return own;
   auto shared =
       load_group(context, group_key({actor, payload.group_key, batch.workspace, visibility}));
-  if (!shared || knows_any(*shared) || context.has_older_peer(kTokenGroupsVersion)) return shared;
+  if (!shared || knows_any(*shared) || context.has_older_peer(kRelease03.alerts)) return shared;
   return own;
 }
 

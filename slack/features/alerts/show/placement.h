@@ -36,9 +36,6 @@ struct Placed {
   std::map<std::size_t, Placement> placements{};  // By the alert's position in the payload.
 };
 
-// The version of the feature from which groups are kept apart by token.
-inline constexpr std::uint16_t kTokenGroupsVersion = 2;
-
 // Returns the lead that the rule appoints now, or "".
 [[nodiscard]] std::string lead_of(const Intake& intake, const Rule& rule);
 

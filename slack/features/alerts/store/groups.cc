@@ -9,6 +9,7 @@
 #include "slack/domain/alert/attention.h"
 #include "slack/domain/alert/history_events.h"
 #include "slack/domain/alert/index.h"
+#include "slack/runtime/hooks/release.h"
 
 namespace slack::alerts {
 namespace {
@@ -73,7 +74,7 @@ std::uint64_t group_source_of(const Intake& intake, const Payload& payload) {
 std::vector<AlertRecord> omitted_alerts(const Intake& intake, const Payload& payload,
                                         std::uint64_t source) {
   FeatureContext& context = intake.recording.context;
-  if (source == 0 || intake.recording.dry_run || context.has_older_peer(kSilencesVersion))
+  if (source == 0 || intake.recording.dry_run || context.has_older_peer(kRelease05.alerts))
     return {};
   std::set<std::string> listed;
   for (const Alert& alert : payload.alerts)

@@ -11,6 +11,7 @@
 #include "slack/features/alerts/show/demands.h"
 #include "slack/features/alerts/store/inherited.h"
 #include "slack/runtime/feature/packed.h"
+#include "slack/runtime/hooks/release.h"
 
 namespace slack::alerts {
 namespace {
@@ -84,7 +85,7 @@ ReportWriter::ReportWriter(const Intake& intake, const Payload& payload)
       context_(intake.recording.context),
       payload_(payload),
       incidents_(closures_of(context_)),
-      has_older_peer_(context_.has_older_peer(kSilencesVersion)) {}
+      has_older_peer_(context_.has_older_peer(kRelease05.alerts)) {}
 
 Listing ReportWriter::listing_for(const AlertRecord& record, const Placement& placement,
                                   crdt::WallTime time) {

@@ -8,6 +8,7 @@
 #include "slack/domain/incident/change/undo.h"
 #include "slack/domain/incident/links/series.h"
 #include "slack/domain/incident/model/messages.h"
+#include "slack/runtime/hooks/release.h"
 #include "slack/workspace/chat/notify/message_fetcher.h"
 #include "slack/workspace/view/respond.h"
 
@@ -24,8 +25,8 @@ bool declares_here(const Command& command) {
 
 // Release 0.1.0 announces no version, so it shows only as a reachable peer that has none.
 bool has_peer_without_series(const FeatureContext& context) {
-  return context.has_older_peer(kSeriesVersion) ||
-         (!context.cluster().partitioned() && !context.all_peers_support(kSeriesVersion));
+  return context.has_older_peer(kRelease03.incident) ||
+         (!context.cluster().partitioned() && !context.all_peers_support(kRelease03.incident));
 }
 
 IncidentRouter::IncidentRouter(Services& services, const SlashCommand& sender)
