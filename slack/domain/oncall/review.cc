@@ -374,11 +374,4 @@ crdt::Result<void> require_release(const ApplyPreview& preview, Release release,
       crdt::concat(path, ": some peers run a release that ", harm, "; upgrade them first"));
 }
 
-crdt::Result<void> require_zone(const ApplyPreview& preview, const std::string& path,
-                                const std::string& zone) {
-  if (Zone(zone, preview.peer->utc_offset).known()) return {};
-  return crdt::Error(path + ".zone: this peer does not know the time zone " + quote_typed(zone) +
-                     "; expected a name such as Europe/Berlin");
-}
-
 }  // namespace slack::oncall

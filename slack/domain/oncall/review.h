@@ -27,17 +27,10 @@ void publish_zone_rules(FeatureContext& context, const std::string& zone);
          preview.peer->has_older_peer("incident", kRelease03.incident);
 }
 
-// The version of the feature "alerts" that has alert records, services and urgency.
-inline constexpr std::uint16_t kServicesVersion = 4;
-
 // Refuses what is at `path` while some peer runs a release before this one. `harm` says what such a
 // peer would do, if that is not the usual result of an unknown key. REQUIRES `preview.peer`.
 [[nodiscard]] crdt::Result<void> require_release(const ApplyPreview& preview, Release release,
                                                  const std::string& path,
                                                  std::string_view harm = {});
-
-// For SharedKey::admit, because only a running peer knows the zones. `path` has the key "zone".
-[[nodiscard]] crdt::Result<void> require_zone(const ApplyPreview& preview, const std::string& path,
-                                              const std::string& zone);
 
 }  // namespace slack::oncall

@@ -20,6 +20,7 @@
 #include "slack/features/alerts/store/expiry.h"
 #include "slack/features/alerts/store/follow_up.h"
 #include "slack/features/alerts/store/inherited.h"
+#include "slack/runtime/hooks/release.h"
 #include "slack/runtime/work/queue.h"
 
 namespace slack::alerts {
@@ -40,7 +41,7 @@ class AlertFeature final : public Feature {
   [[nodiscard]] Manifest manifest() const override {
     return {
         .name = "alerts",
-        .version = kDecodedKeysVersion,
+        .version = kThisRelease.alerts,
         .key_prefixes = {kGroupKeyPrefix, kChannelKeyPrefix, kEventRecordPrefix,
                          kGroupedRecordPrefix, kBeatKeyPrefix, kHeartbeatConfigPrefix,
                          kSafeguardsDocument, kServiceConfigPrefix},
@@ -218,7 +219,7 @@ class AlertFeature final : public Feature {
 
   bool repair_incident(const ChannelId& id) {
     const bool is_closed = closures_of(*context_)(id.name()).closure.has_value();
-    const bool is_mixed = context_->has_older_peer(oncall::kServicesVersion);
+    const bool is_mixed = context_->has_older_peer(kRelease04.alerts);
     if (!is_closed && !is_mixed) return true;
     const std::vector<AlertIndex::Row> rows = index_->rows_of(id);
     for (std::size_t i = 0; is_mixed && i < rows.size(); ++i)

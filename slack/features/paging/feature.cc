@@ -32,6 +32,7 @@
 #include "slack/features/paging/work/handoffs.h"
 #include "slack/features/paging/work/provider_setup.h"
 #include "slack/features/paging/work/tickets.h"
+#include "slack/runtime/hooks/release.h"
 
 namespace slack::paging {
 namespace {
@@ -89,7 +90,7 @@ class PagingFeature final : public Feature {
 
   [[nodiscard]] Manifest manifest() const override {
     return {.name = "paging",
-            .version = kAlertRecordsVersion,
+            .version = kThisRelease.paging,
             .key_prefixes = {kChannelKeyPrefix, kServicePagesPrefix, kIncidentConfigPrefix,
                              alerts::kEventRecordPrefix, alerts::kGroupedRecordPrefix,
                              kScheduleDocuments, kPersonDocuments, kPagingReceiptPrefix,

@@ -6,7 +6,6 @@
 #include "crdt/base/deadline.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/typed_text.h"
-#include "slack/domain/oncall/review.h"
 #include "slack/domain/people/people_list.h"
 #include "slack/domain/status/publishing.h"
 #include "slack/features/status/admin_api.h"
@@ -36,11 +35,6 @@ void review_status_page(const ApplyPreview& preview, std::vector<std::string>& w
   warnings.emplace_back(
       "$.status_page: this peer does not serve the page; set `url` to the console's address with "
       "/ui/status, or set status.listen in each peer's configuration and restart it");
-}
-
-crdt::Result<void> admit_status_page(const ApplyPreview& preview) {
-  const std::string zone(trim(string_at(child(preview.file, "status_page"), "zone")));
-  return zone.empty() ? crdt::Result<void>() : oncall::require_zone(preview, "$.status_page", zone);
 }
 
 Findings check_status_page(const nlohmann::json& response) {
@@ -78,7 +72,6 @@ class StatusFeature final : public Feature {
                                        .read = read_page_settings,
                                        .section = "status_page",
                                        .review = review_status_page,
-                                       .admit = admit_status_page,
                                        .is_merged = true,
                                        .resolve = resolve_publishers}},
                       .health_checks = {{kStatusOverviewPath, check_status_page}}}};

@@ -15,6 +15,7 @@
 #include "slack/features/alerts/store/report_writer.h"
 #include "slack/features/alerts/store/tested_labels.h"
 #include "slack/runtime/feature/packed.h"
+#include "slack/runtime/hooks/release.h"
 
 namespace slack::alerts {
 namespace {
@@ -247,7 +248,7 @@ crdt::Result<std::string> stored_key_of(const Intake& intake, const AlertEvent& 
     if (!record) return record.error();
     if (keeps_its_name(intake, *record)) return key;
   }
-  return context.has_older_peer(kDecodedKeysVersion) ? event.former_key : event.key;
+  return context.has_older_peer(kRelease06.alerts) ? event.former_key : event.key;
 }
 
 crdt::Result<Receipt> receive_under_key(const Intake& intake, const AlertEvent& event,

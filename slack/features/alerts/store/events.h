@@ -10,9 +10,6 @@
 
 namespace slack::alerts {
 
-// The version of the feature "alerts" from which a key can differ from AlertEvent::former_key.
-inline constexpr std::uint16_t kDecodedKeysVersion = 6;
-
 // Each source and each sender has keys of its own.
 [[nodiscard]] std::string key_state_key(std::string_view actor, std::string_view token,
                                         std::string_view key);

@@ -13,6 +13,7 @@
 #include "slack/domain/people/notice_choices.h"
 #include "slack/features/paging/work/allowance.h"
 #include "slack/features/paging/work/transmit.h"
+#include "slack/runtime/hooks/release.h"
 
 namespace slack::paging {
 namespace {
@@ -147,7 +148,7 @@ RouteResponse put_contacts(const OnCallRequest& call) {
   if (!person) return error_response(400, person.error().message);
   for (const Contact& contact : person->contacts) {
     const bool is_new = contact.overrides_urgency || contact.provider->needs_upgrade;
-    if (!is_new || !call.context.has_older_peer(kAlertRecordsVersion)) continue;
+    if (!is_new || !call.context.has_older_peer(kRelease04.paging)) continue;
     const std::string key(contact.overrides_urgency ? "urgent_only" : contact.provider->name);
     return error_response(409, key + " works once all peers have been upgraded");
   }

@@ -10,6 +10,7 @@
 #include "slack/domain/oncall/team_news.h"
 #include "slack/domain/oncall/teams.h"
 #include "slack/domain/people/people.h"
+#include "slack/runtime/hooks/release.h"
 
 namespace slack::paging {
 namespace {
@@ -100,7 +101,7 @@ RouteResponse serve_new_window(const OnCallRequest& call, bool is_preview) {
     if (!call.setup.service(service))
       return error_response(400, "services: there is no service " + quote_typed(service));
   }
-  if (!window.services.empty() && !call.context.all_peers_support(kAlertRecordsVersion)) {
+  if (!window.services.empty() && !call.context.all_peers_support(kRelease04.paging)) {
     return error_response(422,
                           "services: some peer may run a release without services, and would hold "
                           "all alerts; match the label service=NAME instead");

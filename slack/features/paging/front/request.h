@@ -12,9 +12,6 @@
 
 namespace slack::paging {
 
-// Of this feature. Older peers know neither the records of alerts nor urgency.
-inline constexpr std::uint16_t kAlertRecordsVersion = 2;
-
 struct OnCallRequest {
   FeatureContext& context;
   const RouteRequest& request;
