@@ -1,6 +1,5 @@
 // The `muster` program. Each subcommand is defined in node/cli.
 #include <sys/prctl.h>
-
 #include <CLI/CLI.hpp>
 #include <csignal>
 #include <cstdlib>
@@ -8,44 +7,17 @@
 #include <initializer_list>
 #include <string>
 #include <vector>
-
+#include "node/cli/app/commands.h"
 #include "node/cli/app/manifest.h"
-#include "node/cli/app/onboard.h"
-#include "node/cli/app/personas.h"
-#include "node/cli/app/status_page.h"
-#include "node/cli/bootstrap/bootstrap.h"
-#include "node/cli/cluster/admins.h"
-#include "node/cli/cluster/init.h"
-#include "node/cli/cluster/invite.h"
-#include "node/cli/cluster/join.h"
-#include "node/cli/cluster/maintenance.h"
-#include "node/cli/cluster/peers.h"
-#include "node/cli/cluster/providers.h"
-#include "node/cli/cluster/serve.h"
+#include "node/cli/bootstrap/commands.h"
+#include "node/cli/cluster/commands.h"
 #include "node/cli/common/command.h"
-#include "node/cli/data/alerts.h"
-#include "node/cli/data/apply.h"
-#include "node/cli/data/audit.h"
-#include "node/cli/data/backup.h"
-#include "node/cli/data/config.h"
-#include "node/cli/data/events.h"
-#include "node/cli/data/export.h"
-#include "node/cli/data/forget.h"
-#include "node/cli/data/import.h"
-#include "node/cli/data/ir.h"
-#include "node/cli/data/migrate.h"
-#include "node/cli/data/models.h"
-#include "node/cli/data/on_call.h"
-#include "node/cli/data/page.h"
-#include "node/cli/data/restore.h"
-#include "node/cli/diagnose/doctor.h"
-#include "node/cli/diagnose/slack.h"
-#include "node/cli/diagnose/status.h"
+#include "node/cli/data/commands.h"
+#include "node/cli/diagnose/commands.h"
 #include "node/cli/program/completion.h"
 #include "node/cli/program/launcher.h"
 #include "node/cli/program/program.h"
-#include "node/cli/setup/setup.h"
-#include "node/cli/setup/sign_ins.h"
+#include "node/cli/setup/commands.h"
 #include "node/picture/worker.h"
 
 extern "C" {

@@ -1,9 +1,8 @@
-#include "node/cli/app/onboard.h"
-
+// `muster onboard`: loads users' pairs and pictures into the cluster. See docs/guides/personas.md.
 #include <csignal>
 #include <memory>
-
 #include "crdt/base/duration.h"
+#include "node/cli/app/commands.h"
 #include "node/cli/app/forked.h"
 #include "node/cli/app/onboarding.h"
 #include "node/cli/app/parsed_option.h"

@@ -1,8 +1,7 @@
-#include "node/cli/app/personas.h"
-
+// `muster personas`: lists, exports and removes onboarded users. See docs/guides/personas.md.
 #include <iostream>
 #include <memory>
-
+#include "node/cli/app/commands.h"
 #include "node/cli/app/parsed_option.h"
 #include "node/cli/app/persona_client.h"
 #include "node/cli/app/persona_export.h"

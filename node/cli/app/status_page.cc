@@ -1,5 +1,4 @@
-#include "node/cli/app/status_page.h"
-
+// `muster status-page export`: writes the status page as static files.
 #include <CLI/CLI.hpp>
 #include <cerrno>
 #include <cstring>
@@ -7,7 +6,7 @@
 #include <fstream>
 #include <iostream>
 #include <memory>
-
+#include "node/cli/app/commands.h"
 #include "node/cli/app/forked.h"
 #include "node/cli/common/admin_client.h"
 #include "node/os/named_file.h"

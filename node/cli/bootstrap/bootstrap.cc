@@ -1,12 +1,11 @@
-#include "node/cli/bootstrap/bootstrap.h"
-
+// `muster bootstrap`: sets up peers in containers from one shared file.
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <iostream>
 #include <memory>
 #include <string>
-
 #include "node/cli/bootstrap/cluster_keys.h"
+#include "node/cli/bootstrap/commands.h"
 #include "node/cli/bootstrap/peer_config.h"
 #include "node/cli/bootstrap/peer_directory.h"
 #include "node/cli/cluster/node_files.h"

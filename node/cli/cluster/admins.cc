@@ -1,5 +1,4 @@
-#include "node/cli/cluster/admins.h"
-
+// `muster admins`: grants, lists and revokes cluster-wide access tokens (node/admin/grants.h).
 #include <CLI/CLI.hpp>
 #include <chrono>
 #include <iostream>
@@ -8,8 +7,8 @@
 #include <optional>
 #include <string>
 #include <vector>
-
 #include "gossip/crypto/noise_keys.h"
+#include "node/cli/cluster/commands.h"
 #include "node/cli/common/admin_client.h"
 #include "node/cli/common/status_table.h"
 #include "node/cli/common/wait_options.h"

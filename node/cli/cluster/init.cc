@@ -1,11 +1,10 @@
-#include "node/cli/cluster/init.h"
-
+// `muster init`: creates a peer's identity and initial configuration.
 #include <CLI/CLI.hpp>
 #include <iostream>
 #include <memory>
 #include <nlohmann/json.hpp>
 #include <string>
-
+#include "node/cli/cluster/commands.h"
 #include "node/cli/cluster/new_peer.h"
 #include "node/cli/cluster/peer_options.h"
 #include "node/cli/diagnose/doctor_probe.h"

@@ -1,5 +1,4 @@
-#include "node/cli/cluster/invite.h"
-
+// `muster invite`: prints a token that lets one new peer join.
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <chrono>
@@ -8,9 +7,9 @@
 #include <set>
 #include <string>
 #include <thread>
-
 #include "gossip/roster/invitation.h"
 #include "gossip/roster/token.h"
+#include "node/cli/cluster/commands.h"
 #include "node/cli/cluster/operator_key.h"
 #include "node/cli/common/admin_client.h"
 #include "node/core/display_text.h"

@@ -1,5 +1,4 @@
-#include "node/cli/cluster/join.h"
-
+// `muster join`: uses an invitation token to create a peer that joins an existing cluster.
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <array>
@@ -9,8 +8,8 @@
 #include <nlohmann/json.hpp>
 #include <string>
 #include <vector>
-
 #include "gossip/roster/join_refusal.h"
+#include "node/cli/cluster/commands.h"
 #include "node/cli/cluster/join_folder.h"
 #include "node/cli/cluster/peer_options.h"
 #include "node/cli/cluster/prompt.h"

@@ -1,9 +1,8 @@
-#include "node/cli/cluster/maintenance.h"
-
+// `muster maintenance`: starts, lists and ends maintenance windows.
 #include <CLI/CLI.hpp>
 #include <iostream>
 #include <memory>
-
+#include "node/cli/cluster/commands.h"
 #include "node/cli/common/peer_action.h"
 #include "node/cli/common/status_table.h"
 #include "node/findings/fields.h"

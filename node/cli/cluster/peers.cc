@@ -1,14 +1,13 @@
-#include "node/cli/cluster/peers.h"
-
+// `muster peers`: lists, drains, activates and removes peers, and changes their suffixes.
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <functional>
 #include <iostream>
 #include <memory>
 #include <string>
-
 #include "gossip/roster/entry.h"
 #include "node/admin/removal.h"
+#include "node/cli/cluster/commands.h"
 #include "node/cli/cluster/member_proof.h"
 #include "node/cli/cluster/operator_key.h"
 #include "node/cli/common/admin_client.h"

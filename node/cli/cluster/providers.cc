@@ -1,11 +1,10 @@
-#include "node/cli/cluster/providers.h"
-
+// `muster providers`: sets, tests, lists and removes the cluster's paging providers.
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <cstdlib>
 #include <iostream>
 #include <memory>
-
+#include "node/cli/cluster/commands.h"
 #include "node/cli/cluster/prompt.h"
 #include "node/cli/common/peer_action.h"
 #include "node/cli/common/status_table.h"

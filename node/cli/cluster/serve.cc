@@ -1,14 +1,12 @@
-#include "node/cli/cluster/serve.h"
-
+// `muster serve`: runs a peer until a signal stops it.
 #include <fcntl.h>
 #include <unistd.h>
-
 #include <CLI/CLI.hpp>
 #include <csignal>
 #include <exception>
 #include <memory>
 #include <string>
-
+#include "node/cli/cluster/commands.h"
 #include "node/cli/common/default_config.h"
 #include "node/cli/common/descriptor_limit.h"
 #include "node/config/config.h"

@@ -1,13 +1,12 @@
-#include "node/cli/data/alert_answers.h"
-
+// `muster alerts list`, `show`, `ack`, `snooze` and `close`.
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <iostream>
 #include <memory>
-
 #include "node/cli/common/peer_action.h"
 #include "node/cli/common/since_option.h"
 #include "node/cli/common/status_table.h"
+#include "node/cli/data/commands.h"
 #include "node/findings/fields.h"
 #include "node/os/clock.h"
 #include "slack/base/json/json_reader.h"

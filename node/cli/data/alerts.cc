@@ -1,15 +1,13 @@
-#include "node/cli/data/alerts.h"
-
+// `muster alerts test`: shows which rule an alert would take, and what would happen.
 #include <CLI/CLI.hpp>
 #include <iostream>
 #include <map>
 #include <memory>
 #include <vector>
-
 #include "node/cli/common/admin_client.h"
 #include "node/cli/common/peer_action.h"
 #include "node/cli/common/status_table.h"
-#include "node/cli/data/alert_answers.h"
+#include "node/cli/data/commands.h"
 #include "node/findings/fields.h"
 #include "node/os/clock.h"
 #include "node/os/named_file.h"

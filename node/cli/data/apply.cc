@@ -1,15 +1,14 @@
-#include "node/cli/data/apply.h"
-
+// `muster apply`: stores the read models, playbooks and settings of a file in the cluster.
 #include <CLI/CLI.hpp>
 #include <filesystem>
 #include <iostream>
 #include <memory>
-
 #include "node/admin/apply_plan.h"
 #include "node/cli/cluster/prompt.h"
 #include "node/cli/common/admin_client.h"
 #include "node/cli/common/invoking_user.h"
 #include "node/cli/common/wait_options.h"
+#include "node/cli/data/commands.h"
 #include "node/core/display_text.h"
 #include "node/os/log.h"
 #include "node/os/named_file.h"

@@ -1,5 +1,4 @@
-#include "node/cli/data/audit.h"
-
+// `muster audit`: prints the audit log.
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <chrono>
@@ -10,12 +9,12 @@
 #include <optional>
 #include <string>
 #include <vector>
-
 #include "node/audit/query.h"
 #include "node/audit/text.h"
 #include "node/cli/common/peer_action.h"
 #include "node/cli/common/since_option.h"
 #include "node/cli/common/status_table.h"
+#include "node/cli/data/commands.h"
 #include "node/os/clock.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/calendar.h"

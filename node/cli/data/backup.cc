@@ -1,8 +1,7 @@
-#include "node/cli/data/backup.h"
-
+// `muster backup`: writes a backup of a running or stopped peer's store.
+#include "node/backup/backup.h"
 #include <sys/prctl.h>
 #include <unistd.h>
-
 #include <CLI/CLI.hpp>
 #include <csignal>
 #include <iostream>
@@ -11,14 +10,13 @@
 #include <nlohmann/json.hpp>
 #include <string>
 #include <utility>
-
-#include "node/backup/backup.h"
 #include "node/backup/s3/catalog.h"
 #include "node/backup/s3/scheduler.h"
 #include "node/backup/s3/transfer.h"
 #include "node/cli/common/progress.h"
 #include "node/cli/common/status_table.h"
 #include "node/cli/common/store_location.h"
+#include "node/cli/data/commands.h"
 #include "node/config/backup_settings.h"
 #include "node/core/display_text.h"
 #include "node/os/clock.h"

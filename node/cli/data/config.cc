@@ -1,5 +1,4 @@
-#include "node/cli/data/config.h"
-
+// `muster config`: reads and sets the keys that all peers share.
 #include <CLI/CLI.hpp>
 #include <chrono>
 #include <iostream>
@@ -7,12 +6,10 @@
 #include <nlohmann/json.hpp>
 #include <optional>
 #include <string>
-
 #include "node/cli/common/admin_client.h"
 #include "node/cli/common/wait_options.h"
-#include "node/cli/data/config_dump.h"
+#include "node/cli/data/commands.h"
 #include "node/cli/data/config_text.h"
-#include "node/cli/data/config_watch.h"
 #include "node/os/log.h"
 #include "node/os/named_file.h"
 #include "node/os/text_file.h"

@@ -1,11 +1,10 @@
-#include "node/cli/data/config_dump.h"
-
+// `muster config dump`: writes the applied settings as a file for `muster apply`.
 #include <CLI/CLI.hpp>
 #include <iostream>
 #include <memory>
 #include <nlohmann/json.hpp>
-
 #include "node/cli/common/admin_client.h"
+#include "node/cli/data/commands.h"
 #include "node/os/log.h"
 #include "node/os/new_file.h"
 #include "slack/base/json/json_reader.h"

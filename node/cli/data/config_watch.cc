@@ -1,11 +1,10 @@
-#include "node/cli/data/config_watch.h"
-
+// `muster config watch`: prints shared keys, then their changes.
 #include <CLI/CLI.hpp>
 #include <iostream>
 #include <memory>
 #include <utility>
-
 #include "node/cli/common/stream_client.h"
+#include "node/cli/data/commands.h"
 #include "node/cli/data/config_text.h"
 #include "node/cli/data/watch_filter.h"
 #include "node/feed/feed.h"

@@ -1,12 +1,11 @@
-#include "node/cli/data/events.h"
-
+// `muster events`: prints the stored incident events, and optionally new ones as they happen.
 #include <CLI/CLI.hpp>
 #include <iostream>
 #include <memory>
 #include <optional>
-
 #include "node/cli/common/since_option.h"
 #include "node/cli/common/stream_client.h"
+#include "node/cli/data/commands.h"
 #include "node/cli/data/recent_ids.h"
 #include "node/feed/feed.h"
 #include "node/os/clock.h"

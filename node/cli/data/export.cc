@@ -1,15 +1,14 @@
-#include "node/cli/data/export.h"
-
+// `muster export`: writes a store's contents as readable JSON lines.
+#include "node/backup/export.h"
 #include <CLI/CLI.hpp>
 #include <iostream>
 #include <memory>
 #include <nlohmann/json.hpp>
 #include <string>
-
-#include "node/backup/export.h"
 #include "node/cli/common/progress.h"
 #include "node/cli/common/status_table.h"
 #include "node/cli/common/store_location.h"
+#include "node/cli/data/commands.h"
 #include "node/core/display_text.h"
 
 namespace node::cli {

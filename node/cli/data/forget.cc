@@ -1,15 +1,13 @@
-#include "node/cli/data/forget.h"
-
+// `muster forget`: purges events and stored replies before a date, or all data of one channel.
 #include <unistd.h>
-
 #include <CLI/CLI.hpp>
 #include <chrono>
 #include <iostream>
 #include <memory>
 #include <string>
-
 #include "node/cli/common/admin_client.h"
 #include "node/cli/common/wait_options.h"
+#include "node/cli/data/commands.h"
 #include "node/core/display_text.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/calendar.h"

@@ -1,5 +1,4 @@
-#include "node/cli/data/import.h"
-
+// `muster import`: merges an export file into a running or stopped peer.
 #include <CLI/CLI.hpp>
 #include <chrono>
 #include <filesystem>
@@ -7,12 +6,12 @@
 #include <memory>
 #include <nlohmann/json.hpp>
 #include <string>
-
 #include "node/backup/export.h"
 #include "node/cli/common/admin_client.h"
 #include "node/cli/common/progress.h"
 #include "node/cli/common/store_location.h"
 #include "node/cli/common/wait_options.h"
+#include "node/cli/data/commands.h"
 #include "node/core/display_text.h"
 #include "node/disk/lmdb_snapshot.h"
 

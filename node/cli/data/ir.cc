@@ -1,12 +1,10 @@
-#include "node/cli/data/ir.h"
-
+// `muster ir`: a client for the incident API.
 #include <boost/algorithm/string/join.hpp>
 #include <iostream>
 #include <map>
-
 #include "node/cli/common/peer_action.h"
 #include "node/cli/common/since_option.h"
-#include "node/cli/data/ir_resolve.h"
+#include "node/cli/data/commands.h"
 #include "node/cli/data/ir_text.h"
 #include "node/os/clock.h"
 #include "slack/base/json/json_reader.h"

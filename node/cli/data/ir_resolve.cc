@@ -1,13 +1,12 @@
-#include "node/cli/data/ir_resolve.h"
-
+// `muster ir resolve`: resolves the open incidents on which nothing has happened for a long time.
 #include <algorithm>
 #include <iostream>
 #include <thread>
 #include <vector>
-
 #include "crdt/base/duration.h"
 #include "node/cli/common/peer_action.h"
 #include "node/cli/common/progress.h"
+#include "node/cli/data/commands.h"
 #include "node/findings/fields.h"
 #include "node/os/clock.h"
 #include "slack/base/json/json_reader.h"

@@ -1,15 +1,13 @@
-#include "node/cli/data/migrate.h"
-
+// `muster migrate`: converts the account of another pager to a file for `muster apply`.
 #include <unistd.h>
-
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <filesystem>
 #include <iostream>
 #include <memory>
 #include <thread>
-
 #include "node/cli/common/progress.h"
+#include "node/cli/data/commands.h"
 #include "node/migrate/api_client.h"
 #include "node/migrate/migration.h"
 #include "node/net/host_port.h"

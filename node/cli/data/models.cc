@@ -1,14 +1,13 @@
-#include "node/cli/data/models.h"
-
+// `muster models` and `muster replay`: read and rebuild the read models.
 #include <CLI/CLI.hpp>
 #include <iostream>
 #include <memory>
 #include <thread>
-
 #include "node/cli/common/admin_client.h"
 #include "node/cli/common/peer_action.h"
 #include "node/cli/common/progress.h"
 #include "node/cli/common/status_table.h"
+#include "node/cli/data/commands.h"
 #include "node/os/log.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/form.h"

@@ -1,11 +1,10 @@
-#include "node/cli/data/on_call.h"
-
+// `muster oncall`: shows who is on call, or a schedule's shifts.
 #include <CLI/CLI.hpp>
 #include <iostream>
 #include <memory>
-
 #include "node/cli/common/peer_action.h"
 #include "node/cli/common/status_table.h"
+#include "node/cli/data/commands.h"
 #include "node/findings/fields.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/ascii.h"

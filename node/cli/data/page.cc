@@ -1,9 +1,9 @@
-#include "node/cli/data/page.h"
-
+// `muster page`: pages a person, a team or a service, with a reason.
 #include <CLI/CLI.hpp>
 #include <iostream>
 #include <memory>
 #include "node/cli/common/peer_action.h"
+#include "node/cli/data/commands.h"
 #include "node/findings/fields.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/base/markup/mrkdwn.h"

@@ -1,7 +1,5 @@
-#include "node/cli/data/restore.h"
-
+// `muster restore`: creates a store from a backup.
 #include <unistd.h>
-
 #include <CLI/CLI.hpp>
 #include <csignal>
 #include <iomanip>
@@ -10,12 +8,12 @@
 #include <nlohmann/json.hpp>
 #include <string>
 #include <utility>
-
 #include "node/backup/backup.h"
 #include "node/backup/s3/catalog.h"
 #include "node/backup/s3/transfer.h"
 #include "node/cli/common/progress.h"
 #include "node/cli/common/store_location.h"
+#include "node/cli/data/commands.h"
 #include "node/config/backup_settings.h"
 #include "node/config/membership_file.h"
 #include "node/core/display_text.h"

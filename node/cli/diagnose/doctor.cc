@@ -1,8 +1,6 @@
-#include "node/cli/diagnose/doctor.h"
-
+// `muster doctor`: checks a running or stopped peer, and reports problems with their fixes.
 #include <sys/ioctl.h>
 #include <unistd.h>
-
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <chrono>
@@ -12,9 +10,9 @@
 #include <optional>
 #include <string>
 #include <utility>
-
 #include "node/cli/common/admin_client.h"
 #include "node/cli/common/store_location.h"
+#include "node/cli/diagnose/commands.h"
 #include "node/cli/diagnose/doctor_links.h"
 #include "node/cli/diagnose/doctor_machine.h"
 #include "node/cli/diagnose/doctor_probe.h"

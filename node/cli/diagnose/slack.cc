@@ -1,15 +1,13 @@
-#include "node/cli/diagnose/slack.h"
-
+// `muster slack`: sends one signed slash command to a peer and renders the response.
 #include <unistd.h>
-
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <iostream>
 #include <memory>
 #include <vector>
-
 #include "node/cli/common/blocks_text.h"
 #include "node/cli/common/slack_request.h"
+#include "node/cli/diagnose/commands.h"
 #include "node/os/named_file.h"
 
 namespace node::cli {

@@ -1,12 +1,11 @@
-#include "node/cli/diagnose/status.h"
-
+// `muster status`: prints a running peer's status as text or JSON.
 #include <CLI/CLI.hpp>
 #include <iostream>
 #include <memory>
 #include <nlohmann/json.hpp>
 #include <string>
-
 #include "node/cli/common/admin_client.h"
+#include "node/cli/diagnose/commands.h"
 #include "node/cli/diagnose/member_states.h"
 #include "node/cli/diagnose/status_text.h"
 

@@ -1,5 +1,4 @@
-#include "node/cli/setup/setup.h"
-
+// `muster setup`: creates the first peer and connects it to Slack.
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <cstdlib>
@@ -10,13 +9,13 @@
 #include <optional>
 #include <sstream>
 #include <string>
-
 #include "node/cli/app/manifest.h"
 #include "node/cli/app/parsed_option.h"
 #include "node/cli/cluster/operator_key.h"
 #include "node/cli/cluster/peer_options.h"
 #include "node/cli/cluster/prompt.h"
 #include "node/cli/setup/collector.h"
+#include "node/cli/setup/commands.h"
 #include "node/cli/setup/paging_setup.h"
 #include "node/config/config.h"
 #include "node/net/host_port.h"

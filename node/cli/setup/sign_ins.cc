@@ -1,14 +1,13 @@
-#include "node/cli/setup/sign_ins.h"
-
+// `muster sign-ins`: lists and revokes sign-ins to the console.
 #include <CLI/CLI.hpp>
 #include <filesystem>
 #include <iostream>
 #include <memory>
-
 #include "node/cli/common/admin_client.h"
 #include "node/cli/common/peer_action.h"
 #include "node/cli/common/status_table.h"
 #include "node/cli/common/wait_options.h"
+#include "node/cli/setup/commands.h"
 #include "node/cli/setup/paging_setup.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/form.h"

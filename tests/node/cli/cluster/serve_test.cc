@@ -1,25 +1,20 @@
 // The commands that create or run a node, each in its own process.
-#include "node/cli/cluster/serve.h"
-
 #include <fcntl.h>
-
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 #include <sys/stat.h>
 #include <sys/wait.h>
 #include <unistd.h>
-#include <cstdio>
-
 #include <CLI/CLI.hpp>
 #include <csignal>
+#include <cstdio>
 #include <filesystem>
 #include <fstream>
 #include <iostream>
 #include <nlohmann/json.hpp>
-
 #include "gossip/crypto/noise_keys.h"
-#include "node/cli/cluster/init.h"
-#include "node/cli/diagnose/status.h"
+#include "node/cli/cluster/commands.h"
+#include "node/cli/diagnose/commands.h"
 #include "tests/node/net/raw_client.h"
 #include "tests/support/process.h"
 

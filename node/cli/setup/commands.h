@@ -1,4 +1,4 @@
-// `muster setup`: creates the first peer and connects it to Slack.
+// The subcommands that set up a peer and let people sign in.
 #pragma once
 
 #include "node/cli/common/command.h"
@@ -6,5 +6,6 @@
 namespace node::cli {
 
 void add_setup(CLI::App& app, Action& action);
+void add_sign_ins(CLI::App& app, Action& action);
 
 }  // namespace node::cli

@@ -1,10 +1,10 @@
-// `muster restore`: creates a store from a backup.
+// The subcommands that prepare a container.
 #pragma once
 
 #include "node/cli/common/command.h"
 
 namespace node::cli {
 
-void add_restore(CLI::App& app, Action& action);
+void add_bootstrap(CLI::App& app, Action& action);
 
 }  // namespace node::cli
