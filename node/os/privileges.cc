@@ -1,25 +1,49 @@
 #include "node/os/privileges.h"
-
 #include <grp.h>
 #include <pwd.h>
+#include <seccomp.h>
+#include <sys/ioctl.h>
 #include <sys/prctl.h>
 #include <sys/stat.h>
 #include <sys/xattr.h>
 #include <unistd.h>
-
 #include <cerrno>
+#include <cstdint>
 #include <cstring>
 #include <filesystem>
+#include <memory>
 #include <string_view>
 #include <system_error>
 #include <utility>
-
 #include "crdt/base/check.h"
 #include "node/os/create_dir.h"
-#include "node/os/terminal_guard.h"
 
 namespace node {
 namespace {
+
+// Stops a process that has dropped its privileges from injecting input into its terminal. Root's
+// shell would run that input after the process exits.
+//
+// A seccomp(2) filter makes TIOCSTI (ioctl_tty(2)) and TIOCLINUX (ioctl_console(2)) fail with EPERM
+// in this process and its children. Programs that they execute cannot gain privileges. Ordinary
+// reads and writes still work. Throws if the kernel rejects the filter.
+void forbid_terminal_injection() {
+  const std::unique_ptr<void, decltype(&::seccomp_release)> rules(::seccomp_init(SCMP_ACT_ALLOW),
+                                                                  &::seccomp_release);
+  int error = rules != nullptr ? 0 : -ENOMEM;
+  for (const std::uint64_t request : {TIOCSTI, TIOCLINUX}) {
+    if (error != 0) break;
+    // The kernel uses only the low 32 bits of the request.
+    const scmp_arg_cmp types{1, SCMP_CMP_MASKED_EQ, 0xffff'ffff, request};
+    error =
+        ::seccomp_rule_add_array(rules.get(), SCMP_ACT_ERRNO(EPERM), SCMP_SYS(ioctl), 1, &types);
+  }
+  if (error == 0) error = ::seccomp_load(rules.get());
+  if (error == 0) return;
+  throw std::system_error(-error, std::generic_category(),
+                          "cannot protect root's terminal from the owner of this directory; "
+                          "run this command as that user");
+}
 
 struct Owner {
   uid_t user = 0;

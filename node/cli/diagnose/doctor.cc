@@ -3,10 +3,13 @@
 #include <unistd.h>
 #include <CLI/CLI.hpp>
 #include <algorithm>
+#include <boost/algorithm/string/join.hpp>
 #include <chrono>
+#include <filesystem>
 #include <iostream>
 #include <memory>
 #include <nlohmann/json.hpp>
+#include <nlohmann/json_fwd.hpp>
 #include <optional>
 #include <string>
 #include <utility>
@@ -16,7 +19,6 @@
 #include "node/cli/diagnose/doctor_links.h"
 #include "node/cli/diagnose/doctor_machine.h"
 #include "node/cli/diagnose/doctor_probe.h"
-#include "node/cli/diagnose/doctor_reload.h"
 #include "node/cli/diagnose/doctor_report.h"
 #include "node/cli/diagnose/doctor_routes.h"
 #include "node/cli/diagnose/doctor_slack.h"
@@ -24,15 +26,60 @@
 #include "node/cli/diagnose/member_states.h"
 #include "node/config/config.h"
 #include "node/config/files.h"
+#include "node/config/local_access.h"
 #include "node/core/display_text.h"
 #include "node/core/version.h"
 #include "node/findings/fields.h"
+#include "node/findings/finding.h"
 #include "node/findings/status.h"
 #include "node/findings/storage.h"
 #include "node/os/text_file.h"
 
 namespace node::cli {
 namespace {
+
+nlohmann::json reload_status_in(const nlohmann::json& status) {
+  const auto found = status.find("config");
+  return found != status.end() && found->is_object() ? *found : nlohmann::json::object();
+}
+
+// The checks of `muster doctor` that concern reloading the configuration.
+// Returns the findings in the "config" object of a running peer's status.
+Findings check_reload(const nlohmann::json& status) {
+  const nlohmann::json config = reload_status_in(status);
+  Findings findings;
+  if (const std::string error = config.value("error", ""); !error.empty()) {
+    findings.push_back(
+        {"failed-reload",
+         "The running peer keeps its old settings, because the reload failed: " + error,
+         "Correct or revert the change; the peer then reloads automatically. Do not "
+         "restart it before that, because it would not start"});
+  }
+  const auto keys = config.value("restart_needed", std::vector<std::string>());
+  if (!keys.empty()) {
+    findings.push_back(
+        {"changed-since-start",
+         "The running peer keeps the old value of these changed keys: " + boost::join(keys, ", "),
+         "Restart the peer, or revert the change", false});
+  }
+  return findings;
+}
+
+// The checks of `muster doctor` that concern reloading the configuration.
+// For a configuration that is too broken to name its data_dir. Returns the directory that
+// `muster init` would have chosen if a peer runs there with this file, and otherwise "".
+std::string data_dir_of_peer_using(const std::string& config_file) {
+  namespace fs = std::filesystem;
+  const std::string data_dir = fs::absolute(config_file).parent_path() / "store";
+  if (is_missing_file(admin_address_file(data_dir))) return "";
+  auto client = AdminClient::open({.data = data_dir});
+  if (!client) return "";
+  const auto status = client->ask("GET", "/status");
+  std::error_code unknown;
+  const bool uses_it =
+      status && fs::equivalent(reload_status_in(*status).value("file", ""), config_file, unknown);
+  return uses_it ? data_dir : "";
+}
 
 constexpr std::chrono::seconds kSlackCheckTimeout{5};
 constexpr std::size_t kReportColumnsMax = 100;  // Longer lines are hard to read.
