@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <array>
 
-#include "crdt/base/check.h"
+#include "crdt/base/enum_table.h"
 
 namespace simulation {
 namespace {
@@ -306,14 +306,11 @@ constexpr std::array<CheckInfo, kChecks> kCheckInfos{{
      "a seed always produces the same run"},
     {Check::kRunCanStart, FailureKind::kUnknown, "run-can-start", "the run can be started"},
 }};
+static_assert(crdt::is_in_enum_order(kCheckInfos, &CheckInfo::check));
 
 }  // namespace
 
-const CheckInfo& info_of(Check check) {
-  const CheckInfo& info = kCheckInfos.at(static_cast<std::size_t>(check));
-  CHECK(info.check == check);
-  return info;
-}
+const CheckInfo& info_of(Check check) { return kCheckInfos.at(static_cast<std::size_t>(check)); }
 
 std::optional<Check> parse_check(std::string_view code) {
   const auto* found = std::ranges::find(kCheckInfos, code, &CheckInfo::code);

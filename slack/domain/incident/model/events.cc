@@ -1,9 +1,8 @@
 #include "slack/domain/incident/model/events.h"
-
 #include <algorithm>
 #include <array>
-
 #include "crdt/base/byte_io.h"
+#include "crdt/base/enum_table.h"
 #include "crdt/base/hash64.h"
 #include "crdt/types/idempotency.h"
 #include "slack/runtime/feature/packed.h"
@@ -15,74 +14,75 @@ namespace {
 constexpr char kActivityForm = 3;  // 1 and 2 are Entry and Detail in timeline.h.
 
 struct EventInfo {
+  EventType type;
   std::string_view name;
   std::optional<FieldKind> field{};
 };
 
-// Indexed by EventType.
 constexpr std::array<EventInfo, 61> kEventInfo{{
-    {"task.added"},
-    {"task.edited", FieldKind::kText},
-    {"task.status_changed", FieldKind::kStatus},
-    {"task.finished", FieldKind::kStatus},
-    {"task.reopened", FieldKind::kStatus},
-    {"task.assigned", FieldKind::kAssignee},
-    {"task.unassigned", FieldKind::kAssignee},
-    {"task.removed", FieldKind::kRemoved},
-    {"task.restored", FieldKind::kRemoved},
-    {"task.moved", FieldKind::kPosition},
-    {"task.due_changed", FieldKind::kDue},
-    {"followup.created"},
-    {"note.added"},
-    {"note.removed"},
-    {"note.edited"},
-    {"incident.declared", FieldKind::kDeclared},
-    {"incident.withdrawn", FieldKind::kDeclared},
-    {"incident.renamed", FieldKind::kTitle},
-    {"incident.severity_changed", FieldKind::kSeverity},
-    {"incident.lead_changed", FieldKind::kLead},
-    {"incident.role_changed", FieldKind::kRole},
-    {"incident.call_changed", FieldKind::kCall},
-    {"incident.phase_changed", FieldKind::kPhase},
-    {"incident.resolved", FieldKind::kPhase},
-    {"incident.reopened", FieldKind::kPhase},
-    {"update.posted", FieldKind::kUpdate},
-    {"update.withdrawn", FieldKind::kUpdate},
-    {"playbook.applied", FieldKind::kPlaybook},
-    {"playbook.withdrawn", FieldKind::kPlaybook},
-    {"reminders.snoozed", FieldKind::kSnooze},
-    {"postmortem.edited", FieldKind::kSection},
-    {"postmortem.state_changed", FieldKind::kReview},
-    {"postmortem.key_event_changed", FieldKind::kKeyEvent},
-    {"incident.start_corrected", FieldKind::kStarted},
-    {"incident.detection_corrected", FieldKind::kDetected},
-    {"incident.resolution_corrected", FieldKind::kResolvedAt},
-    {"incident.marked", FieldKind::kMark},
-    {"message.pinned", FieldKind::kPinned},
-    {"message.unpinned", FieldKind::kPinned},
-    {"message.edited"},
-    {"message.deleted"},
-    {"incident.declared_elsewhere"},
-    {"conflict.settled"},
-    {"status_page.published"},
-    {"status_page.withdrawn"},
-    {"alert.fired"},
-    {"alert.resolved"},
-    {"alert.capped"},
-    {"page.started"},
-    {"page.step_skipped"},
-    {"page.sent"},
-    {"page.failed"},
-    {"page.acknowledged"},
-    {"page.unanswered"},
-    {"page.held"},
-    {"page.delivered"},
-    {"page.snoozed"},
-    {"page.escalated"},
-    {"page.reassigned"},
-    {"page.unacknowledged"},
-    {"page.canceled"},
+    {EventType::kTaskAdded, "task.added"},
+    {EventType::kTaskEdited, "task.edited", FieldKind::kText},
+    {EventType::kTaskStatusChanged, "task.status_changed", FieldKind::kStatus},
+    {EventType::kTaskFinished, "task.finished", FieldKind::kStatus},
+    {EventType::kTaskReopened, "task.reopened", FieldKind::kStatus},
+    {EventType::kTaskAssigned, "task.assigned", FieldKind::kAssignee},
+    {EventType::kTaskUnassigned, "task.unassigned", FieldKind::kAssignee},
+    {EventType::kTaskRemoved, "task.removed", FieldKind::kRemoved},
+    {EventType::kTaskRestored, "task.restored", FieldKind::kRemoved},
+    {EventType::kTaskMoved, "task.moved", FieldKind::kPosition},
+    {EventType::kTaskDueChanged, "task.due_changed", FieldKind::kDue},
+    {EventType::kFollowUpCreated, "followup.created"},
+    {EventType::kNoteAdded, "note.added"},
+    {EventType::kNoteRemoved, "note.removed"},
+    {EventType::kNoteEdited, "note.edited"},
+    {EventType::kDeclared, "incident.declared", FieldKind::kDeclared},
+    {EventType::kWithdrawn, "incident.withdrawn", FieldKind::kDeclared},
+    {EventType::kRenamed, "incident.renamed", FieldKind::kTitle},
+    {EventType::kSeverityChanged, "incident.severity_changed", FieldKind::kSeverity},
+    {EventType::kLeadChanged, "incident.lead_changed", FieldKind::kLead},
+    {EventType::kRoleChanged, "incident.role_changed", FieldKind::kRole},
+    {EventType::kCallChanged, "incident.call_changed", FieldKind::kCall},
+    {EventType::kPhaseChanged, "incident.phase_changed", FieldKind::kPhase},
+    {EventType::kResolved, "incident.resolved", FieldKind::kPhase},
+    {EventType::kReopened, "incident.reopened", FieldKind::kPhase},
+    {EventType::kUpdatePosted, "update.posted", FieldKind::kUpdate},
+    {EventType::kUpdateWithdrawn, "update.withdrawn", FieldKind::kUpdate},
+    {EventType::kPlaybookApplied, "playbook.applied", FieldKind::kPlaybook},
+    {EventType::kPlaybookWithdrawn, "playbook.withdrawn", FieldKind::kPlaybook},
+    {EventType::kSnoozed, "reminders.snoozed", FieldKind::kSnooze},
+    {EventType::kPostmortemEdited, "postmortem.edited", FieldKind::kSection},
+    {EventType::kPostmortemStateChanged, "postmortem.state_changed", FieldKind::kReview},
+    {EventType::kKeyEventChosen, "postmortem.key_event_changed", FieldKind::kKeyEvent},
+    {EventType::kStartCorrected, "incident.start_corrected", FieldKind::kStarted},
+    {EventType::kDetectionCorrected, "incident.detection_corrected", FieldKind::kDetected},
+    {EventType::kResolutionCorrected, "incident.resolution_corrected", FieldKind::kResolvedAt},
+    {EventType::kMarked, "incident.marked", FieldKind::kMark},
+    {EventType::kMessagePinned, "message.pinned", FieldKind::kPinned},
+    {EventType::kMessageUnpinned, "message.unpinned", FieldKind::kPinned},
+    {EventType::kMessageEdited, "message.edited"},
+    {EventType::kMessageDeleted, "message.deleted"},
+    {EventType::kDeclaredElsewhere, "incident.declared_elsewhere"},
+    {EventType::kConflictSettled, "conflict.settled"},
+    {EventType::kPublished, "status_page.published"},
+    {EventType::kUnpublished, "status_page.withdrawn"},
+    {EventType::kAlertFired, "alert.fired"},
+    {EventType::kAlertResolved, "alert.resolved"},
+    {EventType::kAlertsCapped, "alert.capped"},
+    {EventType::kPageStarted, "page.started"},
+    {EventType::kPageStepSkipped, "page.step_skipped"},
+    {EventType::kPageSent, "page.sent"},
+    {EventType::kPageFailed, "page.failed"},
+    {EventType::kPageAcknowledged, "page.acknowledged"},
+    {EventType::kPageUnanswered, "page.unanswered"},
+    {EventType::kPageHeld, "page.held"},
+    {EventType::kPageDelivered, "page.delivered"},
+    {EventType::kPageSnoozed, "page.snoozed"},
+    {EventType::kPageEscalated, "page.escalated"},
+    {EventType::kPageReassigned, "page.reassigned"},
+    {EventType::kPageUnacknowledged, "page.unacknowledged"},
+    {EventType::kPageCanceled, "page.canceled"},
 }};
+static_assert(crdt::is_in_enum_order(kEventInfo, &EventInfo::type));
 static_assert(kEventInfo.size() == static_cast<std::size_t>(EventType::kPageCanceled) + 1);
 
 auto texts_of(auto& event) {
@@ -93,7 +93,7 @@ auto texts_of(auto& event) {
 std::optional<EventType> event_type_named(std::string_view name) {
   const auto* info = std::ranges::find(kEventInfo, name, &EventInfo::name);
   if (info == kEventInfo.end()) return std::nullopt;
-  return static_cast<EventType>(info - kEventInfo.begin());
+  return info->type;
 }
 
 std::optional<Event> decode_event(std::string_view bytes) {
