@@ -43,7 +43,6 @@ nlohmann::json reload_status_in(const nlohmann::json& status) {
   return found != status.end() && found->is_object() ? *found : nlohmann::json::object();
 }
 
-// The checks of `muster doctor` that concern reloading the configuration.
 // Returns the findings in the "config" object of a running peer's status.
 Findings check_reload(const nlohmann::json& status) {
   const nlohmann::json config = reload_status_in(status);
@@ -65,7 +64,6 @@ Findings check_reload(const nlohmann::json& status) {
   return findings;
 }
 
-// The checks of `muster doctor` that concern reloading the configuration.
 // For a configuration that is too broken to name its data_dir. Returns the directory that
 // `muster init` would have chosen if a peer runs there with this file, and otherwise "".
 std::string data_dir_of_peer_using(const std::string& config_file) {
