@@ -43,16 +43,16 @@ std::vector<std::string> read_templates(const ValueReader& value) {
   return templates;
 }
 
-std::map<std::string, std::string> read_field_map(const ValueReader& value, FieldKind kind) {
+std::map<std::string, std::string> read_field_map(const ValueReader& value, FieldUse kind) {
   const std::string otherwise = to_lower(scalar_text(value["*"].json()));
   const bool silences_others =
-      kind == FieldKind::kStatus && !otherwise.empty() && otherwise != "firing";
+      kind == FieldUse::kStatus && !otherwise.empty() && otherwise != "firing";
   std::map<std::string, std::string> map;
   for (const std::string& key : value.keys()) {
     const std::string pattern = to_lower(trim(key));
     map[pattern] = value[key].text(0, kTemplateCharsMax);
     const std::string word = to_lower(map[pattern]);
-    if (kind == FieldKind::kStatus && !word.empty() && word != "firing" && word != "resolved" &&
+    if (kind == FieldUse::kStatus && !word.empty() && word != "firing" && word != "resolved" &&
         word != "ignore")
       value[key].fail("expected firing, resolved or ignore");
     oncall::warn_of_mistake(value, key, mistake_in_pattern(pattern),
@@ -62,14 +62,14 @@ std::map<std::string, std::string> read_field_map(const ValueReader& value, Fiel
 }
 
 // A constant is a useful default after other templates, but hides the ones after it.
-void warn_of_constant(const ValueReader& value, const std::string& text, FieldKind kind) {
+void warn_of_constant(const ValueReader& value, const std::string& text, FieldUse kind) {
   if (!is_constant_template(text)) return;
   oncall::warn_of_mistake(
       value, text, "has no placeholder, so it is the same for every body; write a field as ${name}",
-      kind == FieldKind::kStatus);
+      kind == FieldUse::kStatus);
 }
 
-FieldRule read_field_rule(const ValueReader& value, oncall::RegexBudget& budget, FieldKind kind) {
+FieldRule read_field_rule(const ValueReader& value, oncall::RegexBudget& budget, FieldUse kind) {
   if (!value.json().is_object()) return {read_templates(value)};
   value.expect_keys({"as", "decode", "from", "map", "regex"});
   FieldRule rule{read_templates(value["from"]), value["decode"].present()};
@@ -136,7 +136,7 @@ std::string_view FieldRule::only_path() const {
 bool is_constant_template(std::string_view text) { return text.find("${") == text.npos; }
 
 MappedField read_mapped_field(const ValueReader& value, oncall::RegexBudget& budget,
-                              FieldKind kind) {
+                              FieldUse kind) {
   if (!value.present()) return {};
   if (!value.json().is_array()) return {read_field_rule(value, budget, kind)};
   MappedField field;

@@ -27,11 +27,11 @@ struct FieldRule {
 
 using MappedField = std::vector<FieldRule>;  // The first that yields a text is used.
 
-enum class FieldKind { kText, kStatus };
+enum class FieldUse { kText, kStatus };
 
 // Warns of likely mistakes.
 [[nodiscard]] MappedField read_mapped_field(const ValueReader& value, oncall::RegexBudget& budget,
-                                            FieldKind kind = FieldKind::kText);
+                                            FieldUse kind = FieldUse::kText);
 [[nodiscard]] bool is_constant_template(std::string_view text);
 [[nodiscard]] std::vector<std::string> templates_of(const MappedField& field);
 

@@ -141,7 +141,7 @@ Mapping read_mapping(const ValueReader& root) {
   oncall::RegexBudget budget;
   Mapping mapping{.title = read_mapped_field(root["title"], budget),
                   .key = read_mapped_field(root["key"], budget),
-                  .status = read_mapped_field(root["status"], budget, FieldKind::kStatus),
+                  .status = read_mapped_field(root["status"], budget, FieldUse::kStatus),
                   .severity = read_mapped_field(root["severity"], budget),
                   .description = read_mapped_field(root["description"], budget),
                   .url = read_mapped_field(root["url"], budget),
