@@ -42,4 +42,5 @@ esac
 # Later versions of Playwright may refuse Debian 12's Node.js 18.
 "$here/../support/npm_install.sh" suite "$MUSTER_PACKAGES"
 export MUSTER MUSTER_PACKAGES CHROMIUM
+export MUSTER_STOP_ON_BUG=1
 exec node "$script" "$@"

@@ -15,6 +15,7 @@ tools=$(dirname "$MUSTER")/tests/interop_$name
 script=$here/${name}_test.mjs
 INTEROP_TOOLS=$tools MUSTER_MODULES=$tools PATH=$PATH:/usr/sbin
 export MUSTER INTEROP_TOOLS MUSTER_MODULES
+export MUSTER_STOP_ON_BUG=1
 
 skip() {
   echo "skipped: $1"
