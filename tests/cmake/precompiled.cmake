@@ -10,6 +10,7 @@ set(precompiled_product
     variant boost/container/flat_set.hpp boost/container/small_vector.hpp boost/system/result.hpp
     nlohmann/json.hpp)
 set(precompiled_tests ${precompiled_product} gmock/gmock.h gtest/gtest.h rapidcheck/gtest.h)
+get_property(precompiled_tests_options TARGET GTest::gtest PROPERTY INTERFACE_COMPILE_OPTIONS)
 
 # Adds the target `name`, which makes <name>.pch. Further arguments are compiler options.
 function(muster_precompile name headers)
@@ -37,7 +38,7 @@ endfunction()
 function(muster_use_precompiled target kind level)
   set(name precompiled_${kind}${level})
   if(NOT TARGET ${name})
-    muster_precompile(${name} "${precompiled_${kind}}" ${level})
+    muster_precompile(${name} "${precompiled_${kind}}" ${level} ${precompiled_${kind}_options})
   endif()
   add_dependencies(${target} ${name})
   target_compile_options(${target} PRIVATE -include-pch ${CMAKE_BINARY_DIR}/${name}.pch)
