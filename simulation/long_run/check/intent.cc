@@ -168,7 +168,7 @@ Route Intent::route(const slack::Labels& labels, const std::string& bound_servic
   other.rank = route.rank;
   other.is_urgent =
       child(child(child(file_, "services"), other.service), "urgent") != json::array();
-  return other;
+  return other.is_urgent || fallback.empty() ? other : route;
 }
 
 }  // namespace simulation::long_run

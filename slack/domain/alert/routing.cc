@@ -72,6 +72,8 @@ Routing or_by_default_priority(Routing own, const AlertConfig& config, const Lab
   if (other.policies.empty()) return own;
   const oncall::Service* owner = config.service(other.service);
   other.is_urgent = owner == nullptr || config.is_urgent(*owner, nullptr);
+  // A service with `urgent: []` wakes nobody, so the fallback keeps the alert.
+  if (!other.is_urgent && !config.safeguards.fallback.empty()) return own;
   other.severity = own.severity;
   other.has_first_severity = own.has_first_severity;
   other.is_private = own.is_private;

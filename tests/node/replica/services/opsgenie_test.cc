@@ -26,6 +26,15 @@ TEST(OpsgeniePriority, AnAlertWithoutOneOrARoutePagesWhomP3Would) {
   }
 }
 
+TEST(OpsgeniePriority, AnAlertWithoutOnePagesTheFallbackIfP3WakesNobody) {
+  Shop team(R"({"safeguards": {"fallback": "checkout"},
+      "services": {"low": {"policy": "managers", "urgent": []}},
+      "alerts": {"rules": [{"match": {"severity": "P3"}, "service": "low"}]}})");
+  team.call("POST", "//v2/alerts", {{"message", "Disk"}}, {team.grant("script", "alerts")});
+  team.wait(70s);
+  EXPECT_THAT(team.news(), ElementsAre("ntfy ann", "ntfy bob"));
+}
+
 TEST(OpsgeniePriority, AnAlertWithoutOneKeepsItsRouteAndIsAsPrivateAsP3ButNotAsSilent) {
   Shop team(R"({"safeguards": {"fallback": "managers"}, "alerts": {"rules": [
       {"match": {"severity": "P3", "alertname": "Leak"}, "private": true, "lead": "U1",
