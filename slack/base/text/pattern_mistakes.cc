@@ -64,7 +64,9 @@ std::string_view mistake_in_regex(std::string_view regex) {
 }
 
 std::string_view mistake_in_whole_regex(std::string_view regex) {
-  static const re2::RE2 kSpacedBar(R"( \| )");
+  static const re2::RE2 kSpacedBar(R"( \| |^[^(]*(?: \||\| ))");
+  static const re2::RE2 kList(R"(^[\w-]{2,}(?:, ?[\w-]{2,})+$|^\[[\w-]{2,}(?:[|,] ?[\w-]+)+\]$)");
+  if (has_part_like(regex, kList)) return "looks like several alternatives; write them as a|b";
   const std::string outline = outline_of_regex(regex);
   if (outline.find_first_of("!=~") == 0)
     return "begins with an operator that counts as part of it; use `regex` or `not_regex` alone";

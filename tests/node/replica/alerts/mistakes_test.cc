@@ -30,12 +30,26 @@ std::vector<bool> mistake_levels(Shop& team) {
 
 TEST(Mistakes, InAConditionAreReportedWhereverItIs) {
   Shop team;
-  for (const char* match :
-       {"{env: prod|staging}", "{env: db-.*}", "{env: '!prod'}", "{env: “prod”}", "{env: db–1}",
-        "{env: 'prod, staging'}", "{env: [a, /prod/]}", "{env: {is: db-%}}", "{env!: prod}",
-        "{env: 'db[0-9]'}", "{env: {not: prod|production}}", "{“env”: {not: prod}}",
-        "{env: {regex: db-*}}", "{env: {regex: /db-.*/}}", "{env: {not_regex: “prod”}}",
-        "{env: {regex: '!prod'}}", "{env: {not_regex: a | b}}"}) {
+  for (const char* match : {"{env: prod|staging}",
+                            "{env: db-.*}",
+                            "{env: '!prod'}",
+                            "{env: “prod”}",
+                            "{env: db–1}",
+                            "{env: 'prod, staging'}",
+                            "{env: [a, /prod/]}",
+                            "{env: {is: db-%}}",
+                            "{env!: prod}",
+                            "{env: 'db[0-9]'}",
+                            "{env: {not: prod|production}}",
+                            "{“env”: {not: prod}}",
+                            "{env: {regex: db-*}}",
+                            "{env: {regex: /db-.*/}}",
+                            "{env: {not_regex: “prod”}}",
+                            "{env: {regex: '!prod'}}",
+                            "{env: {not_regex: a | b}}",
+                            "{env: {not_regex: prod |live}}",
+                            "{env: {not_regex: 'prod,live'}}",
+                            "{env: {not_regex: '[prod|live]'}}"}) {
     const json plan =
         team.write("POST", "//apply?strict=true", with_condition_everywhere(from_yaml_line(match)));
     EXPECT_THAT(plan.at("warnings").dump(),
