@@ -39,6 +39,8 @@ struct AlertEvent {
   bool is_also_generic = false;
   // The key that release 0.5.0 found, if it differs because that release garbled or cut the text.
   std::string former_key{};
+  // The true values that `labels` leaves out or redacts, because they may be credentials.
+  Labels hidden_labels{};
 };
 
 // Replaces each escape of half a surrogate pair, which the parser refuses, with U+FFFD. JavaScript

@@ -55,8 +55,8 @@ void read_mapped_labels(const ValueReader& root, oncall::RegexBudget& budget, Ma
 }
 
 // Returns the plain values at the top of the body that no field of the mapping names. Every
-// reader sees labels, so credentials are left out.
-nlohmann::json unmapped_values(const Mapping& mapping, const nlohmann::json& body) {
+// reader sees labels, so credentials go to `hidden` instead.
+nlohmann::json unmapped_values(const Mapping& mapping, const nlohmann::json& body, Labels& hidden) {
   std::string named;
   for (const MappedField* field :
        {&mapping.title, &mapping.key, &mapping.status, &mapping.description, &mapping.url,
@@ -64,25 +64,28 @@ nlohmann::json unmapped_values(const Mapping& mapping, const nlohmann::json& bod
     named += to_lower(comma_list(templates_of(*field)));
   nlohmann::json rest = nlohmann::json::object();
   for (const auto& item : body.items()) {
-    if (item.value().is_structured() || is_credential_field(item.key()) ||
-        named.find("${" + to_lower(item.key()) + '}') != named.npos)
+    if (item.value().is_structured() || named.find("${" + to_lower(item.key()) + '}') != named.npos)
       continue;
-    rest[item.key()] = sample_of_text(scalar_text(item.value()));
+    const std::string text = scalar_text(item.value());
+    const std::string shown = is_credential_field(item.key()) ? "" : sample_of_text(text);
+    if (shown != text) add_label(hidden, item.key(), text);
+    rest[item.key()] = shown;
   }
   return rest;
 }
 
 // A tag does not add to a label that the mapping sets. Returns the labels that identify an alert
 // without a key. Lists in objects are not among them, because senders resolve with other lists.
-Labels add_mapped_labels(const Mapping& mapping, BodyReader& reader, Labels& labels,
+Labels add_mapped_labels(const Mapping& mapping, BodyReader& reader, AlertEvent& event,
                          LabelAdder add) {
+  Labels& labels = event.labels;
   for (const auto& [name, field] : mapping.labels) add(labels, name, reader.read(field));
   const Labels mapped = labels;
   Labels identifying = labels;
   for (const FieldRule& rule : mapping.labels_from) {
     const bool is_rest = rule.only_path() == "*";
     nlohmann::json made;
-    if (is_rest) made = unmapped_values(mapping, reader.find(""));
+    if (is_rest) made = unmapped_values(mapping, reader.find(""), event.hidden_labels);
     if (rule.regex) made = reader.read(rule);
     const nlohmann::json& given =
         made.is_null() ? reader.unwrap(reader.find(rule.only_path())) : made;
@@ -183,7 +186,7 @@ crdt::Result<AlertEvent> apply_mapping(const Mapping& mapping, const nlohmann::j
                    reader.read(mapping.url)};
   event.runbook_url = reader.read(mapping.runbook_url);
   event.time = parse_alert_time(reader.read(mapping.time));
-  const Labels identifying = add_mapped_labels(mapping, reader, event.labels, add_label);
+  const Labels identifying = add_mapped_labels(mapping, reader, event, add_label);
   if (event.action == EventAction::kTrigger)
     event.failing_since = parse_failure_time(reader.read(mapping.failing_since));
   const bool needs_title = event.action == EventAction::kTrigger ||
@@ -194,7 +197,7 @@ crdt::Result<AlertEvent> apply_mapping(const Mapping& mapping, const nlohmann::j
   }
   if (event.key.empty()) {
     event.key = key_from_labels(event.title, identifying);
-    Labels limited;
+    AlertEvent limited{};
     event.former_key = key_from_labels(
         event.title, add_mapped_labels(mapping, reader, limited, add_limited_label));
     if (event.former_key == event.key) event.former_key.clear();

@@ -61,7 +61,8 @@ class LabelRestorer {
 
 Alert alert_to_route(const Intake& intake, const AlertEvent& event, std::string_view source) {
   Alert alert = alert_of(event, source);
-  const Labels whole = whole_labels_of(event, source);
+  Labels whole = whole_labels_of(event, source);
+  whole.merge(printable_labels(event.hidden_labels));
   if (whole == alert.labels) return alert;
   const AlertConfig& config = intake.config;
   LabelRestorer restorer(whole, alert.labels);

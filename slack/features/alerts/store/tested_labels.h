@@ -8,8 +8,7 @@
 
 namespace slack::alerts {
 
-// Returns alert_of(), with those values beyond the limits that the configuration tests for. Each
-// condition adds at most one.
+// Returns alert_of(), with those hidden values and values beyond the limits that the configuration tests for. Each condition adds at most one.
 [[nodiscard]] Alert alert_to_route(const Intake& intake, const AlertEvent& event,
                                    std::string_view source);
 

@@ -155,6 +155,20 @@ TEST(AlertBodies, APrivateRuleSeesTheLabelsBeyondTheLimits) {
   EXPECT_EQ(team.read("/alerts", {team.sign_in_from_slack("U3")})["alerts"].size(), 0U);
 }
 
+TEST(AlertBodies, APrivateRuleSeesAFieldThatLooksLikeACredential) {
+  Shop team(R"({"alerts": {"rules": [
+      {"match": {"host": "secrets-db:5432"}, "private": true, "lead": "U1"},
+      {"match": {"secret_type": "aws"}, "private": true, "lead": "U1"}]}})");
+  for (const auto& [name, value] : {std::pair{"host", "secrets-db:5432"}, {"secret_type", "aws"}}) {
+    const json body{{"title", name}, {"state", "alerting"}, {name, value}, {"token", "hunter2"}};
+    team.send_body(body.dump(), "grafana-oncall");
+    EXPECT_THAT(team.read("/alerts/" + team.listed(name).value("id", "")).dump(),
+                Not(HasSubstr("hunter2")));
+  }
+  EXPECT_EQ(team.attentions().size(), 2U);
+  EXPECT_EQ(team.read("/alerts", {team.sign_in_from_slack("U3")})["alerts"].size(), 0U);
+}
+
 TEST(AlertBodies, TheUnreadableItemsOfAListAreCounted) {
   Shop team;
   const std::string list = R"([{"name": "\u001b[31mOne"}, {"title": "a"}, {"name": "Two"}, 3])";
