@@ -8,6 +8,7 @@
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/comma_list.h"
+#include "slack/base/text/printable.h"
 #include "slack/base/text/typed_text.h"
 #include "slack/features/alerts/formats/salvage.h"
 
@@ -196,7 +197,7 @@ crdt::Result<AlertEvent> apply_mapping(const Mapping& mapping, const nlohmann::j
                        escape_control(comma_list(templates_of(mapping.title))));
   }
   if (event.key.empty()) {
-    event.key = key_from_labels(event.title, identifying);
+    event.key = key_from_labels(printable_text(event.title), printable_labels(identifying));
     AlertEvent limited{};
     event.former_key = key_from_labels(
         event.title, add_mapped_labels(mapping, reader, limited, add_limited_label));

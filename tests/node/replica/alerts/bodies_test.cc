@@ -120,6 +120,14 @@ TEST(AlertBodies, ColorsAndUnprintableCharactersAreRemoved) {
   }
 }
 
+TEST(AlertBodies, AGreenRecoveryEndsARedFailure) {
+  Shop team;
+  team.send_body(titled_body(R"(\u001b[31mDisk)"));
+  EXPECT_THAT(team.attentions(), SizeIs(1));
+  team.send_body(titled_body(R"(\u001b[32mDisk)", "resolved"));
+  EXPECT_THAT(team.attentions(), IsEmpty());
+}
+
 TEST(AlertBodies, PythonsNumbersAreRead) {
   Shop team;
   json alert =
