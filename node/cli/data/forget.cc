@@ -74,10 +74,12 @@ crdt::Result<void> confirm(const ForgetOptions& options) {
 void print_purged_alert(const nlohmann::json& answer) {
   const std::string id = slack::string_at(answer, "alert");
   if (slack::true_at(answer, "firing")) {
+    const bool has_incident = !slack::child(answer, "incidents").empty();
     std::cout
         << "Purged the alert's notes and earlier firings. It still fires, so it keeps paging, "
-           "and keeps its\ntext until it ends. To end it now, run `muster alerts close "
-        << id << "`.\n";
+           "and keeps its\ntext until it ends. To end it now, "
+        << (has_incident ? "resolve its incident. If that is over,\n" : "")
+        << "run `muster alerts close " << id << "`.\n";
   } else {
     std::cout << "Purged the text, notes and history of alert " << id << ".\n";
   }
