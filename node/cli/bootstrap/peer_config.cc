@@ -1,5 +1,7 @@
 #include "node/cli/bootstrap/peer_config.h"
 
+#include <sstream>
+
 #include "node/cli/bootstrap/peer_directory.h"
 #include "node/cli/bootstrap/settings.h"
 #include "node/config/config.h"
@@ -20,6 +22,15 @@ nlohmann::json settings_in_text(const std::string& text) {
 nlohmann::json settings_stored_at(const std::string& path) {
   const auto file = read_text_file(path);
   return settings_in_text(file ? file->text : "{}");
+}
+
+bool has_only_comments(const std::string& text) {
+  std::istringstream lines(text);
+  for (std::string line; std::getline(lines, line);) {
+    const auto content = without_padding(line);
+    if (!content.empty() && !content.starts_with('#')) return false;
+  }
+  return true;
 }
 
 std::string setting_list(const std::vector<std::string>& names) {
@@ -52,7 +63,7 @@ crdt::Result<nlohmann::json> read_settings_file(const std::string& path) {
   const ScopedOwnerPrivileges rights(path);
   const auto file = read_text_file(path);
   if (!file) return file.error();
-  if (without_padding(file->text).empty()) return nlohmann::json();
+  if (has_only_comments(file->text)) return nlohmann::json();
   return parse_config(file->text, path);
 }
 

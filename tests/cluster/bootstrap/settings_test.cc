@@ -135,6 +135,12 @@ TEST_F(BootstrapSettings, ANewValueReplacesAWholeProviderOrTheOtherFormOfASecret
   EXPECT_EQ(config()["admin"]["public_url"], "https://moved.test");
 }
 
+TEST_F(BootstrapSettings, AFileWithOnlyCommentsIsEmpty) {
+  start_with_file("# paging:\r\n\r\n  # ntfy: {}\n");
+  EXPECT_THAT(start(), testing::Not(HasSubstr("NONE OF THEM WERE APPLIED")));
+  EXPECT_EQ(config(), before);
+}
+
 TEST_F(BootstrapSettings, ABadFileChangesNothing) {
   for (const char* text : {"{", "[]", "name: other", "slack: 1", "paging: {ntfy: 1}", "lgo: 1",
                            "retention_days: {a: 1}", "drain_ms: \xFF"}) {
