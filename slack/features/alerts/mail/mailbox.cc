@@ -78,7 +78,8 @@ void Mailbox::start_test() {
                        respond = std::exchange(waiting_test_, nullptr)](const MailPass& pass) {
     if (pass.error.empty()) pause_ = {};
     if (pass.refusals > 0) end_pass(pass);
-    respond(json_response({{"error", text_or_null(pass.error)}}));
+    respond(json_response(
+        {{"error", text_or_null(pass.error.empty() ? service_error() : pass.error)}}));
   };
   folder_ ? folder_->test(finish) : finish({"it is not configured"});
 }
@@ -182,14 +183,18 @@ void Mailbox::report_outage(const std::string& error) {
   if (!done) context_.warn("the mailbox: " + done.error().message);
 }
 
+std::string Mailbox::service_error() {
+  const auto config = setup_.config();
+  const std::string service = folder_ ? folder_->settings().at("service") : "";
+  if (!config || service.empty() || (*config)->service(service) != nullptr) return "";
+  return "its service " + service + " does not exist";
+}
+
 RouteResponse Mailbox::serve_status() {
   const crdt::Document document = folder_ ? status() : crdt::Document();
   const std::string read = leaf_text(document, "read");
   std::string error = leaf_text(document, "error");
-  const auto config = setup_.config();
-  const std::string service = folder_ ? folder_->settings().at("service") : "";
-  if (error.empty() && config && !service.empty() && (*config)->service(service) == nullptr)
-    error = "its service " + service + " does not exist";
+  if (error.empty()) error = service_error();
   return json_response(
       {{"configured", folder_.has_value()},
        {"read_at", text_or_null(read.empty() ? "" : timestamp_text(unpack<crdt::WallTime>(read)))},

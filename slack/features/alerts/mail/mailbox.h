@@ -32,6 +32,8 @@ class Mailbox {
  private:
   void adopt(const oncall::ProviderSettings& settings);
   void start_test();
+  // Returns "" unless the mailbox names a service that does not exist.
+  [[nodiscard]] std::string service_error();
   void start_pass_if_due();
   [[nodiscard]] crdt::Result<void> store(std::string_view message);
   void end_pass(const MailPass& pass);

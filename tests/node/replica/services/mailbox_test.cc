@@ -129,6 +129,8 @@ TEST(ApiMailboxes, WrongSettingsShowBeforeTheFirstMessage) {
   EXPECT_THAT(team.news(), ElementsAre("ntfy ann"));
   team.server.folders["Muster"] = {};
   EXPECT_EQ(try_mailbox_settings(team), nullptr);
+  team.write("PATCH", "/providers/mailbox", {{"service", "shpo"}});
+  EXPECT_EQ(try_mailbox_settings(team), "its service shpo does not exist");
   team.write("PATCH", "/providers/mailbox", {{"folder", "Typo"}});
   EXPECT_EQ(try_mailbox_settings(team), "the server cannot open the folder \"Typo\"");
   team.write("PATCH", "/providers/mailbox", {{"password", "wrong"}});
