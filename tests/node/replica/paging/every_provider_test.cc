@@ -62,12 +62,13 @@ using SendErrors = std::map<std::string, std::string>;  // By provider and kind.
 
 class SendsEverything final : public slack::Feature {
  public:
-  explicit SendsEverything(SendErrors& errors) : errors_(errors) {}
+  SendsEverything(const bool& is_ready, SendErrors& errors)
+      : is_ready_(is_ready), errors_(errors) {}
 
   slack::Manifest manifest() const override { return {.name = "sender"}; }
 
   std::optional<crdt::Instant> tick(slack::FeatureContext& context) override {
-    if (!errors_.empty()) return {};
+    if (!is_ready_ || !errors_.empty()) return {};
     for (const Provider& provider : slack::oncall::providers()) {
       for (const auto& [kind, message] : messages_for(provider)) {
         std::string& error = errors_[crdt::concat(provider.name, ": ", kind)] = "no result";
@@ -79,21 +80,26 @@ class SendsEverything final : public slack::Feature {
   }
 
  private:
+  const bool& is_ready_;
   SendErrors& errors_;
 };
 
 using EveryProvider = testing::TestWithParam<bool>;
 
 TEST_P(EveryProvider, SendsEveryKindOfMessage) {
+  bool is_ready = false;
   SendErrors errors;
   Workspace work(1, 1, [&](std::size_t, node::ReplicaConfig& config) {
     set_all_providers(config.app, GetParam());
-    config.make_features = [&errors] {
+    config.make_features = [&is_ready, &errors] {
       slack::Features features = slack::make_features();
-      features.push_back(std::make_unique<SendsEverything>(errors));
+      features.push_back(std::make_unique<SendsEverything>(is_ready, errors));
       return features;
     };
   });
+  work.slack.users().add({"U1", "Ann"});
+  is_ready = true;
+  work.cluster.settle();
   std::vector<node::PostCall> posts;
   for (const auto& [peer, effects] : work.cluster.effects())
     posts.insert(posts.end(), effects.posts.begin(), effects.posts.end());
