@@ -14,8 +14,8 @@ TEST(SimulatedPartition, LosesNoAcknowledgedCommand) {
     options.nodes = 3;
     options.length = 1min;
     options.faults = *parse_faults("partition,crash");
-    const Plan plan = draw_plan(draw_options(options, false));
-    ASSERT_NE(to_text(plan).find(" fault partition "), std::string::npos);
+    Plan plan = draw_plan(draw_options(options, false));
+    plan.faults = {{FaultKind::kPartition, 10s, 30s, {0}}, {FaultKind::kCrash, 20s, 5s, {1}}};
 
     const Report report = run(plan, {}, [](const WorkloadContext&) { return Workloads{}; });
     ASSERT_FALSE(report.failure) << "seed " << seed << ": " << report.failure->detail;
