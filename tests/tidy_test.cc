@@ -130,11 +130,16 @@ Findings wrong_directions(const SourceFile& file) {
 Findings banned_names(const SourceFile& file) {
   Findings found;
   if (!is_pure(file.path)) return found;
+  std::vector<Ban> suspected;
+  std::ranges::copy_if(kPureBans, std::back_inserter(suspected), [&](const Ban& ban) {
+    return !ban.except.contains(file.path) && mentions(file.text, ban.name);
+  });
+  if (suspected.empty()) return found;
   std::size_t number = 0;
   for (const std::string& line : lines_of(code_of(file.text))) {
     ++number;
-    for (const Ban& ban : kPureBans) {
-      if (!ban.except.contains(file.path) && mentions(line, ban.name)) {
+    for (const Ban& ban : suspected) {
+      if (mentions(line, ban.name)) {
         found.push_back(finding(file, number, "'" + ban.name + "' in pure code; " + ban.instead));
       }
     }
@@ -276,7 +281,7 @@ std::vector<std::string> all_paths() {
     if (at->is_directory() && (name.starts_with(".") || (at.depth() == 0 && name == "build"))) {
       at.disable_recursion_pending();
     } else if (at->is_regular_file()) {
-      paths.push_back(fs::relative(at->path(), root).generic_string());
+      paths.push_back(at->path().lexically_relative(root).generic_string());
     }
   }
   std::sort(paths.begin(), paths.end());
