@@ -8,7 +8,8 @@
 
 namespace slack::alerts {
 
-// Returns alert_of(), with those hidden values and values beyond the limits that the configuration tests for. Each condition adds at most one.
+// Returns alert_of(), with the values that the configuration tests for, even if they are hidden or
+// beyond the limits. Each condition adds at most one.
 [[nodiscard]] Alert alert_to_route(const Intake& intake, const AlertEvent& event,
                                    std::string_view source);
 
