@@ -13,7 +13,7 @@ TEST_F(Upgrade, EachReleaseResolvesTheAlertsThatTheOtherHasReadDifferently) {
   nlohmann::json labels;
   for (int i = 0; i < 150; ++i) labels.push_back("tag" + std::to_string(i));
   // Returns how many alerts fire afterwards.
-  const auto report = [&](std::size_t peer, const char* status) {
+  const auto report = [&](int peer, const char* status) {
     for (std::string body : {std::string("{\"title\": \"Caf\xE9\""),
                              R"({"title": "Tags", "labels": )" + labels.dump()}) {
       body.append(R"(, "status": ")").append(status).append("\"}");
@@ -26,14 +26,14 @@ TEST_F(Upgrade, EachReleaseResolvesTheAlertsThatTheOtherHasReadDifferently) {
     await_convergence(cluster);
     return api(peer, "GET", "/alerts").at("alerts").size();
   };
-  upgrade(0);
-  EXPECT_EQ(report(0, "firing"), 2U);
-  EXPECT_EQ(report(2, "resolved"), 0U);
-  EXPECT_EQ(report(2, "firing"), 2U);
   upgrade(1);
-  upgrade(2);
   EXPECT_EQ(report(1, "firing"), 2U);
-  EXPECT_EQ(report(1, "resolved"), 0U);
+  EXPECT_EQ(report(3, "resolved"), 0U);
+  EXPECT_EQ(report(3, "firing"), 2U);
+  upgrade(2);
+  upgrade(3);
+  EXPECT_EQ(report(2, "firing"), 2U);
+  EXPECT_EQ(report(2, "resolved"), 0U);
 }
 
 }  // namespace
