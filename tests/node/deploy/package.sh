@@ -59,7 +59,9 @@ for file in usr/lib/systemd/system/muster.service usr/lib/sysusers.d/muster.conf
   [ -f "$root/$file" ] || fail "it lacks $file"
 done
 find "$root/usr/share/doc/muster" -name '*.md' | while read -r guide; do
-  grep -o '](\([^)#]*\)' "$guide" | cut -c3- | sed '/^https:/d' | sort -u | while read -r link; do
+  # A C++ lambda looks like a link.
+  sed '/^...cpp$/,/^`\{3\}$/d' "$guide" | grep -o '](\([^)#]*\)' | cut -c3- |
+    sed '/^https:/d' | sort -u | while read -r link; do
     [ -z "$link" ] || [ -e "$(dirname "$guide")/$link" ] || fail "$guide leads to $link, which is not there"
   done
 done
