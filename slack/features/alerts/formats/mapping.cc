@@ -187,7 +187,7 @@ crdt::Result<AlertEvent> apply_mapping(const Mapping& mapping, const nlohmann::j
                    reader.read(mapping.url)};
   event.runbook_url = reader.read(mapping.runbook_url);
   event.time = parse_alert_time(reader.read(mapping.time));
-  const Labels identifying = add_mapped_labels(mapping, reader, event, add_label);
+  Labels identifying = add_mapped_labels(mapping, reader, event, add_label);
   if (event.action == EventAction::kTrigger)
     event.failing_since = parse_failure_time(reader.read(mapping.failing_since));
   const bool needs_title = event.action == EventAction::kTrigger ||
@@ -197,7 +197,8 @@ crdt::Result<AlertEvent> apply_mapping(const Mapping& mapping, const nlohmann::j
                        escape_control(comma_list(templates_of(mapping.title))));
   }
   if (event.key.empty()) {
-    event.key = key_from_labels(printable_text(event.title), printable_labels(identifying));
+    for (auto& label : identifying) label.second = without_terminal_codes(label.second);
+    event.key = key_from_labels(without_terminal_codes(event.title), identifying);
     AlertEvent limited{};
     event.former_key = key_from_labels(
         event.title, add_mapped_labels(mapping, reader, limited, add_limited_label));
