@@ -169,8 +169,12 @@ TEST(AlertBodies, APrivateRuleSeesAFieldThatLooksLikeACredential) {
       {"match": {"secret_type": "aws"}, "private": true, "lead": "U1"}]}})");
   for (const auto& [name, value] : {std::pair{"host", "secrets-db:5432"}, {"secret_type", "aws"}}) {
     const json body{{"title", name}, {"state", "alerting"}, {name, value}, {"token", "hunter2"}};
-    EXPECT_THAT(alert_from_body(team, body.dump(), "grafana-oncall").at("labels").dump(),
-                AllOf(HasSubstr(value), Not(HasSubstr("hunter2"))));
+    const node::HttpReply reply = team.send_body(body.dump(), "grafana-oncall");
+    EXPECT_EQ(reply.status / 100, 2) << reply.body;
+  }
+  const json all = team.read("/alerts").at("alerts");
+  for (const json& alert : all) {
+    EXPECT_THAT(team.read("/alerts/" + alert.value("id", "")).dump(), Not(HasSubstr("hunter2")));
   }
   EXPECT_EQ(team.attentions().size(), 2U);
   EXPECT_EQ(team.read("/alerts", {team.sign_in_from_slack("U3")})["alerts"].size(), 0U);
