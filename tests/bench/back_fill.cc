@@ -99,7 +99,9 @@ void measure_back_fill(const bench::Sizes& sizes) {
   const std::size_t written = write_history(cluster[1].config(), sizes[0], sizes[1]);
   cluster[1].start().value();
   // Copying the history can take longer than await_convergence() allows.
-  while (!tests::converged(cluster)) std::this_thread::sleep_for(std::chrono::seconds(1));
+  if (!tests::poll_until([&] { return tests::converged(cluster); }, std::chrono::seconds(1),
+                         std::chrono::hours(2)))
+    throw std::runtime_error("the peers did not converge" + tests::logs_of(cluster));
   bench::declare_incidents(cluster);
   for (const int peer : tests::kThreePeers) {
     tests::await(cluster, "the built-in model", [&] {

@@ -265,7 +265,9 @@ void measure_lists(const bench::Sizes& sizes) {
   const std::chrono::duration<double> cpu = node::bench::cpu_time_of(cluster[1].pid()).value();
   bench::row("first index", indexing.count(), "s", 0,
              "CPU " + std::to_string(std::lround(cpu.count())) + " s; two peers copy the store");
-  while (!tests::converged(cluster)) std::this_thread::sleep_for(std::chrono::seconds(1));
+  if (!tests::poll_until([&] { return tests::converged(cluster); }, std::chrono::seconds(1),
+                         std::chrono::hours(2)))
+    throw std::runtime_error("the peers did not converge" + tests::logs_of(cluster));
 
   double memory_mib = 0;
   for (const QueryKind& kind : kinds)
