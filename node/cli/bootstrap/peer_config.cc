@@ -1,13 +1,12 @@
 #include "node/cli/bootstrap/peer_config.h"
 
-#include <sstream>
-
 #include "node/cli/bootstrap/peer_directory.h"
 #include "node/cli/bootstrap/settings.h"
 #include "node/config/config.h"
 #include "node/config/files.h"
 #include "node/os/privileges.h"
 #include "node/os/text_file.h"
+#include "slack/base/json/json_file.h"
 
 namespace node::cli {
 namespace {
@@ -22,15 +21,6 @@ nlohmann::json settings_in_text(const std::string& text) {
 nlohmann::json settings_stored_at(const std::string& path) {
   const auto file = read_text_file(path);
   return settings_in_text(file ? file->text : "{}");
-}
-
-bool has_only_comments(const std::string& text) {
-  std::istringstream lines(text);
-  for (std::string line; std::getline(lines, line);) {
-    const auto content = without_padding(line);
-    if (!content.empty() && !content.starts_with('#')) return false;
-  }
-  return true;
 }
 
 std::string setting_list(const std::vector<std::string>& names) {
@@ -63,7 +53,7 @@ crdt::Result<nlohmann::json> read_settings_file(const std::string& path) {
   const ScopedOwnerPrivileges rights(path);
   const auto file = read_text_file(path);
   if (!file) return file.error();
-  if (has_only_comments(file->text)) return nlohmann::json();
+  if (slack::is_empty_edited_file(file->text)) return nlohmann::json();
   return parse_config(file->text, path);
 }
 

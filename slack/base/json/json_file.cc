@@ -147,7 +147,7 @@ class JsonFileParser {
 };
 
 crdt::Result<nlohmann::json> parse_decoded_json(const std::string& text, RepeatedKeys repeated) {
-  if (trim(text).empty()) return crdt::Error("the file is empty");
+  if (trim(text).empty()) return crdt::Error(kEmptyFileError);
   return JsonFileParser(text, repeated).parse();
 }
 
@@ -185,6 +185,11 @@ crdt::Result<nlohmann::json> parse_edited_file(std::string_view bytes) {
     return parse_decoded_json(*text, RepeatedKeys::kRefuse);
   }
   return parse_yaml(*text, kJsonFileDepthMax);
+}
+
+bool is_empty_edited_file(std::string_view bytes) {
+  const auto parsed = parse_edited_file(bytes);
+  return parsed ? parsed->is_null() : parsed.error().message == kEmptyFileError;
 }
 
 crdt::Result<nlohmann::json> parse_json_file(std::string_view bytes, RepeatedKeys repeated) {

@@ -21,6 +21,8 @@ enum class RepeatedKeys { kRefuse, kKeepLastInArrays };
 
 // Like parse_json_file(), but reads YAML unless the text starts like JSON.
 [[nodiscard]] crdt::Result<nlohmann::json> parse_edited_file(std::string_view bytes);
+// Whether parse_edited_file() finds no value, as in a file with only comments.
+[[nodiscard]] bool is_empty_edited_file(std::string_view bytes);
 
 // Converts UTF-8 or UTF-16 to UTF-8 without a byte order mark. Refuses text with a NUL.
 [[nodiscard]] crdt::Result<std::string> decode_text_file(std::string_view bytes);

@@ -136,9 +136,11 @@ TEST_F(BootstrapSettings, ANewValueReplacesAWholeProviderOrTheOtherFormOfASecret
 }
 
 TEST_F(BootstrapSettings, AFileWithOnlyCommentsIsEmpty) {
-  start_with_file("# paging:\r\n\r\n  # ntfy: {}\n");
-  EXPECT_THAT(start(), testing::Not(HasSubstr("NONE OF THEM WERE APPLIED")));
-  EXPECT_EQ(config(), before);
+  for (const char* text : {"# paging:\r\n\r\n  # ntfy: {}\n", "", "---\n# paging:\n"}) {
+    start_with_file(text);
+    EXPECT_THAT(start(), testing::Not(HasSubstr("NONE OF THEM WERE APPLIED"))) << text;
+    EXPECT_EQ(config(), before);
+  }
 }
 
 TEST_F(BootstrapSettings, ABadFileChangesNothing) {
