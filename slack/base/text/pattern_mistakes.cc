@@ -81,4 +81,23 @@ std::string_view mistake_in_label_name(std::string_view name) {
                                    : "is not the plain name of a label";
 }
 
+WordList word_list_in(std::string_view label, std::string_view pattern) {
+  static const re2::RE2 kProseLabel(
+      "(?i)name$|title|subject|summary|description|message|msg|text|body|reason");
+  static const re2::RE2 kOneWordLabel(
+      "(?i)(?:^|[._-])(?:env|environment|stage|namespace|cluster|host|hostname|instance|pod|node|"
+      "integration)$");
+  static const std::string kUsual =
+      R"((?:prod|production|prd|live|pre-?prod|stage|staging|stg|dev|development|test|testing|qa|)"
+      R"(uat|sandbox|critical|error|warning|info|high|medium|low|p\d|sev\d)\*?)";
+  static const re2::RE2 kUsualWords("(?i)^" + kUsual + R"((?:(?: and | or |[\s,;/+&]+))" + kUsual +
+                                    ")+$");
+  static const re2::RE2 kWords(R"(^[^\s|()\[\]\\]+(?:\s+[^\s|()\[\]\\]+)+$)");
+  const bool has_words = has_part_like(pattern, kWords);
+  if (has_words && has_part_like(label, kOneWordLabel)) return WordList::kLikely;
+  if (has_part_like(label, kProseLabel)) return WordList::kUnlikely;
+  if (has_part_like(pattern, kUsualWords)) return WordList::kLikely;
+  return has_words ? WordList::kPossible : WordList::kUnlikely;
+}
+
 }  // namespace slack

@@ -1,6 +1,6 @@
 // Recognizes patterns that are valid, but were probably written in another syntax.
 //
-// Each function returns the rest of a sentence that begins with the pattern, or "".
+// Each mistake_in function returns the rest of a sentence that begins with the pattern, or "".
 #pragma once
 
 #include <string_view>
@@ -14,5 +14,9 @@ namespace slack {
 // For a regular expression that must match a whole value.
 [[nodiscard]] std::string_view mistake_in_whole_regex(std::string_view regex);
 [[nodiscard]] std::string_view mistake_in_label_name(std::string_view name);
+
+// Whether a condition such as "prod production" was meant as a list. "Disk full" was not.
+enum class WordList { kUnlikely, kPossible, kLikely };
+[[nodiscard]] WordList word_list_in(std::string_view label, std::string_view pattern);
 
 }  // namespace slack

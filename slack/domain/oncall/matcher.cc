@@ -24,7 +24,19 @@ std::vector<ValueReader> one_or_several(const ValueReader& value) {
   return value.json().is_array() ? value.items(1, kPatternsMax) : std::vector{value};
 }
 
-std::vector<std::string> read_patterns(const ValueReader& value, bool is_risky) {
+// A value such as "Data Platform" may be meant, so it gets only a note, and only if it is risky.
+void warn_of_word_list(const ValueReader& item, std::string_view label, std::string_view text,
+                       bool is_risky) {
+  const WordList list = word_list_in(label, text);
+  if (list == WordList::kUnlikely || (list == WordList::kPossible && !is_risky)) return;
+  warn_of_mistake(item, text,
+                  "looks like several alternatives, but is one text. Write [a, b], or a|b in a "
+                  "regular expression. If it is one value, write the regular expression 'a[ ]b'",
+                  is_risky && list == WordList::kLikely);
+}
+
+std::vector<std::string> read_patterns(std::string_view label, const ValueReader& value,
+                                       bool is_risky) {
   std::vector<std::string> patterns;
   for (const ValueReader& item : one_or_several(value)) {
     patterns.push_back(item.json().is_boolean() ? item.json().dump()
@@ -33,6 +45,7 @@ std::vector<std::string> read_patterns(const ValueReader& value, bool is_risky) 
     if (!mistake.empty())
       mistake += ". Conditions look like db-*, [prod, staging], {not: prod} or {regex: db-.+}";
     warn_of_mistake(item, patterns.back(), mistake, is_risky);
+    if (mistake.empty()) warn_of_word_list(item, label, patterns.back(), is_risky);
   }
   return patterns;
 }
@@ -60,14 +73,17 @@ void read_label_tests(const std::string& label, const ValueReader& value, RegexB
     const bool is_risky =
         risk == (key.starts_with("not") ? MatchRisk::kTooMany : MatchRisk::kTooFew);
     warn_of_mistake(value, label, mistake_in_label_name(label), is_risky);
-    if (key == "is") matcher.patterns[label] = read_patterns(value[key], is_risky);
-    if (key == "not") matcher.tests.push_back({label, true, read_patterns(value[key], is_risky)});
+    if (key == "is") matcher.patterns[label] = read_patterns(label, value[key], is_risky);
+    if (key == "not")
+      matcher.tests.push_back({label, true, read_patterns(label, value[key], is_risky)});
     if (!key.ends_with("regex")) continue;
     for (const ValueReader& item : one_or_several(value[key])) {
       if (item.failed()) break;
       matcher.tests.push_back({label, key != "regex", {}, read_regex(item, budget)});
       const std::string& text = matcher.tests.back().regex->pattern();
-      warn_of_mistake(item, text, mistake_in_whole_regex(text), is_risky);
+      const std::string_view mistake = mistake_in_whole_regex(text);
+      warn_of_mistake(item, text, mistake, is_risky);
+      if (mistake.empty()) warn_of_word_list(item, label, text, is_risky);
     }
   }
   matcher.lacks_part |= value.has_skipped_part();
@@ -77,7 +93,7 @@ void read_plain_condition(const std::string& label, const ValueReader& value, Ma
                           LabelPatterns& all) {
   const bool is_risky = risk == MatchRisk::kTooFew;
   warn_of_mistake(value, label, mistake_in_label_name(label), is_risky);
-  all[label] = read_patterns(value, is_risky);
+  all[label] = read_patterns(label, value, is_risky);
 }
 
 }  // namespace

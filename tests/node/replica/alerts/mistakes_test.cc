@@ -32,6 +32,11 @@ TEST(Mistakes, InAConditionAreReportedWhereverItIs) {
   Shop team;
   for (const char* match : {"{env: prod|staging}",
                             "{env: db-.*}",
+                            "{env: {not: prod production}}",
+                            "{host: db-1 db-2}",
+                            "{tier: {not: prod/live}}",
+                            "{severity: P1 and P2}",
+                            "{env: {not_regex: prod production}}",
                             "{env: '!prod'}",
                             "{env: “prod”}",
                             "{env: db–1}",
@@ -64,6 +69,7 @@ TEST(Mistakes, AreNotSeenInUsualConditionsOrFields) {
   Shop team;
   json file = with_condition_everywhere(json::parse(R"({
       "a": ["db-*", "10.0.*", "*.example.com", "[ALERT]*", "/var/log", "/", "Disk 90%", "", "it's"],
+      "alertname": {"not": "Critical error"}, "team": "Data Platform", "env": {"regex": "a[ ]b"},
       "b": {"not_regex": ["db-.*", "db-\\d*", "[a-z*]*", "(a|b)-\\*", "/api/.*", "a,b"]}})"));
   file["sources"]["other"] = json::parse(R"({"title": "Backup failed",
       "key": {"from": "${text}", "regex": "\"(.*)\""}, "severity": ["${level}", "error"],
@@ -81,6 +87,8 @@ TEST(Mistakes, AreProblemsIfTheySilenceOrExposeAlerts) {
   const std::pair<std::string, bool> cases[] = {
       {routes("{match: {env: {not: prod|production}}, notify: false}"), true},
       {routes("{match: {env: prod|live}, policy: managers}, {match: {}, notify: false}"), true},
+      {routes("{match: {env: {not: prod production}}, notify: false}"), true},
+      {routes("{match: {team: {not: web data}}, notify: false}"), false},
       {routes("{match: {env: dev|test}, notify: false}"), false},
       {"{alerts: {rules: [{match: {env: {not_regex: prod-*}}, ignore: true}]}}", true},
       {"{alerts: {rules: [{match: {team: “sec”}, private: true, lead: U1}]}}", true},
