@@ -48,32 +48,96 @@ bool is_json_escape(std::string_view rest) {
   return rest.substr(0, 1).find_first_of(R"("\/bfnrt)") == 0;
 }
 
-// `rest` follows an opening quote. Returns what follows the string's first invalid escape.
-std::optional<std::string_view> after_invalid_escape(std::string_view rest) {
-  for (std::size_t at = 0; (at = rest.find_first_of("\\\"", at)) != rest.npos; ++at) {
+// Whether only punctuation comes before the next string, or before the end of the body.
+bool clearly_ends_string(std::string_view rest) {
+  const std::size_t next = rest.find_first_not_of(" \t\r\n,{}[]");
+  return next == rest.npos || (rest[next] == '"' && rest.substr(0, next).find(',') != rest.npos &&
+                               !may_end_string(rest.substr(next + 1)));
+}
+
+// Where a quote after a backslash ends its string, as in "C:\".
+enum class EscapedQuoteEnds { kWhereClear, kNever, kWherePossible };
+
+struct JsonRepair {
+  EscapedQuoteEnds quote_ends = EscapedQuoteEnds::kWhereClear;
+  bool keeps_valid_escapes = false;  // Also in a string with an invalid one.
+};
+
+struct SentString {
+  std::string_view content;
+  bool is_literal = false;  // Its backslashes stand for themselves.
+};
+
+// `rest` follows an opening quote. In "C:\temp on D:\Data", the invalid escape shows that the
+// sender escapes nothing, so the string has no tab.
+SentString find_sent_string(std::string_view rest, EscapedQuoteEnds quote_ends) {
+  bool has_invalid = false;
+  bool needs_escapes = false;  // It would have ended earlier without them.
+  std::size_t at = 0;
+  for (; (at = rest.find_first_of("\\\"", at)) != rest.npos; ++at) {
     const std::string_view after = rest.substr(at + 1);
     if (rest[at] == '"' && may_end_string(after)) break;
     if (rest[at] == '"') continue;
-    if (!is_json_escape(after)) return after;
+    has_invalid |= !is_json_escape(after);
     ++at;
+    if (!after.starts_with('"') || !may_end_string(after.substr(1))) continue;
+    if (quote_ends == EscapedQuoteEnds::kWherePossible ||
+        (quote_ends == EscapedQuoteEnds::kWhereClear && clearly_ends_string(after.substr(1))))
+      return {rest.substr(0, at), !needs_escapes};
+    needs_escapes = true;
   }
-  return std::nullopt;
+  return {rest.substr(0, at), has_invalid && !needs_escapes};
 }
 
-std::optional<nlohmann::json> parse_repaired(std::string_view text, LiteralBackslashes literal) {
-  const std::string repaired = without_lone_surrogates(repaired_json(text, literal));
+void append_repaired_string(std::string& out, std::string_view content, bool is_literal) {
+  for (std::size_t at = 0; at < content.size(); ++at) {
+    const char c = content[at];
+    if (c == '\\' && !is_literal && is_json_escape(content.substr(at + 1))) {
+      out.append({c, content[++at]});
+    } else if (c == '\\' || c == '"') {
+      out.append({'\\', c});
+    } else if (static_cast<unsigned char>(c) < ' ') {
+      out += "\\u" + code_point_digits(static_cast<unsigned char>(c));
+    } else {
+      out += c;
+    }
+  }
+}
+
+std::string apply_json_repair(std::string_view text, JsonRepair repair) {
+  std::string out;
+  while (!text.empty()) {
+    if (const std::string_view word = non_finite_word(text); !word.empty()) {
+      out.append("\"").append(word).append("\"");
+      text.remove_prefix(word.size());
+      continue;
+    }
+    const char c = text.front();
+    text.remove_prefix(1);
+    if (c != ',' || after_blanks(text).substr(0, 1).find_first_of("}]") != 0) out += c;
+    if (c != '"') continue;
+    const auto [content, is_literal] = find_sent_string(text, repair.quote_ends);
+    append_repaired_string(out, content, is_literal && !repair.keeps_valid_escapes);
+    if (content.size() == text.size()) break;
+    out += '"';
+    text.remove_prefix(content.size() + 1);
+  }
+  return out;
+}
+
+std::optional<nlohmann::json> parse_repaired(std::string_view text, JsonRepair repair) {
+  const std::string repaired = without_lone_surrogates(apply_json_repair(text, repair));
   auto parsed =
       json_limit_exceeded(repaired, kEventValuesMax) ? std::nullopt : parse_json(repaired);
   return parsed && parsed->is_structured() ? parsed : std::nullopt;
 }
 
-// The second attempt is for a sender that escapes only quotes, and the third for "C:\".
 crdt::Result<nlohmann::json> parse_structure(std::string_view text) {
   auto object = parse_event_body(text);
   if (object) return object;
-  for (const auto literal : {LiteralBackslashes::kInInvalidStrings,
-                             LiteralBackslashes::kInInvalidEscapes, LiteralBackslashes::kAll}) {
-    if (auto parsed = parse_repaired(text, literal))
+  for (const auto quote_ends : {EscapedQuoteEnds::kWhereClear, EscapedQuoteEnds::kNever,
+                                EscapedQuoteEnds::kWherePossible}) {
+    if (auto parsed = parse_repaired(text, {quote_ends}))
       return {boost::system::in_place_value, *std::move(parsed)};
     if (text.find('\\') == text.npos) break;
   }
@@ -140,40 +204,7 @@ std::string recoded_body(std::string_view bytes, std::string_view charset) {
   return wraps_json(*form) ? string_at(*form, "payload") : json_text(*form);
 }
 
-std::string repaired_json(std::string_view text, LiteralBackslashes literal) {
-  std::string out;
-  bool is_in_string = false;
-  // Set if this string has an invalid escape. No text is searched twice.
-  std::optional<std::string_view> after_invalid;
-  while (!text.empty()) {
-    if (const std::string_view word = is_in_string ? "" : non_finite_word(text); !word.empty()) {
-      out.append("\"").append(word).append("\"");
-      text.remove_prefix(word.size());
-      continue;
-    }
-    const char c = text.front();
-    text.remove_prefix(1);
-    if (!is_in_string) {
-      is_in_string = c == '"';
-      if (is_in_string && literal == LiteralBackslashes::kInInvalidStrings &&
-          (!after_invalid || text.size() <= after_invalid->size()))
-        after_invalid = after_invalid_escape(text);
-      if (c != ',' || after_blanks(text).substr(0, 1).find_first_of("}]") != 0) out += c;
-    } else if (c == '\\' && !after_invalid && literal != LiteralBackslashes::kAll &&
-               is_json_escape(text)) {
-      out.append({c, text.front()});
-      text.remove_prefix(1);
-    } else if (c == '\\' || (c == '"' && !may_end_string(text))) {
-      out.append({'\\', c});
-    } else if (static_cast<unsigned char>(c) < ' ') {
-      out += "\\u" + code_point_digits(static_cast<unsigned char>(c));
-    } else {
-      is_in_string = c != '"';
-      out += c;
-    }
-  }
-  return out;
-}
+std::string repaired_json(std::string_view text) { return apply_json_repair(text, {}); }
 
 crdt::Result<nlohmann::json> parse_sent_body(std::string_view body) {
   const std::string text = decode_body(body);
@@ -186,7 +217,7 @@ crdt::Result<nlohmann::json> parse_sent_body(std::string_view body) {
 }
 
 std::optional<nlohmann::json> former_body(std::string_view bytes) {
-  constexpr auto kFormer = LiteralBackslashes::kInInvalidEscapes;
+  constexpr JsonRepair kFormer{.quote_ends = EscapedQuoteEnds::kNever, .keeps_valid_escapes = true};
   const auto unicode = decode_text_file(bytes);
   const std::string text = unicode ? *unicode : to_valid_utf8(bytes);
   if (is_form_body(text)) {
@@ -196,7 +227,7 @@ std::optional<nlohmann::json> former_body(std::string_view bytes) {
     return std::make_optional(*std::move(form));
   }
   if (unicode &&
-      (text.find('\\') == text.npos || repaired_json(text) == repaired_json(text, kFormer)))
+      (text.find('\\') == text.npos || repaired_json(text) == apply_json_repair(text, kFormer)))
     return std::nullopt;
   return parse_repaired(text, kFormer);
 }

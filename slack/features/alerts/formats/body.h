@@ -15,14 +15,11 @@ namespace slack::alerts {
 // Returns a body that says the same without `charset`, which also applies to a form's escapes.
 [[nodiscard]] std::string recoded_body(std::string_view bytes, std::string_view charset);
 
-// Which backslashes stand for themselves. In "C:\temp on D:\Data", the invalid escape shows that
-// the sender escapes nothing, so the string has no tab.
-enum class LiteralBackslashes { kInInvalidStrings, kInInvalidEscapes, kAll };
-
 // Escapes the line breaks, backslashes and quotes that a template has put into strings, and drops
-// trailing commas. NaN and Infinity become strings. Leaves valid JSON as it is, except with kAll.
-[[nodiscard]] std::string repaired_json(
-    std::string_view text, LiteralBackslashes literal = LiteralBackslashes::kInInvalidStrings);
+// trailing commas. NaN and Infinity become strings. Leaves valid JSON as it is.
+//
+// Each string is read by itself, so that a title is the same whatever else its body has.
+[[nodiscard]] std::string repaired_json(std::string_view text);
 
 // Returns an object or a list. A form becomes an object, with a list for a repeated field.
 [[nodiscard]] crdt::Result<nlohmann::json> parse_sent_body(std::string_view body);

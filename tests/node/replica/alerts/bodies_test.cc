@@ -87,6 +87,35 @@ TEST(AlertBodies, OneInvalidEscapeMakesTheBackslashesOfItsStringLiteral) {
             R"(D:\Data {"a": 1})");
 }
 
+TEST(AlertBodies, ADescriptionDoesNotChangeHowTheTitleIsRead) {
+  Shop team;
+  const std::string latin = "application/json; charset=ISO-8859-1";
+  const std::string russian = "application/json; charset=windows-1251";
+  for (const auto& [title, description, type] : std::vector<std::array<std::string, 3>>{
+           {R"(Caf\u00e9)", R"(C:\temp\)", ""},
+           {R"(C:\temp)", R"(C:\)", ""},
+           {R"(Got {\"a\": \"b\"})", R"(C:\)", ""},
+           {R"(C:\temp on D:\Data)", R"(D:\Data {\"a\": 1})", ""},
+           {R"(C:\new\)", R"({\"a\": 1})", ""},
+           {"Café", "Caf\xC3", latin},
+           {"Thé", "m\xFCnchen", latin},
+           {"gro\xDF\x93", "m\xFCnchen", latin},
+           {"Диск", "по\xD0…", russian},
+           {"Сеть", "\xBFол", russian},
+           {"5 €", "6 \xE2\x82", "text/plain; charset=iso-8859-15"}}) {
+    const std::string named = R"("title": ")" + title + '"';
+    const std::string described = R"("description": ")" + description + '"';
+    for (const std::string& body : {crdt::concat("{", named, ", ", described, "}"),
+                                    crdt::concat("{", described, ",", named, "}")}) {
+      const std::string id = alert_from_body(team, body, "generic", type).at("id");
+      alert_from_body(team, titled_body(title, "resolved"), "generic", type);
+      EXPECT_EQ(team.read("/alerts/" + id)["state"], "resolved") << body;
+    }
+  }
+  EXPECT_EQ(alert_from_body(team, titled_body("\x93Le CAF\xC9\x94"), "generic", latin)["title"],
+            "“Le CAFÉ”");
+}
+
 TEST(AlertBodies, AFormCanRepeatAFieldAndHaveMany) {
   Shop team;
   std::string form = "title=Full&labels=env:prod&labels=team:db&title=Full";
