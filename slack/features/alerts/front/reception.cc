@@ -12,6 +12,7 @@
 #include "slack/features/alerts/store/events.h"
 #include "slack/features/alerts/store/groups.h"
 #include "slack/runtime/feature/packed.h"
+#include "slack/runtime/hooks/release.h"
 
 namespace slack::alerts {
 namespace {
@@ -82,6 +83,17 @@ std::set<std::string> services_addressed(const AlertConfig& config, const SentBo
   });
   if (plain.empty() || !is_internal) plain.insert(otherwise);
   return tagged.empty() ? plain : tagged;
+}
+
+MailboxServices services_of_mail(const FeatureContext& context, const AlertConfig& config,
+                                 const SentBody& sent, const std::string& otherwise) {
+  const SentBody others{.recipients = without_own_name(sent.recipients, context.settings())};
+  MailboxServices services{services_addressed(config, others, otherwise),
+                           services_addressed(config, sent, otherwise)};
+  // An older peer can read the recovery, and looks only where it would have stored the alert.
+  if (context.has_older_peer(kRelease06.alerts)) services.addressed.swap(services.for_recoveries);
+  for (const std::string& name : services.addressed) services.for_recoveries.erase(name);
+  return services;
 }
 
 SentItem item_for_service(SentItem item, const Intake& intake) {

@@ -34,6 +34,22 @@ std::string leaf_text(const crdt::Document& document, std::string_view path) {
   return leaf == nullptr ? "" : leaf->value;
 }
 
+// Stores only the recoveries of alerts that are firing in the service of `intake`.
+crdt::Result<void> receive_recoveries(Intake intake, const SentBody& sent) {
+  for (const SentItem& one : sent.items) {
+    if (one.event.action != EventAction::kResolve) continue;
+    const SentItem item = item_for_service(one, intake);
+    for (const std::string& key : {item.event.key, item.event.former_key}) {
+      const auto record =
+          load_record(intake.recording.context, key_state_key(actor_of(item), intake.token, key));
+      if (!record) return record.error();
+      if (!record->firing()) continue;
+      if (const auto done = receive_item(intake, item); !done) return done.error();
+    }
+  }
+  return {};
+}
+
 }  // namespace
 
 crdt::Document Mailbox::status() const {
@@ -114,18 +130,24 @@ crdt::Result<void> Mailbox::store(std::string_view message) {
   if (!config) return config.error();
   if (!setup_.sources().corrupt.empty())
     return crdt::Error("a source's mapping is corrupt on this peer");
-  SentBody sent = read_sent_bytes(setup_.sources(), kMailSource, message);
-  sent.recipients = without_own_name(std::move(sent.recipients), context_.settings());
-  note_mailed_names(context_, sent.recipients);
+  const SentBody sent = read_sent_bytes(setup_.sources(), kMailSource, message);
+  note_mailed_names(context_, without_own_name(sent.recipients, context_.settings()));
   Allowance& allowance = setup_.allowance_of(kMailboxSender, (*config)->safeguards.alerts_per_hour);
-  for (const std::string& service :
-       services_addressed(**config, sent, folder_.value().settings().at("service"))) {
-    Intake intake{{context_, (*config)->settings, ""},
+  const auto intake_for = [&](const std::string& service) {
+    return Intake{{context_, (*config)->settings, ""},
                   **config,
                   kMailboxSender,
                   service,
                   &allowance,
                   &setup_.turns()};
+  };
+  const MailboxServices services =
+      services_of_mail(context_, **config, sent, folder_.value().settings().at("service"));
+  for (const std::string& service : services.for_recoveries) {
+    if (const auto done = receive_recoveries(intake_for(service), sent); !done) return done;
+  }
+  for (const std::string& service : services.addressed) {
+    Intake intake = intake_for(service);
     for (const SentItem& item : sent.items) {
       if (const auto done = receive_item(intake, item_for_service(item, intake)); !done)
         return done.error();

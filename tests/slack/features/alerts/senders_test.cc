@@ -3,7 +3,10 @@
 
 #include <gtest/gtest.h>
 
+#include "slack/domain/oncall/provider.h"
+#include "slack/domain/oncall/provider_settings.h"
 #include "slack/fake/context.h"
+#include "slack/features/alerts/front/reception.h"
 #include "slack/features/alerts/store/events.h"
 #include "slack/features/alerts/store/groups.h"
 
@@ -14,6 +17,8 @@ class KeySenders : public testing::Test {
  protected:
   struct MixedContext : fake::Context {
     bool is_mixed = false;
+    AppSettings app;
+    const AppSettings& settings() const override { return app; }
     bool has_older_peer(std::uint16_t) const override { return is_mixed; }
   };
 
@@ -49,6 +54,21 @@ TEST_F(KeySenders, ShareAnAlertFromBeforeTheEndOfAnUpgradeUntilItResolves) {
   EXPECT_EQ(send("key:shop:2"), "key:shop:2");
   context.is_mixed = true;
   EXPECT_EQ(send("key:shop:2", EventAction::kResolve), "key:shop:2");
+}
+
+TEST_F(KeySenders, TheMailboxsOwnAddressSelectsAServiceUntilTheEndOfAnUpgrade) {
+  using Names = std::set<std::string>;
+  auto& providers = context.app.of<oncall::PagingSettings>().providers;
+  providers[std::string(oncall::kMailboxSection)].user = "shop@a.test";
+  const auto services = [&](const char* otherwise) {
+    const auto found =
+        services_of_mail(context, config, {.recipients = {"shop@a.test"}}, otherwise);
+    return std::pair(found.addressed, found.for_recoveries);
+  };
+  EXPECT_EQ(services("ops"), std::pair(Names{"ops"}, Names{"shop"}));
+  EXPECT_EQ(services("shop"), std::pair(Names{"shop"}, Names{}));
+  context.is_mixed = true;
+  EXPECT_EQ(services("ops"), std::pair(Names{"shop"}, Names{"ops"}));
 }
 
 TEST_F(KeySenders, KeepAGroupTogether) {
