@@ -97,18 +97,22 @@ bool looks_like_regex(std::string_view pattern) {
 }
 
 Labels common_labels(const Labels& a, const Labels& b) {
+  using Label = std::pair<std::string_view, std::string_view>;
+  const std::set<Label> others(b.begin(), b.end());
+  std::set<Labels::value_type> seen;
   Labels common;
   for (const auto& [name, value] : a) {
-    const auto [first, end] = b.equal_range(name);
-    if (first == end) continue;
-    bool is_shared = false;
+    if (!b.contains(name)) continue;
+    // One of its two neighbors in sorted order shares the longest prefix with a value.
+    const auto next = others.lower_bound({name, value});
     auto prefix_end = value.begin();
-    for (auto other = first; other != end; ++other) {
-      is_shared |= other->second == value;
-      prefix_end = std::max(prefix_end, std::ranges::mismatch(value, other->second).in1);
+    for (const auto other : {next, next == others.begin() ? next : std::prev(next)}) {
+      if (other != others.end() && other->first == name)
+        prefix_end = std::max(prefix_end, std::ranges::mismatch(value, other->second).in1);
     }
-    insert_label(common, name,
-                 is_shared ? value : std::string(value.begin(), prefix_end) + kCutSuffix);
+    std::string kept(value.begin(), prefix_end);
+    if (!others.contains({name, value})) kept += kCutSuffix;
+    if (seen.emplace(name, kept).second) common.emplace(name, std::move(kept));
   }
   return common;
 }

@@ -33,7 +33,7 @@ bool has_room_for(const Labels& labels, const std::string& name) {
                                : names < kEventLabelNamesMax;
 }
 
-void add_tag(Labels& labels, const nlohmann::json& tag, LabelAdder add) {
+void add_tag(LabelList& labels, const nlohmann::json& tag) {
   std::string name;
   std::string value;
   if (tag.is_array() && tag.size() == 2) {
@@ -51,7 +51,7 @@ void add_tag(Labels& labels, const nlohmann::json& tag, LabelAdder add) {
         given.is_object() && given.size() == 1 && given.begin().key().ends_with("Value");
     value = scalar_text(is_wrapped ? given.front() : given);
   }
-  add(labels, name, trim(value).empty() ? "true" : value);
+  labels.emplace_back(name, trim(value).empty() ? "true" : value);
 }
 
 // Returns the UTF-16 code unit of the JSON escape at `at`, or 0.
@@ -105,13 +105,14 @@ void add_limited_label(Labels& labels, std::string_view name, std::string_view v
   insert_label(labels, std::move(cut_name), cut_label(value));
 }
 
-void add_labels(Labels& labels, const nlohmann::json& value, LabelAdder add) {
+LabelList list_labels(const nlohmann::json& value) {
+  LabelList labels;
   if (value.is_array()) {
-    for (const nlohmann::json& tag : value) add_tag(labels, tag, add);
+    for (const nlohmann::json& tag : value) add_tag(labels, tag);
   } else if (value.is_string()) {
     for (std::string_view rest = value.get_ref<const std::string&>(); !rest.empty();) {
       const std::string_view tag = rest.substr(0, rest.find(','));
-      add_tag(labels, tag, add);
+      add_tag(labels, tag);
       rest.remove_prefix(std::min(tag.size() + 1, rest.size()));
     }
   } else if (value.is_object()) {
@@ -119,10 +120,15 @@ void add_labels(Labels& labels, const nlohmann::json& value, LabelAdder add) {
       if (item.value().is_object()) continue;
       // A plain value iterates as a list of itself.
       for (const nlohmann::json& one : item.value()) {
-        if (one.is_primitive()) add(labels, item.key(), scalar_text(one));
+        if (one.is_primitive()) labels.emplace_back(item.key(), scalar_text(one));
       }
     }
   }
+  return labels;
+}
+
+void add_labels(Labels& labels, const nlohmann::json& value) {
+  for (const auto& [name, text] : list_labels(value)) add_label(labels, name, text);
 }
 
 Labels whole_labels_of(const AlertEvent& event, std::string_view source) {

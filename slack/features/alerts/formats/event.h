@@ -6,6 +6,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "slack/features/alerts/formats/payload.h"
@@ -54,11 +55,13 @@ struct AlertEvent {
 void add_label(Labels& labels, std::string_view name, std::string_view value);
 // Also cuts a long name or value, and does nothing if there are too many.
 void add_limited_label(Labels& labels, std::string_view name, std::string_view value);
-using LabelAdder = decltype(&add_label);
+using LabelList = std::vector<std::pair<std::string, std::string>>;  // In the order of the body.
 // Reads an object, a list of [name, value], {"name", "value"} or "name:value", or a text such as
 // "env:prod, team=db". A name without a value gets "true". In an object, a list gives its name
 // several values, and other nested values are skipped.
-void add_labels(Labels& labels, const nlohmann::json& value, LabelAdder add = add_label);
+[[nodiscard]] LabelList list_labels(const nlohmann::json& value);
+// Calls add_label() for each of list_labels().
+void add_labels(Labels& labels, const nlohmann::json& value);
 
 // Adds the labels "integration", "severity" and "alertname", for rules.
 [[nodiscard]] Labels whole_labels_of(const AlertEvent& event, std::string_view source);

@@ -17,12 +17,6 @@ namespace {
 
 constexpr std::size_t kTemplatesMax = 10;  // In one list.
 constexpr std::size_t kTemplateCharsMax = 500;
-constexpr std::size_t kKeptValueBytesMax = 4096;  // The keys of firing alerts depend on this.
-constexpr std::size_t kWholeValuesMax = 4;        // Keeps a template from multiplying a large body.
-
-std::string kept_part_of(std::string_view value) {
-  return to_valid_utf8(value.substr(0, kKeptValueBytesMax));
-}
 
 std::vector<std::string> read_templates(const ValueReader& value) {
   std::vector<std::string> templates;
@@ -188,8 +182,12 @@ std::string BodyReader::text_at(std::string_view path) {
   return to_valid_utf8(value);
 }
 
-std::string BodyReader::expand(std::string_view one, std::size_t whole_max) {
-  std::size_t long_values = 0;
+std::string BodyReader::kept_part_of(std::string_view value) {
+  has_cut_ |= value.size() > kKeptValueBytesMax;
+  return to_valid_utf8(value.substr(0, kKeptValueBytesMax));
+}
+
+std::string BodyReader::expand(std::string_view one, Length length) {
   std::string text;
   bool complete = true;
   for_each_placeholder(one, [&](std::string_view before, std::string_view path) {
@@ -197,18 +195,18 @@ std::string BodyReader::expand(std::string_view one, std::size_t whole_max) {
     if (path.empty()) return;
     const std::string value = text_at(path);
     complete &= !value.empty();
-    if (value.size() > kKeptValueBytesMax) ++long_values;
-    text += long_values > whole_max ? kept_part_of(value) : value;
+    text += length == Length::kCut || is_exhausted() ? kept_part_of(value) : value;
+    if (text.size() > kWholeTextBytesMax) whole_bytes_ = text.size();
   });
   return complete ? text : "";
 }
 
 // An expression or a map sees the whole text. Only its result is cut.
-std::string BodyReader::read(const FieldRule& rule) {
+std::string BodyReader::read(const FieldRule& rule, Length length) {
   const bool decides = rule.regex || !rule.map.empty();
   std::string text;
   for (const std::string& one : rule.templates) {
-    if (text.empty()) text = expand(one, decides ? kWholeValuesMax : 0);
+    if (text.empty()) text = expand(one, decides ? Length::kWhole : length);
   }
   if (rule.decodes_html) text = std::string(trim(decode_entities(text)));
   if (rule.regex) {
@@ -216,12 +214,14 @@ std::string BodyReader::read(const FieldRule& rule) {
     re2::RE2::Extract(text, *rule.regex, rule.rewrite, &found);
     text = to_valid_utf8(trim(found));
   }
-  return decides ? kept_part_of(replacement_in(rule.map, text)) : text;
+  if (!rule.map.empty()) text = replacement_in(rule.map, std::move(text));
+  if (length == Length::kWhole) whole_bytes_ += text.size();
+  return decides && length == Length::kCut ? kept_part_of(text) : text;
 }
 
-std::string BodyReader::read(const MappedField& field) {
+std::string BodyReader::read(const MappedField& field, Length length) {
   for (const FieldRule& rule : field) {
-    if (std::string text = read(rule); !text.empty()) return text;
+    if (std::string text = read(rule, length); !text.empty()) return text;
   }
   return "";
 }

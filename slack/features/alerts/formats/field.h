@@ -35,6 +35,11 @@ enum class FieldUse { kText, kStatus };
 [[nodiscard]] bool is_constant_template(std::string_view text);
 [[nodiscard]] std::vector<std::string> templates_of(const MappedField& field);
 
+// Of a text that is cut. The keys of firing alerts depend on this.
+inline constexpr std::size_t kKeptValueBytesMax = 4096;
+// Keeps a mapping from multiplying a large body.
+inline constexpr std::size_t kWholeTextBytesMax = 8 << 20;
+
 // Follows paths through a body, and through strings in it that hold JSON.
 class BodyReader {
  public:
@@ -46,19 +51,27 @@ class BodyReader {
   // Returns the object or list that a string holds, or else the value itself.
   [[nodiscard]] const nlohmann::json& unwrap(const nlohmann::json& value);
 
-  [[nodiscard]] std::string read(const FieldRule& rule);
-  [[nodiscard]] std::string read(const MappedField& field);
+  // Rules decide on labels, so those are read whole.
+  enum class Length { kCut, kWhole };
+  [[nodiscard]] std::string read(const FieldRule& rule, Length length = Length::kCut);
+  [[nodiscard]] std::string read(const MappedField& field, Length length = Length::kCut);
+  // Whether any text has been cut so far.
+  [[nodiscard]] bool has_cut() const { return has_cut_; }
+  // Whether the whole texts have exceeded kWholeTextBytesMax. They are then incomplete.
+  [[nodiscard]] bool is_exhausted() const { return whole_bytes_ > kWholeTextBytesMax; }
   // The names in `condition` are paths.
   [[nodiscard]] bool matches(const oncall::Matcher& condition);
 
  private:
   [[nodiscard]] std::string text_at(std::string_view path);
-  // Cuts long values, except for the first `whole_max` of them.
-  [[nodiscard]] std::string expand(std::string_view one, std::size_t whole_max);
+  [[nodiscard]] std::string kept_part_of(std::string_view value);
+  [[nodiscard]] std::string expand(std::string_view one, Length length);
 
   const nlohmann::json& body_;
   nlohmann::json null_;
   std::map<const nlohmann::json*, nlohmann::json> unwrapped_;  // By the string.
+  std::size_t whole_bytes_ = 0;
+  bool has_cut_ = false;
 };
 
 }  // namespace slack::alerts

@@ -16,6 +16,7 @@ namespace slack::alerts {
 namespace {
 
 constexpr std::size_t kAlternativesMax = 10;
+constexpr auto kUncut = BodyReader::Length::kWhole;
 
 // Numbers are not among these, because 1 means "up" to some monitors and "down" to others.
 constexpr std::pair<EventAction, std::string_view> kStatusWords[] = {
@@ -75,30 +76,58 @@ nlohmann::json unmapped_values(const Mapping& mapping, const nlohmann::json& bod
   return rest;
 }
 
-// A tag does not add to a label that the mapping sets. Returns the labels that identify an alert
-// without a key. Lists in objects are not among them, because senders resolve with other lists.
-Labels add_mapped_labels(const Mapping& mapping, BodyReader& reader, AlertEvent& event,
-                         LabelAdder add) {
-  Labels& labels = event.labels;
-  for (const auto& [name, field] : mapping.labels) add(labels, name, reader.read(field));
-  const Labels mapped = labels;
-  Labels identifying = labels;
-  for (const FieldRule& rule : mapping.labels_from) {
-    const bool is_rest = rule.only_path() == "*";
-    nlohmann::json made;
-    if (is_rest) made = unmapped_values(mapping, reader.find(""), event.hidden_labels);
-    if (rule.regex) made = reader.read(rule);
-    const nlohmann::json& given =
-        made.is_null() ? reader.unwrap(reader.find(rule.only_path())) : made;
+// Combines the labels that a mapping sets with a body's tags.
+struct CollectedLabels {
+  decltype(&add_label) add;
+  Labels all{};
+  Labels mapped{};
+  Labels identifying{};  // They make the key of an alert that has none.
+
+  void add_mapped(std::string_view name, std::string_view value) {
+    for (Labels* labels : {&all, &mapped, &identifying}) add(*labels, name, value);
+  }
+
+  // A tag does not add to a label that the mapping sets. A list in the object `given` does not
+  // identify an alert, because senders resolve with other lists.
+  void add_tags(const LabelList& list, const nlohmann::json& given, bool identifies) {
     Labels tags;
-    add_labels(tags, given, add);
+    for (const auto& [name, value] : list) add(tags, name, value);
     for (const auto& [name, value] : tags) {
       if (mapped.contains(name)) continue;
-      add(labels, name, value);
-      if (!is_rest && !child(given, name).is_array()) add(identifying, name, value);
+      add(all, name, value);
+      if (identifies && !child(given, name).is_array()) add(identifying, name, value);
     }
   }
-  return identifying;
+};
+
+struct BodyLabels {
+  CollectedLabels whole{add_label};
+  CollectedLabels former{add_limited_label};  // Within the limits of release 0.5.0.
+  Labels hidden{};
+};
+
+BodyLabels read_body_labels(const Mapping& mapping, BodyReader& reader, bool needs_former) {
+  BodyLabels labels;
+  for (const auto& [name, field] : mapping.labels) {
+    const std::string value = reader.read(field, kUncut);
+    labels.whole.add_mapped(name, value);
+    if (needs_former) labels.former.add_mapped(name, value);
+  }
+  for (const FieldRule& rule : mapping.labels_from) {
+    const bool is_rest = rule.only_path() == "*";
+    const std::string found = rule.regex ? reader.read(rule, kUncut) : "";
+    nlohmann::json made;
+    if (is_rest) made = unmapped_values(mapping, reader.find(""), labels.hidden);
+    if (rule.regex) made = found;
+    const nlohmann::json& given =
+        made.is_null() ? reader.unwrap(reader.find(rule.only_path())) : made;
+    LabelList tags = list_labels(given);
+    labels.whole.add_tags(tags, given, !is_rest);
+    if (!needs_former) continue;
+    if (found.size() > kKeptValueBytesMax) tags = list_labels(found.substr(0, kKeptValueBytesMax));
+    labels.former.add_tags(tags, given, !is_rest);
+  }
+  return labels;
 }
 
 std::string key_from_labels(const std::string& title, const Labels& identifying) {
@@ -182,12 +211,23 @@ crdt::Result<AlertEvent> apply_mapping(const Mapping& mapping, const nlohmann::j
   AlertEvent event{*action,
                    reader.read(mapping.key),
                    reader.read(mapping.title),
-                   reader.read(mapping.severity),
+                   reader.read(mapping.severity, kUncut),
                    reader.read(mapping.description),
                    reader.read(mapping.url)};
   event.runbook_url = reader.read(mapping.runbook_url);
   event.time = parse_alert_time(reader.read(mapping.time));
-  Labels identifying = add_mapped_labels(mapping, reader, event, add_label);
+  BodyLabels labels = read_body_labels(mapping, reader, event.key.empty());
+  event.labels = std::move(labels.whole.all);
+  event.hidden_labels = std::move(labels.hidden);
+  // Rules see the title under this name.
+  if (reader.has_cut() && label_value(event.labels, "alertname").empty()) {
+    const std::string title = reader.read(mapping.title, kUncut);
+    if (title != event.title) add_label(event.labels, "alertname", title);
+  }
+  if (reader.is_exhausted()) {
+    return crdt::Error("the mapping repeats long values, and makes more than " +
+                       std::to_string(kWholeTextBytesMax) + " bytes of text");
+  }
   if (event.action == EventAction::kTrigger)
     event.failing_since = parse_failure_time(reader.read(mapping.failing_since));
   const bool needs_title = event.action == EventAction::kTrigger ||
@@ -197,11 +237,10 @@ crdt::Result<AlertEvent> apply_mapping(const Mapping& mapping, const nlohmann::j
                        escape_control(comma_list(templates_of(mapping.title))));
   }
   if (event.key.empty()) {
+    Labels& identifying = labels.whole.identifying;
     for (auto& label : identifying) label.second = without_terminal_codes(label.second);
     event.key = key_from_labels(without_terminal_codes(event.title), identifying);
-    AlertEvent limited{};
-    event.former_key = key_from_labels(
-        event.title, add_mapped_labels(mapping, reader, limited, add_limited_label));
+    event.former_key = key_from_labels(event.title, labels.former.identifying);
     if (event.former_key == event.key) event.former_key.clear();
   }
   return event;

@@ -19,11 +19,12 @@ namespace {
 using std::chrono::milliseconds;
 
 constexpr std::size_t kPayloadAlertsMax = 50'000;  // More than fit in the largest body.
-constexpr std::size_t kListedValuesMax = 100;      // Comparing two lists takes quadratic time.
+// Of a list that no rule reads, and for an alert's identity. Firing alerts depend on this.
+constexpr std::size_t kListedValuesMax = 100;
 constexpr std::int64_t kTruncatedMax = 1'000'000'000;
 
 // As in Prometheus, a label with an empty value does not exist. A list is several values.
-Labels read_labels(const ValueReader& object) {
+Labels read_labels(const ValueReader& object, std::size_t values_max = kListedValuesMax) {
   Labels labels;
   if (!object.json().is_object()) {
     if (object.present()) object.fail("expected an object");
@@ -31,8 +32,11 @@ Labels read_labels(const ValueReader& object) {
   }
   for (const auto& item : object.json().items()) {
     if (item.value().is_array()) {
-      for (std::string& one : scalar_texts(item.value()))
-        labels.emplace(item.key(), std::move(one));
+      std::size_t count = 0;
+      for (const nlohmann::json& one : item.value()) {
+        std::string text = one.is_structured() ? "" : scalar_text(one);
+        if (!text.empty() && count++ < values_max) labels.emplace(item.key(), std::move(text));
+      }
     } else if (std::string value = scalar_text(item.value()); !value.empty()) {
       labels.emplace(item.key(), std::move(value));
     }
@@ -47,10 +51,11 @@ bool read_is_resolved(const ValueReader& status, bool otherwise) {
   return word == "resolved";
 }
 
-std::uint64_t fingerprint_of(const nlohmann::json& alert, const Labels& labels) {
-  const std::string given = scalar_text(child(alert, "fingerprint"));
+std::uint64_t fingerprint_of(const ValueReader& alert) {
+  const std::string given = scalar_text(child(alert.json(), "fingerprint"));
   if (const auto number = crdt::parse_integer<std::uint64_t>(given, 16)) return *number;
-  return crdt::request_id_of({given.empty() ? json_text(joined_labels(labels)) : given}).high;
+  if (!given.empty()) return crdt::request_id_of({given}).high;
+  return crdt::request_id_of({json_text(joined_labels(read_labels(alert["labels"])))}).high;
 }
 
 std::vector<AlertLink> read_alert_links(const nlohmann::json& alert, const Labels& annotations) {
@@ -82,13 +87,13 @@ std::string read_values(const nlohmann::json& alert) {
 Alert read_alert(const ValueReader& item, bool group_resolved) {
   Alert alert;
   if (!item.json().is_object()) item.fail("expected an object");
-  alert.labels = read_labels(item["labels"]);
+  alert.labels = read_labels(item["labels"], SIZE_MAX);
   alert.annotations = read_labels(item["annotations"]);
   alert.values = read_values(item.json());
   alert.links = read_alert_links(item.json(), alert.annotations);
   const auto start = parse_alert_time(string_at(item.json(), "startsAt"));
   if (!start) item["startsAt"].fail(R"(expected a time such as "2026-03-01T14:05:09Z")");
-  alert.id = {start.value_or(crdt::WallTime{}), fingerprint_of(item.json(), alert.labels)};
+  alert.id = {start.value_or(crdt::WallTime{}), fingerprint_of(item)};
   if (read_is_resolved(item["status"], group_resolved)) {
     const auto end = parse_alert_time(string_at(item.json(), "endsAt"));
     alert.end = std::max(alert.id.start, end.value_or(alert.id.start));
@@ -172,20 +177,6 @@ std::string scalar_text(const nlohmann::json& value) {
   if (value.is_null()) return {};
   return value.is_string() ? std::string(trim(value.get_ref<const std::string&>()))
                            : json_text(value);
-}
-
-std::vector<std::string> scalar_texts(const nlohmann::json& value) {
-  std::vector<std::string> texts;
-  const auto add = [&](const nlohmann::json& one) {
-    if (one.is_structured() || texts.size() == kListedValuesMax) return;
-    if (std::string text = scalar_text(one); !text.empty()) texts.push_back(std::move(text));
-  };
-  if (value.is_array()) {
-    std::ranges::for_each(value, add);
-  } else {
-    add(value);
-  }
-  return texts;
 }
 
 }  // namespace slack::alerts

@@ -36,8 +36,5 @@ struct Payload {
 
 // Returns a string without surrounding white space, "" for null, and otherwise JSON text.
 [[nodiscard]] std::string scalar_text(const nlohmann::json& value);
-// Returns the scalar_text() of a value or of up to 100 items of a list, without empty and nested
-// ones.
-[[nodiscard]] std::vector<std::string> scalar_texts(const nlohmann::json& value);
 
 }  // namespace slack::alerts

@@ -24,8 +24,10 @@ constexpr std::size_t kQuotedBodyBytesMax = 500;
 constexpr std::size_t kQuotedErrorBytesMax = 300;
 
 // Its labels are unknown, so a private rule may apply if the body has the values that it asks for.
+// A body that is too long to search may have any.
 bool may_be_private(const Rules& rules, std::string_view body) {
-  const std::string text = to_lower(body.substr(0, kEventBodyBytesMax));
+  if (body.size() > kEventBodyBytesMax) return std::ranges::any_of(rules.rules, &Rule::is_private);
+  const std::string text = to_lower(body);
   const auto may_hold = [&](const auto& condition) {
     return condition.first == "integration" ||
            std::ranges::any_of(condition.second, [&](const std::string& pattern) {

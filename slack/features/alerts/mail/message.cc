@@ -1,5 +1,8 @@
 #include "slack/features/alerts/mail/message.h"
 
+#include <cstdint>
+#include <set>
+
 #include "slack/base/json/json_file.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/ascii.h"
@@ -44,8 +47,9 @@ std::optional<MimeMessage> decode_mail(std::string_view bytes, CharsetDecoder de
   return decode_mime(message, decode);
 }
 
+// The field "to" names up to `named_max` recipients.
 crdt::Result<MailMessage> message_of_mime(const std::optional<MimeMessage>& mime,
-                                          std::string_view bytes) {
+                                          std::string_view bytes, std::size_t named_max) {
   nlohmann::json headers = nlohmann::json::object();
   for (std::size_t i = 0; mime && i < mime->headers.size(); ++i)
     headers.emplace(to_lower(header_line(mime->headers[i].first)),
@@ -54,10 +58,10 @@ crdt::Result<MailMessage> message_of_mime(const std::optional<MimeMessage>& mime
       !(headers.contains("from") || headers.contains("subject") || !mime->recipients.empty()))
     return crdt::Error("expected an e-mail message that begins with headers such as Subject");
   MailMessage message;
+  std::set<std::string> seen;
   for (const std::string& one : mime->recipients) {
     const std::string address = to_lower(header_line(one));
-    if (message.recipients.size() < kMailRecipientsMax &&
-        std::ranges::count(message.recipients, address) == 0)
+    if (seen.size() < named_max && seen.insert(address).second)
       message.recipients.push_back(address);
   }
   std::string text = to_valid_utf8(trim(mime->text));
@@ -71,6 +75,7 @@ crdt::Result<MailMessage> message_of_mime(const std::optional<MimeMessage>& mime
                     {"text", text},
                     {"attachments", header_line(comma_list(mime->attachments))},
                     {"headers", headers}};
+  message.recipients.resize(std::min(message.recipients.size(), kMailRecipientsMax));
   return message;
 }
 
@@ -85,12 +90,12 @@ crdt::Result<MailMessage> read_mail(std::string_view bytes) {
       value = without_padding(without_terminal_codes(to_valid_utf8(value)));
     mime->text = without_terminal_codes(std::move(mime->text));
   }
-  return message_of_mime(mime, bytes);
+  return message_of_mime(mime, bytes, SIZE_MAX);
 }
 
 std::optional<nlohmann::json> former_mail_fields(std::string_view bytes) {
   bytes = bytes.substr(0, kMailReadBytesMax);
-  auto message = message_of_mime(decode_mail(bytes, nullptr), bytes);
+  auto message = message_of_mime(decode_mail(bytes, nullptr), bytes, kMailRecipientsMax);
   if (!message) return std::nullopt;
   return std::make_optional(std::move(message->fields));
 }

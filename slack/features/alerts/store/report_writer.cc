@@ -10,6 +10,7 @@
 #include "slack/domain/alert/trial.h"
 #include "slack/features/alerts/show/demands.h"
 #include "slack/features/alerts/store/inherited.h"
+#include "slack/features/alerts/store/tested_labels.h"
 #include "slack/runtime/feature/packed.h"
 #include "slack/runtime/hooks/release.h"
 
@@ -67,12 +68,15 @@ AlertDetails within_limit(AlertDetails details, const AlertConfig& config, crdt:
   Labels annotations = std::exchange(details.alert.annotations, {});
   if (pack(details).size() > kDetailBytesMax) {
     const Routing routing = routing_of(details, config, began);
-    details.alert = {.id = details.alert.id,
-                     .labels = decode_labels(encode_labels(details.alert.labels))};
+    Labels kept = decode_labels(encode_labels(details.alert.labels));
+    restore_privacy(config.rules, details.alert.labels, kept);
+    details.alert = {.id = details.alert.id, .labels = std::move(kept)};
     details.fixed_policies = {routing.policies.begin(), routing.policies.end()};
     details.group_key = to_string(crdt::request_id_of({details.group_key}));
     details.group_labels = details.scope = {};
     details.other_labels.clear();
+    // An alert can be listed again from its record, so no text stays without what makes it private.
+    if (pack(details).size() > kDetailBytesMax) details.alert.labels = annotations = {};
   }
   details.alert.annotations = std::move(annotations);
   return details;
@@ -149,7 +153,8 @@ AlertDetails ReportWriter::details_for(const AlertRecord& record, const Alert& a
   const bool is_new = placement.id.start != record.current().start;
   const Routing own = intake_.route(alert.labels);
   // A new firing drops the earlier routes, unless it would then wake nobody.
-  if (is_new && own.is_urgent && !own.policies.empty()) return details;
+  if (is_new && own.is_urgent && !own.policies.empty())
+    return within_limit(std::move(details), config, began);
   const bool keeps_highest = has_older_peer_ ||
                              (facts.is_dated && facts.time < record.reported()) ||
                              crdt::injected(crdt::Bug::kHighestSeverityStays);

@@ -3,10 +3,12 @@
 #include <algorithm>
 #include <functional>
 #include <map>
+#include <set>
 #include <vector>
 
 #include "slack/base/text/ascii.h"
 #include "slack/domain/oncall/setup.h"
+#include "slack/features/alerts/formats/salvage.h"
 
 namespace slack::alerts {
 namespace {
@@ -57,12 +59,42 @@ class LabelRestorer {
   std::map<std::string, std::vector<Labels>> by_name_;  // In lower case. Each value by itself.
 };
 
+// Each hidden value replaces the redacted or cut one that stands for it.
+Labels true_labels_of(const AlertEvent& event, std::string_view source) {
+  Labels samples;
+  for (const auto& [name, value] : event.hidden_labels)
+    add_label(samples, name, sample_of_text(value));
+  samples = printable_labels(std::move(samples));
+  const std::set<Labels::value_type> replaced(samples.begin(), samples.end());
+  Labels labels = whole_labels_of(event, source);
+  std::erase_if(labels, [&](const auto& label) { return replaced.contains(label); });
+  labels.merge(printable_labels(event.hidden_labels));
+  return labels;
+}
+
 }  // namespace
+
+void restore_privacy(const Rules& rules, const Labels& whole, Labels& kept) {
+  if (rules.rule_for(kept).is_private || !rules.rule_for(whole).is_private) return;
+  LabelRestorer restorer(whole, kept);
+  std::set<std::string> tested{"integration", "severity"};
+  for (const Rule& rule : rules.rules) {
+    restorer.restore(rule.match);
+    for (const auto& condition : rule.match.patterns) tested.insert(to_lower(condition.first));
+    for (const oncall::LabelTest& test : rule.match.tests) tested.insert(to_lower(test.label));
+  }
+  if (rules.rule_for(kept).is_private) return;
+  // One value for each condition is not enough if a cut value matches where the whole does not.
+  const auto is_tested = [&](const auto& label) { return tested.contains(to_lower(label.first)); };
+  std::erase_if(kept, is_tested);
+  for (const auto& label : whole) {
+    if (is_tested(label)) kept.insert(label);
+  }
+}
 
 Alert alert_to_route(const Intake& intake, const AlertEvent& event, std::string_view source) {
   Alert alert = alert_of(event, source);
-  Labels whole = whole_labels_of(event, source);
-  whole.merge(printable_labels(event.hidden_labels));
+  const Labels whole = true_labels_of(event, source);
   if (whole == alert.labels) return alert;
   const AlertConfig& config = intake.config;
   LabelRestorer restorer(whole, alert.labels);
@@ -89,6 +121,7 @@ Alert alert_to_route(const Intake& intake, const AlertEvent& event, std::string_
   const oncall::Maintenance maintenance(oncall::view_of(intake.recording.context),
                                         config.maintenance, config.renames);
   for (const oncall::Window& window : maintenance.windows()) restorer.restore(window.match);
+  restore_privacy(config.rules, whole, alert.labels);
   return alert;
 }
 

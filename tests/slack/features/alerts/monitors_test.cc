@@ -138,7 +138,7 @@ TEST(Monitors, AMappingDecidesOnTheWholeTextAndKeepsItsStart) {
   EXPECT_EQ(event.title, "backup");
   EXPECT_EQ(event.key, std::string(4096, '.'));
   EXPECT_EQ(event.description, event.key);
-  EXPECT_EQ(event.url, "cut");
+  EXPECT_EQ(event.url, "all");
 }
 
 TEST(Monitors, UnmappedFieldsBecomeLabelsWithoutTheirSecrets) {
