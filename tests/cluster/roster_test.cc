@@ -28,6 +28,21 @@ using tests::readiness_of;
 using tests::roster_on;
 using tests::run_slack;
 
+TEST(RosterCluster, ACutSeparatesInvitedPeersAlsoAfterARestart) {
+  const LocalCluster cluster = tests::start_invited({.relayed = true});
+  ASSERT_EQ(tests::settle(cluster), "");
+  cluster.links().isolate(3);
+  for (const int peer : {1, 3}) ASSERT_TRUE(cluster[peer].restart());
+  ASSERT_EQ(tests::settle(cluster), "");
+  EXPECT_THAT(run_slack(cluster[1], "add disk full"), HasSubstr("disk full"));
+  ASSERT_EQ(tests::settle(cluster), "");
+  EXPECT_THAT(run_slack(cluster[2], "list"), HasSubstr("disk full"));
+  EXPECT_THAT(run_slack(cluster[3], "list"), Not(HasSubstr("disk full")));
+  cluster.links().heal_all();
+  ASSERT_EQ(tests::settle(cluster), "");
+  EXPECT_THAT(run_slack(cluster[3], "list"), HasSubstr("disk full"));
+}
+
 TEST(RosterCluster, PeersJoinByTokenDrainAndAreRemovedWhileItRuns) {
   LocalCluster cluster = found_cluster(4);
   ASSERT_TRUE(cluster[1].start());

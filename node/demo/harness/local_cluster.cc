@@ -14,7 +14,6 @@
 namespace node::cli {
 
 crdt::Result<LocalCluster> LocalCluster::create(Options options) {
-  CHECK(!options.relayed || options.membership == kListed);
   LocalCluster cluster(std::move(options));
   Options& own = cluster.options_;
   if (auto prepared = cluster.prepare_folder(); !prepared) return prepared.error();
@@ -91,8 +90,9 @@ crdt::Result<int> LocalCluster::add(const std::string& name) {
   LocalPeer& peer =
       peers_->emplace_back(number, std::filesystem::canonical(folder()) / name, options_.timeouts);
   peer.binary = options_.binary;
-  if (links_) peer.on_moved = std::bind_front(&PeerLinks::retarget, links_.get(), number);
-  const auto taken = peer.take_free_ports(options_.serves_status_page);
+  peer.links = links_.get();
+  auto taken = peer.take_free_ports(options_.serves_status_page);
+  if (taken && links_) taken = links_->add(peer.peers_port());
   if (taken) return number;
   peers_->pop_back();
   return taken.error();

@@ -44,8 +44,7 @@ class LocalCluster {
     std::string binary;  // The `muster` program.
     int peers = 3;
     MembershipKind membership = kListed;
-    // Enables links(). REQUIRES kListed, because a roster gives all peers one address of each.
-    bool relayed = false;
+    bool relayed = false;    // Enables links().
     crdt::Rng::Seed seed{};  // For the random faults of links.
     bool serves_status_page = false;
     std::string signing_secret;  // If empty, one is drawn and kept in the folder.

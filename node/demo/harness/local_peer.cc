@@ -41,12 +41,14 @@ crdt::Result<void> LocalPeer::merge_settings(const nlohmann::json& patch) const 
 
 crdt::Result<void> LocalPeer::start() {
   if (running()) return crdt::Error(name_of(number_) + " runs already");
-  if (on_moved && !std::ranges::all_of(ports_, is_free_on_loopback)) {
+  if (links != nullptr && !std::ranges::all_of(ports_, is_free_on_loopback)) {
     if (auto taken = take_free_ports(listen_settings().contains("status")); !taken) return taken;
     if (auto merged = merge_settings(listen_settings()); !merged) return merged;
-    on_moved(peers_port());
+    links->retarget(number_, peers_port());
   }
+  if (links != nullptr) links->set_process(number_, Relay::kOtherProcesses);
   auto process = start_serving(binary, config(), file("output"), timeouts_.start, launcher);
+  if (links != nullptr) links->set_process(number_, process ? process->pid() : -1);
   if (!process) return crdt::Error(name_of(number_) + ": " + process.error().message);
   auto client = AdminClient::open({.data = store()}, timeouts_.answer);
   if (!client) return client.error();

@@ -8,7 +8,6 @@
 #include <atomic>
 #include <chrono>
 #include <filesystem>
-#include <functional>
 #include <nlohmann/json.hpp>
 #include <optional>
 #include <string>
@@ -17,6 +16,7 @@
 
 #include "crdt/base/result.h"
 #include "node/cli/common/admin_client.h"
+#include "node/demo/harness/peer_links.h"
 #include "node/demo/harness/peer_status.h"
 #include "node/net/http_client.h"
 #include "node/process/child_process.h"
@@ -82,8 +82,8 @@ class LocalPeer {
   std::string binary;  // The `muster` program for the next start.
   // A command such as `env NAME=VALUE` for the next start. It must exec its further arguments.
   std::vector<std::string> launcher;
-  // If set, a peer whose port is taken starts on new ports, and reports its new peers_port().
-  std::function<void(std::uint16_t)> on_moved;
+  // If set, they are told of each start, and a peer whose port is taken starts on new ports.
+  PeerLinks* links = nullptr;
 
  private:
   int number_;

@@ -27,11 +27,11 @@ crdt::Result<nlohmann::json> list_entry_for(const LocalCluster& cluster, const L
                                             const LocalPeer& other) {
   const auto identity = load_or_create_identity(other.folder());
   if (!identity) return identity.error();
-  crdt::Result<std::uint16_t> port = other.peers_port();
-  if (cluster.options().relayed) port = cluster.links().open(peer.number(), other.number(), *port);
-  if (!port) return port.error();
+  const std::uint16_t port = cluster.options().relayed
+                                 ? cluster.links().lane(peer.number(), other.number())
+                                 : other.peers_port();
   return nlohmann::json{{"name", other.name()},
-                        {"address", loopback_address(*port)},
+                        {"address", loopback_address(port)},
                         {"public_key", gossip::to_hex(gossip::public_key_of(*identity))}};
 }
 
@@ -42,6 +42,10 @@ CommandResult run_for_new_peer(const LocalCluster& cluster, const LocalPeer& pee
                                      loopback_address(peer.peers_port()), "--slack-listen",
                                      loopback_address(peer.slack_port()), "--admin-listen",
                                      loopback_address(peer.admin_port())});
+  if (cluster.options().relayed) {
+    arguments.insert(arguments.end(),
+                     {"--address", loopback_address(cluster.links().entrance(peer.number()))});
+  }
   return run_cli(cluster, std::move(arguments));
 }
 

@@ -2,13 +2,36 @@
 
 namespace node::cli {
 
-crdt::Result<std::uint16_t> PeerLinks::open(int from, int to, std::uint16_t to_port) {
-  auto lane = relay_.open(to_port);
-  if (lane) directions_[{from, to}].lane = *lane;
-  return lane;
+crdt::Result<void> PeerLinks::add(std::uint16_t port) {
+  const int peer = static_cast<int>(ends_.size()) + 1;
+  for (const auto& [other, end] : ends_) {
+    const auto there = relay_.open(end.port);
+    if (!there) return there.error();
+    const auto back = relay_.open(port);
+    if (!back) return back.error();
+    directions_[{peer, other}].lane = *there;
+    directions_[{other, peer}].lane = *back;
+  }
+  const auto opened = relay_.open(port);
+  if (!opened) return opened.error();
+  ends_[peer] = {port, *opened};
+  return {};
+}
+
+void PeerLinks::set_process(int peer, pid_t process) {
+  ends_.at(peer).process = process;
+  for (const auto& [to, callee] : ends_) {
+    std::map<pid_t, std::uint16_t> lanes;
+    for (const auto& [from, caller] : ends_) {
+      if (from != to && caller.process) lanes[*caller.process] = lane(from, to);
+    }
+    relay_.divert(callee.entrance, lanes);
+  }
 }
 
 void PeerLinks::retarget(int to, std::uint16_t to_port) {
+  ends_.at(to).port = to_port;
+  relay_.retarget(entrance(to), to_port);
   for (const auto& [ends, direction] : directions_) {
     if (ends.second == to) relay_.retarget(direction.lane, to_port);
   }

@@ -1,9 +1,13 @@
-// The links between numbered peers, and their faults. Each peer dials each other peer through its
-// own lane of a relay. Not thread-safe.
+// The links between numbered peers, and their faults. The connections from one peer to another pass
+// through their own lane of a relay.
+//
+// Listed peers dial their lanes. A roster has only one address for each peer, so all others dial
+// its entrance, and the relay chooses the lane by the calling process. Not thread-safe.
 #pragma once
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <utility>
 
 #include "node/demo/harness/relay.h"
@@ -14,9 +18,15 @@ class PeerLinks {
  public:
   explicit PeerLinks(const crdt::Rng::Seed& seed) : relay_(seed) {}
 
-  // Returns the port that `from` must dial to reach `to`, which listens on `to_port`. The other
-  // methods REQUIRE that both directions are open.
-  [[nodiscard]] crdt::Result<std::uint16_t> open(int from, int to, std::uint16_t to_port);
+  // Adds the next peer, which listens on `port`.
+  [[nodiscard]] crdt::Result<void> add(std::uint16_t port);
+  // These two return a port to dial.
+  [[nodiscard]] std::uint16_t lane(int from, int to) const {
+    return directions_.at({from, to}).lane;
+  }
+  [[nodiscard]] std::uint16_t entrance(int to) const { return ends_.at(to).entrance; }
+  // While a peer starts, its process is not known yet, and must be Relay::kOtherProcesses.
+  void set_process(int peer, pid_t process);
   void retarget(int to, std::uint16_t to_port);
 
   // A cut resets the connections of both directions.
@@ -43,11 +53,18 @@ class PeerLinks {
     bool cut = false;
   };
 
+  struct End {
+    std::uint16_t port = 0;
+    std::uint16_t entrance = 0;
+    std::optional<pid_t> process{};
+  };
+
   void set_cut(int a, int b, bool cut);
   void set_isolated(int peer, bool isolated);
   void update_lanes(int a, int b);
 
   Relay relay_;
+  std::map<int, End> ends_;                              // By peer.
   std::map<std::pair<int, int>, Direction> directions_;  // By sender and receiver.
 };
 

@@ -12,6 +12,7 @@
 
 #include "crdt/base/check.h"
 #include "node/demo/harness/relayed_connection.h"
+#include "node/demo/harness/socket_owner.h"
 
 namespace node::cli {
 namespace {
@@ -24,6 +25,7 @@ struct Lane {
   std::uint16_t to_port = 0;
   LaneState state{};
   std::set<std::shared_ptr<RelayedConnection>> connections{};
+  std::map<pid_t, std::uint16_t> diversions{};
 };
 
 }  // namespace
@@ -107,9 +109,21 @@ class Relay::Impl {
     lane(number).acceptor.async_accept([this, number](error_code error, tcp::socket socket) {
       if (error == boost::asio::error::operation_aborted) return;
       if (lane(number).state.refusing) return;
-      if (!error) carry(number, std::move(socket));
+      if (!error) choose_lane(number, std::move(socket));
       accept(number);
     });
+  }
+
+  void choose_lane(std::uint16_t number, tcp::socket socket) {
+    const auto& diversions = lane(number).diversions;
+    if (diversions.empty()) return carry(number, std::move(socket));
+    error_code error;
+    const auto caller = socket_between(socket.remote_endpoint(error).port(), number);
+    if (!caller) return reset_socket(socket);
+    for (const auto& [process, other] : diversions) {
+      if (process == kOtherProcesses || has_open_socket(process, *caller)) number = other;
+    }
+    carry(number, std::move(socket));
   }
 
   void carry(std::uint16_t number, tcp::socket socket) {
@@ -139,6 +153,10 @@ crdt::Result<std::uint16_t> Relay::open(std::uint16_t to_port) {
 
 void Relay::retarget(std::uint16_t lane, std::uint16_t to_port) {
   impl_->on_thread([&] { impl_->lane(lane).to_port = to_port; });
+}
+
+void Relay::divert(std::uint16_t lane, const std::map<pid_t, std::uint16_t>& lanes) {
+  impl_->on_thread([&] { impl_->lane(lane).diversions = lanes; });
 }
 
 void Relay::set(std::uint16_t lane, const LaneState& state) {

@@ -6,9 +6,12 @@
 // after its change has taken effect.
 #pragma once
 
+#include <sys/types.h>
+
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <memory>
 
 #include "crdt/base/result.h"
@@ -48,6 +51,11 @@ class Relay {
 
   // Sends the lane's new connections to another port.
   void retarget(std::uint16_t lane, std::uint16_t to_port);
+
+  // Hands the lane's new connections to other lanes, by the process that has connected. The entry
+  // of kOtherProcesses applies to all that have none. Without it, they stay in this lane.
+  static constexpr pid_t kOtherProcesses = 0;
+  void divert(std::uint16_t lane, const std::map<pid_t, std::uint16_t>& lanes);
 
   // Also applies to the lane's open connections.
   void set(std::uint16_t lane, const LaneState& state);
