@@ -14,6 +14,7 @@
 #include <iterator>
 #include <map>
 #include <set>
+#include <sstream>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -113,6 +114,7 @@ Findings wrong_directions(const SourceFile& file) {
   std::size_t number = 0;
   for (const std::string& line : lines_of(file.text)) {
     ++number;
+    if (line[0] != '#') continue;
     const std::string target = included_by(line);
     const bool ours = std::any_of(kFolders.begin(), kFolders.end(), [&](const std::string& folder) {
       return target.starts_with(folder + "/");
@@ -160,22 +162,22 @@ Findings missing_head(const SourceFile& file) {
 }
 
 Findings wrong_lines(const SourceFile& file) {
+  std::vector<std::string> markers{std::string("TO") + "DO", std::string("FIX") + "ME",
+                                   std::string(3, 'X')};
+  std::erase_if(markers, [&](const std::string& word) { return !mentions(file.text, word); });
+  const auto starts_character = [](char c) { return (c & 0xC0) != 0x80; };
   Findings found;
   std::size_t number = 0;
   for (const std::string& line : lines_of(file.text)) {
     ++number;
-    const auto columns = static_cast<std::size_t>(
-        std::count_if(line.begin(), line.end(), [](char c) { return (c & 0xC0) != 0x80; }));
-    if (columns > kColumnsMax) found.push_back(finding(file, number, "more than 100 columns"));
+    if (line.size() > kColumnsMax &&
+        static_cast<std::size_t>(std::ranges::count_if(line, starts_character)) > kColumnsMax) {
+      found.push_back(finding(file, number, "more than 100 columns"));
+    }
     if (line.find('\t') != std::string::npos) {
       found.push_back(finding(file, number, "a tab; indent with two spaces"));
     }
-    for (const std::string word : {"TO"
-                                   "DO",
-                                   "FIX"
-                                   "ME",
-                                   "XX"
-                                   "X"}) {
+    for (const std::string& word : markers) {
       if (mentions(line, word)) {
         found.push_back(finding(file, number, word + "; do it now or write an issue"));
       }
@@ -205,6 +207,7 @@ Findings unused_usings(const SourceFile& file) {
   if (!file.path.ends_with(".cc")) return found;
   const std::vector<std::string> lines = lines_of(code_of(file.text));
   for (std::size_t i = 0; i < lines.size(); ++i) {
+    if (lines[i].find("using ") == std::string::npos) continue;
     const std::size_t from = lines[i].rfind("::");
     const std::size_t end = lines[i].find(';');
     const bool is_using = lines[i].find("using ") == lines[i].find_first_not_of(' ');
@@ -225,6 +228,7 @@ Findings unused_usings(const SourceFile& file) {
 Findings beast_users(const std::vector<SourceFile>& files) {
   Findings sources, found;
   for (const SourceFile& file : files) {
+    if (file.text.find("boost/beast") == std::string::npos) continue;
     const std::vector<std::string> lines = lines_of(file.text);
     if (std::none_of(lines.begin(), lines.end(), [](const std::string& line) {
           return included_by(line).starts_with("boost/beast");
@@ -294,7 +298,7 @@ const std::vector<SourceFile>& tree() {
     for (const std::string& path : all_paths()) {
       if (!path.ends_with(".h") && !path.ends_with(".cc")) continue;
       std::ifstream stream(fs::path(tests::source_dir()) / path, std::ios::binary);
-      files.push_back({path, {std::istreambuf_iterator<char>(stream), {}}});
+      files.push_back({path, (std::ostringstream() << stream.rdbuf()).str()});
     }
     return files;
   }();

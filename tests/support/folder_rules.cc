@@ -1,6 +1,6 @@
 #include "tests/support/folder_rules.h"
 
-#include <algorithm>
+#include <map>
 #include <vector>
 
 namespace tests {
@@ -68,7 +68,13 @@ const std::vector<std::string_view> kFolderOrder = {
 
 // Returns the end of kFolderOrder for a folder that is not listed.
 auto position_of_folder(std::string_view folder) {
-  return std::find(kFolderOrder.begin(), kFolderOrder.end(), folder);
+  static const auto kPositions = [] {
+    std::map<std::string_view, decltype(kFolderOrder.begin())> positions;
+    for (auto at = kFolderOrder.begin(); at != kFolderOrder.end(); ++at) positions.emplace(*at, at);
+    return positions;
+  }();
+  const auto found = kPositions.find(folder);
+  return found == kPositions.end() ? kFolderOrder.end() : found->second;
 }
 
 auto position_of_file(std::string_view path) {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cctype>
+#include <cstring>
 #include <sstream>
 #include <string_view>
 #include <utility>
@@ -12,6 +13,12 @@ namespace {
 
 bool is_word(char c) { return std::isalnum(static_cast<unsigned char>(c)) != 0 || c == '_'; }
 
+// Returns the position of the next of `characters`, or the end. Unlike find_first_of(), it is fast
+// without optimization.
+std::size_t next_of(const char* characters, const std::string& text, std::size_t from) {
+  return from + std::strcspn(text.c_str() + from, characters);
+}
+
 // Returns the end of the comment or literal that starts at `at`, or `at` if none starts there.
 std::size_t end_of_blank(const std::string& text, std::size_t at) {
   const auto past = [&](std::string_view end, std::size_t from) {
@@ -19,20 +26,21 @@ std::size_t end_of_blank(const std::string& text, std::size_t at) {
     return found == std::string::npos ? text.size() : found + end.size();
   };
   const char before = at == 0 ? ' ' : text[at - 1];
-  if (text.compare(at, 2, "//") == 0) return std::min(text.find('\n', at), text.size());
-  if (text.compare(at, 2, "/*") == 0) return past("*/", at + 2);
-  if (text.compare(at, 2, "R\"") == 0 && !is_word(before)) {
+  const char first = text[at];
+  const char second = text[at + 1];
+  if (first == '/' && second == '/') return std::min(text.find('\n', at), text.size());
+  if (first == '/' && second == '*') return past("*/", at + 2);
+  if (first == 'R' && second == '"' && !is_word(before)) {
     const std::size_t open = text.find('(', at);
     if (open == std::string::npos) return text.size();
     return past(")" + text.substr(at + 2, open - at - 2) + "\"", open);
   }
-  const char quote = text[at];
   // The quote in 16'384 is a digit separator.
-  if (quote != '"' && (quote != '\'' || is_word(before))) return at;
+  if (first != '"' && (first != '\'' || is_word(before))) return at;
   for (std::size_t i = at + 1; i < text.size(); ++i) {
     if (text[i] == '\\') {
       ++i;
-    } else if (text[i] == quote || text[i] == '\n') {
+    } else if (text[i] == first || text[i] == '\n') {
       return i + 1;
     }
   }
@@ -80,7 +88,7 @@ class FunctionScanner {
   explicit FunctionScanner(std::string code) : code_(std::move(code)) {}
 
   std::vector<Function> scan() {
-    for (; at_ < code_.size(); ++at_) {
+    for (; skip_statements() < code_.size(); ++at_) {
       const char c = code_[at_];
       if (c == '\n') ++line_;
       if (c == '#' && (at_ == 0 || code_[at_ - 1] == '\n')) {
@@ -97,6 +105,11 @@ class FunctionScanner {
   }
 
  private:
+  std::size_t skip_statements() {
+    if (within_ > 0) at_ = next_of("\n#{}", code_, at_);
+    return at_;
+  }
+
   void skip_directive() {  // Includes continuation lines.
     while (at_ + 1 < code_.size() && (code_[at_ + 1] != '\n' || code_[at_] == '\\')) {
       if (code_[++at_] == '\n') ++line_;
@@ -152,17 +165,17 @@ std::vector<std::string> lines_of(const std::string& text) {
 
 std::string code_of(const std::string& text) {
   std::string code = text;
-  std::size_t line_start = 0;
-  for (std::size_t at = 0; at < text.size(); ++at) {
-    if (text[at] == '\n') line_start = at + 1;
+  for (std::size_t at = 0; (at = next_of("/R\"'", text, at)) < text.size(); ++at) {
     const std::size_t end = end_of_blank(text, at);
     if (end == at) continue;
-    const bool include = text[at] == '"' && text.compare(line_start, 8, "#include") == 0;
-    for (std::size_t i = at; i < end && !include; ++i) {
-      if (code[i] != '\n') code[i] = ' ';
+    const bool include =
+        text[at] == '"' && text.compare(text.rfind('\n', at) + 1, 8, "#include") == 0;
+    for (std::size_t from = at; from < end && !include;) {
+      const std::size_t to = std::min(next_of("\n", text, from), end);
+      std::memset(&code[from], ' ', to - from);
+      from = to + 1;
     }
     at = end - 1;
-    if (text[at] == '\n') line_start = end;
   }
   return code;
 }
