@@ -34,14 +34,19 @@ json granted(const std::string& name, const std::string& role, const std::string
 struct AdminGrants : testing::Test {
   AdminGrants() { EXPECT_TRUE(cluster.settle()); }
 
-  node::HttpReply post(std::size_t peer, const std::string& target, const json& body,
-                       const std::string& authorization = tests::kOperator) {
+  node::HttpRequest post_request(const std::string& target, const json& body,
+                                 const std::string& authorization = tests::kOperator) {
     node::HttpRequest request = ReplicaCluster::get(target);
     request.method = "POST";
     request.authorization = authorization;
     request.body = body.dump();
     request.uuid = {++uuid_, 9};
-    return cluster.ask(peer, request);
+    return request;
+  }
+
+  node::HttpReply post(std::size_t peer, const std::string& target, const json& body,
+                       const std::string& authorization = tests::kOperator) {
+    return cluster.ask(peer, post_request(target, body, authorization));
   }
 
   int look(std::size_t peer, const std::string& token) {
@@ -203,9 +208,17 @@ TEST_F(AdminGrants, AnInvalidGrantIsRefusedWithAReason) {
 }
 
 TEST_F(AdminGrants, TooManyNamesAreRefusedWithAReason) {
+  std::vector<node::ExchangeId> grants;
   for (std::size_t i = 0; i < node::kGrantsMax; ++i) {
     const std::string name = "n" + std::to_string(i);
-    ASSERT_EQ(post(0, "/admins/grant", granted(name, "reader", name + ".1")).status, 200);
+    grants.push_back(
+        cluster.submit(0, post_request("/admins/grant", granted(name, "reader", name + ".1"))));
+    if (i % 50 == 0) cluster.pump();  // Each peer reads all grants after a batch that adds one.
+  }
+  ASSERT_TRUE(cluster.settle());
+  for (const node::ExchangeId grant : grants) {
+    ASSERT_NE(cluster.reply(0, grant), nullptr);
+    ASSERT_EQ(cluster.reply(0, grant)->status, 200);
   }
   const auto reply = post(0, "/admins/grant", granted("alice", "reader", kAlice));
   EXPECT_EQ(reply.status, 409);
