@@ -8,6 +8,7 @@
 #include "slack/base/text/form.h"
 #include "slack/workspace/inbound/signature.h"
 #include "tests/support/admin_tokens.h"
+#include "tests/support/case_count.h"
 #include "tests/support/seed.h"
 #include "tests/support/store_view.h"
 
@@ -17,6 +18,10 @@ namespace {
 constexpr const char* kSecret = "secret";
 
 }  // namespace
+
+void probe_rarely(node::ReplicaConfig& config, std::chrono::seconds every) {
+  if (!kFullCounts) config.gossip.probe_every = every;
+}
 
 crdt::Transaction& LateStore::begin() {
   if (std::exchange(sync_pending_, false)) {
@@ -153,6 +158,7 @@ node::HttpRequest ReplicaCluster::get(const std::string& target, node::Listener 
 }
 
 node::ExchangeId ReplicaCluster::submit(std::size_t index, node::HttpRequest request) {
+  CHECK(index < size());
   const node::ExchangeId exchange{next_exchange_++};
   request.exchange = exchange;
   CHECK(nodes_[index]->driver->submit(std::move(request)));

@@ -47,6 +47,10 @@ struct SignedCommand {
   std::string signature;
 };
 
+// For tests that wait for hours and do not depend on how soon a failure is detected. Probes cause
+// most of an idle cluster's batches. A full run keeps the usual interval.
+void probe_rarely(node::ReplicaConfig& config, std::chrono::seconds every);
+
 class ReplicaCluster {
  public:
   struct Options {

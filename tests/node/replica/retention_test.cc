@@ -33,6 +33,14 @@ ReplicaCluster::Options short_memory() {
   return options;
 }
 
+ReplicaCluster::Options with_rare_probes(ReplicaCluster::Options options,
+                                         std::chrono::seconds every) {
+  options.configure = [every](std::size_t, node::ReplicaConfig& config) {
+    tests::probe_rarely(config, every);
+  };
+  return options;
+}
+
 struct ReplicaRetention : testing::Test {
   ReplicaRetention() : cluster(3, 31, short_memory()) { EXPECT_TRUE(cluster.settle()); }
 
@@ -163,22 +171,25 @@ TEST(ReplicaRetentionTime, OnePeersShorterRetentionPurgesNothingThatOthersKeep) 
   ReplicaCluster::Options options;
   options.retention = {48h, 1h, 10min};
   options.retention_of_first = node::RetentionConfig{node::kRetentionMin, 1h, 10min};
-  ReplicaCluster cluster(2, 31, options);  // Node 0 owns the cutoff.
+  ReplicaCluster cluster(2, 31, with_rare_probes(options, 2min));  // Node 0 owns the cutoff.
   ASSERT_TRUE(cluster.settle());
   cluster.type(0, "add one", "U1", "C1");
-  for (std::chrono::hours passed{0}; passed < node::kRetentionMin + 3h; ++passed) {
-    for (const std::size_t node : {0, 1}) cluster.type(node, "list");
-    cluster.pass(1h);
-  }
-  const json status = json::parse(cluster.ask(0, ReplicaCluster::get("/status")).body);
-  EXPECT_EQ(status["records"], 3);
+  const auto records_after = [&](std::chrono::hours time) {
+    for (std::chrono::hours passed{0}; passed < time; ++passed) {
+      for (const std::size_t node : {0, 1}) cluster.type(node, "list");
+      cluster.pass(1h);
+    }
+    return json::parse(cluster.ask(0, ReplicaCluster::get("/status")).body)["records"];
+  };
+  EXPECT_EQ(records_after(node::kRetentionMin + 3h), 3);
+  EXPECT_EQ(records_after(48h - node::kRetentionMin), 0) << "the longer retention has ended";
 }
 
 // The balancer may send nothing to the peer that owns the cutoff. That peer then takes the time
 // from the changes of the others.
 TEST(ReplicaRetentionTime, RequestsToOnePeerAreASufficientTimeSource) {
   for (std::size_t asked = 0; asked < 3; ++asked) {
-    ReplicaCluster cluster(3, 31, short_memory());
+    ReplicaCluster cluster(3, 31, with_rare_probes(short_memory(), 5s));
     ASSERT_TRUE(cluster.settle());
     for (int minute = 0; minute < 16; ++minute) {
       cluster.type(asked, "add number " + std::to_string(minute));
@@ -254,7 +265,8 @@ class RetentionWorld {
  public:
   static constexpr std::size_t kNodes = 3;
 
-  explicit RetentionWorld(std::uint64_t seed) : cluster_(kNodes, seed, short_memory()) {
+  explicit RetentionWorld(std::uint64_t seed)
+      : cluster_(kNodes, seed, with_rare_probes(short_memory(), 5s)) {
     EXPECT_TRUE(cluster_.settle());
   }
 

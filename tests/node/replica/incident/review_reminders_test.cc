@@ -14,6 +14,11 @@ using testing::SizeIs;
 
 // A test begins on Monday, 21 September 2026.
 struct Reviews : testing::Test {
+  Reviews() {
+    for (std::size_t peer = 0; peer < team.cluster.size(); ++peer)
+      probe_rarely(team.cluster.config(peer), 20s);
+  }
+
   // Lets the peers other than `absent` make one round at about `time`.
   void round_at(const std::string& time, std::optional<std::size_t> absent = {}) {
     team.stop_until(slack::parse_rfc3339("2026-" + time + ":00Z").value(), absent);
