@@ -5,11 +5,21 @@
 #include "crdt/repository/keyspace.h"
 #include "node/os/time_zone.h"
 #include "slack/workspace/persona/model/settings.h"
+#include "tests/support/case_count.h"
 
 namespace tests::app {
 
 using namespace std::chrono_literals;
 using nlohmann::json;
+
+namespace {
+
+bool wants_one_peer = false;
+
+}  // namespace
+
+OnePeer::OnePeer() { wants_one_peer = true; }
+OnePeer::~OnePeer() { wants_one_peer = false; }
 
 std::string header_of(const node::HttpReply& reply, const std::string& name) {
   for (const auto& [key, value] : reply.headers) {
@@ -20,7 +30,8 @@ std::string header_of(const node::HttpReply& reply, const std::string& name) {
 
 World::World(const std::function<void(slack::AppSettings&)>& configure,
              slack::fake::SlackSetup setup)
-    : slack("xoxb-configured", std::move(setup)), cluster(3, 1, options(configure)) {
+    : slack("xoxb-configured", std::move(setup)),
+      cluster(wants_one_peer && !kFullCounts ? 1 : 3, 1, options(configure)) {
   cluster.settle();
   cluster.pass(3s);
 }
@@ -67,8 +78,8 @@ ReplicaCluster::Options World::options(const std::function<void(slack::AppSettin
 void World::run(std::chrono::seconds time) {
   for (const auto until = now() + time; now() < until; cluster.pass(250ms)) {
     for (const std::string& event : take_events()) {
-      while (!cluster.running(++deliveries % 3)) continue;
-      EXPECT_EQ(send(event, deliveries % 3).status, 200);
+      while (!cluster.running(++deliveries % cluster.size())) continue;
+      EXPECT_EQ(send(event, deliveries % cluster.size()).status, 200);
     }
   }
 }

@@ -20,6 +20,15 @@ inline const std::string kBeachPhoto = slack::fake::sample_picture(std::string(4
 inline const Profile kOwnProfile{"Ann", kOwnPhoto};
 inline const Profile kAwayProfile{"Ann (away)", kBeachPhoto};
 
+// While one exists, a new World has a single peer, except in a full run. It is for slow tests of
+// volume or of long waits. A test that shows that only one peer acts needs all three.
+struct OnePeer {
+  OnePeer();
+  OnePeer(const OnePeer&) = delete;
+  OnePeer& operator=(const OnePeer&) = delete;
+  ~OnePeer();
+};
+
 struct World {
   explicit World(const std::function<void(slack::AppSettings&)>& configure = {},
                  slack::fake::SlackSetup setup = {});

@@ -199,6 +199,7 @@ TEST(Attention, AnAcknowledgementTimesOutWhateverTheGroupsOtherAlertsDo) {
 }
 
 TEST(Attention, AFlappingAlertReachesTheNextStepAndASecondBlipDoesNot) {
+  const app::OnePeer one_peer;
   for (const auto pause : {5s, 100s}) {
     SCOPED_TRACE(pause.count());
     Pager team;

@@ -35,6 +35,7 @@ void acknowledge_incidents(Pager& team) {
 }
 
 TEST(AlertRecords, OneBeyondAFullSummaryIsStoredPagesAndEnds) {
+  const app::OnePeer one_peer;
   Pager team;
   overfill_summary(team);
   acknowledge_incidents(team);
@@ -50,6 +51,7 @@ TEST(AlertRecords, OneBeyondAFullSummaryIsStoredPagesAndEnds) {
 }
 
 TEST(AlertRecords, ResolvingASummaryClosesWhatItHadAndANewStormIsNew) {
+  const app::OnePeer one_peer;
   Pager team;
   const std::string summary = overfill_summary(team);
   acknowledge_incidents(team);

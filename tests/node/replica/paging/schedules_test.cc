@@ -28,6 +28,7 @@ json with_user_ids(const std::string& line) {
 }
 
 TEST(Schedules, AnswerEveryRecordedCase) {
+  const app::OnePeer one_peer;
   Pager team;
   std::ifstream file(source_dir() + "/tests/node/replica/paging/schedule-cases.jsonl");
   int cases = 0;

@@ -112,6 +112,7 @@ TEST(AlertNotices, OutlastAnOutageOfTheProviderButARefusalIsNotRetried) {
 }
 
 TEST(AlertNotices, AReminderAboutMorePagesThanALinkHoldsContinuesLater) {
+  const app::OnePeer one_peer;
   Shop team;
   for (int i = 0; i < 22; ++i) {
     team.trigger("Disk" + std::to_string(i));

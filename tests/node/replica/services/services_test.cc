@@ -44,6 +44,7 @@ TEST(Services, AnAcknowledgementAndARestartKeepTheirPlace) {
 }
 
 TEST(Services, ANoisyDayLeavesNothingOpenAndOnlyUrgentAlertsRing) {
+  const app::OnePeer one_peer;
   Shop team(R"({"people": {"U1": {"contacts": [{"ntfy": "ann"}, {"sms": "+15005550001"}]}}})");
   std::vector<json> warnings;
   for (int i = 0; i < 12; ++i) {

@@ -113,6 +113,7 @@ TEST(ApiSession, EndsWhenSlackReportsADeactivation) {
 }
 
 TEST(ApiSession, EndsWhenTheDailyListShowsADeactivation) {
+  const app::OnePeer one_peer;
   SignInTeam team;
   const std::string cookie = team.by_operator("U1");
   team.wait(15s);
