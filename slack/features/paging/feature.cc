@@ -109,14 +109,12 @@ class PagingFeature final : public Feature {
         homes.insert(some.begin(), some.end());
       return homes;
     };
-    const ServeRoute serve_now = [this](const OnCallHandler& serve, const RouteRequest& request) {
-      RouteResponse result;
-      with_setup(serve)(request,
-                        [&result](RouteResponse response) { result = std::move(response); });
-      return result;
+    directory_->run = [this, &context](const Caller& caller, const PagerCommand& command,
+                                       const crdt::RequestId& id) {
+      OnCallSetup setup(context);
+      const Audit audit = [&](const AuditEvent& event) { context.audit(caller.user, event); };
+      return run_pager_command(scope_of(caller, audit, setup), command, id);
     };
-    directory_->run =
-        std::bind_front(run_pager_command, std::ref(context), std::cref(*directory_), serve_now);
   }
 
   [[nodiscard]] std::vector<Route> routes() override {
@@ -195,17 +193,26 @@ class PagingFeature final : public Feature {
   }
 
  private:
+  using OnCallHandler = HandlerOf<const OnCallRequest&>;
+
+  OnCallScope scope_of(const Caller& caller, const Audit& audit, OnCallSetup& setup) {
+    return {parts_->store.context(), caller,     audit, setup, parts_->watch, parts_->alert_pager,
+            parts_->alert_notices,   *directory_};
+  }
+
   RouteHandler with_setup(const OnCallHandler& serve) {
     return [this, serve](const RouteRequest& request, const Respond& respond) {
-      FeatureContext& context = parts_->store.context();
-      OnCallSetup setup(context);
-      serve({context, request, setup, parts_->watch, parts_->alert_pager, parts_->alert_notices,
-             *directory_},
-            respond);
+      OnCallSetup setup(parts_->store.context());
+      serve({scope_of(request.caller, request.audit, setup), request}, respond);
     };
   }
 
-  RouteHandler member(const OnCallHandler& serve) { return with_setup(for_members(serve)); }
+  RouteHandler member(const OnCallHandler& serve) {
+    return with_setup([serve](const OnCallRequest& call, const Respond& respond) {
+      if (const auto admitted = admit_member(call); !admitted) return respond(admitted.error());
+      serve(call, respond);
+    });
+  }
 
   std::vector<Route> link_routes(Access access) {
     const auto page = [this](bool answers) {

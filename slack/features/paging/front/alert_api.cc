@@ -6,10 +6,12 @@
 
 #include "crdt/base/parse_integer.h"
 #include "slack/base/json/json_reader.h"
+#include "slack/base/markup/markup.h"
 #include "slack/base/markup/mrkdwn.h"
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/calendar.h"
 #include "slack/base/text/typed_text.h"
+#include "slack/base/text/utf8.h"
 #include "slack/domain/alert/access.h"
 #include "slack/domain/alert/wording.h"
 #include "slack/domain/incident/change/answer_changes.h"
@@ -17,8 +19,8 @@
 #include "slack/domain/incident/model/audience.h"
 #include "slack/domain/people/person_json.h"
 #include "slack/features/paging/front/command_api.h"
-#include "slack/features/paging/front/own_alerts.h"
 #include "slack/features/paging/work/steps.h"
+#include "slack/runtime/feature/long_work.h"
 
 namespace slack::paging {
 namespace {
@@ -92,12 +94,10 @@ class AlertLister {
     const AlertQuery& query = list.query;
     const std::size_t total = std::min(list.keys.size(), query.limit);
     for (; list.done < total && budget.left() > 0; budget.spend(Budget::kItem)) {
-      const auto alert = render(list.keys[list.done++], false, query.service);
-      if (!alert) return repairing();
-      if (alert->is_null() || (!query.state.empty() && alert->at("state") != query.state)) continue;
-      if (query.incident && alert->at("incident") != home_of(query.incident->name()).name())
-        continue;
-      list.items.append(list.items.empty() ? "" : ",").append(json_text(*alert));
+      const auto found = load(list.keys[list.done++], query);
+      if (!found) return repairing();
+      if (const auto& one = *found)
+        list.items.append(list.items.empty() ? "" : ",").append(json_text(render(*one, false)));
     }
     if (list.done < total) return std::nullopt;
     const std::string next = total < list.keys.size() ? alerts::alert_id(list.keys[total - 1]) : "";
@@ -106,56 +106,74 @@ class AlertLister {
         crdt::concat(R"({"alerts":[)", list.items, R"(],"next":)", json_text(or_null(next)), "}")};
   }
 
-  RouteResponse list_own(const OnCallRequest& call, OwnAlerts which, std::size_t limit) {
-    nlohmann::json listed = nlohmann::json::array();
+  // Visits the first `query.limit` alerts, and returns the number of all.
+  OrDenial<std::size_t> visit_firing(const OnCallScope& call, const AlertQuery& query,
+                                     const std::function<void(const VisibleAlert&)>& visit) {
     std::size_t total = 0;
-    for (const WatchedAlert* one : own_alerts(call, moment_, which)) {
-      if (!access_.may_see(one->record) || ++total > limit) continue;
-      auto alert = render(one->record.key, false);
-      if (!alert) return repairing();
-      if (!alert->is_null()) listed.push_back(*std::move(alert));
+    if (query.mine) {
+      for (const WatchedAlert* own : own_alerts(call, moment_, *query.mine)) {
+        if (!access_.may_see(own->record) || ++total > query.limit) continue;
+        const auto found = load(own->record.key, {});
+        if (!found) return repairing();
+        if (const auto& one = *found) visit(*one);
+      }
+      return total;
     }
-    return json_response({{"alerts", listed}, {"next", nullptr}, {"total", total}});
+    std::vector<std::string> keys = candidates({query.state, ""});
+    keys.resize(std::min(keys.size(), kListedAlertsLimit));
+    for (const std::string& key : keys) {
+      const auto found = load(key, query);
+      if (!found) return repairing();
+      if (const auto& one = *found; one && ++total <= query.limit) visit(*one);
+    }
+    return total;
+  }
+
+  RouteResponse list_own(const OnCallScope& call, const AlertQuery& query) {
+    nlohmann::json listed = nlohmann::json::array();
+    const auto total = visit_firing(
+        call, query, [&](const VisibleAlert& one) { listed.push_back(render(one, false)); });
+    if (!total) return total.error();
+    return json_response({{"alerts", listed}, {"next", nullptr}, {"total", *total}});
   }
 
   RouteResponse get(std::string_view id) {
     const std::string key = alerts::record_key(id);
-    const auto alert = key.empty() ? nlohmann::json() : render(key, true);
-    if (!alert) return repairing();
-    return alert->is_null() ? no_such_alert() : json_response(*alert);
+    if (key.empty()) return no_such_alert();
+    const auto found = load(key, {});
+    if (!found) return repairing();
+    const auto& one = *found;
+    return one ? json_response(render(*one, true)) : no_such_alert();
   }
 
-  RouteResponse run_command(const OnCallRequest& call) {
-    const auto text = command_text_in(call.request);
-    if (!text) return error_response(400, text.error().message);
-    const std::string key = alerts::record_key(call.request.parts.at(0));
+  OrDenial<alerts::AlertReply> run_command(const OnCallScope& call, std::string_view alert,
+                                           const std::string& text,
+                                           const crdt::RequestId& request_id) {
+    const std::string key = alerts::record_key(alert);
     auto record = key.empty() ? alerts::AlertRecord() : alerts::load_record(context_, key);
     if (!record) return repairing();
     if (!access_.may_see(*record)) return no_such_alert();
-    if (caller_.guest && !is_own_answer(call, *text))
-      return error_response(403, "a guest can only acknowledge or snooze an alert");
     const Settings settings = settings_for(context_, caller_);
+    const alerts::AlertRequest request = request_of(call, settings, request_id);
+    if (caller_.guest && !is_own_answer(alerts::parse_answer(request, text)))
+      return Denial(403, "a guest can only acknowledge or snooze an alert");
     const auto find = [this](std::string_view name) {
       const auto id = incident_named(context_, name);
       return id && access_.may_see(id->name()) ? id : std::nullopt;
     };
-    return reply_response(context_, run_alert_command(request_of(call, settings), moment_,
-                                                      {*std::move(record)}, *text, find));
+    return run_alert_command(request, moment_, {*std::move(record)}, text, find);
   }
 
  private:
-  bool is_own_answer(const OnCallRequest& call, const std::string& text) {
-    const Settings settings = settings_for(context_, caller_);
-    const Command command = alerts::parse_answer(request_of(call, settings), text);
+  static bool is_own_answer(const Command& command) {
     return is_answer(command) && !std::holds_alternative<SteerPage>(command);
   }
 
-  static RouteResponse no_such_alert() {
-    return error_response(404, "there is no such alert, or you may not see it");
-  }
+  static Denial no_such_alert() { return {404, "there is no such alert, or you may not see it"}; }
+  static Denial repairing() { return {503, "this peer is repairing an alert; try another peer"}; }
 
-  static RouteResponse repairing() {
-    return error_response(503, "this peer is repairing an alert; try another peer");
+  static std::string_view state_name(const alerts::Assessment& assessment) {
+    return kAlertStateNames.at(static_cast<std::size_t>(assessment.state));
   }
 
   [[nodiscard]] const Home& home_of(const std::string& incident) const {
@@ -226,21 +244,26 @@ class AlertLister {
     return steps;
   }
 
-  // Returns null if there is no such alert for the caller, or if it is not of `only_service`.
-  crdt::Result<nlohmann::json> render(const std::string& key, bool is_whole,
-                                      const std::string& only_service = "") {
+  // Returns nothing if there is no such alert for the caller, or if the query excludes it.
+  crdt::Result<std::optional<VisibleAlert>> load(const std::string& key, const AlertQuery& query) {
     auto loaded = alerts::load_record(context_, key);
     if (!loaded) return loaded.error();
     WatchedAlert alert{*std::move(loaded), {}};
+    if (!access_.may_see(alert.record)) return std::nullopt;
+    const Home& home = home_of(alert.record.current().incident);
+    if (query.incident && (home.is_service() || home != home_of(query.incident->name())))
+      return std::nullopt;
+    const std::string service = home.is_service() ? present_service(home.service())
+                                                  : alert.route(moment_.around().config).service;
+    if (!query.service.empty() && service != present_service(query.service)) return std::nullopt;
+    alerts::Assessment assessment = alert.assess(moment_);
+    if (!query.state.empty() && state_name(assessment) != query.state) return std::nullopt;
+    return VisibleAlert{std::move(alert), home, service, std::move(assessment)};
+  }
+
+  nlohmann::json render(const VisibleAlert& visible, bool is_whole) {
+    const auto& [alert, incident, service, assessment] = visible;
     const alerts::AlertRecord& record = alert.record;
-    if (!access_.may_see(record)) return nlohmann::json();
-    const alerts::Listing& listing = record.current();
-    const Home& incident = home_of(listing.incident);
-    const std::string service = incident.is_service()
-                                    ? present_service(incident.service())
-                                    : alert.route(moment_.around().config).service;
-    if (!only_service.empty() && service != present_service(only_service)) return nlohmann::json();
-    const alerts::Assessment assessment = alert.assess(moment_);
     const alerts::Alert& sent = record.details->alert;
     const auto time = [](const std::optional<crdt::WallTime>& at) {
       return or_null(at ? timestamp_text(*at) : "");
@@ -248,9 +271,9 @@ class AlertLister {
     const crdt::WallTime closed_at =
         record.end.closed_by.empty() ? crdt::WallTime() : record.end.stored_at;
     nlohmann::json out{
-        {"id", alerts::alert_id(key)},
+        {"id", alerts::alert_id(record.key)},
         {"title", plain_text(alerts::alert_name(sent))},
-        {"state", kAlertStateNames.at(static_cast<std::size_t>(assessment.state))},
+        {"state", state_name(assessment)},
         {"attention", or_null(name_of(assessment.attention))},
         {"attention_by", users::person_json(assessment.by, names_)},
         {"attention_until", time(assessment.until)},
@@ -269,7 +292,7 @@ class AlertLister {
     if (record.trial) out["would_page"] = would_page(*record.trial);
     if (!is_whole) return out;
     out["next"] = next_for(record, assessment);
-    out.update({{"source", users::person_json(listing.actor, names_).value("name", "")},
+    out.update({{"source", users::person_json(record.current().actor, names_).value("name", "")},
                 {"labels", joined_labels(sent.labels)},
                 {"annotations", joined_labels(sent.annotations)},
                 {"links", nlohmann::json::array()}});
@@ -289,40 +312,61 @@ class AlertLister {
   AlertOwners owners_of_{moment_.setup()};
 };
 
-RouteResponse repairing_rules() {
-  return error_response(503, "this peer is repairing the alert rules; try another peer");
+Denial repairing_rules() {
+  return {503, "this peer is repairing the alert rules; try another peer"};
 }
 
 }  // namespace
 
+OrDenial<FoundAlerts> find_firing(const OnCallScope& call, std::optional<OwnAlerts> mine,
+                                  const std::string& service, std::size_t limit) {
+  if (call.watch.config() == nullptr) return repairing_rules();
+  std::vector<VisibleAlert> first;
+  const auto keep = [&first](const VisibleAlert& one) { first.push_back(one); };
+  const AlertQuery query{"firing", "", limit, std::nullopt, service, mine};
+  const auto total = AlertLister(call.watch, call.caller).visit_firing(call, query, keep);
+  if (!total) return total.error();
+  return FoundAlerts{std::move(first), *total};
+}
+
+OrDenial<alerts::AlertReply> command_alert(const OnCallScope& call, std::string_view alert,
+                                           const std::string& text, std::string_view key) {
+  if (call.watch.config() == nullptr) return repairing_rules();
+  if (trim(text).empty() || utf8_length(trim(text)) > kAlertCommandCharsMax)
+    return Denial(400, "$.text: expected a string of 1 to " +
+                           std::to_string(kAlertCommandCharsMax) + " characters");
+  // Release 0.5.0 derives the id from this text, and a retry can reach a peer that runs it.
+  const std::string content = json_text({{"text", text}});
+  return AlertLister(call.watch, call.caller)
+      .run_command(call, alert, markup_from_plain(trim(text)),
+                   crdt::request_id_of({call.caller.actor(), key, alert, content}));
+}
+
 RouteResponse get_alert(const OnCallRequest& call) {
   if (call.watch.config() == nullptr) return repairing_rules();
-  return AlertLister(call.watch, call.request.caller).get(call.request.parts.at(0));
+  return AlertLister(call.watch, call.caller).get(call.request.parts.at(0));
 }
 
 RouteResponse post_alert_command(const OnCallRequest& call) {
   if (call.watch.config() == nullptr) return repairing_rules();
-  return AlertLister(call.watch, call.request.caller).run_command(call);
-}
-
-ReplyInParts begin_alert_list(const OnCallRequest& call) {
-  const auto at_once = [](RouteResponse done) {
-    return [done = std::move(done)](Budget&) { return done; };
-  };
-  const RouteRequest& request = call.request;
-  if (call.watch.config() == nullptr) return at_once(repairing_rules());
-  AlertLister lister(call.watch, request.caller);
-  const auto query = read_alert_query(call.context, request.query);
-  if (!query) return at_once(error_response(400, query.error().message));
-  if (query->mine) return at_once(lister.list_own(call, query->mine.value(), query->limit));
-  return [&watch = call.watch, caller = request.caller,
-          list = lister.begin_list(*query)](Budget& budget) mutable {
-    return AlertLister(watch, caller).continue_list(list, budget);
-  };
+  const auto text = command_text_in(call.request);
+  if (!text) return error_response(400, text.error().message);
+  const auto reply = AlertLister(call.watch, call.caller)
+                         .run_command(call, call.request.parts.at(0), *text, command_id_in(call));
+  return reply ? reply_response(call.context, *reply) : reply.error();
 }
 
 void get_alerts(const OnCallRequest& call, const Respond& respond) {
-  now_or_in_parts(call.context, kAlertLists, respond, begin_alert_list(call));
+  if (call.watch.config() == nullptr) return respond(repairing_rules());
+  AlertLister lister(call.watch, call.caller);
+  const auto query = read_alert_query(call.context, call.request.query);
+  if (!query) return respond(error_response(400, query.error().message));
+  if (query->mine) return respond(lister.list_own(call, *query));
+  now_or_in_parts(call.context, kAlertLists, respond,
+                  [&watch = call.watch, caller = call.caller,
+                   list = lister.begin_list(*query)](Budget& budget) mutable {
+                    return AlertLister(watch, caller).continue_list(list, budget);
+                  });
 }
 
 }  // namespace slack::paging

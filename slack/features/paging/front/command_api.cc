@@ -10,10 +10,9 @@
 namespace slack::paging {
 
 crdt::Result<std::string> command_text_in(const RouteRequest& request) {
-  constexpr std::size_t kCommandCharsMax = 500;
   return parse_input(request.body, [](const ValueReader& body) {
     body.expect_keys({"text"});
-    return markup_from_plain(body["text"].text(1, kCommandCharsMax));
+    return markup_from_plain(body["text"].text(1, kAlertCommandCharsMax));
   });
 }
 
@@ -23,23 +22,29 @@ Settings settings_for(FeatureContext& context, const Caller& caller) {
   return settings;
 }
 
-alerts::AlertRequest request_of(const OnCallRequest& call, const Settings& settings) {
+crdt::RequestId command_id_in(const OnCallRequest& call) {
   const RouteRequest& request = call.request;
-  const Caller& caller = request.caller;
+  if (request.idempotency_key.empty()) return call.context.unique_id();
+  return crdt::request_id_of(
+      {call.caller.actor(), request.idempotency_key, request.parts.at(0), request.body});
+}
+
+alerts::AlertRequest request_of(const OnCallScope& call, const Settings& settings,
+                                const crdt::RequestId& id) {
+  const Caller& caller = call.caller;
   Tenant tenant{caller.team, caller.enterprise};
   tenant.organization_wide =
       !caller.user.empty() && call.context.installation_of(tenant) != caller.team;
-  const crdt::RequestId id = request.idempotency_key.empty()
-                                 ? call.context.unique_id()
-                                 : crdt::request_id_of({caller.actor(), request.idempotency_key,
-                                                        request.parts.at(0), request.body});
   return {call.context, settings, caller.actor(), id, std::move(tenant)};
 }
 
-RouteResponse reply_response(FeatureContext& context, const alerts::AlertReply& reply) {
+std::string named_reply(FeatureContext& context, const alerts::AlertReply& reply) {
   users::NameCache names(context);
-  const std::string text =
-      to_named_text(reply.text, [&names](std::string_view user) { return names(user); });
+  return to_named_text(reply.text, [&names](std::string_view user) { return names(user); });
+}
+
+RouteResponse reply_response(FeatureContext& context, const alerts::AlertReply& reply) {
+  const std::string text = named_reply(context, reply);
   if (reply.is_refused)
     return error_response(reply.text == alerts::kAlertNotStored ? 503 : 422, text);
   nlohmann::json body{{"reply", text}, {"changed", reply.changed}};
@@ -52,8 +57,8 @@ RouteResponse post_own_command(const OnCallRequest& call) {
   if (!user) return user.error();
   const auto text = command_text_in(call.request);
   if (!text) return error_response(400, text.error().message);
-  const Settings settings = settings_for(call.context, call.request.caller);
-  const alerts::AlertRequest request = request_of(call, settings);
+  const Settings settings = settings_for(call.context, call.caller);
+  const alerts::AlertRequest request = request_of(call, settings, command_id_in(call));
   const Command command = alerts::parse_answer(request, *text);
   const auto* snooze = std::get_if<Snooze>(&command);
   if (snooze != nullptr && snooze->subject == Snooze::Subject::kReminders)

@@ -82,21 +82,24 @@ class TestResults {
 
 }  // namespace
 
-boost::system::result<std::string, RouteResponse> own_user_in(const OnCallRequest& call) {
-  const Caller& caller = call.request.caller;
-  const std::string_view named = call.request.parts.at(0);
+OrDenial<std::string> own_user(const OnCallScope& call, std::string_view named) {
+  const Caller& caller = call.caller;
   const auto found =
       call.setup.people().find(named == "me" ? caller.user : decode_path_part(named).value_or(""));
   if (!found && caller.role == Role::kOperator && named != "me")
-    return error_response(404, found.error().message);
+    return Denial(404, found.error().message);
   if (!found)
-    return error_response(
-        404, "expected a handle, a Slack user id, or `me` for a person who has signed in");
+    return Denial(404,
+                  "expected a handle, a Slack user id, or `me` for a person who has signed in");
   std::string user = *found;
   if (user != caller.user && caller.role != Role::kOperator) {
-    return error_response(403, "only operators can see or change another person's contacts");
+    return Denial(403, "only operators can see or change another person's contacts");
   }
   return user;
+}
+
+OrDenial<std::string> own_user_in(const OnCallRequest& call) {
+  return own_user(call, call.request.parts.at(0));
 }
 
 RouteResponse get_contacts(const OnCallRequest& call) {
@@ -155,7 +158,7 @@ RouteResponse put_contacts(const OnCallRequest& call) {
   if (!store_contacts(call.context, *user, person->contacts)) {
     return error_response(503, "this peer could not store the change; try another peer");
   }
-  call.request.audit({"contacts.set", *user});
+  call.audit({"contacts.set", *user});
   return contacts_response(call, *user);
 }
 

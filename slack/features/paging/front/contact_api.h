@@ -10,9 +10,9 @@
 
 namespace slack::paging {
 
-// Returns the user in the request's path, if the caller is that user or an operator.
-[[nodiscard]] boost::system::result<std::string, RouteResponse> own_user_in(
-    const OnCallRequest& call);
+// Returns the user whom a part of a path names, if the caller is that user or an operator.
+[[nodiscard]] OrDenial<std::string> own_user(const OnCallScope& call, std::string_view named);
+[[nodiscard]] OrDenial<std::string> own_user_in(const OnCallRequest& call);
 
 [[nodiscard]] RouteResponse get_contacts(const OnCallRequest& call);
 [[nodiscard]] RouteResponse put_contacts(const OnCallRequest& call);

@@ -2,11 +2,12 @@
 
 #include <nlohmann/json.hpp>
 
+#include "crdt/base/duration.h"
 #include "slack/base/json/json_file.h"
+#include "slack/base/json/json_reader.h"
 #include "slack/base/text/calendar.h"
 #include "slack/base/text/typed_text.h"
 #include "slack/domain/incident/model/audience.h"
-#include "slack/domain/oncall/maintenance.h"
 #include "slack/domain/oncall/team_news.h"
 #include "slack/domain/oncall/teams.h"
 #include "slack/domain/people/people.h"
@@ -18,15 +19,14 @@ namespace {
 constexpr std::size_t kWindowIdChars = 12;
 
 // A window silences other people's pages, so not every member of the workspace may add one.
-bool may_change_windows(const OnCallRequest& call) {
-  const Caller& caller = call.request.caller;
+bool may_change_windows(const OnCallScope& call) {
+  const Caller& caller = call.caller;
   return permits(Access::kResponder, caller.role) &&
          (caller.user.empty() || call.setup.lists(caller.user));
 }
 
-RouteResponse refuse_window_change() {
-  return error_response(403,
-                        "only people who are set up for on-call can change a maintenance window");
+Denial refuse_window_change() {
+  return Denial(403, "only people who are set up for on-call can change a maintenance window");
 }
 
 nlohmann::json window_json(FeatureContext& context, const Window& window) {
@@ -44,7 +44,7 @@ nlohmann::json window_json(FeatureContext& context, const Window& window) {
 
 // Returns the service of each firing alert that the window matches. Unless `with_private`, it
 // leaves out private alerts, whose labels a count would reveal.
-std::vector<std::string> firing_in_scope(const OnCallRequest& call, const Window& window,
+std::vector<std::string> firing_in_scope(const OnCallScope& call, const Window& window,
                                          bool with_private) {
   std::vector<std::string> services;
   const alerts::AlertConfig* config = call.watch.config();
@@ -64,7 +64,7 @@ std::vector<std::string> firing_in_scope(const OnCallRequest& call, const Window
 
 // A window on other labels concerns the teams that have such an alert now. Otherwise every team
 // would hear of each window for one host.
-void tell_owners(const OnCallRequest& call, const Window& window) {
+void tell_owners(const OnCallScope& call, const Window& window) {
   if (!PersonId(window.by).is_person()) return;
   Window broad = window;
   std::erase_if(broad.match, [&](const auto& condition) {
@@ -89,6 +89,41 @@ void tell_owners(const OnCallRequest& call, const Window& window) {
               teams_to_tell(call.setup, window.by, owners)});
 }
 
+// Gives the services their present names.
+OrDenial<void> resolve_services(const OnCallScope& call, Window& window) {
+  for (std::string& service : window.services) {
+    service = present_name(call.setup.reader(), kServiceKeys, service);
+    if (!call.setup.service(service))
+      return Denial(400, "services: there is no service " + quote_typed(service));
+  }
+  if (!window.services.empty() && !call.context.all_peers_support(kRelease04.paging)) {
+    return Denial(422,
+                  "services: some peer may run a release without services, and would hold "
+                  "all alerts; match the label service=NAME instead");
+  }
+  return {};
+}
+
+// A repeat with the same `key` and `content` returns the earlier window.
+OrDenial<Window> start_window(const OnCallScope& call, Window window, std::string_view key,
+                              std::string_view content) {
+  window.by = call.caller.actor();
+  window.id = to_string(key.empty() ? call.context.unique_id()
+                                    : crdt::request_id_of({window.by, key, content}))
+                  .substr(0, kWindowIdChars);
+  const Maintenance maintenance(call.setup.people().reader());
+  if (const Window* earlier = maintenance.find(window.id)) return *earlier;
+  const auto stored = add_window(call.context, window);
+  if (!stored) return Denial(422, stored.error().message);
+  call.audit({"maintenance.start",
+              window.id,
+              {{"scope", scope_text(window)},
+               {"start", timestamp_text(window.start)},
+               {"end", timestamp_text(window.end)}}});
+  tell_owners(call, window);
+  return window;
+}
+
 RouteResponse serve_new_window(const OnCallRequest& call, bool is_preview) {
   if (!may_change_windows(call)) return refuse_window_change();
   const auto body = parse_json_file(call.request.body);
@@ -96,52 +131,59 @@ RouteResponse serve_new_window(const OnCallRequest& call, bool is_preview) {
   std::optional<crdt::Error> error;
   Window window = read_window(ValueReader(*body, error, ""), call.context.cluster_time());
   if (error) return error_response(400, error->message);
-  for (std::string& service : window.services) {
-    service = present_name(call.setup.reader(), kServiceKeys, service);
-    if (!call.setup.service(service))
-      return error_response(400, "services: there is no service " + quote_typed(service));
-  }
-  if (!window.services.empty() && !call.context.all_peers_support(kRelease04.paging)) {
-    return error_response(422,
-                          "services: some peer may run a release without services, and would hold "
-                          "all alerts; match the label service=NAME instead");
-  }
+  if (const auto known = resolve_services(call, window); !known) return known.error();
   if (is_preview) {
-    const bool is_operator = call.request.caller.role == Role::kOperator;
+    const bool is_operator = call.caller.role == Role::kOperator;
     return json_response({{"scope", scope_text(window)},
                           {"firing", firing_in_scope(call, window, is_operator).size()}});
   }
-  window.by = call.request.caller.actor();
-  const std::string_view key = call.request.idempotency_key;
-  window.id = to_string(key.empty() ? call.context.unique_id()
-                                    : crdt::request_id_of({window.by, key, call.request.body}))
-                  .substr(0, kWindowIdChars);
-  const Maintenance maintenance(call.setup.people().reader());
-  if (const Window* earlier = maintenance.find(window.id)) {
-    return json_response(window_json(call.context, *earlier), 201);
-  }
-  const auto stored = add_window(call.context, window);
-  if (!stored) return error_response(422, stored.error().message);
-  call.request.audit({"maintenance.start",
-                      window.id,
-                      {{"scope", scope_text(window)},
-                       {"start", timestamp_text(window.start)},
-                       {"end", timestamp_text(window.end)}}});
-  tell_owners(call, window);
-  return json_response(window_json(call.context, window), 201);
+  const auto started = start_window(call, window, call.request.idempotency_key, call.request.body);
+  return started ? json_response(window_json(call.context, *started), 201) : started.error();
 }
 
 }  // namespace
 
-RouteResponse get_maintenance(const OnCallRequest& call) {
+OrDenial<std::vector<Window>> open_windows(const OnCallScope& call) {
   const auto document = call.context.copy_of(std::string(kMaintenanceKey));
-  if (!document) return error_response(503, document.error().message);
+  if (!document) return Denial(503, document.error().message);
+  std::vector<Window> windows = Maintenance(call.setup.people().reader()).windows();
+  std::erase_if(windows, [&](const Window& one) { return one.end <= call.context.cluster_time(); });
+  return windows;
+}
+
+OrDenial<Window> hold_service(const OnCallScope& call, const std::string& service,
+                              std::chrono::minutes duration, std::string_view key) {
+  if (!may_change_windows(call)) return refuse_window_change();
+  if (duration > kWindowLengthMax)
+    return Denial(400, "duration: expected a duration from 1s to " +
+                           crdt::compact_duration(kWindowLengthMax) +
+                           R"(, such as "10m" or "1h30m")");
+  const auto now = std::chrono::floor<std::chrono::seconds>(call.context.cluster_time());
+  Window window{.id = {}, .start = now, .end = now + duration, .services = {service}};
+  if (const auto known = resolve_services(call, window); !known) return known.error();
+  // Release 0.5.0 derives the id from this text, and a retry can reach a peer that runs it.
+  return start_window(call, window, key,
+                      json_text({{"services", nlohmann::json::array({service})},
+                                 {"duration", std::to_string(duration.count()) + 'm'}}));
+}
+
+OrDenial<void> close_window(const OnCallScope& call, std::string_view id) {
+  if (!may_change_windows(call)) return refuse_window_change();
   const Maintenance maintenance(call.setup.people().reader());
+  const Window* window = maintenance.find(id);
+  if (window == nullptr) return Denial(404, "there is no maintenance window " + quote_typed(id));
+  if (window->end <= call.context.cluster_time()) return {};
+  if (!end_window(call.context, *window))
+    return Denial(503, "this peer could not store the change; try another peer");
+  call.audit({"maintenance.end", window->id});
+  return {};
+}
+
+RouteResponse get_maintenance(const OnCallRequest& call) {
+  const auto open = open_windows(call);
+  if (!open) return open.error();
   nlohmann::json windows = nlohmann::json::array();
-  for (const Window& window : maintenance.windows()) {
-    if (window.end > call.context.cluster_time())
-      windows.push_back(window_json(call.context, window));
-  }
+  for (const Window& window : *open) windows.push_back(window_json(call.context, window));
   return json_response({{"windows", std::move(windows)}, {"may_change", may_change_windows(call)}});
 }
 
@@ -154,20 +196,8 @@ RouteResponse preview_maintenance(const OnCallRequest& call) {
 }
 
 RouteResponse delete_maintenance(const OnCallRequest& call) {
-  if (!may_change_windows(call)) return refuse_window_change();
-  const Maintenance maintenance(call.setup.people().reader());
-  const Window* window = maintenance.find(call.request.parts.at(0));
-  if (window == nullptr) {
-    return error_response(
-        404, "there is no maintenance window " + quote_typed(call.request.parts.at(0)));
-  }
-  if (window->end > call.context.cluster_time()) {
-    if (!end_window(call.context, *window)) {
-      return error_response(503, "this peer could not store the change; try another peer");
-    }
-    call.request.audit({"maintenance.end", window->id});
-  }
-  return json_response({{"id", window->id}});
+  const auto closed = close_window(call, call.request.parts.at(0));
+  return closed ? json_response({{"id", call.request.parts.at(0)}}) : closed.error();
 }
 
 }  // namespace slack::paging

@@ -1,9 +1,17 @@
-// The routes that list, add and end maintenance windows.
+// Lists, adds and ends maintenance windows. All functions REQUIRE admit_member().
 #pragma once
 
+#include "slack/domain/oncall/maintenance.h"
 #include "slack/features/paging/front/request.h"
 
 namespace slack::paging {
+
+// Returns the windows that have not ended.
+[[nodiscard]] OrDenial<std::vector<Window>> open_windows(const OnCallScope& call);
+// Starts a window now, or returns the one that `key` has started. REQUIRES a positive duration.
+[[nodiscard]] OrDenial<Window> hold_service(const OnCallScope& call, const std::string& service,
+                                            std::chrono::minutes duration, std::string_view key);
+[[nodiscard]] OrDenial<void> close_window(const OnCallScope& call, std::string_view id);
 
 [[nodiscard]] RouteResponse get_maintenance(const OnCallRequest& call);
 [[nodiscard]] RouteResponse post_maintenance(const OnCallRequest& call);

@@ -38,9 +38,9 @@ std::set<std::string> AlertOwners::operator()(const alerts::Routing& routing) {
   return teams;
 }
 
-std::vector<const WatchedAlert*> own_alerts(const OnCallRequest& call, const alerts::Moment& moment,
+std::vector<const WatchedAlert*> own_alerts(const OnCallScope& call, const alerts::Moment& moment,
                                             OwnAlerts which) {
-  const std::string& user = call.request.caller.user;
+  const std::string& user = call.caller.user;
   const bool wants_pages = which == OwnAlerts::kPages;
   const auto ids = user.empty() ? std::set<std::string>() : call.setup.people().ids_of(user);
   const auto teams = wants_pages ? std::set<std::string>() : Teams(call.setup).with_member(user);

@@ -29,7 +29,7 @@ enum class OwnAlerts {
 
 // The most pressing comes first. Includes alerts that the caller may not see. They are valid until
 // the request is answered.
-[[nodiscard]] std::vector<const WatchedAlert*> own_alerts(const OnCallRequest& call,
+[[nodiscard]] std::vector<const WatchedAlert*> own_alerts(const OnCallScope& call,
                                                           const alerts::Moment& moment,
                                                           OwnAlerts which);
 

@@ -1,4 +1,4 @@
-// One request to the on-call API.
+// One request about on-call, from the API or from Slack.
 #pragma once
 
 #include <cstdint>
@@ -12,9 +12,10 @@
 
 namespace slack::paging {
 
-struct OnCallRequest {
+struct OnCallScope {
   FeatureContext& context;
-  const RouteRequest& request;
+  const Caller& caller;
+  const Audit& audit;
   OnCallSetup& setup;
   AlertWatch& watch;
   const AlertPager& pager;
@@ -22,14 +23,26 @@ struct OnCallRequest {
   const alerts::PageDirectory& directory;
 };
 
-using OnCallHandler = HandlerOf<const OnCallRequest&>;
+struct OnCallRequest : OnCallScope {
+  const RouteRequest& request;
+};
 
-[[nodiscard]] inline OnCallHandler for_members(const OnCallHandler& serve) {
-  return [serve](const OnCallRequest& call, const Respond& respond) {
-    if (call.request.caller.guest || !call.setup.admits(call.request.caller.actor()))
-      return respond(error_response(403, "on-call is only for members of the team"));
-    serve(call, respond);
-  };
+// Why a request is refused. Slack shows only the message, which is plain text.
+struct Denial {
+  Denial() = default;
+  Denial(int code, std::string why) : status(code), message(std::move(why)) {}
+  operator RouteResponse() const { return error_response(status, message); }
+
+  int status = 0;
+  std::string message;
+};
+
+template <class T>
+using OrDenial = boost::system::result<T, Denial>;
+
+[[nodiscard]] inline OrDenial<void> admit_member(const OnCallScope& call) {
+  if (!call.caller.guest && call.setup.admits(call.caller.actor())) return {};
+  return Denial(403, "on-call is only for members of the team");
 }
 
 }  // namespace slack::paging

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <iterator>
-#include <map>
 #include <nlohmann/json.hpp>
 
 #include "crdt/base/duration.h"
@@ -118,7 +117,7 @@ struct WarningsReport : SetupReport {
 };
 
 bool may_change(const OnCallRequest& call, const Schedule& schedule) {
-  const Caller& caller = call.request.caller;
+  const Caller& caller = call.caller;
   return caller.role == Role::kOperator ||
          (caller.role == Role::kResponder &&
           (caller.user.empty() || call.setup.may_override(caller.user, schedule)));
@@ -187,20 +186,25 @@ RouteResponse get_schedule(const OnCallRequest& call) {
        {"may_override", may_change(call, *schedule)}});
 }
 
+NamedShifts next_shifts(OnCallSetup& setup, const std::string& user) {
+  const PeerView& peer = setup.peer();
+  const crdt::WallTime now = std::chrono::floor<std::chrono::seconds>(peer.now);
+  NamedShifts found;
+  for (const std::string& name : setup.names(kScheduleKeys)) {
+    const Schedule schedule = setup.schedule(name).value_or(Schedule());
+    if (std::ranges::count(schedule.people(), user) == 0) continue;
+    for (const Shift& shift : shifts_of(user, schedule, peer.utc_offset, now, now + kLookAhead))
+      found.emplace(shift.start, std::pair(name, shift));
+  }
+  return found;
+}
+
 RouteResponse get_own_shifts(const OnCallRequest& call) {
   const auto user = own_user_in(call);
   if (!user) return user.error();
-  const PeerView& peer = call.setup.peer();
-  const crdt::WallTime now = std::chrono::floor<std::chrono::seconds>(peer.now);
-  std::multimap<crdt::WallTime, nlohmann::json> found;
-  for (const std::string& name : call.setup.names(kScheduleKeys)) {
-    const Schedule schedule = call.setup.schedule(name).value_or(Schedule());
-    if (std::ranges::count(schedule.people(), *user) == 0) continue;
-    for (const Shift& shift : shifts_of(*user, schedule, peer.utc_offset, now, now + kLookAhead))
-      found.emplace(shift.start, shift_json(shift))->second["schedule"] = name;
-  }
   nlohmann::json shifts = nlohmann::json::array();
-  for (auto& [start, shift] : found) shifts.push_back(std::move(shift));
+  for (const auto& [start, named] : next_shifts(call.setup, *user))
+    shifts.emplace_back(shift_json(named.second))["schedule"] = named.first;
   return json_response({{"shifts", std::move(shifts)}});
 }
 
@@ -270,7 +274,7 @@ RouteResponse post_override(const OnCallRequest& call) {
   const ValueReader in(*body, error, "");
   in.expect_keys({"adds", "end", "person", "replaces", "start"});
   if (!body->contains("person")) in.fail("person", "expected a person, or null for nobody");
-  const std::string actor = call.request.caller.actor();
+  const std::string actor = call.caller.actor();
   const std::string_view key = call.request.idempotency_key;
   const auto person_at = [&](const char* name) -> std::string {
     if (!in[name].present()) return "";
@@ -303,7 +307,7 @@ RouteResponse delete_override(const OnCallRequest& call) {
   if (found == schedule->overrides.end() || found->by.empty()) {
     return error_response(404, "there is no such override");
   }
-  if (!remove_override(call.context, schedule_name_in(call), id, call.request.caller.actor())) {
+  if (!remove_override(call.context, schedule_name_in(call), id, call.caller.actor())) {
     return error_response(503, "this peer could not store the change; try another peer");
   }
   return json_response({{"id", id}});

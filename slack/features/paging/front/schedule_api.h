@@ -1,6 +1,7 @@
 // The API for schedules, overrides and policies. See docs/openapi.yaml.
 #pragma once
 
+#include <map>
 #include <nlohmann/json_fwd.hpp>
 #include <string>
 #include <string_view>
@@ -20,6 +21,10 @@ inline constexpr std::chrono::days kCalendarSpanMax{100};
 // Returns the first part of the path, and the response if there is no such schedule.
 [[nodiscard]] std::string schedule_name_in(const OnCallRequest& call);
 [[nodiscard]] RouteResponse missing_schedule(const OnCallRequest& call);
+
+// Shifts by their start, each with its schedule's name.
+using NamedShifts = std::multimap<crdt::WallTime, std::pair<std::string, Shift>>;
+[[nodiscard]] NamedShifts next_shifts(OnCallSetup& setup, const std::string& user);
 
 inline constexpr std::string_view kOnCallWarningsPath = "/api/v1/on-call/warnings";
 

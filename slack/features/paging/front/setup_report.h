@@ -12,8 +12,7 @@
 namespace slack::paging {
 
 struct SetupReport {
-  explicit SetupReport(const OnCallRequest& call)
-      : context(call.context), caller(call.request.caller) {}
+  explicit SetupReport(const OnCallRequest& call) : context(call.context), caller(call.caller) {}
   SetupReport(const SetupReport&) = delete;
   SetupReport& operator=(const SetupReport&) = delete;
 

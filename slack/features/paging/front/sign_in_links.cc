@@ -95,7 +95,7 @@ RouteResponse serve_sign_in_link(FeatureContext& context, const RouteRequest& re
 }
 
 void serve_invitation(const OnCallRequest& call, const Respond& respond) {
-  const Caller& caller = call.request.caller;
+  const Caller& caller = call.caller;
   const bool is_operator = caller.role == Role::kOperator;
   if (!is_operator && Teams(call.setup).managed_by(caller.user).empty())
     return respond(error_response(403, "only an operator or a team's manager can invite people"));
@@ -110,7 +110,7 @@ void serve_invitation(const OnCallRequest& call, const Respond& respond) {
     if (token.empty())
       return respond(error_response(503, "this peer cannot store data; try another"));
     list_invitation(call, token);
-    call.request.audit({"signin.link", subject_of({.user = *user})});
+    call.audit({"signin.link", subject_of({.user = *user})});
     return respond(json_response({{"url", crdt::concat(public_base_url(call.context.settings()),
                                                        kSignInPath, "?t=", token)}},
                                  201));
@@ -125,7 +125,7 @@ void serve_invitation(const OnCallRequest& call, const Respond& respond) {
   if (wait_for_cap(call.context, recipient, Cap::kSignIns))
     return respond(error_response(429, "this person has had three links within 15 minutes"));
   count_toward_cap(call.context, recipient, Cap::kSignIns);
-  call.request.audit({"signin.link", subject_of({.user = *user})});
+  call.audit({"signin.link", subject_of({.user = *user})});
   const std::string token = send_sign_in_link(
       call.context, recipient, caller.user.empty() ? "An operator" : caller.name,
       [respond](const SendResult& result) {

@@ -21,7 +21,7 @@ RouteResponse answer_swap(const OnCallRequest& call, bool withdraws) {
   const Swap* swap = swaps.find(std::string(call.request.parts.at(1)));
   if (swap == nullptr)
     return error_response(404, "there is no such swap; it may have been withdrawn");
-  const Caller& caller = call.request.caller;
+  const Caller& caller = call.caller;
   if (withdraws && caller.user != swap->person && caller.role != Role::kOperator)
     return error_response(403, "only the person who has asked can withdraw it");
   if (!withdraws && caller.user.empty()) return swap_needs_person();
@@ -47,7 +47,7 @@ nlohmann::json swaps_json(const Swaps& swaps) {
 RouteResponse post_swap(const OnCallRequest& call) {
   const auto schedule = call.setup.schedule(schedule_name_in(call));
   if (!schedule) return missing_schedule(call);
-  const std::string& user = call.request.caller.user;
+  const std::string& user = call.caller.user;
   if (user.empty()) return swap_needs_person();
   const auto body = parse_json(call.request.body);
   if (!body || !body->is_object()) return error_response(400, "the body must be a JSON object");

@@ -40,6 +40,20 @@ TEST(AnswersInSlack, MaintenanceHoldsAServiceUntilItIsEnded) {
   team.wait(2s);
   EXPECT_THAT(team.last("ntfy").text(), HasSubstr("Maintenance has ended."));
   EXPECT_THAT(team.read("//audit").dump(), HasSubstr("maintenance.start"));
+  EXPECT_THAT(team.read("//audit").dump(), HasSubstr("maintenance.end"));
+}
+
+TEST(AnswersInSlack, TheLimitsOfTheApiApply) {
+  Shop team;
+  for (int i = 0; i < 12; ++i) team.trigger("Disk " + std::to_string(i));
+  for (const char* text : {"alerts", "alerts shop"})
+    EXPECT_THAT(team.ir(text), HasSubstr("2 more alerts")) << text;
+  const std::string note = "alert " + team.listed("Disk 1").at("id").get<std::string>() + " note ";
+  EXPECT_THAT(team.ir(note + std::string(496, 'x')), HasSubstr("1 to 500 characters"));
+  EXPECT_THAT(team.ir(note + "Seen", "U4"), HasSubstr("you may not see it"));
+  EXPECT_THAT(team.ir("maintenance shop 8d"), HasSubstr("from 1s to 7d"));
+  for (const char* text : {"shifts", "maintenance", "maintenance end shop"})
+    EXPECT_THAT(team.ir(text, "U4"), HasSubstr("only for members")) << text;
 }
 
 TEST(AnswersInSlack, ATeamIsPagedAndUnpagedAndATaskSaysThatItIsOne) {
