@@ -52,10 +52,7 @@ bool write_answer(ReplyBuilder& out, Draft& draft, const Command& command,
     draft.refuse({form_alternative(*form, command_name)});
   } else if (std::holds_alternative<Export>(command)) {
     draft.refuse({"This peer has no bot token, so it cannot send you a file."});
-  } else if (std::holds_alternative<ShowPast>(command) || std::holds_alternative<OnCall>(command) ||
-             std::holds_alternative<ShowStats>(command) ||
-             std::holds_alternative<PagerCommand>(command) ||
-             std::holds_alternative<Publish>(command)) {
+  } else if (!is_change(command)) {
     draft.refuse({"Only a running peer can answer that."});
   } else {
     return false;

@@ -16,6 +16,9 @@ namespace {
 
 constexpr std::string_view kApiCommandName = "/ir";  // For the hints in replies.
 
+template <class T>
+concept SlackOnlyCommand = T::kNeedsSlack;
+
 // Returns why the API cannot run the command, or "".
 std::string why_not_runnable(const Command& command) {
   if (const auto* ask = std::get_if<Ask>(&command)) {
@@ -25,11 +28,9 @@ std::string why_not_runnable(const Command& command) {
   }
   const auto* declare = std::get_if<Declare>(&command);
   const auto* show = std::get_if<Show>(&command);
-  const bool elsewhere =
-      (declare != nullptr && declare->place != Place::kHere) ||
-      (show != nullptr && (show->report >= Report::kHealth)) ||
-      std::holds_alternative<Export>(command) || std::holds_alternative<ShowPast>(command) ||
-      std::holds_alternative<ShowStats>(command) || std::holds_alternative<OpenForm>(command);
+  const bool elsewhere = (declare != nullptr && declare->place != Place::kHere) ||
+                         (show != nullptr && (show->report >= Report::kHealth)) ||
+                         std::visit([]<class T>(const T&) { return SlackOnlyCommand<T>; }, command);
   return elsewhere ? "This command works only in Slack." : "";
 }
 

@@ -348,6 +348,7 @@ struct ShowPast {
   TypedTime time;
 
   static constexpr std::string_view kVerb = "at";
+  static constexpr bool kNeedsSlack = true;
   [[nodiscard]] std::string arguments() const { return to_text(time); }
   bool operator==(const ShowPast&) const = default;
 };
@@ -356,6 +357,7 @@ struct ShowStats {
   std::chrono::days period{30};  // Zero for all incidents.
 
   static constexpr std::string_view kVerb = "stats";
+  static constexpr bool kNeedsSlack = true;
   [[nodiscard]] std::string arguments() const {
     return period.count() == 0 ? "all" : std::to_string(period.count()) + 'd';
   }
@@ -387,6 +389,7 @@ struct OpenForm {
   std::optional<TaskRef> task{};  // Of kEditTask.
 
   static constexpr std::string_view kVerb = "form";
+  static constexpr bool kNeedsSlack = true;
   bool operator==(const OpenForm&) const = default;
 };
 
@@ -396,6 +399,7 @@ struct Export {
   ExportFormat format = ExportFormat::kMarkdown;
 
   static constexpr std::string_view kVerb = "export";
+  static constexpr bool kNeedsSlack = true;
   [[nodiscard]] std::string arguments() const {
     return format == ExportFormat::kJson ? "json" : "";
   }
