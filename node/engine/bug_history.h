@@ -12,6 +12,7 @@
 #include "crdt/base/instant.h"
 #include "crdt/base/request_id.h"
 #include "node/core/effects.h"
+#include "node/replica/request_summary.h"
 
 namespace node {
 
@@ -26,7 +27,7 @@ class BugHistory {
   static constexpr std::size_t kRememberedMax = 64;
 
   // Returns the request's reply.
-  [[nodiscard]] HttpReply add(crdt::Instant now, const HttpRequest& request);
+  [[nodiscard]] HttpReply add(crdt::Instant now, const RequestSummary& request);
   // Returns the reply to a request that must not run.
   [[nodiscard]] std::optional<HttpReply> refusal(crdt::Instant now, const HttpRequest& request);
 
@@ -37,8 +38,8 @@ class BugHistory {
  private:
   struct Failure {
     crdt::Instant at;
-    crdt::RequestId source;   // A hash of the route and the credentials.
-    crdt::RequestId content;  // A hash of the target and the body.
+    crdt::RequestId source;
+    crdt::RequestId content;
     bool begins_pause = false;
   };
 

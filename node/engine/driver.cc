@@ -9,7 +9,6 @@
 #include "crdt/base/injected_bugs.h"
 #include "crdt/base/throwing_checks.h"
 #include "crdt/document/row_source.h"
-#include "node/core/request_line.h"
 #include "slack/base/text/media_type.h"
 #include "slack/features.h"
 #include "slack/workspace/inbound/http.h"
@@ -243,7 +242,8 @@ std::optional<Effects> Driver::step_all(const crdt::Now& now, crdt::Transaction&
     const Event event = count < batch_.size() ? batch_[count] : Event(BatchEnd{});
     if (!bugs_ || !may_serve_a_request(event)) throw;
     caught_ = CaughtBug{std::current_exception(), error.what(), replica_->interrupted_request()};
-    if (const auto* request = std::get_if<HttpRequest>(&event)) caught_->request = *request;
+    if (const auto* request = std::get_if<HttpRequest>(&event))
+      caught_->request = summarize_request(*request);
     return std::nullopt;
   }
   return effects;
@@ -266,17 +266,19 @@ void Driver::recover_from_bug(const crdt::Now& now, CaughtBug bug) {
   if (!bug.request && open_.empty()) {
     if (last == nullptr && !bugs_->add_without_request(now.steady))
       std::rethrow_exception(bug.exception);
-    if (last != nullptr && last->exchange <= last_suspect_) bug.request = *last;
+    if (last != nullptr && last->exchange <= last_suspect_) bug.request = summarize_request(*last);
   }
   if (!bug.request && last != nullptr) last_suspect_ = std::max(last_suspect_, last->exchange);
   Effects effects;
-  effects.notices.push_back(
-      {Level::kError, bug.request ? bug.request->uuid : Uuid{},
-       "bug: " + (bug.request ? logged_request_line(*bug.request) : "background work") +
-           " failed: " + bug.what + "; reloading from the store"});
+  effects.notices.push_back({Level::kError, bug.request ? bug.request->uuid : Uuid{},
+                             "bug: " + (bug.request ? bug.request->line : "background work") +
+                                 " failed: " + bug.what + "; reloading from the store"});
   if (bug.request) {
     effects.replies.push_back(bugs_->add(now.steady, *bug.request));
-    std::erase(batch_, Event(*std::move(bug.request)));
+    std::erase_if(batch_, [failed = bug.request->exchange](const Event& event) {
+      const auto* request = std::get_if<HttpRequest>(&event);
+      return request != nullptr && request->exchange == failed;
+    });
   }
   performer_.perform(std::move(effects));
   shorten_batch(0);

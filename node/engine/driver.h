@@ -126,7 +126,7 @@ class Driver {
   struct CaughtBug {
     std::exception_ptr exception;
     std::string what;
-    std::optional<HttpRequest> request{};  // The one that was being served.
+    std::optional<RequestSummary> request{};  // The one that was being served.
   };
 
   void take_batch();

@@ -11,7 +11,7 @@ bool LongRequests::add(const slack::LongKind& kind, slack::LongWork work, bool t
   const bool is_full = lane.jobs.size() >= kind.waiting_max;
   if (is_full && !lane.writes()) return false;
   lane.jobs.push_back(
-      {std::move(work), current_ == nullptr ? std::nullopt : std::optional(*current_)});
+      {std::move(work), current_ == nullptr ? running_.request : summarize_request(*current_)});
   if (!lane.writes() || (takes_alerts && !is_full)) return true;
   while (!lane.jobs.empty()) {
     slack::Budget budget;
@@ -29,6 +29,7 @@ void LongRequests::cancel(ExchangeId exchange) {
 }
 
 void LongRequests::run_turn(bool may_write) {
+  current_ = nullptr;
   slack::Budget budget;
   for (std::size_t count = 0; count < lanes_.size() && budget.left() > 0; ++count) {
     if (may_write || !lanes_.front().writes()) run_lane(lanes_.front(), budget);
@@ -40,9 +41,7 @@ void LongRequests::run_lane(Lane& lane, slack::Budget& budget) {
   for (std::size_t left = lane.jobs.size(); left > 0 && budget.left() > 0; --left) {
     running_ = std::move(lane.jobs.front());
     lane.jobs.pop_front();
-    current_ = running_.request ? &*running_.request : nullptr;
     const bool is_finished = running_.work(budget);
-    current_ = nullptr;
     Job job = std::exchange(running_, {});
     if (is_finished) continue;
     if (lane.kind->order != slack::LongKind::Order::kTakeTurns)

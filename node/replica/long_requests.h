@@ -8,13 +8,14 @@
 #include <optional>
 
 #include "node/core/event.h"
+#include "node/replica/request_summary.h"
 #include "slack/runtime/feature/long_work.h"
 
 namespace node {
 
 class LongRequests {
  public:
-  // New work belongs to this request, which may be null.
+  // New work belongs to this request. If it is null, the work belongs to the running job's.
   void set_current(const HttpRequest* request) { current_ = request; }
   // See slack::FeatureContext::queue_long().
   [[nodiscard]] bool add(const slack::LongKind& kind, slack::LongWork work, bool takes_alerts);
@@ -24,12 +25,12 @@ class LongRequests {
   void run_turn(bool may_write);
   [[nodiscard]] bool idle(bool may_write) const;
   // Returns the request whose part has ended run_turn() with an exception, if one has.
-  [[nodiscard]] std::optional<HttpRequest> interrupted() const { return running_.request; }
+  [[nodiscard]] std::optional<RequestSummary> interrupted() const { return running_.request; }
 
  private:
   struct Job {
     slack::LongWork work;
-    std::optional<HttpRequest> request;
+    std::optional<RequestSummary> request;
   };
 
   struct Lane {

@@ -61,7 +61,7 @@ class Replica::Impl {
     return !core_.peer || core_.peer->reach().others > 0;
   }
 
-  [[nodiscard]] std::optional<HttpRequest> interrupted_request() const {
+  [[nodiscard]] std::optional<RequestSummary> interrupted_request() const {
     return core_.long_requests.interrupted();
   }
 
@@ -265,7 +265,7 @@ bool Replica::has_other_peers() const { return impl_->has_other_peers(); }
 
 Effects Replica::release_replies() { return impl_->release_replies(); }
 
-std::optional<HttpRequest> Replica::interrupted_request() const {
+std::optional<RequestSummary> Replica::interrupted_request() const {
   return impl_->interrupted_request();
 }
 

@@ -15,6 +15,7 @@
 #include "node/core/effects.h"
 #include "node/core/event.h"
 #include "node/core/replica_config.h"
+#include "node/replica/request_summary.h"
 
 namespace node {
 
@@ -47,7 +48,7 @@ class Replica {
   [[nodiscard]] Effects release_replies();
 
   // After an exception from step(): the long request that was being continued, if any.
-  [[nodiscard]] std::optional<HttpRequest> interrupted_request() const;
+  [[nodiscard]] std::optional<RequestSummary> interrupted_request() const;
 
  private:
   class Impl;

@@ -189,7 +189,7 @@ TEST(BugHistory, PausesAWholeRouteButOnlyForOneSender) {
     return ReplicaCluster::get("/config/" + std::to_string(i));
   };
   for (std::size_t i = 0; i <= node::BugHistory::kRememberedMax; ++i)
-    EXPECT_EQ(history.add({}, get(i)).status, 500);
+    EXPECT_EQ(history.add({}, node::summarize_request(get(i))).status, 500);
   node::HttpRequest other = get(1000);
   EXPECT_EQ(history.refusal({}, other).value().status, 503);
   other.authorization = "Bearer other.0123";

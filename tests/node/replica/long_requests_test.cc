@@ -51,6 +51,17 @@ TEST_F(LongQueue, OnlyADeliveryOutlivesItsClient) {
   EXPECT_EQ(after_turns(4), "dd");
 }
 
+TEST_F(LongQueue, WorkThatAJobAddsBelongsToItsRequest) {
+  request.exchange = {7};
+  queue.set_current(&request);
+  const auto fail = [](slack::Budget&) -> bool { throw std::exception(); };
+  const auto add_more = [&](slack::Budget&) { return queue.add(kOrdered, fail, true); };
+  ASSERT_TRUE(queue.add(kShared, add_more, true));
+  request.exchange = {8};
+  EXPECT_THROW(after_turns(2), std::exception);
+  EXPECT_EQ(queue.interrupted().value().exchange.value, 7U);
+}
+
 TEST_F(LongQueue, DeliveriesThatCannotWaitAreStoredAtOnceAndInOrder) {
   ASSERT_TRUE(add(kStored, 'a') && add(kStored, 'b') && add(kStored, 'c'));
   ASSERT_TRUE(add(kStored, 'd', /*takes_alerts=*/false));
