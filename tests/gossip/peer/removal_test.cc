@@ -2,8 +2,11 @@
 
 #include <chrono>
 #include <functional>
+#include <map>
 #include <string>
+#include <variant>
 
+#include "gossip/protocol/wire.h"
 #include "tests/gossip/peer/roster_mesh.h"
 
 namespace {
@@ -89,6 +92,29 @@ TEST_F(PeerRemoval, ACancelledPeerFetchesTheChangesThatItIgnored) {
   EXPECT_FALSE(mesh.peer(1).leaving());
   EXPECT_FALSE(removed(1, 1));
   EXPECT_EQ(mesh.read(1, "k", "p"), "meanwhile");
+}
+
+// Otherwise a set reconciliation that outlasts one attempt would never finish.
+TEST_F(PeerRemoval, ACancelledPeerRestartsNoScanThatItDidNotInterrupt) {
+  std::map<std::size_t, crdt::ReceivedNames> names;
+  int scans = 0;
+  mesh.tap([&](std::size_t from, std::size_t to, crdt::BytesView frame) {
+    if (from != 1) return crdt::Bytes(frame);
+    const auto read = gossip::read_frame(frame, names[to]);
+    for (const gossip::Message& message : read.value().messages)
+      scans += std::holds_alternative<gossip::Resume>(message) ? 1 : 0;
+    return crdt::Bytes(frame);
+  });
+  mesh.restart(1);  // The tap sees only new links.
+  mesh.pass(std::chrono::seconds(30));
+  const int before = scans;
+  ASSERT_GT(before, 0);
+  start(1, 0);
+  deliver_until([&] { return mesh.peer(1).leaving(); });
+  mesh.act(0, [](gossip::Peer& peer) { peer.cancel_removal(); });
+  ASSERT_TRUE(mesh.settle());
+  EXPECT_FALSE(mesh.peer(1).leaving());
+  EXPECT_EQ(scans, before);
 }
 
 TEST_F(PeerRemoval, AClosedLinkEndsTheAttemptOnBothSides) {
