@@ -47,6 +47,7 @@ enum class Bug {
   kDrainUndone,
   kRemovedNotTold,
   kHeldOnFaith,
+  kRemovedBeforeHandover,
   // slack/
   kRankFromLocalClock,
   kCoreMissing,

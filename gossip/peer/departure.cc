@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "crdt/base/injected_bugs.h"
 #include "gossip/roster/entry.h"
 
 namespace gossip {
@@ -36,7 +37,8 @@ void Departure::end_batch(crdt::Instant now) {
     return;
   }
   Link& link = links_.at(attempt_->link);
-  if (!link.sender.live() || !link.sender.has_confirmed(repository_.head())) {
+  const bool is_handed_over = link.sender.live() && link.sender.has_confirmed(repository_.head());
+  if (!is_handed_over && !crdt::injected(crdt::Bug::kRemovedBeforeHandover)) {
     return offers_.expedite_up_to(repository_.head());
   }
   if (attempt_->entry) return commit(link);

@@ -1,9 +1,6 @@
 #include "simulation/plan/injected_bugs.h"
 
-#include <algorithm>
 #include <array>
-#include <chrono>
-#include <string>
 
 namespace simulation {
 namespace {
@@ -111,6 +108,12 @@ constexpr std::array kBugs{
     InjectedBug{
         Bug::kHeldOnFaith, "held-on-faith", "gossip",
         "every connected peer counts toward a write concern, whether or not it has the change"},
+    InjectedBug{Bug::kRemovedBeforeHandover,
+                "removed-before-handover",
+                "gossip",
+                "a leaving peer stores its removal before another peer has all its changes",
+                "",
+                {.members = 3}},
     // slack/
     InjectedBug{
         Bug::kRankFromLocalClock, "rank-from-local-clock", "slack",
@@ -420,63 +423,6 @@ constexpr std::array kBugs{
 
 }  // namespace
 
-Options BugScenario::applied_to(Options options) const {
-  options.length = std::max<Duration>(options.length, std::chrono::minutes(minutes));
-  if (store != StoreKind::kMemory) options.store = store;
-  if (members == 0 && !has_workload()) return options;
-  options.members = std::min(members, options.nodes);
-  options.personas = personas;
-  options.incidents = incidents;
-  options.models = models;
-  options.alerts = alerts;
-  options.pages = pages;
-  options.status_updates = status_updates;
-  return options;
-}
-
-std::string BugScenario::flags() const {
-  std::string text;
-  const auto add = [&](std::string_view flag, std::uint64_t value) {
-    if (value > 0) text.append(" ").append(flag).append(" ").append(std::to_string(value));
-  };
-  add("--minutes", minutes);
-  add("--members", members);
-  add("--personas", personas);
-  add("--incidents", incidents);
-  add("--models", models);
-  add("--alerts", alerts);
-  add("--pages", pages);
-  add("--status-updates", status_updates);
-  if (store == StoreKind::kLmdb) text += " --store lmdb";
-  return text.erase(0, 1);
-}
-
 std::span<const InjectedBug> injected_bugs() { return kBugs; }
-
-const InjectedBug* find_injected_bug(std::string_view name) {
-  for (const auto bugs : {injected_bugs(), long_run_bugs()}) {
-    const auto found = std::ranges::find(bugs, name, &InjectedBug::name);
-    if (found != bugs.end()) return &*found;
-  }
-  return nullptr;
-}
-
-crdt::Result<void> inject(std::string_view name) {
-  const InjectedBug* found = find_injected_bug(name);
-  if (found == nullptr && !name.empty()) {
-    return crdt::Error("there is no injected bug called \"" + std::string(name) +
-                       "\"; --list-bugs lists them");
-  }
-#ifdef MUSTER_PLANTED
-  crdt::injected_bug.reset();
-  if (found != nullptr) crdt::injected_bug = found->bug;
-#else
-  if (!name.empty())
-    return crdt::Error(
-        "this build has no injected bugs. Run ./run build planted, then use "
-        "build/planted/muster-sim");
-#endif
-  return {};
-}
 
 }  // namespace simulation

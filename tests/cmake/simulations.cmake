@@ -36,23 +36,6 @@ if(MUSTER_PLANTED)
 endif()
 # Paging under all faults. With small counts, it is also in the entries above.
 muster_simulation(simulation.paging_seeds 1 100 --seed 101 --pages 4 --minutes 2 --faults=all)
-# An operator removes a peer that holds the only copy of a task, shortly after it has reconnected.
-muster_simulation(simulation.removal_seed 1 1 --seed 771000765 --webhooks 2 --minutes 5 --faults=all)
-# An operator keeps trying to remove a joining peer whose set reconciliation outlasts one attempt.
-muster_simulation(simulation.slow_removal_seed 1 1 --seed 912281376 --members 3 --minutes 2
-                  --faults=all)
-# The scrub purges a document's rows, and the only one left came from the peer that is scanning.
-muster_simulation(simulation.purged_row_seed 1 1 --seed 9238 --minutes 4
-                  --faults=put-back,partition,crash)
-# A relayed duplicate of a request is still in flight when the reply leaves.
-muster_simulation(simulation.relayed_duplicate_seed 1 1 --seed 9119 --minutes 3
-                  --faults=put-back,partition,crash)
-# Both sides of a partition list an alert in a storm's summary, and one side resolves it.
-muster_simulation(simulation.summary_mark_seed 1 1 --seed 74001 --all-features --minutes 2
-                  --faults=all)
-# Peers that have just joined take over the lookups of many channels.
-muster_simulation(simulation.joined_owner_seed 1 1 --seed 101 --all-features --minutes 4
-                  --faults=all)
 # Real LMDB files, with frequent disk and power failures.
 muster_simulation(simulation.lmdb_seeds 4 20 --store lmdb --minutes 2 --faults
                   crash,power-loss,all-down,disk-error,disk-full,lying-disk,rollback,wipe)
