@@ -120,6 +120,9 @@ enum class Bug {
   kPostmortemVersionDropped,
   kWithdrawalLeavesNoTrace,
   kCopyTrustsManifest,
+  kRemovedContactReturns,
+  kNewHandleRestoresAccess,
+  kMailedNameLost,
   // node/
   kIdPerStore,
   kEffectsBeforeCommit,

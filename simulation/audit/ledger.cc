@@ -31,6 +31,7 @@ constexpr std::pair<std::string_view, std::string_view> kAuditedRoutes[] = {
     {"POST /peers/remove", "peer."},
     {"POST /peers/withdraw", "peer.withdraw"},
     {"POST /replay/", "model.replay"},
+    {"PUT /api/v1/people/", "contacts.set"},
     {"PUT /config/", "config.set"}};
 
 }  // namespace

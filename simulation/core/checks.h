@@ -136,6 +136,7 @@ enum class Check {
   kOtherEditSurvives,
   kCredentialEndsWithPerson,
   kRenameKeepsChange,
+  kMailedNameIsKnown,
   kProviderIsOnEveryPeer,
   // Paging
   kPagingRequestIsServed,

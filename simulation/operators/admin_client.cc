@@ -20,7 +20,8 @@ void AdminClient::ask(NodeIndex peer, const Question& question, OnAnswer then) {
   request.csrf = true;
   request.idempotency_key = question.idempotency_key;
   request.uuid = {0, ++requests_sent_};
-  if (!question.body.is_null()) request.body = question.body.dump();
+  const nlohmann::json& body = question.body;
+  if (!body.is_null()) request.body = body.is_string() ? body.get<std::string>() : body.dump();
   const auto over = std::make_shared<bool>(false);
   const auto once = [over, then = std::move(then)](const Answer& answer) {
     if (!std::exchange(*over, true)) then(answer);

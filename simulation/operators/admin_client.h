@@ -30,7 +30,7 @@ class AdminClient {
   struct Question {
     std::string method;
     std::string target;
-    nlohmann::json body;
+    nlohmann::json body;  // A string is sent as it is.
     std::string token = kOperatorToken;
     std::string idempotency_key{};
     std::string cookie{};  // Sent instead of the token.

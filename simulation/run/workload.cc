@@ -14,6 +14,7 @@
 #include "simulation/run/paging_workload.h"
 #include "simulation/run/persona_audit.h"
 #include "simulation/run/setup_workload.h"
+#include "simulation/run/split_edit_workload.h"
 #include "simulation/run/status_workload.h"
 
 namespace simulation {
@@ -117,6 +118,7 @@ Workloads make_workloads(const WorkloadContext& context) {
                                                 context.coverage, context.verdict, context.admin));
   all.push_back(std::make_unique<AccessWorkload>(context));
   all.push_back(std::make_unique<LeaverWorkload>(context));
+  all.push_back(std::make_unique<SplitEditWorkload>(context));
   all.push_back(std::make_unique<AlertPurgeWorkload>(context));
   all.push_back(std::make_unique<SetupWorkload>(context));
   all.push_back(std::make_unique<PagingWorkload>(context));

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "crdt/base/injected_bugs.h"
 #include "slack/domain/oncall/names.h"
 #include "slack/runtime/feature/packed.h"
 #include "slack/runtime/feature/shared_entry.h"
@@ -66,6 +67,7 @@ std::vector<Rename> moved_people(users::PeopleList& before, users::PeopleList& a
 }
 
 void note_moved_person(crdt::Edit& edit, users::PeopleList& before, const Rename& move) {
+  if (crdt::injected(crdt::Bug::kNewHandleRestoresAccess)) return;
   edit.write(kMovedPersonPath, pack(MovedPerson{before.id_of(move.from.name), move.from.name}));
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
+#include "crdt/base/injected_bugs.h"
 #include "slack/base/ids/person_id.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/ascii.h"
@@ -234,6 +235,7 @@ std::set<std::string> mailed_names(users::SharedReader& reader) {
   for (const crdt::Leaf& leaf : reader.document(kMailedNamesKey).leaves()) {
     if (unpack<crdt::WallTime>(leaf.value) + kMailedNameLifetime > reader.peer().now)
       names.insert(leaf.path);
+    if (crdt::injected(crdt::Bug::kMailedNameLost)) break;
   }
   return names;
 }

@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "crdt/base/injected_bugs.h"
 #include "crdt/base/request_id.h"
 #include "crdt/document/path.h"
 
@@ -33,6 +34,7 @@ void vote_on_contacts(crdt::Edit& edit, const ContactIds& before, const ContactI
     if (is_removed_contact(edit.document(), id))
       edit.remove(crdt::child_path(kContactVotesPath, id));
   }
+  if (crdt::injected(crdt::Bug::kRemovedContactReturns)) return;
   for (const std::string& id : before) {
     if (!after.contains(id)) edit.write(crdt::child_path(kContactVotesPath, id), "");
   }
