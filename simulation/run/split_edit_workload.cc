@@ -8,6 +8,7 @@ namespace {
 
 constexpr Duration kAddedBeforeSplit = 10s;
 constexpr Duration kSplitProbeWait = 5s;
+constexpr Duration kBetweenOrderedEdits = 2s;
 // A store's size is bounded by the plan's steps, which do not count these cases.
 constexpr std::size_t kSplitCasesMax = 12;
 
@@ -36,17 +37,15 @@ SplitEditWorkload::Case SplitEditWorkload::removed_contact(const std::string& id
   };
   const bool operator_removes = random_.chance(1, 2);
   const bool operator_adds = random_.chance(1, 2);
-  std::vector<std::string> kept{"desk"};
-  // An operator's list replaces the person's own, if the peers' clocks say that it came later.
-  if (!operator_removes || operator_adds) kept.emplace_back("tablet");
   return {.check = Check::kRemovalWins,
           .person = name,
           .entry = entry_with_topics({"desk", "stolen"}),
           .first = set(operator_removes, {"desk"}),
           .second = set(operator_adds, {"desk", "stolen", "tablet"}),
           .probe = {"GET", route, {}},
-          .shown = kept,
-          .hidden = "stolen"};
+          .shown = {"desk", "tablet"},
+          .hidden = "stolen",
+          .is_ordered = operator_removes && !operator_adds};
 }
 
 SplitEditWorkload::Case SplitEditWorkload::moved_person(const std::string& id) {
@@ -111,7 +110,7 @@ void SplitEditWorkload::schedule() {
 
 void SplitEditWorkload::schedule_case(Case& one, NodeIndex cut_off, NodeIndex other,
                                       const Fault& fault) {
-  std::deque<std::pair<NodeIndex, Question>> requests{{cut_off, one.first}, {other, one.second}};
+  std::deque<std::pair<NodeIndex, Question>> requests{{cut_off, one.first}};
   if (!one.person.empty()) {
     context_.scheduler.at(fault.at - kAddedBeforeSplit, [this, &one, other] {
       context_.admin.ask(other, people_question({{one.person, one.entry}}), [](const auto&) {});
@@ -121,8 +120,19 @@ void SplitEditWorkload::schedule_case(Case& one, NodeIndex cut_off, NodeIndex ot
   }
   const Time end = std::min<Time>(fault.at + fault.lasts, context_.plan.options.length);
   const Time at = 1ms + random_.between(fault.at, (fault.at + end) / 2);
-  context_.scheduler.at(at, [this, &one, requests, end] {
-    ask_in_turn(requests, [this, &one, end] { one.is_confirmed = context_.scheduler.now() < end; });
+  const auto clocks = [this] {
+    return clock_range_of(context_.cluster.machines(), context_.scheduler.now());
+  };
+  const auto ask_second = [this, &one, other, end, clocks](crdt::WallTime first_by) {
+    if (one.is_ordered && clocks().low <= first_by) return;
+    ask_in_turn({{other, one.second}},
+                [this, &one, end] { one.is_confirmed = context_.scheduler.now() < end; });
+  };
+  context_.scheduler.at(at, [this, &one, requests, clocks, ask_second] {
+    ask_in_turn(requests, [this, &one, clocks, ask_second] {
+      context_.scheduler.after(one.is_ordered ? kBetweenOrderedEdits : 0us,
+                               std::bind_front(ask_second, clocks().high));
+    });
   });
 }
 
