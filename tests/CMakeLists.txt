@@ -49,14 +49,8 @@ function(muster_tests program prefix)
     return()
   endif()
   muster_test_program(${program} ${files} ${helpers})
-  target_link_libraries(${program} PRIVATE ${arg_LINK} test_support)
-  if("quick" IN_LIST arg_LABELS)
-    target_link_libraries(${program} PRIVATE quick_places)
-    muster_prefer_optimized(${program} ${core_libraries} test_support)
-  else()
-    target_link_libraries(${program} PRIVATE test_places)
-    muster_prefer_optimized(${program} ${peer_libraries} fake_slack test_support)
-  endif()
+  target_link_libraries(${program} PRIVATE ${arg_LINK} test_support test_places)
+  muster_prefer_optimized(${program} ${peer_libraries} fake_slack test_support)
   use_jemalloc(${program})
   muster_plantable(${program})
   muster_entries(${program} ${prefix} ${entries} LABELS ${arg_LABELS} SOURCES ${files}
@@ -92,7 +86,7 @@ set(node_traffic MUSTER_API_LOG "^(${api_suites}|References|ClusterProviders|Cha
                  MUSTER_PAYLOADS "^(Incident|LookBack|Answers|StatusInSlack)")
 muster_tests(node_test node FILES ${node_files} LINK demo fake_providers LABELS quick fast FAST
              RECORD ${node_traffic})
-add_dependencies(node_test ${quick}muster)  # The picture worker, and `muster migrate`.
+add_dependencies(node_test muster)  # The picture worker, and `muster migrate`.
 muster_tests(node_slow_test node FILES ${node_files} LINK demo fake_providers LABELS rest SLOW)
 add_dependencies(node_slow_test muster)
 muster_tests(benchmarks_test node FILES ${bench_files} LINK benchmarks LABELS rest fast)
@@ -194,15 +188,15 @@ endif()
 # The style checks link none of Muster's libraries, so they run even if those do not compile.
 file(GLOB style_tests CONFIGURE_DEPENDS *_test.cc)
 muster_test_program(tidy_test ${style_tests} support/folder_rules.cc support/source_text.cc)
-target_link_libraries(tidy_test PRIVATE quick_places)
+target_link_libraries(tidy_test PRIVATE test_places)
 muster_entries(tidy_test tidy SPLIT suite LABELS quick COST 800 SOURCES ${style_tests})
 
 # Tests that start real processes of this build's muster. Those in smoke/ need no other program.
 muster_sources(smoke_sources cluster/smoke)
 muster_test_program(smoke_test ${smoke_sources} cluster/cluster.cc)
-target_link_libraries(smoke_test PRIVATE demo test_support quick_places)
-muster_prefer_optimized(smoke_test test_support)
-add_dependencies(smoke_test ${quick}muster-demo)
+target_link_libraries(smoke_test PRIVATE demo test_support test_places)
+muster_prefer_optimized(smoke_test ${peer_libraries} fake_slack test_support)
+add_dependencies(smoke_test muster-demo)
 muster_entries(smoke_test cluster SPLIT case WAITS LABELS quick cluster COST 200
                SOURCES ${smoke_sources})
 

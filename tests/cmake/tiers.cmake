@@ -1,7 +1,7 @@
-# Lets the demo, the quick tests and the other tests share one build folder.
+# Lets the demo and the tests share one build folder.
 #
-# The libraries are not optimized there, so the demo and the quick tests are ready soon, also after
-# an edit. The other tests run long enough to repay a second, optimized copy of some libraries.
+# The libraries are not optimized there, so the demo is ready soon. The tests run long enough to
+# repay an optimized copy of the busiest libraries, and build only that copy.
 option(MUSTER_TIERS "build unoptimized programs into demo/, in addition to optimized ones" OFF)
 
 # Adds <library>_optimized for each library.
@@ -9,7 +9,6 @@ function(muster_optimized_copies)
   if(NOT MUSTER_TIERS)
     return()
   endif()
-  set(MUSTER_UNITS part)
   foreach(library ${ARGN})
     get_target_property(sources ${library} SOURCES)
     set(generated ${sources})
@@ -61,20 +60,18 @@ endfunction()
 function(muster_quick_copy program)
   get_target_property(sources ${program} SOURCES)
   get_target_property(libraries ${program} LINK_LIBRARIES)
-  add_executable(${quick}${program} ${sources})
-  target_link_libraries(${quick}${program} PRIVATE ${libraries})
-  set_target_properties(${quick}${program} PROPERTIES OUTPUT_NAME ${program}
+  add_executable(quick-${program} ${sources})
+  target_link_libraries(quick-${program} PRIVATE ${libraries})
+  set_target_properties(quick-${program} PROPERTIES OUTPUT_NAME ${program}
                                                       RUNTIME_OUTPUT_DIRECTORY demo)
 endfunction()
 
-# The quick tests spend most of their time in these, so they get the optimized copies too.
+# A simulation spends most of its time in these, so demo/muster-sim gets their optimized copies too.
 set(core_libraries crdt gossip replica)
 set(peer_libraries ${core_libraries} slack lmdb_store)
 muster_optimized_copies(${peer_libraries} fake_slack simulation_core simulation)
 
-set(quick "")  # The prefix of the targets that the quick tests run.
 if(MUSTER_TIERS)
-  set(quick quick-)
   foreach(program muster muster-demo muster-sim muster-bench muster-maelstrom)
     muster_quick_copy(${program})
   endforeach()
