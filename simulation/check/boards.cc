@@ -20,11 +20,6 @@ using nlohmann::json;
 // The ids of the app's other messages start with their kind, as in "notice-3f2a".
 bool is_notice_id(std::string_view id) { return id.find('-') != std::string_view::npos; }
 
-bool is_board(const slack::fake::ChannelMessage& message) {
-  const std::string id = post_id(message.metadata);
-  return !id.empty() && !is_notice_id(id);
-}
-
 // The position of the board's incident among those of its channel, which its buttons carry.
 std::uint32_t number_of(const slack::fake::ChannelMessage& board) {
   const json blocks = json::parse(board.blocks);
@@ -122,6 +117,11 @@ std::string post_id(std::string_view metadata) {
   if (at == std::string_view::npos) return "";
   metadata.remove_prefix(at + kBefore.size());
   return std::string(metadata.substr(0, metadata.find('"')));
+}
+
+bool is_board(const slack::fake::ChannelMessage& message) {
+  const std::string id = post_id(message.metadata);
+  return !id.empty() && !is_notice_id(id);
 }
 
 std::set<std::string, std::less<>> channels_after_loss(const Plan& plan) {

@@ -28,6 +28,7 @@ struct ExpectedBoards {
 
 // Returns the id in a message's metadata, or "" if it has none.
 [[nodiscard]] std::string post_id(std::string_view metadata);
+[[nodiscard]] bool is_board(const slack::fake::ChannelMessage& message);
 
 // Returns the channels that get commands after healing, if the plan stops some nodes permanently.
 [[nodiscard]] std::set<std::string, std::less<>> channels_after_loss(const Plan& plan);

@@ -74,6 +74,21 @@ void Diagram::on_arrival(Time time, std::uint64_t message) {
   messages_[message - first_message_].arrived = time;  // The last partial read sets the final time.
 }
 
+void Diagram::on_command(CommandKey key, DiagramCommand command) {
+  commands_.emplace(std::move(key), std::move(command));
+  for (; commands_.size() > kCommandsMax; ++commands_left_out_) commands_.erase(commands_.begin());
+}
+
+void Diagram::on_reply(const CommandKey& key, DiagramCommand::Reply reply) {
+  const auto found = commands_.find(key);
+  if (found != commands_.end()) found->second.reply = std::move(reply);
+}
+
+std::string Diagram::channel_name(const std::string& id) const {
+  const auto found = channel_names.find(id);
+  return found == channel_names.end() ? id : '#' + found->second;
+}
+
 void Diagram::add(DiagramChange change) {
   changes_.push_back(std::move(change));
   changes_left_out_ += trim(changes_, kChangesMax);

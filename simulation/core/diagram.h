@@ -1,9 +1,10 @@
 // Records a run for the HTML report.
 //
 // Trace, Network and DiagramRecorder write node events, messages, store changes and clock samples
-// into it. Commands and faults come from the plan. Recording does not change the run.
+// into it. diagram_summary.h has the other parts. Recording does not change the run.
 //
 // Each list is bounded. The oldest entries are dropped first, because a run ends at its failure.
+// Of partitions and boards, the first are kept.
 #pragma once
 
 #include <cstdint>
@@ -12,8 +13,10 @@
 #include <set>
 #include <string>
 #include <string_view>
+#include <tuple>
 #include <vector>
 
+#include "simulation/core/diagram_summary.h"
 #include "simulation/core/virtual_time.h"
 
 namespace simulation {
@@ -61,6 +64,9 @@ class Diagram {
   static constexpr std::size_t kChangesMax = 40'000;
   static constexpr std::size_t kSamplesMax = 20'000;
   static constexpr std::size_t kTextBytesMax = 600;  // For each event.
+  static constexpr std::size_t kCommandsMax = 5'000;
+  static constexpr std::size_t kPartitionsMax = 100;  // Each takes a read of all stores.
+  static constexpr std::size_t kBoardsMax = 100;
 
   // --- Input from Trace and Network ---
   void on_step(Time time, std::size_t node, std::string_view what, std::string_view bytes);
@@ -68,6 +74,11 @@ class Diagram {
   [[nodiscard]] std::uint64_t on_send(Time time, std::size_t from, std::size_t to,
                                       std::size_t bytes);
   void on_arrival(Time time, std::uint64_t message);
+
+  // --- Input from the workloads ---
+  using CommandKey = std::tuple<Time, std::uint64_t, std::string>;  // Orders commands by time.
+  void on_command(CommandKey key, DiagramCommand command);
+  void on_reply(const CommandKey& key, DiagramCommand::Reply reply);
 
   // --- Input from DiagramRecorder ---
   void add(DiagramChange change);
@@ -77,6 +88,17 @@ class Diagram {
   using Fields = std::map<std::string, std::string>;
   std::vector<Fields> stores;
 
+  std::vector<DiagramPartition> partitions;
+  std::uint64_t partitions_left_out = 0;
+  std::vector<DiagramPost> boards;
+  std::uint64_t boards_left_out = 0;
+  std::vector<DiagramPost> private_posts;            // The page bounds them for each person.
+  std::map<std::string, std::string> channel_names;  // By id.
+
+  // Returns "#name", or `id` if no name is known.
+  [[nodiscard]] std::string channel_name(const std::string& id) const;
+  [[nodiscard]] const std::map<CommandKey, DiagramCommand>& commands() const { return commands_; }
+  [[nodiscard]] std::uint64_t commands_left_out() const { return commands_left_out_; }
   [[nodiscard]] const std::deque<DiagramEvent>& events() const { return events_; }
   [[nodiscard]] const std::deque<DiagramMessage>& messages() const { return messages_; }
   [[nodiscard]] const std::deque<DiagramChange>& changes() const { return changes_; }
@@ -86,6 +108,8 @@ class Diagram {
   [[nodiscard]] std::uint64_t changes_left_out() const { return changes_left_out_; }
 
  private:
+  std::map<CommandKey, DiagramCommand> commands_;
+  std::uint64_t commands_left_out_ = 0;
   std::deque<DiagramEvent> events_;
   std::deque<DiagramMessage> messages_;
   std::deque<DiagramChange> changes_;

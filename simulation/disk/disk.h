@@ -61,6 +61,7 @@ class Disk {
   // this.
   void fail_reads(std::uint64_t nth) { misread_every_ = nth; }
   void set_full(bool full) { full_ = full; }
+  [[nodiscard]] bool full() const { return full_; }
   // A power loss keeps the first `kept_percent` of the commits made while the disk lies. They all
   // become durable when it stops lying.
   virtual void set_lying(bool lying, std::uint64_t kept_percent = 0) = 0;
@@ -81,7 +82,6 @@ class Disk {
 
   // Counts the moment, and returns whether power is lost at it.
   [[nodiscard]] bool loses_power_at(Moment moment);
-  [[nodiscard]] bool full() const { return full_; }
   // Returns whether the current commit must fail with this outcome, and counts it if so.
   [[nodiscard]] bool fails(CommitOutcome outcome);
   // Counts a read of the node, and returns whether it must fail.

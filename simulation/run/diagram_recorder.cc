@@ -6,6 +6,7 @@
 
 #include "crdt/base/bytes.h"
 #include "crdt/repository/repository.h"
+#include "simulation/check/boards.h"
 #include "simulation/cluster/store_view.h"
 
 namespace simulation {
@@ -31,7 +32,22 @@ void add_fields(const std::string& key, const crdt::Document& document, Diagram:
   }
 }
 
+// A message's `ts` has the form "<seconds>.<microseconds>".
+crdt::WallTime posting_time(std::string ts) {
+  std::erase(ts, '.');
+  return crdt::WallTime(Duration(std::stoll(ts)));
+}
+
 }  // namespace
+
+DiagramRecorder::DiagramRecorder(Diagram& diagram, Cluster& cluster)
+    : diagram_(diagram),
+      cluster_(&cluster),
+      machines_(cluster.machines()),
+      partitions_(std::in_place, diagram, cluster),
+      seen_(cluster.size()) {
+  diagram_.stores.resize(cluster.size());
+}
 
 DiagramRecorder::DiagramRecorder(Diagram& diagram, Machines& machines)
     : diagram_(diagram), machines_(machines), seen_(machines.size()) {
@@ -39,6 +55,7 @@ DiagramRecorder::DiagramRecorder(Diagram& diagram, Machines& machines)
 }
 
 void DiagramRecorder::poll(Time now) {
+  std::vector<NodeIndex> written;
   for (NodeIndex node = 0; node < machines_.size(); ++node) {
     Seen& seen = seen_[node];
     const std::uint64_t writes = machines_[node].disk().writes();
@@ -51,13 +68,40 @@ void DiagramRecorder::poll(Time now) {
     const bool all = seen.store_generation != store_generation || seen.running != running;
     seen = {writes, store_generation, running, seen.head};
     read(now, node, all);
+    written.push_back(node);
   }
+  if (partitions_) partitions_->poll(now, written);
   for (; next_sample_ <= now; next_sample_ += kSampleEvery) sample(next_sample_);
 }
 
 void DiagramRecorder::finish(Time now) {
+  poll(now);
   for (NodeIndex node = 0; node < machines_.size(); ++node) read(now, node, true);
   sample(now);
+  if (!partitions_) return;
+  partitions_->finish(now);
+  read_slack();
+}
+
+void DiagramRecorder::read_slack() {
+  slack::fake::SlackWebApi& api = cluster_->api().slack();
+  for (const auto& [id, channel] : api.directory().all()) {
+    if (!channel.name.empty()) diagram_.channel_names[id] = channel.name;
+  }
+  for (const std::string& channel : api.channels()) {
+    for (const slack::fake::ChannelMessage& message : api.messages(channel)) {
+      if (message.user != slack::fake::kBotUserId) continue;
+      DiagramPost post{channel, posting_time(message.ts), message.text, message.blocks};
+      if (!message.seen_by.empty() || channel.starts_with('D')) {
+        post.place = message.seen_by.empty() ? channel.substr(1) : message.seen_by;
+        diagram_.private_posts.push_back(std::move(post));
+      } else if (is_board(message) && diagram_.boards.size() < Diagram::kBoardsMax) {
+        diagram_.boards.push_back(std::move(post));
+      } else if (is_board(message)) {
+        ++diagram_.boards_left_out;
+      }
+    }
+  }
 }
 
 node::Store* DiagramRecorder::store_of(NodeIndex node) {

@@ -1,4 +1,5 @@
-// Records changes to a cluster's stores and clocks in a Diagram. Call poll() after every step.
+// Records a cluster's stores, clocks, partitions and final boards in a Diagram. Call poll() after
+// every step, and after cutting or restoring links between steps.
 //
 // It reads a store only after a write, and then only the documents that the new log rows name. It
 // changes nothing, so a recorded run has the same trace.
@@ -7,8 +8,9 @@
 #include <set>
 #include <vector>
 
-#include "simulation/cluster/machine.h"
+#include "simulation/cluster/cluster.h"
 #include "simulation/core/diagram.h"
+#include "simulation/replication/partition_recorder.h"
 
 namespace simulation {
 
@@ -16,10 +18,11 @@ class DiagramRecorder {
  public:
   static constexpr Duration kSampleEvery = 100ms;  // For clocks and digests.
 
-  DiagramRecorder(Diagram& diagram, Machines& machines);
+  DiagramRecorder(Diagram& diagram, Cluster& cluster);
+  DiagramRecorder(Diagram& diagram, Machines& machines);  // Records only stores and clocks.
 
   void poll(Time now);
-  // Reads every store in full, to find changes that bypassed the log.
+  // Reads every store in full, to find changes that bypassed the log, and Slack's messages.
   void finish(Time now);
 
  private:
@@ -36,9 +39,12 @@ class DiagramRecorder {
   void compare(Time now, NodeIndex node, const Diagram::Fields& fields,
                const std::set<std::string>& documents, bool after_restart);
   void sample(Time now);
+  void read_slack();
 
   Diagram& diagram_;
+  Cluster* cluster_ = nullptr;
   Machines& machines_;
+  std::optional<PartitionRecorder> partitions_;
   std::vector<Seen> seen_;
   Time next_sample_{};
 };

@@ -2,7 +2,7 @@
 
 import { h } from "../../../node/console/ui/dom.js";
 import { duration } from "../../../node/console/ui/format.js";
-import { between, nodeNames, run, samples } from "./run.js";
+import { between, nodeNames, nodeTitle, run, samples } from "./run.js";
 import { LANES_END, LEFT, colorOf, width, xOf } from "./scale.js";
 import { view } from "./view.js";
 
@@ -54,7 +54,7 @@ export function charts() {
   const skew = skewMsMax < 10_000 ? `${skewMsMax} ms` : duration(skewMsMax / 1000);
   /** @type {Series[]} */
   const clocks = nodeNames.map((name, node) => ({
-    name: `Node ${name}, on a logarithmic scale`,
+    name: `${nodeTitle(name)}, on a logarithmic scale`,
     color: colorOf(node),
     level: ({ skewMs }) => 0.5 + signedLog(skewMs[node]) / signedLog(skewMsMax) / 2,
   }));

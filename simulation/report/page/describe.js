@@ -106,6 +106,7 @@ export function describe(item) {
         },
       };
     case "failure":
+      if (item.property === "") return { title: "Failure", text: item.detail };
       return { title: "Failure", text: `Violated property: ${item.property}\n${item.detail}` };
     case "divergence":
       return {

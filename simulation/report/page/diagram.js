@@ -13,6 +13,7 @@ import {
   faults,
   messages,
   nodeNames,
+  nodeTitle,
   outages,
   run,
 } from "./run.js";
@@ -23,6 +24,11 @@ import { view } from "./view.js";
 
 // The most arrows, and the most symbols, that one window draws. More would make moving it slow.
 const DRAWN_MAX = 2500;
+
+const healings = new Set([
+  ...run.partitions.filter(({ ending }) => ending === "healed").map(({ ended }) => ended),
+  ...(run.healed !== null && run.healed <= run.end ? [run.healed] : []),
+]);
 
 /** @param {Item} item */
 const selectable = (item) => ({
@@ -77,7 +83,7 @@ function bands() {
 function lanes() {
   return nodeNames.map((name, node) => [
     h("circle.swatch", { class: colorOf(node), cx: 20, cy: yOf(node), r: 4 }),
-    h("text.label", { x: 31, y: yOf(node) + 4 }, `Node ${name}`),
+    h("text.label", { x: 31, y: yOf(node) + 4 }, nodeTitle(name)),
     h("path.lane", { d: `M${LEFT} ${yOf(node)}H${width}` }),
   ]);
 }
@@ -162,7 +168,7 @@ export function diagram() {
     lanes(),
     charts(),
     milestone(view.selected?.at, "accent", "", 1),
-    run.healed <= run.end && milestone(run.healed, "success", "Healed", -1),
+    [...healings].map((at) => milestone(at, "success", "Healed", -1)),
     milestone(divergence?.at, "warning", "First divergence", -1),
     milestone(failure?.at, "danger", "Failure", 1),
     h("g", { "clip-path": "url(#lanes)" }, arrows.slice(0, DRAWN_MAX).map(arrow)),

@@ -6,7 +6,7 @@ import { moveFocus } from "../../../node/console/ui/shortcuts.js";
 import { badge, card, empty, searchBox } from "../../../node/console/ui/widgets.js";
 import { describe, nodeOf, timeText, valueText } from "./describe.js";
 import { symbolIcon, symbolOf } from "./symbols.js";
-import { between, changes, commands, events, faults, messages } from "./run.js";
+import { between, changes, commands, events, faults, messages, nodeTitle } from "./run.js";
 import { view } from "./view.js";
 
 /** @import { Comparison } from "./describe.js" */
@@ -126,7 +126,7 @@ function detailsView(item) {
     h(
       "div.row",
       h("h3", { id: "what" }, title),
-      nodeOf(item) && badge("neutral", `Node ${nodeOf(item)}`),
+      nodeOf(item) && badge("neutral", nodeTitle(nodeOf(item))),
       h("span.time.muted.small", { id: "when" }, timeText(item.at)),
     ),
     item.type !== "change" && h("p.prose", { id: "detail" }, text),

@@ -1,4 +1,4 @@
-// The report's page: the verdict, the timeline, the events, the alerts and the run's options.
+// The report's page: the verdict, what people saw, the partitions, the boards and the timeline.
 
 import { h, mount, redraw } from "../../../node/console/ui/dom.js";
 import { plural, titleOf } from "../../../node/console/ui/format.js";
@@ -8,8 +8,10 @@ import { badge, banner, button, card } from "../../../node/console/ui/widgets.js
 import { alertsCard } from "./alerts.js";
 import { timeText } from "./describe.js";
 import { detailsCard, eventsCard } from "./events.js";
+import { partitionsCard, partitionsText } from "./partitions.js";
+import { boardsCard, peopleCard } from "./people.js";
 import { divergence, failure, run } from "./run.js";
-import { timelineCard } from "./timeline.js";
+import { scrollToTimeline, timelineCard } from "./timeline.js";
 import { view } from "./view.js";
 
 /** @import { Item } from "./run.js" */
@@ -24,12 +26,12 @@ const SHORTCUTS = [
 ];
 
 function summary() {
+  const size = `${plural(run.nodes, run.noun)} for ${timeText(run.end, 3)}`;
+  // After a crash, nothing was counted.
+  if (!run.counts || failure?.kind === "crash") return size;
   const [commands, faults, acknowledged] = run.counts;
-  const size = `${plural(run.nodes, "node")} for ${timeText(run.end, 3)}`;
-  if (failure?.kind === "crash") return size; // The process died before it counted anything.
   const counts = [plural(commands, "command"), plural(faults, "fault")];
-  const outcome = failure ? [] : [`converged ${run.converged_after / 1e6} s after healing`];
-  return [size, ...counts, plural(acknowledged, "acknowledged change"), ...outcome].join(" · ");
+  return [size, ...counts, plural(acknowledged, "acknowledged change")].join(" · ");
 }
 
 /**
@@ -40,7 +42,10 @@ function summary() {
 const jumpProps = (item, span, key) => ({
   id: `to-${item.type}`,
   "aria-keyshortcuts": key,
-  onclick: () => view.reveal(item, span),
+  onclick: () => {
+    view.reveal(item, span);
+    scrollToTimeline();
+  },
 });
 
 function heading() {
@@ -50,7 +55,7 @@ function heading() {
       "div.grow",
       h(
         "div.row",
-        h("h1", `Seed ${run.seed}`),
+        h("h1", run.title),
         failure ? badge("danger", "Failed") : badge("success", "Passed"),
       ),
       h("p.muted", { id: "summary" }, summary()),
@@ -68,7 +73,10 @@ function heading() {
 }
 
 function verdict() {
-  if (!failure) return null;
+  if (!failure) return banner("success", "check", "No check failed.", partitionsText());
+  if (failure.kind === "scenario") {
+    return banner("danger", "alert", "The scenario failed.", h("p.prose", failure.detail));
+  }
   return banner(
     "danger",
     "alert",
@@ -96,14 +104,17 @@ function shortcuts() {
 const page = () => [
   heading(),
   verdict(),
+  peopleCard(),
+  alertsCard(),
+  partitionsCard(),
+  boardsCard(),
   timelineCard(),
   h("div.panels", eventsCard(), detailsCard()),
-  alertsCard(),
-  card("Options", null, h("p.card-body.mono.prose", run.options)),
+  run.options && card("Options", null, h("p.card-body.mono.prose", run.options)),
   shortcuts(),
 ];
 
-document.title = `Seed ${run.seed} · ${document.title}`;
+document.title = `${run.title} · ${document.title}`;
 addEventListener("resize", redraw);
 // Alt with an arrow key navigates the browser's history.
 addEventListener("keydown", (event) => event.altKey || handleShortcut(event));

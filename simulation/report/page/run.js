@@ -1,5 +1,7 @@
-// The run, decoded from the JSON that simulation/report/diagram_page.cc writes into the page.
+// The run, decoded from the JSON that simulation/report/page_data.cc writes into the page.
 // Times are microseconds since the start of the run. Nodes are indexes.
+
+import { titleOf } from "../../../node/console/ui/format.js";
 
 /**
  * @typedef {"cut" | "link" | "pause" | "crash" | "disk" | "clock" | "broken"} FaultGroup
@@ -22,14 +24,40 @@
  * @property {Contact[]} pages
  * @property {Contact[]} answers
  *
+ * @typedef {{at: number, person: string, context: string, typed: string, shown: string}} Entry
+ * @typedef {{entries: Entry[], left_out: number}} Transcript The middle is left out.
+ * @typedef {{place: string, subject: string, states: string}} Difference
+ *
+ * @typedef {object} Partition See DiagramPartition in simulation/core/diagram_summary.h.
+ * @property {number} began
+ * @property {number} ended
+ * @property {"healed" | "removal" | "never"} ending
+ * @property {string} sides
+ * @property {number} sides_since
+ * @property {Difference[]} differences
+ * @property {number} left_out The number of further differences.
+ * @property {number} other_values
+ * @property {number} records
+ * @property {number | null} converged
+ * @property {boolean} lost_data
+ * @property {string[]} obstacles
+ *
  * @typedef {object} Encoded
- * @property {string} seed
+ * @property {string} title
+ * @property {"node" | "peer"} noun
+ * @property {string[]} names The names of the nodes.
  * @property {number} nodes
  * @property {number} end
- * @property {number} healed When the faults ended, except for permanent ones.
- * @property {number} converged_after Measured from `healed`.
+ * @property {number | null} healed When a plan's faults ended, except for permanent ones.
+ * @property {Transcript[]} people
+ * @property {Transcript | null} steps All steps of a scenario.
+ * @property {number} commands_left_out
+ * @property {Partition[]} partitions
+ * @property {number} partitions_left_out
+ * @property {{channel: string, text: string}[]} boards
+ * @property {number} boards_left_out
  * @property {string} options
- * @property {[commands: number, faults: number, acknowledged: number]} counts
+ * @property {[commands: number, faults: number, acknowledged: number] | null} counts
  * @property {[events: number, messages: number, changes: number]} left_out
  * @property {Failure | null} failure
  * @property {Divergence | null} divergence
@@ -48,12 +76,15 @@
 /** @type {Encoded} */
 export const run = JSON.parse(document.getElementById("run")?.textContent ?? "");
 
-export const nodeNames = Array.from({ length: run.nodes }, (_, i) => String.fromCharCode(97 + i));
+export const nodeNames = run.names;
+
+/** @param {string} name */
+export const nodeTitle = (name) => `${titleOf(run.noun)} ${name}`;
 
 export const faults = run.faults.map(([at, lasts, group, nodes, text]) => ({
   type: /** @type {const} */ ("fault"),
   at,
-  until: group === "broken" ? run.end : Math.min(at + lasts, run.healed),
+  until: group === "broken" ? run.end : Math.min(at + lasts, run.healed ?? run.end),
   group,
   nodes: nodes.length > 0 ? nodes : [...nodeNames.keys()],
   text,

@@ -94,6 +94,10 @@ function omissions(lead, counts) {
   return list !== "" && h("p.note", `${lead}: ${list}.`);
 }
 
+export function scrollToTimeline() {
+  document.querySelector("[aria-label=Timeline]")?.scrollIntoView();
+}
+
 export function timelineCard() {
   const { drawing, omittedArrows, omittedSymbols } = diagram();
   const [event, message, change] = run.left_out;

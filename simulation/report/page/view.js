@@ -1,6 +1,6 @@
 // What the reader is looking at: a window of time, a selected item and a filter.
 
-import { run } from "./run.js";
+import { failure, run } from "./run.js";
 
 /** @import { Item } from "./run.js" */
 
@@ -70,3 +70,10 @@ class View {
 }
 
 export const view = new View();
+
+if (failure) {
+  view.reveal(failure, view.span);
+} else if (run.partitions.length > 0) {
+  // The first cut is near the left edge, so that the window shows what follows it.
+  view.moveTo(Math.min(...run.partitions.map(({ began }) => began)) + view.span * 0.4);
+}
