@@ -1,6 +1,7 @@
 // The intervals, deadlines and size limits by which a run is checked.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 
 #include "gossip/swim/membership.h"
@@ -53,10 +54,22 @@ inline constexpr std::uint64_t kBytesFixed = 256 << 10;
 // The stored document, log row, records and idempotency marker.
 inline constexpr std::uint64_t kBytesPerChange = 24 << 10;
 
+// The fixed latency beyond that of generated plans, which the constants above already cover.
+[[nodiscard]] inline Duration added_latency(const Options& options) {
+  return std::max(options.delay_min - kDrawnDelayMinMax, 0us);
+}
+
+// Whether probes often have no answer after half a period. Other peers then repeat them, and
+// suspect the target until it refutes that. No generated plan has such links.
+[[nodiscard]] inline bool probes_are_late(const Options& options) {
+  return slow_round_trip(options) >= gossip::Membership::kPeriod / 2;
+}
+
 // With tiny offers on slow links, a scan of a few thousand log rows takes more than a minute.
 [[nodiscard]] inline bool scans_slowly(const Options& options) {
   constexpr Duration kDelayPerRowMax = 4ms;
-  return options.delay_mean > kDelayPerRowMax * static_cast<Duration::rep>(options.offer_rows);
+  return options.delay_mean + added_latency(options) >
+         kDelayPerRowMax * static_cast<Duration::rep>(options.offer_rows);
 }
 
 }  // namespace simulation

@@ -4,6 +4,7 @@
 
 #include "simulation/check/requested_writes.h"
 #include "simulation/check/task_paths.h"
+#include "simulation/plan/commands.h"
 #include "simulation/plan/incidents.h"
 #include "slack/domain/incident/model/tasks.h"
 
@@ -53,6 +54,12 @@ void ConvergedChecker::check_tasks_kept(const StoreView& converged,
     const std::string key = log_.document_of(index);
     const auto holds = [&](const StoreView& view) {
       if (!view.corruption.empty()) return true;  // A corrupted store may have it.
+      if (log_.reused_channels.contains(command.channel)) {
+        return std::ranges::any_of(view.documents, [&](const auto& one) {
+          return CommandLog::channel_in(one.first) == command.channel &&
+                 one.second.leaves.contains(path);
+        });
+      }
       const auto found = view.documents.find(key);
       return found != view.documents.end() && found->second.leaves.contains(path);
     };
@@ -122,7 +129,8 @@ void ConvergedChecker::check_records(const TimelineCounts& recorded, const Histo
     const bool forgotten = log_.is_forgotten(index);
     const bool handled_twice = found->second.size() > 1;
     if (handled_twice && !forgotten) coverage_.reach(CoveragePoint::kHandledTwice);
-    if (coverage_.runs_unless(forgotten, Check::kCommandWritesOnlyItsFields)) {
+    const bool unpredictable = !is_predictable(log_.plan.commands[index]);
+    if (coverage_.runs_unless(forgotten || unpredictable, Check::kCommandWritesOnlyItsFields)) {
       check_effect(index, found->second);
     }
     const auto repeated = log_.repeated_answers.find(index);
@@ -135,7 +143,7 @@ void ConvergedChecker::check_records(const TimelineCounts& recorded, const Histo
     }
     const std::string key = log_.document_of(index);
     const bool excuse = log_.is_unmodelled(key) || lost_.has_part_of(key);
-    if (coverage_.runs_unless(excuse, Check::kCommandWritesAllItsFields)) {
+    if (coverage_.runs_unless(excuse || unpredictable, Check::kCommandWritesAllItsFields)) {
       check_all_done(index, found->second, history);
     }
   }
@@ -292,7 +300,9 @@ void ConvergedChecker::check_history(const History& history) {
     const auto own = log_.signed_at.find(log_.request_of(late));
     const auto others = log_.signed_at.find(log_.request_of(early));
     if (own == log_.signed_at.end() || others == log_.signed_at.end()) continue;
-    if (!coverage_.runs_unless(log_.is_unmodelled(log_.document_of(late)),
+    const bool predictable =
+        is_predictable(log_.plan.commands[late]) && is_predictable(log_.plan.commands[early]);
+    if (!coverage_.runs_unless(!predictable || log_.is_unmodelled(log_.document_of(late)),
                                Check::kLaterRequestWins))
       continue;
     if (*own->second.rbegin() >= *others->second.begin()) continue;

@@ -6,6 +6,7 @@
 #include "simulation/check/converged_checker.h"
 #include "simulation/check/requested_writes.h"
 #include "simulation/check/task_paths.h"
+#include "simulation/plan/commands.h"
 #include "simulation/plan/incidents.h"
 #include "slack/domain/incident/grammar/grammar.h"
 #include "slack/domain/incident/model/tasks.h"
@@ -37,6 +38,7 @@ Oracle::Oracle(const Plan& plan, Coverage& coverage, Verdict& verdict,
       lost_(plan, affected) {
   std::set<std::string> texts;
   for (const Command& command : plan.commands) {
+    if (!is_predictable(command)) log_.unpredictable_channels.insert(command.channel);
     for (const RequestedWrite& field : requested_writes(command)) {
       if (!field.path_end.ends_with("/text")) continue;
       const bool fresh = texts.insert(field.value).second;
@@ -79,15 +81,17 @@ void Oracle::answered(Time at, std::size_t index, NodeIndex node, std::uint64_t 
   const bool excuse = !same_store || is_forgotten(index);
   if (reply.tie_winner) check_tie(at, index, *reply.tie_winner, body);
   if (reply.asks_which_task) check_clarification(at, index, body);
-  check_reads(at, index, node, expectation, reply, excuse);
-  const bool changed = command.board_age ? kept.here : reply.kind == slack::fake::Answer::kChanged;
+  const bool unpredictable = in_unpredictable_channel(index);
+  check_reads(at, index, node, expectation, reply, excuse || unpredictable);
+  const bool says_changed = reply.kind == slack::fake::Answer::kChanged;
+  const bool changed = command.board_age ? kept.here : says_changed || kept.recorded;
   if (changed && !command.board_age) {
     // The store is read only after a first delivery. For a press, it is what defines `changed`.
-    static_cast<void>(
-        coverage_.runs_unless(excuse || !expectation.first, Check::kReplyFollowsCommit));
+    static_cast<void>(coverage_.runs_unless(excuse || !expectation.first || !says_changed,
+                                            Check::kReplyFollowsCommit));
   }
   if (expectation.needs_clarification)
-    coverage_.ran_unless(excuse, Check::kAmbiguousNumberGetsQuestion);
+    coverage_.ran_unless(excuse || unpredictable, Check::kAmbiguousNumberGetsQuestion);
   if (is_forgotten(index)) return;
   ShownTasks& shown = shown_[{node, command.channel}];
   if (same_store && shown.store_generation == store_generation && reply.tasks_known) {
@@ -147,7 +151,8 @@ void Oracle::compare_answers(std::size_t index, NodeIndex node, std::uint64_t st
 // A change may lose a tie only to a change that was requested later.
 void Oracle::check_tie(Time at, std::size_t index, std::string_view winner, std::string_view body) {
   // For assignees, the answer does not name the requester.
-  const bool excuse = winner.starts_with("<@") || is_forgotten(index);
+  const bool excuse =
+      winner.starts_with("<@") || is_forgotten(index) || !is_predictable(plan_.commands[index]);
   if (!coverage_.runs_unless(excuse, Check::kTieGoesToLastArrival)) return;
   const std::vector<RequestedWrite> asked = requested_writes(plan_.commands[index]);
   const bool own = std::any_of(asked.begin(), asked.end(), [&](const RequestedWrite& field) {
@@ -181,7 +186,7 @@ void Oracle::check_answer(Time at, std::size_t index, NodeIndex node,
     fail(at, Check::kEarlyReplyIsReplicated,
          what + ", and " + letter_of(*kept.missing) + " does not have it");
   }
-  if (!expectation.needs_clarification) return;
+  if (!expectation.needs_clarification || in_unpredictable_channel(index)) return;
   fail(at, Check::kAmbiguousNumberGetsQuestion,
        what + ", and " + letter_of(node) + " changed one of them");
 }
@@ -236,6 +241,12 @@ void Oracle::check_store(Time at, NodeIndex node, const StoreView& view, std::ui
 
 void Oracle::check_converged(Time at, const StoreView& converged, const VisibleValues& shown,
                              const std::vector<StoreView>& rest) {
+  for (const auto& [key, document] : converged.documents) {
+    const std::string_view channel = CommandLog::channel_in(key);
+    if (slack::incident::incident_number_in(key) > 1 &&
+        log_.unpredictable_channels.contains(channel))
+      log_.reused_channels.emplace(channel);
+  }
   ConvergedChecker(log_, lost_, coverage_, verdict_, at).check(converged, shown, rest);
 }
 
@@ -243,6 +254,7 @@ void Oracle::check_tasks(Time at, const std::string& key, const std::string& whe
                          const DocumentView& document) {
   // A write that is concurrent with `forget` stays in the store, invisible, until the next purge.
   const bool may_be_partial = log_.is_unmodelled(key);
+  const bool may_repeat = log_.unpredictable_channels.contains(CommandLog::channel_in(key));
   std::map<std::string_view, std::string_view> texts;
   std::optional<std::string_view> previous_id;
   const auto end = document.leaves.lower_bound(kPastTaskPaths);
@@ -262,7 +274,7 @@ void Oracle::check_tasks(Time at, const std::string& key, const std::string& whe
     for (const crdt::Leaf& text : leaf->second) {
       const auto [held, fresh] = texts.try_emplace(text.value, id);
       const bool repeated = !fresh && held->second != id;
-      if (created_.contains(text.value)) {
+      if (!may_repeat && created_.contains(text.value)) {
         coverage_.ran(Check::kRequestIsAppliedOnce);
         if (!repeated) continue;
         fail(at, Check::kRequestIsAppliedOnce, "\"" + text.value + "\" is two tasks" + where);

@@ -7,6 +7,9 @@
 // An acknowledged change must be stored, unless the only disk that had it was lost or belongs to a
 // node that never recovered.
 //
+// A person's plan may have commands whose writes the oracle cannot predict. Their changes must
+// spread and be kept like any others. The checks that need a prediction are excused.
+//
 // These known limits of the product are not failures:
 // - A request whose retry was signed again and handled on the other side of a partition has two
 //   timeline records.
@@ -64,6 +67,7 @@ class Oracle {
     // The answering node has it. For a button press: the press changed something.
     bool here = true;
     std::optional<NodeIndex> missing;  // A peer that lacks it, although all should have it.
+    bool recorded = false;  // The answering node has a record of the unpredictable command.
   };
   [[nodiscard]] Expectation sent(std::size_t command, NodeIndex node,
                                  std::uint64_t store_generation, std::int64_t signed_second);
@@ -87,6 +91,9 @@ class Oracle {
   // An operator has asked to forget the channel, which is then exempt from the checks.
   void channel_forgotten(const std::string& channel) { log_.forgotten_channels.insert(channel); }
   [[nodiscard]] bool is_forgotten(std::size_t command) const { return log_.is_forgotten(command); }
+  [[nodiscard]] bool in_unpredictable_channel(std::size_t command) const {
+    return log_.in_unpredictable_channel(command);
+  }
   // Two nodes have this task-number suffix, so two tasks with it may have the same number.
   void suffix_shared(char suffix) { shared_suffixes_.insert(suffix); }
 

@@ -4,6 +4,7 @@
 #include <nlohmann/json.hpp>
 
 #include "node/state/vitals.h"
+#include "simulation/check/bounds.h"
 #include "simulation/plan/setup.h"
 
 namespace simulation {
@@ -29,7 +30,7 @@ bool suspects_its_clock(std::string_view status) {
 }  // namespace
 
 std::optional<std::string> find_status_error(std::string_view status,
-                                             const std::set<std::string>& names) {
+                                             const std::set<std::string>& names, bool may_suspect) {
   const auto parsed = nlohmann::json::parse(status, nullptr, false);
   if (!parsed.is_object()) return "no status: " + std::string(status);
   const std::string self = parsed.value("name", "");
@@ -47,7 +48,8 @@ std::optional<std::string> find_status_error(std::string_view status,
     const std::string member = peer.value("member", "");
     const std::string state = peer.value("state", "");
     const bool linked = state == "linked";
-    if (member == "alive" && (linked || state == "relayed")) {
+    const bool alive = member == "alive" || (may_suspect && member == "suspect");
+    if (alive && (linked || state == "relayed")) {
       others.erase(name);
       continue;
     }
@@ -76,7 +78,7 @@ std::string StatusChecker::status_of(NodeIndex node) {
   machines_[node].process().request(std::move(request), [parsed](const auto& reply) {
     if (reply) *parsed = reply->body;
   });
-  static_cast<void>(pass(kStatusReplyWait));
+  static_cast<void>(pass(kStatusReplyWait + added_latency(options_)));
   return statuses_[node] = *parsed;
 }
 
@@ -98,7 +100,8 @@ std::optional<std::string> StatusChecker::error_after(Duration time,
   const Probe probe = [&]() -> std::optional<std::string> {
     for (const NodeIndex node : nodes) {
       asked_last = node;
-      if (auto wrong = find_status_error(status_of(node), names)) return wrong;
+      if (auto wrong = find_status_error(status_of(node), names, probes_are_late(options_)))
+        return wrong;
     }
     return std::nullopt;
   };

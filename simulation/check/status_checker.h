@@ -10,23 +10,25 @@
 #include <vector>
 
 #include "simulation/cluster/machine.h"
+#include "simulation/plan/options.h"
 
 namespace simulation {
 
 // Returns the first error in `status`, a node's answer to GET /status, if there is one. All nodes
 // in `names` must be alive, linked with each other and caught up. The node itself must be ready,
-// unless an operator drained it.
+// unless an operator drained it. If `may_suspect`, a peer may also be under suspicion.
 //
 // Two peers may have the same name: an operator removed the first, and the only disk that recorded
 // the removal was lost.
 [[nodiscard]] std::optional<std::string> find_status_error(std::string_view status,
-                                                           const std::set<std::string>& names);
+                                                           const std::set<std::string>& names,
+                                                           bool may_suspect = false);
 
 class StatusChecker {
  public:
   // `pass` runs the cluster for some time. It returns false if the run has ended.
-  StatusChecker(Machines& machines, std::function<bool(Duration time)> pass)
-      : machines_(machines), pass_(std::move(pass)) {}
+  StatusChecker(Machines& machines, const Options& options, std::function<bool(Duration time)> pass)
+      : machines_(machines), options_(options), pass_(std::move(pass)) {}
 
   // Polls `nodes` until their statuses are correct. Returns the error that remains after `time`.
   [[nodiscard]] std::optional<std::string> error_after(Duration time,
@@ -46,6 +48,7 @@ class StatusChecker {
   [[nodiscard]] bool pass(Duration time);
 
   Machines& machines_;
+  const Options& options_;
   std::function<bool(Duration time)> pass_;
   std::map<NodeIndex, std::string> statuses_;
   Duration passed_{};  // The total time for which this object has run the cluster.

@@ -1,9 +1,12 @@
 #include "simulation/core/virtual_time.h"
 
+#include <re2/re2.h>
+
 #include <array>
 #include <cinttypes>
 #include <cstdio>
 
+#include "crdt/base/duration.h"
 #include "crdt/base/parse_integer.h"
 
 namespace simulation {
@@ -13,9 +16,9 @@ constexpr std::int64_t kSecond = 1'000'000;
 constexpr std::int64_t kMinute = 60 * kSecond;
 constexpr std::size_t kFractionDigits = 6;
 
-std::optional<std::int64_t> count_in(std::string_view digits) {
-  const auto count = crdt::parse_integer<std::int64_t>(digits);
-  return count && *count >= 0 ? count : std::nullopt;
+// An omitted part of a time counts as 0.
+std::int64_t count_in(std::string_view digits) {
+  return crdt::parse_integer<std::int64_t>(digits).value_or(0);
 }
 
 }  // namespace
@@ -29,16 +32,16 @@ std::string to_text(Time time) {
 }
 
 std::optional<Time> parse_time(std::string_view text) {
-  const std::size_t colon = text.find(':');
-  const std::size_t point = text.find('.');
-  if (colon == std::string_view::npos || point == std::string_view::npos || point < colon)
-    return {};
-  const auto minutes = count_in(text.substr(0, colon));
-  const auto seconds = count_in(text.substr(colon + 1, point - colon - 1));
-  const std::string_view fraction = text.substr(point + 1);
-  const auto micros = count_in(fraction);
-  if (!minutes || !seconds || !micros || fraction.size() != kFractionDigits) return {};
-  return Time(*minutes * kMinute + *seconds * kSecond + *micros);
+  static const RE2 kClock(R"((?:(\d{1,4}):)?(\d{1,8}):(\d{1,8})(?:\.(\d{1,6}))?)");
+  static const RE2 kSeconds(R"((\d{1,8})\.(\d{1,6})s)");
+  std::string hours, minutes, seconds, fraction;
+  if (!RE2::FullMatch(text, kClock, &hours, &minutes, &seconds, &fraction) &&
+      !RE2::FullMatch(text, kSeconds, &seconds, &fraction)) {
+    return crdt::parse_duration(text);
+  }
+  fraction.resize(kFractionDigits, '0');
+  return Time((count_in(hours) * 60 + count_in(minutes)) * kMinute + count_in(seconds) * kSecond +
+              count_in(fraction));
 }
 
 }  // namespace simulation

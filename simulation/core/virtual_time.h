@@ -18,7 +18,7 @@ using namespace std::chrono_literals;
 // Formats a time as minutes, seconds and microseconds: "3:07.250000".
 [[nodiscard]] std::string to_text(Time time);
 
-// The inverse of to_text(). Accepts no other format.
+// Reads "3:07.250000", "3:07.25", "3:07", "1:00:00", "1.5s", or a duration such as "1m30s".
 [[nodiscard]] std::optional<Time> parse_time(std::string_view text);
 
 }  // namespace simulation

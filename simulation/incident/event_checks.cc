@@ -4,6 +4,7 @@
 
 #include "simulation/check/task_paths.h"
 #include "simulation/plan/incidents.h"
+#include "slack/domain/incident/model/pages.h"
 
 namespace simulation {
 namespace {
@@ -59,12 +60,14 @@ class EventChecker {
   void fail(Check check, std::string detail) { verdict_.fail({check, std::move(detail)}); }
 
   [[nodiscard]] std::string words(const crdt::RequestId& id) const {
+    if (!evidence_.requests.contains(id)) return "a step of a page";
     const Command& step = evidence_.requests.at(id).step;
     return to_text(step.at) + ' ' + description_of_incident_step(step);
   }
 
   void check_handling(const StoredIncident& incident, const Activity& activity) {
-    coverage_.ran(Check::kEventWasRequested);
+    const bool by_pager = evidence_.handwritten && activity.actor == slack::incident::kPagerActor;
+    if (!coverage_.runs_unless(by_pager, Check::kEventWasRequested)) return;
     const auto request = evidence_.requests.find(activity.request);
     if (request == evidence_.requests.end() || request->second.step.user != activity.actor) {
       return fail(Check::kEventWasRequested, "by " + activity.actor + " in " + incident.key);
@@ -76,6 +79,11 @@ class EventChecker {
       if (event.type == EventType::kMessagePinned) coverage_.reach(CoveragePoint::kMessagePinned);
       // Any change can settle a conflict, and a change to the incident declares it.
       if (event.type == EventType::kConflictSettled || event.type == EventType::kDeclared) continue;
+      if (evidence_.handwritten &&
+          (is_handwritten(request->second.step) || name_of(event.type).starts_with("page."))) {
+        coverage_.excused(Check::kEventsFitTheVerb);
+        continue;
+      }
       if (allowed.empty()) continue;
       coverage_.ran(Check::kEventsFitTheVerb);
       if (allowed.find(name_of(event.type)) != std::string_view::npos) continue;
@@ -95,16 +103,21 @@ class EventChecker {
     }
   }
 
-  // The text of every task and note is unique to one request, or to one playbook.
+  // The text of a generated task or note is unique to one request, or to one playbook. People
+  // may repeat a text in another request.
   void check_creations(const StoredIncident& incident) {
-    std::map<std::string, std::string> ids;
+    std::map<std::pair<crdt::RequestId, std::string>, std::string> ids;
     for (const Activity& activity : incident.handlings) {
+      const auto request = evidence_.requests.find(activity.request);
+      const bool unique =
+          request != evidence_.requests.end() && !is_handwritten(request->second.step);
+      const crdt::RequestId scope = unique ? crdt::RequestId{} : activity.request;
       for (const slack::incident::Event& event : activity.events) {
         const bool is_task = event.type == EventType::kTaskAdded;
         if (!is_task && event.type != EventType::kNoteAdded) continue;
         const std::string& id = is_task ? event.task : event.subject;
         coverage_.ran(Check::kRequestCreatesOneItem);
-        if (ids.try_emplace(event.after, id).first->second == id) continue;
+        if (ids.try_emplace({scope, event.after}, id).first->second == id) continue;
         fail(Check::kRequestCreatesOneItem, '"' + event.after + "\" in " + incident.key);
       }
     }
@@ -184,7 +197,10 @@ class EventChecker {
   void check_channel(const crdt::RequestId& id, const SentRequest& request) {
     if (request.step.text.find("declare --") == std::string::npos) return;
     // The channel's name contains the title, and the title contains the step's key.
-    const std::string key = "-k" + std::to_string(request.step.trigger) + "x-";
+    const std::string word = 'k' + std::to_string(request.step.trigger) + 'x';
+    if (request.step.text.find(word) == std::string::npos)
+      return coverage_.excused(Check::kDeclarationCreatesOneChannel);
+    const std::string key = '-' + word + '-';
     const auto count = std::ranges::count_if(evidence_.created, [&](const CreatedChannel& channel) {
       return channel.name.find(key) != std::string::npos;
     });

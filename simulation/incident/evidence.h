@@ -88,7 +88,8 @@ struct IncidentEvidence {
   // A destroyed store held the only copy of a change to these documents, or of these requests.
   std::set<std::string> lost_documents;
   std::set<crdt::RequestId> lost_requests;
-  bool far_clocks = false;  // A clock may have been years off.
+  bool far_clocks = false;   // A clock may have been years off.
+  bool handwritten = false;  // Some step is_handwritten(), and may have paged or snoozed.
 
   std::vector<StoredIncident> incidents;
   std::map<std::string, StoredPerson> people;

@@ -5,6 +5,7 @@
 
 #include "crdt/document/path.h"
 #include "simulation/check/boards.h"
+#include "simulation/core/node_clock.h"
 #include "simulation/incident/notice_tally.h"
 #include "simulation/plan/incidents.h"
 #include "slack/base/text/ascii.h"
@@ -59,7 +60,9 @@ class MessageChecker {
       for (const StoredIncident* stored : series) {
         const auto incident = stored->state();
         if (!incident.open()) continue;
-        if (is_whole(stored)) {
+        // A generated snooze ends before the audit, but a person's may last for days.
+        const bool snoozed = evidence_.handwritten && incident.snoozed_until > kRunBegins;
+        if (is_whole(stored) && !snoozed) {
           check_reminders(*stored, incident);
         } else {
           coverage_.excused(Check::kRemindersAreDelivered);
@@ -165,18 +168,28 @@ class MessageChecker {
     });
   }
 
+  static bool has_page(const StoredIncident* stored) {
+    return std::ranges::any_of(stored->handlings, [](const slack::incident::Activity& activity) {
+      return std::ranges::count(activity.events, slack::incident::EventType::kPageStarted,
+                                &slack::incident::Event::type) > 0;
+    });
+  }
+
   void check_notices(const Series& series) {
+    // The tally does not predict a page's notices in the channel.
+    const bool paged = evidence_.handwritten && std::ranges::any_of(series, has_page);
     for (const auto& [key, count] : tally_notices(evidence_, series)) {
       const auto kind = static_cast<std::size_t>(key.kind);
       coverage_.add(kNoticeKindPoints.at(kind), count.seen);
       const std::string detail = key.to + " has " + std::to_string(count.seen) + ' ' +
                                  kNoticeKindNames.at(kind) + " about " + key.channel + ' ' +
                                  key.actor + " instead of ";
+      const bool may_exceed =
+          duplicated_.contains(key.to) || (paged && key.kind == NoticeKind::kChange);
       if (key.kind != NoticeKind::kConflict) {  // These have no upper bound.
-        count_cases(Check::kNoExtraNotices, count.seen > count.most && duplicated_.contains(key.to),
-                    count.seen);
+        count_cases(Check::kNoExtraNotices, count.seen > count.most && may_exceed, count.seen);
       }
-      if (count.seen > count.most && !duplicated_.contains(key.to)) {
+      if (count.seen > count.most && !may_exceed) {
         fail(Check::kNoExtraNotices, detail + std::to_string(count.most));
       }
       coverage_.ran(Check::kNoticesAreDelivered, std::min(count.seen, count.least));

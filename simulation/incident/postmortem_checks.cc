@@ -33,7 +33,9 @@ std::optional<Failure> check_postmortems(const IncidentEvidence& evidence, Cover
   for (const StoredIncident& incident : evidence.incidents) {
     const StoredIncident* remaining = remaining_incident(evidence, incident);
     for (const auto& activity : incident.handlings) {
-      const Command& step = evidence.requests.at(activity.request).step;
+      const auto request = evidence.requests.find(activity.request);
+      if (request == evidence.requests.end()) continue;  // A step of a page.
+      const Command& step = request->second.step;
       const auto paragraph = paragraph_of_step(step);
       if (!paragraph || undone.contains(activity.request)) continue;
       if (remaining == nullptr) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "simulation/incident/notice_tally.h"
+#include "simulation/plan/incidents.h"
 #include "slack/base/text/calendar.h"
 #include "slack/domain/incident/render/moments.h"
 
@@ -55,11 +56,15 @@ class RecordChecker {
     if (has_event(later, EventType::kWithdrawn)) return;
     for (const StoredIncident* changed : {&earlier, &later}) {
       for (const Activity& activity : changed->history) {
-        const std::string& text = evidence_.requests.at(activity.request).step.text;
+        const auto request = evidence_.requests.find(activity.request);
+        if (request == evidence_.requests.end()) continue;  // A step of a page.
+        const std::string& text = request->second.step.text;
         const bool typed = text.starts_with("/ir ") || text.starts_with("@app ");
         const bool may_reach_back = has_text(text, " previous ") || text.ends_with(" undo");
         if (!typed || may_reach_back || !follows_declaration(activity, later)) continue;
-        coverage_.ran(Check::kCommandChangesCurrentIncident);
+        if (!coverage_.runs_unless(is_handwritten(request->second.step),
+                                   Check::kCommandChangesCurrentIncident))
+          continue;
         if (changed == &earlier)
           fail(Check::kCommandChangesCurrentIncident, text + " in " + earlier.key);
       }

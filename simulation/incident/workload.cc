@@ -2,11 +2,13 @@
 
 #include <algorithm>
 #include <nlohmann/json.hpp>
+#include <stdexcept>
 
 #include "crdt/types/idempotency.h"
 #include "simulation/check/boards.h"
 #include "simulation/incident/notice_tally.h"
 #include "simulation/incident/slack_requests.h"
+#include "simulation/plan/commands.h"
 #include "simulation/plan/incidents.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/domain/incident/model/notice_record.h"
@@ -62,6 +64,7 @@ void IncidentWorkload::schedule() {
                         .real_name = "Responder " + std::to_string(i + 1),
                         .time_zone = "Etc/GMT+" + std::to_string(i + 1)});
   }
+  observed_.handwritten = std::ranges::any_of(plan_.incidents, is_handwritten);
   observed_.far_clocks = plan_.options.faults.contains(FaultKind::kFarClock);
   for (std::uint64_t i = 0; i < plan_.options.incidents; ++i) {
     const std::string channel = incident_channel(i);
@@ -104,7 +107,7 @@ void IncidentWorkload::perform(const Command& step) {
   const crdt::RequestId id = request_id_in(body);
   const Parcel parcel{&step, id, signer_.sign_body(std::move(body), now())};
   observed_.requests.emplace(id, SentRequest{step});
-  if (has_text(step.text, "declare ")) {
+  if (has_text(step.text, "declare ") || is_handwritten(step)) {
     keys_.insert(slack::incident::ChannelId::placeholder(slack_.setup().team, id).incident_key());
   }
   open_ += 1 + step.duplicates.size();
@@ -117,10 +120,8 @@ void IncidentWorkload::perform(const Command& step) {
 std::string IncidentWorkload::act(const Command& step) {
   const std::size_t space = std::min(step.text.find(' '), step.text.size());
   const std::string how = step.text.substr(0, space);
-  std::string rest = step.text.substr(std::min(space + 1, step.text.size()));
-  for (auto at = rest.find("\\n"); at != std::string::npos; at = rest.find("\\n")) {
-    rest.replace(at, 2, "\n");
-  }
+  const std::string rest =
+      with_line_breaks(step.text.substr(std::min(space + 1, step.text.size())));
   if (how == "/ir") return slack_.client().command(now(), step.user, "/ir " + rest, step.channel);
   if (how == "@app") {
     const std::string text = std::string("<@") + slack::fake::kBotUserId + "> " + rest;
@@ -153,10 +154,11 @@ void IncidentWorkload::deliver(const Parcel& parcel, const Delivery& delivery,
   const NodeIndex node = cluster_.placement().route(delivery.node);
   note_delivery(parcel.id, node);
   on_sent_(parcel.id, std::stoll(sent.timestamp));
-  const auto finish = [this, parcel, attempt, over = std::make_shared<bool>()](
+  const auto finish = [this, parcel, attempt, node, over = std::make_shared<bool>()](
                           const std::optional<node::HttpReply>& reply) {
     if (std::exchange(*over, true)) return;
     const bool accepted = reply && accept(parcel, *reply);
+    if (accepted && observed_.handwritten) note_stored(parcel.id, node);
     if (accepted || !attempt || *attempt + 1 == parcel.step->attempts.size()) {
       --open_;
       return;
@@ -196,7 +198,8 @@ bool IncidentWorkload::accept(const Parcel& parcel, const node::HttpReply& reply
   if (answer == slack::fake::Answer::kRefused) return false;
   const Command& step = *parcel.step;
   // The response to an event has no body, but adding a task always changes something.
-  if (answer == slack::fake::Answer::kChanged || step.text.starts_with("@app add ") ||
+  if (answer == slack::fake::Answer::kChanged ||
+      (step.text.starts_with("@app add ") && !is_handwritten(step)) ||
       has_text(reply.body, slack::chat::kDeclaredElsewherePhrase)) {
     observed_.requests.at(parcel.id).acknowledged = true;
   }
@@ -204,6 +207,24 @@ bool IncidentWorkload::accept(const Parcel& parcel, const node::HttpReply& reply
     static_cast<void>(slack_.responses().show_reply(now(), step.user, step.channel, reply.body));
   }
   return true;
+}
+
+void IncidentWorkload::note_stored(const crdt::RequestId& id, NodeIndex node) {
+  if (!cluster_.machine(node).running()) return;
+  try {
+    for (const std::string& key : keys_) {
+      for (const auto& activity : stored_incident(cluster_.machine(node).store(), key).handlings) {
+        if (activity.request == id) observed_.requests.at(id).acknowledged = true;
+      }
+    }
+  } catch (const std::runtime_error&) {
+    return;  // A fault has made the store unreadable, so only the reply counts.
+  }
+}
+
+std::uint64_t IncidentWorkload::acknowledged() const {
+  return static_cast<std::uint64_t>(std::ranges::count_if(
+      observed_.requests, [](const auto& request) { return request.second.acknowledged; }));
 }
 
 void IncidentWorkload::note_call(NodeIndex from, const node::ApiCall& call, bool refused) {

@@ -32,6 +32,7 @@ class IncidentWorkload {
 
   [[nodiscard]] bool enabled() const { return plan_.options.incidents > 0; }
   [[nodiscard]] bool idle() const { return open_ == 0; }
+  [[nodiscard]] std::uint64_t acknowledged() const;
   // Returns what was observed, with the current state of Slack and of the node's store.
   [[nodiscard]] IncidentEvidence evidence(NodeIndex node);
 
@@ -52,6 +53,8 @@ class IncidentWorkload {
   void note_delivery(const crdt::RequestId& id, NodeIndex node);
   // Returns whether the response ends the retries.
   bool accept(const Parcel& parcel, const node::HttpReply& reply);
+  // Counts an answered request as acknowledged if the node has stored its events.
+  void note_stored(const crdt::RequestId& id, NodeIndex node);
   void note_call(NodeIndex from, const node::ApiCall& call, bool refused);
   void note_result(const ExecutedCall& executed);
 

@@ -114,6 +114,7 @@ void Nemesis::heal() {
   network_.heal();
   nodes_.heal();
   for (const Fault& fault : permanent_faults_) {
+    ++injected_;
     broken_.insert(fault.nodes.begin(), fault.nodes.end());
     // Links are redialled within two seconds, and a scan follows at once.
     const bool sending = fault.amount % kBrokenModes == kBrokenGoneWhileSending;

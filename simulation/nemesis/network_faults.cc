@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "simulation/plan/written_faults.h"
+
 namespace simulation {
 namespace {
 
@@ -25,10 +27,11 @@ NetworkFaults::Pairs NetworkFaults::across(const std::set<NodeIndex>& side) cons
 }
 
 // Arranges the nodes in a ring. Returns the pairs to cut so that each node reaches only a majority
-// around it.
-NetworkFaults::Pairs NetworkFaults::ring_gaps() const {
+// around it. If `narrow`, that is the smallest one. Otherwise a ring of five has no gaps.
+NetworkFaults::Pairs NetworkFaults::ring_gaps(bool narrow) const {
   const std::size_t nodes = cluster_.size();
-  const std::size_t reach = nodes / 4 + (nodes > 2 ? 1 : 0) - (nodes > 3 && nodes % 4 == 0 ? 1 : 0);
+  const std::size_t wide = nodes / 4 + (nodes > 2 ? 1 : 0) - (nodes > 3 && nodes % 4 == 0 ? 1 : 0);
+  const std::size_t reach = narrow ? (nodes / 2 + 1) / 2 : wide;
   Pairs pairs;
   for (NodeIndex a = 0; a < nodes; ++a) {
     for (NodeIndex b = 0; b < nodes; ++b) {
@@ -54,7 +57,7 @@ void NetworkFaults::begin_partition(const Fault& fault) {
       break;
     }
     case FaultKind::kRing:
-      pairs = ring_gaps();
+      pairs = ring_gaps(fault.amount == kFullEffect);
       break;
     case FaultKind::kFlapping:
       return flap(pairs, scheduler_.now() + fault.lasts,

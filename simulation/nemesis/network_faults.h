@@ -36,7 +36,7 @@ class NetworkFaults {
   using Pairs = std::vector<std::pair<NodeIndex, NodeIndex>>;
 
   [[nodiscard]] Pairs across(const std::set<NodeIndex>& side) const;
-  [[nodiscard]] Pairs ring_gaps() const;
+  [[nodiscard]] Pairs ring_gaps(bool narrow) const;
   void cut(const Pairs& pairs, Duration lasts, bool reset);
   void flap(const Pairs& pairs, Time until, Duration period);
   void swizzle(const Fault& fault);

@@ -4,6 +4,7 @@
 #include <array>
 
 #include "crdt/base/check.h"
+#include "simulation/plan/written_faults.h"
 
 namespace simulation {
 namespace {
@@ -58,6 +59,7 @@ void NodeFaults::restart_unnoticed(NodeIndex node) {
 // commit's effects.
 void NodeFaults::crash(const Fault& fault, NodeIndex node) {
   if (!process_of(node).running()) return;
+  if (fault.amount == kFullEffect) return take_down(node, CrashKind::kProcess, fault.lasts);
   const std::uint64_t count = 1 + fault.salt % kOperationsMax;
   const Duration down = std::max(fault.lasts / 4, kDownMin);
   if (corrupted_.contains(node)) return take_down(node, CrashKind::kProcess, down);

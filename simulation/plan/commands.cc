@@ -1,10 +1,14 @@
 #include "simulation/plan/commands.h"
 
+#include <re2/re2.h>
+
 #include <algorithm>
 #include <array>
 #include <map>
 
+#include "simulation/core/line_fields.h"
 #include "simulation/core/random_stream.h"
+#include "slack/base/text/ascii.h"
 #include "slack/fake/workspace.h"
 
 namespace simulation {
@@ -163,6 +167,26 @@ class CommandPlanner {
 
 std::vector<Command> draw_commands(const Options& options) {
   return CommandPlanner(options).draw();
+}
+
+bool is_predictable(const Command& command) {
+  static const RE2 kForms(
+      R"(|list( all)?|(done|reopen|cancel|take|drop) \d+[a-z]?|\d+:( [[:alnum:]]+)+|)"
+      R"((add( [[:alnum:]]+)+( <@U\d+>)?|\d+[a-z]?( -?<@U\d+>)?))"
+      R"(( !(red|yellow|green|assigned|done|canceled))?)");
+  return RE2::FullMatch(command.text, kForms);
+}
+
+std::string_view without_slash_command(std::string_view text) {
+  for (auto rest = text; slack::equal_ignoring_case(take_word(rest), "/ir");) text = rest;
+  return text;
+}
+
+std::string with_line_breaks(std::string text) {
+  for (auto at = text.find("\\n"); at != std::string::npos; at = text.find("\\n", at)) {
+    text.replace(at, 2, "\n");
+  }
+  return text;
 }
 
 }  // namespace simulation

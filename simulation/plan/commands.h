@@ -5,6 +5,8 @@
 // change one task within a second on different peers.
 #pragma once
 
+#include <string>
+#include <string_view>
 #include <vector>
 
 #include "simulation/plan/plan.h"
@@ -12,5 +14,13 @@
 namespace simulation {
 
 [[nodiscard]] std::vector<Command> draw_commands(const Options& options);
+
+// Whether the checkers can predict what the command writes. That holds for every generated command.
+[[nodiscard]] bool is_predictable(const Command& command);
+
+// Returns "done 3" for "/ir done 3" and for "done 3".
+[[nodiscard]] std::string_view without_slash_command(std::string_view text);
+// Replaces each "\n" in a step's text with a line break.
+[[nodiscard]] std::string with_line_breaks(std::string text);
 
 }  // namespace simulation

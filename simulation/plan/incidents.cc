@@ -1,9 +1,13 @@
 #include "simulation/plan/incidents.h"
 
+#include <re2/re2.h>
+
 #include <algorithm>
 #include <map>
 
+#include "simulation/core/line_fields.h"
 #include "simulation/core/random_stream.h"
+#include "simulation/plan/commands.h"
 #include "slack/fake/workspace.h"
 
 namespace simulation {
@@ -205,7 +209,23 @@ std::vector<Command> draw_incident_steps(const Options& options) {
 
 std::span<const IncidentVerb> incident_verbs() { return kIncidentVerbs; }
 
+bool is_handwritten(const Command& step) {
+  static const RE2 kGenerated([] {
+    std::string forms;
+    for (const IncidentVerb& verb : kIncidentVerbs) {
+      forms.append(forms.empty() ? "" : "|").append(RE2::QuoteMeta(verb.pattern));
+    }
+    RE2::GlobalReplace(&forms, R"(\\\{key\\\})", "k[0-9]+x");
+    RE2::GlobalReplace(&forms, R"(\\\{task\\\})", "[1-4]");
+    RE2::GlobalReplace(&forms, R"(\\\{user\\\})", "<@UI[1-4]>");
+    return "(/ir |@app )?(" + forms + ')';
+  }());
+  return !RE2::FullMatch(step.text, kGenerated);
+}
+
 const IncidentVerb& verb_of_step(const Command& step) {
+  static constexpr IncidentVerb kHandwritten{};
+  if (is_handwritten(step)) return kHandwritten;
   std::string_view text = step.text;
   if (text.starts_with("/ir ") || text.starts_with("@app ")) text.remove_prefix(text.find(' ') + 1);
   // Several verbs can share a prefix. The first of them allows the events of all.
@@ -214,9 +234,7 @@ const IncidentVerb& verb_of_step(const Command& step) {
     const bool longer = verb.prefix().size() > best->prefix().size();
     if (longer && text.starts_with(verb.prefix())) best = &verb;
   }
-  static constexpr IncidentVerb kHandwritten{};
-  const bool numbered = !text.empty() && text.front() >= '1' && text.front() <= '9';
-  return best->prefix().empty() && !numbered ? kHandwritten : *best;
+  return *best;
 }
 
 std::optional<SectionParagraph> paragraph_of_step(const Command& step) {
@@ -229,6 +247,21 @@ std::optional<SectionParagraph> paragraph_of_step(const Command& step) {
 std::string responder(std::uint64_t index) { return "UI" + std::to_string(index + 1); }
 
 std::string incident_channel(std::uint64_t index) { return "CI" + std::to_string(index + 1); }
+
+bool has_incident_channel(const Options& options, std::string_view channel) {
+  for (std::uint64_t i = 0; i < options.incidents; ++i) {
+    if (channel == incident_channel(i)) return true;
+  }
+  return options.incidents > 0 && channel.starts_with("CNEW");
+}
+
+std::string incident_step_text(std::string_view written) {
+  static const RE2 kOtherForms(R"((@app|press|press-dm)(\s.*)?|(un)?pin\s+\S+)");
+  if (!RE2::FullMatch(written, kOtherForms))
+    return "/ir " + std::string(without_slash_command(written));
+  const std::string how(take_word(written));
+  return how + ' ' + std::string(written);
+}
 
 bool is_of_incident_workload(std::string_view name) {
   name.remove_prefix(name.rfind('/') + 1);  // Removes nothing if there is no slash.

@@ -44,7 +44,9 @@ struct IncidentVerb {
   [[nodiscard]] std::string_view prefix() const { return pattern.substr(0, pattern.find('{')); }
 };
 [[nodiscard]] std::span<const IncidentVerb> incident_verbs();
-// Returns the verb with the longest matching prefix.
+// Whether the step fits no verb's pattern, so that the checkers cannot predict its events.
+[[nodiscard]] bool is_handwritten(const Command& step);
+// Returns the verb with the longest matching prefix. A handwritten step may cause any event.
 [[nodiscard]] const IncidentVerb& verb_of_step(const Command& step);
 
 struct SectionParagraph {
@@ -57,8 +59,13 @@ struct SectionParagraph {
 // "UI1" and "CI1" for index 0.
 [[nodiscard]] std::string responder(std::uint64_t index);
 [[nodiscard]] std::string incident_channel(std::uint64_t index);
+// Whether a run with these options has the channel, or may create it.
+[[nodiscard]] bool has_incident_channel(const Options& options, std::string_view channel);
 // Whether a channel id or a document key belongs to this workload.
 [[nodiscard]] bool is_of_incident_workload(std::string_view name);
+
+// Returns the text in one of the forms above. Text in no such form is a slash command.
+[[nodiscard]] std::string incident_step_text(std::string_view written);
 
 [[nodiscard]] std::string description_of_incident_step(const Command& step);
 

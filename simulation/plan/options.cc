@@ -4,7 +4,9 @@
 #include <functional>
 #include <sstream>
 
+#include "crdt/base/duration.h"
 #include "crdt/base/parse_integer.h"
+#include "gossip/swim/membership.h"
 #include "simulation/core/random_stream.h"
 
 namespace simulation {
@@ -127,6 +129,15 @@ void for_each_option(Subject& options, Field field) {
   duration("token_lifetime_us", options.token_lifetime);
 }
 
+// An option in microseconds also takes a time such as "30s".
+std::optional<std::uint64_t> parse_option_value(std::string_view name, std::string_view text) {
+  const auto number = crdt::parse_integer<std::uint64_t>(text);
+  if (!name.ends_with("_us")) return number;
+  if (number) return std::min<std::uint64_t>(*number, Duration(crdt::kDurationMax).count());
+  const auto time = parse_time(text);
+  return time ? std::optional<std::uint64_t>(time->count()) : std::nullopt;
+}
+
 bool in_range(const Options& options) {
   const bool valid_members = options.members == 0 || options.members >= kMembersMin;
   if (options.webhooks > kWebhooksMax || options.status_updates > kStatusUpdatesMax) return false;
@@ -144,6 +155,15 @@ bool in_range(const Options& options) {
 }
 
 }  // namespace
+
+Duration slow_round_trip(const Options& options) {
+  return 2 * options.delay_min + 4 * options.delay_mean;
+}
+
+void prepare_for_vm_rollbacks(Options& options) {
+  options.scrub_after = std::min<Duration>(options.scrub_after, 30s);
+  options.anti_entropy_every = std::min<Duration>(options.anti_entropy_every, 1min);
+}
 
 Duration redelivery_delay_max(const Options& options) {
   constexpr Duration kSlackGivesUp = 6min;
@@ -255,7 +275,7 @@ void add_rare_faults(Options& options) {
 Options draw_options(const Options& asked, bool exactly) {
   RandomStream random(asked.seed, "options");
   Options options = asked;
-  options.delay_min = random.between(50us, 2ms);
+  options.delay_min = random.between(50us, kDrawnDelayMinMax);
   options.delay_mean =
       random.chance(1, 4) ? random.between(20ms, 80ms) : random.between(200us, 10ms);
   options.commit_mean = random.between(50us, 2ms);
@@ -291,11 +311,7 @@ Options draw_options(const Options& asked, bool exactly) {
     leave_out_losses(options.faults);
   draw_members(options, exactly);
   if (asked.faults == default_faults() && !exactly) add_rare_faults(options);
-  // If the node's peers do not notice a VM rollback, only anti-entropy finds the reused dots.
-  if (std::ranges::any_of(options.faults, restores_memory)) {
-    options.scrub_after = 30s;
-    options.anti_entropy_every = 1min;
-  }
+  if (std::ranges::any_of(options.faults, restores_memory)) prepare_for_vm_rollbacks(options);
   return options;
 }
 
@@ -327,7 +343,7 @@ crdt::Result<Options> parse_options(std::string_view line) {
       options.store = *store;
       continue;
     }
-    const auto number = crdt::parse_integer<std::uint64_t>(text);
+    const auto number = parse_option_value(name, text);
     bool known = false;
     if (number) {
       for_each_option(options, [&](std::string_view field, std::uint64_t& value) {
@@ -338,6 +354,14 @@ crdt::Result<Options> parse_options(std::string_view line) {
     if (!known) return crdt::Error("\"" + word + "\" must be a known option with a valid value");
   }
   if (!in_range(options)) return crdt::Error("an option of the run is out of range");
+  // The tree overlay does not settle while probes need more than half a period.
+  const auto limit = gossip::Membership::kPeriod / (options.sparse() ? 2 : 1);
+  if (options.nodes > 1 && slow_round_trip(options) >= limit) {
+    return crdt::Error("the links are too slow: a peer must answer a probe within " +
+                       std::to_string(limit.count()) +
+                       " ms, so delay_min_us plus twice delay_mean_us must be below " +
+                       std::to_string(Duration(limit / 2).count()));
+  }
   return options;
 }
 

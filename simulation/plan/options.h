@@ -169,6 +169,14 @@ inline constexpr std::uint64_t kModelNamesMax = 32;   // A cluster runs no more 
 inline constexpr std::uint64_t kAlertGroupsMax = 20;  // With more, nearly all are capped.
 inline constexpr std::uint64_t kPagesPerMinuteMax = 20;
 inline constexpr Duration kLengthMax = 24h;
+inline constexpr Duration kDrawnDelayMinMax = 2ms;  // The largest delay_min that a seed selects.
+
+// A round trip that nine in ten do not exceed.
+[[nodiscard]] Duration slow_round_trip(const Options& options);
+
+// If a node's peers do not notice a VM rollback, only anti-entropy finds the reused dots. This
+// makes it run often enough.
+void prepare_for_vm_rollbacks(Options& options);
 
 // Returns the longest delay of a retry or duplicate. It must be shorter than the retention, which
 // can be minutes here. In production, records are kept for at least a day, and Slack gives up

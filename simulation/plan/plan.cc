@@ -177,6 +177,17 @@ std::string description_of(const Command& command) {
   return text;
 }
 
+std::size_t command_count(const Plan& plan) {
+  std::size_t count = plan.commands.size() + plan.incidents.size() + plan.operator_steps.size() +
+                      plan.models.size();
+  for (const PersonaStep& step : plan.personas) count += info_of(step.action).is_request ? 1 : 0;
+  for (const AlertStep& step : plan.alerts) count += step.action != AlertAction::kDeliver ? 1 : 0;
+  for (const PagingStep& step : plan.paging) {
+    count += step.action >= PagingAction::kAnswer && !is_provider_fault(step.action) ? 1 : 0;
+  }
+  return count;
+}
+
 std::size_t events_of(const Plan& plan) {
   std::size_t events = 0;
   for_each_step_list([&](auto list) { events += (plan.*list).size(); });

@@ -251,6 +251,8 @@ void for_each_step_list(Visit visit) {
 [[nodiscard]] std::string to_text(const Plan& plan);
 [[nodiscard]] crdt::Result<Plan> parse_plan(std::string_view text);
 
+// Counts the steps in which a user or an operator asks Muster for something.
+[[nodiscard]] std::size_t command_count(const Plan& plan);
 // Counts the commands, duplicates, operator steps, workload steps and faults.
 [[nodiscard]] std::size_t events_of(const Plan& plan);
 

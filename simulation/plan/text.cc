@@ -10,8 +10,10 @@
 //   0:23.000000 incident trigger=1 user=UI1 channel=CI1 to=a doubles=b@0:01.000000 text=/ir sev 1
 //   0:24.000000 model apply name=m1 to=a,b text={"events":"*","aggregate":"count"}
 //
-// '*' marks a delivery that is signed again, and '@' gives a delivery's delay. Lines that start
-// with '#' are comments. The fields trigger, doubles, amount and salt are optional.
+// '*' marks a delivery that is signed again, and '@' gives a delivery's delay. '#' begins a
+// comment. The fields trigger, doubles, amount and salt are optional.
+#include <re2/re2.h>
+
 #include <algorithm>
 #include <map>
 #include <nlohmann/json.hpp>
@@ -19,20 +21,21 @@
 #include <set>
 
 #include "crdt/base/parse_integer.h"
+#include "simulation/core/line_fields.h"
 #include "simulation/plan/alerts.h"
+#include "simulation/plan/commands.h"
 #include "simulation/plan/incidents.h"
 #include "simulation/plan/models.h"
 #include "simulation/plan/paging.h"
 #include "simulation/plan/personas.h"
 #include "simulation/plan/plan.h"
+#include "simulation/plan/written_faults.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/fake/workspace.h"
 
 namespace simulation {
 namespace {
 
-constexpr std::string_view kOptions = "options ";
-constexpr std::string_view kText = "text=";
 constexpr Duration kStepsAfterHealing = 1min;  // Steps may come this long after healing.
 
 std::string text_of(const Delivery& delivery) {
@@ -126,26 +129,11 @@ std::optional<std::vector<Delivery>> parse_deliveries(std::string_view text, std
   return deliveries;
 }
 
-using Fields = std::map<std::string_view, std::string_view>;
-
-Fields parse_fields(std::string_view line) {
-  Fields fields;
-  while (!line.empty()) {
-    if (line.starts_with(kText)) {
-      fields["text"] = line.substr(kText.size());
-      return fields;
-    }
-    std::string_view value = take(line, ' ');
-    const std::string_view name = take(value, '=');
-    fields[name] = value;
-  }
-  return fields;
-}
-
 // Reads the fields of one line, each once. It reports the first error.
 class Reader {
  public:
-  Reader(std::string_view line, std::uint64_t nodes) : fields_(parse_fields(line)), nodes_(nodes) {}
+  Reader(std::string_view line, std::uint64_t nodes)
+      : fields_(parse_line_fields(line)), nodes_(nodes) {}
 
   [[nodiscard]] bool has(std::string_view name) const { return fields_.contains(name); }
 
@@ -172,7 +160,7 @@ class Reader {
   Time time(std::string_view name) {
     const std::string_view text = take(name);
     const auto time = parse_time(text);
-    if (!time) fail("must be a time such as 0:20.000000", name, text);
+    if (!time) fail("must be a time such as 20s or 0:20", name, text);
     return time.value_or(Time{});
   }
 
@@ -206,7 +194,7 @@ class Reader {
   }
 
  private:
-  Fields fields_;
+  LineFields fields_;
   std::uint64_t nodes_;
   std::string error_;
 };
@@ -228,7 +216,7 @@ crdt::Result<void> parse_command(Time at, std::string_view line, bool pressed, P
   command.channel = in.take("channel");
   command.attempts = in.deliveries("to");
   if (in.has("doubles")) command.duplicates = in.deliveries("doubles");
-  command.text = in.take("text");
+  command.text = without_slash_command(in.take("text"));
   if (!is_channel(command.channel, plan.options)) {
     in.fail("must be a channel of this run, from C1 to C" + std::to_string(plan.options.channels),
             "channel", command.channel);
@@ -249,10 +237,10 @@ crdt::Result<void> parse_incident_step(Time at, std::string_view line, Plan& pla
                in.number("trigger", plan.incidents.size() + 1),
                std::string(in.take("user")),
                std::string(in.take("channel")),
-               std::string(in.take("text")),
+               incident_step_text(in.take("text")),
                in.deliveries("to")};
   if (in.has("doubles")) step.duplicates = in.deliveries("doubles");
-  if (plan.options.incidents == 0 || !is_of_incident_workload(step.channel)) {
+  if (!has_incident_channel(plan.options, step.channel)) {
     in.fail("is unknown: the option incidents=N adds CI1 to CIN", "channel", step.channel);
   }
   bool known = false;
@@ -265,22 +253,36 @@ crdt::Result<void> parse_incident_step(Time at, std::string_view line, Plan& pla
   return in.end();
 }
 
-crdt::Result<void> parse_fault(Time at, std::string_view line, Plan& plan) {
-  const std::string_view name = take(line, ' ');
+struct ParseState {
+  std::size_t line = 0;
+  std::set<std::uint64_t> triggers;
+  std::map<std::size_t, std::size_t> written_faults;  // By line: an index into Plan::faults.
+};
+
+crdt::Result<void> parse_fault(Time at, std::string_view line, Plan& plan, ParseState& state) {
+  const std::string_view name = take_word(line);
   const auto info = std::find_if(all_faults().begin(), all_faults().end(),
                                  [&](const FaultInfo& known) { return known.name == name; });
   if (info == all_faults().end()) {
     return crdt::Error("there is no fault called \"" + std::string(name) + "\"");
   }
   Reader in(line, plan.options.nodes);
-  Fault fault{info->kind,          at, in.time("for"), in.nodes("nodes"), in.number("amount", 0),
-              in.number("salt", 0)};
+  if (!in.has("amount") || !in.has("salt")) state.written_faults[state.line] = plan.faults.size();
+  Fault fault{info->kind, at};
+  if (in.has("for") || has_length(fault.kind)) fault.lasts = in.time("for");
+  if (in.has("nodes") || !affects_all_nodes(fault.kind)) {
+    fault.nodes = in.nodes("nodes");
+  } else {
+    for (NodeIndex node = 0; node < plan.options.nodes; ++node) fault.nodes.push_back(node);
+  }
+  fault.amount = in.number("amount", default_amount(fault.kind));
+  fault.salt = in.number("salt", default_salt(fault, plan.options));
   plan.faults.push_back(std::move(fault));
   return in.end();
 }
 
 crdt::Result<void> parse_operator_step(Time at, std::string_view line, Plan& plan) {
-  const std::string_view name = take(line, ' ');
+  const std::string_view name = take_word(line);
   const auto info =
       std::find_if(all_operator_actions().begin(), all_operator_actions().end(),
                    [&](const OperatorActionInfo& known) { return known.name == name; });
@@ -299,7 +301,7 @@ crdt::Result<void> parse_operator_step(Time at, std::string_view line, Plan& pla
 }
 
 crdt::Result<void> parse_persona_step(Time at, std::string_view line, Plan& plan) {
-  const std::string_view name = take(line, ' ');
+  const std::string_view name = take_word(line);
   const auto actions = all_persona_actions();
   const auto info = std::find_if(actions.begin(), actions.end(),
                                  [&](const auto& known) { return known.name == name; });
@@ -327,7 +329,7 @@ crdt::Result<void> parse_persona_step(Time at, std::string_view line, Plan& plan
 
 crdt::Result<void> parse_model_step(Time at, std::string_view line, Plan& plan) {
   if (plan.options.models == 0) return crdt::Error("a model step needs the option models=1");
-  const std::string_view name = take(line, ' ');
+  const std::string_view name = take_word(line);
   const auto* action = std::ranges::find(kModelActionNames, name);
   if (action == kModelActionNames.end()) {
     return crdt::Error("there is no model step called \"" + std::string(name) + "\"");
@@ -346,7 +348,7 @@ crdt::Result<void> parse_model_step(Time at, std::string_view line, Plan& plan) 
 
 crdt::Result<void> parse_alert_step(Time at, std::string_view line, Plan& plan) {
   if (plan.options.alerts == 0) return crdt::Error("an alert step needs the option alerts=1");
-  const std::string_view name = take(line, ' ');
+  const std::string_view name = take_word(line);
   const auto* action = std::ranges::find(kAlertActionNames, name);
   if (action == kAlertActionNames.end()) {
     return crdt::Error("there is no alert step called \"" + std::string(name) + "\"");
@@ -364,7 +366,7 @@ crdt::Result<void> parse_alert_step(Time at, std::string_view line, Plan& plan) 
 
 crdt::Result<void> parse_paging_step(Time at, std::string_view line, Plan& plan) {
   if (plan.options.pages == 0) return crdt::Error("a paging step needs the option pages=1");
-  const std::string_view name = take(line, ' ');
+  const std::string_view name = take_word(line);
   const auto* action = std::ranges::find(kPagingActionNames, name);
   if (action == kPagingActionNames.end()) {
     return crdt::Error("there is no paging step called \"" + std::string(name) + "\"");
@@ -380,6 +382,9 @@ crdt::Result<void> parse_paging_step(Time at, std::string_view line, Plan& plan)
   while (!zones.empty()) step.zones.emplace_back(take(zones, ','));
   if (planned || step.action == PagingAction::kSnooze || is_provider_fault(step.action))
     step.lasts = in.time("for");
+  if (is_provider_fault(step.action) && (step.lasts == 0us || at >= plan.options.length)) {
+    in.fail("must be above 0, and begin before the plan's end", "for", to_text(step.lasts));
+  }
   if (planned && in.has("in")) step.delay = in.time("in");
   if (in.has("team")) step.team = in.take("team");
   if (in.has("person")) step.person = in.take("person");
@@ -391,12 +396,11 @@ crdt::Result<void> parse_paging_step(Time at, std::string_view line, Plan& plan)
   return in.end();
 }
 
-crdt::Result<void> parse_line(std::string_view line, Plan& plan,
-                              std::set<std::uint64_t>& triggers) {
-  const std::string_view time = take(line, ' ');
+crdt::Result<void> parse_line(std::string_view line, Plan& plan, ParseState& state) {
+  const std::string_view time = take_word(line);
   const auto at = parse_time(time);
-  if (!at) return crdt::Error("\"" + std::string(time) + "\" must be a time such as 0:20.000000");
-  const std::string_view kind = take(line, ' ');
+  if (!at) return crdt::Error("\"" + std::string(time) + "\" must be a time such as 20s or 0:20");
+  const std::string_view kind = take_word(line);
   const Time over =
       plan.options.length + (kind == "fault" || kind == "persona" ? 0s : kStepsAfterHealing);
   if (*at > over) {
@@ -404,9 +408,9 @@ crdt::Result<void> parse_line(std::string_view line, Plan& plan,
                        ", as its options say (length_us)");
   }
   if (kind == "command" || kind == "press") {
-    return parse_command(*at, line, kind == "press", plan, triggers);
+    return parse_command(*at, line, kind == "press", plan, state.triggers);
   }
-  if (kind == "fault") return parse_fault(*at, line, plan);
+  if (kind == "fault") return parse_fault(*at, line, plan, state);
   if (kind == "incident") return parse_incident_step(*at, line, plan);
   if (kind == "model") return parse_model_step(*at, line, plan);
   if (kind == "alert") return parse_alert_step(*at, line, plan);
@@ -437,37 +441,44 @@ std::string to_text(const Plan& plan) {
   for (const PagingStep& step : plan.paging) lines.emplace_back(step.at, line_of(step));
   std::stable_sort(lines.begin(), lines.end(),
                    [](const auto& a, const auto& b) { return a.first < b.first; });
-  std::string text = std::string(kOptions) + to_text(plan.options) + "\n";
+  std::string text = "options " + to_text(plan.options) + "\n";
   for (const auto& [at, line] : lines) text += line + "\n";
   return text;
 }
 
 crdt::Result<Plan> parse_plan(std::string_view text) {
   Plan plan;
-  std::size_t number = 0;
+  ParseState state;
   bool has_options = false;
-  std::set<std::uint64_t> triggers;
+  const auto in_line = [](std::size_t number, const crdt::Error& error) {
+    return crdt::Error("line " + std::to_string(number) + ": " + error.message);
+  };
   if (text.starts_with("\xEF\xBB\xBF")) text.remove_prefix(3);  // A byte order mark.
+  if (text.find('\0') != text.npos) return crdt::Error("a plan must be saved as UTF-8 text");
+  const char line_end = text.find('\n') == text.npos ? '\r' : '\n';
   while (!text.empty()) {
-    std::string_view line = take(text, '\n');
-    if (line.ends_with('\r')) line.remove_suffix(1);
-    ++number;
-    if (line.empty() || line.starts_with('#')) continue;
-    if (!has_options && line.starts_with(kOptions)) {
-      auto options = parse_options(line.substr(kOptions.size()));
-      if (!options) {
-        return crdt::Error("line " + std::to_string(number) + ": " + options.error().message);
-      }
-      plan.options = std::move(*options);
-      has_options = true;
+    std::string written(take(text, line_end));
+    static const RE2 kNoBreakSpace("\xC2\xA0");  // Text copied from a web page has them.
+    RE2::GlobalReplace(&written, kNoBreakSpace, " ");
+    std::string_view line = without_comment(written);
+    ++state.line;
+    if (line.empty()) continue;
+    if (has_options) {
+      const auto read = parse_line(line, plan, state);
+      if (!read) return in_line(state.line, read.error());
       continue;
     }
-    if (!has_options) break;
-    if (const auto read = parse_line(line, plan, triggers); !read) {
-      return crdt::Error("line " + std::to_string(number) + ": " + read.error().message);
-    }
+    if (take_word(line) != "options") break;
+    auto options = parse_options(line);
+    if (!options) return in_line(state.line, options.error());
+    plan.options = std::move(*options);
+    has_options = true;
   }
   if (!has_options) return crdt::Error("a plan begins with a line of options");
+  for (const auto& [line, index] : state.written_faults) {
+    const auto admitted = admit_written_fault(plan, index);
+    if (!admitted) return in_line(line, admitted.error());
+  }
   return plan;
 }
 

@@ -155,6 +155,8 @@ void RecoveryChecker::check_quiescence() {
 void RecoveryChecker::check_links(Time begin, std::uint64_t sent_before) {
   // Peers keep dialling a broken node, and probe it through others.
   if (!context_.nemesis.broken().empty()) return context_.coverage.excused(Check::kLinksAreQuiet);
+  const Options& options = context_.cluster.options();
+  if (probes_are_late(options)) return context_.coverage.excused(Check::kLinksAreQuiet);
   const std::uint64_t size = context_.cluster.size();
   const std::uint64_t ends = std::max<std::uint64_t>(size * (size - 1), 1);
   const auto rate = [&] {
@@ -162,7 +164,8 @@ void RecoveryChecker::check_links(Time begin, std::uint64_t sent_before) {
     return bytes / (static_cast<std::uint64_t>((now() - begin) / 1s) * ends);
   };
   // On slow links a probe is sometimes late. Refuting the suspicion causes a short burst.
-  const bool bursts = rate() > kQuietBytesMax && context_.cluster.options().delay_mean >= kSlowLink;
+  const bool bursts =
+      rate() > kQuietBytesMax && options.delay_mean + added_latency(options) >= kSlowLink;
   if (!context_.coverage.runs_unless(bursts, Check::kLinksAreQuiet)) {
     context_.pass(kQuietAveragedOver - kQuiet);
   }

@@ -58,7 +58,7 @@ class Runner {
         processes_(cluster_, nemesis_, losses_, coverage_, verdict_),
         recovery_({cluster_, nemesis_, losses_, acknowledgements_, archive_, scheduler_, coverage_,
                    verdict_, [this](Duration time) { pass(time); }}),
-        status_checker_(cluster_.machines(),
+        status_checker_(cluster_.machines(), plan.options,
                         [this](Duration time) { return pass(time), passing(); }),
         faulty_peers_(plan, scheduler_, coverage_, verdict_),
         workloads_(workloads({plan, cluster_, scheduler_, coverage_, verdict_, admin_, oracle_,
@@ -259,7 +259,9 @@ class Runner {
   // Checks that every healthy member reports all the others as alive.
   void check_statuses() {
     const auto wrong = status_checker_.error_after(kStatusCorrectWithin, healthy_members());
-    coverage_.ran(Check::kPeersSeeEachOtherAlive, healthy_members().size());
+    for (std::size_t i = 0; i < healthy_members().size(); ++i) {
+      coverage_.ran_unless(probes_are_late(plan_.options), Check::kPeersSeeEachOtherAlive);
+    }
     if (wrong && passing()) {
       fail(Check::kPeersSeeEachOtherAlive, *wrong);
     }
@@ -417,10 +419,11 @@ class Runner {
     report.description = trace_.description();
     report.length = scheduler_.now();
     report.nodes = cluster_.size();
-    report.commands = plan_.commands.size();
+    report.commands = command_count(plan_);
     report.answered = traffic_.answered();
     report.unanswered = traffic_.unanswered();
     report.acknowledged = oracle_.acknowledged();
+    for (const auto& workload : workloads_) report.acknowledged += workload->acknowledged();
     report.faults = nemesis_.injected();
     report.events = scheduler_.ran();
     report.batches = observed_.batches;

@@ -6,6 +6,7 @@
 #include "simulation/check/boards.h"
 #include "simulation/check/bounds.h"
 #include "simulation/cluster/store_view.h"
+#include "simulation/plan/commands.h"
 #include "slack/domain/incident/model/click.h"
 #include "slack/workspace/inbound/request.h"
 #include "slack/workspace/outbound/rate_budget.h"
@@ -18,6 +19,7 @@ const Duration kReplyHoldMin = node::ReplicaConfig{}.reply_hold_max * 9 / 10;
 // Covers the 100 ms for which an out-of-order push is buffered, and four round trips on links whose
 // mean latency is kFastLinkDelayMax. Slower links get proportionally longer.
 constexpr Duration kPropagationMax = 1s;
+constexpr int kPropagationTrips = 8;  // The one-way trips of four round trips.
 constexpr Duration kFastLinkDelayMax = 10ms;
 constexpr Duration kScanEndArrivesWithin = 2s;  // At the sender, on the slowest links.
 constexpr Duration kExplainedWithin = 10s;      // Covers a commit and a call to Slack.
@@ -94,8 +96,8 @@ const slack::fake::SignedRequest& Traffic::sign(std::size_t index, bool again,
   const crdt::WallTime now = kRunBegins + scheduler_.now();
   const auto make = [&] {
     const auto block = button_blocks_.find(index);
-    return slack_.sign({command.user, command.channel, command.text, command.trigger,
-                        block == button_blocks_.end() ? "" : block->second},
+    return slack_.sign({command.user, command.channel, with_line_breaks(command.text),
+                        command.trigger, block == button_blocks_.end() ? "" : block->second},
                        now);
   };
   if (again) {
@@ -179,8 +181,9 @@ void Traffic::on_answer(std::size_t index, std::optional<std::size_t> attempt, N
   const bool same_store =
       cluster_.machine(node).store_generation() == state.expectation.store_generation;
   if (!state.conflicting.empty() &&
-      coverage_.runs_unless(!same_store || oracle_.is_forgotten(index),
-                            Check::kSettingAValueResolvesConflict) &&
+      coverage_.runs_unless(
+          !same_store || oracle_.is_forgotten(index) || oracle_.in_unpredictable_channel(index),
+          Check::kSettingAValueResolvesConflict) &&
       slack::fake::read_reply(reply.body).already_set &&
       conflicting(index, node, state.asked) == state.conflicting) {
     oracle_.conflict_unresolved(scheduler_.now(), index, node);
@@ -236,8 +239,9 @@ bool Traffic::gets_pushes(NodeIndex sender, NodeIndex receiver, Time since) cons
 void Traffic::expect_propagation(std::size_t index, NodeIndex node, const Attempt& state) {
   if (oracle_.is_forgotten(index) || !holds(node, index, state.asked)) return;
   const Duration limit = kPropagationMax *
-                         std::max(plan_.options.delay_mean, kFastLinkDelayMax).count() /
-                         kFastLinkDelayMax.count();
+                             std::max(plan_.options.delay_mean, kFastLinkDelayMax).count() /
+                             kFastLinkDelayMax.count() +
+                         kPropagationTrips * added_latency(plan_.options);
   scheduler_.after(limit, [this, index, node, state] {
     const bool fault_free = state.fault_free && fault_free_();
     if (fault_free) coverage_.reach(CoveragePoint::kPropagationChecked);
@@ -266,6 +270,10 @@ crdt::Bytes Traffic::timeline_key(std::size_t index, crdt::WallTime asked) const
 // Whether the node's store has the command's timeline record.
 bool Traffic::holds(NodeIndex node, std::size_t index, crdt::WallTime asked) {
   try {
+    if (oracle_.in_unpredictable_channel(index)) {  // The record may be in any incident.
+      const auto request = slack::fake::SlackWorkspace::request_id(plan_.commands[index].trigger);
+      return outline_of(cluster_.machine(node).store()).timeline_requests.contains(request);
+    }
     return holds_record(cluster_.machine(node).store(), timeline_key(index, asked));
   } catch (const std::runtime_error&) {
     return !pressed(index);  // The store is corrupted, so assume the result that fails no check.
@@ -279,6 +287,8 @@ Oracle::StoredAt Traffic::kept(std::size_t index, NodeIndex node, const Attempt&
   const bool same = cluster_.machine(node).store_generation() == state.expectation.store_generation;
   // The answer to a press does not show whether it changed anything, but the store does.
   if (pressed(index)) kept.here = same && holds(node, index, state.asked);
+  kept.recorded = same && !is_predictable(plan_.commands[index]) && !losses_.is_corrupted(node) &&
+                  holds(node, index, state.asked);
   if (!state.expectation.first || !same) return kept;
   if (!pressed(index)) kept.here = holds(node, index, state.asked);
   if (!kept.here || oracle_.is_forgotten(index) || held >= kReplyHoldMin) return kept;

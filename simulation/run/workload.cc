@@ -77,6 +77,7 @@ class AuditedIncidents final : public Workload {
   void audit(const HealedCluster& healed) override {
     report_now(context_, audit_incidents(traffic_, healed.peers, healed.pass, context_.coverage));
   }
+  [[nodiscard]] std::uint64_t acknowledged() const override { return traffic_.acknowledged(); }
 
  private:
   WorkloadContext context_;

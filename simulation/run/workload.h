@@ -39,6 +39,8 @@ class Workload {
   virtual void audit(const HealedCluster& healed) = 0;
   // Checks it again at the end of the run, when more data has expired.
   virtual void audit_after_expiry(const HealedCluster& /*healed*/) {}
+  // Counts the changes that were reported to a user as stored.
+  [[nodiscard]] virtual std::uint64_t acknowledged() const { return 0; }
   // Adds to the run's report.
   virtual void report(std::vector<PagedAlert>& /*alerts*/) const {}
 };

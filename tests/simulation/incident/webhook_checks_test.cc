@@ -21,7 +21,7 @@ options nodes=3 incidents=1 webhooks=2 length_us=60000000
 0:15.000000 incident user=UI2 channel=CI1 to=c text=/ir add job k2x
 0:20.000000 incident user=UI1 channel=CI1 to=a doubles=c@0:02.000000* text=/ir add job k3x <@UI2>
 0:25.000000 incident user=UI1 channel=CI1 to=a text=/ir resolve
-0:25.010000 fault crash for=0:10.000000 nodes=a,b
+0:25.010000 fault crash for=0:02.500000 nodes=a,b
 )plan")
                         .value();
   EXPECT_EQ(run(plan, {}).failure.value_or(Failure{}).detail, "");

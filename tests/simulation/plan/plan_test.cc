@@ -141,15 +141,16 @@ TEST(Plan, RejectsInvalidTextAndNamesTheLineAndTheField) {
   const std::string command = "0:01.000000 command user=U1 channel=C1 doubles= ";
   const std::string fault = "0:01.000000 fault ";
   const std::vector<std::pair<std::string, std::string>> wrong{
-      {"nonsense", "\"nonsense\" must be a time such as 0:20.000000"},
-      {"0:01 command", "\"0:01\" must be a time such as 0:20.000000"},
+      {"nonsense", "\"nonsense\" must be a time such as 20s or 0:20"},
+      {"5 command", "\"5\" must be a time such as 20s or 0:20"},
       {"0:01.000000 storm",
        "there is no kind of step called \"storm\"; use command, press, fault, order, persona, "
        "incident, model, alert or paging"},
       {fault + "rain for=0:01.000000 nodes=a amount=0 salt=0", "there is no fault called \"rain\""},
       {fault + "crash for=0:01.000000 nodes=d amount=0 salt=0",
        "nodes=d must list nodes of this run, such as a,c"},
-      {fault + "crash for=1s nodes=a amount=0 salt=0", "for=1s must be a time such as 0:20.000000"},
+      {fault + "crash for=-1s nodes=a amount=0 salt=0",
+       "for=-1s must be a time such as 20s or 0:20"},
       {fault + "crash nodes=a", "for= is missing"},
       {"11:00.000000 fault crash for=0:01.000000 nodes=a",
        "too late: the run is over at 10:00.000000, as its options say (length_us)"},

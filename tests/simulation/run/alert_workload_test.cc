@@ -41,7 +41,7 @@ options nodes=3 alerts=2 length_us=45000000
 0:20.000000 alert deliver group=g2 to=c text=web2@11
 0:22.000000 alert add group=g1 to=c text=k2
 0:24.000000 alert rename group=g1 to=c text=k3
-0:25.000000 fault crash for=0:05.000000 nodes=c
+0:25.000000 fault crash for=0:01.250000 nodes=c
 0:35.000000 alert deliver group=g1 to=c text=web2@11-35
 )plan")
                         .value();

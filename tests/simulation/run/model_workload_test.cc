@@ -22,7 +22,7 @@ options nodes=3 incidents=1 models=1 length_us=60000000
 0:25.000000 incident user=UI1 channel=CI1 to=a text=/ir resolve
 0:30.000000 model apply name=m1 to=c text={"events":"*","aggregate":"count"}
 0:31.000000 model apply name=m1 to=a text={"events":"phase.ended","aggregate":"max(duration)"}
-0:31.001000 fault crash for=0:10.000000 nodes=a
+0:31.001000 fault crash for=0:02.500000 nodes=a
 0:32.000000 model show name=m1 to=a,b
 )plan")
                         .value();
