@@ -7,11 +7,31 @@ import { PATIENCE_MS, until } from "./support/waiting.mjs";
 const MARKUP = "<img src=x onerror=alert(1)> & <@U0BOB>";
 
 // Clicks a control that opens a new tab, and waits until that shows the text.
-async function opens(tab, control, text) {
+async function opens(tab, control, text, check) {
   const opened = tab.page.context().waitForEvent("page", { timeout: PATIENCE_MS });
   const [page] = await Promise.all([opened, control.click()]);
   await page.getByText(text).first().waitFor({ timeout: PATIENCE_MS });
+  await check?.(page);
   await page.close();
+}
+
+// The simulator's report gives its answers before the diagram.
+async function checkReport(page) {
+  const titles = ["What each person saw", "Partitions", "Final boards", "Timeline"];
+  assert.deepEqual((await page.locator("h2").allTextContents()).slice(0, 4), titles);
+  const [people, partitions, boards, timeline] = titles.map((name) =>
+    page.getByRole("region", { name }),
+  );
+  assert.equal(await people.locator("li").count(), 0);
+  await people.locator("summary").first().click();
+  assert.match(await people.innerText(), /\/ir add [^]*added/i);
+  assert.match(await partitions.innerText(), /Converged [1-9][\d.]* m?s after healing/);
+  assert.match(await partitions.innerText(), /#\d.*: .* on nodes? [a-e]/);
+  await boards.locator("summary").first().click();
+  assert.match(await boards.innerText(), /Add a task/);
+  assert.ok((await timeline.locator(".diagram .band.cut").count()) > 0);
+  await page.setViewportSize({ width: 375, height: 800 });
+  assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= window.innerWidth));
 }
 
 test("a visitor takes the tour and then uses the fake Slack", async (t) => {
@@ -45,7 +65,7 @@ test("a visitor takes the tour and then uses the fake Slack", async (t) => {
   await opens(tab, tab.role("button", "Read the history"), /Step 2/i);
   await world.demo.type("wait");
   await opens(tab, tab.role("link", "Status page"), "Some orders fail");
-  await opens(tab, tab.role("link", "Simulator"), /Seed 1/i);
+  await opens(tab, tab.role("link", "Simulator"), /Seed 1/i, checkReport);
   const [{ id }] = (await world.demo.api(1, "GET", "/incidents?state=open")).incidents;
   const [page] = (await world.demo.api(1, "GET", `/incidents/${id}`)).pages;
   assert.equal(page.acknowledgements[0].by.id, "U0BOB");

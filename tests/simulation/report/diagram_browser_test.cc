@@ -8,6 +8,7 @@
 
 #include "simulation/report/diagram_page.h"
 #include "simulation/report/divergence.h"
+#include "simulation/report/scenario_page.h"
 #include "tests/simulation/check/forgetful_store.h"
 #include "tests/support/process.h"
 
@@ -31,6 +32,11 @@ const click = async (selector) =>
   document.querySelector(selector).dispatchEvent(new MouseEvent("click"));
 const press = async (key) =>
   document.activeElement.dispatchEvent(new KeyboardEvent("keydown", { key, bubbles: true }));
+const rewind = async () => {
+  const slider = document.querySelector(".track input");
+  slider.value = 0;
+  slider.dispatchEvent(new Event("input"));
+};
 )";
 
 // Returns the document after `script` has run in `page`.
@@ -47,9 +53,9 @@ std::string after_script(const std::string& page, const std::string& script) {
   return chromium.output();
 }
 
-// Returns the document after a click on the first element that matches `selector`.
+// Returns the document after a click on the first match of `selector` at the start of the run.
 std::string opened(const std::string& page, const std::string& selector) {
-  return after_script(page, "click('" + selector + "')");
+  return after_script(page, "await rewind(); click('" + selector + "')");
 }
 
 // The text of the element called `id`.
@@ -96,6 +102,27 @@ TEST_F(DiagramBrowser, ShowsThePathAndBothValuesAtTheFirstDivergence) {
               HasSubstr(std::string(simulation::info_of(report.failure->check).property)));
 }
 
+TEST_F(DiagramBrowser, OpensAtTheFailure) {
+  const std::string dom = after_script(drawn_page, "");
+  EXPECT_EQ(text_of(dom, "what"), "Failure");
+  EXPECT_THAT(dom, HasSubstr("Failure</text>"));
+}
+
+TEST(ScenarioBrowser, ShowsTheFailureTheStepsAndNumberedPeersAsText) {
+  if (browser().empty()) GTEST_SKIP() << "no browser here: apt-get install chromium";
+  Diagram diagram;
+  diagram.stores.resize(2);
+  diagram.boards.push_back({"C1", {}, "&lt;i&gt;board", ""});
+  const ScenarioAccount account{
+      "<i>title", {{5s, 1, "<i>ann", 1, "<i>typed", "<i>shown"}}, "<i>failure", 5s, 7s, {}};
+  const std::string dom = after_script(page_of(diagram, account), "");
+  for (const std::string text : {"title", "ann", "typed", "shown", "failure", "board"}) {
+    EXPECT_THAT(dom, HasSubstr(">&lt;i&gt;" + text + "<"));
+  }
+  EXPECT_EQ(text_of(dom, "summary"), "2 peers for 0:02.000");
+  EXPECT_THAT(dom, HasSubstr("Peer 2</text>"));
+}
+
 TEST_F(DiagramBrowser, DrawsLanesMessagesSymbolsAndStripsOfTheWindow) {
   const std::string dom = opened(drawn_page, "#later");
   EXPECT_THAT(dom, HasSubstr("Node e</text>"));
@@ -121,6 +148,7 @@ TEST_F(DiagramBrowser, ShowsTheTextOfAClickedCommand) {
 
 TEST_F(DiagramBrowser, MovesZoomsAndSelectsWithTheKeyboard) {
   const std::string dom = after_script(drawn_page, R"(
+    await rewind();
     for (const key of ["+", "ArrowRight", "ArrowLeft", "ArrowLeft", "j", "ArrowDown"]) {
       await press(key);
     }
@@ -132,7 +160,11 @@ TEST_F(DiagramBrowser, MovesZoomsAndSelectsWithTheKeyboard) {
 }
 
 TEST_F(DiagramBrowser, ShowsUserInputAsText) {
-  const std::string dom = after_script(drawn_page, "");
+  const std::string dom = after_script(drawn_page, R"(
+    await rewind();
+    for (const summary of document.querySelectorAll("details:not([open]) summary")) summary.click();
+  )");
+  EXPECT_THAT(dom, HasSubstr("prose\">/ir add &lt;b&gt;bold"));
   EXPECT_THAT(dom, HasSubstr("add &lt;b&gt;bold&lt;/b&gt;&lt;/script&gt;"));
   EXPECT_THAT(dom, Not(HasSubstr("<title>owned")));
 }
