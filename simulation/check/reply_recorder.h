@@ -1,4 +1,4 @@
-// Records a plan's commands and their replies in a Diagram. Without one, it does nothing.
+// Records a plan's commands and their replies in a Diagram. Without one, these do nothing.
 #pragma once
 
 #include <string>

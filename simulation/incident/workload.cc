@@ -6,6 +6,7 @@
 
 #include "crdt/types/idempotency.h"
 #include "simulation/check/boards.h"
+#include "simulation/check/reply_recorder.h"
 #include "simulation/incident/notice_tally.h"
 #include "simulation/incident/slack_requests.h"
 #include "simulation/plan/commands.h"
@@ -153,10 +154,12 @@ void IncidentWorkload::deliver(const Parcel& parcel, const Delivery& delivery,
       delivery.signed_again ? signer_.sign_body(parcel.first.body, now()) : parcel.first;
   const NodeIndex node = cluster_.placement().route(delivery.node);
   note_delivery(parcel.id, node);
+  record_delivery(diagram_, *parcel.step, parcel.step->text, node);
   on_sent_(parcel.id, std::stoll(sent.timestamp));
   const auto finish = [this, parcel, attempt, node, over = std::make_shared<bool>()](
                           const std::optional<node::HttpReply>& reply) {
     if (std::exchange(*over, true)) return;
+    if (reply && attempt) record_reply(diagram_, *parcel.step, scheduler_.now(), node, *reply);
     const bool accepted = reply && accept(parcel, *reply);
     if (accepted && observed_.handwritten) note_stored(parcel.id, node);
     if (accepted || !attempt || *attempt + 1 == parcel.step->attempts.size()) {

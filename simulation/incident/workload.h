@@ -24,6 +24,8 @@ class IncidentWorkload {
   IncidentWorkload(const Plan& plan, Cluster& cluster, Scheduler& scheduler,
                    std::function<bool()> fault_free, OnSent on_sent);
 
+  // Records commands and replies in `diagram`, unless it is null.
+  void set_diagram(Diagram* diagram) { diagram_ = diagram; }
   void schedule();
   // Stores the settings and playbooks that `node` lacks.
   void configure(NodeIndex node);
@@ -61,6 +63,7 @@ class IncidentWorkload {
   const Plan& plan_;
   Cluster& cluster_;
   Scheduler& scheduler_;
+  Diagram* diagram_ = nullptr;
   std::function<bool()> fault_free_;
   OnSent on_sent_;
   slack::fake::SlackWebApi& slack_;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <stdexcept>
+#include <tuple>
 #include <utility>
 
 #include "crdt/repository/repository.h"
@@ -129,6 +130,9 @@ PeerComparison compare_peers(Machines& machines, const std::vector<NodeIndex>& p
     for (const NodeIndex peer : peers) facts[peer] = stored_facts(machines[peer], key);
     name_differences(facts, unequal_paths(copies), differences);
   }
+  std::ranges::stable_sort(differences.named, {}, [](const PeerDifference& difference) {
+    return std::tie(difference.place, difference.subject);
+  });
   if (differences.named.size() > PeerDifferences::kNamedMax) {
     differences.named_left_out = differences.named.size() - PeerDifferences::kNamedMax;
     differences.named.resize(PeerDifferences::kNamedMax);

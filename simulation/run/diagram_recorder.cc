@@ -1,6 +1,7 @@
 #include "simulation/run/diagram_recorder.h"
 
 #include <algorithm>
+#include <nlohmann/json.hpp>
 #include <stdexcept>
 #include <string>
 
@@ -8,6 +9,7 @@
 #include "crdt/repository/repository.h"
 #include "simulation/check/boards.h"
 #include "simulation/cluster/store_view.h"
+#include "slack/workspace/view/board.h"
 
 namespace simulation {
 namespace {
@@ -38,20 +40,20 @@ crdt::WallTime posting_time(std::string ts) {
   return crdt::WallTime(Duration(std::stoll(ts)));
 }
 
+void add_final_board(DiagramPost board, Diagram& to) {
+  if (to.boards.size() < Diagram::kBoardsMax) return to.boards.push_back(std::move(board));
+  ++to.boards_left_out;
+}
+
 }  // namespace
 
 DiagramRecorder::DiagramRecorder(Diagram& diagram, Cluster& cluster)
     : diagram_(diagram),
-      cluster_(&cluster),
+      cluster_(cluster),
       machines_(cluster.machines()),
-      partitions_(std::in_place, diagram, cluster),
+      partitions_(diagram, cluster),
       seen_(cluster.size()) {
   diagram_.stores.resize(cluster.size());
-}
-
-DiagramRecorder::DiagramRecorder(Diagram& diagram, Machines& machines)
-    : diagram_(diagram), machines_(machines), seen_(machines.size()) {
-  diagram_.stores.resize(machines.size());
 }
 
 void DiagramRecorder::poll(Time now) {
@@ -70,7 +72,7 @@ void DiagramRecorder::poll(Time now) {
     read(now, node, all);
     written.push_back(node);
   }
-  if (partitions_) partitions_->poll(now, written);
+  partitions_.poll(now, written);
   for (; next_sample_ <= now; next_sample_ += kSampleEvery) sample(next_sample_);
 }
 
@@ -78,13 +80,32 @@ void DiagramRecorder::finish(Time now) {
   poll(now);
   for (NodeIndex node = 0; node < machines_.size(); ++node) read(now, node, true);
   sample(now);
-  if (!partitions_) return;
-  partitions_->finish(now);
+  partitions_.finish(now);
   read_slack();
+  if (cluster_.options().slack_calls == 0) draw_stored_boards();
+}
+
+// Nodes without a Slack token post no boards. This draws those that the first node would post.
+void DiagramRecorder::draw_stored_boards() {
+  node::Store* const store = store_of(cluster_.placement().route(0));
+  if (store == nullptr) return;
+  crdt::Repository repository;
+  repository.use(store->begin());
+  const auto draw = [&](const std::string& key, const crdt::Document& document) {
+    const auto id = slack::incident::ChannelId::from_key(key);
+    if (!id || id->incident_key() != key || document.empty()) return;
+    const auto board = draw_board(document, *id, slack::incident::Settings::standard(),
+                                  slack::incident::Outlook());
+    nlohmann::json blocks = nlohmann::json::parse(board.text.blocks);
+    blocks.erase(blocks.size() - 1);  // The footer describes the moment of posting.
+    add_final_board({id->channel, {}, "", blocks.dump()}, diagram_);
+  };
+  static_cast<void>(repository.scan_documents(draw));  // The checkers report corruption.
+  store->abort();
 }
 
 void DiagramRecorder::read_slack() {
-  slack::fake::SlackWebApi& api = cluster_->api().slack();
+  slack::fake::SlackWebApi& api = cluster_.api().slack();
   for (const auto& [id, channel] : api.directory().all()) {
     if (!channel.name.empty()) diagram_.channel_names[id] = channel.name;
   }
@@ -95,10 +116,8 @@ void DiagramRecorder::read_slack() {
       if (!message.seen_by.empty() || channel.starts_with('D')) {
         post.place = message.seen_by.empty() ? channel.substr(1) : message.seen_by;
         diagram_.private_posts.push_back(std::move(post));
-      } else if (is_board(message) && diagram_.boards.size() < Diagram::kBoardsMax) {
-        diagram_.boards.push_back(std::move(post));
       } else if (is_board(message)) {
-        ++diagram_.boards_left_out;
+        add_final_board(std::move(post), diagram_);
       }
     }
   }
@@ -169,7 +188,7 @@ void DiagramRecorder::sample(Time now) {
   for (NodeIndex node = 0; node < machines_.size(); ++node) {
     node::Store* const store = store_of(node);
     const auto digest = store == nullptr ? std::nullopt : digest_of(*store);
-    hashes.insert(digest ? digest->hash : 0);
+    if (cluster_.placement().is_member(node)) hashes.insert(digest ? digest->hash : 0);
     const crdt::WallTime wall = machines_[node].clock().at(now).wall;
     sample.skew_us.push_back((wall - (kRunBegins + now)).count());
   }

@@ -19,7 +19,6 @@ class DiagramRecorder {
   static constexpr Duration kSampleEvery = 100ms;  // For clocks and digests.
 
   DiagramRecorder(Diagram& diagram, Cluster& cluster);
-  DiagramRecorder(Diagram& diagram, Machines& machines);  // Records only stores and clocks.
 
   void poll(Time now);
   // Reads every store in full, to find changes that bypassed the log, and Slack's messages.
@@ -40,11 +39,12 @@ class DiagramRecorder {
                const std::set<std::string>& documents, bool after_restart);
   void sample(Time now);
   void read_slack();
+  void draw_stored_boards();
 
   Diagram& diagram_;
-  Cluster* cluster_ = nullptr;
+  Cluster& cluster_;
   Machines& machines_;
-  std::optional<PartitionRecorder> partitions_;
+  PartitionRecorder partitions_;
   std::vector<Seen> seen_;
   Time next_sample_{};
 };

@@ -63,14 +63,15 @@ class Runner {
         faulty_peers_(plan, scheduler_, coverage_, verdict_),
         workloads_(workloads({plan, cluster_, scheduler_, coverage_, verdict_, admin_, oracle_,
                               [this] { return fault_free(Nemesis::kRecoveryTime); },
-                              [this](Duration time) { pass(time); }})),
+                              [this](Duration time) { pass(time); }, settings.diagram})),
         check_random_(plan.options.seed, "looks") {
     for (NodeIndex node = 0; node < cluster_.size(); ++node) {
       archive_.add_node(cluster_.machine(node).disk());
     }
     cluster_.network().set_interceptor(settings.interceptor != nullptr ? *settings.interceptor
                                                                        : faulty_peers_);
-    if (settings.diagram != nullptr) recorder_.emplace(*settings.diagram, cluster_.machines());
+    if (settings.diagram != nullptr) recorder_.emplace(*settings.diagram, cluster_);
+    traffic_.set_diagram(settings.diagram);
   }
 
   Report run() {
@@ -96,6 +97,7 @@ class Runner {
     }
     pass(plan_.options.length);
     nemesis_.heal();
+    if (recorder_) recorder_->poll(scheduler_.now());
     traffic_.expedite();
     operators_.expedite();
     if (passing()) finish_operator_steps();

@@ -5,6 +5,7 @@
 #include "node/state/records.h"
 #include "simulation/check/boards.h"
 #include "simulation/check/bounds.h"
+#include "simulation/check/reply_recorder.h"
 #include "simulation/cluster/store_view.h"
 #include "simulation/plan/commands.h"
 #include "slack/domain/incident/model/click.h"
@@ -127,6 +128,8 @@ void Traffic::deliver(std::size_t index, std::optional<std::size_t> attempt,
   request.signatures = {signature.signature};
   request.body = signature.body;
   const NodeIndex node = cluster_.placement().route(delivery.node);
+  const Command& command = plan_.commands[index];
+  record_delivery(diagram_, command, (pressed(index) ? "press " : "/ir ") + command.text, node);
   const auto state = std::make_shared<Attempt>();
   state->sent = scheduler_.now();
   state->fault_free = fault_free_();
@@ -162,6 +165,7 @@ void Traffic::observe(const node::HttpReply& reply) {
 void Traffic::on_answer(std::size_t index, std::optional<std::size_t> attempt, NodeIndex node,
                         const Attempt& state, const node::HttpReply& reply) {
   observe(reply);
+  if (attempt) record_reply(diagram_, plan_.commands[index], scheduler_.now(), node, reply);
   if (slack::fake::SlackWorkspace::classify_reply(reply.status, reply.body) ==
       slack::fake::Answer::kRefused) {
     coverage_.reach(CoveragePoint::kAnswerRefused);

@@ -27,6 +27,8 @@ class Traffic {
           Oracle& oracle, const AcknowledgementChecker& acknowledgements, const LossTracker& losses,
           std::function<bool()> fault_free);
 
+  // Records commands and replies in `diagram`, unless it is null.
+  void set_diagram(Diagram* diagram) { diagram_ = diagram; }
   void schedule();
 
   // Sends all waiting retries now, and later ones without Slack's pauses.
@@ -78,6 +80,7 @@ class Traffic {
   const Plan& plan_;
   Cluster& cluster_;
   Scheduler& scheduler_;
+  Diagram* diagram_ = nullptr;
   Coverage& coverage_;
   Oracle& oracle_;
   const AcknowledgementChecker& acknowledgements_;

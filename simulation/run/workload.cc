@@ -68,7 +68,9 @@ class AuditedIncidents final : public Workload {
       : context_(context),
         traffic_(
             context.plan, context.cluster, context.scheduler, context.fault_free,
-            [this](const auto& request, auto second) { context_.oracle.sent(request, second); }) {}
+            [this](const auto& request, auto second) { context_.oracle.sent(request, second); }) {
+    traffic_.set_diagram(context.diagram);
+  }
 
   void schedule() override { traffic_.schedule(); }
   void lost(NodeIndex, const StoreView& view, const std::vector<Outline>& others) override {

@@ -56,6 +56,7 @@ struct WorkloadContext {
   Oracle& oracle;
   std::function<bool()> fault_free;    // Whether no fault is active or recent.
   std::function<void(Duration)> pass;  // Runs the cluster for some time.
+  Diagram* diagram = nullptr;          // Set if the run is recorded.
 };
 
 using Workloads = std::vector<std::unique_ptr<Workload>>;

@@ -107,7 +107,9 @@ export function partitionsText() {
   );
   const all = `${partitions_left_out > 0 ? "the first " : ""}${partitions.length} partitions`;
   const longest = times.length > 0 ? `, within ${lengthText(Math.max(...times))} of healing` : "";
-  return `All data reached every ${run.noun} after ${times.length} of ${all}${longest}.`;
+  const isDelayed = partitions.some((partition) => obstaclesOf(partition).length > 0);
+  const note = isDelayed ? " Other faults intervened." : "";
+  return `All data reached every ${run.noun} after ${times.length} of ${all}${longest}.${note}`;
 }
 
 export function partitionsCard() {

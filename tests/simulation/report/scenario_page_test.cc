@@ -191,6 +191,34 @@ TEST_F(ScenarioPage, GroupsStepsByPersonAndKeepsBothEndsOfALongList) {
   EXPECT_EQ(people[1]["entries"][0].value("shown", "").size(), kSeenBytesMax + 4);
 }
 
+TEST(PlanPage, PairsRepliesWithCommandsAndNamesAlertsWithoutChangingTheRun) {
+  // The reply to U1 is held for the other peers, while U2's command arrives.
+  const Plan plan = parse_plan(R"(options nodes=3 pages=1 incidents=1 length_us=30000000
+0:05.000000 fault partition for=0:20.000000 nodes=a
+0:05.100000 command user=U1 channel=C1 to=a text=add disk full
+0:05.101000 command user=U2 channel=C2 to=a text=list
+0:07.000000 paging fire name=p1 to=a
+0:08.000000 incident user=UI1 channel=CI1 to=b text=/ir add call the vendor
+)")
+                        .value();
+  Diagram diagram;
+  RunSettings drawn;
+  drawn.diagram = &diagram;
+  const Report report = run(plan, drawn);
+  EXPECT_EQ(report.digest, run(plan, {}).digest);
+  const json data = data_in_report(page_of(diagram, plan, report));
+  std::map<std::string, std::string> replies;
+  for (const json& person : data["people"]) {
+    for (const json& entry : person["entries"]) replies[entry["typed"]] = entry["shown"];
+  }
+  EXPECT_THAT(replies["/ir add disk full"], HasSubstr("disk full"));
+  EXPECT_THAT(replies["/ir list"], HasSubstr("No tasks"));
+  EXPECT_THAT(replies["/ir add call the vendor"], HasSubstr("call the vendor"));
+  const auto lines = difference_lines(data["partitions"].at(0));
+  EXPECT_THAT(lines, testing::Contains(HasSubstr(": firing on node a, missing on b and c")));
+  EXPECT_THAT(lines, testing::Contains(HasSubstr(": unanswered (paged ")));
+}
+
 TEST(PlanPage, KeepsTheNewestCommands) {
   Diagram diagram;
   for (std::uint64_t i = 0; i <= Diagram::kCommandsMax; ++i) diagram.on_command({1s, i, ""}, {});
