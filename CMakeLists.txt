@@ -154,13 +154,18 @@ muster_embed(completion_scripts node/cli/program bash=${completion}/bash.sh
 
 muster_embed(vendor_fields node/migrate/fields)
 
+# Renders Slack's messages for a terminal, in the command line, the demo and the simulator.
+file(GLOB text_sources node/cli/common/blocks_text.cc node/cli/common/mrkdwn_text.cc)
+muster_library(terminal_text "${text_sources}" lmdb_store)
+
 muster_sources(node_sources node)
 muster_sources(bench_sources node/bench)
 muster_sources(demo_sources node/demo)
 list(REMOVE_ITEM node_sources ${replica_sources} ${lmdb_sources} ${codec_sources} ${bench_sources}
-                              ${demo_sources} ${CMAKE_CURRENT_SOURCE_DIR}/node/main.cc)
+                              ${demo_sources} ${text_sources}
+                              ${CMAKE_CURRENT_SOURCE_DIR}/node/main.cc)
 muster_library(node "${node_sources}" lmdb_store CLI11::CLI11 CURL::libcurl OpenSSL::SSL
-               picture_codec completion_scripts vendor_fields)
+               picture_codec completion_scripts vendor_fields terminal_text)
 set_source_files_properties(node/net/asio_impl.cc node/socket/web_socket.cc
                             PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 # Asio and Beast are compiled once, in one file of node; every user must see the same definitions.
@@ -181,10 +186,14 @@ add_executable(muster node/main.cc)
 target_link_libraries(muster PRIVATE node)
 use_jemalloc(muster)
 
+# The language of scenarios and its interpreter, which the demo and the simulator share.
+muster_sources(interpreter_sources node/demo/language node/demo/interpreter)
+muster_library(interpreter "${interpreter_sources}" terminal_text fake_slack)
+
 # `muster demo` and `muster bench` run these programs. The server links neither library.
 muster_embed(demo_files node/demo/browser)
-list(REMOVE_ITEM demo_sources ${CMAKE_CURRENT_SOURCE_DIR}/node/demo/main.cc)
-muster_library(demo "${demo_sources}" node fake_slack demo_files PkgConfig::EDIT)
+list(REMOVE_ITEM demo_sources ${interpreter_sources} ${CMAKE_CURRENT_SOURCE_DIR}/node/demo/main.cc)
+muster_library(demo "${demo_sources}" node interpreter demo_files PkgConfig::EDIT)
 add_executable(muster-demo node/demo/main.cc)
 target_link_libraries(muster-demo PRIVATE demo)
 add_dependencies(muster-demo muster)
@@ -213,7 +222,7 @@ set(files "paging/arrivals|run/(run|run_settings|traffic|faulty_peers|violation|
 list(FILTER simulation_core_sources INCLUDE REGEX "/simulation/((${folders})/[^/]+|${files})\\.cc$")
 list(REMOVE_ITEM simulation_sources ${simulation_core_sources})
 muster_library(simulation_core "${simulation_core_sources}" replica lmdb_store link_tap fake_slack)
-muster_library(simulation "${simulation_sources}" simulation_core fake_providers)
+muster_library(simulation "${simulation_sources}" simulation_core fake_providers interpreter)
 include(simulation/report/page/files.cmake)
 
 add_executable(muster-sim simulation/cli/main.cc)

@@ -103,7 +103,7 @@ muster_tests(maelstrom_slow_test ${common} LABELS interop SLOW)
 add_dependencies(maelstrom_test muster-maelstrom)
 
 list(APPEND fuzz_files ${CMAKE_SOURCE_DIR}/simulation/long_run/story/story.cc)
-muster_tests(fuzz_test fuzz FILES ${fuzz_files} LINK node LABELS rest fast)
+muster_tests(fuzz_test fuzz FILES ${fuzz_files} LINK node interpreter LABELS rest fast)
 # No other test exercises cmake/fuzzers.cmake.
 muster_test(fuzz.configures LABEL rest NEEDS schemas PROPERTIES COST 600 ${busy}
             COMMAND ${CMAKE_COMMAND} -G Ninja -S ${CMAKE_SOURCE_DIR} -DMUSTER_FUZZ=ON
@@ -209,7 +209,7 @@ muster_library(cluster_support "${cluster_helpers}" demo test_support test_place
 muster_test_program(cluster_test ${cluster_sources})
 target_link_libraries(cluster_test PRIVATE cluster_support)
 muster_prefer_optimized(cluster_test ${peer_libraries} fake_slack)
-add_dependencies(cluster_test muster muster-bench muster-demo)
+add_dependencies(cluster_test muster muster-bench muster-demo muster-sim)
 muster_plantable(muster)
 if(NOT MUSTER_SANITIZE)
   add_library(power_loss MODULE support/power_loss/power_loss.cc)

@@ -137,7 +137,7 @@ crdt::Result<void> fill(const cli::LocalCluster& own, LoadGenerator& generator,
   LoadGenerator::Plan plan;
   plan.duration = std::chrono::minutes(2);
   const LoadResult result = generator.run(requests, plan);
-  if (result.completed == requests.size()) return own.settle({}, kSettle);
+  if (result.completed == requests.size()) return own.settle(kSettle);
   return crdt::Error("the channels could not be filled: " + result.first_error);
 }
 
@@ -149,7 +149,7 @@ crdt::Result<BenchFigures> run_own(const BenchRequestsOptions& options) {
                                               .peers = static_cast<int>(options.peers)});
   if (!own) return own.error();
   if (auto started = own->start_all(); !started) return started.error();
-  if (auto settled = own->settle({}, kSettle); !settled) return settled.error();
+  if (auto settled = own->settle(kSettle); !settled) return settled.error();
   auto generator = LoadGenerator::connect("127.0.0.1", (*own)[1].slack_port(), options.connections);
   if (!generator) return generator.error();
   const Workload workload({Workload::Kind::kIncidents, options.channels, options.tasks, "/ir"});
@@ -157,7 +157,7 @@ crdt::Result<BenchFigures> run_own(const BenchRequestsOptions& options) {
   std::uint64_t commits = 0;
   std::uint64_t changes = 0;
   const auto count = [&]() -> crdt::Result<void> {
-    if (auto settled = own->settle({}, kSettle); !settled) return settled.error();
+    if (auto settled = own->settle(kSettle); !settled) return settled.error();
     const auto committed = status_counter((*own)[1], "/system/commits");
     const auto changed = status_counter((*own)[1], "/counters/changes");
     if (!committed) return committed.error();

@@ -65,8 +65,7 @@ int run_fake_slack(const FakeSlackOptions& options) {
     workspace.setup().first_new_channel = static_cast<std::uint64_t>(seconds) * 100;
     workspace.setup().record_payloads = false;
   });
-  const DemoProfiles profiles(**slack);
-  SocketSession session(**slack, profiles, std::cout, ::isatty(STDOUT_FILENO) == 1,
+  SocketSession session(**slack, {std::cout, ::isatty(STDOUT_FILENO) == 1},
                         [&input](std::chrono::milliseconds time) { return input.pause(time); });
   introduce_fake_slack((*slack)->url());
   const int code = read_fake_slack_lines(input, session);

@@ -7,7 +7,7 @@
 #include <nlohmann/json.hpp>
 
 #include "node/demo/harness/loopback_port.h"
-#include "node/demo/prompt/people.h"
+#include "node/demo/language/people.h"
 #include "tests/cluster/cluster.h"
 #include "tests/support/places.h"
 

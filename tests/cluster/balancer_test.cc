@@ -66,7 +66,7 @@ struct BehindBalancer : testing::Test {
   }
 
   void expect_each_task_once_everywhere(int typed) {
-    const auto settled = backends.settle({}, tests::Process::kPatience);
+    const auto settled = backends.settle(tests::Process::kPatience);
     ASSERT_TRUE(settled) << settled.error().message;
     for (int peer = 1; peer <= kPeers; ++peer) {
       std::string list;

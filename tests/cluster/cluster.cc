@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "node/cli/common/blocks_text.h"
-#include "node/demo/prompt/people.h"
+#include "node/demo/language/people.h"
 #include "node/os/clock.h"
 
 namespace tests {
@@ -61,7 +61,7 @@ void add_oauth_settings(const LocalPeer& peer) {
 }
 
 std::string settle(const LocalCluster& cluster) {
-  const auto settled = cluster.settle({}, kClusterPatience);
+  const auto settled = cluster.settle(kClusterPatience);
   return settled ? std::string() : settled.error().message + logs_of(cluster);
 }
 

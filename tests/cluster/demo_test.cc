@@ -9,7 +9,7 @@
 #include <iterator>
 #include <string>
 
-#include "node/demo/prompt/people.h"
+#include "node/demo/language/people.h"
 #include "node/net/http_client.h"
 #include "tests/support/places.h"
 #include "tests/support/process.h"
@@ -128,8 +128,8 @@ TEST(DemoScript, StopsAtTheFirstFailureAndNamesIt) {
 
 TEST(DemoScript, AnUnknownCommandFails) {
   Demo demo;
-  EXPECT_EQ(demo.run("# a comment\n/ir list\n"), 1);
-  EXPECT_THAT(demo.process.output(), HasSubstr("line 2: /ir list"));
+  EXPECT_EQ(demo.run("# a comment\nir list\n"), 1);
+  EXPECT_THAT(demo.process.output(), HasSubstr("line 2: ir list"));
   EXPECT_THAT(demo.process.output(), HasSubstr("1> /ir list"));
 }
 

@@ -5,7 +5,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "node/demo/prompt/people.h"
+#include "node/demo/language/people.h"
 #include "tests/cluster/cluster.h"
 #include "tests/support/places.h"
 

@@ -54,7 +54,8 @@ const std::vector<std::string_view> kFolderOrder = {
     "node/migrate", "node/migrate/oncall", "node/migrate/opsgenie", "node/migrate/pagerduty",
     "node/cli/common", "node/cli/diagnose", "node/cli/cluster",
     "node/cli/data", "node/cli/app", "node/cli/setup", "node/cli/bootstrap", "node/cli/program",
-    "node", "node/demo/harness", "node/demo/prompt", "node/demo/browser", "node/demo",
+    "node", "node/demo/language", "node/demo/interpreter", "node/demo/harness",
+    "node/demo/prompt", "node/demo/browser", "node/demo",
     "node/bench/load", "node/bench",
 
     "simulation/core", "simulation/plan", "simulation/disk", "simulation/cluster",
@@ -62,7 +63,7 @@ const std::vector<std::string_view> kFolderOrder = {
     "simulation/incident", "simulation/operators", "simulation/paging", "simulation/follow",
     "simulation/run", "simulation/report", "simulation/providers", "simulation/long_run/story",
     "simulation/long_run/site", "simulation/long_run/check", "simulation/long_run/actors",
-    "simulation/long_run", "simulation/cli", "simulation/maelstrom",
+    "simulation/long_run", "simulation/scenario", "simulation/cli", "simulation/maelstrom",
 };
 // clang-format on
 
@@ -125,9 +126,15 @@ bool may_include(std::string_view path, std::string_view header) {
     return path.starts_with("node/demo/") || path.starts_with("node/bench/");
   }
   // The simulator replaces the node's I/O. Only its disks may use the real store, and only its
-  // program may start processes.
+  // program may start processes. A scenario also needs its interpreter, files, time zones and date.
   if (path.starts_with("simulation/") && header.starts_with("node/")) {
-    return position_of_file(header) <= position_of_folder("node/engine") ||
+    const bool runs_scenarios =
+        path.starts_with("simulation/scenario/") || path == "simulation/cli/scenarios.cc";
+    for (const char* folder : {"node/os/", "node/demo/language/", "node/demo/interpreter/"}) {
+      if (runs_scenarios && header.starts_with(folder)) return true;
+    }
+    return header == "node/cli/common/blocks_text.h" ||
+           position_of_file(header) <= position_of_folder("node/engine") ||
            (path.starts_with("simulation/disk/") && header.starts_with("node/disk/")) ||
            (path.starts_with("simulation/cli/") && header.starts_with("node/process/"));
   }

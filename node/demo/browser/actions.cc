@@ -7,7 +7,7 @@
 #include <variant>
 
 #include "node/demo/browser/state.h"
-#include "node/demo/prompt/people.h"
+#include "node/demo/language/people.h"
 #include "node/os/clock.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/ascii.h"
@@ -78,17 +78,15 @@ crdt::Result<ChatActor> PageActions::actor_of(const Json& request) {
 }
 
 crdt::Result<std::string> PageActions::control(const Json& request) {
-  const auto line = parse_demo_line(slack::string_at(request, "line"), world_.cluster.size());
+  DemoControls& controls = world_.session.controls();
+  auto line = parse_demo_line(slack::string_at(request, "line"), controls.situation());
   if (!line) return line.error();
-  return std::visit(
-      [this]<class Line>(const Line& one) -> crdt::Result<std::string> {
-        if constexpr (ControlLine<Line>) {
-          return world_.controls.perform(one);
-        } else {
-          return crdt::Error("this line works only at the prompt");
-        }
-      },
-      *line);
+  if (!is_line<AlertLine, CutLine, HealLine, PeerLine, OutageLine>(*line))
+    return crdt::Error("this line works only at the prompt");
+  controls.choose_peer(*line);
+  auto report = controls.perform(*line);
+  const auto* alert = std::get_if<AlertLine>(&*line);
+  return report && alert != nullptr ? world_.session.alerts().perform(*alert) : report;
 }
 
 PageActions::Done PageActions::type(const ChatActor& actor, const Json& request) {
@@ -143,7 +141,7 @@ PageActions::Done PageActions::submit(const ChatActor& actor, const Json& reques
   for (const auto& item : files.items()) {
     const std::string text = slack::string_at(files, item.key());
     const auto bytes = decode_upload(text);
-    input[item.key()] = bytes ? *bytes : world_.personas.photo_or_text(text);
+    input[item.key()] = bytes ? *bytes : world_.session.personas().photo_or_text(text);
   }
   return chat_.submit(actor, input);
 }
@@ -175,7 +173,7 @@ PageActions::Done PageActions::set_status(const ChatActor& actor, const Json& re
 }
 
 PageActions::Done PageActions::connect(const ChatActor& actor, const Json&) {
-  if (auto up = world_.slack.require_up(); !up) return up;
+  if (auto up = world_.backend.require_slack(); !up) return up;
   if (!world_.cluster[actor.peer].running()) return crdt::Error(name_of(actor.peer) + " is down");
   const std::uint16_t port = world_.cluster[actor.peer].slack_port();
   return DemoSlack::consent(actor.user, {port, port});

@@ -7,13 +7,14 @@
 #include <string_view>
 
 #include "node/demo/browser/world.h"
-#include "node/demo/prompt/chat.h"
+#include "node/demo/interpreter/chat.h"
 
 namespace node::cli {
 
 class PageActions {
  public:
-  explicit PageActions(const DemoWorld& world) : world_(world), chat_(world.cluster, world.slack) {}
+  explicit PageActions(const DemoWorld& world)
+      : world_(world), chat_(world.backend, world.session.controls().cast()) {}
 
   // Every request has "user" (an id), "channel" (an id) and "peer" (a number). Returns a remark for
   // the user, which may be empty.

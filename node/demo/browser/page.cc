@@ -8,7 +8,7 @@
 #include "crdt/base/parse_integer.h"
 #include "node/demo/browser/state.h"
 #include "node/demo/harness/loopback_port.h"
-#include "node/demo/prompt/people.h"
+#include "node/demo/language/people.h"
 #include "node/os/entropy.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/workspace/feature/picture.h"

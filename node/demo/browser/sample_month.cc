@@ -5,10 +5,11 @@
 #include <nlohmann/json.hpp>
 #include <stdexcept>
 
-#include "node/demo/prompt/people.h"
-#include "node/demo/prompt/samples.h"
+#include "node/demo/interpreter/samples.h"
+#include "node/demo/language/people.h"
 #include "node/engine/memory_store.h"
 #include "node/engine/virtual_peer.h"
+#include "node/os/clock.h"
 #include "node/os/entropy.h"
 #include "node/os/time_zone.h"
 #include "node/state/export.h"
@@ -61,7 +62,7 @@ class SampleCompany {
       : peer_(store, config(),
               {[this](const PostCall& call, const crdt::Now&) { return ring(call); }},
               seed_from_system(), {crdt::Instant(minutes(1)), start}) {
-    Json file = sample_settings("https://status.example.com");
+    Json file = sample_settings("https://status.example.com", read_clock().wall);
     const Json checkout = file["policies"]["checkout"];
     file.merge_patch(sample_teams());
     file["policies"]["checkout"].update(Json{{"steps", checkout["steps"]}});

@@ -5,8 +5,8 @@
 #include <nlohmann/json.hpp>
 
 #include "node/cli/common/mrkdwn_text.h"
-#include "node/demo/prompt/chat.h"
-#include "node/demo/prompt/people.h"
+#include "node/demo/interpreter/chat.h"
+#include "node/demo/language/people.h"
 #include "slack/base/json/json_reader.h"
 
 namespace node::cli {
@@ -80,7 +80,8 @@ nlohmann::json newest_open_incident(AdminClient& admin) {
   return incidents.is_array() && !incidents.empty() ? incidents.front() : nlohmann::json();
 }
 
-nlohmann::json page_peer(LocalCluster& cluster, int number) {
+nlohmann::json page_peer(const DemoWorld& world, int number) {
+  const LocalCluster& cluster = world.cluster;
   nlohmann::json peer = {{"number", number},
                          {"up", cluster[number].running()},
                          {"status_port", cluster[number].status_port()},
@@ -91,6 +92,7 @@ nlohmann::json page_peer(LocalCluster& cluster, int number) {
   for (int other = 1; other <= cluster.size(); ++other) {
     if (cluster.links().is_cut(number, other)) peer["cut"].push_back(other);
   }
+  if (!world.backend.require_running(number)) return peer;  // A frozen peer would not answer.
   const auto status = cluster[number].status();
   if (!status) return peer;
   peer["state_hash"] = status->state_hash;
@@ -120,7 +122,7 @@ bool can_open_channel(DemoSlack::Workspace& workspace, const std::string& user,
 }
 
 nlohmann::json demo_slack_state(DemoSlack& slack, const std::string& user, std::string channel) {
-  nlohmann::json state = {{"down", !slack.require_up()}, {"app", slack::fake::kBotUserId}};
+  nlohmann::json state = {{"down", slack.is_down()}, {"app", slack::fake::kBotUserId}};
   for (const auto& [name, glyph] : known_emoji()) state["emoji"][std::string(name)] = glyph;
   slack.with([&](DemoSlack::Workspace& workspace) {
     // The directory lists a channel from its first use on.
@@ -150,15 +152,15 @@ nlohmann::json demo_paging_state(LocalCluster& cluster) {
 }
 
 nlohmann::json demo_cluster_state(const DemoWorld& world) {
-  nlohmann::json state = {{"firing", world.controls.alerts().firing(kDemoAlert)},
-                          {"warning", world.controls.alerts().firing(kDemoWarning)}};
+  nlohmann::json state = {{"firing", world.session.alerts().firing(kDemoAlert)},
+                          {"warning", world.session.alerts().firing(kDemoWarning)}};
   state["pushes"] = nlohmann::json::array();
   for (const DemoPhone::Push& push : world.phone.pushes()) {
     state["pushes"].push_back(
         {{"id", push.id}, {"to", push.topic}, {"title", push.title}, {"message", push.message}});
   }
   for (int peer = 1; peer <= world.cluster.size(); ++peer) {
-    state["peers"].push_back(page_peer(world.cluster, peer));
+    state["peers"].push_back(page_peer(world, peer));
   }
   return state;
 }

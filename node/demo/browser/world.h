@@ -3,8 +3,7 @@
 
 #include "node/demo/harness/local_cluster.h"
 #include "node/demo/harness/phone.h"
-#include "node/demo/prompt/controls.h"
-#include "node/demo/prompt/personas.h"
+#include "node/demo/interpreter/session.h"
 #include "node/demo/prompt/slack.h"
 
 namespace node::cli {
@@ -12,8 +11,8 @@ namespace node::cli {
 struct DemoWorld {
   LocalCluster& cluster;
   DemoSlack& slack;
-  DemoPersonas& personas;
-  DemoControls& controls;
+  ClusterBackend& backend;
+  DemoSession& session;
   DemoPhone& phone;
 };
 

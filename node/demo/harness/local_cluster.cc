@@ -2,11 +2,9 @@
 
 #include <stdlib.h>
 
-#include <algorithm>
 #include <cerrno>
 #include <csignal>
 #include <cstring>
-#include <map>
 
 #include "crdt/base/check.h"
 #include "node/demo/harness/membership.h"
@@ -23,8 +21,9 @@ crdt::Result<LocalCluster> LocalCluster::create(Options options) {
   own.signing_secret = *secret;
   if (own.relayed) cluster.links_ = std::make_unique<PeerLinks>(own.seed);
   for (int number = 1; number <= own.peers; ++number) {
-    const auto added = cluster.add(own.membership == kInvited ? letter_of_peer(number)
-                                                              : "peer-" + std::to_string(number));
+    const bool has_letter = own.membership == kInvited && !own.numbers_names;
+    const auto added =
+        cluster.add(has_letter ? letter_of_peer(number) : configured_name_of(number));
     if (!added) return added.error();
   }
   crdt::Result<void> written;
@@ -98,6 +97,15 @@ crdt::Result<int> LocalCluster::add(const std::string& name) {
   return taken.error();
 }
 
+crdt::Result<void> LocalCluster::merge_settings(const nlohmann::json& patch) {
+  options_.settings.update(patch, /*merge_objects=*/true);
+  for (const LocalPeer& peer : *this) {
+    if (!std::filesystem::exists(peer.config())) continue;
+    if (auto merged = peer.merge_settings(patch); !merged) return merged;
+  }
+  return {};
+}
+
 crdt::Result<void> LocalCluster::start_all() const {
   for (LocalPeer& peer : *this) {
     if (options_.membership == kInvited && !std::filesystem::exists(peer.config())) {
@@ -114,40 +122,23 @@ void LocalCluster::stop_all() const {
 }
 
 crdt::Result<void> LocalCluster::settled() const {
-  std::map<int, std::string> hashes;
+  std::vector<SeenPeer> seen;
   for (LocalPeer& peer : *this) {
+    seen.push_back({peer.name()});
     if (!peer.running()) continue;
-    const auto seen = peer.status();
-    if (!seen) return seen.error();
-    const int from = peer.number();
-    for (LocalPeer& other : *this) {
-      const int to = other.number();
-      const auto link = std::ranges::find(seen->peers, other.name(), &LinkStatus::name);
-      const std::string state = link == seen->peers.end() ? "unknown" : link->state;
-      const bool reaches = to != from && other.running() && !(links_ && links_->is_cut(from, to));
-      if (reaches != (state == "linked")) {
-        return crdt::Error(name_of(from) + " sees its link to " + name_of(to) + " as " + state);
-      }
-      if (reaches && to < from && hashes[to] != seen->state_hash) {
-        return crdt::Error(name_of(to) + " and " + name_of(from) + " differ");
-      }
-    }
-    hashes[from] = seen->state_hash;
+    const auto status = peer.status();
+    if (!status) return status.error();
+    seen.back().status = *status;
   }
-  return {};
+  return require_settled(seen, [this](int a, int b) { return !(links_ && links_->is_cut(a, b)); });
 }
 
-crdt::Result<void> LocalCluster::settle(const Pause& pause,
-                                        std::chrono::milliseconds timeout) const {
+crdt::Result<void> LocalCluster::settle(std::chrono::milliseconds timeout) const {
   // A poll costs a peer only microseconds, and a user is waiting.
   constexpr std::chrono::milliseconds kInterval{3};
-  const auto deadline = std::chrono::steady_clock::now() + timeout;
   crdt::Result<void> last;
-  if (poll_until([&] { return (last = settled()).has_value(); }, kInterval, timeout, pause))
-    return {};
-  if (std::chrono::steady_clock::now() < deadline) return crdt::Error("interrupted");
-  return crdt::Error("the peers did not converge within " + std::to_string(timeout.count() / 1000) +
-                     " s: " + last.error().message);
+  if (poll_until([&] { return (last = settled()).has_value(); }, kInterval, timeout)) return {};
+  return unsettled_after(timeout, last.error());
 }
 
 }  // namespace node::cli

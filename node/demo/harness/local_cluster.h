@@ -44,8 +44,9 @@ class LocalCluster {
     std::string binary;  // The `muster` program.
     int peers = 3;
     MembershipKind membership = kListed;
-    bool relayed = false;    // Enables links().
-    crdt::Rng::Seed seed{};  // For the random faults of links.
+    bool numbers_names = false;  // Invited peers are also named peer-1 and so on.
+    bool relayed = false;        // Enables links().
+    crdt::Rng::Seed seed{};      // For the random faults of links.
     bool serves_status_page = false;
     std::string signing_secret;  // If empty, one is drawn and kept in the folder.
     std::string slack_api_url;   // The peers call it with `bot_token`. Empty disables Slack calls.
@@ -78,6 +79,9 @@ class LocalCluster {
   // Adds a peer with ports but no files, and returns its number. See membership.h for joining.
   [[nodiscard]] crdt::Result<int> add(const std::string& name);
 
+  // Applies a JSON merge patch to every configuration, and to those of peers that join later.
+  [[nodiscard]] crdt::Result<void> merge_settings(const nlohmann::json& patch);
+
   // Starts the peers in order. An invited peer without a configuration joins first.
   [[nodiscard]] crdt::Result<void> start_all() const;
   void stop_all() const;
@@ -86,8 +90,7 @@ class LocalCluster {
   // cut, and has the same state as they. Otherwise, the Error names the first obstacle.
   [[nodiscard]] crdt::Result<void> settled() const;
   // Waits for settled().
-  [[nodiscard]] crdt::Result<void> settle(const Pause& pause = {},
-                                          std::chrono::milliseconds timeout = kSettleWithin) const;
+  [[nodiscard]] crdt::Result<void> settle(std::chrono::milliseconds timeout = kSettleWithin) const;
 
  private:
   explicit LocalCluster(Options options) : options_(std::move(options)) {}

@@ -17,14 +17,12 @@
 #include "crdt/base/result.h"
 #include "node/cli/common/admin_client.h"
 #include "node/demo/harness/peer_links.h"
-#include "node/demo/harness/peer_status.h"
+#include "node/demo/interpreter/peer_status.h"
+#include "node/demo/language/people.h"
 #include "node/net/http_client.h"
 #include "node/process/child_process.h"
 
 namespace node::cli {
-
-// Returns the name that messages use for a peer.
-[[nodiscard]] inline std::string name_of(int peer) { return "peer " + std::to_string(peer); }
 
 struct PeerTimeouts {
   std::chrono::seconds start{10};  // Allows for a slow disk and a sanitizer.

@@ -130,14 +130,15 @@ CommandResult run_cli(const LocalCluster& cluster, std::vector<std::string> argu
   return {process->exit_code(), output ? output->text : output.error().message};
 }
 
-CommandResult run_as_operator(const LocalCluster& cluster, std::vector<std::string> arguments) {
-  arguments.insert(arguments.end(), {"--config", cluster[1].config(), "--operator-key",
+CommandResult run_as_operator(const LocalCluster& cluster, std::vector<std::string> arguments,
+                              int sponsor) {
+  arguments.insert(arguments.end(), {"--config", cluster[sponsor].config(), "--operator-key",
                                      cluster.folder() / "operator/operator.key"});
   return run_cli(cluster, std::move(arguments));
 }
 
-crdt::Result<std::string> new_join_token(const LocalCluster& cluster) {
-  const auto [code, text] = run_as_operator(cluster, {"invite"});
+crdt::Result<std::string> new_join_token(const LocalCluster& cluster, int sponsor) {
+  const auto [code, text] = run_as_operator(cluster, {"invite"}, sponsor);
   const std::size_t at = text.find("muster-join-");
   if (code != 0 || at == std::string::npos) return crdt::Error("muster invite failed: " + text);
   return text.substr(at, text.find_first_of(" \n", at) - at);
@@ -148,8 +149,9 @@ CommandResult join_with_token(const LocalCluster& cluster, const LocalPeer& peer
   return run_for_new_peer(cluster, peer, {"join", token});
 }
 
-crdt::Result<void> invite_and_join(const LocalCluster& cluster, const LocalPeer& peer) {
-  const auto token = new_join_token(cluster);
+crdt::Result<void> invite_and_join(const LocalCluster& cluster, const LocalPeer& peer,
+                                   int sponsor) {
+  const auto token = new_join_token(cluster, sponsor);
   if (!token) return token.error();
   const CommandResult joined = join_with_token(cluster, peer, *token);
   if (joined.code != 0) return crdt::Error("muster join failed: " + joined.output);

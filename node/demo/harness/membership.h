@@ -36,16 +36,18 @@ struct CommandResult {
 // Runs the cluster's `muster` without input. Kills it after the timeout for a peer's start.
 CommandResult run_cli(const LocalCluster& cluster, std::vector<std::string> arguments);
 
-// The rest REQUIRES LocalCluster::kInvited, and that peer 1 runs.
+// The rest REQUIRES LocalCluster::kInvited, and that the peer `sponsor` runs.
 
-// Runs a command against peer 1 with the operator's key, which is in the folder "operator".
-CommandResult run_as_operator(const LocalCluster& cluster, std::vector<std::string> arguments);
-[[nodiscard]] crdt::Result<std::string> new_join_token(const LocalCluster& cluster);
+// Runs a command against it with the operator's key, which is in the folder "operator".
+CommandResult run_as_operator(const LocalCluster& cluster, std::vector<std::string> arguments,
+                              int sponsor = 1);
+[[nodiscard]] crdt::Result<std::string> new_join_token(const LocalCluster& cluster,
+                                                       int sponsor = 1);
 // Runs only `muster join`, so the peer has no other settings than those that joining gives it.
 CommandResult join_with_token(const LocalCluster& cluster, const LocalPeer& peer,
                               const std::string& token);
 // Also merges the cluster's settings into the new configuration.
-[[nodiscard]] crdt::Result<void> invite_and_join(const LocalCluster& cluster,
-                                                 const LocalPeer& peer);
+[[nodiscard]] crdt::Result<void> invite_and_join(const LocalCluster& cluster, const LocalPeer& peer,
+                                                 int sponsor = 1);
 
 }  // namespace node::cli

@@ -2,12 +2,14 @@
 
 #include <nlohmann/json.hpp>
 
+#include "node/os/clock.h"
 #include "slack/base/json/json_reader.h"
 
 namespace node::cli {
 namespace {
 
 constexpr std::size_t kPushesShownMax = 20;
+constexpr std::size_t kPostsKeptMax = 10'000;
 
 }  // namespace
 
@@ -34,6 +36,17 @@ std::vector<DemoPhone::Push> DemoPhone::pushes() const {
   return {pushes_.begin(), pushes_.end()};
 }
 
+std::vector<PhonePost> DemoPhone::posts() const {
+  const std::lock_guard lock(mutex_);
+  return {posts_.begin(), posts_.end()};
+}
+
+void DemoPhone::record(const HttpRequest& request) {
+  const std::lock_guard lock(mutex_);
+  posts_.push_back({read_clock().wall, request.target, request.body});
+  if (posts_.size() > kPostsKeptMax) posts_.pop_front();
+}
+
 void DemoPhone::dismiss(const std::string& id) {
   const std::lock_guard lock(mutex_);
   std::erase_if(pushes_, [&](const Push& push) { return push.id == id; });
@@ -54,6 +67,7 @@ HttpAnswer DemoPhone::answer(const HttpRequest& request) {
     response.status = 400;
     return response;
   }
+  record(request);
   if (!actions.is_array() || actions.empty()) return response;  // A notice is not shown.
   Push push{slack::string_at(body, "sequence_id"), slack::string_at(body, "topic"),
             slack::string_at(body, "title"), slack::string_at(body, "message"),

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "node/demo/harness/http_responder.h"
+#include "node/demo/interpreter/backend.h"
 
 namespace node::cli {
 
@@ -31,17 +32,22 @@ class DemoPhone {
   // Those that have not been withdrawn or dismissed, newest first.
   [[nodiscard]] std::vector<Push> pushes() const;
   void dismiss(const std::string& id);
+  // The newest requests as they came, oldest first.
+  [[nodiscard]] std::vector<PhonePost> posts() const;
 
  private:
   DemoPhone();
 
   [[nodiscard]] HttpAnswer answer(const HttpRequest& request);
 
+  void record(const HttpRequest& request);
+
   boost::asio::io_context io_{1};
   HttpResponder responder_;
   std::string url_;
   mutable std::mutex mutex_;
   std::deque<Push> pushes_;
+  std::deque<PhonePost> posts_;
   std::thread thread_;
 };
 

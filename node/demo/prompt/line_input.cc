@@ -116,12 +116,20 @@ std::optional<std::string> LineInput::next(const std::string& prompt) {
       if (buffer_.empty() || buffer_.size() > kLineBytesMax) return std::nullopt;
       return std::exchange(buffer_, {});
     }
-    if (!wait(true, -1)) continue;
-    char bytes[4096];  // A few lines of a script.
-    const ssize_t count = ::read(STDIN_FILENO, bytes, sizeof bytes);
-    if (count > 0) buffer_.append(bytes, static_cast<std::size_t>(count));
-    if (count == 0 || (count < 0 && errno != EINTR && errno != EAGAIN)) at_end_ = true;
+    if (wait(true, -1)) read_more();
   }
+}
+
+void LineInput::read_more() {
+  char bytes[4096];  // A few lines of a script.
+  const ssize_t count = ::read(STDIN_FILENO, bytes, sizeof bytes);
+  if (count > 0) buffer_.append(bytes, static_cast<std::size_t>(count));
+  if (count == 0 || (count < 0 && errno != EINTR && errno != EAGAIN)) at_end_ = true;
+}
+
+const std::string& LineInput::peek() {
+  while (!editor_ && !at_end_ && buffer_.size() < kLineBytesMax && wait(true, 0)) read_more();
+  return buffer_;
 }
 
 bool LineInput::pause(std::chrono::milliseconds time) {

@@ -31,6 +31,9 @@ class LineInput {
   // nullopt at the end of the input or after a signal.
   [[nodiscard]] std::optional<std::string> next(const std::string& prompt = "");
 
+  // Returns the input that has arrived and that next() has not returned. Does not wait.
+  [[nodiscard]] const std::string& peek();
+
   // Calls `work` every few milliseconds during each wait. It must not call this object.
   void while_waiting(std::function<void()> work) { work_ = std::move(work); }
 
@@ -45,6 +48,7 @@ class LineInput {
   using HistoryPtr = std::unique_ptr<History, decltype(&history_end)>;
 
   bool wait(bool for_input, int timeout_ms);
+  void read_more();
   void edit();
   [[nodiscard]] std::optional<std::string> next_edited();
   static char* prompt_of(EditLine* editor);

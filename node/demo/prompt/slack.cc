@@ -145,11 +145,10 @@ crdt::Result<void> DemoSlack::set_down(bool down) {
   return done;
 }
 
-crdt::Result<void> DemoSlack::require_up() const {
+bool DemoSlack::is_down() const {
   bool down = false;
   impl_->run([&] { down = impl_->down; });
-  if (down) return crdt::Error("Slack is down, so nothing was sent; bring it back with slack up");
-  return {};
+  return down;
 }
 
 void DemoSlack::filter_requests(Filter filter) {

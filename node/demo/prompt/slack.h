@@ -61,8 +61,7 @@ class DemoSlack {
 
   // While Slack is down, its port refuses connections and its events wait.
   [[nodiscard]] crdt::Result<void> set_down(bool down);
-  // Returns the error that a user sees while Slack is down.
-  [[nodiscard]] crdt::Result<void> require_up() const;
+  [[nodiscard]] bool is_down() const;
 
   // Calls `filter` for each request. If it returns false, the request has no effect and no answer.
   using Filter = std::function<bool(const HttpRequest&)>;

@@ -1,12 +1,9 @@
 #include "node/demo/prompt/socket_session.h"
 
-#include <algorithm>
-#include <array>
-#include <sstream>
-#include <utility>
 #include <variant>
 
 #include "node/core/display_text.h"
+#include "node/demo/language/words.h"
 #include "node/os/clock.h"
 
 namespace node::cli {
@@ -16,57 +13,9 @@ namespace {
 constexpr std::chrono::seconds kSocketAckWithin{30};
 // After this, an unchanged profile is shown as it is.
 constexpr std::chrono::seconds kProfileChangeWithin{3};
-constexpr std::chrono::milliseconds kSocketPollEvery{5};
 
 crdt::Error no_socket_peer() {
   return crdt::Error("no peer is connected; start one with muster serve, and type peers to check");
-}
-
-ChatRoute route_over_socket(DemoSlack& slack, const Pause& pause) {
-  const auto require_running = [&slack](int) -> crdt::Result<void> {
-    if (slack.socket_connections() > 0) return {};
-    return no_socket_peer();
-  };
-  const auto send = [&slack, pause](int, const HttpCall& call) -> crdt::Result<HttpAnswer> {
-    const std::string envelope = slack.send_over_socket(call.body);
-    if (envelope.empty()) return no_socket_peer();
-    const auto deadline = read_clock().steady + kSocketAckWithin;
-    while (read_clock().steady < deadline) {
-      if (const auto response = slack.socket_response(envelope)) {
-        return HttpAnswer{200, {}, *response};
-      }
-      if (!pause(kSocketPollEvery)) return crdt::Error("interrupted");
-    }
-    return crdt::Error("the peer did not acknowledge the request");
-  };
-  return {require_running, send, "unused"};  // Socket Mode has no signatures.
-}
-
-// Translates a line into the demo's language, which names a peer.
-crdt::Result<DemoLine> parse_socket_line(std::string_view text) {
-  constexpr std::array<std::string_view, 6> kSentVerbs{"connect", "submit", "press",
-                                                       "say",     "pin",    "status"};
-  constexpr std::string_view kPeer = "1> ";
-  std::istringstream words{std::string(text)};
-  std::string user;
-  std::string verb;
-  std::string rest;
-  words >> verb;
-  if (verb.starts_with('@')) {
-    user = std::exchange(verb, "");
-    words >> verb;
-  }
-  std::getline(words, rest);
-  if (verb == "peers") return DemoLine(StatusLine{});
-  const bool sent = verb.starts_with('/') || std::ranges::count(kSentVerbs, verb) > 0;
-  auto line =
-      parse_demo_line(sent ? user + " " + std::string(kPeer) + verb + rest : std::string(text), 1);
-  if (line) return line;
-  std::string message = line.error().message;
-  for (std::size_t at = message.find(kPeer); at != std::string::npos; at = message.find(kPeer)) {
-    message.erase(at, kPeer.size());
-  }
-  return crdt::Error(message);
 }
 
 // Finds the consent link in the JSON of a message's blocks. It must lead to this machine.
@@ -86,14 +35,25 @@ crdt::Result<ConsentRoute> consent_route_in(const std::string& blocks) {
 
 }  // namespace
 
-SocketSession::SocketSession(DemoSlack& slack, const DemoProfiles& profiles, std::ostream& out,
-                             bool colours, const Pause& pause)
-    : chat_(route_over_socket(slack, pause), slack, profiles, out, colours, pause, false),
-      slack_(slack),
-      profiles_(profiles) {}
+SocketSession::Done SocketSession::require_running(int) {
+  return fake_slack().socket_connections() > 0 ? Done() : no_socket_peer();
+}
+
+crdt::Result<HttpReply> SocketSession::send(int, HttpRequest request) {
+  const std::string envelope = fake_slack().send_over_socket(request.body);
+  if (envelope.empty()) return no_socket_peer();
+  std::optional<std::string> response;
+  const auto waited =
+      await([&] { return (response = fake_slack().socket_response(envelope)).has_value(); },
+            kSocketAckWithin);
+  if (!waited) return waited.error();
+  if (!response) return crdt::Error("the peer did not acknowledge the request");
+  return HttpReply{.body = *response};
+}
 
 crdt::Result<void> SocketSession::perform(std::string_view text) {
-  const auto line = parse_socket_line(text);
+  text = slack::trim(text);
+  const auto line = parse_demo_line(take_keyword(text, "peers") ? "status" : text, scope_);
   if (!line) return line.error();
   chat_.begin_line(*line);
   const auto dispatch = [this](const auto& one) {
@@ -108,7 +68,7 @@ crdt::Result<void> SocketSession::perform(std::string_view text) {
 
 crdt::Result<void> SocketSession::perform_one(const StatusLine&) {
   chat_.answers().watch([this](const TextStyle&) {
-    return plural(slack_.socket_connections(), "peer") + " connected";
+    return plural(fake_slack().socket_connections(), "peer") + " connected";
   });
   return {};
 }
@@ -121,16 +81,15 @@ crdt::Result<void> SocketSession::perform_one(const HelpLine&) {
 crdt::Result<void> SocketSession::perform_one(const EmojiLine& line) {
   const std::string user = line.user.value_or(chat_.user());
   const std::string before = profiles_.draw_profile(user);
-  const slack::fake::SlackUser old = slack_.profile(user_id_of(user));
+  const slack::fake::SlackUser old = fake_slack().profile(user_id_of(user));
   const auto sent = chat_.client().send_events_of(line.peer, [&](DemoSlack::Workspace& workspace) {
     workspace.users().set_status(read_clock().wall, old.id, line.emoji);
   });
   if (!sent) return sent.error();
   chat_.answers().print("before  " + before);
-  const auto deadline = read_clock().steady + kProfileChangeWithin;
-  while (slack_.profile(old.id).name == old.name && read_clock().steady < deadline) {
-    if (!chat_.pause()(kSocketPollEvery)) return crdt::Error("interrupted");
-  }
+  const auto waited =
+      await([&] { return fake_slack().profile(old.id).name != old.name; }, kProfileChangeWithin);
+  if (!waited) return waited.error();
   chat_.answers().watch(
       [this, user](const TextStyle&) { return "after   " + profiles_.draw_profile(user); });
   return {};

@@ -7,14 +7,15 @@
 #include <string_view>
 
 #include "crdt/base/result.h"
-#include "node/demo/prompt/chat_session.h"
+#include "node/demo/interpreter/chat_session.h"
+#include "node/demo/prompt/loopback_slack.h"
 
 namespace node::cli {
 
-class SocketSession {
+class SocketSession final : private LoopbackSlack<ChatBackend> {
  public:
-  SocketSession(DemoSlack& slack, const DemoProfiles& profiles, std::ostream& out, bool colours,
-                const Pause& pause);
+  SocketSession(DemoSlack& slack, const OutputOptions& output, const Pause& pause)
+      : LoopbackSlack(slack, pause), chat_(*this, profiles_, output) {}
 
   [[nodiscard]] crdt::Result<void> perform(std::string_view text);
 
@@ -33,9 +34,13 @@ class SocketSession {
   [[nodiscard]] crdt::Result<void> perform_one(const EmojiLine& line);
   [[nodiscard]] crdt::Result<void> perform_one(const ConnectLine& line);
 
+  Done require_running(int peer) override;
+  crdt::Result<HttpReply> send(int peer, HttpRequest request) override;
+  std::string signing_secret() override { return "unused"; }  // Socket Mode has no signatures.
+
+  LineScope scope_{.peers = 1};
+  DemoProfiles profiles_{*this, scope_.cast};
   ChatSession chat_;
-  DemoSlack& slack_;
-  const DemoProfiles& profiles_;
 };
 
 }  // namespace node::cli

@@ -6,7 +6,7 @@
 
 #include "node/cli/common/blocks_text.h"
 #include "node/cli/common/slack_request.h"
-#include "node/demo/prompt/people.h"
+#include "node/demo/language/people.h"
 #include "tests/cluster/balancer.h"
 #include "tests/support/seed.h"
 

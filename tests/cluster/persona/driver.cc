@@ -5,7 +5,7 @@
 #include <stdexcept>
 
 #include "node/demo/harness/event_sender.h"
-#include "node/demo/harness/persona_admin.h"
+#include "node/demo/interpreter/persona_admin.h"
 
 namespace tests {
 

@@ -2,7 +2,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "node/demo/harness/persona_admin.h"
+#include "node/demo/interpreter/persona_admin.h"
 #include "slack/app_manifest.h"
 #include "tests/cluster/persona/driver.h"
 #include "tests/cluster/slack/emulator.h"
@@ -40,7 +40,8 @@ class EmulatedPersonas : public testing::Test {
                      {{"bot_token_file", nullptr}, {"workspaces", {SlackEmulator::kTeam}}}}}},
       OAuth::kOn);
   node::cli::AdminClient& admin = cluster[1].admin();
-  node::cli::PersonaAdmin persona{admin, SlackEmulator::kTeam, SlackEmulator::kUser};
+  node::cli::PersonaAdmin<node::cli::AdminClient> persona{admin, SlackEmulator::kTeam,
+                                                          SlackEmulator::kUser};
 };
 
 TEST_F(EmulatedPersonas, TheInstalledBotTokenPostsABoard) {

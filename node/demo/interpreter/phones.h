@@ -1,0 +1,41 @@
+// Shows what has reached the fake phones and rooms, and answers pages from them.
+#pragma once
+
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "node/demo/interpreter/backend.h"
+
+namespace node::cli {
+
+struct PhoneMessage {
+  crdt::WallTime at;
+  std::string person;   // Or "room NAME".
+  std::string contact;  // The kind, such as "sms". Empty for a room.
+  std::string title;
+  bool rings = false;
+  std::string link{};  // The path that acknowledges it, if it is a page.
+};
+
+class Phones {
+ public:
+  explicit Phones(ClusterBackend& backend) : backend_(backend) {}
+
+  void set_zone(std::string zone) { zone_ = std::move(zone); }
+
+  [[nodiscard]] std::vector<PhoneMessage> messages() const;  // Oldest first.
+  // "ann was woken by sms at 03:00:02: Disk full"
+  [[nodiscard]] std::string sentence_for(const PhoneMessage& message) const;
+  // An empty `person` selects everyone.
+  [[nodiscard]] std::string draw(const std::string& person) const;
+
+  // Waits for a page, and opens the link of the newest one. Returns what the person then reads.
+  [[nodiscard]] crdt::Result<std::string> answer(const AnswerLine& line, const std::string& person);
+
+ private:
+  ClusterBackend& backend_;
+  std::string zone_ = "UTC";
+};
+
+}  // namespace node::cli
