@@ -92,6 +92,20 @@ std::optional<std::string> validate_long_run(const Arguments& arguments) {
   return std::nullopt;
 }
 
+std::optional<std::string> validate_scenario_run(const Arguments& arguments) {
+  static const std::set<std::string> kAllowed{"--scenario", "--explore", "--html",
+                                              "--seed",     "--jobs",    "--inject"};
+  const bool is_wanted = arguments.explore || arguments.named.contains("--scenario");
+  if (is_wanted && arguments.scenario.empty()) return "name the file with --scenario FILE";
+  if (std::error_code ignored;
+      std::filesystem::equivalent(arguments.scenario, arguments.html, ignored))
+    return "--html would overwrite the scenario";
+  for (const std::string& option : arguments.named) {
+    if (is_wanted && !kAllowed.contains(option)) return option + " does not apply to --scenario";
+  }
+  return std::nullopt;
+}
+
 }  // namespace
 
 crdt::Result<std::string> read_file(const std::string& path) {
@@ -102,6 +116,7 @@ crdt::Result<std::string> read_file(const std::string& path) {
 }
 
 std::optional<std::string> validate_arguments(const Arguments& arguments) {
+  if (auto why = validate_scenario_run(arguments)) return why;
   if (auto why = validate_long_run(arguments)) return why;
   for (const Conflict& conflict : conflicts()) {
     if (!arguments.named.contains(std::string(conflict.option))) continue;

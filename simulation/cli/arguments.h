@@ -44,9 +44,11 @@ struct Arguments {
   std::string shrink_for;
   std::uint64_t days = 0;  // Of a long run.
   std::string story;
+  std::string scenario;
   std::vector<std::string> only;  // Codes of its checks.
   std::vector<std::string> except;
   std::size_t jobs = 1;
+  bool explore = false;
   bool twice = false;
   bool all = false;
   bool json = false;

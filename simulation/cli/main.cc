@@ -20,6 +20,7 @@
 #include "simulation/cli/console.h"
 #include "simulation/cli/long_runs.h"
 #include "simulation/cli/plan_runner.h"
+#include "simulation/cli/scenarios.h"
 #include "simulation/cli/worker.h"
 #include "simulation/cli/worker_process.h"
 #include "simulation/long_run/story/story.h"
@@ -47,6 +48,14 @@ constexpr const char* kFooter = R"(Description
   run and after healing, checkers look for lost, duplicated, partial or resurrected changes,
   diverged peers and unbounded growth. A default run has 5 nodes, 10 virtual minutes, about 2.2
   commands a second and 30 faults. Each seed disables about half of the fault kinds.
+
+Scenarios
+  A scenario is your own story in the lines of `muster demo`, such as "partition 1 2 | 3",
+  "3> /ir add x" and "expect Added". See docs/guides/scenarios.md and simulation/examples.
+  --explore adds each split of the peers and each crash. Of more than 200, it runs a sample.
+
+  muster-sim --scenario partition.txt --html report.html
+  muster-sim --scenario partition.txt --explore > failure.txt
 
 Faults
   Network    partition one-way bridge ring flapping swizzle resets flips drips slow-link half-open
@@ -197,14 +206,14 @@ int shrink_failing(const Arguments& arguments, WorkerRequest request) {
     if (tries / kTriesPerProgressLine >
         std::exchange(progress_lines, tries / kTriesPerProgressLine)) {
       const Plan& last = plans.back();
-      std::cerr << tries << " tries; this one has " << plural(last.commands.size(), "command")
+      std::cerr << tries << " tries; this one has " << plural(command_count(last), "command")
                 << " and " << plural(last.faults.size(), "fault") << "\n";
     }
     return attempts.run(plans);
   };
   const Shrunk shrunk = shrink(*plan, *report.failure, attempt, arguments.jobs);
-  std::cout << "# From " << plural(plan->commands.size(), "command") << " and "
-            << plural(plan->faults.size(), "fault") << " to " << shrunk.plan.commands.size()
+  std::cout << "# From " << plural(command_count(*plan), "command") << " and "
+            << plural(plan->faults.size(), "fault") << " to " << command_count(shrunk.plan)
             << " and " << shrunk.plan.faults.size() << ", in " << tries
             << (stop_requested ? " tries, then stopped. "
                 : shrunk.tries >= kTriesMax
@@ -356,6 +365,8 @@ void add_long_run_options(CLI::App& app, Arguments& to) {
 }
 
 void add_options(CLI::App& app, Arguments& to) {
+  app.add_option("--scenario", to.scenario, "run the scenario in this file; - is standard input");
+  app.add_flag("--explore", to.explore, "repeat it with one more fault before each step");
   app.add_option("--seed", to.seed, "the first seed; default: 1")
       ->check(CLI::Range(std::int64_t{0}, std::numeric_limits<std::int64_t>::max()));
   app.add_option("--seeds", to.seeds, "the number of consecutive seeds; default: 1")
@@ -429,8 +440,9 @@ int run(int argc, char** argv) {
   if (!arguments.against.empty() && ::access(arguments.against.c_str(), X_OK) != 0) {
     return refuse(arguments.against + " is not executable");
   }
-  if (arguments.is_long()) {
-    const auto passed = run_long(arguments, program_path());
+  if (arguments.is_long() || !arguments.scenario.empty()) {
+    const auto passed =
+        (arguments.is_long() ? run_long : run_scenario_file)(arguments, program_path());
     if (!passed) return refuse(passed.error().message);
     return *passed ? kValid : kInvalid;
   }

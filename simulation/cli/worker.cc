@@ -8,6 +8,7 @@
 #include <optional>
 
 #include "simulation/cli/long_runs.h"
+#include "simulation/cli/scenarios.h"
 #include "simulation/plan/alerts.h"
 #include "simulation/plan/all_features.h"
 #include "simulation/plan/incidents.h"
@@ -118,8 +119,9 @@ int serve_requests(std::istream& in, std::ostream& out, std::string_view commit)
   ::signal(SIGINT, SIG_IGN);  // Ctrl-C reaches the whole group. The parent handles it.
   for (std::string line; std::getline(in, line);) {
     const json asked = json::parse(line, nullptr, false);
-    if (asked.contains("days")) {
-      out << answer_long_request(asked) << std::endl;
+    if (asked.contains("days") || asked.contains("scenario")) {
+      out << (asked.contains("days") ? answer_long_request : answer_scenario_request)(asked)
+          << std::endl;
       continue;
     }
     const auto request = parse_request(asked);

@@ -6,16 +6,13 @@
 #include <string>
 #include <utility>
 
-#include "simulation/core/node_clock.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/fake/picture.h"
 
 namespace simulation {
 namespace {
 
-constexpr Duration kLatencyMin = 20ms;   // One way, over the Internet.
-constexpr Duration kLatencyMean = 60ms;  // Added to the minimum. Includes Slack's processing time.
-constexpr Duration kLatencyMax = 4s;     // Longer latencies would cause timeouts without any fault.
+constexpr Duration kLatencyMax = 4s;  // Longer latencies would cause timeouts without any fault.
 constexpr std::uint64_t kHundredPercent = 100;
 constexpr std::uint64_t kRetryAfterMax = 30;
 constexpr Duration kBackoffGrace = 100ms;  // A response may wait this long behind other events.
@@ -49,6 +46,7 @@ void ApiNetwork::reset_conditions() { conditions_.assign(conditions_.size(), {})
 ApiNetwork::Outcome ApiNetwork::draw_outcome(NodeIndex from) {
   const SlackConditions& conditions = conditions_[from];
   RandomStream& random = random_[from];
+  if (conditions.down && conditions.refuses_connections) return Outcome::kRefused;
   if (conditions.down) return random.chance(1, 2) ? Outcome::kLost : Outcome::kRefused;
   if (random.chance(conditions.error_percent, kHundredPercent)) return Outcome::kError;
   if (random.chance(conditions.limited_percent, kHundredPercent)) return Outcome::kLimited;
@@ -98,8 +96,8 @@ void ApiNetwork::call(NodeIndex from, std::uint64_t epoch, node::ApiCall call, O
   RandomStream& random = random_[from];
   const Outcome outcome = draw_outcome(from);
   if (on_sending_) on_sending_(from, call, outcome == Outcome::kError);
-  Duration out = std::min(kLatencyMin + random.exponential(kLatencyMean), kLatencyMax);
-  const Duration back = std::min(kLatencyMin + random.exponential(kLatencyMean), kLatencyMax);
+  Duration out = std::min(latency_min_ + random.exponential(latency_mean_), kLatencyMax);
+  const Duration back = std::min(latency_min_ + random.exponential(latency_mean_), kLatencyMax);
   if (outcome == Outcome::kLost || outcome == Outcome::kLostDone) {
     coverage_.reach(outcome == Outcome::kLost ? CoveragePoint::kCallLost
                                               : CoveragePoint::kCallDoneUnanswered);
@@ -150,15 +148,15 @@ void ApiNetwork::arrive(ExecutedCall sent, Outcome outcome, Duration back,
   node::ApiAnswer answer{sent.call.call, reply.status, reply.retry_after, std::move(reply.body),
                          reply.status == 0};
   if (!answer.unsent)
-    answer.date = kRunBegins + std::chrono::floor<std::chrono::seconds>(scheduler_.now());
+    answer.date = begins_ + std::chrono::floor<std::chrono::seconds>(scheduler_.now());
   scheduler_.after(
       back, [on_answer, answer = std::move(answer)]() mutable { on_answer(std::move(answer)); });
 }
 
 slack::fake::WebReply ApiNetwork::perform(ExecutedCall& sent) {
   const node::ApiCall& call = sent.call;
-  slack::fake::WebReply reply = slack_.perform(kRunBegins + scheduler_.now(), call.method,
-                                               call.body, call.token, call.image, call.url);
+  slack::fake::WebReply reply = slack_.perform(begins_ + scheduler_.now(), call.method, call.body,
+                                               call.token, call.image, call.url);
   if (reply.status == 429) ++rate_limited_[std::string(call.method)];
   if (!observers_.empty()) sent.response = reply.body;
   for (const auto& observer : observers_) observer(sent);
@@ -174,11 +172,11 @@ void ApiNetwork::fetch(NodeIndex from, node::PictureCall call,
     answer.outcome = bucket_.fetch_picture(call.job.source);
   } else if (outcome == Outcome::kReached) {
     answer.outcome =
-        slack::fake::fetch_picture(slack_, kRunBegins + scheduler_.now(), call.job, call.token);
+        slack::fake::fetch_picture(slack_, begins_ + scheduler_.now(), call.job, call.token);
   }
   const Duration takes = outcome == Outcome::kLost
                              ? kTimeout
-                             : 2 * (kLatencyMin + random_[from].exponential(kLatencyMean));
+                             : 2 * (latency_min_ + random_[from].exponential(latency_mean_));
   scheduler_.after(takes, [on_answer = std::move(on_answer), answer] { on_answer(answer); });
 }
 
@@ -196,7 +194,7 @@ void ApiNetwork::call_s3(NodeIndex from, const node::PostCall& call,
   }
   const Duration takes = outcome == Outcome::kLost
                              ? kTimeout
-                             : 2 * (kLatencyMin + random_[from].exponential(kLatencyMean));
+                             : 2 * (latency_min_ + random_[from].exponential(latency_mean_));
   scheduler_.after(takes, [on_answer = std::move(on_answer), answer] { on_answer(answer); });
 }
 

@@ -16,6 +16,7 @@
 #include "node/core/effects.h"
 #include "simulation/core/coverage.h"
 #include "simulation/core/failure.h"
+#include "simulation/core/node_clock.h"
 #include "simulation/core/random_stream.h"
 #include "simulation/core/scheduler.h"
 #include "simulation/plan/plan.h"
@@ -31,6 +32,7 @@ struct SlackConditions {
   std::uint64_t lost_percent = 0;     // Not answered. Half of these are executed.
   bool down = false;                  // No call reaches Slack.
   std::uint64_t error_percent = 0;    // Refused with an error code, and not executed.
+  bool refuses_connections = false;   // While Slack is down, no call waits for its timeout.
 };
 
 // A call that Slack has executed.
@@ -75,6 +77,13 @@ class ApiNetwork {
   [[nodiscard]] slack::fake::Bucket& status_bucket() { return status_bucket_; }
   [[nodiscard]] SlackConditions& conditions(NodeIndex node) { return conditions_[node]; }
   void reset_conditions();
+  void set_latency(Duration min, Duration mean) {
+    latency_min_ = min;
+    latency_mean_ = mean;
+  }
+  // Slack's wall time at the start of the run.
+  [[nodiscard]] crdt::WallTime begins() const { return begins_; }
+  void set_begins(crdt::WallTime time) { begins_ = time; }
 
   [[nodiscard]] std::uint64_t calls() const { return calls_; }
   // Those calls that look up a channel. Peers keep doing that for every incident.
@@ -106,6 +115,9 @@ class ApiNetwork {
 
   Scheduler& scheduler_;
   Coverage& coverage_;
+  crdt::WallTime begins_ = kRunBegins;
+  Duration latency_min_ = 20ms;   // One way, over the Internet.
+  Duration latency_mean_ = 60ms;  // Added to the minimum. Includes Slack's processing time.
   slack::fake::SlackWebApi slack_{kToken};
   slack::fake::Bucket bucket_;
   slack::fake::Bucket status_bucket_{.name = "status", .page_size = 40};

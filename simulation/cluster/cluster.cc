@@ -6,7 +6,7 @@
 namespace simulation {
 
 Cluster::Cluster(const Options& options, Scheduler& scheduler, Trace& trace, Coverage& coverage,
-                 Storage storage)
+                 Storage storage, Start start)
     : options_(options),
       storage_(std::move(storage)),
       placement_(options.nodes),
@@ -15,7 +15,8 @@ Cluster::Cluster(const Options& options, Scheduler& scheduler, Trace& trace, Cov
       context_{options_, scheduler, trace,      coverage,
                network_, outbound_, placement_, observations_} {
   if (trace.diagram() != nullptr) network_.set_diagram(*trace.diagram());
-  const std::vector<std::optional<Setup>> setups = first_setups(options);
+  std::vector<std::optional<Setup>> setups(options.nodes);
+  if (start == Start::kMembers) setups = first_setups(options);
   for (NodeIndex node = 0; node < options.nodes; ++node) {
     Machine& machine = machines_.emplace_back(context_, storage_, node);
     if (setups[node]) machine.set_up(*setups[node]);

@@ -10,9 +10,11 @@ namespace simulation {
 
 class Cluster final : private NetworkUser {
  public:
-  // Sets up and starts the initial members.
+  enum class Start { kMembers, kEmpty };
+
+  // Sets up and starts the initial members, unless the machines are to stay empty.
   Cluster(const Options& options, Scheduler& scheduler, Trace& trace, Coverage& coverage,
-          Storage storage = memory_storage());
+          Storage storage = memory_storage(), Start start = Start::kMembers);
 
   [[nodiscard]] const Options& options() const { return options_; }
   [[nodiscard]] std::size_t size() const { return machines_.size(); }

@@ -35,6 +35,7 @@ class Machine {
   // --- Maintenance. Each of these REQUIRES that the node is down. ---
   // Installs a node's keys and configuration, and makes it a serving member.
   void set_up(const Setup& setup);
+  [[nodiscard]] node::ReplicaConfig& config() { return config_; }
   // Gives the node a new address. Dials to the old one time out.
   void move();
   // Replaces everything on the disk, and starts a new store generation.

@@ -310,6 +310,16 @@ void Network::reset_between(NodeIndex a, NodeIndex b) {
   }
 }
 
+void Network::sever(NodeIndex a, NodeIndex b) {
+  for (const auto& [near, far] : {std::pair(a, b), std::pair(b, a)}) {
+    for (const ConnectionId id : connections_of(near)) {
+      const auto& ends = connections_.at(id).ends;
+      const std::size_t end = ends[0].node == near ? 0 : 1;
+      if (ends[1 - end].node == far) on_remote_close(id, end, "connection reset");
+    }
+  }
+}
+
 void Network::block(NodeIndex from, NodeIndex to) { ++blocks_[from * nodes_ + to]; }
 
 void Network::unblock(NodeIndex from, NodeIndex to) {

@@ -116,6 +116,8 @@ class Network {
   }
   // Resets every connection between the two nodes.
   void reset_between(NodeIndex a, NodeIndex b);
+  // Like reset_between(), but both ends learn of it at once, even across a block.
+  void sever(NodeIndex a, NodeIndex b);
   [[nodiscard]] LinkConditions& conditions(NodeIndex from, NodeIndex to) {
     return conditions_[from * nodes_ + to];
   }

@@ -44,7 +44,7 @@ void Outbound::perform_calls(const Caller& caller, node::Effects& effects) {
       continue;
     }
     trace_step(caller, "posts a webhook", call.request.body);
-    if (call.request.url != kPagerUrl) {
+    if (!call.request.url.starts_with(kPagerUrl)) {
       webhooks_.post(caller.node, std::move(call), on_result);
       continue;
     }

@@ -42,7 +42,7 @@ class Outbound {
 
   [[nodiscard]] ApiNetwork& api() { return api_; }
   [[nodiscard]] const WebhookReceiver& webhooks() const { return webhooks_; }
-  // `pager` gets the requests to kPagerUrl.
+  // `pager` gets the requests to kPagerUrl and to the paths below it.
   void set_pager(Pager pager) { pager_ = std::move(pager); }
 
   // Traces and performs all of `effects` except its replies and notices, which it leaves intact.

@@ -4,27 +4,9 @@
 
 #include "gossip/roster/join_refusal.h"
 #include "gossip/roster/token.h"
+#include "simulation/operators/roster_requests.h"
 
 namespace simulation {
-
-using nlohmann::json;
-
-namespace {
-
-constexpr std::chrono::hours kTokenLifetime{24};
-
-std::optional<gossip::Token> complete(gossip::Token token, const json& given) {
-  const auto key = gossip::private_key_from_hex(given.value("key", ""));
-  if (!key) return std::nullopt;
-  token.pre_shared_key.bytes = key->bytes;
-  for (const json& sponsor : given.at("sponsors")) {
-    token.sponsors.push_back({sponsor.at("address").get<std::string>(),
-                              *gossip::public_key_from_hex(sponsor.at("key").get<std::string>())});
-  }
-  return token;
-}
-
-}  // namespace
 
 JoinSteps::JoinSteps(const StepContext& run, StateSteps& state_steps, RosterDecisions& decisions)
     : run_(run),
@@ -36,34 +18,18 @@ JoinSteps::JoinSteps(const StepContext& run, StateSteps& state_steps, RosterDeci
   }
 }
 
-// Creates a token as node/cli/cluster/invite.cc does. Also returns the request body for the peer.
-std::pair<gossip::Token, json> JoinSteps::draw_token(std::size_t step, const json& roster) {
-  RandomStream random = run_.steps.random_for(step, "invitation");
-  gossip::Token token;
-  token.cluster = kClusterName;
-  token.seed = gossip::draw_signing_seed(random.rng());
-  token.operators = gossip::hash_of({verify_key_of(seed_)});
-  gossip::TokenId id{};
-  random.rng().fill(id);
-  const crdt::WallTime now = kRunBegins + run_.scheduler.now();
-  const auto expires = std::chrono::floor<std::chrono::seconds>(now) + kTokenLifetime;
-  token.permit =
-      make_permit(token.cluster, seed_, id, expires,
-                  roster.at("free_letter").get<std::string>().front(), verify_key_of(token.seed));
-  json body{{"permit", crdt::to_hex(encode(token.permit))}};
-  return {std::move(token), std::move(body)};
-}
-
 void JoinSteps::make_token(std::size_t step, const OnToken& then) {
   const NodeIndex peer = run_.steps.peer_for(step);
   run_.admin.ask(peer, {"GET", "/peers", {}}, [=, this](const AdminClient::Answer& roster) {
     if (roster.status != 200) return run_.steps.retry(step, "no roster");
-    auto [token, body] = draw_token(step, roster.body);
+    RandomStream random = run_.steps.random_for(step, "invitation");
+    auto [token, body] =
+        draw_invitation(random.rng(), seed_, kRunBegins + run_.scheduler.now(), roster.body);
     run_.admin.ask(peer, {"POST", "/peers/invite", body},
                    [this, step, then, token = std::move(token)](const AdminClient::Answer& answer) {
                      if (answer.status != 200)
                        return run_.steps.retry(step, "no token: " + answer.error_text());
-                     const auto made = complete(token, answer.body);
+                     const auto made = complete_token(token, answer.body);
                      if (!made) return run_.steps.retry(step, "no whole token");
                      then(*made);
                    });
@@ -180,12 +146,8 @@ void JoinSteps::set_up(std::size_t step, const gossip::Token& token,
   const NodeIndex machine = run_.steps.machine_of(step);
   Join& state = joins_[step];
   if (!state.interruption.empty()) run_.coverage.reach(CoveragePoint::kJoinResumed);
-  Setup setup;
-  setup.identity = identity_of(run_.plan.options.seed, machine, state.folder);
-  setup.suffix = token.permit.suffix;
-  setup.operators = {answer.operators.begin(), answer.operators.end()};
-  setup.roster = answer.entries;
-  setup.cluster_secret = answer.cluster_secret;
+  const Setup setup =
+      joined_setup(identity_of(run_.plan.options.seed, machine, state.folder), token, answer);
   const gossip::PublicKey key = public_key_of(setup.identity);
   run_.checker.joined(gossip::short_id(token.permit.id), machine, key);
   const auto [owner, fresh] = suffixes_.try_emplace(setup.suffix, key);

@@ -44,8 +44,6 @@ class JoinSteps {
 
   using OnToken = std::function<void(const gossip::Token& token)>;
   void make_token(std::size_t step, const OnToken& then);
-  [[nodiscard]] std::pair<gossip::Token, nlohmann::json> draw_token(std::size_t step,
-                                                                    const nlohmann::json& roster);
   void join_with(std::size_t step, const gossip::Token& token);
   void refused(std::size_t step, const std::string& why);
   void wipe(NodeIndex machine);

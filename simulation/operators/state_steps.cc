@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "simulation/cluster/store_view.h"
+#include "simulation/operators/roster_requests.h"
 
 namespace simulation {
 
@@ -11,16 +12,6 @@ using gossip::RosterState;
 using nlohmann::json;
 
 namespace {
-
-gossip::Member member_in(const json& row, RosterState state) {
-  return {*gossip::public_key_from_hex(row.at("key").get<std::string>()),
-          *gossip::verify_key_from_hex(row.at("signing_key").get<std::string>()),
-          row.at("name").get<std::string>(),
-          row.at("address").get<std::string>(),
-          row.at("letter").get<std::string>().front(),
-          state,
-          row.at("version").get<std::uint64_t>() + 1};
-}
 
 AdminClient::Question entry_question(const char* target, const crdt::Record& entry) {
   return {"POST", target, {{"entry", crdt::to_hex(entry.value)}}};

@@ -8,7 +8,6 @@
 #include "simulation/plan/webhooks.h"
 #include "slack/domain/alert/record.h"
 #include "slack/domain/oncall/provider_settings.h"
-#include "slack/fake/core/setup.h"
 #include "slack/features/webhooks/settings.h"
 #include "slack/workspace/persona/model/settings.h"
 
@@ -46,10 +45,10 @@ std::vector<std::optional<Setup>> configured(const Options& options) {
   return setups;
 }
 
-gossip::Member initial_member(const Setup& setup, NodeIndex node) {
+gossip::Member initial_member(const Setup& setup, NodeIndex node, const std::string& name) {
   return {public_key_of(setup.identity),
           verify_key_of(setup.identity),
-          name_of(node),
+          name,
           name_of(node),
           setup.suffix,
           gossip::RosterState::kActive,
@@ -63,17 +62,20 @@ gossip::PreSharedKey cluster_secret_of(std::uint64_t seed) {
 }
 
 void enable_personas(const Options& options, node::ReplicaConfig& config) {
-  const slack::fake::SlackSetup workspace;
-  config.app.client_id = workspace.client_id;
-  config.app.client_secret = workspace.client_secret;
-  config.app.public_url = "https://muster.test";
-  config.app.workspaces = {workspace.team};
+  enable_oauth({}, config);
   config.app.of<slack::PersonaSettings>() = {options.persona_queue, options.persona_queue,
                                              kPersonaSweep};
   if (!config.gossip.cluster_secret) config.gossip.cluster_secret = cluster_secret_of(options.seed);
 }
 
 }  // namespace
+
+void enable_oauth(const slack::fake::SlackSetup& workspace, node::ReplicaConfig& config) {
+  config.app.client_id = workspace.client_id;
+  config.app.client_secret = workspace.client_secret;
+  config.app.public_url = "https://muster.test";
+  config.app.workspaces = {workspace.team};
+}
 
 gossip::PrivateKey identity_of(std::uint64_t seed, NodeIndex node, std::uint64_t folder) {
   RandomStream random(seed, "keys", folder << 32 | node);
@@ -85,7 +87,8 @@ gossip::SigningSeed operator_seed(std::uint64_t seed) {
   return gossip::draw_signing_seed(random.rng());
 }
 
-std::vector<std::optional<Setup>> first_setups(const Options& options) {
+std::vector<std::optional<Setup>> first_setups(const Options& options,
+                                               std::string (*name)(NodeIndex)) {
   if (options.members == 0) return configured(options);
   const gossip::SigningSeed by = operator_seed(options.seed);
   Setup shared;
@@ -96,8 +99,8 @@ std::vector<std::optional<Setup>> first_setups(const Options& options) {
     Setup setup;
     setup.identity = identity_of(options.seed, node, 0);
     setup.suffix = letter_of(node);
-    shared.roster.push_back(
-        to_record(kClusterName, sign_as_operator(kClusterName, initial_member(setup, node), by)));
+    shared.roster.push_back(to_record(
+        kClusterName, sign_as_operator(kClusterName, initial_member(setup, node, name(node)), by)));
     setups[node] = std::move(setup);
   }
   for (NodeIndex node = 0; node < options.members; ++node) {

@@ -14,6 +14,7 @@
 #include "node/replica/replica.h"
 #include "simulation/plan/options.h"
 #include "simulation/plan/plan.h"
+#include "slack/fake/core/setup.h"
 
 namespace simulation {
 
@@ -43,11 +44,16 @@ struct Setup {
   std::optional<gossip::PreSharedKey> cluster_secret;
 };
 
-// Returns each node's setup, or nothing for an empty machine.
-[[nodiscard]] std::vector<std::optional<Setup>> first_setups(const Options& options);
+// Returns the node's name, which is also its initial address.
+[[nodiscard]] inline std::string name_of(NodeIndex node) { return std::string(1, letter_of(node)); }
+
+// Returns each node's setup, or nothing for an empty machine. `name` gives its name in a roster.
+[[nodiscard]] std::vector<std::optional<Setup>> first_setups(
+    const Options& options, std::string (*name)(NodeIndex) = name_of);
 
 [[nodiscard]] node::ReplicaConfig config_of(const Options& options, NodeIndex node,
                                             const Setup& setup);
+void enable_oauth(const slack::fake::SlackSetup& workspace, node::ReplicaConfig& config);
 
 [[nodiscard]] gossip::SigningSeed operator_seed(std::uint64_t seed);
 
@@ -55,8 +61,5 @@ struct Setup {
 // 0.
 [[nodiscard]] gossip::PrivateKey identity_of(std::uint64_t seed, NodeIndex node,
                                              std::uint64_t folder);
-
-// Returns the node's name, which is also its initial address.
-[[nodiscard]] inline std::string name_of(NodeIndex node) { return std::string(1, letter_of(node)); }
 
 }  // namespace simulation

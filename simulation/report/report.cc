@@ -171,7 +171,7 @@ std::string summary_of(const Report& report) {
          plural(report.faults, "fault") + ", " + plural(report.acknowledged, "change") +
          " acknowledged; " +
          (report.failure ? "failed at " + to_text(report.failure->at)
-                         : "equal " + to_text(report.converged_after) + " after healing") +
+                         : "equal " + to_text(report.converged_after) + " after the plan's end") +
          (report.alerts.empty() ? "" : '\n' + summary_of(report.alerts));
 }
 

@@ -190,7 +190,7 @@ void DiagramRecorder::sample(Time now) {
     const auto digest = store == nullptr ? std::nullopt : digest_of(*store);
     if (cluster_.placement().is_member(node)) hashes.insert(digest ? digest->hash : 0);
     const crdt::WallTime wall = machines_[node].clock().at(now).wall;
-    sample.skew_us.push_back((wall - (kRunBegins + now)).count());
+    sample.skew_us.push_back((wall - (cluster_.api().begins() + now)).count());
   }
   sample.digests = hashes.size();
   diagram_.add(std::move(sample));

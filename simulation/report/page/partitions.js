@@ -117,7 +117,7 @@ export function partitionsCard() {
   if (partitions.length === 0) return null;
   return card(
     "Partitions",
-    h("span.muted.small", `Converged: every ${run.noun} has what the others held at healing`),
+    h("span.muted.small", `Timed until every ${run.noun} has what the others held at healing`),
     h(
       "div.card-body.stack",
       firstAndRest("partitions", partitions, OPEN_PARTITIONS, (some) =>

@@ -1,0 +1,18 @@
+// muster-sim --scenario, with and without --explore.
+#pragma once
+
+#include <nlohmann/json_fwd.hpp>
+#include <string>
+
+#include "simulation/cli/arguments.h"
+
+namespace simulation {
+
+// Returns whether the scenario has passed. Fails if it cannot be run. `program` starts the workers.
+[[nodiscard]] crdt::Result<bool> run_scenario_file(const Arguments& arguments,
+                                                   const std::string& program);
+
+// Runs one variation in a worker, and returns its failure as one line of JSON.
+[[nodiscard]] std::string answer_scenario_request(const nlohmann::json& request);
+
+}  // namespace simulation
