@@ -208,8 +208,9 @@ class DemoRun {
   }
 
   bool hold_for_other_cluster(const std::string& text, const Situation& situation) {
+    if (declared_) return false;
     const auto line = parse_demo_line(text, situation);
-    if (declared_ || !line || !is_line<PeersLine>(*line) || !situation.after(*line)) return false;
+    if (!line || !is_line<PeersLine>(*line) || !situation.after(*line)) return false;
     declared_ = std::get<PeersLine>(*line).count;
     held_line_ = text;
     return true;

@@ -121,7 +121,11 @@ class Relay::Impl {
     const auto caller = socket_between(socket.remote_endpoint(error).port(), number);
     if (!caller) return reset_socket(socket);
     for (const auto& [process, other] : diversions) {
-      if (process == kOtherProcesses || has_open_socket(process, *caller)) number = other;
+      if (process == kOtherProcesses) {
+        number = other;
+      } else if (has_open_socket(process, *caller)) {
+        return carry(other, std::move(socket));
+      }
     }
     carry(number, std::move(socket));
   }

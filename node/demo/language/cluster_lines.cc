@@ -10,7 +10,7 @@
 namespace node::cli {
 namespace {
 
-// Links need several round trips to open, and time out above this.
+// Links need several round trips to open, and must do so before they time out.
 constexpr std::chrono::milliseconds kLinkLatencyMax{800};
 constexpr std::chrono::days kClockErrorMax{3'650};
 

@@ -124,7 +124,7 @@ crdt::Error unknown_verb(std::string_view text, const AddressedLine& to) {
                                   "> /ir list, or help"));
 }
 
-// Where no text is expected, a word that starts with "#" begins a comment, except for that emoji.
+// Where no text is expected, a word that starts with "#" begins a comment, unless it is an emoji.
 std::string_view before_any_comment(std::string_view text) {
   for (const std::string_view word : line_words(text)) {
     if (word.starts_with('#') && !word.ends_with("\u20E3"))

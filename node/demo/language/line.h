@@ -144,7 +144,7 @@ struct HealLine {
 };
 
 struct PartitionLine {
-  Sides sides;  // A single side stands against all other peers.
+  Sides sides;  // A single side is cut off from all other peers.
 };
 
 struct LatencyLine {

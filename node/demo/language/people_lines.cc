@@ -126,7 +126,8 @@ ReadLine read_alert_line(VerbInput in) {
   std::string state(take_word(after));
   if (!is_released_form) state = slack::to_lower(state);
   if (!is_released_form && state == "resolve") state = "resolved";
-  if (state == "firing" || state == "warning" || state == "resolved") {
+  const bool has_state = state == "firing" || state == "warning" || state == "resolved";
+  if (has_state) {
     line.firing = state != "resolved";
     line.is_warning = state == "warning";
     if (line.is_warning) line.name = kDemoWarning;
@@ -143,8 +144,7 @@ ReadLine read_alert_line(VerbInput in) {
   }
   in.rest = slack::trim(in.rest);
   for (const char* late : {" firing", " warning", " resolved", " resolve"}) {
-    if (!is_released_form && in.rest.ends_with(late) && line.firing && state != "firing" &&
-        !line.is_warning)
+    if (!is_released_form && !has_state && in.rest.ends_with(late))
       return in.needs("put the state before the name", "resolved DiskFull");
   }
   if (in.rest.size() > kDemoAlertNameMax) {

@@ -132,7 +132,7 @@ struct SituationChange {
     return move(condition == kUp, line.action == PeerAction::kStop ? kDown : kFrozen);
   }
 
-  // The new peer stands beside the one that invites it.
+  // The new peer has the cuts and latencies of the peer that invites it.
   Done operator()(const AddPeerLine& line) const {
     if (now.peers == kScenarioPeersMax)
       return crdt::Error("a scenario has at most " + std::to_string(now.peers) + " peers");

@@ -16,8 +16,6 @@ struct PeerSituation {
   PeerCondition condition = PeerCondition::kUp;
   bool is_disk_full = false;
   std::chrono::seconds clock_ahead{0};
-
-  bool operator==(const PeerSituation&) const = default;
 };
 
 // One direction of a link.
