@@ -25,6 +25,10 @@ class LinkTimers {
   [[nodiscard]] bool take_rekey_due(crdt::Instant now);
   // Whether a request and the ping after it both went unanswered.
   [[nodiscard]] bool unresponsive(crdt::Instant now) const;
+  // Whether a request that was sent before `time` is still without any response.
+  [[nodiscard]] bool silent_since(crdt::Instant time) const {
+    return unanswered_since_ && *unanswered_since_ < time;
+  }
 
   // Starts or extends the deadline for data that this node has requested.
   void expect_progress(crdt::Instant now);

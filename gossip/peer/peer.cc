@@ -195,6 +195,34 @@ Peer::Reach Peer::reach() const {
   return {peers.size(), static_cast<std::size_t>(linked)};
 }
 
+Side Peer::side(Instant now, bool only_scanned) const {
+  const auto responds = [&](const RemotePeer* peer) {
+    return peer->link != nullptr && !peer->link->timers.silent_since(now - Side::kSilenceMax) &&
+           (!only_scanned || peer->link->receiver.live());
+  };
+  const bool has_relay = std::ranges::any_of(parts_->peers.neighbors(), responds);
+  Side side;
+  PublicKey lowest = parts_->self.key;
+  for (const auto& [key, peer] : parts_->peers.all()) {
+    if (roster().joining(key)) continue;
+    const bool is_reached =
+        peer.neighbor ? responds(&peer) : has_relay && parts_->detector.alive(key);
+    ++side.members;
+    if (is_reached) ++side.reached;
+    if (key < lowest) {
+      lowest = key;
+      side.has_lowest_key = is_reached;
+    }
+  }
+  return side;
+}
+
+void Peer::ping_links() {
+  for (const RemotePeer* peer : parts_->peers.neighbors()) {
+    if (peer->link != nullptr) peer->link->ping();
+  }
+}
+
 std::uint16_t Peer::keep_days_max() const {
   std::uint16_t longest = 0;
   for (const auto& [key, peer] : parts_->peers.all()) {

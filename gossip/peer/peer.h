@@ -23,6 +23,7 @@
 #include "crdt/base/instant.h"
 #include "crdt/base/rng.h"
 #include "crdt/repository/repository.h"
+#include "gossip/peer/side.h"
 #include "gossip/peer/status.h"
 #include "gossip/protocol/config.h"
 #include "gossip/protocol/output.h"
@@ -118,6 +119,11 @@ class Peer : public PeerLimits {
     std::size_t linked = 0;  // Peers with an established link to this node.
   };
   [[nodiscard]] Reach reach() const;
+  // Counts the neighbors that respond, and the live peers behind them. With `only_scanned`, a
+  // neighbor counts only once this node has scanned its log to the end.
+  [[nodiscard]] Side side(crdt::Instant now, bool only_scanned) const;
+  // Asks every linked peer for a response, so that side() notices an idle link that has failed.
+  void ping_links();
   // Whether every neighbor is linked and this node has scanned its log to the end.
   [[nodiscard]] bool synchronized() const;
   // Whether every neighbor is linked and has scanned the local log to the end.

@@ -18,11 +18,11 @@ constexpr std::chrono::seconds kStartMax{2};
 constexpr std::string_view kIntakeDocuments[] = {kGrantsKey, "config/incident/alerts"};
 
 // The purpose is a parameter and not a path, so that older peers answer with their readiness.
-bool asks_about_alerts(std::string_view target) {
+std::string purpose_of_check(std::string_view target) {
   const std::size_t mark = target.find('?');
-  if (mark == std::string_view::npos) return false;
+  if (mark == std::string_view::npos) return {};
   const auto query = slack::Form::parse(target.substr(mark + 1));
-  return query && query->at("for") == "alerts";
+  return query ? std::string(query->at("for")) : "";
 }
 
 }  // namespace
@@ -34,14 +34,23 @@ bool Health::serve(const crdt::Now& now, const HttpRequest& http) {
     core_.refuse_method(http, "GET");
   } else if (path == "/healthz") {
     core_.reply(http, 200, "ok\n", "text/plain");
-  } else if (const std::string_view why =
-                 asks_about_alerts(http.target) ? why_no_alerts(now) : why_not_ready(now);
+  } else if (const std::string_view why = why_unfit(now, purpose_of_check(http.target));
              !why.empty()) {
     core_.reply(http, 503, std::string(why) + "\n", "text/plain");
   } else {
     core_.reply(http, 200, "ready\n", "text/plain");
   }
   return true;
+}
+
+// A drained peer still gets alerts, so a reason about its side must come before "draining".
+std::string_view Health::why_unfit(const crdt::Now& now, std::string_view purpose) {
+  if (purpose == "alerts") return why_no_alerts(now);
+  if (purpose != "preferred" && purpose != "paging") return why_not_ready(now);
+  std::string_view why = why_no_alerts(now);
+  if (why.empty())
+    why = purpose == "paging" ? preference_.why_no_pages(now) : preference_.why_not_preferred(now);
+  return why.empty() ? why_not_ready(now) : why;
 }
 
 bool Health::is_catching_up() const { return !core_.repository.recovery().catching_up().empty(); }

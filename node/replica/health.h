@@ -1,10 +1,11 @@
-// Answers /healthz, /readyz and /readyz?for=alerts, and logs changes in readiness.
+// Answers /healthz and the forms of /readyz, and logs changes in readiness.
 #pragma once
 
 #include <optional>
 #include <string_view>
 
 #include "node/replica/core.h"
+#include "node/replica/preference.h"
 
 namespace node {
 
@@ -23,11 +24,13 @@ class Health {
   [[nodiscard]] std::string_view why_no_alerts(const crdt::Now& now);
 
  private:
+  [[nodiscard]] std::string_view why_unfit(const crdt::Now& now, std::string_view purpose);
   [[nodiscard]] bool is_catching_up() const;
   [[nodiscard]] std::string_view why_not_storing() const;
   [[nodiscard]] bool has_started(const crdt::Now& now);
 
   ReplicaCore& core_;
+  Preference preference_{core_};
   std::optional<crdt::Instant> began_;  // The start of the wait for the other peers.
   bool started_ = false;  // Every peer has responded once, or the wait for that has ended.
   std::string_view logged_not_ready_ = "starting";

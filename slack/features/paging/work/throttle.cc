@@ -5,6 +5,7 @@
 #include "crdt/document/path.h"
 #include "slack/features/paging/providers/http.h"
 #include "slack/runtime/feature/packed.h"
+#include "slack/runtime/work/outage.h"
 
 namespace slack::paging {
 namespace {
@@ -19,6 +20,12 @@ std::string pause_path(const Contact& contact) {
   const std::string address = provider.limits_each_address ? contact.address : "";
   return crdt::child_path(kProviderPausePath,
                           to_string(crdt::request_id_of({provider.name, address})).substr(0, 8));
+}
+
+// A provider that refuses a message or asks for a pause would do the same for any other peer.
+bool has_reached_provider(const SendResult& result) {
+  return result.error.empty() || result.permanent ||
+         (result.retry_after + result.backoff + result.retry_in).count() > 0;
 }
 
 }  // namespace
@@ -50,6 +57,11 @@ std::optional<Throttle::Pause> Throttle::pause_of(const Contact& contact) {
 
 void Throttle::end(const Contact& contact, const SendResult& result) {
   --requests_[contact.provider];
+  if (has_reached_provider(result)) {
+    work::end_outage(context_, contact.provider->outbox_key());
+  } else {
+    work::extend_outage(context_, contact.provider->outbox_key());
+  }
   const std::string path = pause_path(contact);
   if (result.error.empty()) {
     own_pauses_.erase(path);
