@@ -149,7 +149,7 @@ slack::oncall::PagingSettings fake_provider_settings() {
 }
 
 std::string acknowledgement_link_in(const std::string& text) {
-  static const std::regex kLink(R"(/paging/ack\?t=[\w-]+)");
+  static const std::regex kLink(R"(/paging/ack\?t=[\w-]+(?:&peer=[\w.%-]+)?)");
   std::smatch found;
   return std::regex_search(text, found, kLink) ? found.str() : "";
 }

@@ -21,9 +21,16 @@ std::string Notification::tag() const {
   return tag_of_pages(std::move(pages));
 }
 
-std::string Notification::action_url() const {
-  if (can_acknowledge()) return link();
-  return is_notice() ? incident_url : link(kSignInPath);
+std::string Notification::link(std::string_view path) const {
+  return base_url + std::string(path) + "?t=" + token +
+         (peer.empty() || path != kAcknowledgePath ? "" : '&' + form_encode("peer", peer));
+}
+
+std::string Notification::action_url(std::size_t chars_max) const {
+  if (!can_acknowledge()) return is_notice() ? incident_url : link(kSignInPath);
+  std::string url = link();
+  if (url.size() > chars_max && !peer.empty()) url.erase(url.rfind('&'));
+  return url;
 }
 
 std::string Notification::action_label() const {
@@ -33,8 +40,10 @@ std::string Notification::action_label() const {
 
 std::string Notification::callback(std::string_view path) const {
   return base_url + std::string(path) + '?' +
-         encode_form(
-             {{"t", signs_in ? report_token : token}, {"route", route}, {"attempts", attempts}});
+         encode_form({{"t", signs_in ? report_token : token},
+                      {"route", route},
+                      {"attempts", attempts},
+                      {"peer", peer}});
 }
 
 }  // namespace slack::oncall

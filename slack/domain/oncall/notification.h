@@ -60,6 +60,8 @@ struct Notification {
 
   // For each subject, which of its messages this is. Reports bring it back.
   std::string attempts{};
+  // The sender's name, if it is cut off. Links carry it, so that a proxy takes the answer there.
+  std::string peer{};
 
   // Names the subjects, for withdrawing all messages about exactly these.
   [[nodiscard]] std::string tag() const;
@@ -71,13 +73,11 @@ struct Notification {
   [[nodiscard]] bool can_acknowledge() const {
     return is_notice() ? !token.empty() : !is_only_sign_in();
   }
-  // The message's main link, and its label.
-  [[nodiscard]] std::string action_url() const;
+  // The message's main link, and its label. A link that is too long leaves out `peer`.
+  [[nodiscard]] std::string action_url(std::size_t chars_max = std::string::npos) const;
   [[nodiscard]] std::string action_label() const;
 
-  [[nodiscard]] std::string link(std::string_view path = kAcknowledgePath) const {
-    return base_url + std::string(path) + "?t=" + token;
-  }
+  [[nodiscard]] std::string link(std::string_view path = kAcknowledgePath) const;
   // An address that the provider calls. It signs nobody in. See PageAnswers::report().
   [[nodiscard]] std::string callback(std::string_view path) const;
 };

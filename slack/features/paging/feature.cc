@@ -226,9 +226,10 @@ class PagingFeature final : public Feature {
       };
     };
     std::vector<Route> routes{
-        {"GET", kAcknowledgePath, access, "Show a page; ?t=TOKEN", page(false), lenient({"t"})},
+        {"GET", kAcknowledgePath, access, "Show a page; ?t=TOKEN", page(false),
+         lenient({"t", "peer"})},
         {"POST", kAcknowledgePath, access, "Acknowledge a page; ?t=TOKEN", page(true),
-         lenient({"t", "do"})},
+         lenient({"t", "peer", "do"})},
         {"GET", kSignInPath, access, "Offer to sign in; ?t=TOKEN", sign_in(false), lenient({"t"})},
         {"POST", kSignInPath, access, "Sign in to the console; ?t=TOKEN", sign_in(true),
          lenient({"t"})},

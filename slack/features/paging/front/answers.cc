@@ -131,7 +131,7 @@ std::string steer_ticket(FeatureContext& context, const Ticket& ticket, std::str
   return reply ? reply->text : "This page has ended, or has been answered.";
 }
 
-// Shows the ticket's pages as they are now. `query` has its token.
+// Shows the ticket's pages as they are now. `query` begins with its token.
 WebPage page_for_ticket(PageStore& store, AlertWatch& watch, const Ticket& ticket,
                         const std::string& query) {
   const TicketState state = state_of(store, ticket);
@@ -157,8 +157,9 @@ WebPage page_for_ticket(PageStore& store, AlertWatch& watch, const Ticket& ticke
     page.buttons.push_back({"Escalate", "ack" + query + "&do=escalate", true});
   if (!ticket.pages.empty()) {
     const bool has_incident = !ticket.pages.front().incident.is_service();
-    page.buttons.push_back(
-        {has_incident ? "Open the incident" : "Open the console", "sign-in" + query, true});
+    // The console is on the preferred side, so this button names no peer.
+    page.buttons.push_back({has_incident ? "Open the incident" : "Open the console",
+                            "sign-in" + query.substr(0, query.find('&')), true});
   }
   return std::move(page);
 }
@@ -170,7 +171,8 @@ RouteResponse serve_link(PageStore& store, AlertWatch& watch, const RouteRequest
   FeatureContext& context = store.context();
   const auto ticket = valid_ticket(context, request.query.at("t"));
   if (!ticket) return web_page(404, "This link does not work", kInvalidTicket);
-  const std::string query = '?' + form_encode("t", request.query.at("t"));
+  const std::string query = '?' + encode_form({{"t", std::string(request.query.at("t"))},
+                                               {"peer", std::string(request.query.at("peer"))}});
   if (!answers) return web_page(200, page_for_ticket(store, watch, *ticket, query));
 
   std::optional<std::string> reply;

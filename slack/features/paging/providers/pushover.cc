@@ -30,7 +30,7 @@ bool is_emergency(const Notification& notification) {
 HttpCall pushover_call(const Outgoing& outgoing) {
   const auto& [notification, settings, app, now] = outgoing;
   const bool repeats = is_emergency(notification);
-  const std::string link = notification.action_url();
+  const std::string link = notification.action_url(kPushUrlCharsMax);
   const bool fits = link.size() <= kPushUrlCharsMax;
   const std::chrono::seconds expires =
       notification.subjects.empty() ? kPushoverTestRepeatsFor : kPushoverRepeatsFor;

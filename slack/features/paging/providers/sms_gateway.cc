@@ -148,8 +148,7 @@ void copy_gateway(const ProviderSettings& gateway, nlohmann::json& out) {
 
 // A gateway cuts a long text without an error, which would break the link at its end.
 std::string gateway_text(const Notification& notification, std::size_t length_max) {
-  std::string link = '\n' + (notification.is_only_sign_in() ? notification.link(kSignInPath)
-                                                            : notification.action_url());
+  std::string link = '\n' + notification.action_url(length_max - kGatewayTitleBytesMin - 1);
   if (link.size() + kGatewayTitleBytesMin > length_max) link.clear();
   return cut_to_bytes("Muster: " + notification.title,
                       std::min(length_max - link.size(), kGatewayTitleBytesMax)) +

@@ -76,7 +76,9 @@ HttpCall telegram_message(const Outgoing& outgoing) {
                                       notification.action_url()},
                          {"link_preview_options", {{"is_disabled", true}}}};
   if (notification.is_notice()) message["disable_notification"] = true;
-  if (kIsRegistered && notification.can_acknowledge() && takes_updates(app)) {
+  // A press goes to the bot's one address. Only the link leads to a peer that is cut off.
+  if (kIsRegistered && notification.can_acknowledge() && takes_updates(app) &&
+      notification.peer.empty()) {
     message["reply_markup"]["inline_keyboard"][0][0] = {{"text", notification.action_label()},
                                                         {"callback_data", "ack"}};
   }

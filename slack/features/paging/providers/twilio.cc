@@ -109,7 +109,7 @@ std::string text_body(const Notification& notification, bool callbacks) {
   std::string body = "Muster: " + cut_to_bytes(notification.title, kTextTitleBytesMax);
   if (notification.is_only_sign_in()) return body + '\n' + notification.link(kSignInPath);
   if (callbacks) body += "\nReply ACK " + notification.code + " to acknowledge.";
-  const std::string link = notification.action_url();
+  const std::string link = notification.action_url(kTextLinkCharsMax);
   return link.size() > kTextLinkCharsMax ? body : body + '\n' + link;
 }
 

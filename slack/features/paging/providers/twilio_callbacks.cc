@@ -188,6 +188,7 @@ RouteResponse serve_key_press(const AppSettings& app, PageAnswers& answers, cons
   std::string again = public_base_url(app) + std::string(kKeyPressPath) + '?';
   for (const char* name : {"t", "route", "attempts"})
     again += form_encode(name, query.at(name)) + '&';
+  if (!query.at("peer").empty()) again += form_encode("peer", query.at("peer")) + '&';
   return {200, kTwimlType,
           twiml_to_say("The page is not acknowledged yet.",
                        again + "wrong=" + std::to_string(wrong_keys))};
@@ -237,7 +238,7 @@ std::vector<Route> text_routes(const Provider::Bind& bind) {
 
 std::vector<Route> call_routes(const Provider::Bind& bind) {
   return {{"POST", kKeyPressPath, Access::kPublic, "Receive a key press from Twilio",
-           bind(from_twilio(serve_key_press)), lenient({"t", "route", "attempts", "wrong"}),
+           bind(from_twilio(serve_key_press)), lenient({"t", "route", "attempts", "peer", "wrong"}),
            kSmallBodyBytesMax, kTwilioHeaders}};
 }
 

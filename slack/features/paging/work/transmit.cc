@@ -132,12 +132,19 @@ void derive_plain_text(Notification& notification, const NameOf& name_of) {
   }
 }
 
+// Returns Notification::peer. A peer that reaches most others gets every answer through them.
+std::string peer_for_links(const FeatureContext& context) {
+  const ClusterView cluster = context.cluster();
+  return 2 * cluster.reachable > cluster.peers ? "" : context.peer_names().front();
+}
+
 Notification notification_of(FeatureContext& context, const std::string& id,
                              const Recipient& recipient, const MessageContent& content,
                              bool signs_in) {
   const std::vector<FoundPage>& pages = content.pages;
   Notification notification{id, recipient.user, recipient.contact, recipient.route()};
   users::SharedReader reader(view_of(context));
+  notification.peer = peer_for_links(context);
   notification.signs_in = signs_in;
   notification.endings = content.endings;
   notification.attempts = attempts_text(content.attempts);
@@ -230,6 +237,7 @@ bool retransmit(FeatureContext& context, const std::string& external_id, const R
 void transmit_notice(FeatureContext& context, const std::string& id, const Recipient& recipient,
                      std::string_view kind, const NoticeContent& content, OnSendResult on_result) {
   Notification notification{id, recipient.user, recipient.contact, recipient.route()};
+  notification.peer = peer_for_links(context);
   notification.notice = kind;
   notification.is_urgent = false;
   notification.markup = content.markup;
