@@ -9,6 +9,7 @@
 #include "gossip/peer/peer.h"
 #include "node/core/effects.h"
 #include "node/core/replica_config.h"
+#include "node/replica/isolation_watch.h"
 #include "node/replica/long_requests.h"
 #include "node/state/status.h"
 #include "node/state/vitals.h"
@@ -63,6 +64,7 @@ struct ReplicaCore {
   crdt::Repository repository;
   std::optional<gossip::Peer> peer;  // Absent while read-only.
   LongRequests long_requests;
+  IsolationWatch isolation_watch;
 
  private:
   void on_insert(const crdt::Record& record);

@@ -78,8 +78,13 @@ void FeatureCalls::complete(const PictureAnswer& answer) {
 
 void FeatureCalls::request(slack::HttpCall call, slack::OnHttpResult on_result) {
   const ApiCallId id = calls_.draw_id();
+  posts_.emplace(id, [this, server = std::string(slack::server_of_url(call.url)),
+                      on_result = std::move(on_result)](const slack::HttpResult& result) {
+    core_.isolation_watch.note_connection(core_.now.steady, server,
+                                          result.status != 0 || !result.unsent);
+    on_result(result);
+  });
   core_.effects.posts.push_back({id, std::move(call)});
-  posts_.emplace(id, std::move(on_result));
 }
 
 void FeatureCalls::complete(const PostAnswer& answer) {

@@ -87,6 +87,12 @@ class FeatureHost final : private slack::FeatureContext {
   bool all_peers_hold(std::uint64_t row) override;
   slack::ClusterView cluster() const override { return cluster_view(core_); }
   std::vector<std::string> peer_names() const override;
+  slack::Isolation isolation() const override {
+    return core_.isolation_watch.isolation(core_.now.steady);
+  }
+  bool must_probe(std::string_view server) const override {
+    return core_.isolation_watch.must_probe(core_.now.steady, server);
+  }
   bool queue_long(const slack::LongKind& kind, slack::LongWork work) override {
     return core_.long_requests.add(kind, std::move(work), core_.takes_alerts);
   }

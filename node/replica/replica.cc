@@ -72,6 +72,7 @@ class Replica::Impl {
 
  private:
   void on(const Now& now, const HttpRequest& request) {
+    core_.isolation_watch.note_request(now.steady, request);
     if (is_socket_probe(request)) {
       return slack_.serve_probe(now, request, health_.why_not_ready(now));
     }
@@ -121,7 +122,10 @@ class Replica::Impl {
     if (core_.peer) core_.peer->dial_failed(now.steady, failed.address, failed.reason);
   }
 
-  void on(const Now& now, const ApiAnswer& answer) { calls_.complete(now, answer); }
+  void on(const Now& now, const ApiAnswer& answer) {
+    core_.isolation_watch.note_connection(now.steady, slack::kSlackServer, !answer.unsent);
+    calls_.complete(now, answer);
+  }
 
   void on(const Now&, const PictureAnswer& answer) {
     for (const auto& host : features_) host->calls().complete(answer);
@@ -147,6 +151,7 @@ class Replica::Impl {
   void on(const Now& now, const BatchEnd&) {
     std::optional<Instant>& wake_at = core_.effects.wake_at;
     core_.adopt_shared_providers();
+    if (core_.peer) core_.isolation_watch.update(now.steady, *core_.peer);
     reporter_.tick(now.steady);
     calls_.watch_takeovers(now.steady);
     const bool may_write = core_.why_unavailable().empty();

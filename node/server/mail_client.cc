@@ -37,7 +37,8 @@ class MailTransfer {
         unsent_(call.body),
         deadline_(deadline),
         guard_([this, &stopping] {
-          return stopping || (!unsent_.empty() && read_clock().steady >= deadline_);
+          return stopping ||
+                 ((!unsent_.empty() || call_.body.empty()) && read_clock().steady >= deadline_);
         }) {}
 
   // `logins` are the mechanisms among which libcurl chooses one.
@@ -62,6 +63,7 @@ class MailTransfer {
     set_curl_option(easy, CURLOPT_MAIL_FROM, ('<' + mail_.from + '>').c_str());
     set_curl_option(easy, CURLOPT_MAIL_RCPT, recipients.get());
     set_curl_option(easy, CURLOPT_UPLOAD, 1L);
+    if (call_.body.empty()) set_curl_option(easy, CURLOPT_CONNECT_ONLY, 1L);
     set_curl_option(easy, CURLOPT_READFUNCTION, &read_body);
     set_curl_option(easy, CURLOPT_READDATA, this);
     const CURLcode code = curl_easy_perform(easy);
@@ -95,7 +97,8 @@ class MailTransfer {
     }
     if (guard_.has_abandoned()) code = CURLE_OPERATION_TIMEDOUT;
     return {.error = code == CURLE_USE_SSL_FAILED ? "the server does not offer STARTTLS"
-                                                  : curl_easy_strerror(code)};
+                                                  : curl_easy_strerror(code),
+            .unsent = status == 0};
   }
 
   static std::size_t read_body(char* buffer, std::size_t, std::size_t size, void* transfer) {

@@ -34,7 +34,8 @@ void PostClient::call(PostCall call) {
   request.response_bytes_max = call.request.response_bytes_max;
   request.repeatable = true;  // The caller would repeat it too, only later.
   web_.send(std::move(request), [this, id = call.call](WebResult result) {
-    if (!result) return on_answer_({id, {.error = result.error().message}});
+    if (!result)
+      return on_answer_({id, {.error = result.error().message, .unsent = result.error().unsent()}});
     on_answer_({id,
                 {result->status,
                  retry_after_of(*result, read_clock().wall),

@@ -19,6 +19,7 @@
 #include "crdt/repository/repository.h"
 #include "slack/base/ids/slack_id.h"
 #include "slack/runtime/feature/http_call.h"
+#include "slack/runtime/feature/isolation.h"
 #include "slack/runtime/feature/request_origin.h"
 #include "slack/runtime/feature/sample.h"
 #include "slack/runtime/feature/settings.h"
@@ -170,6 +171,12 @@ class FeatureContext {
  private:
   // See crdt::ReadView::peek().
   [[nodiscard]] virtual const crdt::Document* peek(const std::string&) { return nullptr; }
+
+ public:
+  [[nodiscard]] virtual Isolation isolation() const { return {}; }
+  // Whether to try the server with a request that rings nobody, in place of a page. That holds if
+  // this peer is cut off and cannot connect to it, and for some seconds after it can again.
+  [[nodiscard]] virtual bool must_probe(std::string_view /*server*/) const { return false; }
 };
 
 }  // namespace slack

@@ -80,6 +80,7 @@ struct HttpCall {
   std::size_t response_bytes_max = 1 << 20;  // A longer response body fails the request.
   // If set, `url` names an SMTP server and `body` is a whole message. The result's status is that
   // of SMTP. Once the server has the message, it gets longer than `timeout` to confirm it.
+  // With an empty `body`, the call only connects.
   std::optional<MailEnvelope> mail{};
   std::optional<BucketRead> read{};  // If set, only `response_bytes_max` also applies.
   std::optional<BucketWrite> write{};
@@ -98,6 +99,7 @@ struct HttpResult {
   std::string body{};
   std::vector<BucketObject> objects{};  // What S3 got, stored or listed, in key order.
   bool truncated = false;               // The listing has more pages.
+  bool unsent = false;                  // No connection to the web or mail server was made.
 
   bool operator==(const HttpResult&) const = default;
 };
