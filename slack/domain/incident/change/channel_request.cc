@@ -1,7 +1,10 @@
 #include "slack/domain/incident/change/channel_request.h"
 
+#include <algorithm>
+
 #include "slack/base/ids/person_id.h"
 #include "slack/base/markup/mrkdwn.h"
+#include "slack/base/text/ascii.h"
 #include "slack/base/text/calendar.h"
 #include "slack/base/text/unicode.h"
 #include "slack/base/text/utf8.h"
@@ -53,6 +56,15 @@ std::string new_channel_name(const Settings& settings, const ChannelId& id, std:
   const std::string date = timestamp_text(time);
   return crdt::concat(settings.channel_prefix, slug, slug.empty() ? "" : "-", date.substr(5, 2),
                       date.substr(8, 2), "-", id.channel.substr(std::string_view("new").size(), 4));
+}
+
+bool is_new_channel_name(const Settings& settings, std::string_view name) {
+  constexpr std::size_t kEndingSize = std::string_view("0301-3f2a").size();
+  if (!name.starts_with(settings.channel_prefix) || name.size() < kEndingSize) return false;
+  const std::string_view ending = name.substr(name.size() - kEndingSize);
+  // A year, as in "inc-2027-0042", is no month and day.
+  return std::ranges::all_of(ending.substr(0, 4), is_digit) && ending.substr(0, 4) <= "1231" &&
+         ending[4] == '-' && ending.find_first_not_of("0123456789abcdef", 5) == ending.npos;
 }
 
 }  // namespace slack::incident

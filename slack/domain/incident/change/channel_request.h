@@ -13,5 +13,7 @@ void request_channel(Draft& draft, bool is_private, const Tenant& tenant = {});
 // "inc-checkout-down-0301-3f2a". The ending makes it unique.
 [[nodiscard]] std::string new_channel_name(const Settings& settings, const ChannelId& id,
                                            std::string_view title, crdt::WallTime time);
+// Whether the name has that form.
+[[nodiscard]] bool is_new_channel_name(const Settings& settings, std::string_view name);
 
 }  // namespace slack::incident

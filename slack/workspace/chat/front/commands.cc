@@ -1,6 +1,5 @@
 #include "slack/workspace/chat/front/commands.h"
 #include <algorithm>
-#include "crdt/types/idempotency.h"
 #include "slack/base/text/ascii.h"
 #include "slack/domain/incident/change/answer_changes.h"
 #include "slack/domain/incident/links/series.h"
@@ -12,6 +11,7 @@
 #include "slack/workspace/chat/front/look_back.h"
 #include "slack/workspace/chat/front/modals.h"
 #include "slack/workspace/chat/front/new_channel.h"
+#include "slack/workspace/chat/front/own_answers.h"
 #include "slack/workspace/chat/front/publish.h"
 #include "slack/workspace/chat/front/session.h"
 #include "slack/workspace/chat/front/web_link.h"
@@ -85,38 +85,6 @@ Outcome offer_form(const OpenForm& form, std::string_view command_name) {
   out.line(form_alternative(form, command_name));
   out.offer({offer_command("Open the form", to_text(form))}, true);
   return {.reply = to_message(out.finish())};
-}
-
-// Returns nothing if the answer is meant for this channel's incident.
-std::optional<Outcome> answer_own_pages(Session& session, const Command& command) {
-  const auto* snooze = std::get_if<Snooze>(&command);
-  if (snooze != nullptr && snooze->subject == Snooze::Subject::kReminders) return std::nullopt;
-  if (const auto* steer = std::get_if<SteerPage>(&command); steer != nullptr && steer->is_for_own)
-    return std::nullopt;
-  const auto* acknowledge = std::get_if<Acknowledge>(&command);
-  const bool is_declared = read_incident(session.document(), session.situation().id).declared;
-  if (acknowledge == nullptr || !acknowledge->everywhere) {
-    crdt::Edit edit = session.edit();
-    if (crdt::is_handled(edit.document(), session.sender().id) ||
-        concerns_pages(Draft(edit, session.situation()), command) ||
-        (is_declared && page_in_place_of(command))) {
-      return std::nullopt;
-    }
-  }
-  const SlashCommand& sender = session.sender();
-  const alerts::AlertRequest request{session.context(), session.situation().settings,
-                                     sender.user_id, sender.id};
-  // In an incident, other verbs than `ack` reach only the pages that are running elsewhere.
-  const auto is_meant = [&, is_own = alerts::pages_of(session.context(), sender.user_id)](
-                            const Home& home, const Page& page) {
-    return is_own(home, page) && (!is_declared || acknowledge != nullptr || page.escalating());
-  };
-  const auto reply =
-      answer_pages_in(request, session.services().shared.pages->homes(), is_meant, command);
-  if (!reply && (is_declared || page_in_place_of(command))) return std::nullopt;
-  Outcome outcome = reply_with(reply ? reply->text : std::string(alerts::kNoOwnPage));
-  outcome.verb = verb_of(command);
-  return outcome;
 }
 
 // A DM has no incident, so a question there is about all of them. The answer follows later.

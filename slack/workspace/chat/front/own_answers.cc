@@ -1,0 +1,102 @@
+#include "slack/workspace/chat/front/own_answers.h"
+
+#include "crdt/types/idempotency.h"
+#include "slack/domain/incident/change/answer_changes.h"
+#include "slack/domain/incident/change/channel_request.h"
+#include "slack/domain/incident/render/phrases.h"
+#include "slack/domain/oncall/setup.h"
+#include "slack/workspace/view/message.h"
+#include "slack/workspace/view/respond.h"
+
+namespace slack::chat {
+namespace {
+
+bool may_lack_pages(const FeatureContext& context) {
+  return context.cluster().partitioned() || context.isolation().is_returning;
+}
+
+// Whether the channel may have a page that has not reached this peer. While a peer is dead, the
+// others must still take answers in a team's own channel.
+bool may_lack_page_of_channel(Session& session, bool is_declared) {
+  if (session.sender().channel_id.starts_with('D')) return false;
+  const Settings& settings = session.situation().settings;
+  const std::string& name = session.sender().channel_name;
+  // Another peer has created it. This shows a partition before the failure detector does.
+  if (!is_declared && session.context().cluster().peers > 1 && is_new_channel_name(settings, name))
+    return true;
+  if (!may_lack_pages(session.context())) return false;
+  const Isolation isolation = session.context().isolation();
+  const bool is_unnamed = name.empty() || name == "privategroup";
+  return isolation.is_cut_off || isolation.is_returning || is_declared || is_unnamed ||
+         (!settings.channel_prefix.empty() && name.starts_with(settings.channel_prefix));
+}
+
+bool is_service_of_channel(Session& session, const Home& home) {
+  if (!home.is_service()) return false;
+  const auto service = oncall::OnCallSetup(session.context()).service(home.service());
+  return service && service->channel == session.sender().channel_id;
+}
+
+Outcome point_to_page_link(Session& session, const Command& command, bool has_other_pages) {
+  ReplyBuilder out;
+  out.line(crdt::concat("⚠️ I did not answer any page. This Muster peer ",
+                        session.context().isolation().is_cut_off
+                            ? "is cut off from the others"
+                            : "may be cut off from the one that paged you",
+                        ", and knows of no page here that this applies to."));
+  out.line("Use the link in your page.");
+  if (has_other_pages) {
+    out.line("You have pages elsewhere. To answer those, type the command in a direct message.");
+    if (std::holds_alternative<Acknowledge>(command))
+      out.offer({offer_command("Acknowledge all my pages", "ack all")});
+  }
+  return {.reply = to_message(out.finish()), .verb = verb_of(command)};
+}
+
+}  // namespace
+
+std::optional<Outcome> answer_own_pages(Session& session, const Command& command) {
+  const auto* snooze = std::get_if<Snooze>(&command);
+  if (snooze != nullptr && snooze->subject == Snooze::Subject::kReminders) return std::nullopt;
+  if (const auto* steer = std::get_if<SteerPage>(&command); steer != nullptr && steer->is_for_own)
+    return std::nullopt;
+  const auto* acknowledge = std::get_if<Acknowledge>(&command);
+  const bool is_declared = read_incident(session.document(), session.situation().id).declared;
+  const bool is_for_all = acknowledge != nullptr && acknowledge->everywhere;
+  if (!is_for_all) {
+    crdt::Edit edit = session.edit();
+    if (crdt::is_handled(edit.document(), session.sender().id) ||
+        concerns_pages(Draft(edit, session.situation()), command) ||
+        (is_declared && page_in_place_of(command))) {
+      return std::nullopt;
+    }
+  }
+  const SlashCommand& sender = session.sender();
+  const alerts::AlertRequest request{session.context(), session.situation().settings,
+                                     sender.user_id, sender.id};
+  const bool would_guess = !is_for_all && may_lack_page_of_channel(session, is_declared);
+  bool has_other_pages = false;
+  // In an incident, other verbs than `ack` reach only the pages that are running elsewhere.
+  const auto is_meant = [&, is_own = alerts::pages_of(session.context(), sender.user_id)](
+                            const Home& home, const Page& page) {
+    if (!is_own(home, page) || (is_declared && acknowledge == nullptr && !page.escalating()))
+      return false;
+    if (!would_guess || is_service_of_channel(session, home)) return true;
+    has_other_pages |= page.awaits_answer();
+    return false;
+  };
+  const auto reply =
+      answer_pages_in(request, session.services().shared.pages->homes(), is_meant, command);
+  if (!reply) {
+    const bool is_unexplained = has_other_pages || (would_guess && acknowledge != nullptr &&
+                                                    !has_pages(session.document()));
+    if (page_in_place_of(command) || (is_declared && !is_unexplained)) return std::nullopt;
+    if (would_guess || may_lack_pages(session.context()))
+      return point_to_page_link(session, command, has_other_pages);
+  }
+  Outcome outcome = reply_with(reply ? reply->text : std::string(alerts::kNoOwnPage));
+  outcome.verb = verb_of(command);
+  return outcome;
+}
+
+}  // namespace slack::chat
