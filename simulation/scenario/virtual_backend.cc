@@ -191,7 +191,7 @@ void VirtualBackend::set_link(int a, int b, const node::cli::LinkSituation& ther
   };
   set(index_of(a), index_of(b), there);
   set(index_of(b), index_of(a), back);
-  if (there.is_cut && back.is_cut) network.sever(index_of(a), index_of(b));
+  if (there.is_cut && back.is_cut && !there.is_unnoticed) network.sever(index_of(a), index_of(b));
 }
 
 VirtualBackend::Done VirtualBackend::set_clock(int peer, std::chrono::seconds ahead) {

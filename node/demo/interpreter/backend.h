@@ -65,7 +65,8 @@ class ClusterBackend : public ChatBackend {
   [[nodiscard]] virtual Done require_support(const DemoLine& line) = 0;
 
   [[nodiscard]] virtual Done control(int peer, PeerAction action) = 0;
-  // A cut of both directions resets their connections. A cut of one holds its bytes.
+  // A cut of both directions resets their connections, unless it is unnoticed. Any other cut
+  // holds the bytes.
   virtual void set_link(int a, int b, const LinkSituation& there, const LinkSituation& back) = 0;
   [[nodiscard]] virtual Done set_clock(int peer, std::chrono::seconds ahead) = 0;
   [[nodiscard]] virtual Done set_disk_full(int peer, bool is_full) = 0;

@@ -46,7 +46,9 @@ DemoSession::Done DemoSession::prepare_for(DemoLine& line) {
   const bool reacts = address_in(line) != nullptr || is_line<ChannelLine>(line);
   const bool seeks_channel = is_line<ChannelLine>(line) && std::get<ChannelLine>(line).is_prefix;
   if (reacts && (std::exchange(has_fresh_alert_, false) || seeks_channel)) await_messages();
-  if (Done settled = controls_.settle(); !settled) return settled;
+  if (!controls_.situation().has_unnoticed_cut()) {
+    if (Done settled = controls_.settle(); !settled) return settled;
+  }
   if (address_in(line) == nullptr || controls_.situation().is_connected()) return {};
   // Slack's timestamps are whole seconds. Only they order two requests on different sides.
   const auto left = std::chrono::floor<std::chrono::seconds>(last_request_) +
@@ -83,6 +85,7 @@ DemoSession::Done DemoSession::perform_parsed(DemoLine line) {
   if (is_line<ShowChannelLine>(line)) last_address_.user = chat_.user();
   if (const auto* direct = std::get_if<DirectLine>(&line))
     last_address_.user = direct->user.value_or(chat_.user());
+  if (observer_) observer_(line);
   const auto report = controls_.perform(line);
   if (!report) return report.error();
   if (!report->empty()) chat_.answers().print_remark(*report);

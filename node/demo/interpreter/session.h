@@ -1,9 +1,11 @@
 // The interpreter of scenarios: performs their lines on a back end, and prints the transcript.
 #pragma once
 
+#include <functional>
 #include <ostream>
 #include <string>
 #include <string_view>
+#include <utility>
 
 #include "node/demo/interpreter/alerts.h"
 #include "node/demo/interpreter/chat_session.h"
@@ -27,6 +29,11 @@ class DemoSession {
 
   // In a script, this first waits for the peers to settle. It does not print the line itself.
   [[nodiscard]] Done perform(std::string_view text);
+  // Does not wait.
+  [[nodiscard]] Done perform_parsed(DemoLine line);
+
+  // `observer` sees each line just before it is performed, when its peer has been chosen.
+  void observe(std::function<void(const DemoLine&)> observer) { observer_ = std::move(observer); }
 
   // The person and the peer of the last line, where it had any.
   [[nodiscard]] const AddressedLine& last_address() const { return last_address_; }
@@ -40,7 +47,6 @@ class DemoSession {
  private:
   [[nodiscard]] Done prepare_for(DemoLine& line);
   void await_messages();
-  [[nodiscard]] Done perform_parsed(DemoLine line);
   [[nodiscard]] Done answer_with(const crdt::Result<std::string>& report);
 
   template <class Line>
@@ -64,6 +70,7 @@ class DemoSession {
   Phones phones_{backend_};
   OperatorLines operator_;
   ChatSession chat_;
+  std::function<void(const DemoLine&)> observer_;
   AddressedLine last_address_;
   crdt::WallTime last_request_{};
   bool has_fresh_alert_ = false;  // Its pages and its channel may still be on their way.

@@ -121,10 +121,13 @@ ReadLine read_link_line(VerbInput in) {
 }
 
 ReadLine read_partition_line(VerbInput in) {
+  const std::size_t last = in.rest.find_last_of(" \t") + 1;
+  const bool is_unnoticed = slack::equal_ignoring_case(in.rest.substr(last), "unnoticed");
+  if (is_unnoticed) in.rest = slack::trim(in.rest.substr(0, last));
   if (in.rest.empty()) return in.needs("name the sides", "1 2 | 3");
   const auto sides = read_sides(std::string(in.rest), in.scope.peers);
   if (!sides) return sides.error();
-  return DemoLine(PartitionLine{*sides});
+  return DemoLine(PartitionLine{*sides, is_unnoticed});
 }
 
 ReadLine read_latency_line(VerbInput in) {

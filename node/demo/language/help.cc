@@ -27,6 +27,7 @@ std::string_view demo_help() {
   @bob 3> connect        bob allows Muster to change his profile; ann already has
 
   partition 1 2 | 3      split the peers into sides, in place of any earlier cuts
+  partition 3 unnoticed  the same, but the peers need a few seconds to find out
   cut 1 2                block all traffic between peers 1 and 2; cut 1 -> 2 blocks one direction
   heal [1 2]             end all cuts, or that one
   latency 1 2 140ms      delay each direction of a link; 0 ends that

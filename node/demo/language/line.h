@@ -145,6 +145,7 @@ struct HealLine {
 
 struct PartitionLine {
   Sides sides;  // A single side is cut off from all other peers.
+  bool is_unnoticed = false;
 };
 
 struct LatencyLine {

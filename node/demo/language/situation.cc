@@ -69,8 +69,9 @@ struct SituationChange {
   }
 
   Done operator()(const HealLine& line) const {
-    set_links(line.links.value_or(LinkSet{now.members(), now.members()}), &LinkSituation::is_cut,
-              false);
+    const LinkSet links = line.links.value_or(LinkSet{now.members(), now.members()});
+    set_links(links, &LinkSituation::is_cut, false);
+    set_links(links, &LinkSituation::is_unnoticed, false);
     return {};
   }
 
@@ -89,8 +90,10 @@ struct SituationChange {
       return changes_nothing("all peers are on one side; separate them with |");
     bool changed = false;
     for (const PeerSet& from : sides) {
-      for (const PeerSet& to : sides)
+      for (const PeerSet& to : sides) {
         changed |= set_links({from, to}, &LinkSituation::is_cut, from != to);
+        set_links({from, to}, &LinkSituation::is_unnoticed, from != to && line.is_unnoticed);
+      }
     }
     return changed ? Done() : changes_nothing("these are the sides already");
   }
@@ -187,6 +190,13 @@ bool Situation::is_connected() const {
   const PeerSet all = members();
   return std::ranges::all_of(
       all, [&](int a) { return std::ranges::all_of(all, [&](int b) { return can_link(a, b); }); });
+}
+
+bool Situation::has_unnoticed_cut() const {
+  const PeerSet all = members();
+  return std::ranges::any_of(all, [&](int a) {
+    return std::ranges::any_of(all, [&](int b) { return link(a, b).is_unnoticed; });
+  });
 }
 
 crdt::Result<Situation> Situation::after(DemoLine line) const {

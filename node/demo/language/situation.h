@@ -22,6 +22,7 @@ struct PeerSituation {
 struct LinkSituation {
   bool is_cut = false;
   std::chrono::milliseconds latency{0};
+  bool is_unnoticed = false;  // The cut resets no connection, and no step waits for its detection.
 
   bool operator==(const LinkSituation&) const = default;
 };
@@ -48,6 +49,7 @@ struct Situation : LineScope {
   [[nodiscard]] bool can_link(int a, int b) const;
   // Whether all members can link to each other.
   [[nodiscard]] bool is_connected() const;
+  [[nodiscard]] bool has_unnoticed_cut() const;
 
   // Fails if the line is impossible now, or is a fault that would change nothing.
   [[nodiscard]] crdt::Result<Situation> after(DemoLine line) const;

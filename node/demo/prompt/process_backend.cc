@@ -119,7 +119,7 @@ void ProcessBackend::set_link(int a, int b, const LinkSituation& there, const Li
   PeerLinks& links = cluster_.links();
   links.set_faults(a, b, {.delay = there.latency, .held = there.is_cut});
   links.set_faults(b, a, {.delay = back.latency, .held = back.is_cut});
-  if (there.is_cut && back.is_cut) return links.cut(a, b);
+  if (there.is_cut && back.is_cut && !there.is_unnoticed) return links.cut(a, b);
   links.heal(a, b);
 }
 

@@ -62,6 +62,7 @@ TEST(DemoLine, FaultsAndTimes) {
   using namespace std::chrono_literals;
   EXPECT_EQ(parsed<CutLine>("cut 3->1 2").links, (LinkSet{{3}, {1, 2}, true}));
   EXPECT_EQ(parsed<PartitionLine>("Partition 1,2|3 #tokyo").sides, (Sides{{1, 2}, {3}}));
+  EXPECT_TRUE(parsed<PartitionLine>("partition 1 | 2 3  Unnoticed #tokyo").is_unnoticed);
   EXPECT_EQ(parsed<LatencyLine>("latency 1 | 2 3 140 ms").delay, 140ms);
   EXPECT_EQ(parsed<ClockLine>("clock 2 -1h").ahead, -1h);
   EXPECT_EQ(parsed<SleepLine>("sleep 1h30m").time, 90min);
