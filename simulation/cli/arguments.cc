@@ -93,15 +93,27 @@ std::optional<std::string> validate_long_run(const Arguments& arguments) {
 }
 
 std::optional<std::string> validate_scenario_run(const Arguments& arguments) {
-  static const std::set<std::string> kAllowed{"--scenario", "--explore", "--html",
+  static const std::set<std::string> kAllowed{"--scenario", "--explore", "--compare", "--html",
                                               "--seed",     "--jobs",    "--inject"};
-  const bool is_wanted = arguments.explore || arguments.named.contains("--scenario");
+  const bool is_wanted =
+      arguments.explore || arguments.compare || arguments.named.contains("--scenario");
   if (is_wanted && arguments.scenario.empty()) return "name the file with --scenario FILE";
   if (std::error_code ignored;
       std::filesystem::equivalent(arguments.scenario, arguments.html, ignored))
     return "--html would overwrite the scenario";
   for (const std::string& option : arguments.named) {
     if (is_wanted && !kAllowed.contains(option)) return option + " does not apply to --scenario";
+  }
+  return std::nullopt;
+}
+
+std::optional<std::string> validate_pairs_run(const Arguments& arguments) {
+  static const std::set<std::string> kAllowed{"--pairs", "--sample", "--seed",
+                                              "--jobs",  "--inject", "--all"};
+  const bool is_wanted = arguments.named.contains("--pairs");
+  if (!is_wanted && arguments.sample > 0) return "--sample needs --pairs";
+  for (const std::string& option : arguments.named) {
+    if (is_wanted && !kAllowed.contains(option)) return option + " does not apply to --pairs";
   }
   return std::nullopt;
 }
@@ -116,6 +128,7 @@ crdt::Result<std::string> read_file(const std::string& path) {
 }
 
 std::optional<std::string> validate_arguments(const Arguments& arguments) {
+  if (auto why = validate_pairs_run(arguments)) return why;
   if (auto why = validate_scenario_run(arguments)) return why;
   if (auto why = validate_long_run(arguments)) return why;
   for (const Conflict& conflict : conflicts()) {

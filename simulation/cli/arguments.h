@@ -45,10 +45,13 @@ struct Arguments {
   std::uint64_t days = 0;  // Of a long run.
   std::string story;
   std::string scenario;
+  std::string pairs;              // The filter.
+  std::size_t sample = 0;         // Of the pairs. Zero means all.
   std::vector<std::string> only;  // Codes of its checks.
   std::vector<std::string> except;
   std::size_t jobs = 1;
   bool explore = false;
+  bool compare = false;
   bool twice = false;
   bool all = false;
   bool json = false;

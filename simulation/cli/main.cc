@@ -53,6 +53,7 @@ Scenarios
   A scenario is your own story in the lines of `muster demo`, such as "partition 1 2 | 3",
   "3> /ir add x" and "expect Added". See docs/guides/scenarios.md and simulation/examples.
   --explore adds each split of the peers and each crash. Of more than 200, it runs a sample.
+  --pairs gives two commands on opposite sides of a partition. Both options imply --compare.
 
   muster-sim --scenario partition.txt --html report.html
   muster-sim --scenario partition.txt --explore > failure.txt
@@ -367,6 +368,11 @@ void add_long_run_options(CLI::App& app, Arguments& to) {
 void add_options(CLI::App& app, Arguments& to) {
   app.add_option("--scenario", to.scenario, "run the scenario in this file; - is standard input");
   app.add_flag("--explore", to.explore, "repeat it with one more fault before each step");
+  app.add_flag("--compare", to.compare, "compare its result with that of a single peer");
+  app.add_option("--pairs", to.pairs, "run the pairs of commands whose names contain this text")
+      ->expected(0, 1);
+  app.add_option("--sample", to.sample, "run only this many pairs")
+      ->check(CLI::Range(1, 1'000'000));
   app.add_option("--seed", to.seed, "the first seed; default: 1")
       ->check(CLI::Range(std::int64_t{0}, std::numeric_limits<std::int64_t>::max()));
   app.add_option("--seeds", to.seeds, "the number of consecutive seeds; default: 1")
@@ -440,9 +446,9 @@ int run(int argc, char** argv) {
   if (!arguments.against.empty() && ::access(arguments.against.c_str(), X_OK) != 0) {
     return refuse(arguments.against + " is not executable");
   }
-  if (arguments.is_long() || !arguments.scenario.empty()) {
-    const auto passed =
-        (arguments.is_long() ? run_long : run_scenario_file)(arguments, program_path());
+  if (arguments.is_long() || !arguments.scenario.empty() || arguments.named.contains("--pairs")) {
+    const auto run_scenarios = arguments.scenario.empty() ? run_pairs : run_scenario_file;
+    const auto passed = (arguments.is_long() ? run_long : run_scenarios)(arguments, program_path());
     if (!passed) return refuse(passed.error().message);
     return *passed ? kValid : kInvalid;
   }

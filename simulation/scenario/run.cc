@@ -8,6 +8,8 @@
 #include "simulation/check/equality.h"
 #include "simulation/core/shared_secret_cache.h"
 #include "simulation/core/signature_cache.h"
+#include "simulation/scenario/single_peer.h"
+#include "simulation/scenario/transcript.h"
 #include "simulation/scenario/virtual_backend.h"
 #include "slack/base/text/ascii.h"
 
@@ -20,19 +22,6 @@ using node::cli::ScenarioLine;
 // In this time before the first step, the peers start and get the sample settings.
 constexpr std::chrono::seconds kScenarioWarmUp{1};
 
-// Removes the transcript's indentation and bars.
-std::string without_frames(const std::string& output) {
-  std::string text;
-  std::istringstream lines(output);
-  for (std::string line; std::getline(lines, line);) {
-    for (const std::string_view frame : {"   ", "│ "}) {
-      if (line.starts_with(frame)) line.erase(0, frame.size());
-    }
-    text.append(text.empty() ? "" : "\n").append(line);
-  }
-  return text;
-}
-
 class ScenarioRun {
  public:
   ScenarioRun(const node::cli::Scenario& scenario, const ScenarioSettings& settings)
@@ -41,10 +30,15 @@ class ScenarioRun {
         backend_({settings.seed, scenario.peers, scenario.machines, begins_ - kScenarioWarmUp,
                   settings.diagram}),
         session_(backend_, scenario.peers, node::cli::settings_reader_in(settings.folder),
-                 {.out = output_, .is_script = true}) {}
+                 {.out = output_, .is_script = true}) {
+    if (!settings.compares) return;
+    single_.emplace(backend_, session_, node::cli::settings_reader_in(settings.folder));
+    session_.observe([this](const node::cli::DemoLine& line) { single_->begin_line(line); });
+  }
 
   ScenarioResult run(std::ostream& transcript) {
     Done done = session_.set_up(begins_);
+    if (done && single_) done = single_->set_up(begins_);
     const auto left =
         std::chrono::ceil<std::chrono::milliseconds>(kScenarioWarmUp - backend_.elapsed());
     backend_.pause(std::max(left, 0ms));
@@ -57,8 +51,14 @@ class ScenarioRun {
       if (!done) done = crdt::Error("after healing: " + done.error().message);
     }
     if (!done) account_.failure = done.error().message;
+    std::optional<Comparison> comparison;
+    if (done && single_ && backend_.confirmed().given_up().empty()) {
+      comparison = single_->compare();
+      if (const std::string silent = comparison->silent_text(); !silent.empty())
+        account_.failure = "after healing, nobody is told of this:\n" + silent;
+    }
     finish_account();
-    return {std::move(account_), backend_.confirmed().given_up()};
+    return {std::move(account_), backend_.confirmed().given_up(), std::move(comparison)};
   }
 
  private:
@@ -77,6 +77,7 @@ class ScenarioRun {
                   std::string(slack::trim(line.text)),
                   without_frames(output_.str())};
     if (by.peer > 0) step.peer = static_cast<NodeIndex>(by.peer - 1);
+    if (single_) single_->end_line(without_frames(output_.str()));
     account_.steps.push_back(std::move(step));
     transcript << output_.str() << std::flush;
     output_.str("");
@@ -85,7 +86,9 @@ class ScenarioRun {
 
   Done check_healed() {
     node::cli::DemoControls& controls = session_.controls();
+    if (single_) single_->begin_line(node::cli::FinallyLine{});
     if (Done healed = controls.end_faults(); !healed) return healed;
+    if (single_) single_->end_line("");
     if (Done settled = controls.settle(); !settled) return settled;
     std::vector<NodeIndex> members;
     for (const int peer : controls.situation().members())
@@ -122,6 +125,7 @@ class ScenarioRun {
   VirtualBackend backend_;
   std::ostringstream output_;  // Of the current line.
   node::cli::DemoSession session_;
+  std::optional<SinglePeer> single_;
   ScenarioAccount account_{};
 };
 

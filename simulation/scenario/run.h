@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <ostream>
 #include <set>
 #include <string>
@@ -11,6 +12,7 @@
 #include "simulation/core/diagram.h"
 #include "simulation/core/node_clock.h"
 #include "simulation/report/scenario_page.h"
+#include "simulation/scenario/differences.h"
 
 namespace simulation {
 
@@ -19,11 +21,14 @@ struct ScenarioSettings {
   std::uint64_t seed = 1;
   crdt::WallTime begins = kRunBegins;  // The time of the first step. See beginning_of().
   Diagram* diagram = nullptr;          // If set, records the run.
+  bool compares = false;  // Also fails if the result silently differs from that of a single peer.
 };
 
 struct ScenarioResult {
   ScenarioAccount account;
   std::set<int> given_up;  // The lines whose changes a forced removal has lost.
+  // Absent unless it was asked for, every other check has passed, and `given_up` is empty.
+  std::optional<Comparison> comparison;
 };
 
 // A scenario begins at a fixed time, so that its runs are equal. One that applies a file begins in

@@ -30,6 +30,7 @@ class ChatSession {
   [[nodiscard]] std::string prompt() const;
 
   [[nodiscard]] const std::string& user() const { return user_; }
+  [[nodiscard]] const std::string& channel() const { return channel_; }  // Its name.
   [[nodiscard]] PromptOutput& answers() { return answers_; }
   [[nodiscard]] DemoChat& client() { return client_; }
 

@@ -14,6 +14,7 @@ nlohmann::json sample_settings(const std::string& status_url, crdt::WallTime now
     "policies": {"checkout": {"steps": [{"notify": [{"schedule": "primary"}], "wait": "2m"},
                                         {"notify": [{"person": "U0BOB"}], "wait": "5m"}]}},
     "services": {"checkout": {"policy": "checkout"}},
+    "playbooks": {"database": {"tasks": ["Check replica lag", "Prepare a failover"]}},
     "status_page": {"title": "Acme Status", "components": {"api": "API", "checkout": "Checkout"}},
     "alerts": {"rules": [{"match": {"service": "checkout"}, "service": "checkout"}]}})");
   file["status_page"]["url"] = status_url;

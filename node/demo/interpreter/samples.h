@@ -1,4 +1,4 @@
-// The demo's schedule, escalation policy and status page.
+// The demo's schedule, escalation policy, playbook and status page.
 #pragma once
 
 #include "crdt/base/result.h"

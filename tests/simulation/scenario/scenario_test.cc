@@ -131,6 +131,11 @@ TEST_F(ExploredScenario, PrintsItsFirstFailureAsAScenario) {
   EXPECT_THAT(output, HasSubstr("# line 6: expect !done"));
 }
 
+TEST_F(ExploredScenario, ListsWhatAForcedRemovalHasLost) {
+  EXPECT_THAT(run(0, "peers 2\n2> /ir add x\nremove peer 2 force\n", {"--explore"}),
+              HasSubstr("before its line 2, a forced removal lost the change of: 2> /ir add x"));
+}
+
 TEST_F(ExploredScenario, TriesEachSplitAndCrashOrElseASample) {
   const auto of = [](const char* text) {
     return simulation::variations_of(node::cli::parse_scenario(text, {}).value(), 1);

@@ -1,0 +1,80 @@
+// Reads what users can see of a run, through the API and the fake Slack.
+//
+// Ids and task numbers differ between two runs. A task is therefore known by its first text, and an
+// incident by its channel and its place among that channel's incidents.
+#pragma once
+
+#include <map>
+#include <nlohmann/json.hpp>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "node/demo/interpreter/backend.h"
+#include "simulation/scenario/differences.h"
+
+namespace simulation {
+
+inline constexpr const char* kRinging = "paging";  // The value of an unanswered alert or page.
+inline constexpr const char* kFirstTaskKey = "the first task of ";
+
+struct VisibleIncident {
+  std::string key;
+  std::map<std::string, std::string> task_numbers{};  // By key.
+};
+
+// An alert, or a page that a person has started.
+struct VisibleFiring {
+  std::string since;
+  std::string severity{};
+  std::string alert{};  // Its id.
+};
+
+struct VisibleState {
+  Observables facts;
+  std::vector<Telling> conflicts;
+  std::map<std::string, std::vector<VisibleIncident>> incidents;  // By channel_key(), oldest first.
+  std::map<std::string, VisibleFiring> firings;                   // By key.
+  std::string unread;  // A path for which the API gave an error.
+};
+
+class Onlooker {
+ public:
+  Onlooker(node::cli::ClusterBackend& backend, const node::cli::Cast& cast)
+      : backend_(backend), cast_(cast) {}
+
+  // REQUIRES a running peer.
+  [[nodiscard]] VisibleState look_at(int peer);
+  // What Muster's messages say about disagreements. Replies are not included.
+  [[nodiscard]] std::vector<Telling> tellings();
+  // The key of a channel is its name, without the random ending of one that Muster has created.
+  [[nodiscard]] std::string channel_key(const std::string& id);
+
+ private:
+  // The result is valid until the next call with this path. It is null after an error.
+  const nlohmann::json& get(const std::string& path);
+  [[nodiscard]] std::string person(const nlohmann::json& id_or_person) const;
+  void add(const std::string& key, Observable fact);
+  void add_answer(const std::string& key, const std::string& name, const std::string& value,
+                  const std::string& until, const nlohmann::json& paged);
+
+  void read_incidents();
+  void read_fields(const nlohmann::json& incident, const std::string& key);
+  void read_tasks(const std::string& path, const nlohmann::json& incident, VisibleIncident& into);
+  void read_texts(const std::string& path, const std::string& key);
+  void read_pages(const nlohmann::json& incident, const std::string& key);
+  void read_alerts();
+  void read_schedules();
+  void read_announcements();
+  void read_personas();
+
+  node::cli::ClusterBackend& backend_;
+  const node::cli::Cast& cast_;
+  int peer_ = 0;
+  VisibleState state_;
+  std::map<std::string, std::string> task_names_;  // By id.
+  std::map<std::string, std::size_t> text_uses_;   // How many tasks began with each text.
+  std::map<std::string, std::pair<std::string, nlohmann::json>> bodies_;  // The last, by path.
+};
+
+}  // namespace simulation
