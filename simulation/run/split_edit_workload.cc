@@ -8,7 +8,6 @@ namespace {
 
 constexpr Duration kAddedBeforeSplit = 10s;
 constexpr Duration kSplitProbeWait = 5s;
-constexpr Duration kBetweenOrderedEdits = 2s;
 // A store's size is bounded by the plan's steps, which do not count these cases.
 constexpr std::size_t kSplitCasesMax = 12;
 
@@ -44,8 +43,7 @@ SplitEditWorkload::Case SplitEditWorkload::removed_contact(const std::string& id
           .second = set(operator_adds, {"desk", "stolen", "tablet"}),
           .probe = {"GET", route, {}},
           .shown = {"desk", "tablet"},
-          .hidden = "stolen",
-          .is_ordered = operator_removes && !operator_adds};
+          .hidden = "stolen"};
 }
 
 SplitEditWorkload::Case SplitEditWorkload::moved_person(const std::string& id) {
@@ -120,19 +118,9 @@ void SplitEditWorkload::schedule_case(Case& one, NodeIndex cut_off, NodeIndex ot
   }
   const Time end = std::min<Time>(fault.at + fault.lasts, context_.plan.options.length);
   const Time at = 1ms + random_.between(fault.at, (fault.at + end) / 2);
-  const auto clocks = [this] {
-    return clock_range_of(context_.cluster.machines(), context_.scheduler.now());
-  };
-  const auto ask_second = [this, &one, other, end, clocks](crdt::WallTime first_by) {
-    if (one.is_ordered && clocks().low <= first_by) return;
-    ask_in_turn({{other, one.second}},
-                [this, &one, end] { one.is_confirmed = context_.scheduler.now() < end; });
-  };
-  context_.scheduler.at(at, [this, &one, requests, clocks, ask_second] {
-    ask_in_turn(requests, [this, &one, clocks, ask_second] {
-      context_.scheduler.after(one.is_ordered ? kBetweenOrderedEdits : 0us,
-                               std::bind_front(ask_second, clocks().high));
-    });
+  requests.emplace_back(other, one.second);
+  context_.scheduler.at(at, [this, &one, requests, end] {
+    ask_in_turn(requests, [this, &one, end] { one.is_confirmed = context_.scheduler.now() < end; });
   });
 }
 

@@ -39,8 +39,6 @@ class SplitEditWorkload final : public Workload {
     Question probe;                  // For every peer, after healing.
     std::vector<std::string> shown;  // The probe's answer must have these texts,
     std::string hidden{};            // and lack this one.
-    // The changes conflict on a single peer too, so every clock must show which came later.
-    bool is_ordered = false;
     bool is_confirmed = false;
   };
 

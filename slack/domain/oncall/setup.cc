@@ -32,7 +32,6 @@ constexpr std::string_view kOwnContactsPath = "contacts";
 constexpr std::string_view kDeactivationPath = "left";  // The epoch after a reactivation.
 constexpr std::string_view kDeparturePath = "departed";
 const crdt::Counter kContactErasures("erased");
-constexpr std::string_view kShiftPersonasPath = "shift";
 constexpr std::size_t kDirectPageRepeats = 2;
 constexpr std::size_t kNotifiedPeopleMax = 400;  // As in a team. Their ids fit into one value.
 
@@ -97,6 +96,25 @@ bool is_replaced(const crdt::Leaf& own, const crdt::Document& config, std::strin
   const std::string basis = unpack<OwnContacts>(own.value).basis;
   const std::string current = listed_contacts(listed);
   return current != basis && !(basis.empty() && current == "[]");
+}
+
+users::ContactIds basis_of(const crdt::Leaf& own) {
+  return contact_ids(
+      contacts_in_entry(R"({"contacts":)" + unpack<OwnContacts>(own.value).basis + '}'));
+}
+
+// Returns the contacts that the person has added, and that the operator's peer did not have when it
+// replaced their list. It has voted against all others that `config` lacks.
+std::vector<Contact> unseen_additions(const crdt::Document& person, const crdt::Document& config) {
+  std::vector<Contact> added;
+  const crdt::Leaf* own = own_contacts_in(person);
+  if (own == nullptr || !is_voting_list(own) || config_value(config) == "null") return added;
+  users::ContactIds listed = contact_ids(contacts_in_entry(config_value(config)));
+  listed.merge(basis_of(*own));
+  add_other_contacts(added, chosen_contacts(person), std::move(listed));
+  std::erase_if(added,
+                [&](const Contact& one) { return users::is_removed_contact(person, one.id()); });
+  return added;
 }
 
 std::string entry_key_of(users::PeopleList& people, const std::string& user) {
@@ -293,15 +311,16 @@ Pageable OnCallSetup::person(const std::string& user) {
   const auto local = is_linked ? read(person_key(PersonId::of_handle(entry))) : crdt::Document();
   const crdt::Document& chosen = own_contacts_in(own) == nullptr ? local : own;
   const auto lists = own_lists_in(chosen);
-  const bool is_chosen =
-      !lists.empty() && !is_replaced(*lists.front(), read(entry_key_of(people_, id)), listed);
+  const auto config = lists.empty() ? crdt::Document() : read(entry_key_of(people_, id));
+  const bool is_chosen = !lists.empty() && !is_replaced(*lists.front(), config, listed);
   if (is_chosen) {
     // An operator may have added contacts concurrently, in place of those that they removed.
-    const std::string basis = unpack<OwnContacts>(lists.front()->value).basis;
     const auto given = std::exchange(person.contacts, chosen_contacts(chosen));
     if (users::heeds_contact_votes(own, contact_ids(given)))
-      add_other_contacts(person.contacts, given,
-                         contact_ids(contacts_in_entry(R"({"contacts":)" + basis + '}')));
+      add_other_contacts(person.contacts, given, basis_of(*lists.front()));
+  } else if (!lists.empty() && listed_contacts(listed) == listed_contacts(config_value(config))) {
+    // The two differ in the preview of an apply, which would vote against these too.
+    add_other_contacts(person.contacts, unseen_additions(chosen, config));
   }
   if (is_chosen ? std::ranges::any_of(lists, is_voting_list)
                 : !own.empty() && users::heeds_contact_votes(own, contact_ids(person.contacts))) {
@@ -389,27 +408,6 @@ std::optional<crdt::WallTime> contacts_chosen_at(const crdt::Document& person) {
   return crdt::WallTime(std::chrono::microseconds(lists.back()->timestamp.micros));
 }
 
-std::string shift_persona(FeatureContext& context, const std::string& user) {
-  const auto person = context.copy_of(person_key(user));
-  std::string emoji;
-  if (!person) return emoji;
-  crdt::for_each_below(*person, kShiftPersonasPath, [&](const auto& path, auto, auto) {
-    if (emoji.empty()) emoji = person->winner(path)->value;
-  });
-  return emoji;
-}
-
-void store_shift_persona(FeatureContext& context, const std::string& user,
-                         const std::string& schedule, const std::string& emoji) {
-  if (user.empty()) return;
-  const std::string path = crdt::child_path(kShiftPersonasPath, schedule);
-  context.update(person_key(user), context.cluster_time(), [&](crdt::Edit& edit) {
-    const crdt::Leaf* stored = edit.document().winner(path);
-    if (stored == nullptr ? emoji.empty() : stored->value == emoji) return;
-    emoji.empty() ? edit.remove(path) : edit.write(path, emoji);
-  });
-}
-
 bool store_deactivation(FeatureContext& context, const std::string& user, bool deactivated,
                         crdt::WallTime time) {
   const auto person = context.copy_of(person_key(user));
@@ -486,6 +484,7 @@ void remove_replaced_contacts(FeatureContext& context, const std::string& user) 
   users::PeopleList people(context);
   const auto config = context.copy_of(entry_key_of(people, user));
   if (!config || (own != nullptr && !is_replaced(*own, *config, config_value(*config)))) return;
+  if (!unseen_additions(*person, *config).empty()) return;
   context.update(person_key(user), context.cluster_time(),
                  [](crdt::Edit& edit) { edit.remove(kOwnContactsPath); });
 }

@@ -159,12 +159,6 @@ class OnCallSetup {
 [[nodiscard]] std::vector<Contact> chosen_contacts(const crdt::Document& person);
 [[nodiscard]] std::optional<crdt::WallTime> contacts_chosen_at(const crdt::Document& person);
 
-// Returns the emoji, as the operator wrote it, of a schedule for which the user is on call, or "".
-[[nodiscard]] std::string shift_persona(FeatureContext& context, const std::string& user);
-// An empty `emoji` ends it. Writes nothing if the value is there.
-void store_shift_persona(FeatureContext& context, const std::string& user,
-                         const std::string& schedule, const std::string& emoji);
-
 // Records that a step with `takes_turns` has notified these people.
 void store_turn(FeatureContext& context, const PolicyStep& step,
                 const std::set<std::string>& people);
@@ -174,6 +168,7 @@ void erase_own_contacts(crdt::Edit& edit);
 void write_departure(crdt::Edit& edit, std::optional<crdt::WallTime> time);
 
 // Deletes the user's own contacts if an operator has since changed theirs or removed the user.
+// They stay while one of them counts, because the operator's peer did not know of it.
 void remove_replaced_contacts(FeatureContext& context, const std::string& user);
 
 // These return false if the change could not be stored.

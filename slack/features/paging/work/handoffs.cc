@@ -9,6 +9,7 @@
 #include "slack/domain/incident/model/audience.h"
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/domain/oncall/review.h"
+#include "slack/domain/people/shift_personas.h"
 #include "slack/features/paging/work/notices.h"
 #include "slack/features/paging/work/shift_notices.h"
 #include "slack/runtime/feature/packed.h"
@@ -63,6 +64,13 @@ std::string leaver_text(const Addressee& to, const std::string& schedule, const 
 }
 
 std::string schedule_config_prefix() { return std::string(kSharedKeyPrefix).append(kScheduleKeys); }
+
+void store_shift_persona(FeatureContext& context, const std::string& user,
+                         const std::string& schedule, const std::string& emoji) {
+  if (user.empty()) return;
+  context.update(person_key(user), context.cluster_time(),
+                 [&](crdt::Edit& edit) { users::write_shift_persona(edit, schedule, emoji); });
+}
 
 }  // namespace
 

@@ -3,6 +3,7 @@
 #include "crdt/repository/keyspace.h"
 #include "slack/base/text/sha256.h"
 #include "slack/domain/oncall/setup.h"
+#include "slack/domain/people/shift_personas.h"
 #include "slack/workspace/persona/input/emoji.h"
 #include "slack/workspace/persona/model/picture_document.h"
 
@@ -18,7 +19,8 @@ crdt::Result<User> PersonaStore::user(const Account& account) {
   if (!document) return document.error();
   User found = read_user(*document);
   if (found.mode != Mode::kActive) return found;
-  if (const auto emoji = parse_emoji(oncall::shift_persona(context_, account.user))) {
+  const auto shift = context_.copy_of(oncall::person_key(account.user));
+  if (const auto emoji = parse_emoji(shift ? users::shift_persona_in(*shift) : "")) {
     found.shift_emoji = *emoji;
   }
   return found;

@@ -62,6 +62,22 @@ TEST(ReplacedContact, KeepsItsReplacement) {
   }
 }
 
+TEST(AddedContact, OutlastsALaterListOfAnOperatorWhoCouldNotSeeIt) {
+  for (const ContactsBy way : {ContactsBy::kApi, ContactsBy::kFile}) {
+    Pager team;
+    set_topics(team, ContactsBy::kApi, {"ann", "stolen"});
+    team.split_off(2);
+    set_topics(team, ContactsBy::kApi, {"ann", "stolen", "tablet"}, 2);
+    set_topics(team, ContactsBy::kFile, {"desk"});
+    team.rejoin();
+    team.fire();
+    team.wait(5s);
+    EXPECT_THAT(team.received(), UnorderedElementsAre("ntfy desk", "ntfy tablet"));
+    set_topics(team, way, {"spare"});
+    EXPECT_THAT(topics_on(team, 2), AllOf(HasSubstr("spare"), Not(HasSubstr("tablet"))));
+  }
+}
+
 TEST(ReplacedContact, LeavesABoundedNumberOfVotes) {
   Pager team;
   for (int round = 0; round < 15; ++round) {
