@@ -126,4 +126,13 @@ FormErrors submit_pair_form(const ViewSubmission& submission, User& user) {
   return {};
 }
 
+Decision decision_in(const ViewSubmission& submission) {
+  FormInputs inputs{parse_json(submission.values_json).value_or(nullptr)};
+  const std::string emoji = inputs.text("emoji", parse_pair_key);
+  Decision decision{.text = "saved the pair for " + emoji, .subjects = {emoji}, .adds_up = true};
+  const json shown = parse_json(submission.private_metadata).value_or(nullptr);
+  if (shown.is_object()) decision.subjects.push_back(string_at(shown, "emoji"));
+  return decision;
+}
+
 }  // namespace slack::persona

@@ -5,6 +5,7 @@
 #include <nlohmann/json_fwd.hpp>
 #include <string>
 
+#include "slack/runtime/feature/decisions.h"
 #include "slack/workspace/inbound/request.h"
 #include "slack/workspace/persona/model/user.h"
 
@@ -17,5 +18,7 @@ using FormErrors = std::map<std::string, std::string>;  // By block id.
 
 // Applies a submitted form. If it returns errors, `user` is unchanged.
 [[nodiscard]] FormErrors submit_pair_form(const ViewSubmission& submission, User& user);
+// Its subjects are the pair's emoji and its former one. REQUIRES a submission without errors.
+[[nodiscard]] Decision decision_in(const ViewSubmission& submission);
 
 }  // namespace slack::persona

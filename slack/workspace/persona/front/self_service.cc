@@ -6,6 +6,7 @@
 #include "slack/base/markup/mrkdwn.h"
 #include "slack/base/markup/reply_phrases.h"
 #include "slack/base/text/ascii.h"
+#include "slack/runtime/feature/decisions.h"
 #include "slack/workspace/outbound/reply.h"
 #include "slack/workspace/persona/front/admin_check.h"
 #include "slack/workspace/persona/front/pair_form.h"
@@ -56,6 +57,14 @@ class Dialogue {
     return run_verb(to_lower(line.substr(0, end)), std::string(trim(line.substr(end))));
   }
 
+  // Writes what the user has said, whether or not it has changed anything here.
+  void write_decision_to(crdt::Edit& edit) {
+    if (chooses_mode_) write_chosen_mode(edit, user_.mode, context_.slack_time());
+    if (decision_.text.empty() || user_.mode == Mode::kAbsent) return;
+    decision_.at = context_.slack_time();
+    write_decision(edit, decision_);
+  }
+
  private:
   Outcome run_verb(const std::string& verb, const std::string& argument) {
     if (verb.empty() || verb == "list" || verb == "ls" || verb == "more") return list(argument);
@@ -93,6 +102,8 @@ class Dialogue {
     const auto emoji = parse_pair_key(argument);
     if (!emoji) return refuse(emoji.error());
     const bool removed = user_.pairs.erase(*emoji) > 0;
+    decision_ = {
+        .text = "removed the pair for " + *emoji, .subjects = {*emoji}, .is_idle = !removed};
     return say((removed ? kPairRemovedText : "You have no pair for ") + *emoji);
   }
 
@@ -101,6 +112,7 @@ class Dialogue {
       return say("You have no pairs. Type /persona add to create one.");
     user_.mode = paused ? Mode::kPaused : Mode::kActive;
     user_.refusals.clear();
+    chooses_mode_ = true;
     return say(paused ? kPersonaPausedText : kPersonaResumedText);
   }
 
@@ -123,11 +135,13 @@ class Dialogue {
           "instead, type /persona disconnect anyway");
     }
     user_.disconnect({overview().now, anyway});
+    decision_ = {.text = "disconnected"};
     return say(connected ? kDisconnectingText : kDeletingPairsText);
   }
 
   Outcome submit(const ViewSubmission& submission) {
     const FormErrors errors = submit_pair_form(submission, user_);
+    if (errors.empty()) decision_ = decision_in(submission);
     if (!errors.empty())
       return {.body = json_text({{"response_action", "errors"}, {"errors", errors}})};
     return {.body = json_text({{"response_action", "update"},
@@ -168,6 +182,8 @@ class Dialogue {
   const Request& request_;
   const ButtonPress* press_;
   User& user_;
+  Decision decision_;
+  bool chooses_mode_ = false;
 };
 
 }  // namespace
@@ -176,8 +192,10 @@ Outcome serve_user(FeatureContext& context, const Account& account, const Reques
   crdt::Edit edit = context.edit(account.key(kUserKeyPrefix), request_origin(request)).value();
   const User before = read_user(edit.document());
   User user = before;
-  Outcome outcome = Dialogue(context, account, request, user).run();
+  Dialogue dialogue(context, account, request, user);
+  Outcome outcome = dialogue.run();
   write_changes(before, user, edit);
+  dialogue.write_decision_to(edit);
   outcome.edit.emplace(std::move(edit));
   return outcome;
 }

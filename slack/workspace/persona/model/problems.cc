@@ -1,5 +1,9 @@
 #include "slack/workspace/persona/model/problems.h"
 
+#include <algorithm>
+#include <set>
+#include <span>
+
 #include "slack/runtime/feature/route.h"
 
 namespace slack::persona {
@@ -25,6 +29,14 @@ Problem import_problem(const std::string& emoji, const PictureImport& failed) {
   return {emoji, failed.request,
           "The new picture for " + emoji + " cannot be used: " + failed.error +
               ". To choose another one, type /persona edit " + emoji};
+}
+
+std::string pair_state_text(const User& user, const std::string& emoji) {
+  const auto pair = user.pairs.find(emoji);
+  if (pair == user.pairs.end()) return " You have no pair for " + emoji + '.';
+  const std::string& name = pair->second.name;
+  return " You have a pair for " + emoji + (name.empty() ? "" : " with the name \"" + name + '"') +
+         '.';
 }
 
 }  // namespace
@@ -74,6 +86,32 @@ std::vector<Problem> emoji_problems(const User& user) {
                             .append(". To change it, type /persona edit ")
                             .append(emoji)});
   }
+  return problems;
+}
+
+std::vector<Problem> crossing_problems(const User& user, const Decisions& all) {
+  constexpr std::size_t kNamedMax = 6;
+  std::map<std::string, Problem> latest;  // By topic.
+  for (const Decisions& crossed : find_crossings(all)) {
+    std::string text(kCrossedHeading);
+    std::set<std::string> emoji;
+    for (const Decision& one : std::span(crossed).last(std::min(crossed.size(), kNamedMax))) {
+      text += crdt::concat("\n• You ", one.text, ".");
+      emoji.insert(one.subjects.begin(), one.subjects.end());
+    }
+    text += "\nNow:";
+    if (user.mode == Mode::kDisconnecting) {
+      text += " Muster is disconnecting you, and deletes all your pairs.";
+    } else {
+      for (const std::string& one : emoji) text += pair_state_text(user, one);
+    }
+    const Decision& last = crossed.back();
+    const std::string topic = "crossed" + (last.subjects.empty() ? "" : last.subjects.front());
+    latest[topic] = {topic, std::to_string(last.id), text + " To change that, type /persona"};
+  }
+  std::vector<Problem> problems;
+  problems.reserve(latest.size());
+  for (auto& [topic, problem] : latest) problems.push_back(std::move(problem));
   return problems;
 }
 

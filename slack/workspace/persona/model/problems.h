@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "slack/runtime/feature/decisions.h"
 #include "slack/runtime/feature/settings.h"
 #include "slack/workspace/feature/account.h"
 #include "slack/workspace/persona/model/plan.h"
@@ -23,6 +24,8 @@ struct Problem {
 [[nodiscard]] std::vector<Problem> picture_problems(const User& user);
 // Returns the missing emoji that the user entered.
 [[nodiscard]] std::vector<Problem> emoji_problems(const User& user);
+// Returns the user's commands that crossed in a partition, with what has come of them.
+[[nodiscard]] std::vector<Problem> crossing_problems(const User& user, const Decisions& all);
 [[nodiscard]] Problem missing_consent(const User& user);
 
 // Returns the link at which a user grants access, or "" if OAuth is not set up.

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "crdt/document/path.h"
+#include "slack/runtime/feature/decisions.h"
 #include "slack/runtime/feature/field_write.h"
 #include "slack/runtime/feature/packed.h"
 #include "slack/workspace/persona/input/emoji.h"
@@ -77,6 +78,27 @@ void read_followed(const crdt::Document& document, User& user) {
         user.followed[crdt::unescape_part(key)].push_back(std::move(applied));
     }
   });
+}
+
+// The value of "mode". Only `pause` and `resume` write the time.
+struct StoredMode {
+  Mode mode = Mode::kAbsent;
+  crdt::WallTime chosen_at{};
+
+  static auto fields(auto& self) { return std::tie(self.mode, self.chosen_at); }
+};
+
+// Of a concurrent `pause` and `resume`, the later counts. Otherwise the most restrictive mode wins,
+// so that onboarding cannot undo a pause.
+Mode read_persona_mode(const crdt::Document& document) {
+  Mode strictest = Mode::kAbsent;
+  StoredMode chosen;
+  for (const crdt::Leaf& leaf : document.at("mode")) {
+    const auto one = unpack<StoredMode>(leaf.value);
+    if (one.chosen_at == crdt::WallTime()) strictest = std::max(strictest, one.mode);
+    if (one.chosen_at > chosen.chosen_at) chosen = one;
+  }
+  return std::max(strictest, chosen.mode);
 }
 
 // A value that lost to a concurrent one can reappear after its picture was released.
@@ -175,9 +197,7 @@ void set_picture_source(Pair& pair, PictureImport source) {
 
 User read_user(const crdt::Document& document) {
   User user;
-  // Of concurrent modes, the most restrictive wins, so that onboarding cannot undo a pause.
-  for (const crdt::Leaf& leaf : document.at("mode"))
-    user.mode = std::max(user.mode, unpack<Mode>(leaf.value));
+  user.mode = read_persona_mode(document);
   if (const auto* leaf = document.winner("request"))
     user.request = unpack<QueuedRequest>(leaf->value);
   if (const auto* leaf = document.winner("disconnection"))
@@ -207,7 +227,7 @@ void write_changes(const User& before, const User& after, crdt::Edit& edit) {
   auto old_leaves = leaves_of(before);
   if (after.mode == Mode::kAbsent && after.pairs.empty()) {
     // Also deletes the leaves that read_user() hides.
-    for (const char* prefix : {"pair", "copy"}) {
+    for (const auto prefix : std::array<std::string_view, 3>{"pair", "copy", kDecisionsPath}) {
       crdt::for_each_below(edit.document(), prefix,
                            [&](const auto& path, auto, auto) { old_leaves.try_emplace(path); });
     }
@@ -219,6 +239,10 @@ void write_changes(const User& before, const User& after, crdt::Edit& edit) {
     if (!old || old.mapped() != value) edit.write(path, std::move(value));
   }
   for (const auto& [path, value] : old_leaves) edit.remove(path);
+}
+
+void write_chosen_mode(crdt::Edit& edit, Mode mode, crdt::WallTime time) {
+  edit.write("mode", pack(StoredMode{mode, time}));
 }
 
 }  // namespace slack::persona

@@ -157,5 +157,7 @@ void set_picture_source(Pair& pair, PictureImport source);
 [[nodiscard]] std::chrono::seconds pairs_updated_at(const crdt::Document& document);
 // Writes the leaves in which the two differ.
 void write_changes(const User& before, const User& after, crdt::Edit& edit);
+// For `pause` and `resume`, which count even if the user has that mode on this peer.
+void write_chosen_mode(crdt::Edit& edit, Mode mode, crdt::WallTime time);
 
 }  // namespace slack::persona

@@ -41,6 +41,10 @@ bool Notifier::advance(const Turn& turn) {
   std::vector<Problem> problems = picture_problems(user);
   std::ranges::copy(emoji_problems(user), std::back_inserter(problems));
   std::ranges::copy(profile_problems(user, turn.plan), std::back_inserter(problems));
+  const auto crossed = bench_.context.inspect(
+      turn.account.key(kUserKeyPrefix),
+      [&](const crdt::Document& one) { return crossing_problems(user, read_decisions(one)); });
+  if (crossed) std::ranges::copy(*crossed, std::back_inserter(problems));
   if (!turn.token && user.mode == Mode::kActive) problems.push_back(missing_consent(user));
   const auto untold = std::ranges::find_if(problems, [&](const Problem& problem) {
     const auto told = user.told.find(problem.topic);

@@ -129,6 +129,24 @@ TEST_F(PersonaApply, APersonaUnknownToTheOtherSideDoesNotBecomeTheOriginal) {
   EXPECT_EQ(status(""), kOwnProfile);
 }
 
+TEST_F(PersonaApply, TheLaterOfPauseAndResumeCountsAlsoWhereItChangesNothing) {
+  status(":palm_tree:");
+  for (const bool pauses : {false, true}) {
+    const std::string last = pauses ? "/persona pause" : "/persona resume";
+    type(last);
+    run();
+    cluster.cut(0, 1);
+    cluster.cut(0, 2);
+    type(pauses ? "/persona resume" : "/persona pause");
+    run(2s);
+    send(slack.client().command(now(), "U1", last), 1);
+    cluster.heal();
+    run(60s);
+    EXPECT_EQ(profile(), pauses ? kOwnProfile : kAwayProfile);
+  }
+  EXPECT_TRUE(slack.direct_messages("U1").empty());
+}
+
 TEST_F(PersonaApply, TellsTheUserOnceAboutARefusalAndAppliesTheOtherHalf) {
   slack.refuse("users.profile.set", "reserved_name");
   EXPECT_EQ(status(":palm_tree:"), Profile("Ann", kBeachPhoto));
