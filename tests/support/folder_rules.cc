@@ -32,7 +32,8 @@ const std::vector<std::string_view> kFolderOrder = {
     "slack/domain/incident", "slack/domain/alert", "slack/domain/changes",
 
     "slack/features/api/index", "slack/features/status/site",
-    "slack/features/paging/providers", "slack/features/paging/work", "slack/features/paging/front",
+    "slack/features/paging/providers", "slack/features/paging/work",
+    "slack/features/paging/crossings", "slack/features/paging/front",
     kAnyFeature,
 
     "slack/workspace/inbound", "slack/workspace/outbound", "slack/workspace/feature",

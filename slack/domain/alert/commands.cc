@@ -1,6 +1,7 @@
 #include "slack/domain/alert/commands.h"
 
 #include <algorithm>
+#include <map>
 #include <utility>
 
 #include "crdt/base/injected_bugs.h"
@@ -9,6 +10,7 @@
 #include "slack/base/text/comma_list.h"
 #include "slack/domain/alert/history_events.h"
 #include "slack/domain/incident/change/answer_changes.h"
+#include "slack/domain/incident/change/answer_decisions.h"
 #include "slack/domain/incident/change/apply.h"
 #include "slack/domain/incident/model/audience.h"
 #include "slack/domain/incident/on_call_command.h"
@@ -86,8 +88,7 @@ class AlertCommand {
     const auto is_in_incident = [](const FiringAlert* one) {
       return !one->record.current().home().is_service();
     };
-    std::vector<const FiringAlert*> free;
-    for (const FiringAlert& alert : alerts_) free.push_back(&alert);
+    std::vector<const FiringAlert*> free = all_alerts();
     std::erase_if(free, is_in_incident);
     if (free.empty()) {
       return {
@@ -104,6 +105,13 @@ class AlertCommand {
   }
 
  private:
+  [[nodiscard]] std::vector<const FiringAlert*> all_alerts() const {
+    std::vector<const FiringAlert*> all;
+    all.reserve(alerts_.size());
+    for (const FiringAlert& alert : alerts_) all.push_back(&alert);
+    return all;
+  }
+
   // The checks of an answer are those of a page's, and need a draft.
   crdt::Result<Answer> read_answer(const Command& command) {
     const Situation situation = situation_of(context_, {}, request_.settings);
@@ -209,10 +217,33 @@ class AlertCommand {
     if (refusal) context_.warn("could not put an answer on the timeline of " + home.id.name());
   }
 
+  // Stores the decision with the latest pages of the alerts.
+  void note_decision(const std::vector<const FiringAlert*>& alerts, const Decision& common) {
+    std::map<Home, Decision> by_home;
+    for (const FiringAlert* alert : alerts) {
+      std::map<std::string_view, const PageEntry*> latest;
+      for (const PageEntry& entry : alert->record.pages) latest[entry.policy] = &entry;
+      for (const auto& [policy, entry] : latest) {
+        const IncidentFacts& home = moment_.incident(entry->incident);
+        if (home.find_page(entry->page) == nullptr) continue;
+        Decision& decision = by_home.try_emplace(home.id, common).first->second;
+        decision.subjects.push_back(entry->page);
+        decision.parts.push_back(alert_id(alert->record.key));
+      }
+    }
+    for (const auto& [home, decision] : by_home) {
+      auto edit = context_.edit(home.pages_key(), request_.origin());
+      if (edit) write_answer_decision(*edit, decision);
+      if (edit && !edit->empty()) context_.commit({{{home.pages_key(), edit->finish()}}, {}});
+    }
+  }
+
   AlertReply answer(const Command& command) {
     const auto given = read_answer(command);
     if (!given) return refuse_alert_command(given.error().message);
     AlertReply reply;
+    Decision decision = decision_of(*given);
+    decision.is_idle = true;
     for (const FiringAlert& alert : alerts_) {
       if (given->kind == Answer::Kind::kAcknowledge &&
           alert.assessment.attention == Attention::kAcknowledged &&
@@ -226,6 +257,7 @@ class AlertCommand {
       }
       if (!store(alert, *given, false)) return refuse_alert_command(kAlertNotStored);
       note_on_timeline(alert, *given);
+      decision.is_idle = false;
       reply = {.text = confirmation_of(*given), .changed = true};
       const bool is_held =
           around_.maintenance.covering(alert.record.details.value().window_labels(),
@@ -233,6 +265,7 @@ class AlertCommand {
       if (const auto caveat = caveat_of(*given, !alert.routing.is_urgent, is_held); !caveat.empty())
         reply.text.append(" ").append(caveat);
     }
+    if (!reply.is_refused) note_decision(all_alerts(), decision);
     if (reply.changed && context_.cluster().partitioned())
       reply.text.append(" ").append(kPeerOutOfReach);
     return reply;
@@ -240,11 +273,15 @@ class AlertCommand {
 
   AlertReply close(const std::vector<const FiringAlert*>& alerts) {
     const Answer mute{.kind = Answer::Kind::kCancel,
+                      .at = around_.now,
                       .by = request_.actor,
                       .duration = around_.config.safeguards.mute_after_resolve};
     for (const FiringAlert* alert : alerts) {
       if (!store(*alert, mute, true)) return refuse_alert_command(kAlertNotStored);
     }
+    Decision decision = decision_of(mute);
+    decision.text = kClosedTheAlert;
+    note_decision(alerts, decision);
     return {.text = "Closed. If its monitor reports it again, it pages in " +
                     duration_text(mute.duration) + " at the earliest.",
             .changed = true};

@@ -6,6 +6,7 @@
 
 #include "crdt/types/idempotency.h"
 #include "slack/domain/incident/change/answer_changes.h"
+#include "slack/domain/incident/change/answer_decisions.h"
 #include "slack/domain/incident/change/apply.h"
 #include "slack/domain/incident/model/incident.h"
 #include "slack/domain/incident/render/phrases.h"
@@ -120,7 +121,12 @@ class OwnPageAnswers {
     const std::optional<Answer> answer = answer_of(draft, command_);
     if (!answer) return false;
     answer_ = *answer;
-    for (const Page& page : pages) answer_page(draft, page, *answer);
+    Decision decision = decision_of(*answer);
+    for (const Page& page : pages) {
+      answer_page(draft, page, *answer);
+      decision.subjects.push_back(page.id);
+    }
+    write_answer_decision(draft.edit(), decision);
     if (answer->kind == Answer::Kind::kEscalate && !draft.changed())
       draft.refuse({std::string(kNoFurtherStep)});
     mark_as_visit(context_, draft);
@@ -156,6 +162,26 @@ std::optional<AlertReply> answer_pages_in(const AlertRequest& request, const std
   for (const Home& home : homes) answers.find_in(home);
   answers.answer();
   return answers.reply();
+}
+
+void note_idle_answer(const AlertRequest& request, const std::set<Home>& homes,
+                      const PageFilter& is_chosen, const Command& command) {
+  FeatureContext& context = request.context;
+  for (const Home& home : homes) {
+    const auto all = context.inspect(home.pages_key(), &read_pages);
+    if (!all) continue;
+    std::vector<const Page*> pages;
+    for (const Page& page : *all) {
+      if (is_chosen(home, page)) pages.push_back(&page);
+    }
+    if (pages.empty()) continue;
+    std::ignore =
+        commit_writes(context, situation_of(context, home.as_incident(), request.settings),
+                      request.origin(), [&](Draft& draft) {
+                        if (const auto answer = answer_of(draft, command))
+                          write_answer_decision(draft.edit(), idle_decision_of(*answer, pages));
+                      });
+  }
 }
 
 }  // namespace slack::alerts

@@ -39,5 +39,8 @@ using PageFilter = std::function<bool(const Home& home, const Page&)>;
                                                         const std::set<Home>& homes,
                                                         const PageFilter& is_chosen,
                                                         const Command& command);
+// Stores a command for which that has returned nothing. It may apply to what another peer knows.
+void note_idle_answer(const AlertRequest& request, const std::set<Home>& homes,
+                      const PageFilter& is_chosen, const Command& command);
 
 }  // namespace slack::alerts

@@ -12,6 +12,7 @@
 #include "slack/domain/oncall/matcher.h"
 #include "slack/domain/oncall/names.h"
 #include "slack/domain/oncall/values.h"
+#include "slack/runtime/feature/decisions.h"
 #include "slack/runtime/feature/packed.h"
 
 namespace slack::oncall {
@@ -261,6 +262,8 @@ crdt::Result<void> add_window(FeatureContext& context, const Window& window) {
         edit.remove(crdt::child_path(kWindowsPath, others[i].id));
     }
     write_window(edit, window);
+    if (window.services.size() == 1)
+      write_decision(edit, {now, window.by, "started maintenance", window.services, {window.id}});
   });
   if (full)
     return crdt::Error("there can be " + std::to_string(kWindowsMax) +
@@ -274,6 +277,19 @@ bool end_window(FeatureContext& context, Window window) {
   window.end = std::min(window.end, now);
   return context.update(std::string(kMaintenanceKey), now,
                         [&](crdt::Edit& edit) { write_window(edit, window); });
+}
+
+void note_end_of_maintenance(FeatureContext& context, const std::string& service,
+                             const RequestOrigin& origin) {
+  const std::string key(kMaintenanceKey);
+  auto edit = context.edit(key, origin);
+  if (!edit) return;
+  write_decision(*edit, {.at = origin.signed_at,
+                         .by = std::string(origin.user),
+                         .text = "ended the maintenance",
+                         .subjects = {service},
+                         .is_idle = true});
+  if (!edit->empty()) context.commit({{{key, edit->finish()}}, {}});
 }
 
 }  // namespace slack::oncall

@@ -79,5 +79,9 @@ class Maintenance {
 [[nodiscard]] crdt::Result<void> add_window(FeatureContext& context, const Window& window);
 // Ends the window now. Returns false if that could not be stored.
 [[nodiscard]] bool end_window(FeatureContext& context, Window window);
+// Stores a Decision to end the service's running windows, for those that this peer lacks. That of a
+// new window has the service as its subject, and the window as its part.
+void note_end_of_maintenance(FeatureContext& context, const std::string& service,
+                             const RequestOrigin& origin);
 
 }  // namespace slack::oncall

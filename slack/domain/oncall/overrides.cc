@@ -3,10 +3,12 @@
 #include <algorithm>
 
 #include "crdt/document/path.h"
+#include "slack/base/ids/person_id.h"
 #include "slack/base/text/calendar.h"
 #include "slack/domain/oncall/setup.h"
 #include "slack/domain/oncall/team_news.h"
 #include "slack/domain/oncall/teams.h"
+#include "slack/runtime/feature/decisions.h"
 #include "slack/runtime/feature/packed.h"
 #include "slack/runtime/feature/route.h"
 
@@ -49,12 +51,29 @@ crdt::Result<void> require_active(OnCallSetup& setup, const std::string& schedul
                      ", and cannot be on call after that");
 }
 
+// Its part is the override, so that a retry on another peer can be told from a second command.
+Decision override_decision(const Override& one, crdt::WallTime at, const std::string& actor,
+                           bool ends) {
+  const std::size_t dash = one.id.find('-');
+  const std::string swap = ends || dash == std::string::npos ? "" : one.id.substr(0, dash);
+  return {.at = at,
+          .by = actor,
+          .text = crdt::concat(ends ? "ended the override that put " : "put ",
+                               one.person.empty() ? "nobody" : PersonId(one.person).mention(),
+                               " on call"),
+          .parts = {one.id},
+          .detail = pack(ShiftDecision{one.start, one.end, one.person, one.replaces, swap})};
+}
+
 }  // namespace
 
 std::vector<Override> stored_overrides(const crdt::Document& document) {
   std::vector<Override> overrides;
-  crdt::for_each_below(document, kOverridesPath, [&](const auto& path, auto, std::string_view id) {
-    overrides.emplace_back(unpack<Override>(document.winner(path)->value)).id = id;
+  crdt::for_each_below(document, kOverridesPath, [&](auto&, auto leaves, std::string_view id) {
+    // If two peers have ended it, the first end counts.
+    std::vector<Override> values;
+    for (const crdt::Leaf& leaf : leaves) values.push_back(unpack<Override>(leaf.value));
+    overrides.emplace_back(*std::ranges::min_element(values, {}, &Override::end)).id = id;
   });
   return overrides;
 }
@@ -88,7 +107,9 @@ crdt::Result<void> add_override(FeatureContext& context, const std::string& sche
             ++kept;
           }
         }
-        if (kept < kStoredOverridesMax) edit.write(path, pack(added));
+        if (kept >= kStoredOverridesMax) return;
+        edit.write(path, pack(added));
+        write_decision(edit, override_decision(added, now, added.by, false));
       });
   if (kept >= kStoredOverridesMax) {
     return crdt::Error("a schedule can have " + std::to_string(kStoredOverridesMax) + " overrides");
@@ -109,6 +130,7 @@ bool remove_override(FeatureContext& context, const std::string& schedule, const
         for (Override one : stored_overrides(edit.document())) {
           if (one.id != id || one.end <= now) continue;
           ended = one;
+          write_decision(edit, override_decision(one, context.cluster_time(), actor, true));
           one.end = now;
           const std::string path = crdt::child_path(kOverridesPath, id);
           one.start < now ? edit.write(path, pack(one)) : edit.remove(path);

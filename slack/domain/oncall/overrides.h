@@ -10,6 +10,19 @@
 
 namespace slack::oncall {
 
+// The detail of a Decision about an override or a swap.
+struct ShiftDecision {
+  crdt::WallTime start;
+  crdt::WallTime end;
+  std::string person;      // Whom it puts on call or releases. May be empty.
+  std::string replaces{};  // As in Override.
+  std::string accepted{};  // The id of the swap, if it accepts one.
+
+  static auto fields(auto& self) {
+    return std::tie(self.start, self.end, self.person, self.replaces, self.accepted);
+  }
+};
+
 [[nodiscard]] std::vector<Override> stored_overrides(const crdt::Document& document);
 
 // The override wins over all that this peer has. Repeating its id changes nothing. The error is for

@@ -5,6 +5,7 @@
 
 #include "crdt/document/path.h"
 #include "slack/domain/oncall/overrides.h"
+#include "slack/runtime/feature/decisions.h"
 #include "slack/runtime/feature/packed.h"
 
 namespace slack::oncall {
@@ -15,6 +16,14 @@ constexpr std::size_t kSwapsMax = 100;
 constexpr std::chrono::days kSwapLengthMax{90};
 constexpr std::chrono::days kSwapEndsWithin{365};
 constexpr const char* kSwapNotStored = "this peer could not store the change; try again";
+
+Decision swap_decision(const Swap& swap, crdt::WallTime at, std::string text) {
+  return {.at = at,
+          .by = swap.person,
+          .text = std::move(text),
+          .parts = {swap.id},
+          .detail = pack(ShiftDecision{swap.start, swap.end, "", swap.person})};
+}
 
 }  // namespace
 
@@ -89,6 +98,7 @@ crdt::Result<void> Swaps::ask(Swap swap) {
                                if (find(std::string(id)) == nullptr) edit.remove(path);
                              });
         edit.write(crdt::child_path(kSwapsPath, swap.id), pack(swap));
+        write_decision(edit, swap_decision(swap, setup_.peer().now, "asked for a swap"));
       });
   return is_stored ? crdt::Result<void>() : crdt::Error(kSwapNotStored);
 }
@@ -121,9 +131,12 @@ crdt::Result<void> Swaps::withdraw(const Swap& swap) {
     return crdt::Error(setup_.label(swap.acceptances.front().person) +
                        " has already accepted it; end their override to take the shift back");
   }
-  const bool is_stored = context_.update(
-      schedule_key(setup_.reader(), name_), now_,
-      [&](crdt::Edit& edit) { edit.remove(crdt::child_path(kSwapsPath, swap.id)); });
+  const bool is_stored =
+      context_.update(schedule_key(setup_.reader(), name_), now_, [&](crdt::Edit& edit) {
+        edit.remove(crdt::child_path(kSwapsPath, swap.id));
+        write_decision(edit,
+                       swap_decision(swap, setup_.peer().now, "withdrew the request for a swap"));
+      });
   return is_stored ? crdt::Result<void>() : crdt::Error(kSwapNotStored);
 }
 

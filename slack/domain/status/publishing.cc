@@ -13,6 +13,7 @@
 #include "slack/domain/incident/model/audience.h"
 #include "slack/domain/incident/settings/store.h"
 #include "slack/domain/oncall/setup.h"
+#include "slack/runtime/feature/decisions.h"
 
 namespace slack::status_page {
 namespace {
@@ -126,6 +127,13 @@ bool store_updates(FeatureContext& context, const PublicIncident& shown,
   auto edit = context.edit(key, origin);
   if (!edit) return false;
   for (const PublicUpdate& update : updates) write_public_update(*edit, update);
+  const PublicUpdate& last = updates.back();
+  write_decision(
+      *edit, {.at = origin.signed_at,
+              .by = std::string(origin.user),
+              .text = last.is_withdrawn ? "withdrew an update"
+                                        : "published an update as " + label_of(name_of(last.stage)),
+              .detail = last.id});
   if (!shown.source.empty() && edit->document().at(kPublicSourcePath).empty())
     edit->write(kPublicSourcePath, shown.source);
   return context.commit({{{key, edit->finish()}}, {}});
@@ -253,8 +261,8 @@ bool correct(FeatureContext& context, const PublicIncident& incident, const std:
              const Correction& correction, const Publisher& publisher) {
   const std::string& title = incident.latest().title;
   const std::string& body = incident.find(update)->body;
-  if (correction.title.value_or(title) == title && correction.body.value_or(body) == body)
-    return true;
+  const bool is_idle =
+      correction.title.value_or(title) == title && correction.body.value_or(body) == body;
   const std::string key = public_incident_key(incident.id);
   const crdt::RequestId request = context.unique_id();
   auto edit = context.edit(key, {request, publisher.actor, context.cluster_time()});
@@ -266,7 +274,13 @@ bool correct(FeatureContext& context, const PublicIncident& incident, const std:
     if (shown.id == update) corrected.body = correction.body.value_or(body);
     write_correction(*edit, shown, corrected);
   }
+  write_decision(*edit, {.at = context.cluster_time(),
+                         .by = publisher.actor,
+                         .text = "corrected an update",
+                         .is_idle = is_idle,
+                         .adds_up = true});
   if (!context.commit({{{key, edit->finish()}}, {}})) return false;
+  if (is_idle) return true;
   record_on_timeline(
       context, incident, publisher, request,
       {.type = incident::EventType::kPublished,

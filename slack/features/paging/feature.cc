@@ -13,6 +13,8 @@
 #include "slack/domain/oncall/team_news.h"
 #include "slack/domain/people/account_links.h"
 #include "slack/domain/people/people.h"
+#include "slack/domain/status/public_incident.h"
+#include "slack/features/paging/crossings/crossing_notices.h"
 #include "slack/features/paging/front/alert_api.h"
 #include "slack/features/paging/front/answers.h"
 #include "slack/features/paging/front/calendar_feed.h"
@@ -57,6 +59,7 @@ struct PagingParts {
         alert_notices(watch, dispatcher.outboxes(), turns),
         end_notices(context, dispatcher.outboxes()),
         appointments(context, dispatcher.outboxes()),
+        crossings(watch, dispatcher.outboxes()),
         provider_setup(context, dispatcher.outboxes()),
         test_pages(dispatcher.outboxes(), dispatcher.outcomes()),
         link_requests(context, addresses) {
@@ -78,6 +81,7 @@ struct PagingParts {
   AlertNotices alert_notices;
   EndNotices end_notices;
   Appointments appointments;
+  CrossingNotices crossings;
   ProviderSetup provider_setup;
   TestPages test_pages;
   LinkRequests link_requests;
@@ -95,7 +99,8 @@ class PagingFeature final : public Feature {
                              alerts::kEventRecordPrefix, alerts::kGroupedRecordPrefix,
                              kScheduleDocuments, kPersonDocuments, kPagingReceiptPrefix,
                              kMaintenanceKey, kTeamNewsKey, kSecretMarksKey,
-                             users::kPersonKeyPrefix, users::kAccountDocuments, kActivityPrefix},
+                             users::kPersonKeyPrefix, users::kAccountDocuments, kActivityPrefix,
+                             status_page::kPublicIncidentPrefix},
             .initial_rows = 10'000,  // As for boards.
             .counters = {kPageMessagesSent, kPageAttemptsFailed},
             .hooks = paging_hooks()};
@@ -127,6 +132,7 @@ class PagingFeature final : public Feature {
   }
 
   bool changed(FeatureContext&, std::string_view key, std::uint64_t row) override {
+    parts_->crossings.changed(key, row);
     if (key.starts_with(kChannelKeyPrefix) || key.starts_with(kServicePagesPrefix)) {
       const auto id = Home::from_key(key);
       if (id) parts_->alert_pager.incident_changed(*id);
@@ -144,16 +150,19 @@ class PagingFeature final : public Feature {
     } else if (key.starts_with(users::kPersonKeyPrefix)) {
       recheck_after(key);
       parts_->accounts.account_changed(std::string(key.substr(users::kPersonKeyPrefix.size())));
-    } else {
+    } else if (!key.starts_with(status_page::kPublicIncidentPrefix)) {
       setup_changed(key);
     }
     return true;
   }
 
   [[nodiscard]] std::optional<std::uint64_t> oldest_pending_row() const override {
-    const auto paged = parts_->escalator.oldest_row();
-    const auto appointed = parts_->appointments.oldest_row();
-    return paged && appointed ? std::min(paged, appointed) : std::max(paged, appointed);
+    std::optional<std::uint64_t> oldest;
+    for (const auto& row : {parts_->escalator.oldest_row(), parts_->appointments.oldest_row(),
+                            parts_->crossings.oldest_row()}) {
+      if (row) oldest = std::min(oldest.value_or(*row), *row);
+    }
+    return oldest;
   }
 
   std::optional<crdt::Instant> tick(FeatureContext& context) override {
@@ -174,6 +183,7 @@ class PagingFeature final : public Feature {
     keep_earliest(deadline, parts_->alert_notices.tick());
     keep_earliest(deadline, parts_->end_notices.tick());
     keep_earliest(deadline, parts_->appointments.tick());
+    keep_earliest(deadline, parts_->crossings.tick());
     if (std::exchange(has_news_, false))
       queue_team_news(context, parts_->dispatcher.outboxes(), queued_news_);
     keep_earliest(deadline, parts_->link_requests.tick());

@@ -8,6 +8,7 @@
 #include "slack/base/ids/person_id.h"
 #include "slack/base/text/calendar.h"
 #include "slack/base/text/comma_list.h"
+#include "slack/domain/incident/change/answer_decisions.h"
 #include "slack/domain/incident/change/lifecycle.h"
 #include "slack/domain/incident/change/page_changes.h"
 #include "slack/domain/incident/change/task_commands.h"
@@ -316,6 +317,8 @@ void answer_pages(Draft& draft, const Command& command) {
     others.insert(PersonId(target).is_person() ? PersonId(target).mention() : target);
   }
   const PageList own = pages_for_actor(draft, pages, answer->kind);
+  write_answer_decision(
+      draft.edit(), chosen.empty() ? idle_decision_of(*answer, own) : decision_of(*answer, chosen));
   if (!others.empty()) {
     draft.tell("The page for " + comma_list(others) + " goes on until they answer it" +
                (is_storm_summary(draft.document()) ? "." : ", or the incident is resolved."));

@@ -68,8 +68,9 @@ RouteResponse post_own_command(const OnCallRequest& call) {
                           "expected ack, unack, snooze 30m, escalate, escalate to NAME, reassign "
                           "NAME or cancel page");
   }
-  const auto reply = answer_pages_in(request, call.directory.homes(),
-                                     alerts::pages_of(call.context, *user), command);
+  const alerts::PageFilter is_own = alerts::pages_of(call.context, *user);
+  const auto reply = answer_pages_in(request, call.directory.homes(), is_own, command);
+  if (!reply) note_idle_answer(request, call.directory.homes(), is_own, command);
   return reply_response(call.context,
                         reply.value_or(alerts::AlertReply{std::string(alerts::kNoOwnPage)}));
 }

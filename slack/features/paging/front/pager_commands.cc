@@ -166,6 +166,7 @@ struct PagerDesk {
                                                   window.services == std::vector{name});
       if (is_meant && succeeded(close_window(call, window.id))) ++ended;
     }
+    close_unseen_windows(call, name, id);
     out.line(ended == 0 ? "I ended no window." : "The maintenance has ended.");
     if (ended == found->size()) return;
     out.line("These windows remain:");

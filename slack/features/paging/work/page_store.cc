@@ -6,6 +6,7 @@
 #include "slack/base/markup/mrkdwn.h"
 #include "slack/domain/alert/record.h"
 #include "slack/domain/incident/change/answer_changes.h"
+#include "slack/domain/incident/change/answer_decisions.h"
 #include "slack/domain/incident/change/apply.h"
 #include "slack/domain/incident/links/merge.h"
 #include "slack/domain/incident/model/audience.h"
@@ -253,6 +254,9 @@ bool PageStore::acknowledge(const PageRef& ref, const std::string& user) {
   }
   return change(found->incident, cause, user, [&](Draft& draft) {
     acknowledge_page(draft, page, replaces);
+    Decision decision = decision_of({.at = context_.cluster_time(), .by = user}, {&page});
+    decision.is_idle = !draft.changed();
+    write_answer_decision(draft.edit(), decision);
     mark_as_visit(context_, draft);
   });
 }

@@ -1,0 +1,50 @@
+#include "slack/domain/incident/change/answer_decisions.h"
+
+#include <array>
+#include <utility>
+
+#include "crdt/base/duration.h"
+#include "slack/base/ids/person_id.h"
+#include "slack/runtime/feature/packed.h"
+
+namespace slack::incident {
+
+Decision decision_of(Answer answer, const std::vector<const Page*>& pages) {
+  constexpr std::array kTexts{"acknowledged the page", "snoozed the page",     "escalated the page",
+                              "reassigned the page",   "took the answer back", "canceled the page"};
+  Decision decision{std::exchange(answer.at, {}), answer.by,
+                    kTexts.at(static_cast<std::size_t>(answer.kind))};
+  if (answer.kind == Answer::Kind::kSnooze)
+    decision.text += " for " + crdt::compact_duration(answer.duration);
+  if (const PersonId target(answer.target); !answer.target.empty())
+    decision.text += " to " + (target.is_person() ? target.mention() : answer.target);
+  for (auto page = pages.rbegin(); page != pages.rend(); ++page)
+    decision.subjects.push_back((*page)->id);
+  decision.detail = pack(answer);
+  decision.adds_up = answer.kind == Answer::Kind::kEscalate;
+  return decision;
+}
+
+Decision idle_decision_of(const Answer& answer, std::vector<const Page*> pages) {
+  std::erase_if(pages, [&](const Page* page) {
+    return answer.kind == Answer::Kind::kUnacknowledge ? !page->awaits_answer()
+                                                       : page->acknowledgements.empty();
+  });
+  Decision decision = decision_of(answer, pages);
+  decision.is_idle = true;
+  return decision;
+}
+
+void write_answer_decision(crdt::Edit& edit, const Decision& decision) {
+  if (decision.subjects.empty()) return;
+  const std::string& page = decision.subjects.front();
+  write_decision(edit, decision,
+                 page.starts_with(kServicePageMark) ? kServicePagesPath : kPagesPath,
+                 page_path(page, kDecisionsPath));
+}
+
+Decisions read_answer_decisions(const crdt::Document& document, const Home& home) {
+  return read_decisions(document, home.is_service() ? kServicePagesPath : kPagesPath);
+}
+
+}  // namespace slack::incident

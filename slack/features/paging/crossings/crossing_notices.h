@@ -1,0 +1,39 @@
+// Tells people whose decisions have crossed what each of them did, and what holds now.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "slack/features/paging/crossings/crossing.h"
+#include "slack/features/paging/work/alert_watch.h"
+#include "slack/runtime/work/queue.h"
+
+namespace slack::paging {
+
+class CrossingNotices {
+ public:
+  CrossingNotices(AlertWatch& watch, Outboxes& outboxes)
+      : context_(watch.context()),
+        watch_(watch),
+        outboxes_(outboxes),
+        queue_(context_, {.items_per_pass = 8, .rests = true}) {}
+
+  // Takes any key.
+  void changed(std::string_view key, std::uint64_t row);
+  [[nodiscard]] std::optional<crdt::Instant> tick();
+  [[nodiscard]] std::optional<std::uint64_t> oldest_row() const { return queue_.oldest_row(); }
+
+ private:
+  void examine(const std::string& key);
+  [[nodiscard]] std::vector<Crossing> settle(const std::string& key);
+  void tell(const Crossing& crossing);
+
+  FeatureContext& context_;
+  AlertWatch& watch_;
+  Outboxes& outboxes_;
+  work::Queue<std::string> queue_;
+};
+
+}  // namespace slack::paging
