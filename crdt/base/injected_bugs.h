@@ -136,6 +136,10 @@ enum class Bug {
   kBoardSoughtEarly,
   kMisreadBelieved,
   kCanary,
+  // Found by comparing a partition with a single peer.
+  kUnchangedCommandDropped,
+  kMergeKeepsLaterValue,
+  kEndedWorkUntold,
 };
 
 #ifdef MUSTER_PLANTED

@@ -39,7 +39,7 @@ std::string BugScenario::flags() const {
 }
 
 const InjectedBug* find_injected_bug(std::string_view name) {
-  for (const auto bugs : {injected_bugs(), long_run_bugs()}) {
+  for (const auto bugs : {injected_bugs(), long_run_bugs(), partition_bugs()}) {
     const auto found = std::ranges::find(bugs, name, &InjectedBug::name);
     if (found != bugs.end()) return &*found;
   }

@@ -45,6 +45,8 @@ struct InjectedBug {
 [[nodiscard]] std::span<const InjectedBug> injected_bugs();
 // Further bugs, which the long simulation finds. They have stories in place of plans.
 [[nodiscard]] std::span<const InjectedBug> long_run_bugs();
+// Further bugs, which the comparison with a single peer finds.
+[[nodiscard]] std::span<const InjectedBug> partition_bugs();
 // Returns null if no bug has this name.
 [[nodiscard]] const InjectedBug* find_injected_bug(std::string_view name);
 
