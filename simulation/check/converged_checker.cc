@@ -37,7 +37,7 @@ void ConvergedChecker::check(const StoreView& converged, const VisibleValues& sh
   lost_.add_unreachable(converged, details, rest);
   lost_.add_repaired(converged, details);
   check_presses(details);
-  check_model(converged, history);
+  check_model(converged, history, LateWrites(log_, converged, details));
   check_history(history);
   check_shown(converged, shown, history, details);
   check_labels(converged, rest);
@@ -223,7 +223,7 @@ void ConvergedChecker::check_presses(const History::Details& details) {
 
 // Checks that a request wrote the stored value, and that none has replaced it.
 void ConvergedChecker::check_value(const std::string& key, const crdt::Leaf& leaf,
-                                   const History& history) {
+                                   const History& history, const LateWrites& late) {
   const bool unmodelled = log_.is_unmodelled(key);
   const auto& later = history.replacements_of(key, leaf.dot);
   // A replacement that was lost with its writer's disk does not count.
@@ -233,14 +233,15 @@ void ConvergedChecker::check_value(const std::string& key, const crdt::Leaf& lea
       !later.empty()) {
     fail(Check::kReplacedValueStaysReplaced, describe_value(leaf.path, leaf.value, key));
   }
-  const bool written = history.written(key, leaf.dot);
+  const bool written = history.written(key, leaf.dot) || late.explains(key, leaf);
   const bool record_lost = !written && lost_.has_record_of(key, leaf.dot);
   if (coverage_.runs_unless(unmodelled || record_lost, Check::kValueWasRequested) && !written) {
     fail(Check::kValueWasRequested, describe_value(leaf.path, leaf.value, key));
   }
 }
 
-void ConvergedChecker::check_model(const StoreView& converged, const History& history) {
+void ConvergedChecker::check_model(const StoreView& converged, const History& history,
+                                   const LateWrites& late) {
   for (const auto& [key, document] : converged.documents) {
     if (is_of_incident_workload(key)) continue;
     std::set<crdt::Dot> live;
@@ -248,11 +249,11 @@ void ConvergedChecker::check_model(const StoreView& converged, const History& hi
       if (!path.starts_with(kTaskPaths)) continue;
       for (const crdt::Leaf& leaf : siblings) {
         live.insert(leaf.dot);
-        check_value(key, leaf, history);
+        check_value(key, leaf, history, late);
       }
     }
     for (const crdt::Dot& dot : history.live_dots(key)) {
-      const bool kept = live.contains(dot);
+      const bool kept = live.contains(dot) || late.may_replace(key, dot);
       const bool excuse = log_.is_unmodelled(key) || (!kept && lost_.has_value(key, dot));
       if (!coverage_.runs_unless(excuse, Check::kValueIsKeptUntilReplaced) || kept) continue;
       fail(Check::kValueIsKeptUntilReplaced,

@@ -8,6 +8,7 @@
 
 #include "simulation/check/command_log.h"
 #include "simulation/check/history.h"
+#include "simulation/check/late_writes.h"
 #include "simulation/check/lost_data.h"
 #include "simulation/cluster/store_view.h"
 #include "simulation/core/coverage.h"
@@ -35,8 +36,9 @@ class ConvergedChecker {
   void check_all_done(std::size_t command, const std::vector<slack::incident::Detail>& details,
                       const History& history);
   void check_presses(const History::Details& details);
-  void check_model(const StoreView& converged, const History& history);
-  void check_value(const std::string& key, const crdt::Leaf& leaf, const History& history);
+  void check_model(const StoreView& converged, const History& history, const LateWrites& late);
+  void check_value(const std::string& key, const crdt::Leaf& leaf, const History& history,
+                   const LateWrites& late);
   void check_shown(const StoreView& converged, const VisibleValues& shown, const History& history,
                    const History::Details& details);
   void check_history(const History& history);

@@ -68,7 +68,9 @@ class EventChecker {
   void check_handling(const StoredIncident& incident, const Activity& activity) {
     const bool by_pager = evidence_.handwritten && activity.actor == slack::incident::kPagerActor;
     if (!coverage_.runs_unless(by_pager, Check::kEventWasRequested)) return;
-    const auto request = evidence_.requests.find(activity.request);
+    // A command that is applied after healing keeps the low half of its id.
+    const auto request = std::ranges::find(evidence_.requests, activity.request.low,
+                                           [](const auto& one) { return one.first.low; });
     if (request == evidence_.requests.end() || request->second.step.user != activity.actor) {
       return fail(Check::kEventWasRequested, "by " + activity.actor + " in " + incident.key);
     }
@@ -88,7 +90,7 @@ class EventChecker {
       coverage_.ran(Check::kEventsFitTheVerb);
       if (allowed.find(name_of(event.type)) != std::string_view::npos) continue;
       fail(Check::kEventsFitTheVerb,
-           words(activity.request) + " caused " + std::string(name_of(event.type)));
+           words(request->first) + " caused " + std::string(name_of(event.type)));
     }
   }
 

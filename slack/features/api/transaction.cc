@@ -2,6 +2,7 @@
 
 #include "crdt/types/idempotency.h"
 #include "slack/domain/incident/change/apply.h"
+#include "slack/domain/incident/change/concurrency.h"
 #include "slack/domain/incident/change/corrections.h"
 #include "slack/domain/incident/links/original.h"
 #include "slack/domain/incident/render/change_reply.h"
@@ -69,7 +70,8 @@ std::optional<RouteResponse> ApiTransaction::run(const LoadedIncident& incident,
   if (auto response = write(draft)) return response;
   check_key_times(draft);
   // Otherwise the change would suggest that the user is in the channel.
-  if (!caller.user.empty() && incident.document.winner(visitor_path(actor)) == nullptr &&
+  if ((draft.changed() || !edit->empty()) && !caller.user.empty() &&
+      incident.document.winner(visitor_path(actor)) == nullptr &&
       !members_of(incident.document, incident.notices).contains(actor)) {
     edit->write(visitor_path(actor), "");
   }
@@ -78,7 +80,10 @@ std::optional<RouteResponse> ApiTransaction::run(const LoadedIncident& incident,
 
 std::optional<RouteResponse> ApiTransaction::check_and_commit(Draft& draft) {
   Renderer render(call_.context, call_.settings);
-  if (draft.refusal()) return error_response(422, render.text(draft.refusal()->message));
+  if (draft.refusal()) {
+    record_for_other_peers(draft);
+    return error_response(422, render.text(draft.refusal()->message));
+  }
   for (const Remark& remark : draft.remarks()) {
     const Task* task = draft.task(remark.field.task);
     const std::string label = task == nullptr ? "" : task->label();
@@ -90,6 +95,7 @@ std::optional<RouteResponse> ApiTransaction::check_and_commit(Draft& draft) {
   write_result(out, draft);
   reply_ = out.finish();
   changed_ = draft.changed();
+  record_for_other_peers(draft);
   if (!changed_ || commit_changes(call_.context, draft)) return std::nullopt;
   return error_response(503, "this peer could not store the change; try another peer");
 }

@@ -6,6 +6,7 @@
 #include "crdt/types/idempotency.h"
 #include "slack/base/markup/reply_phrases.h"
 #include "slack/domain/incident/change/apply.h"
+#include "slack/domain/incident/change/concurrency.h"
 #include "slack/domain/incident/change/corrections.h"
 #include "slack/domain/incident/model/timeline.h"
 #include "slack/domain/incident/render/alert_lines.h"
@@ -82,6 +83,7 @@ Outcome change_outcome(const SlashCommand& sender, const Situation& situation, c
   write_result(out, draft);
   if (draft.changed() && !afterword.empty()) out.last_line(std::string(afterword));
   Outcome outcome{.reply = finish_reply(out, situation), .verb = verb};
+  record_for_other_peers(draft);
   if (!draft.changed()) return outcome;
   const std::string key = situation.id.incident_key();
   outcome.confirmation = draft.remarks().empty();

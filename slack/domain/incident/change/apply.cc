@@ -7,12 +7,14 @@
 #include "crdt/types/entity.h"
 #include "crdt/types/idempotency.h"
 #include "slack/domain/incident/change/answer_changes.h"
+#include "slack/domain/incident/change/concurrency.h"
 #include "slack/domain/incident/change/corrections.h"
 #include "slack/domain/incident/change/lifecycle.h"
 #include "slack/domain/incident/change/page_changes.h"
 #include "slack/domain/incident/change/postmortem_changes.h"
 #include "slack/domain/incident/change/task_commands.h"
 #include "slack/domain/incident/change/undo.h"
+#include "slack/domain/incident/links/series.h"
 #include "slack/domain/incident/settings/store.h"
 #include "slack/domain/incident/vocabulary/alert_source.h"
 #include "slack/domain/oncall/setup.h"
@@ -22,8 +24,8 @@ namespace slack::incident {
 
 Situation situation_of(FeatureContext& context, ChannelId id, const Settings& settings) {
   const ClusterView cluster = context.cluster();
-  return {
-      .id = std::move(id),
+  Situation situation{
+      .id = id,
       .now = {context.cluster_time(), context.slack_time()},
       .suffix = cluster.suffix,
       .partitioned = cluster.partitioned(),
@@ -60,6 +62,12 @@ Situation situation_of(FeatureContext& context, ChannelId id, const Settings& se
                 });
           },
       .safeguards = [&context] { return oncall::OnCallSetup(context).safeguards(); }};
+  if (cluster.peers == 1) return situation;
+  situation.has_later_incident = [&context, id] { return is_superseded(context, id); };
+  situation.store = [&context, id = std::move(id)](crdt::Edit& edit) {
+    context.commit({{{Home(id).pages_key(), edit.finish()}}, {}});
+  };
+  return situation;
 }
 
 bool apply_command(Draft& draft, const Command& command, std::size_t index) {
@@ -142,6 +150,7 @@ std::optional<Question> commit_draft(FeatureContext& context, const Situation& s
   if (crdt::is_handled(edit->document(), origin.id)) return std::nullopt;
   Draft draft(*edit, situation);
   write(draft);
+  record_for_other_peers(draft);
   if (!draft.changed()) return draft.refusal();
   return commit_changes(context, draft) ? std::nullopt : std::optional(failed);
 }

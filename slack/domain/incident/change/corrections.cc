@@ -23,7 +23,8 @@ constexpr auto kClockDifferenceMax = 1min;  // A browser's clock may be fast.
 bool is_resolved(const Draft& draft) { return draft.value({FieldKind::kPhase}) == kResolved; }
 
 void resolve_if_open(Draft& draft) {
-  if (!is_resolved(draft)) change_field(draft, {FieldKind::kPhase}, std::string(kResolved));
+  if (is_resolved(draft)) return draft.restate({{FieldKind::kPhase}, std::string(kResolved)});
+  change_field(draft, {FieldKind::kPhase}, std::string(kResolved));
 }
 
 const RecordedNote* find_note(const std::vector<RecordedNote>& notes, const std::string& name,
@@ -76,8 +77,8 @@ void set_key_time(Draft& draft, KeyTime which, std::optional<crdt::WallTime> tim
     if (!is_resolved(draft)) return;
     id = draft.resolution();
   }
-  if (time || !draft.field(id).value().empty())
-    change_field(draft, id, time ? timestamp_text(*time) : "");
+  if (!time && draft.field(id).value().empty()) return draft.restate({id, ""});
+  change_field(draft, id, time ? timestamp_text(*time) : "");
 }
 
 void check_key_times(Draft& draft) {
@@ -131,7 +132,8 @@ void change_note(Draft& draft, const ChangeNote& change) {
                                                : "This incident has no such note.",
                          {offer_command("Show the notes", "notes")}});
   }
-  if (change.text == note->added.after) return draft.tell("The note already has that text.");
+  if (change.text == note->added.after && !draft.situation().partitioned)
+    return draft.tell("The note already has that text.");
   Event event = note->added;
   event.type = change.text ? EventType::kNoteEdited : EventType::kNoteRemoved;
   event.before = std::exchange(event.after, change.text.value_or(""));

@@ -111,6 +111,9 @@ bool Draft::set(const FieldId& id, const std::string& value) {
   const bool repeats = id.kind == FieldKind::kUpdate;  // "No change yet" is a new update each time.
   if (old_value == value && (later || !(settles || repeats))) {
     remark({Remark::Kind::kAlready, id, value});
+    // A section keeps all its versions, and any message of a channel can be unpinned.
+    if (!later && id.kind != FieldKind::kSection && id.kind != FieldKind::kPinned)
+      restate({id, value});
     return false;
   }
   if (later) {
@@ -135,15 +138,19 @@ bool Draft::set(const FieldId& id, const std::string& value) {
   if (event.type == EventType::kReopened) event.at = this->value(resolution());
   write(id, value);
   const bool closes = event.type == EventType::kResolved || event.type == EventType::kWithdrawn;
-  if (closes && actor() != kPagerActor) set_seen_flags(edit_);
+  if (closes && actor() != kPagerActor && !situation_.is_replay) set_seen_flags(edit_);
   record(std::move(event));
   return true;
+}
+
+void Draft::restate(Restatement restatement) {
+  if (!refusal_ && !undoing()) restatements_.push_back(std::move(restatement));
 }
 
 std::string Draft::remark_on_replaced(const FieldId& id, const Field& before,
                                       const std::string& value) {
   const bool stored = before.shown != nullptr && before.shown != edit_.written(id.path());
-  if (!stored || !shows_conflicts(id.kind)) return {};
+  if (!stored || situation_.is_replay || !shows_conflicts(id.kind)) return {};
   const auto remark_on = [&](Remark::Kind kind, const crdt::Leaf& leaf) {
     std::string theirs = value_of(document(), id, leaf);
     if (theirs == value) return false;
@@ -204,6 +211,11 @@ void Draft::write(const FieldId& id, const std::string& value) {
     edit_.write_with_timestamp(path, std::move(bytes), crdt::kCreationTimestamp, edit_.origin());
   };
   const std::string path = id.path();
+  if (!initial) supersede_restatements(edit_, id);
+  std::erase_if(restatements_, [&](const Restatement& one) {
+    const bool is_about_all = one.condition == Restatement::Condition::kUnlisted;
+    return one.field == (is_about_all ? FieldId{id.kind, id.task} : id);
+  });
   if (id.kind == FieldKind::kText) {
     std::string plain = plain_text(value);
     plain.resize(std::min(plain.size(), crdt::kValueBytesMax));
@@ -254,6 +266,11 @@ void Draft::show(std::string_view task) {
 
 void Draft::refuse(Question question) {
   if (!refusal_) refusal_ = std::move(question);
+}
+
+void Draft::refuse_as_needless(Question question) {
+  is_needless_ = counts() && edit_.empty() && activity_.events.empty();
+  refuse(std::move(question));
 }
 
 }  // namespace slack::incident

@@ -18,6 +18,7 @@
 #include "slack/domain/incident/change/typed_time.h"
 #include "slack/domain/incident/links/original.h"
 #include "slack/domain/incident/model/history.h"
+#include "slack/domain/incident/model/restatements.h"
 #include "slack/domain/incident/model/tasks.h"
 #include "slack/domain/incident/settings/settings.h"
 #include "slack/domain/oncall/safeguards.h"
@@ -63,6 +64,10 @@ struct Situation {
   bool is_for_alert = false;  // An alert pages the policies of the severity and the playbooks.
   // Whether a peer of a release that has one incident per channel is a member.
   std::function<bool()> has_older_peer = [] { return false; };
+  std::function<bool()> has_later_incident = [] { return false; };
+  // Commits an edit that has no events. Empty if the cluster has no other member.
+  std::function<void(crdt::Edit&)> store{};
+  bool is_replay = false;  // The draft applies a MissedWrite, whose sender never saw this state.
 };
 
 struct Offer {
@@ -128,6 +133,9 @@ class Draft {
   // Writes a field and records the event, unless the field has the value or a newer one. Returns
   // whether it wrote. REQUIRES that the field's task exists.
   bool set(const FieldId& id, const std::string& value);
+  // Notes what the command would have written to a field that it found as it wanted it. set()
+  // does this by itself.
+  void restate(Restatement restatement);
   // Declares that the sender has seen the field's current values, so that set() replaces them
   // whatever their timestamps are.
   void mark_as_seen(const FieldId& id) { seen_ = id; }
@@ -142,12 +150,17 @@ class Draft {
   void show(std::string_view task);
   // Only the first refusal is kept.
   void refuse(Question question);
+  // Refuses a command only because it has nothing to do here. Its restatements still count.
+  void refuse_as_needless(Question question);
   void drop_offers() {
     if (refusal_) refusal_->offers.clear();
   }
 
   [[nodiscard]] bool undoing() const { return activity_.undoes != crdt::RequestId{}; }
   [[nodiscard]] bool changed() const { return !refusal_ && !activity_.events.empty(); }
+  // Whether other peers must learn of the request, even if it has changed nothing.
+  [[nodiscard]] bool counts() const { return !refusal_ || is_needless_; }
+  [[nodiscard]] const std::vector<Restatement>& restatements() const { return restatements_; }
   [[nodiscard]] const Activity& activity() const { return activity_; }
   [[nodiscard]] const std::vector<Remark>& remarks() const { return remarks_; }
   [[nodiscard]] const std::vector<std::string>& shown_tasks() const { return shown_; }
@@ -171,6 +184,8 @@ class Draft {
   std::vector<std::string> shown_;
   std::optional<FieldId> seen_;
   std::optional<Question> refusal_;
+  std::vector<Restatement> restatements_;
+  bool is_needless_ = false;
 };
 
 }  // namespace slack::incident

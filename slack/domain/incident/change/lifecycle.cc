@@ -117,6 +117,13 @@ void clear_withdrawn(Draft& draft) {
   }
 }
 
+void clear_closing_mark(Draft& draft) {
+  const FieldId mark{FieldKind::kMark};
+  if (!Mark::from_value(draft.value(mark)).closes())
+    return draft.restate({mark, "", Restatement::Condition::kEnded});
+  draft.set(mark, "");
+}
+
 // The name of a later incident is not that of its channel.
 void store_address(Draft& draft) {
   const Situation& situation = draft.situation();
@@ -136,9 +143,8 @@ void change_field(Draft& draft, const FieldId& id, const std::string& value) {
   if (id.kind == FieldKind::kDeclared) store_address(draft);
   if (id.kind == FieldKind::kDeclared && value != kOn) return clear_withdrawn(draft);
   if (draft.activity().events.back().type == EventType::kResolved) record_follow_ups(draft);
-  const bool reopens = draft.activity().events.back().type == EventType::kReopened;
-  if (reopens && !draft.undoing() && Mark::from_value(draft.value({FieldKind::kMark})).closes())
-    draft.set({FieldKind::kMark}, "");
+  if (id.kind == FieldKind::kPhase && value != kResolved && !draft.undoing())
+    clear_closing_mark(draft);
   if (id.kind != FieldKind::kSeverity || draft.undoing()) return;
   apply_playbooks_of(draft, value);
   if (const Severity* severity = find_severity(draft.settings(), value))
@@ -190,7 +196,11 @@ void set_incident(Draft& draft, const SetIncident& change) {
   // Naming the current phase beside other changes is no mistake to point out.
   const bool restated = change.phase == draft.value(phase) && !draft.field(phase).in_conflict() &&
                         (change.update || draft.changed());
-  if (change.phase && !restated) change_field(draft, phase, *change.phase);
+  if (restated) {
+    draft.restate({phase, *change.phase});
+  } else if (change.phase) {
+    change_field(draft, phase, *change.phase);
+  }
   if (change.update) change_field(draft, {FieldKind::kUpdate}, *change.update);
 }
 
@@ -201,7 +211,10 @@ void set_role(Draft& draft, const SetRole& role) {
 void reopen_incident(Draft& draft) {
   if (!require_declared(draft)) return;
   if (draft.value({FieldKind::kPhase}) != kResolved) {
-    return draft.refuse({"The incident is still open. To reopen a task, add its number."});
+    draft.restate(
+        {{FieldKind::kPhase}, std::string(kInvestigating), Restatement::Condition::kEnded});
+    return draft.refuse_as_needless(
+        {"The incident is still open. To reopen a task, add its number."});
   }
   change_field(draft, {FieldKind::kPhase}, std::string(kInvestigating));
 }

@@ -6,7 +6,9 @@
 #include <string_view>
 
 #include "crdt/types/entity.h"
+#include "slack/domain/incident/model/restatements.h"
 #include "slack/domain/incident/model/tasks.h"
+#include "slack/domain/incident/model/work_marks.h"
 
 namespace slack::incident {
 namespace {
@@ -23,11 +25,12 @@ std::optional<crdt::WallTime> made_at(const crdt::Document& document, std::strin
   return first;
 }
 
-// Calls `visit(path, time)` for each field of the incident and its messages.
+// Calls `visit(path, time)` for each field outside the tasks that holds text or names people.
 template <class Visit>
 void for_each_content_field(const crdt::Document& document, Visit visit) {
+  constexpr std::string_view kPrefixes[] = {"i/", "m/", kRestatementPrefix, kWorkMarkPrefix};
   for (const auto& [name, leaves] : document.groups()) {
-    if (!name.starts_with("i/") && !name.starts_with("m/")) continue;
+    if (std::ranges::count(kPrefixes, std::string_view(name).substr(0, 2)) == 0) continue;
     for (const crdt::Leaf& leaf : leaves) {
       if (&leaf == document.winner(leaf.path)) visit(leaf.path, time_of(leaf.timestamp));
     }

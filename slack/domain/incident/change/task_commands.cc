@@ -9,6 +9,7 @@
 #include "slack/base/markup/reply_phrases.h"
 #include "slack/base/text/calendar.h"
 #include "slack/domain/incident/change/corrections.h"
+#include "slack/domain/incident/model/audience.h"
 #include "slack/domain/incident/model/incident.h"
 
 namespace slack::incident {
@@ -73,6 +74,14 @@ void unassign(Draft& draft, const Task& task, const std::string& user) {
   set_assignee(draft, task, by_name ? own_name : *id, kOff);
 }
 
+// It is higher than every position in the document, and than those that another side of a
+// partition has given earlier.
+std::uint64_t top_position(const Draft& draft) {
+  constexpr std::uint64_t kPositionsPerSecond = 1'000'000;
+  const CausalOrder order = order_after(draft.document(), draft.activity().time);
+  return order.second * kPositionsPerSecond + order.clock + draft.activity().events.size();
+}
+
 void act_on_task(Draft& draft, Action action, const Task& task) {
   const StatusSet& statuses = draft.settings().statuses;
   const auto set = [&](FieldKind kind, std::string_view value) {
@@ -87,6 +96,9 @@ void act_on_task(Draft& draft, Action action, const Task& task) {
       if (task.finished(statuses) || task.status.in_conflict()) {
         return set(FieldKind::kStatus, statuses.initial().name);
       }
+      draft.restate({{FieldKind::kStatus, std::string(task.id)},
+                     statuses.initial().name,
+                     Restatement::Condition::kEnded});
       draft.show(task.id);
       return draft.tell('#' + task.label() + phrase::kAlready + "open.");
     case Action::kTake:
@@ -98,9 +110,7 @@ void act_on_task(Draft& draft, Action action, const Task& task) {
     case Action::kRestore:
       return set(FieldKind::kRemoved, kOff);
     case Action::kTop:
-      // The document's clock is higher than every position that it holds.
-      return set(FieldKind::kPosition, std::to_string(order_after(draft.document(), {}).clock +
-                                                      draft.activity().events.size()));
+      return set(FieldKind::kPosition, std::to_string(top_position(draft)));
   }
 }
 
@@ -186,6 +196,9 @@ void update_tasks(Draft& draft, const Update& update) {
     for (const std::string& user : task->assignees()) {
       if (std::ranges::find(assign, user) == assign.end()) set_assignee(draft, *task, user, kOff);
     }
+    draft.restate({{FieldKind::kAssignee, id},
+                   join_names({assign.begin(), assign.end()}),
+                   Restatement::Condition::kUnlisted});
     draft.show(id);
   }
 }

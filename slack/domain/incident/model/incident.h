@@ -8,7 +8,7 @@
 //   c/left/<user>     present if the user has left the channel
 //   c/direct          present if the channel is a group DM
 //   c/merged          the incident that has taken over this one's data (merge.h)
-//   c/from/<name>     an incident that was merged into this one
+//   c/from/<name>     an incident that was merged into this one: its channel, if people had used it
 //   i/alert/<name>    see seen_flags.h
 //   i/firing          see firing_alerts.h
 //   i/page/<id>/...   see pages.h
@@ -125,6 +125,10 @@ struct Incident {
 
 [[nodiscard]] inline std::string visitor_path(std::string_view user) {
   return "i/visitor/" + std::string(user);
+}
+
+[[nodiscard]] inline std::string source_path(const ChannelId& source) {
+  return std::string(kSourcesPath) + '/' + source.name();
 }
 
 // Returns the incidents that were merged into this one.
