@@ -1,7 +1,8 @@
 // Merges incidents that turn out to belong to one channel.
 //
-// Fields are copied with their timestamps and authors, and the later value of each wins. The source
-// keeps its data, so repeating the merge picks up what an older or partitioned peer writes to it.
+// Fields are copied with their timestamps and authors. Different values become a conflict. The
+// source keeps its data, so repeating the merge picks up what an older or partitioned peer writes
+// to it later.
 #pragma once
 
 #include <optional>
@@ -20,15 +21,10 @@ namespace slack::incident {
 [[nodiscard]] crdt::Result<std::pair<ChannelId, crdt::Document>> follow_merged(
     FeatureContext& context, ChannelId id);
 
-// What the first merge of two incidents does if people have set a field differently in each.
-enum class Differences { kLaterWins, kBecomeConflicts };
-
 // Copies what `target` lacks. Writes nothing if it lacks nothing. Returns false if that failed.
-bool absorb(FeatureContext& context, const ChannelId& source, const ChannelId& target,
-            Differences differences = Differences::kLaterWins);
+bool absorb(FeatureContext& context, const ChannelId& source, const ChannelId& target);
 
 // Merges all incidents into the first, and marks the others as merged.
-void merge_incidents(FeatureContext& context, const std::vector<ChannelId>& incidents,
-                     Differences differences = Differences::kLaterWins);
+void merge_incidents(FeatureContext& context, const std::vector<ChannelId>& incidents);
 
 }  // namespace slack::incident

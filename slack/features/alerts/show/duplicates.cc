@@ -18,7 +18,7 @@ bool merge_one_pair(FeatureContext& context, const Group& group) {
   for (const Episode& target : group.episodes) {
     for (const Episode& source : group.episodes) {
       if (target.incident >= source.incident || !are_duplicates(target, source)) continue;
-      merge_incidents(context, {target.incident, source.incident}, Differences::kBecomeConflicts);
+      merge_incidents(context, {target.incident, source.incident});
       context.count("alert_incidents_merged");
       return true;
     }
