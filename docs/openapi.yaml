@@ -266,6 +266,23 @@ paths:
         '200': {$ref: '#/components/responses/Result'}
         4XX: {$ref: '#/components/responses/Error'}
         '503': {$ref: '#/components/responses/Error'}
+  /incidents/{workspace}/{key}/merge-report:
+    parameters:
+      - $ref: '#/components/parameters/Workspace'
+      - $ref: '#/components/parameters/Key'
+    post:
+      operationId: answerMergeReport
+      summary: Bring back what was ended during a partition, or leave it
+      x-roles: [responder, operator]
+      parameters:
+        - $ref: '#/components/parameters/IdempotencyKey'
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/MergeChoice'}}}
+      responses:
+        '200': {$ref: '#/components/responses/Result'}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
   /incidents/{workspace}/{key}/commands:
     parameters:
       - $ref: '#/components/parameters/Workspace'
@@ -1991,6 +2008,10 @@ components:
         versions: {$ref: '#/components/schemas/IncidentVersions'}
         tasks: {type: array, items: {$ref: '#/components/schemas/Task'}}
         conflicts: {type: array, items: {$ref: '#/components/schemas/Conflict'}}
+        merge_report:
+          description: What was merged, and what was ended while someone worked on it. Empty with `at`.
+          type: array
+          items: {$ref: '#/components/schemas/MergeItem'}
         postmortem:
           type: object
           required: [state, conflicts]
@@ -2445,6 +2466,19 @@ components:
         field: {type: string}
         choice: {type: string}
         version: {type: string}
+    MergeItem:
+      type: object
+      required: [id, text, choices]
+      properties:
+        id: {type: string}
+        text: {type: string}
+        choices: {type: array, items: {type: string}, description: Empty if it needs no decision.}
+    MergeChoice:
+      type: object
+      required: [id, choice]
+      properties:
+        id: {type: string}
+        choice: {type: string, description: One of the item's choices.}
     Command:
       type: object
       required: [text]

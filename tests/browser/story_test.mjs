@@ -78,6 +78,16 @@ test("responders work through a Slack outage and a partition", async (t) => {
     "expect Roll back the deploy",
     "expect Tell support",
   );
+
+  await demo.type("partition 3", "@dana 1> /ir remove 1");
+  await bob.choose("Status of #1", "Red");
+  await bob.role("button", "Status of #1: Red").waitFor();
+  await demo.type("heal");
+  await bob.sees("removed #1 “Roll back the deploy” without seeing this", "Merged changes");
+  await bob.press("Restore it");
+  await bob.seesNo("Merged changes");
+  await ann.role("button", "Status of #1: Red").waitFor();
+
   assert.equal((await demo.api(3, "GET", "/incidents")).incidents.length, 1);
   assert.deepEqual(world.problems, []);
 });

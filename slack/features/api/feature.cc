@@ -53,6 +53,8 @@ class ApiFeature final : public Feature {
         change("POST", "/api/v1/incidents/{}/{}/commands", "Run an /ir command", post_command),
         change("POST", "/api/v1/incidents/{}/{}/pages", "Page someone: {to, reason}", post_page),
         change("POST", "/api/v1/incidents/{}/{}/conflicts", "Settle a conflict", settle_conflict),
+        change("POST", "/api/v1/incidents/{}/{}/merge-report", "Answer the merge report",
+               answer_merge_report),
         {"GET", "/api/v1/incidents/{}/{}/postmortem", Access::kViewer,
          "Read the postmortem; ?format=md|json|sections", with_call(get_postmortem),
          QueryNames({"format"})},

@@ -9,6 +9,7 @@
 #include "slack/domain/incident/model/firing_alerts.h"
 #include "slack/domain/incident/model/notice_record.h"
 #include "slack/domain/incident/model/postmortem_parts.h"
+#include "slack/domain/incident/render/merge_report.h"
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/domain/people/person_json.h"
 
@@ -137,6 +138,18 @@ nlohmann::json Renderer::conflict(const crdt::Document& document, const Conflict
           {"values", std::move(values)}};
 }
 
+nlohmann::json Renderer::merge_items(const LoadedIncident& loaded) {
+  nlohmann::json items = nlohmann::json::array();
+  for (const MergeItem& item : merge_report(context_, loaded.id, loaded.document, settings_)) {
+    if (item.kind == MergeItem::Kind::kConflict) continue;  // Those have a list of their own.
+    nlohmann::json choices = nlohmann::json::array();
+    for (const Offer& offer : item.offers) choices.push_back(offer.label);
+    items.push_back(
+        {{"id", to_string(item.id)}, {"text", text(item.text)}, {"choices", std::move(choices)}});
+  }
+  return items;
+}
+
 nlohmann::json Renderer::incident(const LoadedIncident& loaded, std::optional<crdt::WallTime> at) {
   const crdt::Document& document = loaded.document;
   const Incident incident = read_incident(document, loaded.id);
@@ -180,6 +193,7 @@ nlohmann::json Renderer::incident(const LoadedIncident& loaded, std::optional<cr
   for (const Conflict& one : at ? std::vector<Conflict>() : open_conflicts(document)) {
     out["conflicts"].push_back(conflict(document, one));
   }
+  out["merge_report"] = at ? nlohmann::json::array() : merge_items(loaded);
   const FiringAlerts firing = at ? FiringAlerts() : read_firing_alerts(document);
   out["firing_alerts"] = firing.count;
   out["unattended_alerts"] = firing.unattended;

@@ -14,7 +14,7 @@ class Renderer {
  public:
   // The arguments must outlive the renderer.
   Renderer(FeatureContext& context, const Settings& settings)
-      : settings_(settings), names_(context) {}
+      : context_(context), settings_(settings), names_(context) {}
 
   [[nodiscard]] nlohmann::json summary(std::string_view id, const IncidentSummary& summary);
   // Leaves out the tasks that were added after `at`.
@@ -37,8 +37,10 @@ class Renderer {
 
  private:
   [[nodiscard]] nlohmann::json conflict(const crdt::Document& document, const Conflict& conflict);
+  [[nodiscard]] nlohmann::json merge_items(const LoadedIncident& loaded);
   [[nodiscard]] nlohmann::json page(const Page& page);
 
+  FeatureContext& context_;
   const Settings& settings_;
   users::NameCache names_;
 };

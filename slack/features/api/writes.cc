@@ -13,6 +13,8 @@
 #include "slack/domain/incident/change/lifecycle.h"
 #include "slack/domain/incident/change/page_changes.h"
 #include "slack/domain/incident/change/task_commands.h"
+#include "slack/domain/incident/change/undo.h"
+#include "slack/domain/incident/render/merge_report.h"
 #include "slack/features/api/corrections.h"
 #include "slack/features/api/inputs.h"
 #include "slack/features/api/render.h"
@@ -335,6 +337,30 @@ RouteResponse settle_conflict(const ApiRequest& call) {
                               "the field no longer has this value; the conflict may be settled");
       });
   return failure ? *failure : transaction.result(200, field->task);
+}
+
+RouteResponse answer_merge_report(const ApiRequest& call) {
+  const auto incident = open_incident(call);
+  if (!incident) return incident.error();
+  const Inputs in(call, {"id", "choice"});
+  const std::string id = in.required("id").text(1, kTitleCharsMax);
+  const std::string choice = in.required("choice").text(1, kTitleCharsMax);
+  if (auto refusal = in.refusal()) return *refusal;
+  const auto items = merge_report(call.context, incident->id, incident->document, call.settings);
+  ApiTransaction transaction(call);
+  const auto failure =
+      transaction.run(*incident, [&](Draft& draft) -> std::optional<RouteResponse> {
+        for (const MergeItem& item : items) {
+          const auto offer = std::ranges::find(item.offers, choice, &Offer::label);
+          if (to_string(item.id) != id || offer == item.offers.end()) continue;
+          if (const auto* set = std::get_if<SetField>(&offer->press.action))
+            return apply_fields(draft, {*set});
+          undo_request(draft, std::get<UndoRequest>(offer->press.action));
+          return std::nullopt;
+        }
+        return error_response(409, "the report has no such choice; someone may have answered it");
+      });
+  return failure ? *failure : transaction.result(200, {});
 }
 
 }  // namespace slack::api

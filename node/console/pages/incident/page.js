@@ -13,6 +13,7 @@ import { conflictsView } from "./conflicts.js";
 import { detailsView } from "./details.js";
 import { historyBar, historyButton } from "./history.js";
 import { channelLabel, markBadge, notFoundView, phaseLabel, severityBadge } from "./labels.js";
+import { mergeReportView } from "./merge_report.js";
 import { isPaging, pagesView } from "./pages.js";
 import { StatusCard } from "./status.js";
 import { IncidentStore } from "./store.js";
@@ -151,6 +152,7 @@ export class IncidentPage {
         h(
           "div.stack",
           this.#status.view(incident),
+          mergeReportView(this.#store, incident),
           conflictsView(this.#store, incident),
           !this.#store.at && [postmortemNotice(this.#store, incident), channelNotice(incident)],
           !this.#store.at && this.#publisher.card(incident),

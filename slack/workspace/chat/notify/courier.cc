@@ -43,6 +43,8 @@ MessageText compose(const Turn& turn, const Batch& batch) {
   const Notice& first = *batch.front();
   if (first.to.empty() && is_superseded(turn.handle.context, turn.handle.id))
     out.line(earlier_incident_heading(turn.incident));
+  if (first.is_merge_report)
+    out.line("🔀 *Some changes were made on peers that were out of touch.*");
   if (first.to.empty() && !first.reminder && turn.now - first.time > kLateAfter) {
     out.line("*Catching up* on " + count_of(batch.size(), "change") + " since " +
              local_time(first.time) + ':');
@@ -176,20 +178,21 @@ bool propose_join(Turn& turn, const std::string& channel) {
 }
 
 void plan_notices(Turn& turn, const std::vector<Notice>& notices) {
-  std::map<std::tuple<std::string, bool, std::string>, Batch> batches;
+  std::map<std::tuple<std::string, bool, bool, std::string>, Batch> batches;
   std::set<NoticeId> queued;
   for (const Notice& notice : notices) {
     if (turn.record.covered.contains(notice.id) || !queued.insert(notice.id).second) continue;
-    Batch& batch = batches[{notice.to, notice.reminder, notice.thread}];
+    Batch& batch = batches[{notice.to, notice.reminder, notice.is_merge_report, notice.thread}];
     if (batch.size() < kNoticesPerMessageMax) batch.push_back(&notice);
   }
   for (auto& [audience, batch] : batches) {
     const Notice& first = *batch.front();
     const std::string to = first.to.empty() ? turn.address().channel : first.to;
     const bool elsewhere = !first.to.empty() && !PersonId(to).is_slack_user();
-    const std::string_view kind = first.reminder ? kReminderKind
-                                  : elsewhere    ? kElsewhereKind
-                                                 : "notice";
+    const std::string_view kind = first.reminder          ? kReminderKind
+                                  : first.is_merge_report ? "merge"
+                                  : elsewhere             ? kElsewhereKind
+                                                          : "notice";
     // If the lost message turns out not to exist, its notices join this one.
     const auto is_to = [&](const auto& intent) { return intent.second.to == to; };
     if (std::ranges::any_of(turn.record.intents, is_to) || (elsewhere && propose_join(turn, to)))

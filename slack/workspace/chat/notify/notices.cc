@@ -6,6 +6,7 @@
 #include "slack/base/markup/mrkdwn.h"
 #include "slack/domain/incident/model/audience.h"
 #include "slack/domain/incident/model/postmortem_parts.h"
+#include "slack/domain/incident/render/merge_report.h"
 #include "slack/domain/incident/render/narrate.h"
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/domain/incident/render/postmortem.h"
@@ -19,8 +20,6 @@ namespace slack::chat {
 namespace {
 
 constexpr const char* kSummaryThread = "#";  // An audience.
-// Older conflicts have been on the board for long enough, for example since before an upgrade.
-constexpr std::chrono::hours kConflictAgeMax{7 * 24};
 
 bool is_news_for_thread(const Activity& activity, const Event& event) {
   using enum EventType;
@@ -270,7 +269,7 @@ void collect_section_conflicts(Turn& turn, std::vector<Notice>& notices) {
     if (versions.empty()) continue;
     const crdt::Leaf& latest = *versions.back();
     const std::string& author = latest.origin.author;
-    if (time_of(latest.timestamp) < turn.now - kConflictAgeMax ||
+    if (time_of(latest.timestamp) < turn.now - kMergeNewsLast ||
         is_shut_out(turn.document, turn.incident, turn.notices, author)) {
       continue;
     }
@@ -340,7 +339,7 @@ void collect_conflicts(Turn& turn, std::vector<Notice>& notices) {
   collect_section_conflicts(turn, notices);
   for (const Conflict& conflict : find_conflicts(turn.document)) {
     const crdt::Leaf& shown = *conflict.field.shown;
-    if (conflict.field.time() < turn.now - kConflictAgeMax) continue;
+    if (conflict.field.time() < turn.now - kMergeNewsLast) continue;
     if (!conflict.id.task.empty() && !find_task(turn.document, conflict.id.task)) continue;
     for (const crdt::Leaf* rival : conflict.field.rivals) {
       const std::string& author = rival->origin.author;

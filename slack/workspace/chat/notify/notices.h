@@ -20,6 +20,9 @@ void collect_activities(Turn& turn, std::vector<Notice>& notices);
 // For each author whose value lost against a concurrent one.
 void collect_conflicts(Turn& turn, std::vector<Notice>& notices);
 
+// The new items of the merge report, for the channel and for those whose work was ended.
+void collect_merge_report(Turn& turn, std::vector<Notice>& notices);
+
 // For the user whose incident has no board or no channel, because Slack refused.
 void collect_obstacles(Turn& turn, std::vector<Notice>& notices);
 

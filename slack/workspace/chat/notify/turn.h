@@ -56,6 +56,7 @@ struct Memory {
   bool creator_checked = false;
   bool name_taken = false;
   bool needs_ascii_name = false;
+  std::optional<crdt::Instant> merge_report_at;  // Set while the report has news.
 };
 
 struct Call {
@@ -124,6 +125,7 @@ struct Notice {
   std::function<bool(ReplyBuilder&)> write{};  // Returns false if the message is full.
   std::string thread{};
   bool is_broadcast = false;  // It is shown in the channel as well as in the thread.
+  bool is_merge_report = false;
 };
 
 // Proposes to ask Slack about the incident's channel, unless that has been proposed.

@@ -71,6 +71,7 @@ WatchedIncident::Waits WatchedIncident::examine(const work::LaneGate& opens_at,
   if (!incident.merged_into) {
     plan_onboarding(turn, notices);
     collect_conflicts(turn, notices);
+    collect_merge_report(turn, notices);
     collect_obstacles(turn, notices);
     collect_reminders(turn, notices);
   }

@@ -176,6 +176,7 @@ const std::map<std::string, std::string> kRouteRoles = {
     {"POST /api/v1/incidents/{}/{}/commands", "so"},
     {"POST /api/v1/incidents/{}/{}/pages", "so"},
     {"POST /api/v1/incidents/{}/{}/conflicts", "so"},
+    {"POST /api/v1/incidents/{}/{}/merge-report", "so"},
     {"GET /api/v1/incidents/{}/{}/postmortem", "rso"},
     {"PATCH /api/v1/incidents/{}/{}/postmortem", "so"},
     {"GET /api/v1/incidents/{}/{}/tasks", "rso"},

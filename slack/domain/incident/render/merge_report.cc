@@ -1,0 +1,228 @@
+#include "slack/domain/incident/render/merge_report.h"
+
+#include <algorithm>
+
+#include "slack/base/markup/markup.h"
+#include "slack/domain/incident/links/series.h"
+#include "slack/domain/incident/model/incident.h"
+#include "slack/domain/incident/model/postmortem_parts.h"
+#include "slack/domain/incident/model/work_marks.h"
+#include "slack/domain/incident/render/narrate.h"
+#include "slack/domain/incident/render/phrases.h"
+#include "slack/domain/incident/render/task_lines.h"
+#include "slack/domain/incident/vocabulary/alert_source.h"
+
+namespace slack::incident {
+namespace {
+
+constexpr std::size_t kUnseenDeedsMax = 4;  // For each person. The timeline has the others.
+constexpr std::size_t kDeedCharsMax = 300;
+
+std::string party_of(const crdt::Leaf& leaf) {
+  return is_alert_source(leaf.origin.author) ? "an alert" : mention(leaf.origin.author);
+}
+
+class MergeReporter {
+ public:
+  MergeReporter(FeatureContext& context, const ChannelId& id, const crdt::Document& document,
+                const Settings& settings)
+      : context_(context),
+        id_(id),
+        document_(document),
+        settings_(settings),
+        incident_(read_incident(document, id)) {}
+
+  std::vector<MergeItem> run() {
+    if (incident_.merged_into) return {};
+    add_merge();
+    for (const EndedSubject& subject :
+         find_ended_work(document_, settings_.statuses, is_superseded(context_, id_))) {
+      add_ended(subject);
+    }
+    for (const Conflict& conflict : find_conflicts(document_)) add_conflict(conflict);
+    for (const std::string_view section : sections_in_conflict(document_)) add_section(section);
+    std::erase_if(items_, [&](const MergeItem& item) {
+      return item.kind != MergeItem::Kind::kEnded &&
+             item.time < context_.slack_time() - kMergeNewsLast;
+    });
+    return std::move(items_);
+  }
+
+ private:
+  [[nodiscard]] Offer offer(std::string label, const FieldId& field, std::string_view value) const {
+    return {std::move(label), {set_if_unchanged(document_, field, value)}};
+  }
+
+  // Returns nothing for a task that has been purged.
+  [[nodiscard]] std::optional<std::string> task_phrase(const std::string& id) const {
+    const auto task = find_task(document_, id);
+    if (!task) return std::nullopt;
+    return crdt::concat("#", task->label(), " ", in_quotes(task->markup(), 60));
+  }
+
+  // Alerts that two peers have opened at once concern nobody, unless both got a channel.
+  void add_merge() {
+    std::set<std::string> causes;
+    std::set<std::string> parties;
+    crdt::WallTime time;
+    for (const crdt::Leaf& leaf : document_.at(FieldId{FieldKind::kDeclared}.path())) {
+      if (leaf.value != kOn) continue;
+      causes.insert(is_alert_source(leaf.origin.author) ? "" : to_string(leaf.origin.request));
+      parties.insert(party_of(leaf));
+      time = std::max(time, time_of(leaf.timestamp));
+    }
+    std::string text;
+    if (causes.size() > 1) {
+      text = crdt::concat("This incident was declared more than once, by ",
+                          listed({parties.begin(), parties.end()}), ". ");
+    }
+    for (const ChannelId& source : sources_of(document_)) {
+      const Field note = read_field(document_, source_path(source));
+      if (note.value().empty()) continue;
+      causes.insert(source.name());
+      time = std::max(time, note.time());
+      const bool is_here = incident_.channel && incident_.channel->channel == note.value();
+      if (is_here && !text.empty()) continue;
+      text += is_here ? "This channel had two boards. "
+                      : crdt::concat("It also ran in ", channel_mention(note.value()), ". ");
+    }
+    if (text.empty() || !incident_.declared) return;
+    text.append("It is now one incident: ").append(incident_headline(incident_, settings_));
+    if (!incident_.lead.value().empty()) text.append(", lead ") += mention(incident_.lead.value());
+    items_.push_back({MergeItem::Kind::kMerged,
+                      crdt::request_id_of({"merged", listed({causes.begin(), causes.end()})}), time,
+                      std::move(text)});
+  }
+
+  std::string unseen_deeds(const std::string& task, const UnseenWork& work) {
+    if (!history_) {
+      auto loaded = load_history(context_, id_, document_);
+      history_ = loaded ? *std::move(loaded) : History();
+      tasks_ = read_tasks(document_);
+    }
+    const Narrator narrator{settings_, task_lookup(tasks_), kDeedCharsMax};
+    std::vector<std::string> deeds;
+    for (const Activity& activity : *history_) {
+      const bool is_between = activity.time > work.seen_until && activity.time <= work.time;
+      if (activity.actor != work.user || !(is_between || activity.request == work.request))
+        continue;
+      Activity part = activity;
+      std::erase_if(part.events, [&](const Event& event) {
+        return is_page_progress(event.type) || (!task.empty() && event.task != task);
+      });
+      for (const std::string& deed : narrator.deeds(part))
+        deeds.push_back(excerpt(deed, kDeedCharsMax));
+    }
+    if (deeds.size() > kUnseenDeedsMax) {
+      const std::size_t omitted = deeds.size() - kUnseenDeedsMax;
+      deeds.erase(deeds.begin(), deeds.end() - kUnseenDeedsMax);
+      deeds.push_back("made " + count_of(omitted, "earlier change"));
+    }
+    return deeds.empty() ? "worked on it" : listed(deeds);
+  }
+
+  // Says what has ended the subject, and offers to reverse or to confirm that.
+  void describe_end(MergeItem& item, const EndedSubject& subject, const std::string& name) const {
+    const FieldId field = stage_field(subject.task, subject.stage);
+    if (subject.end == nullptr) {
+      item.text =
+          "This channel has a later incident, which gets its commands. The earlier one is "
+          "open too, because:";
+      item.offers = {offer("Resolve the earlier one", field, kResolved)};
+      return;
+    }
+    const crdt::Leaf& end = *subject.end;
+    std::string verb = end.value == kCanceled ? "canceled" : "finished";
+    Offer back = offer("Reopen it", field, initial_value(field.kind, settings_.statuses));
+    if (field.kind == FieldKind::kPhase) verb = "resolved";
+    if (field.kind == FieldKind::kRemoved) {
+      verb = "removed";
+      back.label = "Restore it";
+    } else if (field.kind == FieldKind::kDeclared) {
+      // A withdrawal has also cleared the incident's fields.
+      verb = "withdrew";
+      back = {"Restore it",
+              {UndoRequest{end.origin.request, crdt::WallTime(second_of(end.timestamp))}}};
+    }
+    const bool has_mark = field.kind == FieldKind::kPhase && incident_.mark.closes();
+    item.text = crdt::concat(party_of(end), " ", verb, " ", name,
+                             has_mark ? " as " + mark_phrase(incident_.mark.value()) : "",
+                             " without seeing this:");
+    item.offers = {back, offer("Leave it", field, end.value)};
+    item.time = time_of(end.timestamp);
+  }
+
+  void add_ended(const EndedSubject& subject) {
+    const auto name = subject.task.empty() ? "the incident" : task_phrase(subject.task);
+    if (!name) return;
+    MergeItem item{MergeItem::Kind::kEnded};
+    describe_end(item, subject, *name);
+    std::set<std::string> requests;
+    for (const UnseenWork& work : subject.unseen) {
+      item.text +=
+          crdt::concat("\n• ", mention(work.user), " ", unseen_deeds(subject.task, work), ".");
+      item.people.insert(work.user);
+      item.time = std::max(item.time, work.time);
+      requests.insert(to_string(work.request));
+    }
+    item.id =
+        crdt::request_id_of({"ended", subject.task, listed({requests.begin(), requests.end()})});
+    items_.push_back(std::move(item));
+  }
+
+  void add_conflict(const Conflict& conflict) {
+    const FieldId& id = conflict.id;
+    const auto task = find_task(document_, id.task);
+    if (!id.task.empty() && (!task || task->removed)) return;
+    std::vector<const crdt::Leaf*> leaves = conflict.field.rivals;
+    leaves.insert(leaves.begin(), conflict.field.shown);
+    MergeItem item{MergeItem::Kind::kConflict, {}, conflict.field.time()};
+    std::vector<std::string> values;
+    std::string requests;
+    for (const crdt::Leaf* leaf : leaves) {
+      const bool is_shown = leaf == conflict.field.shown;
+      const std::string value = value_of(document_, id, *leaf);
+      const std::string phrase = value_phrase(id, value, settings_);
+      values.push_back(crdt::concat(phrase, " by ", party_of(*leaf), is_shown ? " (shown)" : ""));
+      // A button's label cannot show a mention or a link.
+      const std::string label = phrase.find('<') == std::string::npos
+                                    ? plain_text(excerpt(phrase, 40))
+                                    : "value " + std::to_string(values.size());
+      item.offers.push_back(offer((is_shown ? "Keep " : "Use ") + label, id, value));
+      if (!is_shown) item.people.insert(leaf->origin.author);
+      requests += to_string(leaf->origin.request);
+    }
+    item.text = crdt::concat(task_phrase(id.task).value_or(field_phrase(id, "")), " was set to ",
+                             listed(values), ". Which is right?");
+    item.id = crdt::request_id_of({"conflict", id.path(), requests});
+    items_.push_back(std::move(item));
+  }
+
+  void add_section(std::string_view section) {
+    const crdt::Leaf& latest = *section_versions(document_, section).back();
+    items_.push_back({MergeItem::Kind::kConflict,
+                      crdt::request_id_of({latest.path, to_string(latest.origin.request)}),
+                      time_of(latest.timestamp),
+                      field_phrase(section_field(section), "") +
+                          " has several versions. Combine them in the console.",
+                      {latest.origin.author}});
+  }
+
+  FeatureContext& context_;
+  const ChannelId& id_;
+  const crdt::Document& document_;
+  const Settings& settings_;
+  Incident incident_;
+  std::optional<History> history_;  // This and the tasks are read on first use.
+  TaskList tasks_;
+  std::vector<MergeItem> items_;
+};
+
+}  // namespace
+
+std::vector<MergeItem> merge_report(FeatureContext& context, const ChannelId& id,
+                                    const crdt::Document& document, const Settings& settings) {
+  return MergeReporter(context, id, document, settings).run();
+}
+
+}  // namespace slack::incident
