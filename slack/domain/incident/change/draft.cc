@@ -44,7 +44,15 @@ std::string Draft::value(const FieldId& id) const {
 }
 
 crdt::WallTime Draft::default_time(FieldKind kind) const {
-  if (kind == FieldKind::kResolvedAt) return field({FieldKind::kPhase}).time();
+  if (kind == FieldKind::kResolvedAt) {
+    const crdt::RequestId request = read_incident(document(), situation_.id).resolved_in;
+    const FieldId phase{FieldKind::kPhase};
+    for (const crdt::Leaf& leaf : document().at(phase.path())) {
+      if (leaf.origin.request == request && edit_.written(leaf.path) == nullptr)
+        return time_of(leaf.timestamp);
+    }
+    return field(phase).time();
+  }
   const Incident stored = read_incident(document(), situation_.id);
   const crdt::WallTime declared = stored.declared ? stored.declared_at : activity_.time;
   return std::min(declared,

@@ -11,18 +11,23 @@
 namespace slack::incident {
 namespace {
 
+// Both sides of a partition can declare or resolve. On one peer, only the first would have.
+const crdt::Leaf& first_to_set(const crdt::Document& document, const Field& field) {
+  const crdt::Leaf* first = field.shown;
+  for (const crdt::Leaf& leaf : document.at(first->path)) {
+    if (leaf.value == first->value && leaf.timestamp < first->timestamp) first = &leaf;
+  }
+  return *first;
+}
+
 void read_declaration(const crdt::Document& document, Incident& incident) {
   const std::string path = FieldId{FieldKind::kDeclared}.path();
   const Field field = read_field(document, path);
   incident.declared = field.value() == kOn;
   if (!incident.declared) return;
-  // Both sides of a partition can declare. The incident began with the first.
-  const crdt::Leaf* first = field.shown;
-  for (const crdt::Leaf& leaf : document.at(path)) {
-    if (leaf.value == kOn && leaf.timestamp < first->timestamp) first = &leaf;
-  }
-  incident.declared_at = time_of(first->timestamp);
-  incident.declared_by = first->origin.author;
+  const crdt::Leaf& first = first_to_set(document, field);
+  incident.declared_at = time_of(first.timestamp);
+  incident.declared_by = first.origin.author;
 }
 
 void read_times(const crdt::Document& document, Incident& incident) {
@@ -35,9 +40,10 @@ void read_times(const crdt::Document& document, Incident& incident) {
           .value_or(
               std::min(incident.declared_at, incident.detected_at.value_or(incident.declared_at)));
   if (!incident.resolved()) return;
-  incident.resolved_at = incident.phase.time();
-  incident.resolved_in = incident.phase.shown->origin.request;
-  // Both sides of a partition can resolve. A correction of either resolution counts.
+  const crdt::Leaf& first = first_to_set(document, incident.phase);
+  incident.resolved_at = time_of(first.timestamp);
+  incident.resolved_in = first.origin.request;
+  // A correction of either resolution counts.
   for (const crdt::Leaf& leaf : document.at(incident.phase.shown->path)) {
     const auto corrected = read(resolution_field(leaf.origin.request));
     if (!corrected) continue;
