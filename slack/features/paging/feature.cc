@@ -15,6 +15,7 @@
 #include "slack/domain/people/people.h"
 #include "slack/domain/status/public_incident.h"
 #include "slack/features/paging/crossings/crossing_notices.h"
+#include "slack/features/paging/crossings/merge_watch.h"
 #include "slack/features/paging/front/alert_api.h"
 #include "slack/features/paging/front/answers.h"
 #include "slack/features/paging/front/calendar_feed.h"
@@ -60,6 +61,7 @@ struct PagingParts {
         end_notices(context, dispatcher.outboxes()),
         appointments(context, dispatcher.outboxes()),
         crossings(watch, dispatcher.outboxes()),
+        merges(context, dispatcher.outboxes()),
         provider_setup(context, dispatcher.outboxes()),
         test_pages(dispatcher.outboxes(), dispatcher.outcomes()),
         link_requests(context, addresses) {
@@ -82,6 +84,7 @@ struct PagingParts {
   EndNotices end_notices;
   Appointments appointments;
   CrossingNotices crossings;
+  MergeWatch merges;
   ProviderSetup provider_setup;
   TestPages test_pages;
   LinkRequests link_requests;
@@ -137,6 +140,7 @@ class PagingFeature final : public Feature {
       const auto id = Home::from_key(key);
       if (id) parts_->alert_pager.incident_changed(*id);
       if (id) parts_->escalator.changed(*id, row);
+      if (id && !id->is_service()) parts_->merges.changed(id->as_incident(), row);
     } else if (alerts::is_record_key(key)) {
       parts_->alert_pager.record_changed(std::string(key));
     } else if (key.starts_with(kActivityPrefix)) {
@@ -159,7 +163,7 @@ class PagingFeature final : public Feature {
   [[nodiscard]] std::optional<std::uint64_t> oldest_pending_row() const override {
     std::optional<std::uint64_t> oldest;
     for (const auto& row : {parts_->escalator.oldest_row(), parts_->appointments.oldest_row(),
-                            parts_->crossings.oldest_row()}) {
+                            parts_->crossings.oldest_row(), parts_->merges.oldest_row()}) {
       if (row) oldest = std::min(oldest.value_or(*row), *row);
     }
     return oldest;
@@ -183,6 +187,7 @@ class PagingFeature final : public Feature {
     keep_earliest(deadline, parts_->alert_notices.tick());
     keep_earliest(deadline, parts_->end_notices.tick());
     keep_earliest(deadline, parts_->appointments.tick());
+    keep_earliest(deadline, parts_->merges.tick());
     keep_earliest(deadline, parts_->crossings.tick());
     if (std::exchange(has_news_, false))
       queue_team_news(context, parts_->dispatcher.outboxes(), queued_news_);
