@@ -13,11 +13,11 @@ namespace {
 
 // Revisions have one lane, so that they take at most one of an outbox's requests from pages.
 constexpr const char* kRevisionLane = "revisions";
-// A third of Slack's limit for updates, which boards need too.
+// For the owner of the boards: a third of its budget for updates.
 constexpr std::chrono::seconds kRevisionEvery{4};
+// For all other peers together. That budget leaves only five calls a minute of Slack's limit.
+constexpr std::chrono::seconds kSpareRevisionEvery{15};
 constexpr int kRevisionBurst = 4;
-// A standby takes over whatever the owner postpones, so its calls count as this many.
-constexpr int kStandbyRevisionCost = 4;
 constexpr int kRevisionAttempts = 8;
 constexpr std::chrono::hours kRevisionLifetime{1};  // Bounds the backlog after a storm.
 // A service keeps many ended pages, and each is looked at whenever one changes.
@@ -70,7 +70,8 @@ class Reviser::Revision final : public work::Message {
     const work::Attempt later{.kind = Kind::kPostpone, .until = now + kRevisionEvery};
     if (attempts_ == kRevisionAttempts || made_at_ + kRevisionLifetime < now)
       return {Kind::kWithhold};
-    if (reviser_.paced_until_ > now + kRevisionEvery * (kRevisionBurst - 1) ||
+    const Pace pace = own_pace();
+    if (reviser_.paced_until_ > now + pace.every * (pace.burst - 1) ||
         !can_send(context_, recipient_.contact) || reviser_.watch_.config() == nullptr) {
       return later;
     }
@@ -96,8 +97,7 @@ class Reviser::Revision final : public work::Message {
     };
     if (!retransmit(context_, sent_.id, recipient_, content, on_result)) return later;
     ++attempts_;
-    const int cost = context_.owner_rank(kPagingOwnerKey).index == 0 ? 1 : kStandbyRevisionCost;
-    reviser_.paced_until_ = std::max(reviser_.paced_until_, now) + kRevisionEvery * cost;
+    reviser_.paced_until_ = std::max(reviser_.paced_until_, now) + pace.every;
     return {};
   }
 
@@ -106,6 +106,22 @@ class Reviser::Revision final : public work::Message {
   }
 
  private:
+  struct Pace {
+    std::chrono::seconds every;
+    int burst;
+  };
+
+  // Each peer has its own rate limiter, and only that of the boards' owner sees their updates. In a
+  // storm, the other peers postpone most revisions, and that owner takes them over.
+  [[nodiscard]] Pace own_pace() const {
+    const auto installation = unpack<std::string>(sent_.id);  // A message's id begins with it.
+    const int others = static_cast<int>(context_.cluster().peers) - 1;
+    if (others == 0 || context_.owns(crdt::concat(kBoardKeyPrefix, installation)))
+      return {kRevisionEvery, kRevisionBurst};
+    const bool is_first = context_.owner_rank(kPagingOwnerKey).index == 0;
+    return {kSpareRevisionEvery * others, is_first ? kRevisionBurst : 1};
+  }
+
   // Has no pages if this peer lacks one of them.
   MessageContent compose() {
     MessageContent content;

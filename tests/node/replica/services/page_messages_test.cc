@@ -49,6 +49,30 @@ TEST(PageMessage, SaysThatItsAlertHasEndedEvenAfterARestartAndAFailure) {
               ElementsAre(ends_with_note("The alert has ended"), HasSubstr("Acknowledge")));
 }
 
+TEST(PageMessage, AndBusyBoardsTogetherStayWithinSlacksLimitForUpdates) {
+  Shop team;
+  std::vector<std::string> users;
+  for (int i = 10; i < 40; ++i) {
+    const std::string& user = users.emplace_back('U' + std::to_string(i));
+    team.slack.users().add({.id = user});
+    team.ir(crdt::concat("page <@", user, ">"), "U1", 0, 'C' + user);
+  }
+  team.wait(90s);
+  for (const std::string& user : users) team.ir("ack", user, 0, 'C' + user);
+  const auto work_for_half_a_minute = [&] {
+    const auto before = team.slack.calls("chat.update");
+    for (const std::string& user : users) team.ir("add more", "U1", 0, 'C' + user);
+    team.wait(30s);
+    return team.slack.calls("chat.update") - before;
+  };
+  work_for_half_a_minute();  // It uses up the bursts.
+  const auto first = work_for_half_a_minute();
+  EXPECT_LE(first + work_for_half_a_minute(), 50U);
+  team.wait(3min);
+  for (const std::string& user : users)
+    EXPECT_THAT(pages_in_dm(team, user), ElementsAre(ends_with_note("Acknowledged by")));
+}
+
 TEST(PageMessage, AboutSeveralPagesKeepsItsButtonsWhileOneWaits) {
   Shop team;
   team.slack.refuse("chat.postMessage", "internal_error");
