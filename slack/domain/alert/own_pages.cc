@@ -175,12 +175,12 @@ void note_idle_answer(const AlertRequest& request, const std::set<Home>& homes,
       if (is_chosen(home, page)) pages.push_back(&page);
     }
     if (pages.empty()) continue;
-    std::ignore =
-        commit_writes(context, situation_of(context, home.as_incident(), request.settings),
-                      request.origin(), [&](Draft& draft) {
-                        if (const auto answer = answer_of(draft, command))
-                          write_answer_decision(draft.edit(), idle_decision_of(*answer, pages));
-                      });
+    std::ignore = commit_writes(
+        context, situation_of(context, home.as_incident(), request.settings), request.origin(),
+        [&](Draft& draft) {
+          if (const auto answer = answer_of(draft, command))
+            write_answer_decision(draft.edit(), idle_decision_of(*answer, command, pages));
+        });
   }
 }
 

@@ -86,8 +86,14 @@ crdt::Result<void> Swaps::ask(Swap swap) {
     return other.is_open() && other.person == swap.person && other.start < swap.end &&
            swap.start < other.end;
   };
-  if (std::ranges::any_of(swaps_, overlaps))
+  if (std::ranges::any_of(swaps_, overlaps)) {
+    // The other request may have been withdrawn on another peer.
+    Decision again = swap_decision(swap, setup_.peer().now, "asked for a swap again");
+    again.is_idle = true;
+    context_.update(schedule_key(setup_.reader(), name_), now_,
+                    [&](crdt::Edit& edit) { write_decision(edit, again); });
     return crdt::Error("you have already asked for that time");
+  }
   if (swaps_.size() >= kSwapsMax)
     return crdt::Error("a schedule can have " + std::to_string(kSwapsMax) +
                        " swaps that have not ended");

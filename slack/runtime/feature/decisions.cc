@@ -36,7 +36,8 @@ bool is_same_command(const Decision& one, const Decision& other) {
 void write_decision(crdt::Edit& edit, Decision decision, std::string_view root,
                     std::string_view folder) {
   const crdt::RequestId request = edit.origin().request;
-  decision.id = static_cast<std::uint32_t>(crdt::request_id_of({to_string(request)}).low);
+  if (decision.id == 0)
+    decision.id = static_cast<std::uint32_t>(crdt::request_id_of({to_string(request)}).low);
   for (auto* names : {&decision.subjects, &decision.parts}) {
     if (names->size() > kDecisionNamesMax) names->resize(kDecisionNamesMax);
   }

@@ -35,9 +35,8 @@ struct Decision {
   bool is_idle = false;  // It changed nothing on its peer.
   bool adds_up = false;  // Repeating it would have a further effect.
 
-  // write_decision() sets these. A retry has the same id.
-  std::uint32_t id = 0;
-  std::vector<std::uint32_t> seen{};
+  std::uint32_t id = 0;  // By default it is derived from the request, so that a retry has the same.
+  std::vector<std::uint32_t> seen{};  // Set by write_decision().
 
   static auto fields(auto& self) {
     return std::tie(self.at, self.by, self.text, self.subjects, self.parts, self.detail,

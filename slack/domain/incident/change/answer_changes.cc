@@ -317,8 +317,8 @@ void answer_pages(Draft& draft, const Command& command) {
     others.insert(PersonId(target).is_person() ? PersonId(target).mention() : target);
   }
   const PageList own = pages_for_actor(draft, pages, answer->kind);
-  write_answer_decision(
-      draft.edit(), chosen.empty() ? idle_decision_of(*answer, own) : decision_of(*answer, chosen));
+  write_answer_decision(draft.edit(), chosen.empty() ? idle_decision_of(*answer, command, own)
+                                                     : decision_of(*answer, chosen));
   if (!others.empty()) {
     draft.tell("The page for " + comma_list(others) + " goes on until they answer it" +
                (is_storm_summary(draft.document()) ? "." : ", or the incident is resolved."));
@@ -332,7 +332,14 @@ void run_snooze(Draft& draft, const Snooze& snooze) {
   if (snooze.subject == Snooze::Subject::kPages || concerns_pages(draft, snooze))
     return answer_pages(draft, snooze);
   snooze_reminders(draft, snooze);
-  std::string advice = advice_on_snoozing(draft, read_pages(draft.document()), snooze);
+  const std::vector<Page> pages = read_pages(draft.document());
+  if (const auto answer = answer_of(draft, snooze);
+      answer && snooze.subject == Snooze::Subject::kUnnamed) {
+    PageList own = pages_for_actor(draft, pages, answer->kind);
+    std::erase_if(own, [&](const Page* page) { return !has_gone_to(*page, draft.actor()); });
+    write_answer_decision(draft.edit(), idle_decision_of(*answer, snooze, std::move(own)));
+  }
+  std::string advice = advice_on_snoozing(draft, pages, snooze);
   if (!advice.empty()) draft.tell(std::move(advice));
 }
 

@@ -21,16 +21,19 @@ Decision decision_of(Answer answer, const std::vector<const Page*>& pages) {
   for (auto page = pages.rbegin(); page != pages.rend(); ++page)
     decision.subjects.push_back((*page)->id);
   decision.detail = pack(answer);
-  decision.adds_up = answer.kind == Answer::Kind::kEscalate;
+  decision.adds_up =
+      answer.kind == Answer::Kind::kEscalate || answer.kind == Answer::Kind::kAcknowledge;
   return decision;
 }
 
-Decision idle_decision_of(const Answer& answer, std::vector<const Page*> pages) {
+Decision idle_decision_of(const Answer& answer, const Command& command,
+                          std::vector<const Page*> pages) {
+  const bool takes_back = answer.kind == Answer::Kind::kUnacknowledge;
   std::erase_if(pages, [&](const Page* page) {
-    return answer.kind == Answer::Kind::kUnacknowledge ? !page->awaits_answer()
-                                                       : page->acknowledgements.empty();
+    return page->acknowledgements.empty() && !(takes_back && page->awaits_answer());
   });
   Decision decision = decision_of(answer, pages);
+  if (takes_back && std::holds_alternative<Snooze>(command)) decision.text = kEndedTheSnooze;
   decision.is_idle = true;
   return decision;
 }

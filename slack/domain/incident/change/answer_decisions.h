@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "slack/domain/incident/grammar/command.h"
 #include "slack/domain/incident/model/pages.h"
 #include "slack/domain/incident/vocabulary/home.h"
 #include "slack/runtime/feature/decisions.h"
@@ -14,11 +15,13 @@
 namespace slack::incident {
 
 inline constexpr std::string_view kClosedTheAlert = "closed the alert";
+inline constexpr std::string_view kEndedTheSnooze = "ended the snooze";
 
 [[nodiscard]] Decision decision_of(Answer answer, const std::vector<const Page*>& pages = {});
 // For an answer that applies to none of the pages. It concerns those for which it could have, had
 // someone on another peer changed them first.
-[[nodiscard]] Decision idle_decision_of(const Answer& answer, std::vector<const Page*> pages);
+[[nodiscard]] Decision idle_decision_of(const Answer& answer, const Command& command,
+                                        std::vector<const Page*> pages);
 
 // Does nothing for a decision without a page.
 void write_answer_decision(crdt::Edit& edit, const Decision& decision);

@@ -11,6 +11,7 @@
 #include "slack/domain/incident/change/apply.h"
 #include "slack/domain/incident/model/audience.h"
 #include "slack/domain/incident/render/phrases.h"
+#include "slack/features/paging/crossings/repeated_acknowledgement.h"
 #include "slack/runtime/feature/packed.h"
 
 namespace slack::paging {
@@ -27,12 +28,19 @@ bool are_twin_pages(const Page& one, const Page& other) {
 }
 
 // An acknowledgement does not stop a page that has been passed on to someone else.
-bool undoes_answer(const Answer& later, const Answer& earlier) {
+bool undoes_answer(const Decision& later, const Answer& earlier) {
   using Kind = Answer::Kind;
-  return (later.kind == Kind::kUnacknowledge &&
+  if (later.text == kEndedTheSnooze) return earlier.mutes();
+  const Kind kind = unpack<Answer>(later.detail).kind;
+  return (kind == Kind::kUnacknowledge &&
           (earlier.mutes() || earlier.kind == Kind::kAcknowledge)) ||
-         (later.kind == Kind::kAcknowledge &&
-          (earlier.mutes() || earlier.kind == Kind::kUnacknowledge));
+         (kind == Kind::kAcknowledge && (earlier.mutes() || earlier.kind == Kind::kUnacknowledge));
+}
+
+bool is_one_acknowledgement(const Decisions& crossed) {
+  return unpack<Answer>(crossed.front().detail).kind == Answer::Kind::kAcknowledge &&
+         std::ranges::all_of(
+             crossed, [&](const Decision& one) { return one.detail == crossed.front().detail; });
 }
 
 std::string answered_state_text(const Answer& answer) {
@@ -60,6 +68,10 @@ class CrossedAnswers {
     if (!load()) return crossings;
     const auto related = [this](const Decision& a, const Decision& b) { return are_related(a, b); };
     for (Decisions& crossed : find_crossings(decisions_, related)) {
+      if (is_one_acknowledgement(crossed)) {
+        for (const Decision& one : crossed) keep_first_time(crossed.front(), one);
+        continue;
+      }
       for (const Decision& one : crossed) {
         if (one.is_idle) replay(one);
       }
@@ -103,6 +115,13 @@ class CrossedAnswers {
                                [&](const Page* page) { return concerns(other, *page); });
   }
 
+  void keep_first_time(const Decision& first, const Decision& repeat) {
+    if (repeat.is_idle || !has_missed(repeat, first) || !are_related(first, repeat)) return;
+    for (const Page* page : pages_in(repeat)) {
+      if (concerns(first, *page)) date_back(watch_, home_, *page, repeat, first.at);
+    }
+  }
+
   // Only the last answer that had an effect can be undone.
   void replay(const Decision& idle) {
     auto answer = unpack<Answer>(idle.detail);
@@ -113,7 +132,7 @@ class CrossedAnswers {
             return !one.is_idle && concerns(one, *page) && are_related(one, idle);
           });
       if (last == decisions_.rend() || last->at > idle.at || !has_missed(idle, *last) ||
-          !undoes_answer(answer, unpack<Answer>(last->detail)))
+          !undoes_answer(idle, unpack<Answer>(last->detail)))
         continue;
       if (idle.parts.empty() && last->parts.empty()) answer_again(*page, answer);
       for (const std::string& alert : last->parts.empty() ? idle.parts : last->parts) {

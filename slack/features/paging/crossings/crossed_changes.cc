@@ -9,6 +9,7 @@
 #include "slack/domain/oncall/maintenance.h"
 #include "slack/domain/oncall/overrides.h"
 #include "slack/domain/oncall/setup.h"
+#include "slack/domain/oncall/swaps.h"
 #include "slack/domain/status/public_incident.h"
 #include "slack/runtime/feature/packed.h"
 
@@ -35,6 +36,23 @@ std::string crossed_shifts_text(const Addressee& to, const std::string& name,
     if (turns.size() == kCrossedShiftsNamedMax) break;
   }
   return "On call for " + to.bold(name) + " is " + listed_some(turns, shifts.size()) + '.';
+}
+
+// For the authors who have asked for a swap, or withdrawn one.
+std::string open_swaps_text(const Swaps& swaps, const Decisions& crossed) {
+  std::set<std::string> askers;
+  for (const Decision& one : crossed) {
+    const auto shift = unpack<ShiftDecision>(one.detail);
+    if (shift.person.empty() && shift.replaces == one.by) askers.insert(one.by);
+  }
+  std::string text;
+  for (const std::string& person : askers) {
+    const bool asks = std::ranges::any_of(
+        swaps.all(), [&](const Swap& swap) { return swap.is_open() && swap.person == person; });
+    text += crdt::concat(" ", mention(person), asks ? " has an" : " has no",
+                         " open request for a swap.");
+  }
+  return text;
 }
 
 std::string published_state_text(const status_page::PublicIncident& shown, crdt::WallTime now) {
@@ -70,9 +88,10 @@ std::vector<Crossing> crossed_shifts(FeatureContext& context, const std::string&
     if (!schedule || end <= start) continue;
     const auto shifts = shifts_between(*schedule, setup.peer().utc_offset, start,
                                        std::min<crdt::WallTime>(end, start + kLookAhead));
+    const std::string swaps = open_swaps_text(Swaps(context, setup, present, *schedule), crossed);
     crossings.push_back(
         {std::move(crossed),
-         [=](const Addressee& to) { return crossed_shifts_text(to, present, shifts); },
+         [=](const Addressee& to) { return crossed_shifts_text(to, present, shifts) + swaps; },
          "/on-call?schedule=" + present, std::move(people)});
   }
   return crossings;

@@ -128,7 +128,16 @@ std::string steer_ticket(FeatureContext& context, const Ticket& ticket, std::str
   };
   const auto reply = is_answer(command) ? alerts::answer_pages_in(request, homes, is_named, command)
                                         : std::nullopt;
-  return reply ? reply->text : "This page has ended, or has been answered.";
+  if (reply) return reply->text;
+  const auto is_unknown = [&](const PageRef& ref) {
+    const auto found = PageStore(context).find(ref);
+    return !found || !found->page;
+  };
+  if (context.cluster().peers > 1 && std::ranges::any_of(ticket.pages, is_unknown)) {
+    return "Nothing was changed, because this Muster peer does not have the page. If it still "
+           "rings, acknowledge it or try again.";
+  }
+  return "This page has ended, or has been answered.";
 }
 
 // Shows the ticket's pages as they are now. `query` begins with its token.

@@ -256,6 +256,7 @@ bool PageStore::acknowledge(const PageRef& ref, const std::string& user) {
     acknowledge_page(draft, page, replaces);
     Decision decision = decision_of({.at = context_.cluster_time(), .by = user}, {&page});
     decision.is_idle = !draft.changed();
+    decision.id = static_cast<std::uint32_t>(context_.unique_id().low);  // Peers share `cause`.
     write_answer_decision(draft.edit(), decision);
     mark_as_visit(context_, draft);
   });

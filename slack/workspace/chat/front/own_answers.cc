@@ -93,6 +93,7 @@ std::optional<Outcome> answer_own_pages(Session& session, const Command& command
     if (page_in_place_of(command) || (is_declared && !is_unexplained)) return std::nullopt;
     if (would_guess || may_lack_pages(session.context()))
       return point_to_page_link(session, command, has_other_pages);
+    note_idle_answer(request, session.services().shared.pages->homes(), is_meant, command);
   }
   Outcome outcome = reply_with(reply ? reply->text : std::string(alerts::kNoOwnPage));
   outcome.verb = verb_of(command);

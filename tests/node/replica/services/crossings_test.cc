@@ -93,6 +93,17 @@ TEST_P(CrossedAnswer, ARepeatExtendsNoMute) {
   EXPECT_EQ(team.listed("Disk").at("silence"), before);
 }
 
+TEST_P(CrossedAnswer, AnAckOnBothSidesCountsFromTheFirst) {
+  cut_third_peer(team);
+  answer("ack", 0);
+  const json first = team.listed("Disk").at("silence");
+  team.wait(10s);
+  answer("ack", 2);
+  heal_and_settle(team);
+  for (const std::size_t peer : {0, 2}) EXPECT_EQ(team.listed("Disk", peer).at("silence"), first);
+  EXPECT_THAT(crossings_told(team, "U1"), IsEmpty());
+}
+
 TEST_P(CrossedAnswer, NobodyIsToldWithoutAFault) {
   for (const char* text : {"unack", "ack", "snooze 5m", "escalate"}) {
     answer(text, 0);
@@ -130,6 +141,27 @@ TEST(Crossings, WhoeverAnswersAnAlertThatTheOtherSideClosedIsToldWithoutSlack) {
   EXPECT_THAT(team.notices,
               Contains(testing::Property(&Request::text, AllOf(HasSubstr("closed the alert"),
                                                                HasSubstr("Disk has ended")))));
+}
+
+TEST(Crossings, SnoozeOffInADirectMessageEndsAnUnseenSnoozeButNoAcknowledgement) {
+  for (const bool snoozes : {true, false}) {
+    Shop team;
+    team.trigger("Disk");
+    cut_third_peer(team);
+    team.ir(snoozes ? "snooze 1h" : "ack", "U1", 0, "DU1");
+    team.wait(100ms);
+    team.ir("snooze off", "U1", 2, "DU1");
+    heal_and_settle(team);
+    EXPECT_EQ(team.listed("Disk")["attention"], snoozes ? "escalating" : "acknowledged");
+  }
+}
+
+TEST(Crossings, APeerWithoutThePageSaysThatItHasNotEscalatedIt) {
+  Shop team;
+  team.split_off(2);
+  team.trigger("Disk");
+  EXPECT_THAT(team.open("POST", team.last("ntfy").link() + "&do=escalate", 2).body,
+              HasSubstr("Nothing was changed"));
 }
 
 TEST(Crossings, AllWhomTwoOverridesConcernAreToldWhoIsOnCall) {
