@@ -66,8 +66,10 @@ TEST(PageMessage, AndBusyBoardsTogetherStayWithinSlacksLimitForUpdates) {
     return team.slack.calls("chat.update") - before;
   };
   work_for_half_a_minute();  // It uses up the bursts.
-  const auto first = work_for_half_a_minute();
-  EXPECT_LE(first + work_for_half_a_minute(), 50U);
+  const crdt::WallTime start = team.now();
+  auto calls = work_for_half_a_minute();
+  calls += work_for_half_a_minute();
+  EXPECT_LE(static_cast<std::int64_t>(calls), 50 * (team.now() - start) / 1min);
   team.wait(3min);
   for (const std::string& user : users)
     EXPECT_THAT(pages_in_dm(team, user), ElementsAre(ends_with_note("Acknowledged by")));
