@@ -101,6 +101,30 @@ void keep_released_priority(Alert& alert, const AlertEvent& event, const AlertRe
   }
 }
 
+// A peer that is cut off closes no silent alert, but it may be the sole survivor. An earlier answer
+// must not cover a report that comes after `close_after`, so that report closes the alert first.
+crdt::Result<AlertRecord> close_if_overdue(const Intake& intake, AlertRecord record) {
+  FeatureContext& context = intake.recording.context;
+  if (!context.isolation().is_cut_off || intake.recording.dry_run || !record.firing() ||
+      !record.details || record.is_heartbeat())
+    return record;
+  const Routing routing = routing_of(record, intake.config);
+  const crdt::WallTime now = intake.arrival();
+  if (!routing.close_after ||
+      now < std::max(record.reported(), record.pattern().arrived) + *routing.close_after)
+    return record;
+  AlertRecord collected = record;
+  collect(collected, incidents_of(context), intake.config, now);
+  if (!is_heard_of(collected, routing, intake.config.settings)) return record;
+  if (!context.update(record.key, now, [&](crdt::Edit& edit) {
+        write_end(edit, record, std::string(kPagerActor), now);
+      })) {
+    return alerts_not_stored();
+  }
+  note_end(context, record.key);
+  return load_record(context, record.key);
+}
+
 crdt::Result<Receipt> receive_trigger(const Intake& intake, const AlertEvent& event,
                                       AlertRecord record) {
   const Recording& recording = intake.recording;
@@ -255,6 +279,8 @@ crdt::Result<Receipt> receive_under_key(const Intake& intake, const AlertEvent& 
                                         std::string_view key) {
   auto record = load_record(intake.recording.context,
                             key_state_key(intake.recording.actor, intake.token, key));
+  if (record && event.action == EventAction::kTrigger)
+    record = close_if_overdue(intake, *std::move(record));
   if (!record) return record.error();
   if (event.action == EventAction::kTrigger)
     return receive_trigger(intake, event, *std::move(record));

@@ -448,8 +448,8 @@ void AlertPager::tidy_up(const alerts::IncidentFacts& home, const Survey& survey
   const bool is_saved = save_records(home.id, survey, moment);
   const std::chrono::seconds keep = moment.around().config.safeguards.keep_ended;
   auto& since = queue_.at(home.id).has_silent_alert_since;
-  // A peer that is out of reach may be getting the reports.
-  const bool is_informed = !context_.cluster().partitioned();
+  // The other side is probably getting the reports.
+  const bool is_informed = !context_.isolation().is_cut_off;
   if (!is_informed && !survey.silent.empty())
     queue_.wait_until(home.id, context_.now().steady + kReportsReplicateIn);
   if (!is_informed) cut_off_at_ = context_.now().steady;

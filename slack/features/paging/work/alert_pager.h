@@ -116,7 +116,7 @@ class AlertPager {
   HistoryKeeper history_{context_, turns_};
   work::Queue<Home, Memory> queue_;
   std::optional<crdt::Instant> started_at_;
-  crdt::Instant cut_off_at_ = crdt::Instant::min();  // When a peer was last out of reach.
+  crdt::Instant cut_off_at_ = crdt::Instant::min();  // When this peer was last cut off.
   Rechecks rechecks_{context_};
 };
 
