@@ -60,6 +60,7 @@ struct Surroundings {
   std::function<crdt::WallTime(const std::string& incident, const std::string& user,
                                crdt::WallTime since)>
       worked_at{};
+  std::optional<crdt::WallTime> deserted_since{};  // See Isolation.
 };
 
 // How long a doubtful PageNeed waits.

@@ -13,6 +13,9 @@ namespace slack::alerts {
 namespace {
 
 constexpr std::chrono::hours kQuietRepeatAfter{24};
+// A deserted peer waits this many further pauses between two rounds, up to the limit.
+constexpr int kDesertedPauses = 3;
+constexpr std::chrono::seconds kDesertedDelayMax = std::chrono::hours(3);
 
 const Progress* progress_in(const PageEntry* entry) {
   return entry == nullptr ? nullptr : entry->progress();
@@ -390,7 +393,12 @@ std::optional<crdt::WallTime> Escalation::repeat_time(const PageEntry* entry) co
   if (page == nullptr || !page->ran_out_at || !pause ||
       crdt::injected(crdt::Bug::kUnansweredPageIsFinal))
     return std::nullopt;
-  return around_.past(*page->ran_out_at) + *pause;
+  const crdt::WallTime ran_out = around_.past(*page->ran_out_at);
+  // No answer could reach this peer since a round was delivered. A report can also come by mail.
+  const bool is_slowed =
+      around_.deserted_since && !page->reached.empty() &&
+      std::max(*around_.deserted_since, alert_.record.pattern().arrived) <= ran_out;
+  return ran_out + *pause + std::min(*pause * (is_slowed ? kDesertedPauses : 0), kDesertedDelayMax);
 }
 
 bool Escalation::has_fallback() const {

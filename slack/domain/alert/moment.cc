@@ -39,6 +39,10 @@ Moment::Moment(FeatureContext& context, const AlertConfig& config, FutureTimes& 
               [this](const std::string& incident, const std::string& user, crdt::WallTime since) {
                 return worked_at(incident, user, since);
               }} {
+  if (const auto since = context.isolation().deserted_since) {
+    around_.deserted_since =
+        around_.now - std::chrono::floor<crdt::WallClock::duration>(context.now().steady - *since);
+  }
   // No wait that begins with such a time is longer than a snooze.
   future_times.erase(future_times.begin(), future_times.lower_bound(around_.now - kSnoozeMax));
 }
