@@ -1,7 +1,9 @@
 #include "slack/features/alerts/heartbeats/monitor.h"
 
 #include <algorithm>
+#include <utility>
 
+#include "crdt/base/deadline.h"
 #include "crdt/base/duration.h"
 #include "crdt/base/injected_bugs.h"
 #include "slack/domain/alert/attention.h"
@@ -34,7 +36,14 @@ std::optional<crdt::Instant> HeartbeatMonitor::tick() {
     started_ = context_.now().steady;
     for (const std::string& name : heartbeat_names(context_)) changed(name);
   }
-  return queue_.run([this](const std::string& name) { examine(name); });
+  const auto config = [this]() -> const AlertConfig* {
+    const auto loaded = setup_.config();
+    return loaded ? *loaded : nullptr;
+  };
+  for (const std::string& name : cut_off_page_.review(config)) changed(name);
+  auto deadline = queue_.run([this](const std::string& name) { examine(name); });
+  keep_earliest(deadline, cut_off_page_.review_at());
+  return deadline;
 }
 
 // The silence also ends by the monotonic clock, in case the last beat was dated in the future.
@@ -43,6 +52,7 @@ bool HeartbeatMonitor::is_missing(const std::string& name, const HeartbeatState&
   const crdt::Instant now = context_.now().steady;
   Watch& watch = queue_.at(name);
   if (!watch.since || watch.beat != state.beat || watch.declared_at != state.declared_at) {
+    if (watch.since && watch.beat != state.beat) cut_off_page_.beat_arrived();
     watch = {state.beat, state.declared_at, now};
   }
   if (!state.heartbeat) return false;
@@ -103,8 +113,39 @@ AlertEvent HeartbeatMonitor::missing_event(const std::string& name,
             std::to_string(cluster.peers - cluster.reachable) + " of " +
             std::to_string(cluster.peers) + ").";
   }
+  if (cut_off_page_.has(name)) text.insert(0, cut_off_page_.text());
   event.description = text + (event.description.empty() ? "" : " ") + event.description;
   return event;
+}
+
+bool HeartbeatMonitor::shares_page(const std::string& name, const HeartbeatState& state) {
+  const auto config = setup_.config();
+  if (!config) return false;
+  const Labels labels = alert_of(missing_event(name, state), "heartbeat").labels;
+  cut_off_page_.add(
+      name, (*config)->route(labels, state.heartbeat.value().service, context_.cluster_time()));
+  return cut_off_page_.holds_back(name);
+}
+
+// The alert names the heartbeats that it stands for now. A change of its text pages nobody.
+void HeartbeatMonitor::update_description(const std::string& name, const HeartbeatState& state) {
+  const std::string preface = cut_off_page_.has(name) ? cut_off_page_.text() : "";
+  if (std::exchange(queue_.at(name).preface, preface) == preface) return;
+  AlertEvent event = missing_event(name, state);
+  event.action = EventAction::kAmend;
+  if (const auto config = setup_.config()) report(**config, state.heartbeat.value().service, event);
+}
+
+void HeartbeatMonitor::report(const AlertConfig& config, const std::string& service,
+                              const AlertEvent& event) {
+  const auto receipt = receive_event({{context_, config.settings, event_actor("heartbeat")},
+                                      config,
+                                      "",
+                                      service,
+                                      nullptr,
+                                      &setup_.turns()},
+                                     event);
+  if (!receipt) context_.warn("the heartbeat " + event.key + ": " + receipt.error().message);
 }
 
 // Whether an alert is current depends on the beat that it was raised for, and not on a clock. Peers
@@ -114,13 +155,21 @@ void HeartbeatMonitor::examine(const std::string& name) {
   const auto state = load_heartbeat(context_, name);
   if (state && !state->was_declared) return;
   if (!state || state->heartbeat) queue_.wait_until(name, now + kHeartbeatRecheckEvery);
-  const auto alert = load_record(context_, key_state_key(event_actor("heartbeat"), "", name));
+  const auto alert = load_record(context_, heartbeat_record_key(name));
   if (!state || !alert) return;
   const bool missing = is_missing(name, *state);
   const std::string service = state->heartbeat ? state->heartbeat->service : "";
   const bool reported = state->missed.contains(state->beat);
   missing_.erase(name);
   if (missing || (reported && state->heartbeat)) missing_.insert(name);
+  if (!missing || state->has_failed) {
+    cut_off_page_.remove(name);
+  } else if (reported) {
+    cut_off_page_.note_alert(name);
+    if (alert->firing()) update_description(name, *state);
+  } else if (shares_page(name, *state)) {
+    return;
+  }
   const bool raises =
       missing &&
       (!(reported && alert->firing()) ||
@@ -133,19 +182,14 @@ void HeartbeatMonitor::examine(const std::string& name) {
   wrong_since = since;
   const std::size_t ahead =
       std::min(context_.owner_rank(std::string(kBeatKeyPrefix) + name).index, kHeartbeatTurnsMax);
-  if (!queue_.reached(name, since + kHeartbeatTurn * ahead)) return;
+  // Other heartbeats wait for the alert of a cut-off peer, and so do the pages of a returning one.
+  const bool takes_turns = !cut_off_page_.has(name) && !context_.isolation().is_returning;
+  if (takes_turns && !queue_.reached(name, since + kHeartbeatTurn * ahead)) return;
   queue_.wait_until(name, now + kHeartbeatRecheckEvery);
   const auto config = setup_.config();
   if (!config || (raises && !reported && !store_missed(context_, name, state->beat))) return;
-  const auto receipt =
-      receive_event({{context_, (*config)->settings, event_actor("heartbeat")},
-                     **config,
-                     "",
-                     service,
-                     nullptr,
-                     &setup_.turns()},
-                    raises ? missing_event(name, *state) : AlertEvent{EventAction::kResolve, name});
-  if (!receipt) context_.warn("the heartbeat " + name + ": " + receipt.error().message);
+  report(**config, service,
+         raises ? missing_event(name, *state) : AlertEvent{EventAction::kResolve, name});
 }
 
 }  // namespace slack::alerts

@@ -8,6 +8,7 @@
 #include <string>
 
 #include "slack/features/alerts/front/intake_setup.h"
+#include "slack/features/alerts/heartbeats/cut_off_page.h"
 #include "slack/features/alerts/heartbeats/heartbeat.h"
 #include "slack/runtime/work/queue.h"
 
@@ -33,9 +34,13 @@ class HeartbeatMonitor {
     crdt::WallTime declared_at;
     std::optional<crdt::Instant> since{};
     std::optional<crdt::Instant> wrong_since{};  // Since when the alert has been out of date.
+    std::string preface{};  // The CutOffPage::text() that this peer has given the alert.
   };
 
   void examine(const std::string& name);
+  [[nodiscard]] bool shares_page(const std::string& name, const HeartbeatState& state);
+  void update_description(const std::string& name, const HeartbeatState& state);
+  void report(const AlertConfig& config, const std::string& service, const AlertEvent& event);
   [[nodiscard]] bool is_missing(const std::string& name, const HeartbeatState& state);
   [[nodiscard]] bool is_due_again(const AlertEvent& event, const std::string& service,
                                   const AlertRecord& alert);
@@ -47,6 +52,7 @@ class HeartbeatMonitor {
   work::Queue<std::string, Watch> queue_;
   std::optional<crdt::Instant> started_;
   std::set<std::string> missing_;
+  CutOffPage cut_off_page_{context_};
 };
 
 }  // namespace slack::alerts

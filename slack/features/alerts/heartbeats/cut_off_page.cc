@@ -1,0 +1,100 @@
+#include "slack/features/alerts/heartbeats/cut_off_page.h"
+
+#include <algorithm>
+#include <tuple>
+#include <utility>
+
+#include "slack/domain/incident/render/phrases.h"
+#include "slack/features/alerts/store/events.h"
+
+namespace slack::alerts {
+namespace {
+
+constexpr std::chrono::seconds kCutOffReviewEvery{1};
+constexpr std::size_t kWaitingBeatsNamedMax = 20;
+
+}  // namespace
+
+std::string heartbeat_record_key(const std::string& name) {
+  return key_state_key(event_actor("heartbeat"), "", name);
+}
+
+void CutOffPage::add(const std::string& name, Routing routing) {
+  const Isolation isolation = context_.isolation();
+  if (routing.silence || !(isolation.is_returning || (isolation.is_cut_off && !gets_beats_)))
+    return remove(name);
+  // Heartbeats that are missed together are compared in the first review.
+  if (members_.empty()) review_at_ = context_.now().steady + kCutOffReviewEvery;
+  members_[name].routing = std::move(routing);
+}
+
+bool CutOffPage::holds_back(const std::string& name) const {
+  const auto found = members_.find(name);
+  return found != members_.end() && found->second.waits;
+}
+
+std::string CutOffPage::text() const {
+  std::vector<std::string> names;
+  std::size_t waiting = 0;
+  for (const auto& [name, member] : members_) {
+    if (!member.waits) continue;
+    ++waiting;
+    if (!member.routing.is_private && names.size() < kWaitingBeatsNamedMax) names.push_back(name);
+  }
+  std::string text =
+      "Heartbeats may be reaching the other peers. This one page stands for all that this peer "
+      "misses while it is cut off. ";
+  if (waiting == 0) return text;
+  return text + "Also missing: " +
+         (names.empty() ? count_of(waiting, "private heartbeat") : listed_some(names, waiting)) +
+         ". ";
+}
+
+bool CutOffPage::stands_for_others(const std::string& name, Member& member, const Moment& moment) {
+  auto record = load_record(context_, heartbeat_record_key(name));
+  if (!record || !record->details || !record->firing()) return member.has_told;
+  moment.collect(*record);
+  const AlertConfig& config = moment.around().config;
+  member.routing = routing_of(*record, config);
+  member.has_told |= is_heard_of(*record, member.routing, config.settings);
+  const Assessment now = moment.assess_collected(*record, member.routing);
+  if (!now.silence) return member.has_told || now.attention == Attention::kEscalating;
+  const Silence::Reason reason = now.silence->reason;
+  if (member.routing.silence || reason == Silence::Reason::kMaintenance) return false;
+  return member.has_told || reason == Silence::Reason::kDelay;
+}
+
+std::vector<std::string> CutOffPage::review(const std::function<const AlertConfig*()>& config) {
+  const Isolation isolation = context_.isolation();
+  gets_beats_ &= isolation.is_cut_off;
+  std::vector<std::string> due;
+  if (members_.empty() || context_.now().steady < review_at_) return due;
+  review_at_ = context_.now().steady + kCutOffReviewEvery;
+  if (isolation.is_returning) return due;
+  const AlertConfig* loaded = config();
+  if (!isolation.is_cut_off || gets_beats_ || loaded == nullptr) {
+    for (const auto& [name, member] : std::exchange(members_, {})) due.push_back(name);
+    return due;
+  }
+  const Moment moment(context_, *loaded, future_times_);
+  // The loudest comes first, and of equal ones, one that has its alert.
+  const auto order = [&](const Member& one) {
+    return std::tuple(!one.routing.is_urgent, urgency_rank(loaded->settings, one.routing.severity),
+                      one.waits);
+  };
+  Member* first = nullptr;
+  for (auto& [name, member] : members_) {
+    if ((member.waits || stands_for_others(name, member, moment)) &&
+        (first == nullptr || order(member) < order(*first)))
+      first = &member;
+  }
+  const bool releases = first != nullptr && std::exchange(first->waits, false);
+  const std::string now = text();
+  if (std::exchange(reviewed_text_, now) == now && !releases) return due;
+  for (const auto& [name, member] : members_) {
+    if (!member.waits) due.push_back(name);
+  }
+  return due;
+}
+
+}  // namespace slack::alerts

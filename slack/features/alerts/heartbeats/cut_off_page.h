@@ -1,0 +1,62 @@
+// Lets the heartbeats that a cut-off peer misses share one page.
+//
+// The most severe one raises its alert, which names the others. Those wait for as long as that
+// alert *stands for* them: it is at least as severe, and has reached someone or is about to.
+#pragma once
+
+#include <functional>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "slack/domain/alert/moment.h"
+
+namespace slack::alerts {
+
+[[nodiscard]] std::string heartbeat_record_key(const std::string& name);
+
+class CutOffPage {
+ public:
+  explicit CutOffPage(FeatureContext& context) : context_(context) {}
+
+  // For a missing heartbeat that has no alert yet. It is ignored unless this peer is cut off.
+  void add(const std::string& name, Routing routing);
+  // For a heartbeat whose alert has been raised, possibly by another peer of this side.
+  void note_alert(const std::string& name) {
+    if (has(name)) members_.at(name).waits = false;
+  }
+  void remove(const std::string& name) { members_.erase(name); }
+  // Beats reach this side, so each missing heartbeat needs its own page.
+  void beat_arrived() { gets_beats_ = true; }
+
+  [[nodiscard]] bool has(const std::string& name) const { return members_.contains(name); }
+  [[nodiscard]] bool holds_back(const std::string& name) const;
+  // Returns the sentences that begin the description of a member's alert.
+  [[nodiscard]] std::string text() const;
+
+  // Returns the heartbeats to examine again. Call it on every tick. `config` may return nullptr.
+  [[nodiscard]] std::vector<std::string> review(const std::function<const AlertConfig*()>& config);
+  [[nodiscard]] std::optional<crdt::Instant> review_at() const {
+    return members_.empty() ? std::nullopt : std::optional(review_at_);
+  }
+
+ private:
+  struct Member {
+    Routing routing;
+    bool waits = true;
+    bool has_told = false;  // Its alert has reached someone.
+  };
+
+  [[nodiscard]] bool stands_for_others(const std::string& name, Member& member,
+                                       const Moment& moment);
+
+  FeatureContext& context_;
+  std::map<std::string, Member> members_;  // By name.
+  bool gets_beats_ = false;                // Since this peer was cut off.
+  std::string reviewed_text_;
+  crdt::Instant review_at_;
+  FutureTimes future_times_;
+};
+
+}  // namespace slack::alerts
