@@ -18,18 +18,15 @@ constexpr std::chrono::seconds kLinkReturnsWithin{10};
 constexpr std::chrono::minutes kOutageRemembered{2};
 constexpr std::chrono::minutes kDesertedAfter{1};  // Proxies check more often.
 
-// It also counts the members that this peer reaches through others, and this peer.
-gossip::OwnerRank live_members(const gossip::Peer& peer) { return peer.live_rank({}, {}); }
-
+// Unlike Peer::side(), it counts the members whose changes arrive through others.
 bool reaches_at_most_half(const gossip::Peer& peer) {
   const auto [others, linked] = peer.reach();
   if (2 * (1 + linked) > 1 + others || peer.complete()) return false;
-  return linked == 0 || 2 * live_members(peer).count <= 1 + peer.holders(0).size();
+  return linked == 0 || 2 * peer.live_rank({}, {}).count <= 1 + peer.holders(0).size();
 }
 
-bool has_heard_from_live_members(const gossip::Peer& peer) {
-  const gossip::OwnerRank live = live_members(peer);
-  return peer.synchronized() || (live.working && live.count > peer.reach().linked);
+bool has_scanned_its_links(crdt::Instant now, const gossip::Peer& peer) {
+  return peer.side(now, true).reached == peer.side(now, false).reached;
 }
 
 // Liveness probes, metrics and operators' commands can all come from this machine.
@@ -52,7 +49,7 @@ void IsolationWatch::update(crdt::Instant now, const gossip::Peer& peer) {
   if (cut_off_since_ && now >= *cut_off_since_ + kReturnWaitMax)
     returns_until_ = now + kReturnWaitMax;
   cut_off_since_.reset();
-  if (now + kReturnSettlesIn < returns_until_ && has_heard_from_live_members(peer))
+  if (now + kReturnSettlesIn < returns_until_ && has_scanned_its_links(now, peer))
     returns_until_ = now + kReturnSettlesIn;
 }
 

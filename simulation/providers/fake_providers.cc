@@ -230,6 +230,7 @@ slack::HttpResult FakeProviders::serve_pushover(ProviderRequest& request) {
 
 slack::HttpResult FakeProviders::serve(ProviderRequest& request) {
   const slack::HttpCall& call = request.call;
+  if (call.method == "OPTIONS") return {call.mail ? 250 : 405};
   if (call.url.ends_with("/clear")) {
     request.channel = "withdrawal";
     return {200};

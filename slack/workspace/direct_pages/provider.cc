@@ -102,6 +102,13 @@ void send_direct_message(FeatureContext& context, const Notification& notificati
   const std::string cause = (notification.is_notice() ? notification.notice : "page") + '-' +
                             to_string(context.unique_id());
   const CallTarget target = direct_target_of(context, notification);
+  if (!notification.subjects.empty() && context.must_probe(kSlackServer)) {
+    return context.slack().call_soon(
+        {target.installation, kTestAuth}, "{}", [on_result](const ApiOutcome& outcome) {
+          on_result(outcome.transient() ? read_slack_result(outcome)
+                                        : oncall::SendResult{std::string(kAwaitsOtherPeers)});
+        });
+  }
   const auto on_outcome = [installation = target.installation,
                            is_channel = !PersonId(notification.user).is_person(),
                            is_only_workspace = incident::serves_one_workspace(context.settings()),

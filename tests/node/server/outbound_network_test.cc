@@ -37,6 +37,7 @@ struct SmtpScript {
   std::map<std::string, std::string> replies{};  // By verb, in place of the usual ones.
   std::chrono::milliseconds confirms_after{0};   // Outlasts a real socket timeout.
   std::vector<std::string> heard{};
+  bool has_message = true;
 
   void serve(int socket) {
     const auto say = [&](const std::string& line) { tests::write_all(socket, line + "\r\n"); };
@@ -85,6 +86,7 @@ struct SmtpScript {
          {},
          {}});
     call.timeout = timeout;
+    if (!has_message) call.body.clear();
     return perform_call(call, {tunnel ? address : ""});
   }
 };
@@ -110,6 +112,13 @@ TEST(MailClient, TellsARefusedLoginOrSenderFromARefusedRecipient) {
 TEST(MailClient, OutwaitsItsTimeoutOnlyForTheConfirmation) {
   EXPECT_EQ(SmtpScript{.confirms_after = 5500ms}.send(4s).status, 250);
   EXPECT_THAT((SmtpScript{.replies = {{"RCPT", ""}}}.send(1s).error), HasSubstr("Timeout"));
+}
+
+TEST(MailClient, OnlyConnectsWithoutAMessage) {
+  SmtpScript script{.has_message = false};
+  EXPECT_EQ(script.send().status, 250);
+  EXPECT_THAT(script.heard, testing::Not(Contains(HasSubstr("MAIL"))));
+  EXPECT_FALSE((SmtpScript{.replies = {{"RCPT", ""}}}.send(1s).unsent));
 }
 
 TEST(MailClient, TunnelsThroughTheProxy) {

@@ -13,6 +13,24 @@ constexpr std::chrono::seconds kRateLimitBackoff{30};
 
 }  // namespace
 
+void request_delivery(FeatureContext& context, const Notification& notification, HttpCall call,
+                      OnHttpResult on_result) {
+  const std::string server(server_of_url(call.url));
+  if (notification.subjects.empty() || !context.must_probe(server))
+    return request_provider(context, std::move(call), std::move(on_result));
+  HttpCall probe{.url = call.mail ? call.url : server + '/', .method = "OPTIONS"};
+  if (call.mail) probe.mail.emplace().tls = call.mail->tls;
+  request_provider(
+      context, std::move(probe), [on_result = std::move(on_result)](const HttpResult& result) {
+        on_result({.error = result.unsent ? result.error : std::string(kAwaitsOtherPeers)});
+      });
+}
+
+std::string_view cut_off_mark_of(std::string_view title) {
+  if (title.ends_with(kCutOffBeatMark)) return kCutOffBeatMark;
+  return title.ends_with(kCutOffMark) ? kCutOffMark : "";
+}
+
 SendResult read_http_status(const Notification&, const HttpResult& result) {
   const int status = result.status;
   if (status / 100 == 2) return {};
@@ -37,8 +55,11 @@ std::string cut_to_bytes(std::string_view text, std::size_t bytes_max) {
   std::string valid = to_valid_utf8(text);
   if (valid.size() <= bytes_max) return valid;
   std::size_t size = bytes_max - kDots.size();
+  std::string_view mark = cut_off_mark_of(valid);
+  if (2 * mark.size() > size) mark = kCutOffMark.size() < size ? kCutOffMark : "";
+  size -= mark.size();
   while (size > 0 && (static_cast<unsigned char>(valid[size]) & 0xc0) == 0x80) --size;
-  return valid.erase(size).append(kDots);
+  return valid.erase(size).append(kDots).append(mark);
 }
 
 HttpCall form_call(std::string url,

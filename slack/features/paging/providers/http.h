@@ -19,6 +19,18 @@ inline void request_provider(FeatureContext& context, HttpCall call, OnHttpResul
   context.request(std::move(call), std::move(on_result));
 }
 
+// The same for a message. While FeatureContext::must_probe(), a page only tries the server.
+void request_delivery(FeatureContext& context, const Notification& notification, HttpCall call,
+                      OnHttpResult on_result);
+
+// One of these ends the title of a page from a peer that is cut off.
+inline constexpr std::string_view kCutOffMark = " (Muster peer cut off)";
+inline constexpr std::string_view kCutOffBeatMark =
+    " (Muster peer cut off; beats may be reaching the other peers)";
+
+// Returns the mark with which the title ends, or "".
+[[nodiscard]] std::string_view cut_off_mark_of(std::string_view title);
+
 // Pushover's limits, which the other providers exceed.
 inline constexpr std::size_t kPushTitleBytesMax = 250;
 inline constexpr std::size_t kPushTextBytesMax = 1'024;
@@ -61,13 +73,14 @@ SendResult read_response(const Notification& notification, const HttpResult& res
 template <auto kWrite, auto kRead = read_http_status>
 void send_request(FeatureContext& context, const Notification& notification,
                   OnSendResult on_result) {
-  request_provider(context, kWrite(outgoing_of(context, notification)),
+  request_delivery(context, notification, kWrite(outgoing_of(context, notification)),
                    [notification, on_result = std::move(on_result)](const HttpResult& result) {
                      on_result(read_response<kRead>(notification, result));
                    });
 }
 
 // Shortens text to at most `bytes_max` bytes of valid UTF-8, ending with "..." if it was longer.
+// It keeps the mark of a peer that is cut off.
 [[nodiscard]] std::string cut_to_bytes(std::string_view text, std::size_t bytes_max);
 
 // Encodes a form. Fields without a value are left out.

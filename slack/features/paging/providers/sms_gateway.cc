@@ -194,7 +194,7 @@ HttpCall gateway_request(const Outgoing& outgoing) {
 void send_by_gateway(FeatureContext& context, const Notification& notification,
                      OnSendResult on_result) {
   const Outgoing outgoing = outgoing_of(context, notification);
-  request_provider(context, gateway_request(outgoing),
+  request_delivery(context, notification, gateway_request(outgoing),
                    [notification, success = outgoing.settings.at("success"),
                     on_result = std::move(on_result)](const HttpResult& response) {
                      SendResult result = read_response<read_http_status>(notification, response);

@@ -108,9 +108,12 @@ bool takes_callbacks(const Outgoing& outgoing) {
 std::string text_body(const Notification& notification, bool callbacks) {
   std::string body = "Muster: " + cut_to_bytes(notification.title, kTextTitleBytesMax);
   if (notification.is_only_sign_in()) return body + '\n' + notification.link(kSignInPath);
-  if (callbacks) body += "\nReply ACK " + notification.code + " to acknowledge.";
   const std::string link = notification.action_url(kTextLinkCharsMax);
-  return link.size() > kTextLinkCharsMax ? body : body + '\n' + link;
+  const bool has_link = link.size() <= kTextLinkCharsMax;
+  // A reply goes to the peers that the proxy prefers.
+  if (callbacks && (!has_link || cut_off_mark_of(notification.title).empty()))
+    body += "\nReply ACK " + notification.code + " to acknowledge.";
+  return has_link ? body + '\n' + link : body;
 }
 
 // Voicemail also answers a call, so only a key acknowledges.
@@ -178,8 +181,8 @@ SendResult read_twilio_result(const Notification& notification, const HttpResult
 template <auto kWrite>
 void send_by_twilio(FeatureContext& context, const Notification& notification, bool callbacks,
                     OnSendResult on_result) {
-  request_provider(
-      context, kWrite(outgoing_of(context, notification), callbacks),
+  request_delivery(
+      context, notification, kWrite(outgoing_of(context, notification), callbacks),
       [&context, notification, callbacks,
        on_result = std::move(on_result)](const HttpResult& response) {
         if (callbacks && twilio_code_in(response) == kCallbackRefusedCode) {

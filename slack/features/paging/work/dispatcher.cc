@@ -111,6 +111,9 @@ work::Attempt Dispatcher::send(const QueuedPage& queued, work::Message::OnAnswer
   if (!found || !can_send(context_, recipient.contact)) {
     return {.kind = Kind::kPostpone, .until = now + work::kRepairWait};
   }
+  // The answer or the resolution may be about to arrive.
+  if (context_.isolation().is_returning)
+    return {.kind = Kind::kPostpone, .until = now + work::kPollEvery};
   OnCallSetup setup(context_);
   const bool listed = std::ranges::count(setup.contacts(recipient.user), recipient.contact) > 0;
   // The message stays due if the clock has been set back.

@@ -9,10 +9,12 @@
 #include "slack/base/markup/markup.h"
 #include "slack/base/markup/mrkdwn.h"
 #include "slack/base/text/typed_text.h"
+#include "slack/domain/alert/record.h"
 #include "slack/domain/incident/grammar/verbs.h"
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/domain/people/local_time.h"
 #include "slack/domain/people/people.h"
+#include "slack/features/paging/providers/http.h"
 #include "slack/features/paging/work/page_history.h"
 #include "slack/features/paging/work/tickets.h"
 
@@ -122,6 +124,25 @@ std::string attempts_text(const std::vector<PageOutcome>& attempts) {
   return text;
 }
 
+// Texts and calls have only the title. The buttons of a direct message go to the peers that the
+// proxy prefers, so it also gets the link.
+void say_cut_off(FeatureContext& context, Notification& notification) {
+  const auto is_heartbeat = [&](const Notification::Alert& alert) {
+    const auto record = alerts::load_record(context, alerts::record_key(alert.id));
+    return record && record->details && record->is_heartbeat();
+  };
+  const bool is_about_beats =
+      !notification.alerts.empty() && std::ranges::all_of(notification.alerts, is_heartbeat);
+  notification.markup.front() += is_about_beats ? kCutOffBeatMark : kCutOffMark;
+  const bool lacks_link = notification.contact.provider->name == kDirectMessages;
+  std::string line = "The Muster peer " + escape(context.peer_names().front()) +
+                     " is cut off from the others, so this may already be answered or resolved. "
+                     "To stop its pages, use ";
+  line +=
+      lacks_link ? '<' + escape(notification.action_url()) + "|this link>." : "this page's link.";
+  notification.markup.insert(notification.markup.begin() + 1, std::move(line));
+}
+
 // Sets the title and the text from the markup.
 void derive_plain_text(Notification& notification, const NameOf& name_of) {
   notification.title = to_prose(notification.markup.at(0), name_of);
@@ -190,6 +211,8 @@ Notification notification_of(FeatureContext& context, const std::string& id,
           : wording_of(context, content, recipient.user);
   notification.markup = wording.lines;
   notification.markup.insert(notification.markup.begin(), wording.title);
+  if (!pages.empty() && content.endings.empty() && context.isolation().is_cut_off)
+    say_cut_off(context, notification);
   derive_plain_text(notification, name_of);
   return notification;
 }
