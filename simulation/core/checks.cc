@@ -270,6 +270,8 @@ constexpr std::array<CheckInfo, kChecks> kCheckInfos{{
      "a heartbeat that keeps arriving has no alert"},
     {Check::kMissedHeartbeatHasAlert, kLiveness, "missed-heartbeat-has-alert",
      "a heartbeat that stops raises an alert"},
+    {Check::kCutOffPeerSaysSo, kSafety, "cut-off-peer-says-so",
+     "a page says whether its peer is cut off"},
     {Check::kProfileMatchesEmoji, kSafety, "profile-matches-emoji",
      "after healing, every profile matches its last emoji"},
     {Check::kOwnProfileIsRestored, kSafety, "own-profile-is-restored",

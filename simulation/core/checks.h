@@ -159,6 +159,7 @@ enum class Check {
   kPageStopsWithItsAlerts,
   kLiveHeartbeatHasNoAlert,
   kMissedHeartbeatHasAlert,
+  kCutOffPeerSaysSo,
   // Personas
   kProfileMatchesEmoji,
   kOwnProfileIsRestored,

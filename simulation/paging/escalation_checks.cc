@@ -15,6 +15,8 @@ namespace {
 
 // Peers take turns of a second to raise the alert, and the sixth peer's turn is the last.
 constexpr Duration kHeartbeatFiresWithin = 7s;
+// A peer that was cut off for this long waits as long for what it has missed.
+constexpr Duration kSynchronizesWithin = 5s;
 constexpr Duration kHangLasts = 10s;
 constexpr Duration kLongestRun = 2 * kPagingStepWait;  // Of any policy.
 constexpr Duration kLongestRound = kLongestRun + kRepeatAfter;
@@ -126,11 +128,41 @@ class Escalation {
       peer.counts_from = std::max(peer.counts_from, answer->sent);
     follow_commands(index);
     if (in_window || answered || story_.maybe_muted(*moment_) || now() < peer.fires_at ||
-        story_.maybe_snoozed(*moment_, index) || story_.maybe_outside_hours(*moment_)) {
+        story_.maybe_snoozed(*moment_, index) || story_.maybe_outside_hours(*moment_) ||
+        shares_page(index)) {
       peer.owed_since.reset();
     } else if (!peer.owed_since) {
       peer.owed_since = now();
     }
+  }
+
+  // Whether the page about another heartbeat stands for this one, which has had none of its own.
+  [[nodiscard]] bool shares_page(NodeIndex index) const {
+    const PeerMoment& state = moment_->peers[index];
+    if (!story_.is_heartbeat() || state.cut_off_until < now() - kSynchronizesWithin ||
+        last_told({}, peers_[index].fires_at - kHeartbeatFiresWithin))
+      return false;
+    const auto is_other_heartbeat = [&](const auto& named) {
+      return named.first != story_.alert().title &&
+             !ledger_.attempts_of(PagingAction::kBeat, named.first).empty();
+    };
+    return std::ranges::any_of(ledger_.messages, [&](const PageMessage& message) {
+      return message.delivered && message.says_cut_off && message.at >= state.cut_off_from &&
+             message.at <= now() && std::ranges::any_of(message.alerts, is_other_heartbeat);
+    });
+  }
+
+  // Returns the time for which the peer may have waited for synchronization since `since`.
+  [[nodiscard]] Duration wait_after_return(NodeIndex index, Time since) const {
+    for (std::size_t i = ledger_.moment_index(since) + 1; i <= ledger_.moment_index(now()); ++i) {
+      const PeerMoment& state = ledger_.moments[i].peers[index];
+      const bool has_links =
+          state.cut_off_until == ledger_.moments[i - 1].peers[index].cut_off_until;
+      if (has_links && state.cut_off_until >= since - kSynchronizesWithin &&
+          state.cut_off_until >= state.cut_off_from + kSynchronizesWithin)
+        return kSynchronizesWithin;
+    }
+    return {};
   }
 
   // Each command begins the escalation anew, from when it reaches the peer.
@@ -312,7 +344,7 @@ class Escalation {
     if (failure_ || now() <= since + bound(now())) return;
     const auto key = std::tuple(due.contact, due.last, peers_[peer].counts_from);
     if (&ledger_ != &real_ && late_.contains(key)) return;
-    const Time deadline = since + bound(since);
+    const Time deadline = since + bound(since) + wait_after_return(peer, since);
     if (now() <= deadline) return;
     const bool is_new = late_.insert(key).second;
     if (&ledger_ != &real_) return coverage_.excused(due.check);

@@ -18,6 +18,10 @@
 // provider. Steps are due a round later if the escalation may be continuing an earlier one, has
 // been passed on, or if a clock was set. The pauses of a storm add up to 10 s.
 //
+// A proxy checks each peer that is cut off, so that peer owes all of this too, with two exceptions.
+// A heartbeat needs no page of its own once one about another heartbeat has said that the peer is
+// cut off. When its links return, the peer gets 5 s more.
+//
 // Each message that would be late for a peer without faults, with the right time and without those
 // pauses, is counted as excused.
 #pragma once

@@ -55,6 +55,7 @@ struct PageMessage {
   std::string link{};
   bool urgent = true;
   bool is_answer_lost = false;  // Its sender cannot know that it was delivered.
+  bool says_cut_off = false;
 };
 
 // What the provider does with the requests of a peer.
@@ -69,6 +70,10 @@ struct PeerMoment {
   Holdings holdings{};
   bool misreads = false;     // Some reads of its store fail.
   std::vector<bool> side{};  // By peer: whether any path of the network joins it to this one.
+  // The latest period in which it reached at most half of the members, counting itself.
+  Time cut_off_from = Time::min();
+  Time cut_off_until = Time::min();
+  Time alone_since = Time::max();  // It has had other members, and no path to any of them.
 
   [[nodiscard]] bool works(Time now) const { return works_since <= now; }
 };

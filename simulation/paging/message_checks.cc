@@ -140,7 +140,21 @@ class PageMessageChecker {
       check_need(message, named);
     }
     check_quiet(message, named);
+    check_cut_off(message);
     if (message.delivered) check_once(message, named);
+  }
+
+  void check_cut_off(const PageMessage& message) {
+    const PagingMoment& before = moment_before(message);
+    const PagingMoment& after = ledger_.moment_at(message.at + kMomentEvery);
+    const PeerMoment& sender = after.peers[message.sender];
+    const Time since = before.at - kPagingCalmAfter;
+    const bool is_alone = sender.alone_since < since && sender.works(since);
+    if (!is_alone && after.troubled_at >= since) return;
+    coverage_.ran(Check::kCutOffPeerSaysSo);
+    if (message.says_cut_off == is_alone) return;
+    fail(Check::kCutOffPeerSaysSo, message,
+         is_alone ? "it did not say that it is cut off" : "it wrongly said that it is cut off");
   }
 
   // Whether the person may have had a turn for the alert since `from`. With `timely`, the waits of

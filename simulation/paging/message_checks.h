@@ -16,6 +16,8 @@
 //    pages. Without faults or a gap, it goes to the first step.
 // 7. A quiet alert has been within its service's hours since it fired. Without faults, that was
 //    recent.
+// 8. It says that its sender is cut off if that has been alone for 15 s, and does not say so
+//    without a fault in that time.
 //
 // A peer that cannot read all of its store pages when in doubt, so 2 and 3 do not apply to it.
 // Nor do 6 and 7 apply to an alert while any peer may have lacked its service. An alert that a

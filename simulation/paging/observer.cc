@@ -5,6 +5,7 @@
 #include <string>
 #include <utility>
 
+#include "simulation/cluster/proxy_check.h"
 #include "simulation/plan/paging.h"
 #include "slack/base/json/json_reader.h"
 
@@ -17,6 +18,7 @@ constexpr Duration kClockJumpMin = 500ms;     // Far more than the drift between
 constexpr std::size_t kSpreadMoments = 3s / kMomentEvery;
 constexpr Duration kClocksComparedWithin = 15s;
 constexpr Duration kLongestPagingWait = 1min;
+constexpr Duration kLinkIsUsedWithin = 3s;  // After its connection has opened.
 
 }  // namespace
 
@@ -70,6 +72,7 @@ void PagingObserver::receive(NodeIndex sender, const slack::HttpCall& call,
     message.pages.insert(page.at("id").get<std::string>());
     message.homes.insert(slack::string_at(page, "incident") + slack::string_at(page, "service"));
   }
+  message.says_cut_off = slack::string_at(data, "title").find("cut off") != std::string::npos;
   message.urgent = data.at("urgent");
   const std::string link = data.at("acknowledge_url");
   message.link = link.substr(std::min(link.find("/paging/"), link.size()));
@@ -137,6 +140,37 @@ bool PagingObserver::is_connected(const PagingMoment& moment, NodeIndex from, No
          moment.peers[to].holdings.has(peers_[from].marks.front());
 }
 
+void PagingObserver::sample_isolation(NodeIndex index, PagingMoment& moment) {
+  if (ledger_.moments.empty()) return;
+  const Network& network = cluster_.network();
+  std::size_t members = 1;
+  std::size_t reached = 1;
+  bool has_link = false;
+  for (NodeIndex other = 0; other < peers_.size(); ++other) {
+    if (other == index || peers_[other].role == MachineRole::kEmpty) continue;
+    ++members;
+    if (!moment.peers[other].running || cluster_.machine(other).process().paused() ||
+        network.blocked(index, other) || network.blocked(other, index))
+      continue;
+    const bool is_linked = network.linked(index, other);
+    has_link |= is_linked;
+    if (is_linked || plan_.options.sparse()) ++reached;
+  }
+  const PeerMoment& before = ledger_.moments.back().peers[index];
+  PeerMoment& state = moment.peers[index];
+  state.cut_off_from = before.cut_off_from;
+  state.cut_off_until = before.cut_off_until;
+  if (members == 1 || (has_link && 2 * reached > members)) return;
+  if (before.cut_off_until < moment.at) state.cut_off_from = moment.at;
+  state.cut_off_until = moment.at + kLinkIsUsedWithin;
+  // With a roster, the peer may not have heard of the others.
+  if (plan_.options.members == 0 && std::ranges::count(state.side, true) == 1)
+    state.alone_since = std::min(before.alone_since, moment.at);
+  const Duration lasted = moment.at - state.cut_off_from;
+  if (lasted > 0us && lasted % kProxyChecksEvery == 0us)
+    check_as_proxy(cluster_.machine(index).process());
+}
+
 void PagingObserver::sample() {
   if (stopped_) return;
   const Time now = scheduler_.now();
@@ -158,6 +192,7 @@ void PagingObserver::sample() {
   for (NodeIndex peer = 0; peer < peers_.size(); ++peer) sample_peer(peer, moment);
   for (NodeIndex peer = 0; peer < peers_.size(); ++peer) {
     if (moment.peers[peer].running) moment.peers[peer].holdings = arrivals_.holdings(peer);
+    sample_isolation(peer, moment);
   }
   for (NodeIndex from = 0; from < peers_.size(); ++from) {
     for (NodeIndex to = 0; to < peers_.size(); ++to) {

@@ -44,6 +44,7 @@ class PagingObserver {
   [[nodiscard]] bool is_connected(const PagingMoment& moment, NodeIndex from, NodeIndex to) const;
   void receive(NodeIndex sender, const slack::HttpCall& call, const slack::OnHttpResult& on_result);
   void sample();
+  void sample_isolation(NodeIndex index, PagingMoment& moment);
   void sample_peer(NodeIndex index, PagingMoment& moment);
 
   const Plan& plan_;

@@ -7,6 +7,7 @@
 #include "node/demo/interpreter/peer_admin.h"
 #include "node/os/time_zone.h"
 #include "simulation/cluster/join_client.h"
+#include "simulation/cluster/proxy_check.h"
 #include "simulation/disk/journaled_disk.h"
 #include "simulation/operators/roster_requests.h"
 #include "slack/domain/oncall/provider_settings.h"
@@ -90,7 +91,12 @@ void VirtualBackend::run_until(const std::function<bool()>& is_done, Duration ti
 }
 
 bool VirtualBackend::pause(std::chrono::milliseconds time) {
-  run_until([] { return false; }, time);
+  Duration left = time;
+  for (; left > kProxyChecksEvery; left -= kProxyChecksEvery) {
+    for (Machine& one : cluster_.machines()) check_as_proxy(one.process());
+    run_until([] { return false; }, kProxyChecksEvery);
+  }
+  run_until([] { return false; }, left);
   return true;
 }
 

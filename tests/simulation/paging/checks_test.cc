@@ -77,6 +77,33 @@ TEST(PagingChecks, CountAnOutageAsAnExcuseOnlyWhileItLasts) {
   }
 }
 
+TEST(PagingChecks, GiveAPeerMoreTimeOnlyWhenItsLinksReturn) {
+  const auto missing = [](Time returns, Time paged) {
+    PagingStory story(17s);
+    for (PagingMoment& moment : story.ledger.moments) {
+      moment.peers[0].cut_off_from = 0s;
+      moment.peers[0].cut_off_until = std::min(moment.at, returns);
+    }
+    return story.page(paged, "U1").missing();
+  };
+  EXPECT_EQ(missing(6s, 13s), std::nullopt);
+  EXPECT_EQ(missing(6s, 15s), Check::kDuePageIsSent);
+  EXPECT_EQ(missing(1min, 13s), Check::kDuePageIsSent);
+}
+
+TEST(PagingChecks, DemandThatOnlyACutOffPeerSaysSo) {
+  for (const bool is_alone : {false, true}) {
+    for (const bool says_so : {false, true}) {
+      PagingStory story(22s);
+      for (PagingMoment& moment : story.ledger.moments)
+        moment.peers[0].alone_since = is_alone ? Time{} : Time::max();
+      story.page(20s, "U4").ledger.messages.back().says_cut_off = says_so;
+      EXPECT_EQ(story.needless(),
+                is_alone == says_so ? std::nullopt : std::optional(Check::kCutOffPeerSaysSo));
+    }
+  }
+}
+
 TEST(PagingChecks, RefuseTheWrongPersonAndTheWrongTime) {
   for (const char* person : {"U2", "U4", "U6", "U9"}) {
     EXPECT_EQ(PagingStory(9s).page(6s, person).needless(), Check::kOnlyRightPersonIsPaged);

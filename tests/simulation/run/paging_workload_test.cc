@@ -155,6 +155,20 @@ options nodes=3 pages=1 length_us=45000000
   EXPECT_GT(report.coverage.count(Check::kLiveHeartbeatHasNoAlert).ran, 0U);
 }
 
+TEST(PagingRun, ACutOffPeerPagesForOneHeartbeatAndRepeatsInFull) {
+  std::string plan =
+      "options nodes=3 pages=1 length_us=200000000\n"
+      "0:12.000000 fault partition for=3:00.000000 nodes=c\n";
+  for (Time at = 5s; at < 200s; at += kBeatEvery) {
+    for (const char* name : {"h1", "h2"})
+      plan += crdt::concat(to_text(at), " paging beat name=", name, " to=a\n");
+  }
+  const Report report = run_paging_plan(plan);
+  EXPECT_GT(report.coverage.count(Check::kCutOffPeerSaysSo).ran, 0U);
+  EXPECT_EQ(std::ranges::count(paged_for(report, "h1", 190s), '9'), 4);  // The fallback.
+  EXPECT_EQ(paged_for(report, "h2", 200s), "");
+}
+
 // Messages still wait for the provider when the window begins.
 TEST(PagingRun, DoesNotRetryAMessageDuringAWindowAndCountsTheOutage) {
   const Report report = run_paging_plan(R"plan(

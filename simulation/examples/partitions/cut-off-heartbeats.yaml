@@ -1,0 +1,3 @@
+heartbeats:
+  backup: {every: 1m, service: checkout}
+  export: {every: 2m, service: checkout}
