@@ -9,6 +9,7 @@
 #include "slack/domain/status/public_incident.h"
 #include "slack/features/paging/crossings/crossed_answers.h"
 #include "slack/features/paging/crossings/crossed_changes.h"
+#include "slack/features/paging/crossings/discovery.h"
 #include "slack/runtime/feature/packed.h"
 
 namespace slack::paging {
@@ -45,7 +46,7 @@ std::optional<crdt::Instant> CrossingNotices::tick() {
 void CrossingNotices::examine(const std::string& key) {
   if (watch_.config() == nullptr)
     return queue_.wait_until(key, context_.now().steady + work::kRepairWait);
-  for (const Crossing& crossing : settle(key)) tell(crossing);
+  for (const Crossing& crossing : settle(key)) tell(key, crossing);
 }
 
 std::vector<Crossing> CrossingNotices::settle(const std::string& key) {
@@ -59,7 +60,7 @@ std::vector<Crossing> CrossingNotices::settle(const std::string& key) {
                                              : crossed_publications(context_, name, *all);
 }
 
-void CrossingNotices::tell(const Crossing& crossing) {
+void CrossingNotices::tell(const std::string& key, const Crossing& crossing) {
   const Decisions& all = crossing.decisions;
   std::set<std::string> people = crossing.concerned;
   for (const Decision& one : all) people.insert(one.by);
@@ -70,12 +71,13 @@ void CrossingNotices::tell(const Crossing& crossing) {
     for (const Decision& one : std::span(all).last(std::min(all.size(), kCrossedDecisionsNamedMax)))
       text += crdt::concat("\n• ", to.time(one.at), ": ", capitalized(alerts::party_text(one.by)),
                            " ", one.text, ".");
-    to.tell(
-        {.kind = "crossing",
-         .occasion = {all.back().at, crdt::request_id_of({"crossing", pack(all.back().id), user})},
-         .title = "Two changes have crossed",
-         .text = crdt::concat(text, "\nNow: ", crossing.outcome(to)),
-         .console_path = crossing.console_path});
+    to.tell({.kind = "crossing",
+             .occasion = as_discovered(
+                 context_, key,
+                 {all.back().at, crdt::request_id_of({"crossing", pack(all.back().id), user})}),
+             .title = "Two changes have crossed",
+             .text = crdt::concat(text, "\nNow: ", crossing.outcome(to)),
+             .console_path = crossing.console_path});
   }
 }
 

@@ -28,7 +28,7 @@ class CrossingNotices {
  private:
   void examine(const std::string& key);
   [[nodiscard]] std::vector<Crossing> settle(const std::string& key);
-  void tell(const Crossing& crossing);
+  void tell(const std::string& key, const Crossing& crossing);
 
   FeatureContext& context_;
   AlertWatch& watch_;

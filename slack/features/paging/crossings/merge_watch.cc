@@ -8,6 +8,7 @@
 #include "slack/domain/incident/model/audience.h"
 #include "slack/domain/incident/render/merge_report.h"
 #include "slack/domain/incident/render/phrases.h"
+#include "slack/features/paging/crossings/discovery.h"
 #include "slack/features/paging/work/notices.h"
 
 namespace slack::paging {
@@ -67,6 +68,7 @@ void MergeWatch::report(const ChannelId& id) {
   for (auto& [user, notice] : notices) {
     const Addressee to(context_, outboxes_, user);
     if (to.is_in_slack()) continue;  // That notice has buttons, and comes from the chat feature.
+    notice.occasion = as_discovered(context_, id.incident_key(), notice.occasion);
     notice.kind = "merge";
     notice.title = crdt::concat("Your change to ", title.empty() ? "an incident" : in_quotes(title),
                                 " needs a decision");

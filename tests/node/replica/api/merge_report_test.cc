@@ -144,7 +144,7 @@ TEST_F(MergeReport, ACrowdGetsOneMessageThatSlackAccepts) {
   EXPECT_THAT(choose("Leave it")["merge_report"], IsEmpty());
 }
 
-TEST(MergeReportWithoutSlack, ReachesAQuietContactOnce) {
+TEST(MergeReportWithoutSlack, ReachesAQuietContactOnceEvenAfterDays) {
   paging::Shop team{R"({"people": {"lou": {"name": "Lou", "contacts": [{"ntfy": "lou"}]}},
     "policies": {"lou": {"steps": [{"notify": [{"person": "lou"}]}]}},
     "services": {"shop": {"policy": "lou"}}})"};
@@ -155,13 +155,18 @@ TEST(MergeReportWithoutSlack, ReachesAQuietContactOnce) {
   team.split_off(2);
   team.write("POST", path + "/commands", {{"text", "resolve"}});
   team.write("POST", path + "/commands", {{"text", "note it is worse"}}, lou);
+  team.stop_until(team.now() + 72h, 2);
   team.cluster.heal();
+  team.stop_until(team.now() + 1h);
+  team.wait(60s);
+  team.stop_until(team.now() + 48h);
+  team.write("POST", path + "/commands", {{"text", "note all is quiet"}});
   team.wait(60s);
   ASSERT_EQ(team.notices.size(), 1);
   EXPECT_THAT(team.notices[0].text(), AllOf(HasSubstr("resolved the"), HasSubstr("Lou noted")));
-  const json item = team.read(path, lou)["merge_report"].at(0);
+  const json item = team.read(path)["merge_report"].at(0);
   const json result = team.write("POST", path + "/merge-report",
-                                 {{"id", item["id"]}, {"choice", "Reopen it"}}, lou);
+                                 {{"id", item["id"]}, {"choice", "Reopen it"}});
   EXPECT_EQ(result["incident"]["phase"], "investigating");
 }
 
