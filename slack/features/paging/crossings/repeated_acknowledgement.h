@@ -6,8 +6,8 @@
 
 namespace slack::paging {
 
-// Gives `repeat` the time of the `first`, in the page and in the records of its alerts. Does nothing
-// if the first has timed out, or another answer has followed it. It may be repeated on any peer.
+// Gives `repeat` the time of the `first`, in the page and in the records of its alerts. Does
+// nothing if the first has timed out, or another answer has followed it. Any peer may repeat it.
 void date_back(AlertWatch& watch, const Home& home, const Page& page, const Decision& repeat,
                crdt::WallTime first);
 
