@@ -64,6 +64,7 @@ Situation situation_of(FeatureContext& context, ChannelId id, const Settings& se
       .safeguards = [&context] { return oncall::OnCallSetup(context).safeguards(); }};
   if (cluster.peers == 1) return situation;
   situation.has_later_incident = [&context, id] { return is_superseded(context, id); };
+  if (context.read_only()) return situation;
   situation.store = [&context, id = std::move(id)](crdt::Edit& edit) {
     context.commit({{{Home(id).pages_key(), edit.finish()}}, {}});
   };

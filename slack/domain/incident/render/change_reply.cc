@@ -168,8 +168,8 @@ void write_question(ReplyBuilder& out, Question question, const crdt::RequestId&
 
 void write_result(ReplyBuilder& out, Draft& draft) {
   const Activity& activity = draft.activity();
-  if (draft.situation().partitioned && draft.counts() && !draft.changed() &&
-      !draft.restatements().empty())
+  if (draft.situation().partitioned && draft.situation().store && draft.counts() &&
+      !draft.changed() && !draft.restatements().empty())
     out.footer("If this has been changed on another peer, your command will still apply.");
   if (draft.refusal()) return write_question(out, *draft.refusal(), activity.request);
   if (draft.changed()) {
