@@ -56,7 +56,9 @@ std::vector<Difference> differences_between(const Observables& single, const Obs
     if (fact.kind == Observable::Kind::kTime &&
         (wanted.empty() || found.empty() || concern.people.empty()))
       continue;
-    if (fact.kind == Observable::Kind::kPaged && wanted.empty()) continue;
+    if (fact.kind == Observable::Kind::kPaged &&
+        (wanted.empty() || value_of(single, fact.owner) != kRinging))
+      continue;
     if (const auto shown = healed.find(key); shown != healed.end())
       fact.names.insert(fact.names.end(), shown->second.names.begin(), shown->second.names.end());
     // People must then hear of the removal, or of the further incident, and not of each detail.

@@ -9,6 +9,8 @@
 
 namespace simulation {
 
+inline constexpr const char* kRinging = "paging";  // The value of an unanswered alert or page.
+
 // One thing that users can look up, such as the status of a task.
 struct Observable {
   enum class Kind {

@@ -3,9 +3,11 @@
 #include <algorithm>
 #include <sstream>
 
+#include "crdt/base/duration.h"
 #include "node/cli/common/blocks_text.h"
 #include "node/demo/interpreter/peer_admin.h"
 #include "slack/base/json/json_reader.h"
+#include "slack/base/text/calendar.h"
 
 namespace simulation {
 namespace {
@@ -128,7 +130,8 @@ void Onlooker::read_tasks(const std::string& path, const nlohmann::json& inciden
     field("removal", slack::true_at(task, "removed") ? "removed" : "");
     for (const nlohmann::json& one : child(task, "assignees"))
       field("assignee " + person(one), person(one));
-    if (into.task_numbers.size() == 1) add(kFirstTaskKey + into.key, {first_text, {"top"}});
+    if (!slack::true_at(task, "removed") && !state_.facts.contains(kFirstTaskKey + into.key))
+      add(kFirstTaskKey + into.key, {first_text, {"top"}});
   }
   for (const nlohmann::json& conflict : child(incident, "conflicts")) {
     const std::string task = known[string_at(conflict, "task")];
@@ -229,7 +232,11 @@ void Onlooker::read_schedules() {
 
 void Onlooker::read_announcements() {
   for (const nlohmann::json& window : child(get("maintenance"), "windows")) {
-    const std::string key = "the end of the maintenance of " + string_at(window, "scope");
+    const auto length = std::chrono::round<std::chrono::minutes>(
+        slack::parse_rfc3339(string_at(window, "end")).value() -
+        slack::parse_rfc3339(string_at(window, "start")).value());
+    const std::string key = concat("the end of the maintenance of ", string_at(window, "scope"),
+                                   " for ", crdt::compact_duration(length));
     if (slack::true_at(window, "active"))
       add(key, {std::max(value_of(state_.facts, key), string_at(window, "end")), {"maintenance"}});
   }

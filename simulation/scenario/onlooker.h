@@ -15,7 +15,6 @@
 
 namespace simulation {
 
-inline constexpr const char* kRinging = "paging";  // The value of an unanswered alert or page.
 inline constexpr const char* kFirstTaskKey = "the first task of ";
 
 struct VisibleIncident {

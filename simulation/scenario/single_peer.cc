@@ -54,6 +54,26 @@ bool has_same_firing(const VisibleState& state, const std::string& key,
          seen->second.severity == firing.severity;
 }
 
+// The command that a page's button or link stands for, or "".
+std::string answer_of_button(const std::string& label) {
+  if (has_phrase(label, "ack") || has_phrase(label, "acknowledge")) return "ack";
+  if (has_phrase(label, "snooze")) return "snooze 30m";
+  if (has_phrase(label, "close")) return "resolve";
+  return has_phrase(label, "escalate") ? "escalate" : "";
+}
+
+// The ids of the alerts whose answer or whose paged people have changed.
+std::set<std::string> changed_alerts(const VisibleState& before, const VisibleState& after) {
+  std::set<std::string> ids;
+  for (const std::string& key : changed_keys(before.facts, after.facts)) {
+    const auto firing =
+        before.firings.find((after.facts.contains(key) ? after : before).facts.at(key).owner);
+    if (firing != before.firings.end() && !firing->second.alert.empty())
+      ids.insert(firing->second.alert);
+  }
+  return ids;
+}
+
 }  // namespace
 
 bool is_refusing_reply(const std::string& reply) {
@@ -172,16 +192,30 @@ void SinglePeer::replay(Step step, const std::string& reply) {
 }
 
 bool SinglePeer::perform_on_same_targets(const Step& step, Effect& own, Effect& single) {
-  const bool sees_all = changed_keys(own.before.facts, single.before.facts).empty();
+  const bool sees_all = cluster_session_.controls().situation().is_connected() &&
+                        changed_keys(own.before.facts, single.before.facts).empty();
   const std::string channel = follow_channel();
   cli::DemoLine line = step.line;
   if (const auto* press = std::get_if<cli::PressLine>(&line)) {
     const bool is_in_same_reply = had_same_reply_ && has_phrase(output_.str(), "[" + press->label);
     // A button of a board or a page can stand for something else there.
-    if (!sees_all && !is_in_same_reply) return false;
+    if (!sees_all && !is_in_same_reply) {
+      const auto ids = changed_alerts(own.before, own.after);
+      const std::string answer = answer_of_button(press->label);
+      return !ids.empty() && !answer.empty() &&
+             std::ranges::all_of(
+                 ids, [&](const std::string& id) { return answer_alert(step, id, answer); });
+    }
   } else if (const std::string text = ir_text_of(line); !text.empty()) {
     // The person's latest change can be another one there.
     if (!sees_all && ir_verb_of(line) == "undo" && peers_used_[step.user].size() > 1) return false;
+    // Without a page of this person, it would start a new one.
+    if (const auto ids = changed_alerts(own.before, own.after);
+        !sees_all && !ids.empty() && own.before.incidents[channel].empty() &&
+        std::holds_alternative<slack::incident::SteerPage>(slack::incident::parse(text).front())) {
+      return std::ranges::all_of(
+          ids, [&](const std::string& id) { return answer_alert(step, id, text); });
+    }
     const auto same =
         retargeted(text, own.before.incidents[channel], single.before.incidents[channel]);
     if (!same) return false;
@@ -192,11 +226,19 @@ bool SinglePeer::perform_on_same_targets(const Step& step, Effect& own, Effect& 
          perform(cli::PressLine{{step.user}, kConfirmResolution});
 }
 
+bool SinglePeer::answer_alert(const Step& step, const std::string& id, std::string answer) {
+  // This command takes a person's id in place of a mention.
+  const std::size_t name = answer.find('@') + 1;
+  const cli::Cast& cast = session_.controls().cast();
+  if (const auto person = cast.find(answer.substr(name)); person != cast.end())
+    answer.replace(name, answer.npos, person->second);
+  return perform(cli::SlackLine{{step.user}, "/ir", crdt::concat("alert ", id, " ", answer)});
+}
+
 // The single peer may have chosen other pages, for example because it has paged someone else since.
 void SinglePeer::answer_same_alerts(const Step& step, const Effect& own, Effect& single) {
   const auto* link = std::get_if<cli::AnswerLine>(&step.line);
-  const std::string text = link != nullptr ? (link->verb == "snooze" ? "snooze 30m" : link->verb)
-                                           : ir_text_of(step.line);
+  const std::string text = link != nullptr ? answer_of_button(link->verb) : ir_text_of(step.line);
   const slack::incident::Command command = slack::incident::parse(text).front();
   const auto* snooze = std::get_if<slack::incident::Snooze>(&command);
   if (snooze == nullptr && !std::holds_alternative<slack::incident::Acknowledge>(command)) return;
@@ -206,7 +248,7 @@ void SinglePeer::answer_same_alerts(const Step& step, const Effect& own, Effect&
     if (firing.alert.empty() || value_of(own.before.facts, key) != kRinging ||
         value_of(own.after.facts, key) == kRinging || value_of(single.after.facts, key) != kRinging)
       continue;
-    perform(cli::SlackLine{{step.user}, "/ir", crdt::concat("alert ", firing.alert, " ", answer)});
+    answer_alert(step, firing.alert, answer);
     single.after = onlooker_.look_at(1);
   }
 }
@@ -221,7 +263,8 @@ void SinglePeer::keep_other_pages_ringing(const Step& step, const Effect& own,
     return;
   for (const auto& [key, fact] : single.after.facts) {
     if (fact.kind == Observable::Kind::kPaged && !single.before.facts.contains(key) &&
-        single.before.firings.contains(fact.owner) && !own.after.firings.contains(fact.owner))
+        single.before.firings.contains(fact.owner) &&
+        !has_same_firing(own.after, fact.owner, single.before.firings.at(fact.owner)))
       expected_[key] = {.kind = fact.kind};
   }
   for (const auto& [key, firing] : single.before.firings) {

@@ -5,6 +5,7 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
+#include <fstream>
 
 #include "simulation/scenario/command_pairs.h"
 #include "simulation/scenario/retarget.h"
@@ -203,6 +204,33 @@ TEST(CommandPairs, AreFilteredSampledAndCounted) {
   EXPECT_THAT(output_of_pairs(2, {"dance"}), HasSubstr("no pair's name contains \"dance\""));
   EXPECT_THAT(output_of_pairs(2, {"--nodes=4"}), HasSubstr("--nodes does not apply"));
 }
+
+TEST(CommandPairs, NoneOfASampleIsSilentlyDifferent) {
+  EXPECT_THAT(output_of_pairs(0, {"--sample=100"}), HasSubstr(" 0 silently different"));
+}
+
+#ifdef MUSTER_PLANTED
+TEST(CommandPairs, FindEachInjectedBugAndPrintAScenarioThatRepeatsIt) {
+  const std::pair<const char*, const char*> cases[] = {
+      {"unchanged-command-dropped", "tasks, unnoticed: /ir done 2 | /ir reopen 2"},
+      {"merge-keeps-later-value", "one-sided alert, noticed: /ir lead | /ir declare"},
+      {"ended-work-untold", "all, noticed: /ir resolve | /ir sev 3"}};
+  const tests::TemporaryFolder folder;
+  const std::string file = folder.path() / "silent.txt";
+  for (const auto& [bug, pair] : cases) {
+    output_of_pairs(0, {pair});
+    const std::string output = output_of_pairs(1, {pair, "--inject", bug});
+    EXPECT_THAT(output, HasSubstr("1 silently different"));
+    std::ofstream(file) << output.substr(output.find('#'));
+    for (const char* mode : {"--compare", "--explore"}) {
+      tests::Process again(
+          {tests::muster_binary() + "-sim", "--scenario", file, mode, "--inject", bug});
+      EXPECT_EQ(again.finish(), 1);
+      EXPECT_THAT(again.output(), HasSubstr("nobody is told"));
+    }
+  }
+}
+#endif
 
 }  // namespace single_peer_tests
 
