@@ -278,7 +278,7 @@ int run_seeds(const Arguments& arguments, const WorkerRequest& request) {
 }
 
 int list_injected_bugs() {
-  for (const auto bugs : {injected_bugs(), long_run_bugs()}) {
+  for (const auto bugs : {injected_bugs(), long_run_bugs(), partition_bugs()}) {
     for (const InjectedBug& bug : bugs) {
       std::cout << bug.name << " (" << bug.folder << "): " << bug.description;
       if (!bug.needs.empty()) std::cout << " [shows only with " << bug.needs << "]";
