@@ -8,7 +8,7 @@ namespace gossip {
 
 struct Side {
   // A link counts until a request has gone unanswered for this long.
-  static constexpr std::chrono::milliseconds kSilenceMax{1'500};
+  static constexpr std::chrono::seconds kSilenceMax{2};
 
   std::size_t members = 1;     // Includes this node, and no other that is still joining.
   std::size_t reached = 1;     // Includes this node.

@@ -71,7 +71,7 @@ TEST(PreferredSide, LeavesOutLinksThatAreOpenAndSilent) {
   ASSERT_TRUE(cluster.settle());
   cluster.stall(true);
   EXPECT_THAT(checks_of(cluster), Each("ready"));
-  cluster.pass(1600ms);
+  cluster.pass(2100ms);
   EXPECT_EQ(cluster.links(0), 2U);
   EXPECT_THAT(checks_of(cluster), Each("minority"));
 }
