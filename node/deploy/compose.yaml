@@ -53,7 +53,7 @@ x-peer: &peer
       - -c
       - >-
         exec 3<>/dev/tcp/127.0.0.1/8080 &&
-        printf 'GET /readyz HTTP/1.1\r\nHost: muster\r\nConnection: close\r\n\r\n' >&3 &&
+        printf 'GET /readyz?from=local HTTP/1.1\r\nHost: muster\r\nConnection: close\r\n\r\n' >&3 &&
         grep -q '^HTTP/1.1 200' <&3
     interval: 5s
     timeout: 3s

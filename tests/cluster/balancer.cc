@@ -72,8 +72,11 @@ crdt::Result<std::unique_ptr<Balancer>> Balancer::start(const std::vector<std::u
   if (!process) return process.error();
   std::unique_ptr<Balancer> balancer(
       new Balancer((*ports)[0], (*ports)[1], static_cast<int>(peers.size()), std::move(*process)));
-  if (console) balancer->backend_ = "admin";
   bool up = true;
+  // HAProxy takes a server for up until its first check, and meanwhile uses only one peer.
+  balancer->backend_ = "not_preferred";
+  for (int peer = 1; peer <= listening; ++peer) up = up && balancer->wait_until(peer, false);
+  balancer->backend_ = console ? "admin" : "muster";
   for (int peer = 1; peer <= listening; ++peer) up = up && balancer->wait_until(peer, true);
   if (up) return balancer;
   const auto log = node::read_text_file((folder / "haproxy.log").string());

@@ -26,6 +26,22 @@ void substitute_servers(std::string& text, const std::string& shipped_port,
   }
 }
 
+// Replaces each group of three rules that choose a server.
+void substitute_choices(std::string& text, const std::vector<ProxiedPeer>& peers) {
+  const std::string server = "(?:peer-a|muster-0)";
+  const std::regex group("( +http-request .* str\\(" + server + "\\) .*\n).*\n.*\n");
+  for (std::smatch found; std::regex_search(text, found, group);) {
+    std::string rules;
+    for (std::size_t i = 0; i < peers.size(); ++i) {
+      std::string rule = found.str(1);
+      substitute(rule, "(\\ba )?" + server,
+                 std::string(kProxiedPeerPrefix) + std::to_string(i + 1));
+      rules += rule;
+    }
+    text.replace(found[0].first, found[0].second, rules);
+  }
+}
+
 }  // namespace
 
 std::string shipped_proxy_file(const std::string& name) {
@@ -42,6 +58,7 @@ std::string local_haproxy_file(std::string text, const std::vector<ProxiedPeer>&
                                std::uint16_t slack_port, std::uint16_t console_port) {
   using node::cli::loopback_address;
   substitute(text, "bind :80(80)?\n", "bind " + loopback_address(slack_port) + '\n');
+  substitute_choices(text, peers);
   substitute_servers(text, "8080", peers, &ProxiedPeer::slack);
   if (peers.at(0).admin.empty()) {
     text.erase(text.find("frontend console"));

@@ -9,7 +9,7 @@
 namespace tests {
 
 inline constexpr const char* kHaproxyProgram = "/usr/sbin/haproxy";
-// HAProxy's servers are named with this prefix and a number from 1.
+// HAProxy's servers are named with this prefix and a number from 1, as listed peers are.
 inline constexpr std::string_view kProxiedPeerPrefix = "peer-";
 
 struct ProxiedPeer {
@@ -23,8 +23,8 @@ struct ProxiedPeer {
 // shipped file stays in use unnoticed.
 void substitute(std::string& text, const std::string& pattern, const std::string& replacement);
 
-// Changes only addresses, the user and the log. The console's sections are left out if the peers
-// have no admin address.
+// Changes only names, addresses, the user and the log. The console's sections are left out if the
+// peers have no admin address.
 [[nodiscard]] std::string local_haproxy_file(std::string text,
                                              const std::vector<ProxiedPeer>& peers,
                                              std::uint16_t slack_port, std::uint16_t console_port);

@@ -10,12 +10,18 @@ namespace {
 std::string local_caddyfile(std::string text, const std::vector<ProxiedPeer>& peers,
                             std::uint16_t port) {
   ProxiedPeer all;
+  std::string names;
+  int number = 0;
   for (const ProxiedPeer& peer : peers) {
+    names += crdt::concat(kProxiedPeerPrefix, std::to_string(++number), " ", peer.admin, "\n");
     all.slack += ' ' + peer.slack;
     all.admin += ' ' + peer.admin;
   }
+  substitute(text, "reverse_proxy [{]vars.peer[}] [{]",
+             "$&\nheader_down X-Muster-Peer {vars.peer}");
   substitute(text, " 127.0.0.1:8080", all.slack);
   substitute(text, " 127.0.0.1:8081", all.admin);
+  substitute(text, "# a 10.0.0.1:8081\n", names);
   substitute(text, "\nmuster.example.com", "\nhttp://" + node::cli::loopback_address(port));
   substitute(text, "\n[{]\n", "\n{\nadmin off\nauto_https off\ndefault_bind 127.0.0.1\n");
   return text;
@@ -29,11 +35,14 @@ node::HttpAnswer call_once(std::uint16_t port, const node::HttpCall& call) {
 
 }  // namespace
 
-ShippedProxy::ShippedProxy(const std::string& file, const std::vector<ProxiedPeer>& peers) {
+ShippedProxy::ShippedProxy(const std::string& file, const std::vector<ProxiedPeer>& peers,
+                           Timeouts timeouts)
+    : peers_(peers) {
   const bool is_caddy = file == "Caddyfile";
   ports_ = node::cli::free_loopback_ports(is_caddy ? 1 : 2).value();
-  const std::string text =
-      std::regex_replace(shipped_proxy_file(file), std::regex(" ssl crt .*"), "");
+  std::string text = std::regex_replace(shipped_proxy_file(file), std::regex(" ssl crt .*"), "");
+  if (timeouts == Timeouts::kLong)
+    substitute(text, "(_timeout|timeout (server|check)) \\d+m?s", "$1 20s");
   const std::string home = folder_.path();
   const std::string config = folder_.path() / file;
   node::replace_file(config, is_caddy
@@ -58,6 +67,16 @@ node::HttpAnswer ShippedProxy::to_slack(const node::HttpCall& call) const {
 
 node::HttpAnswer ShippedProxy::to_console(const node::HttpCall& call) const {
   return call_once(ports_.back(), call);
+}
+
+int ShippedProxy::peer_of(const node::HttpAnswer& answer) const {
+  const std::string_view named = answer.header("x-muster-peer");
+  int number = 0;
+  for (const ProxiedPeer& peer : peers_) {
+    const std::string name = std::string(kProxiedPeerPrefix) + std::to_string(++number);
+    if (named == name || named == peer.slack || named == peer.admin) return number;
+  }
+  return 0;
 }
 
 std::string ShippedProxy::log() const {

@@ -46,8 +46,8 @@ const lists = (pod, text) => until(`${pod.hostname} lists "${text}"`,
 function compareProxyRules() {
   const own =
     /^(#|$|bind|server|user|group|log \S+ (format|local0)|\S*resolv)|cookie|setup_link/i;
-  const rules = (name) =>
-    readDeployFile(name).split("\n").map((line) => line.trim()).filter((line) => !own.test(line));
+  const rules = (name) => readDeployFile(name).replace(/(\b[a-c] )?peer-[a-c]|muster-\d/g, "PEER")
+    .split("\n").map((line) => line.trim()).filter((line) => !own.test(line));
   assert.deepEqual(rules("compose-haproxy.cfg"), rules("haproxy.cfg"));
 }
 
