@@ -4,6 +4,7 @@
 #include <tuple>
 
 #include "crdt/base/duration.h"
+#include "node/core/balancer_checks.h"
 #include "node/demo/interpreter/peer_admin.h"
 
 namespace node::cli {
@@ -97,18 +98,33 @@ void DemoControls::choose_peer(DemoLine& line) {
   AddressedLine* to = address_in(line);
   if (to == nullptr || to->peer != 0) return;
   const auto* removal = std::get_if<RemovePeerLine>(&line);
-  std::set<std::tuple<bool, bool, bool, int>> ranked;
+  std::set<std::tuple<bool, bool, std::size_t, bool, int>> ranked;
   for (const int peer : now_.running()) {
     if (removal != nullptr && peer == removal->leaver) continue;
-    const auto ready = backend_.send(peer, {.method = "GET", .target = "/readyz"});
+    const auto passes = [&](const char* check) {
+      const auto answer = backend_.send(peer, {.method = "GET", .target = check});
+      return answer && answer->status == 200;
+    };
+    std::size_t failed = 0;
+    while (failed < kBalancerChecks.size() && !passes(kBalancerChecks.at(failed))) ++failed;
     // An operator would not choose a full disk, although no write has failed there yet.
     const bool is_unfit = is_control_line(line) && now_.peer(peer).is_disk_full;
-    ranked.emplace(is_unfit || !ready || ready->status != 200,
+    ranked.emplace(is_unfit || failed == kBalancerChecks.size(),
                    removal != nullptr && !now_.can_link(peer, removal->leaver),
-                   peer <= last_chosen_ && !is_control_line(line), peer);
+                   is_control_line(line) ? 0 : failed,
+                   failed == 0 && peer <= last_chosen_ && !is_control_line(line), peer);
   }
   if (!ranked.empty()) to->peer = std::get<int>(*ranked.begin());
   if (!is_control_line(line)) last_chosen_ = to->peer;
+}
+
+int DemoControls::peer_named_in(const std::string& link) {
+  for (const int peer : now_.running()) {
+    if (!link.ends_with("&peer=" + configured_name_of(peer))) continue;
+    const auto ready = backend_.send(peer, {.method = "GET", .target = "/readyz?for=alerts"});
+    if (ready && ready->status == 200) return peer;
+  }
+  return 0;
 }
 
 crdt::Result<std::string> DemoControls::perform(const DemoLine& line) {

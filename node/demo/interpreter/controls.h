@@ -26,8 +26,11 @@ class DemoControls {
   [[nodiscard]] const Situation& situation() const { return now_; }
   [[nodiscard]] Cast& cast() { return now_.cast; }
 
-  // Names the peer in a line that leaves it open. Ready peers take turns, as behind a balancer.
+  // Names the peer in a line that leaves it open. As behind a balancer, preferred peers take turns.
+  // Without one, the first peer that passes the next best check gets every line.
   void choose_peer(DemoLine& line);
+  // Returns the peer that a page's link names, if that can take the answer, or else 0.
+  [[nodiscard]] int peer_named_in(const std::string& link);
   // Call this for every line. For a control line, returns a sentence that says what happened.
   [[nodiscard]] crdt::Result<std::string> perform(const DemoLine& line);
   // Like the line `finally`, but possible at any time.

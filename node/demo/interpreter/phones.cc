@@ -81,7 +81,7 @@ std::string Phones::draw(const std::string& person) const {
   return person.empty() ? "all phones are silent" : person + "'s phone is silent";
 }
 
-crdt::Result<std::string> Phones::answer(const AnswerLine& line, const std::string& person) {
+crdt::Result<std::string> Phones::await_link(const std::string& person) {
   std::string link;
   const auto has_page = [&] {
     for (const PhoneMessage& message : messages()) {
@@ -92,8 +92,14 @@ crdt::Result<std::string> Phones::answer(const AnswerLine& line, const std::stri
   const auto arrived = backend_.await(has_page, PromptOutput::kExpectWithin);
   if (!arrived) return arrived.error();
   if (!*arrived) return crdt::Error("no page has reached " + person + "'s phone");
-  if (line.verb != "ack") link += "&do=" + line.verb;
-  const auto reply = backend_.send(line.peer, {.method = "POST", .target = link});
+  return link;
+}
+
+crdt::Result<std::string> Phones::answer(const AnswerLine& line, const std::string& person) {
+  auto link = await_link(person);
+  if (!link) return link.error();
+  if (line.verb != "ack") *link += "&do=" + line.verb;
+  const auto reply = backend_.send(line.peer, {.method = "POST", .target = *link});
   if (!reply) return reply.error();
   if (reply->status != 200) return crdt::Error(reply_in_web_page(reply->body));
   return reply_in_web_page(reply->body);

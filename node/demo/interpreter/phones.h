@@ -30,7 +30,9 @@ class Phones {
   // An empty `person` selects everyone.
   [[nodiscard]] std::string draw(const std::string& person) const;
 
-  // Waits for a page, and opens the link of the newest one. Returns what the person then reads.
+  // Waits for a page, and returns the link of the newest one.
+  [[nodiscard]] crdt::Result<std::string> await_link(const std::string& person);
+  // Opens that link. Returns what the person then reads.
   [[nodiscard]] crdt::Result<std::string> answer(const AnswerLine& line, const std::string& person);
 
  private:

@@ -77,6 +77,11 @@ DemoSession::Done DemoSession::perform_one(const Line& line) {
 DemoSession::Done DemoSession::perform_parsed(DemoLine line) {
   const AddressedLine* to = address_in(line);
   const bool is_balanced = to != nullptr && to->peer == 0 && !is_control_line(line);
+  if (auto* answer = std::get_if<AnswerLine>(&line); answer != nullptr && is_balanced) {
+    const auto link = phones_.await_link(answer->user.value_or(chat_.user()));
+    if (!link) return link.error();
+    answer->peer = controls_.peer_named_in(*link);
+  }
   controls_.choose_peer(line);
   if (to != nullptr) last_address_.peer = to->peer;
   if (is_line<SlackLine, PressLine, SayLine, PinLine, SubmitLine, EmojiLine, ConnectLine,
