@@ -209,9 +209,9 @@ bool SinglePeer::perform_on_same_targets(const Step& step, Effect& own, Effect& 
   } else if (const std::string text = ir_text_of(line); !text.empty()) {
     // The person's latest change can be another one there.
     if (!sees_all && ir_verb_of(line) == "undo" && peers_used_[step.user].size() > 1) return false;
-    // Without a page of this person, it would start a new one.
+    // The single peer could choose another page, or start a new one.
     if (const auto ids = changed_alerts(own.before, own.after);
-        !sees_all && !ids.empty() && own.before.incidents[channel].empty() &&
+        !sees_all && !ids.empty() &&
         std::holds_alternative<slack::incident::SteerPage>(slack::incident::parse(text).front())) {
       return std::ranges::all_of(
           ids, [&](const std::string& id) { return answer_alert(step, id, text); });
@@ -269,6 +269,7 @@ void SinglePeer::keep_other_pages_ringing(const Step& step, const Effect& own,
   }
   for (const auto& [key, firing] : single.before.firings) {
     const std::string now = value_of(single.after.facts, key);
+    if (now.empty()) continue;  // A page from a person has ended with its incident.
     // A maintenance window is meant for alerts that nobody has seen yet.
     if (value_of(single.before.facts, key) != kRinging || now == kRinging || now == "maintenance")
       continue;
