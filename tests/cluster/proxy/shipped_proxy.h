@@ -1,6 +1,6 @@
 // Runs one of the proxy files of node/deploy with the real Caddy or HAProxy, over plain HTTP on
-// loopback. Only names, addresses, TLS, the user and the log are changed, and Caddy names the peer in
-// its responses. Setup failures throw.
+// loopback. Only names, addresses, TLS, the user and the log are changed, and Caddy names the
+// peer in its responses. Setup failures throw.
 #pragma once
 
 #include <cstdint>
