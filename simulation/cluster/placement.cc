@@ -11,9 +11,12 @@ std::size_t Placement::members() const {
 }
 
 NodeIndex Placement::route(NodeIndex wanted) const {
-  for (NodeIndex i = 0; i < slots_.size(); ++i) {
-    const NodeIndex node = (wanted + i) % slots_.size();
-    if (role(node) == MachineRole::kServing) return node;
+  for (const bool takes_any : {false, true}) {
+    for (NodeIndex i = 0; i < slots_.size(); ++i) {
+      const NodeIndex node = (wanted + i) % slots_.size();
+      if (role(node) == MachineRole::kServing && (takes_any || preferred_.contains(node)))
+        return node;
+    }
   }
   return wanted;
 }

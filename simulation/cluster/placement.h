@@ -2,7 +2,9 @@
 #pragma once
 
 #include <cstdint>
+#include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "simulation/plan/plan.h"
@@ -31,6 +33,8 @@ class Placement {
   // Returns the first serving node from `wanted` on, wrapping around. Returns `wanted` if no node
   // is serving.
   [[nodiscard]] NodeIndex route(NodeIndex wanted) const;
+  // Limits route() to these nodes, for as long as one of them is serving.
+  void prefer(std::set<NodeIndex> nodes) { preferred_ = std::move(nodes); }
 
   // Returns "a" at first, and "a1", "a2" and so on after moves.
   [[nodiscard]] std::string address_of(NodeIndex node) const;
@@ -46,6 +50,7 @@ class Placement {
   };
 
   std::vector<Slot> slots_;
+  std::set<NodeIndex> preferred_;
 };
 
 }  // namespace simulation

@@ -122,6 +122,8 @@ constexpr std::array<CheckInfo, kChecks> kCheckInfos{{
      "links to a removed peer close within a second"},
     {Check::kRemovedPeerStaysRemoved, kSafety, "removed-peer-stays-removed",
      "a removed peer stays removed"},
+    {Check::kLargerSideIsPreferred, kSafety, "larger-side-is-preferred",
+     "during a partition, only the larger side asks load balancers for traffic"},
     {Check::kRemovedPeerIsNotReady, kLiveness, "removed-peer-is-not-ready",
      "a removed peer reports that it is not ready"},
     {Check::kDrainedPeerIsNotReady, kSafety, "drained-peer-is-not-ready",

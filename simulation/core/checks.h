@@ -75,6 +75,7 @@ enum class Check {
   kRevokedTokenIsRefused,
   kRemovedPeerIsDisconnected,
   kRemovedPeerStaysRemoved,
+  kLargerSideIsPreferred,
   kRemovedPeerIsNotReady,
   kDrainedPeerIsNotReady,
   kJoinedPeerBecomesActive,

@@ -67,6 +67,8 @@ Plan draw_all_features_plan(Options asked, bool exactly) {
   const std::uint64_t turn = asked.seed % kFeatureTurns;
   const bool special = asked.seed / kFeatureTurns % 2 == 0;
   select_workload(asked, turn);
+  // Most runs send requests to all sides, as Socket Mode does, because that causes more conflicts.
+  if (!special && (turn == 0 || turn == 6)) asked.balancer = 1;
   // Pages and webhooks are sent exactly once only without faults.
   if (turn == (special ? 7 : 10)) asked.faults.clear();
   Options drawn = draw_options(asked, exactly);

@@ -114,6 +114,7 @@ void for_each_option(Subject& options, Field field) {
   field("pressed_percent", options.pressed_percent);
   duration("keep_us", options.retention);
   if (!std::is_const_v<Subject> || options.webhooks > 0) field("webhooks", options.webhooks);
+  if (!std::is_const_v<Subject> || options.balancer > 0) field("balancer", options.balancer);
   field("mesh_max", options.mesh_max);
   field("slack_calls", options.slack_calls);
   if (!std::is_const_v<Subject> || options.incidents > 0) field("incidents", options.incidents);
@@ -147,7 +148,7 @@ bool in_range(const Options& options) {
          options.channels > 0 && options.mesh_max > 0 && options.offer_after > 0us &&
          options.offer_rows > 0 && options.scrub_after > 0us && options.anti_entropy_every > 0us &&
          (options.retention == 0us || options.retention >= 3min) && options.slack_calls <= 1 &&
-         options.personas <= kPersonasMax && options.persona_queue > 0 &&
+         options.balancer <= 1 && options.personas <= kPersonasMax && options.persona_queue > 0 &&
          options.models <= kModelNamesMax && options.incidents <= kIncidentsMax &&
          options.alerts <= kAlertGroupsMax && options.pages <= kPagesPerMinuteMax &&
          (options.incidents + options.alerts + options.pages == 0 || options.retention == 0us) &&

@@ -149,6 +149,8 @@ struct Options {
   std::uint64_t alerts = 0;               // Groups of the alert workload.
   std::uint64_t pages = 0;                // Pages per minute in the paging workload.
   std::uint64_t status_updates = 0;       // Requests per minute that change the status page.
+  // 1 if requests go to the preferred side of a partition. With 0 they reach all sides.
+  std::uint64_t balancer = 0;
   StoreKind store = StoreKind::kMemory;
   std::set<FaultKind> faults;
 

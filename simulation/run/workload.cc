@@ -9,6 +9,7 @@
 #include "simulation/run/access_workload.h"
 #include "simulation/run/alert_purge_workload.h"
 #include "simulation/run/alert_workload.h"
+#include "simulation/run/balancer_workload.h"
 #include "simulation/run/leaver_workload.h"
 #include "simulation/run/model_workload.h"
 #include "simulation/run/paging_workload.h"
@@ -132,6 +133,7 @@ Workloads make_workloads(const WorkloadContext& context) {
   all.push_back(std::make_unique<AuditedPersonas>(context));
   all.push_back(std::make_unique<AuditedIncidents>(context));
   all.push_back(std::make_unique<AuditedWebhooks>(context));
+  all.push_back(std::make_unique<BalancerWorkload>(context));
   return all;
 }
 
