@@ -14,6 +14,7 @@
 #include "slack/domain/incident/change/page_changes.h"
 #include "slack/domain/incident/change/task_commands.h"
 #include "slack/domain/incident/change/undo.h"
+#include "slack/domain/incident/grammar/grammar.h"
 #include "slack/domain/incident/render/merge_report.h"
 #include "slack/features/api/corrections.h"
 #include "slack/features/api/inputs.h"
@@ -355,7 +356,11 @@ RouteResponse answer_merge_report(const ApiRequest& call) {
           if (to_string(item.id) != id || offer == item.offers.end()) continue;
           if (const auto* set = std::get_if<SetField>(&offer->press.action))
             return apply_fields(draft, {*set});
-          undo_request(draft, std::get<UndoRequest>(offer->press.action));
+          if (const auto* run = std::get_if<RunText>(&offer->press.action)) {
+            apply_command(draft, parse(run->text).front());
+          } else {
+            undo_request(draft, std::get<UndoRequest>(offer->press.action));
+          }
           return std::nullopt;
         }
         return error_response(409, "the report has no such choice; someone may have answered it");

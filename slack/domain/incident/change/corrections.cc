@@ -8,6 +8,7 @@
 #include "slack/base/text/calendar.h"
 #include "slack/domain/incident/change/lifecycle.h"
 #include "slack/domain/incident/model/incident.h"
+#include "slack/domain/incident/model/note_versions.h"
 #include "slack/domain/incident/model/notes.h"
 
 namespace slack::incident {
@@ -132,8 +133,9 @@ void change_note(Draft& draft, const ChangeNote& change) {
                                                : "This incident has no such note.",
                          {offer_command("Show the notes", "notes")}});
   }
-  if (change.text == note->added.after && !draft.situation().partitioned)
-    return draft.tell("The note already has that text.");
+  if (draft.situation().store)
+    write_note_version(draft.edit(), note->added.subject, change.text.value_or(""));
+  if (change.text == note->added.after) return draft.tell("The note already has that text.");
   Event event = note->added;
   event.type = change.text ? EventType::kNoteEdited : EventType::kNoteRemoved;
   event.before = std::exchange(event.after, change.text.value_or(""));

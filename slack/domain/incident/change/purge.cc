@@ -6,6 +6,7 @@
 #include <string_view>
 
 #include "crdt/types/entity.h"
+#include "slack/domain/incident/model/note_versions.h"
 #include "slack/domain/incident/model/restatements.h"
 #include "slack/domain/incident/model/tasks.h"
 #include "slack/domain/incident/model/work_marks.h"
@@ -28,7 +29,8 @@ std::optional<crdt::WallTime> made_at(const crdt::Document& document, std::strin
 // Calls `visit(path, time)` for each field outside the tasks that holds text or names people.
 template <class Visit>
 void for_each_content_field(const crdt::Document& document, Visit visit) {
-  constexpr std::string_view kPrefixes[] = {"i/", "m/", kRestatementPrefix, kWorkMarkPrefix};
+  constexpr std::string_view kPrefixes[] = {"i/", "m/", kRestatementPrefix, kWorkMarkPrefix,
+                                            kNoteVersionPrefix};
   for (const auto& [name, leaves] : document.groups()) {
     if (std::ranges::count(kPrefixes, std::string_view(name).substr(0, 2)) == 0) continue;
     for (const crdt::Leaf& leaf : leaves) {

@@ -9,6 +9,7 @@
 #include "slack/base/markup/mrkdwn.h"
 #include "slack/domain/incident/change/answer_changes.h"
 #include "slack/domain/incident/change/lifecycle.h"
+#include "slack/domain/incident/model/note_versions.h"
 #include "slack/domain/incident/model/notes.h"
 #include "slack/domain/incident/model/pages.h"
 
@@ -85,6 +86,7 @@ void revert_note(Draft& draft, const History& history, Event event) {
     event.type = added ? EventType::kNoteRemoved : EventType::kNoteAdded;
   }
   std::swap(event.before, event.after);
+  if (draft.situation().store) write_note_version(draft.edit(), event.subject, event.after);
   draft.record(std::move(event));
 }
 

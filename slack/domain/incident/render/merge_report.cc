@@ -5,6 +5,8 @@
 #include "slack/base/markup/markup.h"
 #include "slack/domain/incident/links/series.h"
 #include "slack/domain/incident/model/incident.h"
+#include "slack/domain/incident/model/note_versions.h"
+#include "slack/domain/incident/model/notes.h"
 #include "slack/domain/incident/model/postmortem_parts.h"
 #include "slack/domain/incident/model/work_marks.h"
 #include "slack/domain/incident/render/narrate.h"
@@ -20,6 +22,11 @@ constexpr std::size_t kDeedCharsMax = 300;
 
 std::string party_of(const crdt::Leaf& leaf) {
   return is_alert_source(leaf.origin.author) ? "an alert" : mention(leaf.origin.author);
+}
+
+Offer offer_to_restore(const crdt::Leaf& end) {
+  return {"Restore it",
+          {UndoRequest{end.origin.request, crdt::WallTime(second_of(end.timestamp))}}};
 }
 
 class MergeReporter {
@@ -39,6 +46,7 @@ class MergeReporter {
          find_ended_work(document_, settings_.statuses, is_superseded(context_, id_))) {
       add_ended(subject);
     }
+    for (const DisputedNote& note : find_disputed_notes(document_)) add_note(note);
     for (const Conflict& conflict : find_conflicts(document_)) add_conflict(conflict);
     for (const std::string_view section : sections_in_conflict(document_)) add_section(section);
     std::erase_if(items_, [&](const MergeItem& item) {
@@ -94,15 +102,20 @@ class MergeReporter {
                       std::move(text)});
   }
 
-  std::string unseen_deeds(const std::string& task, const UnseenWork& work) {
+  const History& history() {
     if (!history_) {
       auto loaded = load_history(context_, id_, document_);
       history_ = loaded ? *std::move(loaded) : History();
       tasks_ = read_tasks(document_);
     }
+    return *history_;
+  }
+
+  std::string unseen_deeds(const std::string& task, const UnseenWork& work) {
+    const History& activities = history();
     const Narrator narrator{settings_, task_lookup(tasks_), kDeedCharsMax};
     std::vector<std::string> deeds;
-    for (const Activity& activity : *history_) {
+    for (const Activity& activity : activities) {
       const bool is_between = activity.time > work.seen_until && activity.time <= work.time;
       if (activity.actor != work.user || !(is_between || activity.request == work.request))
         continue;
@@ -141,8 +154,7 @@ class MergeReporter {
     } else if (field.kind == FieldKind::kDeclared) {
       // A withdrawal has also cleared the incident's fields.
       verb = "withdrew";
-      back = {"Restore it",
-              {UndoRequest{end.origin.request, crdt::WallTime(second_of(end.timestamp))}}};
+      back = offer_to_restore(end);
     }
     const bool has_mark = field.kind == FieldKind::kPhase && incident_.mark.closes();
     item.text = crdt::concat(party_of(end), " ", verb, " ", name,
@@ -167,6 +179,33 @@ class MergeReporter {
     }
     item.id =
         crdt::request_id_of({"ended", subject.task, listed({requests.begin(), requests.end()})});
+    items_.push_back(std::move(item));
+  }
+
+  void add_note(const DisputedNote& disputed) {
+    const std::vector<RecordedNote> notes = read_notes(history());
+    const auto note = std::ranges::find(notes, disputed.id,
+                                        [](const RecordedNote& one) { return one.added.subject; });
+    if (note == notes.end()) return;
+    const std::string number = std::to_string(note - notes.begin() + 1);
+    const crdt::Leaf& latest = *disputed.versions.front().leaf;
+    MergeItem item{MergeItem::Kind::kNote,
+                   crdt::request_id_of({latest.path, to_string(latest.origin.request)}),
+                   time_of(latest.timestamp),
+                   crdt::concat("Note ", number, " has several versions:")};
+    for (std::size_t count = 0; const NoteVersion& version : disputed.versions) {
+      const bool holds = version.text == (note->removed ? "" : note->added.after);
+      const std::string position = std::to_string(++count);
+      item.text += crdt::concat(
+          "\n", position, ". ", mention(version.author),
+          version.text.empty() ? " removed it" : " wrote " + in_quotes(version.text, kDeedCharsMax),
+          holds ? " (in effect)" : "");
+      if (!holds) item.people.insert(version.author);
+      if (note->removed && holds) item.offers.push_back(offer_to_restore(*version.leaf));
+      if (!note->removed && !version.text.empty())
+        item.offers.push_back(
+            offer_command("Use version " + position, to_text(ChangeNote{number, version.text})));
+    }
     items_.push_back(std::move(item));
   }
 

@@ -18,14 +18,14 @@ namespace slack::incident {
 inline constexpr std::chrono::days kMergeNewsLast{7};
 
 struct MergeItem {
-  enum class Kind { kMerged, kEnded, kConflict };
+  enum class Kind { kMerged, kEnded, kNote, kConflict };
 
   Kind kind = Kind::kMerged;
   crdt::RequestId id;  // Equal on all peers. It changes when there is more to tell.
   crdt::WallTime time;
   std::string text;                // Markup.
   std::set<std::string> people{};  // Those whose work has lost its effect.
-  std::vector<Offer> offers{};     // Each is a SetField or an UndoRequest.
+  std::vector<Offer> offers{};     // None is a Dismiss.
 };
 
 // Returns the items in the order of their kinds. Writes nothing.

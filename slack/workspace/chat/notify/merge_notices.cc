@@ -39,7 +39,7 @@ void collect_merge_report(Turn& turn, std::vector<Notice>& notices) {
   for (const MergeItem& item :
        merge_report(turn.handle.context, turn.handle.id, turn.document, turn.settings)) {
     if (!incident.direct && !incident.deleted) found.push_back(merge_notice(turn, item, ""));
-    if (item.kind != MergeItem::Kind::kEnded) continue;  // See collect_conflicts().
+    if (item.kind == MergeItem::Kind::kConflict) continue;  // See collect_conflicts().
     for (const std::string& user : item.people) {
       if (PersonId(user).is_slack_user() && turn.document.winner(left_path(user)) == nullptr &&
           !is_shut_out(turn.document, incident, turn.notices, user)) {

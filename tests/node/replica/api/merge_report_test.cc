@@ -133,6 +133,15 @@ TEST_F(MergeReport, ReopeningBesideTheNextDeclarationIsTold) {
   EXPECT_THAT(shown()["merge_report"], IsEmpty());
 }
 
+TEST_F(MergeReport, EitherVersionOfANoteCanBeChosen) {
+  team.ir("note it began at noon");
+  team.run(2s);
+  apart("edit note 1: it began at one", "edit note 1: it began at noon");
+  EXPECT_THAT(team.posts("merge", "DU2"), ElementsAre(HasSubstr("at one” (in effect)")));
+  EXPECT_THAT(choose("Use version 1")["merge_report"], IsEmpty());
+  EXPECT_THAT(team.ir("notes"), HasSubstr("at noon"));
+}
+
 TEST_F(MergeReport, ACrowdGetsOneMessageThatSlackAccepts) {
   team.split_off(2);
   team.ir("resolve");
@@ -165,8 +174,8 @@ TEST(MergeReportWithoutSlack, ReachesAQuietContactOnceEvenAfterDays) {
   ASSERT_EQ(team.notices.size(), 1);
   EXPECT_THAT(team.notices[0].text(), AllOf(HasSubstr("resolved the"), HasSubstr("Lou noted")));
   const json item = team.read(path)["merge_report"].at(0);
-  const json result = team.write("POST", path + "/merge-report",
-                                 {{"id", item["id"]}, {"choice", "Reopen it"}});
+  const json result =
+      team.write("POST", path + "/merge-report", {{"id", item["id"]}, {"choice", "Reopen it"}});
   EXPECT_EQ(result["incident"]["phase"], "investigating");
 }
 
