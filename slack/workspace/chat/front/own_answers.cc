@@ -1,6 +1,7 @@
 #include "slack/workspace/chat/front/own_answers.h"
 
 #include "crdt/types/idempotency.h"
+#include "slack/base/markup/reply_phrases.h"
 #include "slack/domain/incident/change/answer_changes.h"
 #include "slack/domain/incident/change/channel_request.h"
 #include "slack/domain/incident/render/phrases.h"
@@ -50,6 +51,7 @@ Outcome point_to_page_link(Session& session, const Command& command, bool has_ot
     if (std::holds_alternative<Acknowledge>(command))
       out.offer({offer_command("Acknowledge all my pages", "ack all")});
   }
+  out.footer(crdt::concat(phrase::kNothingChanged, "."));
   return {.reply = to_message(out.finish()), .verb = verb_of(command)};
 }
 
@@ -82,7 +84,7 @@ std::optional<Outcome> answer_own_pages(Session& session, const Command& command
     if (!is_own(home, page) || (is_declared && acknowledge == nullptr && !page.escalating()))
       return false;
     if (!would_guess || is_service_of_channel(session, home)) return true;
-    has_other_pages |= page.awaits_answer();
+    has_other_pages |= home != Home(session.situation().id) && page.awaits_answer();
     return false;
   };
   const auto reply =
@@ -90,10 +92,11 @@ std::optional<Outcome> answer_own_pages(Session& session, const Command& command
   if (!reply) {
     const bool is_unexplained = has_other_pages || (would_guess && acknowledge != nullptr &&
                                                     !has_pages(session.document()));
-    if (page_in_place_of(command) || (is_declared && !is_unexplained)) return std::nullopt;
+    if ((page_in_place_of(command) && !has_other_pages) || (is_declared && !is_unexplained))
+      return std::nullopt;
+    note_idle_answer(request, session.services().shared.pages->homes(), is_meant, command);
     if (would_guess || may_lack_pages(session.context()))
       return point_to_page_link(session, command, has_other_pages);
-    note_idle_answer(request, session.services().shared.pages->homes(), is_meant, command);
   }
   Outcome outcome = reply_with(reply ? reply->text : std::string(alerts::kNoOwnPage));
   outcome.verb = verb_of(command);
