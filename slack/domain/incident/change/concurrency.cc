@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "crdt/base/injected_bugs.h"
+#include "crdt/document/path.h"
 #include "slack/domain/incident/change/apply.h"
 #include "slack/domain/incident/change/lifecycle.h"
 #include "slack/domain/incident/model/pages.h"
@@ -61,6 +62,17 @@ void mark_endings(Draft& draft) {
   for (const Restatement& restatement : draft.restatements()) mark(restatement.field);
 }
 
+// `resolved 20m ago` has stored its time under the resolution that its own peer had.
+std::string typed_resolution_time(const Draft& draft, const MissedWrite& missed) {
+  std::string time;
+  crdt::for_each_below(draft.document(), "i/resolved", [&](const auto&, auto leaves, auto) {
+    for (const crdt::Leaf& leaf : leaves) {
+      if (leaf.origin.request.low == missed.request.low) time = leaf.value;
+    }
+  });
+  return time;
+}
+
 // The replaced value stays as a conflict, unless the same person had set it earlier.
 void apply_missed_write(Draft& draft, const MissedWrite& missed) {
   const FieldId& id = missed.field;
@@ -68,6 +80,8 @@ void apply_missed_write(Draft& draft, const MissedWrite& missed) {
     return run_playbook(draft, {id.subject});
   if (draft.value(id) == missed.value) return;
   apply_field(draft, {id, missed.value});
+  if (id.kind == FieldKind::kPhase && draft.changed())
+    keep_resolution_time(draft, typed_resolution_time(draft, missed));
   if (!shows_conflicts(id.kind)) return;
   std::vector<std::string> paths{id.path()};
   if (id.kind == FieldKind::kText) paths.push_back(markup_path(id.task));

@@ -138,9 +138,14 @@ class MergeReporter {
   void describe_end(MergeItem& item, const EndedSubject& subject, const std::string& name) const {
     const FieldId field = stage_field(subject.task, subject.stage);
     if (subject.end == nullptr) {
-      item.text =
-          "This channel has a later incident, which gets its commands. The earlier one is "
-          "open too, because:";
+      const ChannelId next = id_.numbered(id_.number() + 1);
+      const auto declarer = context_.inspect(next.incident_key(), [&](const crdt::Document& one) {
+        return std::string(read_incident(one, next).declared_by);
+      });
+      if (declarer) item.people.insert(*declarer);
+      item.text = crdt::concat(
+          "This channel has a later incident, which ", mention(declarer ? *declarer : ""),
+          " declared, and which gets its commands. The earlier one is open too:");
       item.offers = {offer("Resolve the earlier one", field, kResolved)};
       return;
     }

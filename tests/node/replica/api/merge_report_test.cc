@@ -127,10 +127,19 @@ TEST_F(MergeReport, ReopeningBesideTheNextDeclarationIsTold) {
   team.run(5s);
   apart("reopen", "declare Again");
   EXPECT_THAT(team.posts("merge"), ElementsAre(HasSubstr("has a later incident")));
+  EXPECT_EQ(team.posts("merge", "DU2").size(), 1);
   EXPECT_EQ(choose("Resolve the earlier one")["phase"], "resolved");
   team.ir("previous reopen");
   team.run(30s);
   EXPECT_THAT(shown()["merge_report"], IsEmpty());
+}
+
+TEST_F(MergeReport, ALateResolutionKeepsItsTypedTime) {
+  team.ir("started 1h ago");
+  team.ir("resolve");
+  team.run(5s);
+  apart("reopen", "resolved 20m ago");
+  EXPECT_THAT(team.ir(""), HasSubstr("Resolved after 40 min"));
 }
 
 TEST_F(MergeReport, EitherVersionOfANoteCanBeChosen) {
