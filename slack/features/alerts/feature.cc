@@ -189,8 +189,10 @@ class AlertFeature final : public Feature {
 
   void schedule(const std::string& key, std::uint64_t row) {
     if (!repairs_->items().contains(key)) repairs_->set_row(key, row);
-    repairs_->wait_until(
-        key, context_->now().steady + (context_->owns(key) ? work::kSlicePause : work::kOwnerWait));
+    // An owner that is out of reach does not have the change.
+    const bool is_own = context_->owns(key) || context_->cluster().reachable == 1;
+    repairs_->wait_until(key,
+                         context_->now().steady + (is_own ? work::kSlicePause : work::kOwnerWait));
   }
 
   void repair(const std::string& key) {
