@@ -65,9 +65,8 @@ std::vector<Difference> differences_between(const Observables& single, const Obs
     if (const auto removal = healed.find("the removal of " + fact.owner);
         removal != healed.end() && single.contains(removal->first))
       fact = removal->second;
-    if (const auto later = healed.find(fact.incident);
-        later != healed.end() && !single.contains(later->first))
-      fact = later->second;
+    if (healed.contains(fact.incident) != single.contains(fact.incident))
+      fact = (healed.contains(fact.incident) ? healed : single).at(fact.incident);
     all.push_back({crdt::concat(key, ": the cluster has ", quoted_or_nothing(found),
                                 ", and a single peer has ", quoted_or_nothing(wanted)),
                    std::move(fact), concern});

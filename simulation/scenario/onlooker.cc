@@ -77,7 +77,7 @@ void Onlooker::read_incidents() {
     const std::string channel = channel_key(string_at(child(*incident, "channel"), "id"));
     std::vector<VisibleIncident>& series = state_.incidents[channel];
     const std::string key = with_ordinal("the incident in #" + channel, series.size() + 1);
-    if (!series.empty()) add(key, {"declared", {"later incident"}});
+    if (!series.empty()) add(key, {"declared", {"later incident", "now one incident"}});
     series.push_back({key});
     const std::string path = "incidents/" + string_at(*incident, "id");
     read_fields(*incident, key);

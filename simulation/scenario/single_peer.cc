@@ -311,7 +311,13 @@ Comparison SinglePeer::compare_now() {
   VisibleState healed =
       cluster_onlooker_.look_at(*cluster_session_.controls().situation().members().begin());
   VisibleState single = onlooker_.look_at(1);
-  for (const auto& [key, fact] : expected_) single.facts[key] = fact;
+  for (const auto& [key, fact] : expected_) {
+    single.facts[key] = fact;
+    // The single peer still lists a task whose removal it could not replay.
+    if (fact.value != "removed") continue;
+    for (VisibleState* state : {&single, &healed})
+      state->facts.erase(kFirstTaskKey + fact.incident);
+  }
   // A profile follows from the personas, so it can differ only if they do.
   const bool has_same_personas = std::ranges::none_of(
       changed_keys(single.facts, healed.facts),
