@@ -55,6 +55,8 @@ void Escalator::examine(const Home& id) {
   const Incident incident = read_incident(**document, id.as_incident());
   if (incident.merged_into) return;
   const crdt::WallTime closed_at = incident.phase.time();
+  const crdt::WallTime withdrawn_at =
+      read_field(**document, FieldId{FieldKind::kDeclared}.path()).time();
   const std::vector<Page> pages = read_pages(**document);
   OnCallSetup setup(context_);
   Sightings before = std::exchange(queue_.at(id).sightings, {});
@@ -79,7 +81,11 @@ void Escalator::examine(const Home& id) {
       return !later.has_alerts && later.start.target == page->start.target;
     });
     if (page->stopped && (!page->other_answer || !incident.declared || incident.resolved())) {
-      stop_after_closure(turn, closed_at);
+      // The other side of a partition has gone on with the page, and may bring the incident back.
+      const crdt::WallTime ran_at = page->steps.empty() ? page->start.at : page->steps.back().at;
+      const bool has_run_on =
+          !page->other_answer && ran_at >= (incident.declared ? closed_at : withdrawn_at);
+      stop_after_closure(turn, has_run_on ? ran_at : closed_at);
     } else if (latest) {
       time_out_answer(turn);
     }
