@@ -134,7 +134,7 @@ class CrossedAnswers {
       if (last == decisions_.rend() || last->at > idle.at || !has_missed(idle, *last) ||
           !undoes_answer(idle, unpack<Answer>(last->detail)))
         continue;
-      if (idle.parts.empty() && last->parts.empty()) answer_again(*page, answer);
+      if (idle.parts.empty() && last->parts.empty()) answer_again(*page, answer, *last);
       for (const std::string& alert : last->parts.empty() ? idle.parts : last->parts) {
         if (share_subject(idle, {.parts = {alert}})) answer_alert_again(alert, *page, answer);
       }
@@ -142,7 +142,7 @@ class CrossedAnswers {
     pages_ = watch_.moment().incident(home_.name()).pages;
   }
 
-  void answer_again(const Page& page, const Answer& answer) {
+  void answer_again(const Page& page, const Answer& answer, const Decision& undone) {
     if (page.latest_answer().value_or(Answer()).at >= answer.at) return;
     SettingsCache settings;
     Situation situation = situation_of(context_, home_.as_incident(), settings.get(context_));
@@ -154,7 +154,9 @@ class CrossedAnswers {
       // Without alerts, nothing else stops the page that an `unack` has begun.
       for (const Page& next : pages_) {
         if (answer.kind == Answer::Kind::kAcknowledge && !page.has_alerts && !next.has_alerts &&
-            next.waiting() && next.start.target == page.start.target && next.start.at < answer.at)
+            next.waiting() && next.start.target == page.start.target &&
+            next.start.text == page.start.text && next.start.by == undone.by &&
+            next.start.at < answer.at)
           answer_page(draft, next, answer);
       }
       mark_as_visit(context_, draft);
