@@ -62,6 +62,9 @@ bool is_new_channel_name(const Settings& settings, std::string_view name) {
   constexpr std::size_t kEndingSize = std::string_view("0301-3f2a").size();
   if (!name.starts_with(settings.channel_prefix) || name.size() < kEndingSize) return false;
   const std::string_view ending = name.substr(name.size() - kEndingSize);
+  const std::string_view last = ending.substr(5);
+  const bool is_time_of_day = std::ranges::all_of(last, is_digit) && last < "24" && last[2] < '6';
+  if (is_time_of_day) return false;  // People name channels so.
   // A year, as in "inc-2027-0042", is no month and day.
   return std::ranges::all_of(ending.substr(0, 4), is_digit) && ending.substr(0, 4) <= "1231" &&
          ending[4] == '-' && ending.find_first_not_of("0123456789abcdef", 5) == ending.npos;

@@ -85,6 +85,7 @@ TEST(CutOffAnswers, TheNameOfAChannelShowsAPartitionThatIsNotDetectedYet) {
   };
   EXPECT_THAT(ack_in("inc-disk-0301-3f2a"), HasSubstr("may be cut off"));
   EXPECT_THAT(ack_in("inc-2027-0042"), HasSubstr("This covers Old"));
+  EXPECT_THAT(ack_in("inc-db-0921-1430"), Not(HasSubstr("cut off")));
 }
 
 TEST(CutOffAnswers, SurvivorsStillTakeAnswers) {
