@@ -9,6 +9,7 @@
 #include "slack/domain/incident/model/pages.h"
 #include "slack/domain/incident/model/work_marks.h"
 #include "slack/domain/incident/vocabulary/alert_source.h"
+#include "slack/domain/incident/vocabulary/home.h"
 
 namespace slack::incident {
 namespace {
