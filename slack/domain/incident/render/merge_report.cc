@@ -11,7 +11,6 @@
 #include "slack/domain/incident/model/work_marks.h"
 #include "slack/domain/incident/render/narrate.h"
 #include "slack/domain/incident/render/phrases.h"
-#include "slack/domain/incident/render/task_lines.h"
 #include "slack/domain/incident/vocabulary/alert_source.h"
 
 namespace slack::incident {
@@ -95,8 +94,15 @@ class MergeReporter {
                       : crdt::concat("It also ran in ", channel_mention(note.value()), ". ");
     }
     if (text.empty() || !incident_.declared) return;
-    text.append("It is now one incident: ").append(incident_headline(incident_, settings_));
-    if (!incident_.lead.value().empty()) text.append(", lead ") += mention(incident_.lead.value());
+    std::vector<std::string> facts;
+    for (const auto& [kind, name] : {std::pair(FieldKind::kTitle, "the title "),
+                                     std::pair(FieldKind::kSeverity, "the severity "),
+                                     std::pair(FieldKind::kLead, "the lead ")}) {
+      const std::string_view value = read_field(document_, FieldId{kind}.path()).value();
+      if (!value.empty()) facts.push_back(name + value_phrase({kind}, value, settings_));
+    }
+    text +=
+        crdt::concat("It is now one incident", facts.empty() ? "" : ", with ", listed(facts), ".");
     items_.push_back({MergeItem::Kind::kMerged,
                       crdt::request_id_of({"merged", listed({causes.begin(), causes.end()})}), time,
                       std::move(text)});
