@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "slack/base/markup/markup.h"
+#include "slack/base/markup/mrkdwn.h"
 #include "slack/domain/incident/links/series.h"
 #include "slack/domain/incident/model/incident.h"
 #include "slack/domain/incident/model/note_versions.h"
