@@ -27,6 +27,22 @@ std::optional<std::uint32_t> bare_number(const std::string& text) {
   return ref.number > 0 && ref.suffix == 0 ? std::optional(ref.number) : std::nullopt;
 }
 
+// A writer replaces its own earlier value, unless it applies someone's command after healing. It
+// does that once for each command. See late_writes.h.
+bool are_bounded(const std::vector<crdt::Leaf>& siblings, std::size_t writers,
+                 const CommandLog& log) {
+  if (siblings.size() <= writers) return true;
+  std::set<std::pair<crdt::ReplicaId, crdt::RequestId>> late;
+  for (const crdt::Leaf& leaf : siblings) {
+    const crdt::RequestId& request = leaf.origin.request;
+    const auto is_its_command = [&](const auto& sent) {
+      return sent.first.low == request.low && sent.first != request;
+    };
+    if (std::ranges::any_of(log.signed_at, is_its_command)) late.emplace(leaf.dot.replica, request);
+  }
+  return siblings.size() <= writers + late.size();
+}
+
 }  // namespace
 
 Oracle::Oracle(const Plan& plan, Coverage& coverage, Verdict& verdict,
@@ -267,7 +283,7 @@ void Oracle::check_tasks(Time at, const std::string& key, const std::string& whe
       fail(at, Check::kTaskIsComplete, "task " + std::string(id) + " has no core" + where);
     }
     coverage_.ran(Check::kSiblingsAreBounded);
-    if (leaf->second.size() > document.version.entries().size()) {
+    if (!are_bounded(leaf->second, document.version.entries().size(), log_)) {
       fail(at, Check::kSiblingsAreBounded, std::string(path) + where);
     }
     if (!path.ends_with("/text")) continue;
