@@ -11,8 +11,8 @@ using testing::HasSubstr;
 using testing::IsEmpty;
 using testing::Not;
 
-struct MergeReport : testing::Test {
-  MergeReport() {
+struct ApiMergeReport : testing::Test {
+  ApiMergeReport() {
     team.ir("declare sev2 Split brain");
     team.ir("add restart it");
     team.run(5s);
@@ -42,7 +42,7 @@ struct MergeReport : testing::Test {
   const std::string path = "/incidents/T1/C1";
 };
 
-TEST_F(MergeReport, WithoutAFaultARepeatedCommandLeavesNoTrace) {
+TEST_F(ApiMergeReport, WithoutAFaultARepeatedCommandLeavesNoTrace) {
   team.ir("resolve");
   team.run(5s);
   json before = shown();
@@ -58,7 +58,7 @@ TEST_F(MergeReport, WithoutAFaultARepeatedCommandLeavesNoTrace) {
   EXPECT_THAT(team.posts("merge"), IsEmpty());
 }
 
-TEST_F(MergeReport, WithoutAFaultARepeatedCommandUndoesNothingThatFollows) {
+TEST_F(ApiMergeReport, WithoutAFaultARepeatedCommandUndoesNothingThatFollows) {
   for (const char* text : {"sev 2", "sev 3", "reassign 1 <@U2>", "take 1", "reopen", "resolve"})
     team.ir(text);
   team.run(30s);
@@ -67,7 +67,7 @@ TEST_F(MergeReport, WithoutAFaultARepeatedCommandUndoesNothingThatFollows) {
   EXPECT_THAT(team.posts("merge"), IsEmpty());
 }
 
-TEST_F(MergeReport, ARepeatedValueConflictsWithAnotherPersonsEarlierChange) {
+TEST_F(ApiMergeReport, ARepeatedValueConflictsWithAnotherPersonsEarlierChange) {
   apart("sev 1", "sev 2");
   EXPECT_THAT(team.posts("merge"),
               ElementsAre(HasSubstr("SEV2 by <@U2> (shown) and SEV1 by <@U1>")));
@@ -77,30 +77,30 @@ TEST_F(MergeReport, ARepeatedValueConflictsWithAnotherPersonsEarlierChange) {
   EXPECT_EQ(team.posts("merge").size(), 1);
 }
 
-TEST_F(MergeReport, ARepeatedValueYieldsToALaterChange) {
+TEST_F(ApiMergeReport, ARepeatedValueYieldsToALaterChange) {
   apart("sev 2", "sev 1");
   EXPECT_THAT(team.ir(""), AllOf(HasSubstr("SEV1"), Not(HasSubstr("SEV2"))));
   EXPECT_THAT(team.posts("merge"), IsEmpty());
 }
 
-TEST_F(MergeReport, ReopeningLeavesAnotherOpenStatusAlone) {
+TEST_F(ApiMergeReport, ReopeningLeavesAnotherOpenStatusAlone) {
   apart("1 !red", "reopen 1");
   EXPECT_EQ(shown()["tasks"][0]["status"], "red");
 }
 
-TEST_F(MergeReport, ALateReopeningNeedsPermissionToo) {
+TEST_F(ApiMergeReport, ALateReopeningNeedsPermissionToo) {
   team.configure("settings", R"({"permissions": {"resolve": ["U1"]}})");
   apart("resolve", "reopen");
   EXPECT_EQ(shown()["phase"], "resolved");
 }
 
-TEST_F(MergeReport, ReopeningEndsAFalseAlarm) {
+TEST_F(ApiMergeReport, ReopeningEndsAFalseAlarm) {
   apart("false alarm", "reopen", "U1");
   EXPECT_EQ(shown()["phase"], "investigating");
   EXPECT_THAT(shown().dump(), Not(HasSubstr("false_alarm")));
 }
 
-TEST_F(MergeReport, LeavingAnEndClearsTheReportOnAllPeers) {
+TEST_F(ApiMergeReport, LeavingAnEndClearsTheReportOnAllPeers) {
   apart("resolve", "note it is worse");
   const json reopen = choice("Reopen it");
   EXPECT_EQ(choose("Leave it")["phase"], "resolved");
@@ -109,7 +109,7 @@ TEST_F(MergeReport, LeavingAnEndClearsTheReportOnAllPeers) {
   EXPECT_EQ(team.call("POST", path + "/merge-report", reopen).status, 409);
 }
 
-TEST_F(MergeReport, AWithdrawnIncidentComesBackWithItsFields) {
+TEST_F(ApiMergeReport, AWithdrawnIncidentComesBackWithItsFields) {
   team.ir("undo");
   team.run(2s);
   team.split_off(2);
@@ -122,7 +122,7 @@ TEST_F(MergeReport, AWithdrawnIncidentComesBackWithItsFields) {
   EXPECT_EQ(restored["lead"]["id"], "U2");
 }
 
-TEST_F(MergeReport, ReopeningBesideTheNextDeclarationIsTold) {
+TEST_F(ApiMergeReport, ReopeningBesideTheNextDeclarationIsTold) {
   team.ir("resolve");
   team.run(5s);
   apart("reopen", "declare Again");
@@ -134,7 +134,7 @@ TEST_F(MergeReport, ReopeningBesideTheNextDeclarationIsTold) {
   EXPECT_THAT(shown()["merge_report"], IsEmpty());
 }
 
-TEST_F(MergeReport, ALateResolutionKeepsItsTypedTime) {
+TEST_F(ApiMergeReport, ALateResolutionKeepsItsTypedTime) {
   team.ir("started 1h ago");
   team.ir("resolve");
   team.run(5s);
@@ -142,7 +142,7 @@ TEST_F(MergeReport, ALateResolutionKeepsItsTypedTime) {
   EXPECT_THAT(team.ir(""), HasSubstr("Resolved after 40 min"));
 }
 
-TEST_F(MergeReport, EitherVersionOfANoteCanBeChosen) {
+TEST_F(ApiMergeReport, EitherVersionOfANoteCanBeChosen) {
   team.ir("note it began at noon");
   team.run(2s);
   apart("edit note 1: it began at one", "edit note 1: it began at noon");
@@ -151,7 +151,7 @@ TEST_F(MergeReport, EitherVersionOfANoteCanBeChosen) {
   EXPECT_THAT(team.ir("notes"), HasSubstr("at noon"));
 }
 
-TEST_F(MergeReport, ACrowdGetsOneMessageThatSlackAccepts) {
+TEST_F(ApiMergeReport, ACrowdGetsOneMessageThatSlackAccepts) {
   team.split_off(2);
   team.ir("resolve");
   for (std::size_t i = 0; i <= slack::incident::kWorkMarksMax; ++i)
@@ -162,7 +162,7 @@ TEST_F(MergeReport, ACrowdGetsOneMessageThatSlackAccepts) {
   EXPECT_THAT(choose("Leave it")["merge_report"], IsEmpty());
 }
 
-TEST(MergeReportWithoutSlack, ReachesAQuietContactOnceEvenAfterDays) {
+TEST(ApiMergeNotice, ReachesAQuietContactOnceEvenAfterDays) {
   paging::Shop team{R"({"people": {"lou": {"name": "Lou", "contacts": [{"ntfy": "lou"}]}},
     "policies": {"lou": {"steps": [{"notify": [{"person": "lou"}]}]}},
     "services": {"shop": {"policy": "lou"}}})"};
