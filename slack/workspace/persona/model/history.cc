@@ -29,6 +29,16 @@ bool produces(const ProfileHistory& history, const ProfileWrite& write, const st
          looks_same(copy->fingerprint, write.fingerprint);
 }
 
+// A read can find the user's new value before its event arrives. A peer may then restore that
+// value, which must not make the user's change look like an echo.
+bool was_read_before(const ProfileHistory& history, const Sighting& event,
+                     const ProfileWrite& write) {
+  return !event.from_read() && std::ranges::any_of(history.sightings, [&](const auto& entry) {
+    const Sighting& read = entry.second;
+    return read.time <= write.after && event.time <= read.read_until && read.shows_same(event);
+  });
+}
+
 // Returns the content of the write that changed a half between `state` and `sighting`, if any.
 std::optional<std::string> explain(const ProfileHistory& history, ProfileState& state, Half half,
                                    const Sighting& sighting) {
@@ -37,6 +47,7 @@ std::optional<std::string> explain(const ProfileHistory& history, ProfileState& 
   for (auto entry = history.writes.rbegin(); entry != history.writes.rend(); ++entry) {
     const auto& [key, write] = *entry;
     if (write.half != half || !produces(history, write, value)) continue;
+    if (write.restores && was_read_before(history, sighting, write)) continue;
     // A write explains one change. Users return to their former names, so a restore also expires.
     const bool expired = write.restores && state.time > write.after + kWriteWindow;
     if (sighting.time > write.after && !expired && state.echoed.insert(key).second)

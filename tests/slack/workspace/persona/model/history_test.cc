@@ -64,6 +64,18 @@ TEST(PersonaHistory, AUserCanAdoptAFormerPersonasName) {
   EXPECT_EQ(story.user.history.state().halves[kName].own, "Persona A");
 }
 
+TEST(PersonaHistory, RestoringAChangeThatAReadHasFoundDoesNotHideIt) {
+  NameStory story;
+  story.report(0s);
+  ProfileHistory& history = story.user.history;
+  const crdt::WallTime time = story.profile.time + 10s;
+  history.observe("", {.time = time, .values = {"Own 1"}, .read_until = time + 2s}, true);
+  history.observe("", {.time = time + 300ms, .values = {"Own 0"}}, true);
+  history.record("", {.content = "Own 1", .restores = true, .value = "Own 1"});
+  history.observe("", {.time = time + 800ms, .values = {"Own 1"}}, true);
+  EXPECT_EQ(history.state().halves[kName].own, "Own 1");
+}
+
 TEST(PersonaHistory, AnEventFromJustBeforeAReadIsNoChangeByHand) {
   NameStory story;
   story.profile.emoji = ":a:";
