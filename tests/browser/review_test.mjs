@@ -137,6 +137,7 @@ test("severities are validated, and a concurrent edit is noticed", async () => {
 test("a playbook is added and another is removed", async () => {
   await demo.admin(1, "POST", "/apply", { playbooks: { old: { tasks: ["Look"] } } });
   await operator.role("link", "Playbooks").click();
+  await operator.press("Remove playbook 2");
   await operator.press("Remove playbook 1");
   await operator.press("Add a playbook");
   await operator.fill("Name", "Database");
