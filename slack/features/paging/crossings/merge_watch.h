@@ -5,6 +5,7 @@
 #include <optional>
 
 #include "slack/domain/incident/settings/store.h"
+#include "slack/domain/incident/vocabulary/channel_key.h"
 #include "slack/features/paging/work/outboxes.h"
 #include "slack/runtime/work/queue.h"
 
