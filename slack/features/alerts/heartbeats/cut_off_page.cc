@@ -43,25 +43,68 @@ std::string CutOffPage::text() const {
   }
   std::string text =
       "Heartbeats may be reaching the other peers. This one page stands for all that this peer "
-      "misses while it is cut off. ";
+      "misses now. ";
   if (waiting == 0) return text;
   return text + "Also missing: " +
          (names.empty() ? count_of(waiting, "private heartbeat") : listed_some(names, waiting)) +
          ". ";
 }
 
-bool CutOffPage::stands_for_others(const std::string& name, Member& member, const Moment& moment) {
+bool CutOffPage::Member::stands_for(const std::string& name, const Member& other) const {
+  return standing == Standing::kAll || (standing == Standing::kNamed && named.contains(name)) ||
+         (standing != Standing::kNone &&
+          std::ranges::includes(routing.policies, other.routing.policies));
+}
+
+CutOffPage::Standing CutOffPage::standing_of(const std::string& name, Member& member,
+                                             const Moment& moment) {
+  const auto if_told = [&](Standing then) { return member.has_told ? then : Standing::kNone; };
   auto record = load_record(context_, heartbeat_record_key(name));
-  if (!record || !record->details || !record->firing()) return member.has_told;
+  if (!record || !record->details || !record->firing()) return if_told(Standing::kNamed);
   moment.collect(*record);
   const AlertConfig& config = moment.around().config;
   member.routing = routing_of(*record, config);
   member.has_told |= is_heard_of(*record, member.routing, config.settings);
   const Assessment now = moment.assess_collected(*record, member.routing);
-  if (!now.silence) return member.has_told || now.attention == Attention::kEscalating;
-  const Silence::Reason reason = now.silence->reason;
-  if (member.routing.silence || reason == Silence::Reason::kMaintenance) return false;
-  return member.has_told || reason == Silence::Reason::kDelay;
+  if (now.silence) {
+    const Silence::Reason reason = now.silence->reason;
+    if (member.routing.silence || reason == Silence::Reason::kMaintenance) return Standing::kNone;
+    if (reason == Silence::Reason::kDelay) return Standing::kAll;
+  } else if (now.attention == Attention::kEscalating) {
+    return Standing::kAll;
+  }
+  return if_told(now.attention == Attention::kUnattended ? Standing::kSamePolicy
+                                                         : Standing::kNamed);
+}
+
+bool CutOffPage::release_next(const AlertConfig& config) {
+  const Moment moment(context_, config, future_times_);
+  const auto quietness = [&](const Member& one) {
+    return std::tuple(!one.routing.is_urgent, urgency_rank(config.settings, one.routing.severity));
+  };
+  std::set<std::string> waiting;
+  for (const auto& [name, member] : members_) {
+    if (member.waits) waiting.insert(name);
+  }
+  std::vector<const Member*> raised;
+  for (auto& [name, member] : members_) {
+    if (member.waits) continue;
+    member.standing = standing_of(name, member, moment);
+    if (member.standing == Standing::kAll) member.named = waiting;
+    raised.push_back(&member);
+  }
+  Member* next = nullptr;
+  for (const std::string& name : waiting) {
+    Member& member = members_.at(name);
+    const bool is_covered = std::ranges::any_of(raised, [&](const Member* one) {
+      return quietness(*one) <= quietness(member) && one->stands_for(name, member);
+    });
+    if (!is_covered && (next == nullptr || quietness(member) < quietness(*next))) next = &member;
+  }
+  if (next == nullptr) return false;
+  next->waits = false;
+  next->named = std::move(waiting);
+  return true;
 }
 
 std::vector<std::string> CutOffPage::review(const std::function<const AlertConfig*()>& config) {
@@ -76,19 +119,7 @@ std::vector<std::string> CutOffPage::review(const std::function<const AlertConfi
     for (const auto& [name, member] : std::exchange(members_, {})) due.push_back(name);
     return due;
   }
-  const Moment moment(context_, *loaded, future_times_);
-  // The loudest comes first, and of equal ones, one that has its alert.
-  const auto order = [&](const Member& one) {
-    return std::tuple(!one.routing.is_urgent, urgency_rank(loaded->settings, one.routing.severity),
-                      one.waits);
-  };
-  Member* first = nullptr;
-  for (auto& [name, member] : members_) {
-    if ((member.waits || stands_for_others(name, member, moment)) &&
-        (first == nullptr || order(member) < order(*first)))
-      first = &member;
-  }
-  const bool releases = first != nullptr && std::exchange(first->waits, false);
+  const bool releases = release_next(*loaded);
   const std::string now = text();
   if (std::exchange(reviewed_text_, now) == now && !releases) return due;
   for (const auto& [name, member] : members_) {

@@ -1,12 +1,13 @@
 // Lets the heartbeats that a cut-off peer misses share one page.
 //
-// The most severe one raises its alert, which names the others. Those wait for as long as that
-// alert *stands for* them: it is at least as severe, and has reached someone or is about to.
+// The most severe one raises its alert, which names the others. Those wait for as long as an alert
+// that is at least as severe *stands for* them.
 #pragma once
 
 #include <functional>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -42,14 +43,27 @@ class CutOffPage {
   }
 
  private:
+  // The heartbeats that an alert stands for. Each value includes those before it.
+  enum class Standing {
+    kNone,        // It has reached nobody, and is not about to.
+    kSamePolicy,  // Nobody has answered it.
+    kNamed,       // It has been answered, or is not urgent. Adds those that it had named by then.
+    kAll,         // It is escalating.
+  };
+
   struct Member {
     Routing routing;
     bool waits = true;
     bool has_told = false;  // Its alert has reached someone.
+    Standing standing = Standing::kNone;
+    std::set<std::string> named;
+
+    [[nodiscard]] bool stands_for(const std::string& name, const Member& other) const;
   };
 
-  [[nodiscard]] bool stands_for_others(const std::string& name, Member& member,
-                                       const Moment& moment);
+  [[nodiscard]] Standing standing_of(const std::string& name, Member& member, const Moment& moment);
+  // Ends the wait of the most severe heartbeat that no alert stands for. False if there is none.
+  bool release_next(const AlertConfig& config);
 
   FeatureContext& context_;
   std::map<std::string, Member> members_;  // By name.

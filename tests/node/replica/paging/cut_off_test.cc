@@ -236,6 +236,30 @@ TEST(CutOffHeartbeats, EachPagesOnceBeatsArriveOrAPeerReturns) {
   }
 }
 
+TEST(CutOffHeartbeats, AnAnswerCoversNoLaterOneOfAnotherPolicy) {
+  for (const std::string service : {"db", "shop"}) {
+    json file = json::parse(kCutOffBeats);
+    file["heartbeats"]["dump"].update({{"every", "50s"}, {"service", service}});
+    CutOffShop team(file.dump());
+    team.kill_others();
+    team.wait(40s);
+    team.say("The heartbeat cron is missing", "ack", {.peer = 2});
+    EXPECT_THAT(team.news(), ElementsAre("ntfy ann"));
+    team.wait(25s);
+    EXPECT_EQ(team.news(),
+              service == "db" ? std::vector<std::string>{"ntfy cy"} : std::vector<std::string>{});
+  }
+}
+
+TEST(CutOffHeartbeats, AnUnansweredPagePassesToTheNextPolicy) {
+  json file = json::parse(kCutOffBeats);
+  file["policies"] = json::parse(kShortCutOffRounds)["policies"];
+  CutOffShop team(file.dump());
+  team.kill_others();
+  team.wait(50s);
+  EXPECT_THAT(team.news(), ElementsAre("ntfy ann", "ntfy cy"));
+}
+
 TEST(CutOffHeartbeats, AMoreSevereOnePagesToo) {
   json file = json::parse(kCutOffBeats);
   file["heartbeats"]["dump"]["severity"] = "critical";
