@@ -12,6 +12,7 @@
 #include "slack/domain/incident/model/note_versions.h"
 #include "slack/domain/incident/model/notes.h"
 #include "slack/domain/incident/model/pages.h"
+#include "slack/domain/incident/model/restatements.h"
 
 namespace slack::incident {
 namespace {
@@ -167,6 +168,7 @@ void revert(Draft& draft, const History& history, const Activity& activity) {
       revert_field(draft, *field, *event);
     }
   }
+  withdraw_restatements(draft.edit(), activity.request);
 }
 
 // The user's latest change may be on the other side of the partition.

@@ -101,6 +101,14 @@ void supersede_restatements(crdt::Edit& edit, const FieldId& field) {
   if (field.kind == FieldKind::kAssignee) list_assignee(edit, field);
 }
 
+void withdraw_restatements(crdt::Edit& edit, const crdt::RequestId& request) {
+  for (const auto* group : edit.document().groups_starting_with(kRestatementPrefix)) {
+    for (const crdt::Leaf& leaf : group->second) {
+      if (leaf.origin.request == request) edit.remove(leaf.path);
+    }
+  }
+}
+
 std::vector<MissedWrite> find_missed_writes(const crdt::Document& document,
                                             const StatusSet& statuses) {
   std::vector<MissedWrite> missed;

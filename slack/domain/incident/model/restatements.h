@@ -35,6 +35,9 @@ void write_restatement(crdt::Edit& edit, const Restatement& restatement);
 // Call with each write to a field.
 void supersede_restatements(crdt::Edit& edit, const FieldId& field);
 
+// Call after the writes that undo `request`.
+void withdraw_restatements(crdt::Edit& edit, const crdt::RequestId& request);
+
 // A write that a restatement would have made if its peer had known all earlier commands.
 struct MissedWrite {
   FieldId field;

@@ -67,6 +67,16 @@ TEST_F(ApiMergeReport, WithoutAFaultARepeatedCommandUndoesNothingThatFollows) {
   EXPECT_THAT(team.posts("merge"), IsEmpty());
 }
 
+TEST_F(ApiMergeReport, AnUndoneReassignmentUnassignsNobody) {
+  team.split_off(2);
+  team.ir("take 1", "U2", 2);
+  team.run(2s);
+  team.press(team.ir("reassign 1 <@U3>"), "Undo");
+  heal();
+  EXPECT_EQ(shown()["tasks"][0]["assignees"].size(), 1);
+  EXPECT_THAT(team.ir("list"), AllOf(HasSubstr("<@U2>"), Not(HasSubstr("2 values"))));
+}
+
 TEST_F(ApiMergeReport, ARepeatedValueConflictsWithAnotherPersonsEarlierChange) {
   apart("sev 1", "sev 2");
   EXPECT_THAT(team.posts("merge"),
