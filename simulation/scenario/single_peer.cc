@@ -226,12 +226,7 @@ bool SinglePeer::perform_on_same_targets(const Step& step, Effect& own, Effect& 
          perform(cli::PressLine{{step.user}, kConfirmResolution});
 }
 
-bool SinglePeer::answer_alert(const Step& step, const std::string& id, std::string answer) {
-  // This command takes a person's id in place of a mention.
-  const std::size_t name = answer.find('@') + 1;
-  const cli::Cast& cast = session_.controls().cast();
-  if (const auto person = cast.find(answer.substr(name)); person != cast.end())
-    answer.replace(name, answer.npos, person->second);
+bool SinglePeer::answer_alert(const Step& step, const std::string& id, const std::string& answer) {
   return perform(cli::SlackLine{{step.user}, "/ir", crdt::concat("alert ", id, " ", answer)});
 }
 

@@ -59,7 +59,7 @@ class SinglePeer {
   bool perform(node::cli::DemoLine line);
   void replay(Step step, const std::string& reply);
   [[nodiscard]] bool perform_on_same_targets(const Step& step, Effect& own, Effect& single);
-  bool answer_alert(const Step& step, const std::string& id, std::string answer);
+  bool answer_alert(const Step& step, const std::string& id, const std::string& answer);
   void answer_same_alerts(const Step& step, const Effect& own, Effect& single);
   void keep_other_pages_ringing(const Step& step, const Effect& own, const Effect& single);
   void note_ended_work(const Step& step, const Effect& own, const Effect& single);

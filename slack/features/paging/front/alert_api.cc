@@ -330,7 +330,8 @@ OrDenial<FoundAlerts> find_firing(const OnCallScope& call, std::optional<OwnAler
 }
 
 OrDenial<alerts::AlertReply> command_alert(const OnCallScope& call, std::string_view alert,
-                                           const std::string& text, std::string_view key) {
+                                           const std::string& markup, std::string_view key) {
+  const std::string text = plain_text(markup);
   if (call.watch.config() == nullptr) return repairing_rules();
   if (trim(text).empty() || utf8_length(trim(text)) > kAlertCommandCharsMax)
     return Denial(400, "$.text: expected a string of 1 to " +
@@ -338,7 +339,7 @@ OrDenial<alerts::AlertReply> command_alert(const OnCallScope& call, std::string_
   // Release 0.5.0 derives the id from this text, and a retry can reach a peer that runs it.
   const std::string content = json_text({{"text", text}});
   return AlertLister(call.watch, call.caller)
-      .run_command(call, alert, markup_from_plain(trim(text)),
+      .run_command(call, alert, markup,
                    crdt::request_id_of({call.caller.actor(), key, alert, content}));
 }
 

@@ -23,10 +23,10 @@ struct FoundAlerts {
 [[nodiscard]] OrDenial<FoundAlerts> find_firing(const OnCallScope& call,
                                                 std::optional<OwnAlerts> mine,
                                                 const std::string& service, std::size_t limit);
-// Runs a command in plain text. A repeat with the same `key` changes nothing.
+// Runs a command from Slack. A repeat with the same `key` changes nothing.
 [[nodiscard]] OrDenial<alerts::AlertReply> command_alert(const OnCallScope& call,
                                                          std::string_view alert,
-                                                         const std::string& text,
+                                                         const std::string& markup,
                                                          std::string_view key);
 
 void get_alerts(const OnCallRequest& call, const Respond& respond);

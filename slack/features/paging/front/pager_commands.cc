@@ -102,7 +102,7 @@ struct PagerDesk {
   }
 
   void answer(const PagerCommand& command) {
-    const auto reply = command_alert(call, whole_id(command.name), plain_text(command.text), id);
+    const auto reply = command_alert(call, whole_id(command.name), command.text, id);
     if (!succeeded(reply)) return;
     const std::string text = replied_markup(named_reply(context, *reply));
     out.line(reply->is_refused ? capitalized(text) : text);

@@ -17,7 +17,7 @@ TEST(AnswersInSlack, AlertsAreListedExplainedAndClosed) {
   EXPECT_THAT(team.ir("alerts", "U4"), Not(HasSubstr("Disk")));
   const std::string id = team.listed("Disk <!channel>").at("id");
   EXPECT_THAT(team.ir("alerts note " + id.substr(0, 4) + " Seen"), HasSubstr("Added the note"));
-  EXPECT_THAT(team.ir("alert " + id + " reassign <@U3>"), HasSubstr("Paging"));
+  EXPECT_THAT(team.ir("alert " + id + " reassign <@U3|c.young>"), HasSubstr("Paging"));
   EXPECT_THAT(team.press(team.ir("alerts"), "Acknowledge"), HasSubstr("Acknowledged."));
   EXPECT_THAT(team.press(team.ir("alerts"), "Why"), HasSubstr("<@U1> acknowledged it."));
   EXPECT_THAT(team.press(team.ir("alerts"), "Close"), HasSubstr("Closed."));
