@@ -38,7 +38,8 @@ Match read_maintenance(const Input& input, Tokens rest) {
   if (!has_service && !duration && !rest.empty() && !duration_in(rest)) return std::nullopt;
   return ask_or_add(
       input, {PagerCommand{PagerKind::kMaintenance}},
-      "No pages are held yet. Name a service and a duration, as in `maintenance checkout 1h`.");
+      "That has neither started nor ended maintenance. Name a service and a duration, as in "
+      "`maintenance checkout 1h`, or type `maintenance end checkout`.");
 }
 
 }  // namespace

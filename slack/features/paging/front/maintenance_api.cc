@@ -179,12 +179,13 @@ OrDenial<void> close_window(const OnCallScope& call, std::string_view id) {
   return {};
 }
 
-void close_unseen_windows(const OnCallScope& call, const std::string& service,
+bool close_unseen_windows(const OnCallScope& call, const std::string& service,
                           std::string_view key) {
-  if (!may_change_windows(call) || !call.setup.service(service)) return;
+  if (!may_change_windows(call) || !call.setup.service(service)) return false;
   note_end_of_maintenance(
       call.context, service,
       {crdt::request_id_of({key}), call.caller.actor(), call.context.cluster_time()});
+  return true;
 }
 
 RouteResponse get_maintenance(const OnCallRequest& call) {

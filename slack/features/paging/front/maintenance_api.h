@@ -13,7 +13,8 @@ namespace slack::paging {
                                             std::chrono::minutes duration, std::string_view key);
 [[nodiscard]] OrDenial<void> close_window(const OnCallScope& call, std::string_view id);
 // Has the service's windows that run now on other peers end when they arrive here.
-void close_unseen_windows(const OnCallScope& call, const std::string& service,
+// Returns false if there is no such service, or the caller may not do that.
+bool close_unseen_windows(const OnCallScope& call, const std::string& service,
                           std::string_view key);
 
 [[nodiscard]] RouteResponse get_maintenance(const OnCallRequest& call);

@@ -166,8 +166,12 @@ struct PagerDesk {
                                                   window.services == std::vector{name});
       if (is_meant && succeeded(close_window(call, window.id))) ++ended;
     }
-    close_unseen_windows(call, name, id);
+    const bool is_noted = close_unseen_windows(call, name, id);
     out.line(ended == 0 ? "I ended no window." : "The maintenance has ended.");
+    if (is_noted && context.cluster().partitioned())
+      out.line(
+          "Some peers are out of reach. Maintenance that was started there ends when they are "
+          "back.");
     if (ended == found->size()) return;
     out.line("These windows remain:");
     maintain({});

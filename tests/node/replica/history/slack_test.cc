@@ -26,9 +26,9 @@ TEST(AnswersInSlack, AlertsAreListedExplainedAndClosed) {
 
 TEST(AnswersInSlack, MaintenanceHoldsAServiceUntilItIsEnded) {
   Shop team;
-  for (const char* text :
-       {"maintenance shop", "maintenance shpo 1h", "maintenance 1h", "maintenance shop 1h?"})
-    EXPECT_THAT(team.ir(text), HasSubstr("No pages are held yet")) << text;
+  for (const char* text : {"maintenance shop", "maintenance shpo 1h", "maintenance 1h",
+                           "maintenance shop off", "maintenance shop 1h?"})
+    EXPECT_THAT(team.ir(text), HasSubstr("neither started nor ended")) << text;
   EXPECT_THAT(team.ir("maintenance shop 1h", "U4"), Not(HasSubstr("holds the pages")));
   EXPECT_THAT(team.ir("start maintenance on shop for 1h"),
               HasSubstr("holds the pages of all alerts of shop"));

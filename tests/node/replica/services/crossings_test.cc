@@ -213,6 +213,14 @@ TEST(Crossings, TheEndOfMaintenanceCountsForEarlierWindowsOnly) {
   }
 }
 
+TEST(Crossings, TheEndOfMaintenanceSaysThatItWillCountElsewhere) {
+  Shop team;
+  EXPECT_THAT(team.ir("maintenance end shop"), Not(HasSubstr("started there")));
+  team.split_off(2);
+  EXPECT_THAT(team.ir("maintenance end shop"), HasSubstr("started there"));
+  EXPECT_THAT(team.ir("maintenance end shpo"), Not(HasSubstr("started there")));
+}
+
 TEST(Crossings, APublisherIsToldThatAnotherUpdateHasUndoneTheResolution) {
   Shop team(R"({"status_page": {"title": "Acme", "url": "https://status.test/",
       "publishers": ["U1"], "components": {"web": "Website"}}})");
