@@ -29,6 +29,7 @@ namespace slack {
 class Budget;
 class SlackServices;
 struct AuditEvent;
+struct Finding;
 struct LongKind;
 
 // Returns false to end the scan.
@@ -177,6 +178,8 @@ class FeatureContext {
   // Whether to try the server with a request that rings nobody, in place of a page. That holds if
   // this peer is cut off and cannot connect to it, and for some seconds after it can again.
   [[nodiscard]] virtual bool must_probe(std::string_view /*server*/) const { return false; }
+  // The results of this peer's background health checks, or null until each has run once.
+  [[nodiscard]] virtual const std::vector<Finding>* own_findings() const { return nullptr; }
 };
 
 }  // namespace slack
