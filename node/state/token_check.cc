@@ -4,8 +4,9 @@
 #include <string>
 #include <string_view>
 
+#include "node/state/keyring.h"
+#include "slack/workspace/feature/sealed_values.h"
 #include "slack/workspace/feature/token_store.h"
-#include "slack/workspace/feature/vault.h"
 
 namespace node {
 namespace {
@@ -16,17 +17,18 @@ constexpr std::string_view kEncryptedTokenPath = "token";
 }  // namespace
 
 TokenCounts check_tokens(crdt::ReadView& repository, const gossip::Config& config) {
-  const auto& secret = config.cluster_secret;
-  const slack::Vault vault(secret ? gossip::view_of(secret->bytes) : crdt::BytesView());
+  const slack::Vault vault = vault_of(repository, config);
   TokenCounts counts;
   for (const std::string& key :
        repository.document_keys(slack::kTokenKeyPrefix, {}, kTokensCheckedMax)) {
     const auto document = repository.copy_of(key);
     if (!document) continue;
-    const auto leaves = document->at(kEncryptedTokenPath);
+    auto leaves = slack::sealed_values(*document, kEncryptedTokenPath);
+    std::erase_if(leaves, [](const crdt::Leaf* leaf) { return leaf->value.empty(); });
     if (leaves.empty()) continue;
-    const bool readable = std::ranges::all_of(
-        leaves, [&](const crdt::Leaf& leaf) { return vault.decrypt(key, leaf.value).has_value(); });
+    const bool readable = std::ranges::all_of(leaves, [&](const crdt::Leaf* leaf) {
+      return vault.decrypt(key, leaf->value).has_value();
+    });
     ++(readable ? counts.readable : counts.undecryptable);
   }
   return counts;

@@ -1,4 +1,4 @@
-// Checks whether a cluster secret decrypts the OAuth tokens in a store.
+// Checks whether a peer's cluster secrets decrypt the OAuth tokens in a store.
 #pragma once
 
 #include <cstddef>
@@ -12,7 +12,7 @@ namespace node {
 // Every status request runs the check, so it reads only a sample.
 inline constexpr std::size_t kTokensCheckedMax = 64;
 
-// Uses `config.cluster_secret`. Skips corrupt documents and those without a token.
+// Skips corrupt documents and those without a token.
 [[nodiscard]] TokenCounts check_tokens(crdt::ReadView& repository, const gossip::Config& config);
 
 }  // namespace node

@@ -4,6 +4,7 @@
 
 #include "slack/base/ids/slack_id.h"
 #include "slack/runtime/feature/packed.h"
+#include "slack/workspace/feature/sealed_values.h"
 
 namespace slack {
 namespace {
@@ -34,8 +35,9 @@ crdt::Result<TokenState> TokenStore::read(const Account& account) const {
   state.revoked =
       std::max(latest_time_at(*own, kRevokedPath), latest_time_at(*bot, kUninstalledPath));
   const auto age = [](const OAuthToken& token) { return std::tie(token.granted, token.issued); };
-  for (const crdt::Leaf& leaf : own->at(kTokenPath)) {
-    const auto plain = context_.slack().vault().decrypt(key, leaf.value);
+  for (const crdt::Leaf* leaf : sealed_values(*own, kTokenPath)) {
+    if (leaf->value.empty()) continue;
+    const auto plain = context_.slack().vault().decrypt(key, leaf->value);
     if (!plain) return crdt::Error("the token was encrypted under another cluster secret");
     state.stored = true;
     const auto token = unpack<OAuthToken>(*plain);
@@ -75,8 +77,13 @@ bool TokenStore::uninstall(const std::string& installation, crdt::WallTime time)
 }
 
 bool TokenStore::erase(const Account& account) {
+  const bool is_rotated = context_.slack().vault().is_rotated();
   return context_.update(account.key(kTokenKeyPrefix), context_.slack_time(),
-                         [](crdt::Edit& edit) { edit.remove(kTokenPath); });
+                         [&](crdt::Edit& edit) {
+                           // Releases up to 0.5.0 cannot read an empty value. None of them runs after a rotation.
+                           if (!is_rotated) return edit.remove(kTokenPath);
+                           edit.write(kTokenPath, {});
+                         });
 }
 
 // invalid_auth does not count: Slack also returns it for a call from a disallowed IP address.

@@ -2,6 +2,8 @@
 
 #include <sodium.h>
 
+#include <algorithm>
+
 #include "slack/runtime/feature/packed.h"
 
 namespace slack {
@@ -31,7 +33,7 @@ crdt::Bytes Vault::derive(std::string_view purpose, crdt::BytesView input) const
                                   .take();
   crdt::Bytes hash(crypto_generichash_BYTES, '\0');
   crypto_generichash(writable(hash), hash.size(), crdt::unsigned_data(message), message.size(),
-                     crdt::unsigned_data(secret_), secret_.size());
+                     crdt::unsigned_data(secrets_), std::min(secrets_.size(), kSecretBytes));
   return hash;
 }
 
@@ -46,7 +48,16 @@ crdt::Bytes Vault::encrypt(std::string_view purpose, crdt::BytesView plain) cons
 }
 
 std::optional<crdt::Bytes> Vault::decrypt(std::string_view purpose, crdt::BytesView cipher) const {
-  if (secret_.empty() || cipher.size() < kOverheadBytes) return std::nullopt;
+  for (std::size_t at = 0; at < secrets_.size(); at += kSecretBytes) {
+    const Vault one(crdt::BytesView(secrets_).substr(at, kSecretBytes));
+    if (auto plain = one.decrypt_current(purpose, cipher)) return plain;
+  }
+  return std::nullopt;
+}
+
+std::optional<crdt::Bytes> Vault::decrypt_current(std::string_view purpose,
+                                                  crdt::BytesView cipher) const {
+  if (secrets_.empty() || cipher.size() < kOverheadBytes) return std::nullopt;
   const crdt::Bytes key = derive("key", purpose);
   crdt::Bytes plain(cipher.size() - kOverheadBytes, '\0');
   const int failed = crypto_aead_xchacha20poly1305_ietf_decrypt(
@@ -64,7 +75,7 @@ std::string Vault::ticket(std::string_view purpose, const std::string& content,
 
 std::optional<std::string> Vault::redeem(std::string_view purpose, std::string_view ticket,
                                          crdt::WallTime now) const {
-  const auto plain = decrypt(purpose, crdt::from_hex(ticket));
+  const auto plain = decrypt_current(purpose, crdt::from_hex(ticket));
   if (!plain) return std::nullopt;
   const auto opened = unpack<Ticket>(*plain);
   return now <= opened.expires ? std::optional(opened.content) : std::nullopt;

@@ -14,8 +14,13 @@ namespace slack {
 
 class Vault {
  public:
-  // With an empty secret, decrypt() and redeem() accept nothing.
-  explicit Vault(crdt::BytesView cluster_secret) : secret_(cluster_secret) {}
+  static constexpr std::size_t kSecretBytes = 32;
+
+  // `secrets` is the current secret, followed by the earlier ones. Only decrypt() uses those. If it
+  // is empty, decrypt() and redeem() accept nothing.
+  explicit Vault(crdt::BytesView secrets) : secrets_(secrets) {}
+
+  [[nodiscard]] bool is_rotated() const { return secrets_.size() > kSecretBytes; }
 
   // XChaCha20-Poly1305. The nonce is a keyed hash of the input, so that a VM snapshot rollback
   // cannot reuse it for other data.
@@ -33,7 +38,10 @@ class Vault {
   [[nodiscard]] crdt::Bytes derive(std::string_view purpose, crdt::BytesView input) const;
 
  private:
-  crdt::Bytes secret_;
+  [[nodiscard]] std::optional<crdt::Bytes> decrypt_current(std::string_view purpose,
+                                                           crdt::BytesView cipher) const;
+
+  crdt::Bytes secrets_;
 };
 
 }  // namespace slack

@@ -1,0 +1,48 @@
+#include "node/state/keyring.h"
+
+#include "gossip/peer/peer.h"
+
+namespace node {
+
+slack::Vault vault_of(const gossip::Keyring& keyring, const gossip::Config& config) {
+  static_assert(slack::Vault::kSecretBytes == gossip::kKeyBytes);
+  crdt::Bytes secrets;
+  for (const gossip::RotatedSecret& secret : keyring.secrets())
+    secrets += gossip::view_of(secret.key.bytes);
+  if (config.cluster_secret) secrets += gossip::view_of(config.cluster_secret->bytes);
+  return slack::Vault(secrets);
+}
+
+slack::Vault vault_of(crdt::ReadView& repository, const gossip::Config& config) {
+  return vault_of(gossip::Keyring(config, repository), config);
+}
+
+std::vector<gossip::PublicKey> member_keys(const gossip::Peer& peer, const gossip::Config& config) {
+  std::set<gossip::PublicKey> known;
+  for (const gossip::PeerConfig& listed : config.peers) known.insert(listed.public_key);
+  for (const auto& [key, status] : peer.roster().members()) known.insert(key);
+  std::vector<gossip::PublicKey> keys{public_key_of(config.identity)};
+  for (const gossip::PublicKey& key : known) {
+    if (key != keys.front() && !peer.roster().removed(key)) keys.push_back(key);
+  }
+  return keys;
+}
+
+std::vector<gossip::PublicKey> removed_keys(const gossip::Peer& peer) {
+  std::vector<gossip::PublicKey> keys;
+  for (const auto& [key, status] : peer.roster().members()) {
+    if (peer.roster().removed(key)) keys.push_back(key);
+  }
+  return keys;
+}
+
+std::vector<crdt::Record> rotation_shares(crdt::ReadView& repository, const gossip::Peer& peer,
+                                          const gossip::Config& config, std::string_view drawn,
+                                          const crdt::Now& now) {
+  gossip::Keyring keyring(config, repository);
+  keyring.rotate({gossip::private_key_from_hex(drawn).value().bytes}, peer.cluster_time(now),
+                 removed_keys(peer));
+  return keyring.shares_for(member_keys(peer, config), &repository);
+}
+
+}  // namespace node
