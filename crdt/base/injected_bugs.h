@@ -140,6 +140,8 @@ enum class Bug {
   kUnchangedCommandDropped,
   kMergeKeepsLaterValue,
   kEndedWorkUntold,
+  // Found by rotating keys.
+  kRemovedPeerKeepsSecret,
 };
 
 #ifdef MUSTER_PLANTED

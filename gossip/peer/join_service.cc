@@ -5,6 +5,7 @@
 #include "crdt/base/deadline.h"
 #include "gossip/protocol/peer_limits.h"
 #include "gossip/roster/join_refusal.h"
+#include "gossip/roster/keyring.h"
 
 namespace gossip {
 
@@ -70,7 +71,7 @@ crdt::Result<void> JoinService::admit(const crdt::Bytes& encoded, const PublicKe
     return crdt::Error(std::string("this peer is not an active member").append(kAskAnother));
   }
   // An incomplete store may not know that the token was used or that its sponsor was removed.
-  if (!recovery_.catching_up().empty()) {
+  if (!repository_.recovery().catching_up().empty()) {
     return crdt::Error(std::string("this peer is catching up with the others").append(kAskAnother));
   }
   const auto request = decode_join_request(encoded);
@@ -95,6 +96,9 @@ JoinAnswer JoinService::welcome(const PublicKey& node) const {
   answer.operators.assign(self_.config.operators.begin(), self_.config.operators.end());
   answer.cluster_secret = *self_.config.cluster_secret;
   answer.secrets = member_secrets_;
+  // With these in its files, the joiner can restore a backup that is older than itself.
+  for (crdt::Record& share : Keyring(self_.config, repository_).shares_for({node}))
+    answer.entries.push_back(std::move(share));
   return answer;
 }
 

@@ -11,7 +11,7 @@
 #include "crdt/base/instant.h"
 #include "crdt/base/result.h"
 #include "crdt/base/rng.h"
-#include "crdt/repository/recovery_state.h"
+#include "crdt/repository/repository.h"
 #include "gossip/crypto/secure_channel.h"
 #include "gossip/link/local_node.h"
 #include "gossip/link/refusals.h"
@@ -24,10 +24,10 @@ namespace gossip {
 
 class JoinService {
  public:
-  JoinService(const LocalNode& self, const crdt::RecoveryState& recovery, RosterSync& roster,
+  JoinService(const LocalNode& self, crdt::Repository& repository, RosterSync& roster,
               Refusals& refusals, crdt::Rng& rng, Output& output)
       : self_(self),
-        recovery_(recovery),
+        repository_(repository),
         roster_(roster),
         refusals_(refusals),
         rng_(rng),
@@ -64,7 +64,7 @@ class JoinService {
   void close(LinkId id);
 
   const LocalNode& self_;
-  const crdt::RecoveryState& recovery_;
+  crdt::Repository& repository_;
   RosterSync& roster_;
   Refusals& refusals_;
   crdt::Rng& rng_;

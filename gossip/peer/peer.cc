@@ -51,7 +51,7 @@ struct Peer::Components {
   RosterFollower follower{self,       roster,   links, peers,
                           dialer,     detector, seeds, replicator.repairer(),
                           supervisor, output};
-  JoinService joins{self, repository.recovery(), roster_sync, refusals, rng, output};
+  JoinService joins{self, repository, roster_sync, refusals, rng, output};
   Authorizer authorizer{peers, detector, seeds, unknown, roster_sync, follower};
   LinkOpener opener{self,    repository, roster, links,      peers, dialer, profiles,
                     unknown, authorizer, joins,  supervisor, rng,   output};

@@ -9,6 +9,7 @@
 #include "gossip/crypto/node_signature.h"
 #include "gossip/protocol/config.h"
 #include "gossip/roster/join_refusal.h"
+#include "gossip/roster/secret_share.h"
 #include "gossip/roster/suffixes.h"
 
 namespace gossip {
@@ -129,7 +130,7 @@ Result<JoinAnswer> decode_join_answer(BytesView bytes) {
   answer.refusal = in.length_prefixed(kRefusalBytesMax);
   for (std::uint64_t left = in.varint(); left > 0 && !in.bad(); --left) {
     const BytesView key = in.length_prefixed(crdt::kRecordKeyBytesMax);
-    const BytesView value = in.length_prefixed(kEntryBytesMax);
+    const BytesView value = in.length_prefixed(kJoinEntriesBytesMax);
     answer.entries.push_back({Bytes(key), Bytes(value)});
   }
   for (std::uint64_t left = in.varint(); left > 0 && !in.bad(); --left) {
@@ -188,6 +189,7 @@ std::optional<Error> fault_of(const Token& token, const JoinAnswer& answer) {
         "discarded; tell the operator who gave you the token");
   }
   for (const crdt::Record& entry : answer.entries) {
+    if (is_share(entry)) continue;
     const auto read = read_entry(token.cluster, entry);
     if (!read) return Error("the sponsor's roster is invalid: " + read.error().message);
   }

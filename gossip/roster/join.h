@@ -49,7 +49,8 @@ struct JoinRequest {
 
 struct JoinAnswer {
   std::string refusal;  // Empty if the joiner is admitted. Only then are the other fields valid.
-  std::vector<crdt::Record> entries;  // The roster. The joiner's own entries come first.
+  // The roster, starting with the joiner's own entries, and its shares of rotated secrets.
+  std::vector<crdt::Record> entries;
   std::vector<VerifyKey> operators;
   PreSharedKey cluster_secret;
   crdt::Bytes secrets;  // The sponsor's Config::member_secrets.

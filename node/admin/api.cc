@@ -9,6 +9,7 @@
 #include "node/admin/apply_plan.h"
 #include "node/admin/audit.h"
 #include "node/admin/caller.h"
+#include "node/admin/cluster_secret.h"
 #include "node/admin/config.h"
 #include "node/admin/config_watch.h"
 #include "node/admin/forget.h"
@@ -216,6 +217,9 @@ std::span<const slack::Route> admin_routes() {
       {"POST", "/import", Access::kOperator,
        "Merge the lines of an export: {\"lines\": [...]}; ?wait=local|N|all&timeout=2s",
        on_node(serve_import, BodyFormat::kRaw), lenient({"wait", "timeout"}), kImportBodyBytesMax},
+      {"POST", "/keys/cluster-secret", Access::kOperator,
+       "Rotate the cluster secret; ?wait=local|N|all&timeout=2s",
+       on_node(serve_rotate_cluster_secret), slack::QueryNames({"wait", "timeout"})},
       {"GET", "/metrics", Access::kReader, "Read the Prometheus metrics", on_node(serve_metrics),
        lenient()},
       {"GET", "/peers", Access::kReader, "List the cluster's members", on_node(serve_peers),

@@ -4,12 +4,13 @@
 #include "node/admin/audit.h"
 #include "node/admin/caller.h"
 #include "node/admin/config_key.h"
+#include "node/state/keyring.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/typed_text.h"
 #include "slack/domain/changes/provider_form.h"
 #include "slack/runtime/feature/token_service.h"
 #include "slack/runtime/hooks/release.h"
-#include "slack/workspace/feature/vault.h"
+#include "slack/workspace/feature/sealed_values.h"
 
 namespace node {
 namespace {
@@ -20,25 +21,25 @@ std::string sealing_purpose(const ProviderSection& section) {
   return crdt::concat(kSharedProvidersKey, "/", section.key);
 }
 
-bool has_settings(crdt::Document::Siblings values) {
-  return std::ranges::any_of(values, [](const crdt::Leaf& one) { return !one.value.empty(); });
+bool has_settings(const std::vector<const crdt::Leaf*>& values) {
+  return std::ranges::any_of(values, [](const crdt::Leaf* one) { return !one->value.empty(); });
 }
 
 // Returns nullptr if the provider is not set. A removal is an empty value, and wins over others.
 const crdt::Leaf* sealed_settings(const crdt::Document& document, const ProviderSection& section) {
-  for (const crdt::Leaf& one : document.at(section.key)) {
-    if (one.value.empty()) return nullptr;
+  const auto values = slack::sealed_values(document, section.key);
+  for (const crdt::Leaf* one : values) {
+    if (one->value.empty()) return nullptr;
   }
-  return document.winner(section.key);
+  return values.empty() ? nullptr : values.back();
 }
 
 // Returns null if there is none that this peer can decrypt.
 nlohmann::json stored_form(const crdt::Document& document, const ProviderSection& section,
-                           const ReplicaConfig& config) {
+                           const slack::Vault& vault) {
   const crdt::Leaf* sealed = sealed_settings(document, section);
   if (sealed == nullptr) return nullptr;
-  const auto plain =
-      slack::Vault(cluster_secret_of(config)).decrypt(sealing_purpose(section), sealed->value);
+  const auto plain = vault.decrypt(sealing_purpose(section), sealed->value);
   return slack::parse_json(plain.value_or("null")).value_or(nullptr);
 }
 
@@ -48,14 +49,14 @@ nlohmann::json form_in_file(const ProviderSection& section, const ReplicaConfig&
 }
 
 nlohmann::json describe_provider(const crdt::Document& document, const ProviderSection& section,
-                                 const ReplicaConfig& config) {
+                                 const ReplicaConfig& config, const slack::Vault& vault) {
   nlohmann::json out{{"name", section.key}, {"cluster", nullptr}, {"file", nullptr}};
   out["channels"] = nlohmann::json::array();
   for (const slack::oncall::Provider& provider : slack::oncall::providers()) {
     if (provider.has_section(section.key)) out["channels"].push_back(provider.name);
   }
   if (const crdt::Leaf* sealed = sealed_settings(document, section)) {
-    out["cluster"] = describe_form(section, stored_form(document, section, config));
+    out["cluster"] = describe_form(section, stored_form(document, section, vault));
     out["cluster"]["set_by"] = sealed->origin.author;
   }
   if (const nlohmann::json own = form_in_file(section, config); !own.empty())
@@ -75,14 +76,14 @@ SealedForm sealed_change(AdminContext& context, const AdminRequest& request,
     return AccessRefusal{
         409,
         "some peers run a release that reads providers only from its own file; upgrade them first"};
-  nlohmann::json form = stored_form(document, section, context.config);
+  const slack::Vault vault = vault_of(context.repository, context.config.gossip);
+  nlohmann::json form = stored_form(document, section, vault);
   if (!form.is_object()) form = form_in_file(section, context.config);
   const auto changed =
       changed_form(section, form,
                    slack::parse_json(slack::without_padding(request.http.body)).value_or(nullptr));
   if (!changed) return AccessRefusal{400, changed.error().message + "; nothing was changed"};
-  crdt::Bytes sealed = slack::Vault(cluster_secret_of(context.config))
-                           .encrypt(sealing_purpose(section), slack::json_text(*changed));
+  crdt::Bytes sealed = vault.encrypt(sealing_purpose(section), slack::json_text(*changed));
   if (sealed.size() > crdt::kValueBytesMax)
     return AccessRefusal{
         400, "a provider's settings can have " + std::to_string(crdt::kValueBytesMax) + " bytes"};
@@ -100,7 +101,7 @@ void change_provider(AdminContext& context, const AdminRequest& request, bool re
   const std::string key(kSharedProvidersKey);
   const auto document = context.repository.document(key);
   if (!document) return refuse(context, request, 503, document.error().message);
-  if (removes && !has_settings((*document)->at(section.key)))
+  if (removes && !has_settings(slack::sealed_values(**document, section.key)))
     return refuse(context, request, 404, "this provider is not set for the cluster");
   const SealedForm sealed =
       removes ? SealedForm() : sealed_change(context, request, **document, section);
@@ -115,24 +116,25 @@ void change_provider(AdminContext& context, const AdminRequest& request, bool re
   if (!row) return refuse(context, request, 503, row.error().message);
   context.answer_when_replicated(
       request, *row, *concern,
-      describe_provider(*context.repository.document(key).value(), section, context.config));
+      describe_provider(*context.repository.document(key).value(), section, context.config,
+                        vault_of(context.repository, context.config.gossip)));
 }
 
 }  // namespace
 
 slack::oncall::SharedProviders read_shared_providers(const crdt::Document& document,
-                                                     const ReplicaConfig& config) {
+                                                     const slack::Vault& vault) {
   slack::oncall::SharedProviders shared;
   for (const ProviderSection* section : slack::oncall::provider_sections()) {
     const std::string key(section->key);
-    const auto values = document.at(key);
+    const auto values = slack::sealed_values(document, key);
     if (!has_settings(values)) continue;
     if (sealed_settings(document, *section) == nullptr) {
       shared.problems[key] =
           "were removed on one peer while another changed them, so they are removed";
       continue;
     }
-    const nlohmann::json form = stored_form(document, *section, config);
+    const nlohmann::json form = stored_form(document, *section, vault);
     auto settings = read_form(*section, form);
     if (!settings) {
       shared.problems[key] =
@@ -142,8 +144,8 @@ slack::oncall::SharedProviders read_shared_providers(const crdt::Document& docum
       continue;
     }
     shared.providers[key] = *std::move(settings);
-    for (const crdt::Leaf& other : values) {
-      if (other.value != values.front().value)
+    for (const crdt::Leaf* other : values) {
+      if (other->value != values.front()->value)
         shared.problems[key] =
             "were changed on two peers at once, and only the later change counts";
     }
@@ -154,9 +156,10 @@ slack::oncall::SharedProviders read_shared_providers(const crdt::Document& docum
 void serve_providers(AdminContext& context, const AdminRequest& request) {
   const auto document = context.repository.document(std::string(kSharedProvidersKey));
   if (!document) return refuse(context, request, 503, document.error().message);
+  const slack::Vault vault = vault_of(context.repository, context.config.gossip);
   nlohmann::json body{{"peer", context.config.name}};
   for (const ProviderSection* section : slack::oncall::provider_sections())
-    body["providers"].push_back(describe_provider(**document, *section, context.config));
+    body["providers"].push_back(describe_provider(**document, *section, context.config, vault));
   answer(context, request, body);
 }
 

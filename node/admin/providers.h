@@ -6,13 +6,14 @@
 
 #include "node/admin/api.h"
 #include "slack/domain/oncall/provider_settings.h"
+#include "slack/workspace/feature/vault.h"
 
 namespace node {
 
 inline constexpr std::string_view kSharedProvidersKey = "paging/providers";
 
 [[nodiscard]] slack::oncall::SharedProviders read_shared_providers(const crdt::Document& document,
-                                                                   const ReplicaConfig& config);
+                                                                   const slack::Vault& vault);
 
 void serve_providers(AdminContext& context, const AdminRequest& request);
 // Changes the cluster's settings. If it has none, they start as those of this peer's file.

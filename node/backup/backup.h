@@ -63,8 +63,9 @@ struct RestoreOptions {
   std::string cluster;  // If not empty, a backup of another cluster is refused.
   // If not empty, a backup is refused if it has a roster and these keys signed none of its members.
   std::set<gossip::VerifyKey> operators{};
-  // If set, a backup is refused if it has OAuth tokens and this secret decrypts none of them.
-  std::optional<crdt::Bytes> cluster_secret{};
+  // If set, a backup is refused if these keys decrypt none of its OAuth tokens, or do not open all
+  // of its rotated secrets.
+  std::optional<gossip::Config> keys{};
   bool accept = false;  // The store serves without first catching up with another peer.
 };
 

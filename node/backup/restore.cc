@@ -191,8 +191,16 @@ crdt::Result<RestoreReport> restore_backup(const NamedFile& file, const RestoreO
   TokenCheck token_check;
   auto summary = verify(file, options, token_check);
   if (!summary) return summary.error();
-  const TokenCount tokens = token_check.count(options.cluster_secret.value_or(""));
-  if (options.cluster_secret && tokens.stored > 0 && tokens.decrypted == 0) {
+  const TokenCount tokens = token_check.count(options.keys.value_or(gossip::Config{}));
+  if (options.keys && tokens.locked_secrets > 0) {
+    return crdt::Error(
+        "this peer's identity.key and membership file do not open the rotated cluster secret in " +
+        file.name +
+        "; nothing was restored. Use the files of a peer that was a member at the time of the "
+        "backup, or that joined later. If such a peer will run too, use --ignore-cluster-secret; "
+        "it passes the secret on to every member");
+  }
+  if (options.keys && tokens.stored > 0 && tokens.decrypted == 0) {
     return crdt::Error(
         "this peer's cluster secret does not decrypt the Slack OAuth tokens in " + file.name +
         "; nothing was restored. Put the original secret in the file that "

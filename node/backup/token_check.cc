@@ -1,13 +1,21 @@
 #include "node/backup/token_check.h"
 
+#include "crdt/base/checksum.h"
 #include "crdt/repository/keyspace.h"
 #include "crdt/repository/repository.h"
+#include "node/state/keyring.h"
+#include "slack/workspace/feature/sealed_values.h"
 #include "slack/workspace/feature/token_store.h"
-#include "slack/workspace/feature/vault.h"
 
 namespace node {
 
 void TokenCheck::read(crdt::BytesView key, crdt::BytesView value) {
+  if (key.starts_with(crdt::keyspace::records()) &&
+      crdt::keyspace::tail_of(key).starts_with(gossip::kShareKind)) {
+    const auto content = crdt::verify_checksum(value);
+    if (auto share = content ? gossip::share_from_value(*content) : std::nullopt)
+      shares_.push_back(*std::move(share));
+  }
   if (bytes_ > kSampleBytesMax || !key.starts_with(crdt::keyspace::documents()) ||
       !crdt::keyspace::tail_of(key).starts_with(slack::kTokenKeyPrefix)) {
     return;
@@ -19,19 +27,26 @@ void TokenCheck::read(crdt::BytesView key, crdt::BytesView value) {
   bytes_ += key.size() + value.size();
 }
 
-TokenCount TokenCheck::count(crdt::BytesView cluster_secret) {
-  const slack::Vault vault(cluster_secret);
+TokenCount TokenCheck::count(const gossip::Config& keys) {
+  gossip::Keyring keyring(keys);
+  for (const crdt::Record& share : shares_) keyring.add(share);
+  std::set<gossip::SecretId> locked;
+  for (const crdt::Record& share : shares_) {
+    if (const auto id = gossip::secret_id_of(share); !keyring.contains(id)) locked.insert(id);
+  }
+  const slack::Vault vault = vault_of(keyring, keys);
   crdt::Repository repository;
   repository.use(txn_);
-  TokenCount count;
+  TokenCount count{.locked_secrets = locked.size()};
   if (!repository.open()) return count;
   for (const std::string& key : documents_) {
     const auto document = repository.document(key);
     if (!document) continue;
-    for (const crdt::Leaf& leaf :
-         (*document)->at("token")) {  // See slack/workspace/feature/token_store.cc.
+    // See slack/workspace/feature/token_store.cc.
+    for (const crdt::Leaf* leaf : slack::sealed_values(**document, "token")) {
+      if (leaf->value.empty()) continue;
       ++count.stored;
-      if (vault.decrypt(key, leaf.value)) ++count.decrypted;
+      if (vault.decrypt(key, leaf->value)) ++count.decrypted;
     }
   }
   return count;

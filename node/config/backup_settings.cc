@@ -8,6 +8,7 @@
 #include <string_view>
 
 #include "gossip/crypto/noise_keys.h"
+#include "node/config/membership_file.h"
 #include "node/config/sections.h"
 #include "node/os/text_file.h"
 #include "node/s3/protocol.h"
@@ -118,7 +119,7 @@ crdt::Result<S3Config> load_s3_access(const std::string& path, const AwsVariable
   return s3;
 }
 
-crdt::Result<crdt::Bytes> load_cluster_secret(const std::string& path) {
+crdt::Result<gossip::Config> load_sealing_keys(const std::string& path) {
   const auto json = read_config_json(path);
   if (!json) return json.error();
   PartialConfig partial(*json, path);
@@ -127,10 +128,19 @@ crdt::Result<crdt::Bytes> load_cluster_secret(const std::string& path) {
       partial.files.path(partial.root.object("peers").text_or("cluster_secret_file", ""))};
   const std::string text = source.is_set() ? partial.files.read(source) : "";
   if (partial.error) return crdt::Error(path + ": " + partial.error->message);
-  if (!source.is_set()) return std::string();
+  gossip::Config keys;
+  if (!source.is_set()) return keys;
   const auto key = gossip::private_key_from_hex(text);
   if (!key) return crdt::Error(source.file + " is not a cluster secret: " + key.error().message);
-  return std::string(gossip::view_of(key->bytes));
+  keys.cluster_secret.emplace().bytes = key->bytes;
+  slack::ValueReader peers = partial.root.object("peers");
+  const auto membership = load_membership(partial.files.path(peers.text_or("membership_file", "")),
+                                          peers.name("cluster"));
+  if (membership) keys.roster = membership->entries;
+  const auto identity = gossip::private_key_from_hex(partial.files.read(
+      {"identity_file", partial.files.path(partial.root.text("identity_file"))}));
+  if (identity) keys.identity = *identity;
+  return keys;
 }
 
 }  // namespace node

@@ -8,6 +8,7 @@
 
 #include "crdt/base/bytes.h"
 #include "crdt/base/result.h"
+#include "gossip/protocol/config.h"
 #include "node/s3/config.h"
 
 namespace node {
@@ -23,7 +24,8 @@ using AwsVariables = std::map<std::string, std::string, std::less<>>;
 [[nodiscard]] crdt::Result<S3Config> load_s3_access(const std::string& path,
                                                     const AwsVariables& variables);
 
-// Returns an empty secret if the configuration at `path` names none.
-[[nodiscard]] crdt::Result<crdt::Bytes> load_cluster_secret(const std::string& path);
+// Returns what opens sealed values: the cluster secret, if the configuration at `path` names one,
+// and the identity and the membership file's records, if they can be read.
+[[nodiscard]] crdt::Result<gossip::Config> load_sealing_keys(const std::string& path);
 
 }  // namespace node

@@ -3,6 +3,7 @@
 #include <sstream>
 
 #include "gossip/roster/entry.h"
+#include "gossip/roster/secret_share.h"
 #include "node/os/text_file.h"
 
 namespace node {
@@ -10,6 +11,12 @@ namespace {
 
 crdt::Result<void> read_line(const std::string& kind, const std::string& hex,
                              const std::string& cluster, Membership& membership) {
+  if (kind == "secret") {
+    auto share = gossip::share_from_value(crdt::from_hex(hex));
+    if (!share) return crdt::Error("this sealed secret is incomplete");
+    membership.entries.push_back(std::move(*share));
+    return {};
+  }
   if (kind == "operator") {
     const auto key = gossip::verify_key_from_hex(hex);
     if (!key) return key.error();
@@ -33,7 +40,7 @@ std::string membership_text(const Membership& membership) {
     text += "operator " + gossip::to_hex(key) + "\n";
   }
   for (const crdt::Record& entry : membership.entries) {
-    text += "entry " + crdt::to_hex(entry.value) + "\n";
+    text += (gossip::is_share(entry) ? "secret " : "entry ") + crdt::to_hex(entry.value) + "\n";
   }
   return text;
 }

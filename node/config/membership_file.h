@@ -3,8 +3,8 @@
 // `muster init` and `muster join` write it, and every start reads it. Later roster changes are in
 // the store.
 //
-// Each line is "operator" and a key, or "entry" and a signed roster entry, in hexadecimal. "#"
-// starts a comment. Errors name the line.
+// Each line is "operator" and a key, "entry" and a signed roster entry, or "secret" and a share
+// (gossip/roster/secret_share.h), in hexadecimal. "#" starts a comment. Errors name the line.
 #pragma once
 
 #include <set>

@@ -28,6 +28,8 @@ ReplicaCore::ReplicaCore(ReplicaConfig settings, crdt::Rng& rng, crdt::Transacti
   repository.use(txn);
   if (const auto opened = repository.open(); !opened)
     note(Level::kError, {}, opened.error().message);
+  keyring.load(repository);
+  adopt_keyring();
   adopt_shared_providers();
 }
 
@@ -60,7 +62,7 @@ void ReplicaCore::adopt_shared_providers() {
   const auto document = repository.copy_of(key);
   if (!document) return;
   providers_version_ = *version;
-  config.app.of<slack::oncall::PagingSettings>().shared = read_shared_providers(*document, config);
+  config.app.of<slack::oncall::PagingSettings>().shared = read_shared_providers(*document, vault);
 }
 
 crdt::Result<crdt::Repository::Outcome> ReplicaCore::commit(const crdt::Change& change) {
@@ -78,7 +80,15 @@ std::string ReplicaCore::draw_secret() {
   return crdt::to_hex(gossip::view_of(hash_token(input)));
 }
 
+// A sealed value can arrive before its secret, so the values are read again.
+void ReplicaCore::adopt_keyring() {
+  vault = vault_of(keyring, config.gossip);
+  providers_checked_at_.reset();
+  providers_version_ = {};
+}
+
 void ReplicaCore::on_insert(const crdt::Record& record) {
+  if (keyring.add(record)) adopt_keyring();
   // Each Slack request that changes an incident leaves one Entry. Other timeline records can carry
   // a peer's own clock, which must not drive retention.
   if (crdt::kind_of(record.key) == kTimelineKind) {

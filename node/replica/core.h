@@ -11,6 +11,7 @@
 #include "node/core/replica_config.h"
 #include "node/replica/isolation_watch.h"
 #include "node/replica/long_requests.h"
+#include "node/state/keyring.h"
 #include "node/state/status.h"
 #include "node/state/vitals.h"
 
@@ -61,6 +62,8 @@ struct ReplicaCore {
   crdt::Now now;              // The time of the current step.
   Effects effects;            // The effects of the current step.
   crdt::Transaction* transaction = nullptr;  // The transaction of the current step.
+  gossip::Keyring keyring{config.gossip};
+  slack::Vault vault{""};  // Follows `keyring`.
   crdt::Repository repository;
   std::optional<gossip::Peer> peer;  // Absent while read-only.
   LongRequests long_requests;
@@ -68,6 +71,7 @@ struct ReplicaCore {
 
  private:
   void on_insert(const crdt::Record& record);
+  void adopt_keyring();
 
   // The end of the log, and the state of their document, when the providers were last read.
   std::optional<std::uint64_t> providers_checked_at_;

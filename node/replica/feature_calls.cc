@@ -15,7 +15,7 @@ constexpr std::chrono::seconds kCallWaitMax{10};  // A person is waiting for the
 }  // namespace
 
 FeatureCalls::FeatureCalls(ReplicaCore& core, SlackCalls& calls, slack::FeatureContext& context)
-    : core_(core), calls_(calls), vault_(cluster_secret_of(core.config)), tokens_(context) {}
+    : core_(core), calls_(calls), tokens_(context) {}
 
 bool FeatureCalls::call(const slack::CallTarget& target, std::string arguments,
                         slack::OnCallResult on_result) {

@@ -17,7 +17,7 @@ class FeatureCalls final : public slack::SlackServices {
  public:
   FeatureCalls(ReplicaCore& core, SlackCalls& calls, slack::FeatureContext& context);
 
-  [[nodiscard]] const slack::Vault& vault() const override { return vault_; }
+  [[nodiscard]] const slack::Vault& vault() const override { return core_.vault; }
   [[nodiscard]] bool calls_slack() const override { return core_.config.slack_calls; }
   [[nodiscard]] crdt::Instant next_call_at(const slack::CallTarget& target) const override {
     return calls_.next_at(core_.now.steady, target);
@@ -50,7 +50,6 @@ class FeatureCalls final : public slack::SlackServices {
 
   ReplicaCore& core_;
   SlackCalls& calls_;
-  slack::Vault vault_;
   slack::TokenStore tokens_;
   std::list<Waiting> waiting_;
   std::map<ApiCallId, slack::OnPicture> pictures_;

@@ -10,6 +10,7 @@
 #include "node/replica/admin_endpoint.h"
 #include "node/replica/health.h"
 #include "node/replica/retention.h"
+#include "node/replica/secret_keeper.h"
 #include "node/replica/slack_endpoint.h"
 #include "node/replica/status_reporter.h"
 #include "node/state/alert_refusals.h"
@@ -161,6 +162,7 @@ class Replica::Impl {
     for (const auto& host : features_) keep_earliest(wake_at, host->calls().flush());
     if (core_.peer) {
       if (core_.why_unavailable().empty()) {
+        keep_earliest(wake_at, secrets_.tick(now.steady));
         for (const auto& host : features_) keep_earliest(wake_at, host->tick(now));
       }
       core_.peer->set_may_own_work(!core_.config.draining && !calls_.yields_ownership(now.steady));
@@ -238,6 +240,7 @@ class Replica::Impl {
 
   Instant began_;
   ReplicaCore core_;
+  SecretKeeper secrets_{core_};
   SlackCalls calls_{core_};
   FeatureHosts features_ = host_features(core_, calls_);
   HeldReplies held_{core_};

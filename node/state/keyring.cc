@@ -17,6 +17,15 @@ slack::Vault vault_of(crdt::ReadView& repository, const gossip::Config& config) 
   return vault_of(gossip::Keyring(config, repository), config);
 }
 
+std::vector<slack::LinkKey> link_keys_of(const gossip::Keyring& keyring) {
+  std::vector<slack::LinkKey> keys;
+  for (const gossip::RotatedSecret& secret : keyring.secrets()) {
+    const gossip::PreSharedKey key = gossip::derive_key(secret.key, "muster links 1", {});
+    keys.push_back({std::string(gossip::view_of(key.bytes)), secret.made});
+  }
+  return keys;
+}
+
 std::vector<gossip::PublicKey> member_keys(const gossip::Peer& peer, const gossip::Config& config) {
   std::set<gossip::PublicKey> known;
   for (const gossip::PeerConfig& listed : config.peers) known.insert(listed.public_key);

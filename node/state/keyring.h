@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "gossip/roster/keyring.h"
+#include "slack/runtime/feature/link_key.h"
 #include "slack/workspace/feature/vault.h"
 
 namespace gossip {
@@ -16,6 +17,8 @@ namespace node {
 // Returns a vault that encrypts with the current secret, and decrypts with all.
 [[nodiscard]] slack::Vault vault_of(const gossip::Keyring& keyring, const gossip::Config& config);
 [[nodiscard]] slack::Vault vault_of(crdt::ReadView& repository, const gossip::Config& config);
+
+[[nodiscard]] std::vector<slack::LinkKey> link_keys_of(const gossip::Keyring& keyring);
 
 // Returns the keys of all members, starting with this peer's.
 [[nodiscard]] std::vector<gossip::PublicKey> member_keys(const gossip::Peer& peer,

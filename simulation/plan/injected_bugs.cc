@@ -430,6 +430,8 @@ constexpr std::array kBugs{
                 "the journal is trimmed before its changes reach the main store", "a journal"},
     InjectedBug{Bug::kRevokedGrantedAgain, "revoked-granted-again", "node",
                 "a revoked name can be granted again"},
+    InjectedBug{Bug::kRemovedPeerKeepsSecret, "removed-peer-keeps-secret", "node",
+                "a cluster secret that was sealed to a peer stays in use after its removal"},
     InjectedBug{Bug::kBoardSoughtEarly, "board-sought-early", "node",
                 "after a post times out, the channel is searched while the post may still arrive",
                 "--faults slack-timeout,partition,crash"},

@@ -131,12 +131,12 @@ crdt::Result<node::RestoreOptions> restore_target(const RestoreOptions& options)
     target.operators = std::move(membership->operators);
   }
   if (!options.place.config.empty() && !options.ignore_secret) {
-    auto secret = load_cluster_secret(options.place.config);
+    auto secret = load_sealing_keys(options.place.config);
     if (!secret) {
       return crdt::Error(secret.error().message +
                          "; put the cluster secret back, or use --ignore-cluster-secret");
     }
-    target.cluster_secret = std::move(*secret);
+    target.keys = std::move(*secret);
   }
   return target;
 }
@@ -167,8 +167,8 @@ int restore_from(const NamedFile& file, const node::RestoreOptions& target,
   }
   if (const std::size_t locked = report->tokens.stored - report->tokens.decrypted; locked > 0) {
     warn_of_restore("the backup contains " + plural(locked, "Slack OAuth token") +
-                    (target.cluster_secret ? " that this peer's cluster secret does not decrypt"
-                                           : " that only the original cluster secret decrypts"));
+                    (target.keys ? " that this peer's cluster secret does not decrypt"
+                                 : " that only the original cluster secret decrypts"));
   }
   return kDone;
 }

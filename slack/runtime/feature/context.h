@@ -20,6 +20,7 @@
 #include "slack/base/ids/slack_id.h"
 #include "slack/runtime/feature/http_call.h"
 #include "slack/runtime/feature/isolation.h"
+#include "slack/runtime/feature/link_key.h"
 #include "slack/runtime/feature/request_origin.h"
 #include "slack/runtime/feature/sample.h"
 #include "slack/runtime/feature/settings.h"
@@ -180,6 +181,8 @@ class FeatureContext {
   [[nodiscard]] virtual bool must_probe(std::string_view /*server*/) const { return false; }
   // The results of this peer's background health checks, or null until each has run once.
   [[nodiscard]] virtual const std::vector<Finding>* own_findings() const { return nullptr; }
+  // One key for each rotation of the cluster secret: the current one, then the latest first.
+  [[nodiscard]] virtual std::vector<LinkKey> link_keys() const { return {}; }
 };
 
 }  // namespace slack

@@ -20,7 +20,7 @@ constexpr std::size_t kTicketSignatureBytes = 12;
 // The lifetime and the tag of the address are above the bits that releases up to 0.4.0 read.
 constexpr unsigned kReleasedTicketBits = 32;
 
-std::vector<std::string> ticket_keys(FeatureContext& context) {
+std::vector<std::string> stored_ticket_keys(FeatureContext& context) {
   const auto document = context.copy_of(kTicketKeysKey);
   if (!document) return {};
   const auto stored = document->at(kTicketKeyPath);
@@ -34,6 +34,60 @@ std::vector<std::string> ticket_keys(FeatureContext& context) {
 
 std::string ticket_signature(const std::string& key, std::string_view content) {
   return hmac_sha256(key, content).substr(0, kTicketSignatureBytes);
+}
+
+enum class KeyState { kExpired, kReplaced, kCurrent };
+
+struct TicketKey {
+  std::string key;
+  KeyState state;
+
+  [[nodiscard]] bool has_signed(std::string_view content, std::string_view signature) const {
+    return CRYPTO_memcmp(ticket_signature(key, content).data(), signature.data(),
+                         kTicketSignatureBytes) == 0;
+  }
+};
+
+// The oldest is first. Unless there is none, the last is current.
+std::vector<TicketKey> ticket_keys(FeatureContext& context) {
+  std::vector<TicketKey> keys;
+  KeyState state = KeyState::kCurrent;
+  for (LinkKey& rotated : context.link_keys()) {
+    const bool is_recent = context.cluster_time() <= rotated.made + kTicketLifetime;
+    keys.push_back({std::move(rotated.key), state});
+    state = is_recent ? KeyState::kReplaced : KeyState::kExpired;
+  }
+  std::vector<std::string> stored = stored_ticket_keys(context);
+  std::ranges::reverse(stored);
+  for (std::string& key : stored) keys.push_back({std::move(key), state});
+  std::ranges::reverse(keys);
+  return keys;
+}
+
+struct VerifiedTicket {
+  std::string_view bytes;  // The first signature and the content.
+  std::string key;         // Of the first signature.
+  KeyState state;          // The better one of both signatures.
+};
+
+// A token is a signature, the content, and perhaps a second signature over both.
+std::optional<VerifiedTicket> verify_ticket(const std::vector<TicketKey>& keys,
+                                            std::string_view token) {
+  for (const std::size_t second : {std::size_t{0}, kTicketSignatureBytes}) {
+    if (token.size() <= kTicketSignatureBytes + second) break;
+    const std::string_view bytes = token.substr(0, token.size() - second);
+    const auto first = std::ranges::find_if(keys, [&](const TicketKey& key) {
+      return key.has_signed(bytes.substr(kTicketSignatureBytes), bytes);
+    });
+    if (first == keys.end()) continue;
+    KeyState state = first->state;
+    for (const TicketKey& key : keys) {
+      if (second > 0 && key.state > state && key.has_signed(bytes, token.substr(bytes.size())))
+        state = key.state;
+    }
+    if (state != KeyState::kExpired) return VerifiedTicket{bytes, first->key, state};
+  }
+  return std::nullopt;
 }
 
 // Returns 0 for no address. The key keeps anyone from choosing two addresses with one tag.
@@ -55,7 +109,7 @@ bool has_tagged_address(FeatureContext& context, const std::string& user, const 
 }  // namespace
 
 void ensure_ticket_key(FeatureContext& context) {
-  if (!ticket_keys(context).empty()) return;
+  if (!stored_ticket_keys(context).empty()) return;
   const std::string key = context.draw_secret();
   context.update(kTicketKeysKey, context.cluster_time(),
                  [&](crdt::Edit& edit) { edit.write(kTicketKeyPath, key); });
@@ -63,36 +117,33 @@ void ensure_ticket_key(FeatureContext& context) {
 
 std::string issue_token(FeatureContext& context, const Ticket& ticket) {
   ensure_ticket_key(context);
-  const std::vector<std::string> keys = ticket_keys(context);
+  std::vector<TicketKey> keys = ticket_keys(context);
+  std::erase_if(keys, [](const TicketKey& key) { return key.state == KeyState::kExpired; });
   if (keys.empty()) return "";
   crdt::ByteWriter out;
   const auto lifetime = lifetime_of(view_of(context), ticket.user);
   const std::uint64_t tag =
-      ticket.sign_in_minutes == 0 ? 0 : address_tag(keys.front(), ticket.address);
+      ticket.sign_in_minutes == 0 ? 0 : address_tag(keys.front().key, ticket.address);
   out.varint(std::uint64_t{lifetime ? *lifetime : 0} << kReleasedTicketBits |
              static_cast<std::uint32_t>(unix_seconds(context.cluster_time())));
   out.varint(tag << kReleasedTicketBits | ticket.sign_in_minutes).length_prefixed(ticket.user);
   for (const PageRef& ref : ticket.pages)
     out.length_prefixed(ref.incident.name()).length_prefixed(ref.page);
   const std::string content = out.take();
-  return to_base64url(ticket_signature(keys.front(), content) + content);
+  std::string bytes = ticket_signature(keys.front().key, content) + content;
+  if (keys.front().state != KeyState::kCurrent) bytes += ticket_signature(keys.back().key, bytes);
+  return to_base64url(bytes);
 }
 
 std::optional<Ticket> redeem_token(FeatureContext& context, std::string_view token) {
   const std::string bytes = from_base64url(token);
-  if (bytes.size() <= kTicketSignatureBytes) return std::nullopt;
-  const std::string_view content = std::string_view(bytes).substr(kTicketSignatureBytes);
-  const std::vector<std::string> keys = ticket_keys(context);
-  const auto signer = std::ranges::find_if(keys, [&](const std::string& key) {
-    return CRYPTO_memcmp(ticket_signature(key, content).data(), bytes.data(),
-                         kTicketSignatureBytes) == 0;
-  });
-  if (signer == keys.end()) return std::nullopt;
-  crdt::ByteReader in(content);
+  const auto verified = verify_ticket(ticket_keys(context), bytes);
+  if (!verified) return std::nullopt;
+  crdt::ByteReader in(verified->bytes.substr(kTicketSignatureBytes));
   const std::uint64_t issued = in.varint();
   const std::uint64_t minutes = in.varint();
   Ticket ticket{.issued = crdt::WallTime(std::chrono::seconds(static_cast<std::uint32_t>(issued))),
-                .id = bytes};
+                .id = std::string(verified->bytes)};
   if (ticket.issued + kTicketLifetime < context.cluster_time()) return std::nullopt;
   ticket.sign_in_minutes = static_cast<std::uint32_t>(minutes);
   ticket.user = in.length_prefixed();
@@ -100,8 +151,9 @@ std::optional<Ticket> redeem_token(FeatureContext& context, std::string_view tok
   const auto lifetime = lifetime_of(view_of(context), ticket.user);
   if (lifetime && *lifetime > issued >> kReleasedTicketBits) return std::nullopt;
   ticket.can_sign_in =
-      ticket.sign_in_minutes > 0 && lifetime && *lifetime == issued >> kReleasedTicketBits &&
-      has_tagged_address(context, ticket.user, *signer, minutes >> kReleasedTicketBits);
+      verified->state == KeyState::kCurrent && ticket.sign_in_minutes > 0 && lifetime &&
+      *lifetime == issued >> kReleasedTicketBits &&
+      has_tagged_address(context, ticket.user, verified->key, minutes >> kReleasedTicketBits);
   while (in.left() > 0) {
     const auto incident = Home::from_name(in.length_prefixed());
     if (!incident) return std::nullopt;

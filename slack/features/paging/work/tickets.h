@@ -1,8 +1,11 @@
 // The tokens in links and buttons that acknowledge pages and sign people in.
 //
 // A token states whom it was sent to and which pages it answers, and is signed with a replicated
-// key. It therefore works on a peer that has not heard of the page. The key does not derive from
-// the cluster secret, which a single peer lacks and which operators replace one peer at a time.
+// key. It therefore works on a peer that has not heard of the page. The first key is stored,
+// because a single peer may lack a cluster secret. Each rotation of that secret gives a new key.
+//
+// A replaced key signs nobody in, but still acknowledges for kTicketLifetime. During that time, it
+// signs each new token too, so that a peer which has missed the rotation takes the answer.
 #pragma once
 
 #include <chrono>
