@@ -3,8 +3,8 @@
 #include <set>
 
 #include "node/admin/audit.h"
+#include "node/admin/older_release.h"
 #include "node/state/keyring.h"
-#include "slack/runtime/hooks/release.h"
 
 namespace node {
 
@@ -19,8 +19,7 @@ void serve_rotate_cluster_secret(AdminContext& context, const AdminRequest& requ
     return refuse(context, request, 409,
                   "this peer has no cluster secret; set peers.cluster_secret_file on every peer");
   }
-  if (context.peer->knows_older("alerts", slack::kRelease06.alerts))
-    return refuse(context, request, 409, "some peers run an older release; upgrade them first");
+  if (refuse_older_release(context, request)) return;
 
   const auto row =
       apply_audited(context, request,

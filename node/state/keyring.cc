@@ -3,6 +3,13 @@
 #include "gossip/peer/peer.h"
 
 namespace node {
+namespace {
+
+bool is_shut_out(const gossip::Roster& roster, const gossip::PublicKey& key) {
+  return roster.removed(key);
+}
+
+}  // namespace
 
 slack::Vault vault_of(const gossip::Keyring& keyring, const gossip::Config& config) {
   static_assert(slack::Vault::kSecretBytes == gossip::kKeyBytes);
@@ -32,7 +39,7 @@ std::vector<gossip::PublicKey> member_keys(const gossip::Peer& peer, const gossi
   for (const auto& [key, status] : peer.roster().members()) known.insert(key);
   std::vector<gossip::PublicKey> keys{public_key_of(config.identity)};
   for (const gossip::PublicKey& key : known) {
-    if (key != keys.front() && !peer.roster().removed(key)) keys.push_back(key);
+    if (key != keys.front() && !is_shut_out(peer.roster(), key)) keys.push_back(key);
   }
   return keys;
 }
@@ -40,7 +47,7 @@ std::vector<gossip::PublicKey> member_keys(const gossip::Peer& peer, const gossi
 std::vector<gossip::PublicKey> removed_keys(const gossip::Peer& peer) {
   std::vector<gossip::PublicKey> keys;
   for (const auto& [key, status] : peer.roster().members()) {
-    if (peer.roster().removed(key)) keys.push_back(key);
+    if (is_shut_out(peer.roster(), key)) keys.push_back(key);
   }
   return keys;
 }

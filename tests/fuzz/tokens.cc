@@ -1,7 +1,8 @@
-// Join tokens and roster entries. Accepted input must survive a round trip.
+// Join tokens, roster entries and rotated secrets. Accepted input must survive a round trip.
 #include <sodium.h>
 
 #include "crdt/base/hash64.h"
+#include "gossip/roster/secret_share.h"
 #include "gossip/roster/token.h"
 #include "tests/support/fuzz_target.h"
 
@@ -28,9 +29,16 @@ void read_token(std::string_view text) {
   CHECK(again && *again == *token);
 }
 
+void read_rotated_secret(BytesView bytes) {
+  if (const auto secret = gossip::decode_rotated_secret(bytes))
+    CHECK(gossip::decode_rotated_secret(encode(*secret)) == secret);
+  if (const auto share = gossip::share_from_value(bytes)) CHECK(gossip::is_share(*share));
+}
+
 }  // namespace
 
 FUZZ_TARGET(tokens) {
+  read_rotated_secret(bytes);
   switch (fuzz::take_byte(bytes) % 5) {
     case 0:
       return read_token(bytes);

@@ -1,21 +1,21 @@
 #include "slack/workspace/feature/sealed_values.h"
 
 #include <algorithm>
-#include <limits>
 #include <tuple>
 
 namespace slack {
 namespace {
 
-// The origin of every copy. Part of the stored format.
-crdt::RequestId resealing_request() { return crdt::request_id_of({"sealed again"}); }
+// The high half of a copy's request id. Part of the stored format. The low half is the copy's rank
+// among its siblings, from 1. It breaks ties between timestamps, as the former ciphertext did.
+constexpr std::uint64_t kResealedMark = 0x7265'7365'616c'6564;
 
-bool is_resealed(const crdt::Leaf& leaf) { return leaf.origin.request == resealing_request(); }
+bool is_resealed(const crdt::Leaf& leaf) { return leaf.origin.request.high == kResealedMark; }
 
-// Two copies with one timestamp are of the same value.
+// Two copies with one origin are of the same value.
 bool copy_yields(const crdt::Leaf& copy, const crdt::Leaf& other) {
-  if (is_resealed(other)) return other.timestamp == copy.timestamp && other.dot > copy.dot;
-  return other.timestamp >= copy.timestamp;
+  if (!is_resealed(other)) return other.timestamp > copy.timestamp;
+  return other.origin == copy.origin && other.timestamp == copy.timestamp && other.dot > copy.dot;
 }
 
 }  // namespace
@@ -29,7 +29,8 @@ std::vector<const crdt::Leaf*> sealed_values(const crdt::Document& document,
     if (!is_resealed(leaf) || std::ranges::none_of(siblings, prevails)) values.push_back(&leaf);
   }
   std::ranges::sort(values, {}, [](const crdt::Leaf* leaf) {
-    return std::tie(leaf->timestamp, leaf->value, leaf->dot);
+    const std::uint64_t rank = is_resealed(*leaf) ? leaf->origin.request.low : 0;
+    return std::tuple(leaf->timestamp, rank, crdt::BytesView(leaf->value), leaf->dot);
   });
   return values;
 }
@@ -41,16 +42,11 @@ std::vector<crdt::Leaf> resealed_copies(const crdt::Document& document, std::str
   std::vector<crdt::Leaf> copies;
   for (const crdt::Leaf* original : values) {
     crdt::Leaf copy = *original;
-    copy.origin.request = resealing_request();
+    copy.origin.request = {kResealedMark, copies.size() + 1};
     if (!copy.value.empty()) {
       const auto plain = vault.decrypt(purpose, copy.value);
       if (!plain) return {};
       copy.value = vault.encrypt(purpose, *plain);
-    }
-    // The ciphertext breaks ties, so equal timestamps could give another winner.
-    if (!copies.empty() && copy.timestamp <= copies.back().timestamp) {
-      if (copies.back().timestamp.micros == std::numeric_limits<std::int64_t>::max()) return {};
-      copy.timestamp.micros = copies.back().timestamp.micros + 1;
     }
     outdated = outdated || copy.value != original->value;
     copies.push_back(std::move(copy));

@@ -1,7 +1,7 @@
 // Values that a Vault has encrypted, and the copies that replace them after a rotation.
 //
 // Suppose that one peer seals a value again while another changes or removes it. The copy must not
-// count. It therefore keeps the value's timestamp, and yields to any sibling that is as late and is
+// count. It therefore keeps the value's timestamp, and yields to any sibling that is later and is
 // not a copy. A removal must leave such a sibling, so it writes an empty value.
 #pragma once
 

@@ -77,13 +77,12 @@ bool TokenStore::uninstall(const std::string& installation, crdt::WallTime time)
 }
 
 bool TokenStore::erase(const Account& account) {
-  const bool is_rotated = context_.slack().vault().is_rotated();
-  return context_.update(account.key(kTokenKeyPrefix), context_.slack_time(),
-                         [&](crdt::Edit& edit) {
-                           // Releases up to 0.5.0 cannot read an empty value. None of them runs after a rotation.
-                           if (!is_rotated) return edit.remove(kTokenPath);
-                           edit.write(kTokenPath, {});
-                         });
+  // Releases up to 0.5.0 cannot read an empty value. None of them runs after a rotation.
+  const auto remove = [is_rotated = context_.slack().vault().is_rotated()](crdt::Edit& edit) {
+    if (!is_rotated) return edit.remove(kTokenPath);
+    edit.write(kTokenPath, {});
+  };
+  return context_.update(account.key(kTokenKeyPrefix), context_.slack_time(), remove);
 }
 
 // invalid_auth does not count: Slack also returns it for a call from a disallowed IP address.

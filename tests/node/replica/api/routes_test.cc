@@ -24,6 +24,7 @@ const std::map<std::string, std::string> kRouteRoles = {
     {"GET /events", "o"},
     {"POST /forget", "o"},
     {"POST /import", "o"},
+    {"POST /keys/cluster-secret", "o"},
     {"GET /metrics", "ro"},
     {"GET /peers", "ro"},
     {"GET /peers/", "ro"},
