@@ -243,7 +243,7 @@ void ConvergedChecker::check_value(const std::string& key, const crdt::Leaf& lea
 void ConvergedChecker::check_model(const StoreView& converged, const History& history,
                                    const LateWrites& late) {
   for (const auto& [key, document] : converged.documents) {
-    if (is_of_incident_workload(key)) continue;
+    if (!can_have_tasks(key) || is_of_incident_workload(key)) continue;
     std::set<crdt::Dot> live;
     for (const auto& [path, siblings] : document.leaves) {
       if (!path.starts_with(kTaskPaths)) continue;

@@ -241,7 +241,7 @@ void Oracle::lost(const StoreView& node, const std::vector<Outline>& others) {
 void Oracle::check_store(Time at, NodeIndex node, const StoreView& view, std::uint64_t replicas) {
   for (const auto& [key, document] : view.documents) {
     const std::string where = " in " + key + " on " + letter_of(node);
-    if (!is_of_incident_workload(key)) {
+    if (can_have_tasks(key) && !is_of_incident_workload(key)) {
       check_tasks(at, key, where, document);
       check_unique_labels(at, key, where, document);
     }

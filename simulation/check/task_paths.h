@@ -7,10 +7,17 @@
 #include <string>
 #include <string_view>
 
+#include "slack/domain/incident/vocabulary/channel_key.h"
+
 namespace simulation {
 
 inline constexpr std::string_view kTaskPaths = "t/";
 inline constexpr std::string_view kPastTaskPaths = "t0";
+
+// In other documents, "t/" can stand for the peer with that letter.
+[[nodiscard]] inline bool can_have_tasks(std::string_view key) {
+  return key.starts_with(slack::incident::kChannelKeyPrefix);
+}
 
 // Returns "3f2a" for "t/3f2a/status".
 [[nodiscard]] inline std::string_view task_in(std::string_view path) {
