@@ -142,6 +142,7 @@ enum class Bug {
   kEndedWorkUntold,
   // Found by rotating keys.
   kRemovedPeerKeepsSecret,
+  kResealedCopyCounts,
 };
 
 #ifdef MUSTER_PLANTED

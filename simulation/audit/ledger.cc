@@ -15,6 +15,7 @@ namespace {
 // The start of a request line, and of its action.
 constexpr std::pair<std::string_view, std::string_view> kAuditedRoutes[] = {
     {"DELETE /api/v1/maintenance/", "maintenance.end"},
+    {"DELETE /api/v1/providers/", "provider.remove"},
     {"DELETE /api/v1/sign-ins/", "signin.revoke"},
     {"DELETE /config/", "config.delete"},
     {"PATCH /api/v1/providers/", "provider.set"},
@@ -26,6 +27,7 @@ constexpr std::pair<std::string_view, std::string_view> kAuditedRoutes[] = {
     {"POST /apply", "config.apply"},
     {"POST /forget", "forget."},
     {"POST /import", "data.import"},
+    {"POST /keys/cluster-secret", "key.rotate"},
     {"POST /peers/entries", "peer."},
     {"POST /peers/invite", "peer.invite"},
     {"POST /peers/remove", "peer."},

@@ -18,6 +18,7 @@
 #include <string_view>
 #include <vector>
 
+#include "simulation/check/secret_checker.h"
 #include "simulation/cluster/cluster.h"
 #include "simulation/core/failure.h"
 
@@ -53,6 +54,8 @@ class OperatorChecker {
     return tokens_;
   }
 
+  [[nodiscard]] SecretChecker& secrets() { return secrets_; }
+
   // --- Checks ---
   void schedule();  // Starts polling the links of removed nodes.
   // Fails the run: the node has stored its drain and still reports itself ready.
@@ -82,6 +85,7 @@ class OperatorChecker {
   Scheduler& scheduler_;
   Coverage& coverage_;
   Verdict& verdict_;
+  SecretChecker secrets_{cluster_, scheduler_, coverage_, verdict_};
   std::vector<Removal> removals_;
   std::map<std::string, std::set<std::string>> joined_;     // Keys by token.
   std::map<std::string, std::vector<std::string>> tokens_;  // Admin tokens, by name.

@@ -72,7 +72,11 @@ std::string claimed_picture_without_bytes(const StoreView& view, const PictureLa
 
 std::string remaining_user_data(const StoreView& view) {
   for (const auto& [key, document] : view.documents) {
-    if (key.starts_with(slack::kTokenKeyPrefix) && document.leaves.contains("token")) return key;
+    if (!key.starts_with(slack::kTokenKeyPrefix) || !document.leaves.contains("token")) continue;
+    // After a rotation of the cluster secret, an erased token is an empty value.
+    for (const crdt::Leaf& leaf : document.leaves.at("token")) {
+      if (!leaf.value.empty()) return key;
+    }
   }
   for (const char* paths : {"pair/", "copy/", "seen/", "base/", "write/"}) {
     if (!stored_values(view, kUserKeyPrefix, paths).empty())

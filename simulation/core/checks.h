@@ -72,6 +72,8 @@ enum class Check {
   // Operators
   kOperationsComplete,
   kWriteConcernIsTrue,
+  kSecretIsReplaced,
+  kSealedValueIsKept,
   kRevokedTokenIsRefused,
   kRemovedPeerIsDisconnected,
   kRemovedPeerStaysRemoved,

@@ -6,6 +6,7 @@
 
 #include "simulation/cluster/store_view.h"
 #include "simulation/nemesis/nemesis.h"
+#include "simulation/operators/secret_steps.h"
 
 namespace simulation {
 
@@ -41,6 +42,10 @@ void Operators::attempt(std::size_t step) {
       return access_.revoke(step);
     case OperatorAction::kUseToken:
       return access_.use_token(step);
+    case OperatorAction::kRotateSecret:
+      return rotate_secret_step(run_, step);
+    case OperatorAction::kSeal:
+      return seal_step(run_, step);
     case OperatorAction::kForget:
       return access_.forget(step);
     case OperatorAction::kExport:
@@ -74,11 +79,13 @@ void Operators::inspect(const std::vector<NodeIndex>& nodes) {
   const auto rosters = std::make_shared<std::map<NodeIndex, nlohmann::json>>();
   for (const NodeIndex node : nodes) {
     run_.admin.ask(node, {"GET", "/peers", {}},
-                   [this, node, rosters, all = nodes.size()](const AdminClient::Answer& response) {
+                   [this, node, rosters, nodes](const AdminClient::Answer& response) {
                      run_.coverage.ran(Check::kRosterIsServed);
                      if (response.status != 200) return run_.checker.roster_unanswered(node);
                      (*rosters)[node] = response.body;
-                     if (rosters->size() == all) run_.checker.check_rosters(*rosters);
+                     if (rosters->size() < nodes.size()) return;
+                     run_.checker.check_rosters(*rosters);
+                     run_.checker.secrets().check(nodes, response.body);
                    });
     access_.try_revoked_tokens(node, nodes);
   }

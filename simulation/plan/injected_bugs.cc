@@ -405,6 +405,8 @@ constexpr std::array kBugs{
                 "only one of the names that have had mail counts as used",
                 "",
                 {.alerts = 3}},
+    InjectedBug{Bug::kResealedCopyCounts, "resealed-copy-counts", "slack",
+                "sealing a value again brings it back after a concurrent change or removal"},
     // node/
     InjectedBug{Bug::kIdPerStore, "id-per-store", "node",
                 "Riak kv679: a replica id belongs to a store instead of a process, so dots are "

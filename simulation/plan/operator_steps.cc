@@ -22,6 +22,9 @@ constexpr std::array kOperatorActions{
     OperatorActionInfo{OperatorAction::kForget, "forget", "has all of {about} forgotten"},
     OperatorActionInfo{OperatorAction::kExport, "export", "exports all into the file {about}"},
     OperatorActionInfo{OperatorAction::kImport, "import", "imports the file {about}"},
+    OperatorActionInfo{OperatorAction::kRotateSecret, "rotate-secret",
+                       "rotates the cluster secret"},
+    OperatorActionInfo{OperatorAction::kSeal, "seal", "sets a provider's token to {about}"},
 };
 
 constexpr Duration kEpisodeGapMin = 7s;  // Gives a two-minute run about a dozen episodes.
@@ -54,6 +57,7 @@ class OperatorPlanner {
     if (has_spare_suffix)
       add_step(OperatorAction::kInvite, random_.between(0us, end), "t" + std::to_string(++tokens_));
     draw_export_and_imports(end);
+    if (random_.chance(1, 2)) draw_secret_rotations(end);
     std::stable_sort(plan_.operator_steps.begin(), plan_.operator_steps.end(),
                      [](const OperatorStep& a, const OperatorStep& b) { return a.at < b.at; });
     std::stable_sort(plan_.faults.begin(), plan_.faults.end(),
@@ -170,6 +174,24 @@ class OperatorPlanner {
     const Time at = random_.between(0us, end);
     add_step(OperatorAction::kExport, at, "e1");
     for (int i = 0; i < 2; ++i) add_step(OperatorAction::kImport, random_.between(at, end), "e1");
+  }
+
+  // Rotations coincide with faults, with other steps, with each other and with sealed changes.
+  void draw_secret_rotations(Time end) {
+    std::vector<Time> busy{end};
+    for (const Fault& fault : plan_.faults) busy.push_back(std::min(fault.at, end));
+    for (const OperatorStep& step : plan_.operator_steps) {
+      if (is_about_machine(step.kind)) busy.push_back(std::min(step.at, end));
+    }
+    add_step(OperatorAction::kSeal, 0us, "first");
+    for (int episode = 0; episode < 3; ++episode) {
+      const Time at = std::max<Time>(0us, random_.pick(busy) - 1s);
+      const auto moment = [&] { return at + random_.between(0us, 3s); };
+      add_step(OperatorAction::kRotateSecret, moment(), "");
+      if (random_.chance(1, 2)) add_step(OperatorAction::kRotateSecret, moment(), "");
+      const char* token = random_.chance(1, 4) ? "nothing" : "next";
+      add_step(OperatorAction::kSeal, moment(), token);
+    }
   }
 
   Plan& plan_;

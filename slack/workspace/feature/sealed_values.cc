@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <tuple>
 
+#include "crdt/base/injected_bugs.h"
+
 namespace slack {
 namespace {
 
@@ -14,7 +16,8 @@ bool is_resealed(const crdt::Leaf& leaf) { return leaf.origin.request.high == kR
 
 // Two copies with one origin are of the same value.
 bool copy_yields(const crdt::Leaf& copy, const crdt::Leaf& other) {
-  if (!is_resealed(other)) return other.timestamp > copy.timestamp;
+  if (!is_resealed(other))
+    return other.timestamp > copy.timestamp && !crdt::injected(crdt::Bug::kResealedCopyCounts);
   return other.origin == copy.origin && other.timestamp == copy.timestamp && other.dot > copy.dot;
 }
 
