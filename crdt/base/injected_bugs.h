@@ -143,6 +143,7 @@ enum class Bug {
   // Found by rotating keys.
   kRemovedPeerKeepsSecret,
   kResealedCopyCounts,
+  kReplacedKeyCounts,
 };
 
 #ifdef MUSTER_PLANTED

@@ -20,7 +20,7 @@ bool Authorizer::allows(const Connection& connection, const PublicKey& key,
   if (peers_.find(key) != nullptr) return true;
   // This peer was removed, and must notify a member that has missed the entry.
   if (roster_.self_removed() && roster_.roster().find(key) != nullptr) return true;
-  unknown_.on_rejected(now_, key);
+  if (!roster_.roster().unapproved().contains(key)) unknown_.on_rejected(now_, key);
   return false;
 }
 

@@ -65,7 +65,7 @@ crdt::Result<void> JoinService::read_preamble(Session& session, crdt::BytesView&
 
 crdt::Result<void> JoinService::admit(const crdt::Bytes& encoded, const PublicKey& node,
                                       crdt::WallTime wall) {
-  const RosterStatus* own = roster_.own_status();
+  const RosterStatus* own = roster_.roster().find(self_.key);
   if (own == nullptr ||
       (own->member.state != RosterState::kActive && own->member.state != RosterState::kDraining)) {
     return crdt::Error(std::string("this peer is not an active member").append(kAskAnother));

@@ -98,7 +98,7 @@ SecureChannel LinkOpener::make_channel(Authorizer::Connection connection) {
   channel.handshake.static_key = config.identity;
   channel.handshake.static_public = self_.key;
   channel.payload =
-      initiates ? introduce(config.software, roster_.lineage(self_.key)) : config.software;
+      initiates ? introduce(config.software, credentials_of(roster_, self_.key)) : config.software;
   channel.allowed = [this, connection = std::move(connection)](const PublicKey& key,
                                                                crdt::BytesView payload) {
     return authorizer_.allows(connection, key, payload);
@@ -115,7 +115,7 @@ void LinkOpener::send_removal_notice(Instant now, Link& link) {
   link.send(hello);
   const PublicKey& removed = roster_.removed(link.key()) ? link.key() : self_.key;
   // The row number leaves a gap, so that the peer's cursor cannot advance over it.
-  link.send(Push{repository_.head() + 2, false, {{}, {roster_.removal_of(removed)}}});
+  link.send(Push{repository_.head() + 2, false, {{}, roster_.removal_of(removed)}});
   link.flush(now, output_);
   if (removed != self_.key) unknown_.log_removal_notice(now, roster_.find(removed)->member.name);
 }

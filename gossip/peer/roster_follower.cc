@@ -42,7 +42,8 @@ void RosterFollower::apply_removals(Instant now) {
   close_removed_links(now, self_removed);
   std::vector<PublicKey> removed;
   for (const auto& [key, peer] : peers_.all()) {
-    if (self_removed || roster_.removed(key)) removed.push_back(key);
+    if (self_removed || roster_.removed(key) || roster_.unapproved().contains(key))
+      removed.push_back(key);
   }
   for (const PublicKey& key : removed) {
     peers_.remove(key);
@@ -61,10 +62,15 @@ void RosterFollower::add(Instant now, const PeerConfig& peer) {
 
 void RosterFollower::close_removed_links(Instant now, bool self_removed) {
   std::vector<LinkId> closing;
+  std::vector<LinkId> unapproved;
   for (const auto& [id, link] : links_) {
     const auto& key = link.channel.remote_static();
     const bool kept = crdt::injected(crdt::Bug::kRemovedLinkKept);
     if (key && roster_.removed(*key) && !kept) closing.push_back(id);
+    if (key && roster_.unapproved().contains(*key)) unapproved.push_back(id);
+  }
+  for (const LinkId id : unapproved) {
+    supervisor_.drop(now, links_.at(id), "the operator key that admitted it was replaced");
   }
   if (self_removed && !peers_.all().empty()) {
     output_.warn("an operator removed this peer from the cluster; closing all links");

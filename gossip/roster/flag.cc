@@ -14,6 +14,10 @@ std::string_view code_of(RosterFlag flag) {
       return "shared-address";
     case RosterFlag::kSharedSuffix:
       return "shared-suffix";
+    case RosterFlag::kUnapproved:
+      return "unapproved";
+    case RosterFlag::kVoidRemoval:
+      return "void-removal";
   }
   return {};
 }
@@ -32,6 +36,12 @@ std::string describe(RosterFlag flag, const Member& member) {
     case RosterFlag::kSharedSuffix:
       return "another peer has the same letter, so task numbers may collide during a network "
              "partition; change one with `muster peers suffix`";
+    case RosterFlag::kUnapproved:
+      return "a replaced operator key admitted it, so it works alone; run `muster peers approve` "
+             "if it is yours, or else `muster peers remove --force`";
+    case RosterFlag::kVoidRemoval:
+      return "a replaced operator key removed it, so it is still a member; run `muster peers "
+             "remove --force` again, or keep it with `muster peers approve`";
   }
   return {};
 }

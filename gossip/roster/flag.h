@@ -14,6 +14,8 @@ enum class RosterFlag {
   kSharedName,
   kSharedAddress,
   kSharedSuffix,
+  kUnapproved,   // Only a retired operator key admits the node.
+  kVoidRemoval,  // Only a retired operator key removes the member.
 };
 
 // Returns the stable code for programs, such as "shared-token".

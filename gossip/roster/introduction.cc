@@ -1,5 +1,7 @@
 #include "gossip/roster/introduction.h"
 
+#include <algorithm>
+#include <map>
 #include <utility>
 
 #include "crdt/base/byte_io.h"
@@ -11,6 +13,27 @@ namespace {
 constexpr char kRecordsFollow = '\0';
 
 }  // namespace
+
+std::vector<crdt::Record> credentials_of(const Roster& roster, const PublicKey& node) {
+  std::vector<crdt::Record> records = roster.lineage(node);
+  if (records.empty()) return records;
+  std::map<crdt::Bytes, crdt::Bytes, std::greater<>> short_forms;
+  std::optional<crdt::Record> latest;
+  for (Rotation& rotation : roster.keys().rotations()) {
+    if (rotation.kept) latest = to_record(roster.cluster(), rotation);
+    rotation.kept.reset();
+    const crdt::Record record = to_record(roster.cluster(), rotation);
+    short_forms.emplace(record.key, record.value);
+  }
+  std::ptrdiff_t place = 1;
+  for (const auto& [key, value] : short_forms) {
+    records.insert(records.begin() + std::min(place, std::ssize(records)), {key, value});
+    place += 2;
+  }
+  // Only a full form shows that a removal is void.
+  if (latest) records.push_back(std::move(*latest));
+  return records;
+}
 
 crdt::Bytes introduce(const std::string& software, const std::vector<crdt::Record>& lineage) {
   crdt::Bytes payload = software;

@@ -15,8 +15,13 @@
 
 #include "crdt/base/bytes.h"
 #include "crdt/document/record.h"
+#include "gossip/roster/roster.h"
 
 namespace gossip {
+
+// Returns the node's lineage, with the rotations that a peer may have missed. Both go back in time,
+// and they take turns, so that only the oldest of each are omitted.
+[[nodiscard]] std::vector<crdt::Record> credentials_of(const Roster& roster, const PublicKey& node);
 
 [[nodiscard]] crdt::Bytes introduce(const std::string& software,
                                     const std::vector<crdt::Record>& lineage);

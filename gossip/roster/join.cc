@@ -148,7 +148,7 @@ Result<RosterEntry> validate_join(const Roster& roster, const JoinRequest& reque
                                   const PrivateKey& sponsor) {
   const Permit& permit = request.permit;
   const Member& member = request.member;
-  if (!roster.is_operator(permit.operator_key) || !permit_verifies(roster.cluster(), permit)) {
+  if (!roster.keys().knows(permit.operator_key) || !permit_verifies(roster.cluster(), permit)) {
     return Error("this token was not signed by an operator of this cluster");
   }
   if (member.node_key != node || member.state != RosterState::kJoining || member.version != 1 ||
@@ -170,6 +170,9 @@ Result<RosterEntry> validate_join(const Roster& roster, const JoinRequest& reque
     return Error("this token was already used by " + used.member.name + " (" +
                  short_key(used.member.node_key) + "); each new peer needs its own token");
   }
+  if (!roster.is_operator(permit.operator_key)) {
+    return Error("the operator key that signed this token was replaced; ask for a new token");
+  }
   if (roster.withdrawn(permit.id)) {
     return Error("this token was withdrawn by an operator; ask for a new one");
   }
@@ -189,7 +192,7 @@ std::optional<Error> fault_of(const Token& token, const JoinAnswer& answer) {
         "discarded; tell the operator who gave you the token");
   }
   for (const crdt::Record& entry : answer.entries) {
-    if (is_share(entry)) continue;
+    if (is_share(entry) || read_rotation(token.cluster, entry)) continue;
     const auto read = read_entry(token.cluster, entry);
     if (!read) return Error("the sponsor's roster is invalid: " + read.error().message);
   }

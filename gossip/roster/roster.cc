@@ -37,69 +37,54 @@ auto precedence_of(const Member& member) {
 }  // namespace
 
 Roster::Roster(std::string cluster, std::set<VerifyKey> operators)
-    : cluster_(std::move(cluster)), operators_(std::move(operators)) {}
+    : cluster_(std::move(cluster)), operators_(std::move(operators)), keys_(operators_) {}
 
 bool Roster::concerns(const crdt::Record& record) {
   const char kind = record.key.empty() ? '\0' : crdt::kind_of(record.key);
-  return kind == kRosterKind || kind == kInvitationKind;
+  return kind == kRosterKind || kind == kInvitationKind || kind == kRotationKind;
 }
 
-std::optional<std::string> Roster::validate(const crdt::Record& record) const {
-  if (!concerns(record)) return std::nullopt;
-  if (crdt::kind_of(record.key) == kInvitationKind) {
-    const auto invitation = read_invitation(cluster_, record);
-    if (!invitation) return "an invitation was refused: " + invitation.error().message;
-    return validate(*invitation);
-  }
-  const auto entry = read_entry(cluster_, record);
-  if (!entry) return "a roster entry was refused: " + entry.error().message;
-  return validate(*entry);
+bool Roster::defer(const VerifyKey& signer, const crdt::Record& record) {
+  if (keys_.knows(signer)) return false;
+  deferred_.emplace(record_hash(record), record);
+  return true;
 }
 
-std::optional<std::string> Roster::validate(const RosterEntry& entry) const {
-  const std::string about = "a roster entry about " + entry.member.name + " (" +
-                            gossip::short_key(entry.member.node_key) + ") was refused: ";
-  const auto* by = std::get_if<OperatorProof>(&entry.proof);
-  const auto* token = std::get_if<TokenProof>(&entry.proof);
-  if (by != nullptr && !is_operator(by->key)) {
-    return about + "its signer " + short_key(by->key) + " is not an operator of this cluster";
-  }
-  if (token != nullptr && !is_operator(token->permit.operator_key)) {
-    return about + "its token is signed by " + short_key(token->permit.operator_key) +
-           ", who is not an operator of this cluster";
-  }
-  return std::nullopt;
+bool Roster::add_rotation(const crdt::Record& record) {
+  auto rotation = read_rotation(cluster_, record);
+  if (!rotation || !keys_.insert(record.key, std::move(*rotation))) return false;
+  operators_ = keys_.present();
+  for (const auto& [hash, deferred] : std::exchange(deferred_, {})) add(deferred);
+  return true;
 }
 
-std::optional<std::string> Roster::validate(const Invitation& invitation) const {
-  return std::visit(
-      [&](const auto& kind) -> std::optional<std::string> {
-        if (is_operator(kind.operator_key)) return std::nullopt;
-        return "an invitation was refused: its signer " + short_key(kind.operator_key) +
-               " is not an operator of this cluster";
-      },
-      invitation);
-}
-
-void Roster::insert_invitation(const crdt::Record& record) {
+bool Roster::add_invitation(const crdt::Record& record) {
   const auto invitation = read_invitation(cluster_, record);
-  if (!invitation || validate(*invitation)) return;
-  if (const auto* permit = std::get_if<Permit>(&*invitation)) {
-    permits_.insert_or_assign(permit->id, *permit);
-  } else {
-    withdrawn_.insert(std::get<Withdrawal>(*invitation).id);
+  if (!invitation) return false;
+  if (const auto* withdrawal = std::get_if<Withdrawal>(&*invitation)) {
+    return !defer(withdrawal->operator_key, record) &&
+           withdrawals_.emplace(record_hash(record), *withdrawal).second;
   }
+  const auto& permit = std::get<Permit>(*invitation);
+  if (!defer(permit.operator_key, record)) permits_[{permit.id, record_hash(record)}] = permit;
+  return false;
 }
 
-void Roster::insert(const crdt::Record& record) {
-  if (crdt::kind_of(record.key) == kInvitationKind) return insert_invitation(record);
+bool Roster::add(const crdt::Record& record) {
+  if (is_rotation(record)) return add_rotation(record);
+  if (crdt::kind_of(record.key) == kInvitationKind) return add_invitation(record);
   const auto entry = read_entry(cluster_, record);
-  // An entry that was stored under former operator keys is ignored.
-  if (!entry || validate(*entry)) return;
-  if (!entries_[entry->member.node_key].emplace(record.key, *entry).second) return;
+  if (!entry) return false;
+  const VerifyKey* signer = operator_of(*entry);
+  if (signer != nullptr && defer(*signer, record)) return false;
   if (const auto* token = std::get_if<TokenProof>(&entry->proof)) {
     spent_.emplace(entry->member.signing_key, token->permit.id);
   }
+  return entries_[entry->member.node_key].emplace(record.key, *entry).second;
+}
+
+void Roster::insert(const crdt::Record& record) {
+  if (!add(record)) return;
   ++revision_;
   fold();
 }
@@ -109,8 +94,13 @@ const RosterStatus* Roster::find(const PublicKey& key) const {
   return found == members_.end() ? nullptr : &found->second;
 }
 
+const RosterStatus* Roster::find_even_unapproved(const PublicKey& key) const {
+  const auto found = unapproved_.find(key);
+  return found == unapproved_.end() ? find(key) : &found->second;
+}
+
 bool Roster::joining(const PublicKey& key) const {
-  const RosterStatus* status = find(key);
+  const RosterStatus* status = find_even_unapproved(key);
   return status != nullptr && status->member.state == RosterState::kJoining;
 }
 
@@ -119,35 +109,54 @@ bool Roster::removed(const PublicKey& key) const {
   return status != nullptr && status->member.state == RosterState::kRemoved;
 }
 
-bool Roster::admits(const RosterEntry& entry) const {
+bool Roster::admits(const Entries::value_type& stored, Signers accepted) const {
+  const auto& [key, entry] = stored;
+  if (accepted == Signers::kPresent && void_.contains(key)) return false;
   if (std::holds_alternative<OperatorProof>(entry.proof)) return true;
   const auto* token = std::get_if<TokenProof>(&entry.proof);
-  if (token == nullptr || !signers_.contains(token->sponsor)) return false;
+  if (token == nullptr || !sponsors_.contains({accepted, token->sponsor})) return false;
   // A node may not sponsor an entry with the token that it joined with. It could otherwise take
   // another name, or return under another key after its removal.
   return !spent_.contains({token->sponsor, token->permit.id});
 }
 
 // Iterates to a fixed point, because a sponsor may itself have joined with a token.
-void Roster::fold() {
-  signers_.clear();
-  for (std::size_t before = 0;; before = signers_.size()) {
+void Roster::find_sponsors(Signers accepted) {
+  std::size_t before = 0;
+  do {
+    before = sponsors_.size();
     for (const auto& [node, entries] : entries_) {
-      for (const auto& [key, entry] : entries) {
-        if (admits(entry)) signers_.insert(entry.member.signing_key);
+      for (const auto& entry : entries) {
+        if (admits(entry, accepted)) sponsors_.emplace(accepted, entry.second.member.signing_key);
       }
     }
-    if (signers_.size() == before) break;
-  }
+  } while (sponsors_.size() != before);
+}
+
+void Roster::fold() {
+  judge_signers();
+  sponsors_.clear();
+  find_sponsors(Signers::kPresent);
+  if (!void_.empty()) find_sponsors(Signers::kKnown);
   members_.clear();
+  unapproved_.clear();
   for (const auto& [node, entries] : entries_) {
-    if (auto status = status_of(entries)) members_.emplace(node, std::move(*status));
+    auto status = status_of(entries, Signers::kPresent);
+    const bool is_admitted = status.has_value();
+    if (!is_admitted) status = status_of(entries, Signers::kKnown);
+    if (!status) continue;
+    // A node that a retired key both admitted and removed needs no decision, and stays removed.
+    const bool is_gone = status->member.state == RosterState::kRemoved;
+    if (!is_gone && !is_admitted) status->flags = {RosterFlag::kUnapproved};
+    if (!is_gone && !void_removals(node).empty()) status->flags.push_back(RosterFlag::kVoidRemoval);
+    (is_admitted || is_gone ? members_ : unapproved_).emplace(node, std::move(*status));
   }
   flag_shared();
 }
 
 // Returns the entries that take effect, ordered by hash.
-std::vector<const RosterEntry*> Roster::effective_entries(const Entries& entries) const {
+std::vector<const RosterEntry*> Roster::effective_entries(const Entries& entries,
+                                                          Signers accepted) const {
   std::set<std::uint64_t> versions;
   std::multimap<std::uint64_t, const RosterEntry*> own;
   std::set<const RosterEntry*> counted;
@@ -155,8 +164,9 @@ std::vector<const RosterEntry*> Roster::effective_entries(const Entries& entries
     versions.insert(entry.member.version);
     counted.insert(&entry);
   };
-  for (const auto& [key, entry] : entries) {
-    if (admits(entry)) {
+  for (const auto& stored : entries) {
+    const RosterEntry& entry = stored.second;
+    if (admits(stored, accepted)) {
       count(entry);
     } else if (std::holds_alternative<SelfProof>(entry.proof)) {
       own.emplace(entry.member.version, &entry);
@@ -164,7 +174,8 @@ std::vector<const RosterEntry*> Roster::effective_entries(const Entries& entries
   }
   const auto agrees = [&](const RosterEntry& entry) {
     return std::any_of(entries.begin(), entries.end(), [&](const auto& other) {
-      return admits(other.second) && identity_of(other.second.member) == identity_of(entry.member);
+      return admits(other, accepted) &&
+             identity_of(other.second.member) == identity_of(entry.member);
     });
   };
   for (const auto& [version, entry] : own) {
@@ -178,8 +189,9 @@ std::vector<const RosterEntry*> Roster::effective_entries(const Entries& entries
   return ordered;
 }
 
-std::optional<RosterStatus> Roster::status_of(const Entries& entries) const {
-  const std::vector<const RosterEntry*> effective_entries = this->effective_entries(entries);
+std::optional<RosterStatus> Roster::status_of(const Entries& entries, Signers accepted) const {
+  const std::vector<const RosterEntry*> effective_entries =
+      this->effective_entries(entries, accepted);
   const RosterEntry* best = nullptr;
   for (const RosterEntry* entry : effective_entries) {  // The last of equal entries wins.
     if (best == nullptr || precedence_of(entry->member) >= precedence_of(best->member))
@@ -208,9 +220,10 @@ void Roster::flag_shared() {
     names[status.member.name].insert(node);
     addresses[status.member.address].insert(node);
     suffixes[status.member.suffix].insert(node);
-    for (const auto& [key, entry] : entries_.at(node)) {
-      const auto* token = std::get_if<TokenProof>(&entry.proof);
-      if (token != nullptr && admits(entry)) tokens[token->permit.id].insert(node);
+    for (const auto& entry : entries_.at(node)) {
+      const auto* token = std::get_if<TokenProof>(&entry.second.proof);
+      if (token != nullptr && admits(entry, Signers::kPresent))
+        tokens[token->permit.id].insert(node);
     }
   }
   const auto flag = [&](const auto& shared, RosterFlag conflict) {
@@ -227,20 +240,24 @@ void Roster::flag_shared() {
 }
 
 Member Roster::successor(const PublicKey& key) const {
-  const RosterStatus* status = find(key);
+  const RosterStatus* status = find_even_unapproved(key);
   CHECK(status != nullptr);
   Member next = status->member;
   ++next.version;
   return next;
 }
 
-crdt::Record Roster::removal_of(const PublicKey& key) const {
-  const Entries& entries = entries_.at(key);
-  const auto removal = std::find_if(entries.begin(), entries.end(), [&](const auto& entry) {
-    return entry.second.member.state == RosterState::kRemoved && admits(entry.second);
-  });
-  CHECK(removal != entries.end());
-  return to_record(cluster_, removal->second);
+std::vector<crdt::Record> Roster::removal_of(const PublicKey& key) const {
+  const RosterEntry* removal = nullptr;
+  for (const auto& [record_key, entry] : entries_.at(key)) {
+    if (entry.member.state != RosterState::kRemoved) continue;
+    removal = &entry;
+    if (!void_.contains(record_key)) break;
+  }
+  CHECK(removal != nullptr);
+  std::vector<crdt::Record> notice = proof_of(std::get<OperatorProof>(removal->proof).key);
+  notice.push_back(to_record(cluster_, *removal));
+  return notice;
 }
 
 std::vector<crdt::Record> Roster::records(const PublicKey& first) const {
@@ -249,6 +266,7 @@ std::vector<crdt::Record> Roster::records(const PublicKey& first) const {
     for (const auto& [key, entry] : entries) all.push_back(to_record(cluster_, entry));
   };
   if (entries_.contains(first)) add(entries_.at(first));
+  for (crdt::Record& rotation : rotations()) all.push_back(std::move(rotation));
   for (const auto& [node, entries] : entries_) {
     if (node != first) add(entries);
   }
@@ -258,6 +276,10 @@ std::vector<crdt::Record> Roster::records(const PublicKey& first) const {
 std::vector<crdt::Record> Roster::lineage(const PublicKey& node) const {
   std::vector<crdt::Record> line;
   std::set<PublicKey> visited;
+  const RosterStatus* status = find_even_unapproved(node);
+  if (status == nullptr) return line;
+  const bool is_admitted = sponsors_.contains({Signers::kPresent, status->member.signing_key});
+  const Signers accepted = is_admitted ? Signers::kPresent : Signers::kKnown;
   // Follows all sponsors and skips visited nodes, because sponsorship can form a cycle.
   for (std::vector<PublicKey> due{node}; !due.empty();) {
     const auto next = entries_.find(due.back());
@@ -265,8 +287,9 @@ std::vector<crdt::Record> Roster::lineage(const PublicKey& node) const {
     if (next == entries_.end() || !visited.insert(next->first).second) continue;
     bool by_operator = false;  // An operator's entry needs no sponsor.
     std::set<VerifyKey> sponsors;
-    for (const auto& [key, entry] : next->second) {
-      if (!admits(entry)) continue;
+    for (const auto& stored : next->second) {
+      if (!admits(stored, accepted)) continue;
+      const RosterEntry& entry = stored.second;
       line.push_back(to_record(cluster_, entry));
       const auto* token = std::get_if<TokenProof>(&entry.proof);
       if (token == nullptr) by_operator = true;
@@ -275,12 +298,11 @@ std::vector<crdt::Record> Roster::lineage(const PublicKey& node) const {
     if (by_operator) continue;
     for (const auto& [other, entries] : entries_) {
       const bool sponsored = std::any_of(entries.begin(), entries.end(), [&](const auto& known) {
-        return admits(known.second) && sponsors.contains(known.second.member.signing_key);
+        return admits(known, accepted) && sponsors.contains(known.second.member.signing_key);
       });
       if (sponsored) due.push_back(other);
     }
   }
-  if (line.empty()) return line;
   for (const auto& [key, entry] : entries_.at(node)) {
     crdt::Record record = to_record(cluster_, entry);
     if (std::find(line.begin(), line.end(), record) == line.end())
@@ -298,7 +320,7 @@ bool Roster::admission_valid(const PublicKey& node, crdt::WallTime now) const {
   };
   const Entries& entries = entries_.at(node);
   return std::any_of(entries.begin(), entries.end(), [&](const auto& entry) {
-    if (!admits(entry.second)) return false;
+    if (!admits(entry, Signers::kPresent)) return false;
     const auto* token = std::get_if<TokenProof>(&entry.second.proof);
     if (token == nullptr || is_member(token->sponsor)) return true;
     return !withdrawn(token->permit.id) && now < token->permit.expires;
@@ -310,7 +332,8 @@ std::vector<RosterEntry> Roster::joined_with(const TokenId& id) const {
   for (const auto& [node, entries] : entries_) {
     for (const auto& [key, entry] : entries) {
       const auto* token = std::get_if<TokenProof>(&entry.proof);
-      if (token != nullptr && token->permit.id == id) found.push_back(entry);
+      if (token != nullptr && token->permit.id == id && !void_.contains(key))
+        found.push_back(entry);
     }
   }
   return found;
@@ -318,9 +341,10 @@ std::vector<RosterEntry> Roster::joined_with(const TokenId& id) const {
 
 std::vector<Permit> Roster::outstanding(crdt::WallTime now) const {
   std::vector<Permit> found;
-  for (const auto& [id, permit] : permits_) {
+  for (const auto& [key, permit] : permits_) {
+    const TokenId& id = permit.id;
     if (permit.expires <= now || withdrawn(id) || !joined_with(id).empty()) continue;
-    found.push_back(permit);
+    if (is_operator(permit.operator_key)) found.push_back(permit);
   }
   return found;
 }
@@ -328,7 +352,7 @@ std::vector<Permit> Roster::outstanding(crdt::WallTime now) const {
 std::vector<std::string> Roster::waiting() const {
   std::vector<std::string> names;
   for (const auto& [node, entries] : entries_) {
-    if (!members_.contains(node)) names.push_back(entries.begin()->second.member.name);
+    if (find_even_unapproved(node) == nullptr) names.push_back(entries.begin()->second.member.name);
   }
   return names;
 }

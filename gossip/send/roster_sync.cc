@@ -8,6 +8,19 @@
 #include "gossip/roster/token.h"
 
 namespace gossip {
+namespace {
+
+// Returns the part of the lineage of `node` that is about unapproved nodes.
+std::vector<crdt::Record> void_admission(const Roster& roster, const PublicKey& node) {
+  std::vector<crdt::Record> records = roster.lineage(node);
+  std::erase_if(records, [&](const crdt::Record& record) {
+    const RosterEntry entry = read_entry(roster.cluster(), record).value();
+    return !roster.unapproved().contains(entry.member.node_key);
+  });
+  return records;
+}
+
+}  // namespace
 
 void RosterSync::load() {
   const Config& config = self_.config;
@@ -16,7 +29,7 @@ void RosterSync::load() {
   if (!config.operators.empty() && repository_.cursors().set_validation_basis(view_of(hash))) {
     output_.info("the operator keys changed since the last start; rescanning all peers");
   }
-  for (const char kind : {kRosterKind, kInvitationKind}) {
+  for (const char kind : {kRotationKind, kRosterKind, kInvitationKind}) {
     if (kind == kInvitationKind && crdt::injected(crdt::Bug::kInvitationsForgotten)) continue;
     const auto scanned = repository_.scan_records(
         crdt::BytesView(&kind, 1), [&](crdt::BytesView key, crdt::BytesView value) {
@@ -41,7 +54,7 @@ void RosterSync::load() {
 }
 
 crdt::Result<void> RosterSync::publish(const crdt::Record& entry) {
-  if (const auto fault = roster_.validate(entry)) return crdt::Error(*fault);
+  if (const auto fault = roster_.validate(entry, Signers::kAny)) return crdt::Error(*fault);
   const crdt::Change change{{}, {entry}};
   const auto outcome = repository_.apply(change);
   if (!outcome) return outcome.error();
@@ -59,21 +72,40 @@ crdt::Result<void> RosterSync::submit(const crdt::Record& entry) {
   return publish(entry);
 }
 
+bool RosterSync::publish_all(const std::vector<crdt::Record>& records) {
+  return std::ranges::all_of(records, [&](const crdt::Record& record) {
+    const auto published = publish(record);
+    if (!published) refusals_.report(published.error().message);
+    return published.has_value();
+  });
+}
+
 // The peer may have joined through a sponsor that failed before it could replicate the entry.
 bool RosterSync::admit(const PublicKey& key, const std::vector<crdt::Record>& lineage,
                        crdt::WallTime wall) {
-  if (lineage.empty() || roster_.find(key) != nullptr) return false;
-  if (!std::ranges::all_of(lineage, Roster::concerns)) return false;
+  if (lineage.empty() || !std::ranges::all_of(lineage, Roster::concerns)) return false;
+  const bool is_known = roster_.find(key) != nullptr;
   Roster trial = roster_;
-  for (const crdt::Record& record : lineage) trial.insert(record);
-  const RosterStatus* status = trial.find(key);
-  if (status == nullptr || !trial.admission_valid(key, wall)) return false;
-  for (const crdt::Record& record : lineage) {
-    if (const auto published = publish(record); !published) {
-      refusals_.report(published.error().message);
-      return false;
-    }
+  std::vector<crdt::Record> accepted = trial.follow_rotations(lineage);
+  // One end counts as removed, and a rotation may have made that removal void.
+  if (is_known) {
+    return !accepted.empty() && !trial.removed(key) && !trial.removed(self_.key) &&
+           publish_all(accepted);
   }
+  for (const crdt::Record& record : lineage) {
+    if (is_rotation(record) || trial.validate(record, Signers::kKnown)) continue;
+    trial.insert(record);
+    if (!trial.validate(record)) accepted.push_back(record);
+  }
+  if (trial.unapproved().contains(key)) {
+    if (!roster_.unapproved().contains(key) && roster_.unapproved().size() < kUnapprovedMax) {
+      publish_all(void_admission(trial, key));
+    }
+    return false;
+  }
+  const RosterStatus* status = trial.find(key);
+  if (status == nullptr || !trial.admission_valid(key, wall) || !publish_all(accepted))
+    return false;
   output_.info("added " + status->member.name + " to the roster: it joined through another peer");
   return true;
 }
@@ -82,15 +114,16 @@ std::optional<crdt::Change> RosterSync::strip_invalid(const std::string& sender,
                                                       const crdt::Change& change) {
   bool any_invalid = false;
   for (const crdt::Record& record : change.records) {
-    if (const auto fault = roster_.validate(record)) {
+    if (const auto fault = roster_.validate(record, Signers::kAny)) {
       refusals_.report(*fault + "; " + sender + " forwarded it");
       any_invalid = true;
     }
   }
   if (!any_invalid) return std::nullopt;
   crdt::Change valid = change;
-  std::erase_if(valid.records,
-                [&](const crdt::Record& record) { return roster_.validate(record).has_value(); });
+  std::erase_if(valid.records, [&](const crdt::Record& record) {
+    return roster_.validate(record, Signers::kAny).has_value();
+  });
   return valid;
 }
 

@@ -26,6 +26,9 @@ class RosterSync {
   static constexpr std::chrono::seconds kAddressPauseMin{5};
   static constexpr std::chrono::seconds kAddressPauseMax{3'600};
 
+  // The holder of a retired key must not be able to fill the store by dialing.
+  static constexpr std::size_t kUnapprovedMax = 26;
+
   RosterSync(const LocalNode& self, crdt::Repository& repository, PushSender& pushes,
              Refusals& refusals, Output& output)
       : self_(self),
@@ -44,6 +47,7 @@ class RosterSync {
   [[nodiscard]] crdt::Result<void> submit(const crdt::Record& entry);
   // Publishes the entries that an unknown peer presented in its handshake, if they make it a
   // member. Returns whether they did. `wall` determines whether its token has expired.
+  // If only a retired key admits the peer, publishes just enough to report it for approval.
   bool admit(const PublicKey& key, const std::vector<crdt::Record>& lineage, crdt::WallTime wall);
 
   // Reports the invalid entries in a change from the peer named `sender`. If there are any, returns
@@ -61,9 +65,13 @@ class RosterSync {
   [[nodiscard]] const Roster& roster() const { return roster_; }
   [[nodiscard]] bool self_removed() const { return roster_.removed(self_.key); }
   // Returns nullptr if this node has no entry.
-  [[nodiscard]] const RosterStatus* own_status() const { return roster_.find(self_.key); }
+  [[nodiscard]] const RosterStatus* own_status() const {
+    return roster_.find_even_unapproved(self_.key);
+  }
 
  private:
+  bool publish_all(const std::vector<crdt::Record>& records);
+
   const LocalNode& self_;
   crdt::Repository& repository_;
   PushSender& pushes_;

@@ -16,6 +16,7 @@
 #include "node/admin/grants.h"
 #include "node/admin/import.h"
 #include "node/admin/incident_events.h"
+#include "node/admin/operator_keys.h"
 #include "node/admin/peers.h"
 #include "node/core/body_limit.h"
 #include "node/state/metrics.h"
@@ -179,6 +180,7 @@ slack::RouteHandler on_node(AdminHandler serve, BodyFormat format) {
 }
 
 std::span<const slack::Route> admin_routes() {
+  static const auto kRotation = slack::QueryNames({"wait", "timeout", "assume_upgraded"});
   static const std::vector<slack::Route> kRoutes{
       {"GET", "/", Access::kReader, "List the routes", on_node(serve_routes), lenient()},
       {"GET", "/admins", Access::kReader, "List the granted tokens", on_node(serve_admins),
@@ -219,8 +221,11 @@ std::span<const slack::Route> admin_routes() {
        on_node(serve_import, BodyFormat::kRaw), lenient({"wait", "timeout"}), kImportBodyBytesMax},
       {"POST", "/keys/cluster-secret", Access::kOperator,
        "Rotate the cluster secret; ?wait=local|N|all&timeout=2s",
-       on_node(serve_rotate_cluster_secret),
-       slack::QueryNames({"wait", "timeout", "assume_upgraded"})},
+       on_node(serve_rotate_cluster_secret), kRotation},
+      {"GET", "/keys/operator", Access::kOperator, "List the records that a rotation must keep",
+       on_node(serve_operator_records), kRotation},
+      {"POST", "/keys/operator", Access::kOperator, "Replace the operator keys: {rotations}",
+       on_node(serve_operator_rotation), kRotation, kRotationBodyBytesMax},
       {"GET", "/metrics", Access::kReader, "Read the Prometheus metrics", on_node(serve_metrics),
        lenient()},
       {"GET", "/peers", Access::kReader, "List the cluster's members", on_node(serve_peers),

@@ -26,6 +26,7 @@ std::optional<std::deque<ExportLine>> read_import_lines(AdminContext& context,
            import_entry_error(lines.size(), cause) + "; nothing was imported" + advice);
     return false;
   };
+  gossip::Roster roster = context.peer->roster();  // Learns the keys of imported rotations.
   const auto take = [&](const nlohmann::json& line) {
     if (lines.size() == kImportLinesMax) {
       return reject(413,
@@ -33,10 +34,11 @@ std::optional<std::deque<ExportLine>> read_import_lines(AdminContext& context,
     }
     auto read = parse_export(line);
     if (!read) return reject(400, read.error().message);
-    // Imported records get the same validation as records from a peer.
     const auto* record = std::get_if<crdt::Record>(&*read);
-    const auto fault = record == nullptr ? std::nullopt : context.peer->roster().validate(*record);
+    const auto fault =
+        record == nullptr ? std::nullopt : roster.validate(*record, gossip::Signers::kKnown);
     if (fault) return reject(400, *fault, ". Use --channels-only to import only the channels");
+    if (record != nullptr && gossip::is_rotation(*record)) roster.insert(*record);
     lines.push_back(std::move(*read));
     return true;
   };

@@ -84,6 +84,11 @@ json rows_of(const gossip::Peer& peer, const ReplicaConfig& config) {
                           &roster_status == peer.self()));
     if (link != links.end()) links.erase(link);
   }
+  for (const auto& [key, roster_status] : peer.roster().unapproved()) {
+    rows.push_back(row_of(roster_status, nullptr, &roster_status == peer.self()));
+    rows.back()["state"] = "unapproved";
+    links.erase(key);
+  }
   for (const auto& [key, status] : links) rows.push_back(row_of(status));
   std::stable_sort(rows.begin(), rows.end(), [](const json& a, const json& b) {
     return a["name"].get_ref<const std::string&>() < b["name"].get_ref<const std::string&>();
@@ -130,14 +135,6 @@ bool refuse_without_roster(AdminContext& context, const AdminRequest& request) {
   return false;
 }
 
-// Also refuses while this peer joins, leaves or catches up, because its roster may be outdated.
-bool refuse_unless_available(AdminContext& context, const AdminRequest& request) {
-  if (refuse_without_roster(context, request)) return true;
-  if (context.unavailable.empty()) return false;
-  refuse(context, request, 503, context.unavailable);
-  return true;
-}
-
 // Entries about this peer are accepted in any state, because one may be needed to leave that state.
 bool concerns_self(const AdminContext& context, const gossip::RosterEntry& entry) {
   const gossip::RosterStatus* self = context.peer->self();
@@ -151,6 +148,11 @@ slack::AuditEvent roster_audit_event(const gossip::Roster& roster, const gossip:
     if (member.state == RosterState::kActive) action = "peer.activate";
     if (member.state == RosterState::kDraining) action = "peer.drain";
     if (member.state == RosterState::kRemoved) action = "peer.remove";
+  }
+  if (member.state != RosterState::kRemoved && (roster.unapproved().contains(member.node_key) ||
+                                                (before != nullptr && before->member == member &&
+                                                 !roster.void_removals(member.node_key).empty()))) {
+    action = "peer.approve";
   }
   return {action,
           member.name,
@@ -169,15 +171,25 @@ crdt::Result<void> submit_audited(AdminContext& context, const AdminRequest& req
 
 }  // namespace
 
+bool refuse_unless_available(AdminContext& context, const AdminRequest& request) {
+  if (refuse_without_roster(context, request)) return true;
+  if (context.unavailable.empty()) return false;
+  refuse(context, request, 503, context.unavailable);
+  return true;
+}
+
 void serve_peers(AdminContext& context, const AdminRequest& request) {
   if (context.peer == nullptr) return refuse(context, request, 503, kReadOnlyRefusal);
   const gossip::Peer& peer = *context.peer;
   json operators = json::array();
   for (const auto& key : peer.roster().operators()) operators.push_back(to_hex(key));
+  json first_operators = json::array();
+  for (const auto& key : peer.roster().keys().first()) first_operators.push_back(to_hex(key));
   answer(context, request,
          {{"name", context.config.name},
           {"cluster", peer.roster().cluster()},
           {"operators", std::move(operators)},
+          {"first_operators", std::move(first_operators)},
           {"refused", peer.last_refusals()},
           {"waiting", peer.roster().waiting()},
           {"free_letter", std::string(1, free_suffix(peer.roster(), context.now.wall))},
@@ -196,6 +208,9 @@ void serve_peer_entries(AdminContext& context, const AdminRequest& request) {
   }
   if (entries.empty()) {
     return refuse(context, request, 404, "no member has this key; GET /peers lists them");
+  }
+  for (const crdt::Record& record : context.peer->roster().rotations()) {
+    entries.push_back(crdt::to_hex(record.value));
   }
   answer(context, request, {{"entries", std::move(entries)}});
 }

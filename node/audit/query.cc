@@ -15,12 +15,12 @@ namespace {
 
 // A mistyped filter must not look like an empty log.
 constexpr std::string_view kAuditActions[] = {
-    "config.apply",      "config.delete",   "config.set",     "contacts.set",    "data.import",
-    "forget.alert",      "forget.before",   "forget.channel", "key.rotate",      "maintenance.end",
-    "maintenance.start", "model.replay",    "override.add",   "override.end",    "peer.activate",
-    "peer.drain",        "peer.invite",     "peer.remove",    "peer.update",     "peer.withdraw",
-    "persona.onboard",   "persona.picture", "persona.remove", "provider.remove", "provider.set",
-    "signin.link",       "signin.revoke",   "token.grant",    "token.revoke"};
+    "config.apply",      "config.delete",   "config.set",      "contacts.set",   "data.import",
+    "forget.alert",      "forget.before",   "forget.channel",  "key.rotate",     "maintenance.end",
+    "maintenance.start", "model.replay",    "override.add",    "override.end",   "peer.activate",
+    "peer.approve",      "peer.drain",      "peer.invite",     "peer.remove",    "peer.update",
+    "peer.withdraw",     "persona.onboard", "persona.picture", "persona.remove", "provider.remove",
+    "provider.set",      "signin.link",     "signin.revoke",   "token.grant",    "token.revoke"};
 
 // `filter` is an action or the part before or after its dot.
 bool selects_action(std::string_view filter, std::string_view action) {

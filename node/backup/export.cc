@@ -222,7 +222,7 @@ crdt::Result<void> validate_roster(const NamedFile& file, const StoreLocation& p
     if (!loaded) return loaded.error();
     membership = std::move(*loaded);
   }
-  const gossip::Roster roster(place.cluster, membership.operators);
+  gossip::Roster roster(place.cluster, membership.operators);
   return scan_export(file, ImportScope::kAll, [&](std::uint64_t, const std::string& text) {
     const auto line = parse_export(std::string_view(text));
     const auto* record = line ? std::get_if<crdt::Record>(&*line) : nullptr;
@@ -230,7 +230,8 @@ crdt::Result<void> validate_roster(const NamedFile& file, const StoreLocation& p
     const auto fault =
         place.cluster.empty()
             ? "roster entries can only be verified with the peer's configuration; use --config"
-            : roster.validate(*record);
+            : roster.validate(*record, gossip::Signers::kKnown);
+    if (gossip::is_rotation(*record)) roster.insert(*record);
     if (!fault) return crdt::Result<void>();
     return crdt::Result<void>(
         crdt::Error(*fault + "; nothing was imported. Use --channels-only to skip the roster"));

@@ -19,12 +19,14 @@ crdt::Result<void> check_is_member(crdt::Transaction& txn, const StoreLocation& 
   for (const crdt::Record& entry : membership->entries) roster.insert(entry);
   crdt::Repository repository;
   repository.use(txn);
-  const auto scanned = repository.scan_records(
-      crdt::Bytes(1, gossip::kRosterKind), [&](crdt::BytesView key, crdt::BytesView value) {
-        roster.insert({crdt::Bytes(key), crdt::Bytes(value)});
-        return true;
-      });
-  if (!scanned) return scanned.error();
+  for (const char kind : {gossip::kRotationKind, gossip::kRosterKind}) {
+    const auto scanned = repository.scan_records(
+        crdt::Bytes(1, kind), [&](crdt::BytesView key, crdt::BytesView value) {
+          roster.insert({crdt::Bytes(key), crdt::Bytes(value)});
+          return true;
+        });
+    if (!scanned) return scanned.error();
+  }
   std::optional<gossip::RosterState> state;  // A removed peer's name can be reused.
   for (const auto& [key, roster_status] : roster.members()) {
     if (roster_status.member.name != place.node) continue;

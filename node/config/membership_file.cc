@@ -2,7 +2,7 @@
 
 #include <sstream>
 
-#include "gossip/roster/entry.h"
+#include "gossip/roster/roster.h"
 #include "gossip/roster/secret_share.h"
 #include "node/os/text_file.h"
 
@@ -24,12 +24,29 @@ crdt::Result<void> read_line(const std::string& kind, const std::string& hex,
     return {};
   }
   if (kind != "entry") return crdt::Error("expected \"operator\" or \"entry\"");
-  auto record = gossip::to_record(crdt::from_hex(hex));
+  auto record = gossip::rotation_or_entry(crdt::from_hex(hex));
   if (!record) return record.error();
-  const auto entry = gossip::read_entry(cluster, *record);
-  if (!entry) return crdt::Error("this entry cannot be used: " + entry.error().message);
+  const auto unusable = [](const crdt::Error& error) {
+    return crdt::Error("this entry cannot be used: " + error.message);
+  };
+  if (gossip::is_rotation(*record)) {
+    if (const auto read = gossip::read_rotation(cluster, *record); !read)
+      return unusable(read.error());
+  } else if (const auto read = gossip::read_entry(cluster, *record); !read) {
+    return unusable(read.error());
+  }
   membership.entries.push_back(std::move(*record));
   return {};
+}
+
+// With such a file, the peer would recognize no other peer, and would take commands alone.
+bool admits_nobody(const Membership& membership, const std::string& cluster) {
+  gossip::Roster roster(cluster, membership.operators);
+  for (const crdt::Record& entry : membership.entries) {
+    roster.insert(entry);
+    if (!roster.members().empty() || !roster.unapproved().empty()) return false;
+  }
+  return !membership.entries.empty();
 }
 
 }  // namespace
@@ -61,6 +78,11 @@ crdt::Result<Membership> read_membership(std::string_view text, const std::strin
     if (!read) return crdt::Error("line " + std::to_string(number) + ": " + read.error().message);
   }
   if (membership.operators.empty()) return crdt::Error("the file lists no operator");
+  if (admits_nobody(membership, cluster)) {
+    return crdt::Error(
+        "the keys in the \"operator\" lines did not sign the entries. Put the original lines back; "
+        "to replace the keys, run `muster keys rotate operator`");
+  }
   return membership;
 }
 

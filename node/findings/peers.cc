@@ -100,6 +100,42 @@ Finding shared_suffix(const std::string& suffix, const fields::Names& names, boo
                  : "Give each a different \"letter\" in its configuration, and restart it"};
 }
 
+void add_operator_keys(const nlohmann::json& status, Findings& findings) {
+  const auto names_at = [&](const char* key) {
+    fields::Names names;
+    for (const nlohmann::json& name : fields::child(status, key)) {
+      if (name.is_string()) names.push_back(name.get<std::string>());
+    }
+    return fields::comma_list(names);
+  };
+  if (const std::string names = names_at("unapproved"); !names.empty()) {
+    findings.push_back({"unapproved-peer",
+                        "A replaced operator key admitted " + names +
+                            ". Such a peer keeps paging, but exchanges no data with the members",
+                        "If it is yours, run `muster peers approve PEER`. Otherwise, run `muster "
+                        "peers remove PEER --force` and `muster keys rotate cluster-secret`"});
+  }
+  if (const std::string names = names_at("void_removals"); !names.empty()) {
+    findings.push_back(
+        {"void-removal",
+         "The removal of " + names + " has no effect, because its operator key was replaced",
+         "Repeat it with `muster peers remove PEER --force`, or keep the peer with "
+         "`muster peers approve PEER`"});
+  }
+  if (fields::true_at(status, "operator_keys_split")) {
+    findings.push_back(
+        {"operator-keys-split",
+         "Several pairs of operator keys are valid, as after concurrent rotations",
+         "Run `muster keys rotate operator` with your newest keys to end all others"});
+  }
+  if (fields::true_at(status, "membership_changed")) {
+    findings.push_back({"membership-changed",
+                        "The membership file does not list the cluster's first operator keys, so "
+                        "this peer ignores their replacement",
+                        "Put the file's original \"operator\" lines back, and restart the peer"});
+  }
+}
+
 void add_shared_suffixes(const nlohmann::json& status, Findings& findings) {
   std::map<std::string, fields::Names> by_suffix;
   by_suffix[fields::text_at(status, "letter")].push_back(fields::text_at(status, "name"));
@@ -127,6 +163,7 @@ Findings check_peers(const nlohmann::json& status, const std::string& software) 
     add_other_peer(peer, running, findings);
   }
   add_shared_suffixes(status, findings);
+  add_operator_keys(status, findings);
   add_clock_skew(status, findings);
   return findings;
 }

@@ -48,10 +48,11 @@ crdt::Result<NamedFile> copy_to_temporary_file(std::istream& source, const std::
   return NamedFile{name, std::move(*file)};
 }
 
-crdt::Result<std::string> read_secret_line(std::istream& in, const std::string& name) {
+crdt::Result<std::string> read_secret_line(std::istream& in, const std::string& name,
+                                           std::size_t bytes_max) {
+  std::string line(bytes_max, '\0');
   while (true) {
-    std::array<char, kLineBytesMax> line{};
-    in.getline(line.data(), line.size());
+    in.getline(line.data(), static_cast<std::streamsize>(line.size()));
     const bool has_newline = in.good();
     const auto size = static_cast<std::size_t>(in.gcount()) - (has_newline ? 1 : 0);
     auto secret = clean_secret({line.data(), size});
@@ -77,10 +78,14 @@ crdt::Result<NamedFile> open_to_read(const std::string& path) {
 }
 
 crdt::Result<std::string> read_first_line(const std::string& path) {
-  if (path == "-") return read_secret_line(std::cin, kStandardInput);
+  return read_first_line(path, kLineBytesMax);
+}
+
+crdt::Result<std::string> read_first_line(const std::string& path, std::size_t bytes_max) {
+  if (path == "-") return read_secret_line(std::cin, kStandardInput, bytes_max);
   const auto file = open_in_place(path);
   if (!file) return file.error();
-  return read_secret_line(*file->in, path);
+  return read_secret_line(*file->in, path, bytes_max);
 }
 
 crdt::Result<std::string> read_text_input(const std::string& path, std::size_t mebibytes_max) {

@@ -25,6 +25,9 @@ struct NamedFile {
 
 // Returns the key, token or secret on the first line that is not blank. See clean_secret().
 [[nodiscard]] crdt::Result<std::string> read_first_line(const std::string& path);
+// The same for a line that may be longer than a secret.
+[[nodiscard]] crdt::Result<std::string> read_first_line(const std::string& path,
+                                                        std::size_t bytes_max);
 
 [[nodiscard]] crdt::Result<std::string> read_text_input(const std::string& path,
                                                         std::size_t mebibytes_max = 1);

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "node/admin/operator_keys.h"
 #include "node/state/token_check.h"
 #include "slack/domain/incident/model/tasks.h"
 #include "slack/domain/incident/vocabulary/channel_key.h"
@@ -56,6 +57,7 @@ Status StatusReporter::status(const crdt::Now& now) {
     status.roster_refused = {core_.peer->last_refusals().begin(),
                              core_.peer->last_refusals().end()};
   }
+  if (core_.peer) status.operator_keys = operator_key_status(core_.peer->roster());
   status.suffix = core_.suffix();
   if (const gossip::RosterStatus* self = core_.peer ? core_.peer->self() : nullptr) {
     status.member_state = gossip::name_of(self->member.state);

@@ -6,7 +6,7 @@ namespace node {
 namespace {
 
 bool is_shut_out(const gossip::Roster& roster, const gossip::PublicKey& key) {
-  return roster.removed(key);
+  return roster.removed(key) || (roster.find(key) != nullptr && !roster.void_removals(key).empty());
 }
 
 }  // namespace

@@ -250,6 +250,11 @@ std::string to_json(const Status& status) {
     write(json, peer, status.member_state_of(peer));
   json.end_array();
   write_list(json, "roster_refused", status.roster_refused);
+  const OperatorKeyStatus& keys = status.operator_keys;
+  if (!keys.unapproved.empty()) write_list(json, "unapproved", keys.unapproved);
+  if (!keys.void_removals.empty()) write_list(json, "void_removals", keys.void_removals);
+  if (keys.split) json.key("operator_keys_split").boolean(true);
+  if (keys.file_changed) json.key("membership_changed").boolean(true);
   write_features(json, status.features);
   json.key("retention");
   write(json, status.retention);

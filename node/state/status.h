@@ -72,6 +72,14 @@ struct AlertRefusal {
   std::string error;            // The error of the last refusal.
 };
 
+// What the rotations of the operator keys have left for an operator to decide.
+struct OperatorKeyStatus {
+  std::vector<std::string> unapproved;     // The peers that only a retired key admits.
+  std::vector<std::string> void_removals;  // The members that only a retired key removes.
+  bool split = false;                      // Several sets of keys are in force.
+  bool file_changed = false;  // The membership file lacks the keys of the first rotation.
+};
+
 struct Status {
   std::string name;
   crdt::WallTime time{};           // This peer's clock.
@@ -116,6 +124,7 @@ struct Status {
   std::map<std::string, std::uint64_t> counters;    // By name.
   std::map<std::string, std::string> counter_help;  // For the counters that features declare.
   gossip::FeatureVersions features;
+  OperatorKeyStatus operator_keys;
 
   // Returns "" if the peer is not in the roster.
   [[nodiscard]] std::string_view member_state_of(const gossip::PeerStatus& peer) const;

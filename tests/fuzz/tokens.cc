@@ -1,7 +1,8 @@
-// Join tokens, roster entries and rotated secrets. Accepted input must survive a round trip.
+// Join tokens, roster entries and rotations of keys. Accepted input must survive a round trip.
 #include <sodium.h>
 
 #include "crdt/base/hash64.h"
+#include "gossip/roster/rotation.h"
 #include "gossip/roster/secret_share.h"
 #include "gossip/roster/token.h"
 #include "tests/support/fuzz_target.h"
@@ -59,6 +60,10 @@ FUZZ_TARGET(tokens) {
       const crdt::Record record{Bytes(key), Bytes(bytes)};
       const auto entry = gossip::read_entry("test", record);
       if (entry) CHECK(gossip::to_record("test", *entry) == record);
+      const auto rebuilt = gossip::rotation_or_entry(bytes);
+      if (!rebuilt) return;
+      const auto rotation = gossip::read_rotation("test", *rebuilt);
+      if (rotation) CHECK(gossip::to_record("test", *rotation) == *rebuilt);
     }
   }
 }

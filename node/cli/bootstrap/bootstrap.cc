@@ -40,17 +40,6 @@ struct BootstrapRekeyOptions {
   std::string operator_key;
 };
 
-crdt::Result<ClusterKeys> read_bootstrap_file(const std::string& path) {
-  const auto file = open_to_read(path);
-  if (!file) return file.error();
-  std::string text(kTextFileBytesMax, '\0');
-  file->in->read(text.data(), static_cast<std::streamsize>(text.size()));
-  text.resize(static_cast<std::size_t>(file->in->gcount()));
-  auto keys = parse_cluster_keys(text);
-  if (keys) return keys;
-  return crdt::Error(file->name + " is not a valid bootstrap file: " + keys.error().message);
-}
-
 crdt::Result<void> write_bootstrap_file(const std::string& path, const ClusterKeys& keys) {
   if (path == "-") {
     std::cout << cluster_keys_text(keys);
@@ -133,6 +122,7 @@ int run_bootstrap_rekey(const BootstrapRekeyOptions& options) {
   auto keys = read_bootstrap_file(options.file);
   if (!keys) return failed(keys.error(), kUnusable);
   crdt::Rng rng(seed_from_system());
+  add_proof_of(*keys, verify_key_of(key->seed), key->rotations);
   if (const auto replaced = replace_peer_key(*keys, options.name, key->seed, rng); !replaced) {
     return failed(replaced.error(), kUnusable);
   }

@@ -8,7 +8,10 @@
 
 #include "crdt/base/bytes.h"
 #include "gossip/crypto/node_signature.h"
+#include "gossip/roster/roster.h"
 #include "node/net/host_port.h"
+#include "node/os/named_file.h"
+#include "node/os/text_file.h"
 #include "slack/base/text/typed_text.h"
 
 namespace node::cli {
@@ -42,6 +45,12 @@ PeerKeys draw_peer_keys(const std::string& cluster, gossip::Member member, bool 
   return {identity, gossip::sign_as_operator(cluster, member, signer), initial};
 }
 
+gossip::Roster roster_of_operators(const ClusterKeys& keys) {
+  gossip::Roster roster(keys.cluster, keys.operators);
+  for (const crdt::Record& rotation : keys.rotations) roster.insert(rotation);
+  return roster;
+}
+
 // Throws if a field is missing or has the wrong type.
 crdt::Result<PeerKeys> parse_peer_keys(const nlohmann::json& json, const ClusterKeys& keys) {
   const auto record = gossip::to_record(crdt::from_hex(json.at("entry").get<std::string>()));
@@ -49,7 +58,7 @@ crdt::Result<PeerKeys> parse_peer_keys(const nlohmann::json& json, const Cluster
   const auto entry = gossip::read_entry(keys.cluster, *record);
   if (!entry) return entry.error();
   const auto* proof = std::get_if<gossip::OperatorProof>(&entry->proof);
-  if (proof == nullptr || !keys.operators.contains(proof->key)) {
+  if (proof == nullptr || !roster_of_operators(keys).keys().knows(proof->key)) {
     return crdt::Error("no operator of the cluster signed it");
   }
   if (json.at("name") != entry->member.name) {
@@ -76,6 +85,12 @@ crdt::Result<ClusterKeys> cluster_keys_in(const nlohmann::json& json) {
     const auto key = gossip::verify_key_from_hex(hex.get<std::string>());
     if (!key) return crdt::Error("an operator key is not 64 hexadecimal digits");
     keys.operators.insert(*key);
+  }
+  for (const nlohmann::json& hex : json.value("rotations", nlohmann::json::array())) {
+    const auto record = gossip::rotation_or_entry(crdt::from_hex(hex.get<std::string>()));
+    if (!record || !gossip::read_rotation(keys.cluster, *record))
+      return crdt::Error("a key rotation is invalid");
+    keys.rotations.push_back(*record);
   }
   if (json.at("peers").size() > kBootstrapPeersMax) {
     return crdt::Error("it lists more than " + std::to_string(kBootstrapPeersMax) + " peers");
@@ -134,9 +149,19 @@ ClusterKeys draw_cluster_keys(const ClusterLayout& layout, const gossip::Signing
   return keys;
 }
 
+void add_proof_of(ClusterKeys& keys, const gossip::VerifyKey& signer,
+                  const std::vector<crdt::Record>& rotations) {
+  gossip::Roster roster = roster_of_operators(keys);
+  for (const crdt::Record& rotation : rotations) roster.insert(rotation);
+  for (crdt::Record& rotation : roster.proof_of(signer)) {
+    if (std::ranges::count(keys.rotations, rotation) == 0)
+      keys.rotations.push_back(std::move(rotation));
+  }
+}
+
 crdt::Result<void> replace_peer_key(ClusterKeys& keys, const std::string& name,
                                     const gossip::SigningSeed& signer, crdt::Rng& rng) {
-  if (!keys.operators.contains(gossip::verify_key_of(signer))) {
+  if (!roster_of_operators(keys).keys().knows(gossip::verify_key_of(signer))) {
     return crdt::Error("this key is not an operator key of cluster " + keys.cluster);
   }
   const auto index = keys.index_of(name);
@@ -152,6 +177,9 @@ std::string cluster_keys_text(const ClusterKeys& keys) {
                               {"cluster_secret", crdt::to_hex(gossip::view_of(keys.secret.bytes))}};
   for (const gossip::VerifyKey& key : keys.operators) {
     json["operators"].push_back(gossip::to_hex(key));
+  }
+  for (const crdt::Record& rotation : keys.rotations) {
+    json["rotations"].push_back(crdt::to_hex(rotation.value));
   }
   for (const PeerKeys& peer : keys.peers) {
     json["peers"].push_back(
@@ -171,6 +199,17 @@ crdt::Result<ClusterKeys> parse_cluster_keys(std::string_view text) {
   } catch (const nlohmann::json::exception&) {
     return crdt::Error("a field is missing or has the wrong type");
   }
+}
+
+crdt::Result<ClusterKeys> read_bootstrap_file(const std::string& path) {
+  const auto file = open_to_read(path);
+  if (!file) return file.error();
+  std::string text(kTextFileBytesMax, '\0');
+  file->in->read(text.data(), static_cast<std::streamsize>(text.size()));
+  text.resize(static_cast<std::size_t>(file->in->gcount()));
+  auto keys = parse_cluster_keys(text);
+  if (keys) return keys;
+  return crdt::Error(file->name + " is not a valid bootstrap file: " + keys.error().message);
 }
 
 }  // namespace node::cli

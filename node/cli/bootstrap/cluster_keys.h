@@ -43,6 +43,7 @@ struct ClusterKeys {
   gossip::PreSharedKey secret;
   std::set<gossip::VerifyKey> operators;
   std::vector<PeerKeys> peers;
+  std::vector<crdt::Record> rotations{};  // They lead from `operators` to later signers of entries.
 
   // Returns the position in `peers`. The error lists the valid names.
   [[nodiscard]] crdt::Result<std::size_t> index_of(const std::string& name) const;
@@ -56,6 +57,10 @@ struct ClusterKeys {
                                             const std::set<gossip::VerifyKey>& operators,
                                             crdt::Rng& rng);
 
+// Adds those of `rotations` that are needed to prove that `signer` is an operator key.
+void add_proof_of(ClusterKeys& keys, const gossip::VerifyKey& signer,
+                  const std::vector<crdt::Record>& rotations);
+
 // Gives a peer a new key. Its name, address and suffix stay.
 [[nodiscard]] crdt::Result<void> replace_peer_key(ClusterKeys& keys, const std::string& name,
                                                   const gossip::SigningSeed& signer,
@@ -65,5 +70,8 @@ struct ClusterKeys {
 
 // Verifies every signature. Errors never quote the text, which holds secrets.
 [[nodiscard]] crdt::Result<ClusterKeys> parse_cluster_keys(std::string_view text);
+
+// `path` may be "-".
+[[nodiscard]] crdt::Result<ClusterKeys> read_bootstrap_file(const std::string& path);
 
 }  // namespace node::cli

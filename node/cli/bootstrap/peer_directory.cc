@@ -26,7 +26,7 @@ constexpr std::array<const char*, 7> kKeysOfIdentity{"/name",
 
 // Other peers learn of a later peer when it dials them and presents its entry.
 Membership starting_membership(const ClusterKeys& keys, const PeerKeys& self) {
-  Membership membership{keys.operators, {}};
+  Membership membership{keys.operators, keys.rotations};
   for (const PeerKeys& peer : keys.peers) {
     if (!peer.initial && peer.entry != self.entry) continue;
     membership.entries.push_back(gossip::to_record(keys.cluster, peer.entry));

@@ -11,6 +11,7 @@
 #include "gossip/roster/token.h"
 #include "node/cli/cluster/commands.h"
 #include "node/cli/cluster/operator_key.h"
+#include "node/cli/cluster/operator_roster.h"
 #include "node/cli/common/admin_client.h"
 #include "node/core/display_text.h"
 #include "node/os/clock.h"
@@ -38,7 +39,7 @@ struct InviteOptions {
 // of the peer's operators. A token names the operators from that file, never from the peer, because
 // the joiner trusts them.
 crdt::Result<Json> roster_for(const OperatorKey& key, AdminClient& client) {
-  auto roster = client.ask("GET", "/peers");
+  auto roster = fetch_roster(key, client);
   if (!roster) return roster;
   const Json& operators = roster->at("operators");
   const std::string cluster = roster->at("cluster").get<std::string>();
@@ -49,14 +50,16 @@ crdt::Result<Json> roster_for(const OperatorKey& key, AdminClient& client) {
   }
   const std::string own = gossip::to_hex(verify_key_of(key.seed));
   if (std::find(operators.begin(), operators.end(), own) == operators.end()) {
-    return crdt::Error("this key is not an operator key of the cluster " + cluster);
+    return crdt::Error("this key is not an operator key of the cluster " + cluster +
+                       ", or it was replaced");
   }
   for (const Json& hex : operators) {
     const auto named = gossip::verify_key_from_hex(hex.get<std::string>());
     if (named && key.operators.contains(*named)) continue;
     return crdt::Error("the peer trusts an operator key that your key file does not list, " +
                        hex.get<std::string>().substr(0, 16) +
-                       "; its membership file was changed, or this is the wrong peer");
+                       "; its membership file was changed, or this is the wrong peer. After "
+                       "concurrent rotations, run muster keys rotate operator again");
   }
   return roster;
 }
@@ -70,7 +73,7 @@ crdt::Result<gossip::Token> draw_token(const InviteOptions& options, const Opera
   gossip::Token token;
   token.cluster = roster.at("cluster").get<std::string>();
   token.seed = gossip::draw_signing_seed(rng);
-  token.operators = gossip::hash_of(key.operators);
+  token.operators = gossip::hash_of(trusted_roster(key, roster).keys().first());
   gossip::TokenId id;
   rng.fill(id);
   token.permit = make_permit(token.cluster, key.seed, id,

@@ -4,18 +4,17 @@
 #pragma once
 
 #include <nlohmann/json.hpp>
-#include <set>
-#include <string>
 
 #include "crdt/base/result.h"
-#include "gossip/roster/entry.h"
+#include "gossip/roster/roster.h"
 
 namespace node::cli {
 
-// Returns the member with this `key`, with its next version number. `entries` comes from GET
-// /peers/KEY. Fails unless they form a chain of signatures from one of `operators` to the key.
-[[nodiscard]] crdt::Result<gossip::Member> read_member_proof(
-    const nlohmann::json& entries, const std::string& cluster,
-    const std::set<gossip::VerifyKey>& operators, const gossip::PublicKey& key);
+// Adds `entries`, which come from GET /peers/KEY, to `proven`. Returns the member with this `key`,
+// with its next version number. It may be unapproved. Fails unless the entries form a chain of
+// signatures from an operator to the key.
+[[nodiscard]] crdt::Result<gossip::Member> read_member_proof(const nlohmann::json& entries,
+                                                             gossip::Roster& proven,
+                                                             const gossip::PublicKey& key);
 
 }  // namespace node::cli

@@ -5,6 +5,7 @@
 #include <filesystem>
 #include <sstream>
 
+#include "gossip/roster/rotation.h"
 #include "node/os/entropy.h"
 #include "node/os/named_file.h"
 #include "node/os/privileges.h"
@@ -14,10 +15,20 @@ namespace node::cli {
 namespace {
 
 std::string line_of(const gossip::SigningSeed& seed, const gossip::SigningSeed& other) {
-  return gossip::exposed_hex(seed) + " " + to_hex(verify_key_of(other)) + "\n";
+  return exposed_line({seed, {verify_key_of(other)}});
 }
 
 }  // namespace
+
+std::string exposed_line(const OperatorKey& key) {
+  std::string line = gossip::exposed_hex(key.seed);
+  for (const gossip::VerifyKey& other : key.operators) {
+    if (other != verify_key_of(key.seed)) line.append(" ").append(to_hex(other));
+  }
+  for (const crdt::Record& rotation : key.rotations)
+    line.append(" ").append(crdt::to_hex(rotation.value));
+  return line + "\n";
+}
 
 crdt::Result<OperatorKeys> make_operator_keys(const std::string& dir) {
   const std::string primary = dir + "/operator.key";
@@ -61,7 +72,7 @@ crdt::Result<OperatorKey> read_operator_key(const std::string& file) {
     return crdt::Error(key.error().message + "; run this as the user who created the cluster, " +
                        "or name the key with --operator-key");
   }
-  const auto text = read_first_line(file);
+  const auto text = read_first_line(file, kTextFileBytesMax);
   if (!text) return text.error();
   std::istringstream words(*text);
   std::string word;
@@ -72,9 +83,14 @@ crdt::Result<OperatorKey> read_operator_key(const std::string& file) {
   }
   OperatorKey key{*seed, {verify_key_of(*seed)}};
   while (words >> word) {
-    const auto other = gossip::verify_key_from_hex(word);
-    if (!other) return crdt::Error(file + " is corrupt after its first key");
-    key.operators.insert(*other);
+    if (const auto other = gossip::verify_key_from_hex(word)) {
+      key.operators.insert(*other);
+      continue;
+    }
+    const auto record = gossip::rotation_or_entry(crdt::from_hex(word));
+    if (!record || !gossip::is_rotation(*record))
+      return crdt::Error(file + " is corrupt after its first key");
+    key.rotations.push_back(*record);
   }
   return key;
 }

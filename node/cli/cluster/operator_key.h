@@ -2,13 +2,16 @@
 // the public keys.
 //
 // A file has one line: the secret key, then the public key of the cluster's other operator key.
-// Either file can therefore verify the other's signatures.
+// Either file can therefore verify the other's signatures. Keys from a rotation are followed by the
+// rotations that lead to them, of which only the last is in its full form.
 #pragma once
 
 #include <set>
 #include <string>
+#include <vector>
 
 #include "crdt/base/result.h"
+#include "crdt/document/record.h"
 #include "gossip/crypto/signing_keys.h"
 #include "node/cli/common/command.h"
 
@@ -25,7 +28,11 @@ struct OperatorKeys {
 struct OperatorKey {
   gossip::SigningSeed seed;
   std::set<gossip::VerifyKey> operators;  // The trusted public keys: this one and the other one.
+  std::vector<crdt::Record> rotations{};
 };
+
+// Returns the contents of the key's file, which are secret.
+[[nodiscard]] std::string exposed_line(const OperatorKey& key);
 
 // Returns ~/muster-operator, or an empty string if HOME is not set.
 [[nodiscard]] std::string default_operator_dir();

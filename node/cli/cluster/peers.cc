@@ -1,4 +1,4 @@
-// `muster peers`: lists, drains, activates and removes peers, and changes their suffixes.
+// `muster peers`: lists, drains, activates, approves and removes peers, and changes their suffixes.
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <functional>
@@ -10,6 +10,7 @@
 #include "node/cli/cluster/commands.h"
 #include "node/cli/cluster/member_proof.h"
 #include "node/cli/cluster/operator_key.h"
+#include "node/cli/cluster/operator_roster.h"
 #include "node/cli/common/admin_client.h"
 #include "node/cli/common/status_table.h"
 #include "node/core/display_text.h"
@@ -28,6 +29,7 @@ struct PeersOptions {
   std::string suffix;
   bool json = false;
   bool force = false;
+  bool approves = false;
 };
 
 std::string time_left_text(std::uint64_t seconds) {
@@ -119,14 +121,14 @@ crdt::Result<Json> find(const Json& peers, const std::string& name) {
 }
 
 // Returns the verified roster member for `peer`, with its next version number.
-crdt::Result<gossip::Member> member_of(const Json& peer, const std::string& cluster,
-                                       const OperatorKey& key, AdminClient& client) {
+crdt::Result<gossip::Member> member_of(const Json& peer, gossip::Roster& proven,
+                                       AdminClient& client) {
   const std::string name = peer.value("name", "");
   const auto node = gossip::public_key_from_hex(peer.value("key", ""));
   if (!node) return crdt::Error("the peer's response has no key for " + name);
   const auto proof = client.ask("GET", "/peers/" + to_hex(*node));
   if (!proof) return proof.error();
-  auto member = read_member_proof(proof->at("entries"), cluster, key.operators, *node);
+  auto member = read_member_proof(proof->at("entries"), proven, *node);
   if (member && member->name != name) {
     return crdt::Error("the peer's response is inconsistent: " + short_key(*node) +
                        " is the key of " + member->name + ", not of " + name);
@@ -177,6 +179,20 @@ crdt::Result<void> require_free_suffix(const Json& roster, const gossip::Member&
   return {};
 }
 
+// Tells the cluster that the member's void removals are not wanted.
+crdt::Result<void> withdraw_void_removals(const gossip::Roster& proven,
+                                          const gossip::Member& member, const OperatorKey& key,
+                                          AdminClient& client) {
+  for (const gossip::TokenId& id : proven.void_removals(member.node_key)) {
+    const auto record =
+        to_record(proven.cluster(), gossip::withdraw(proven.cluster(), key.seed, id));
+    const auto taken =
+        client.ask("POST", "/peers/withdraw", {{"withdrawal", crdt::to_hex(record.value)}});
+    if (!taken) return taken.error();
+  }
+  return {};
+}
+
 // Changes a member's state or suffix.
 using MemberEdit = std::function<void(gossip::Member&)>;
 
@@ -190,13 +206,14 @@ struct MemberChange {
 
 crdt::Result<MemberChange> change(const PeersOptions& options, AdminClient& client,
                                   const OperatorKey& key, const MemberEdit& edit) {
-  const auto roster = client.ask("GET", "/peers");
+  const auto roster = fetch_roster(key, client);
   if (!roster) return roster.error();
   const Json& peers = roster->at("peers");
   const auto peer = find(peers, options.name);
   if (!peer) return peer.error();
   const std::string cluster = roster->at("cluster").get<std::string>();
-  auto member = member_of(*peer, cluster, key, client);
+  gossip::Roster proven = trusted_roster(key, *roster);
+  auto member = member_of(*peer, proven, client);
   if (!member) return member.error();
   const bool gone = member->state == RosterState::kRemoved;  // From the verified entries.
   edit(*member);
@@ -207,6 +224,11 @@ crdt::Result<MemberChange> change(const PeersOptions& options, AdminClient& clie
                        ") was removed permanently; to add its machine again, join from an empty "
                        "directory with a new token");
   }
+  // Any entry but a removal would admit the peer.
+  if (proven.unapproved().contains(member->node_key) && !options.approves && !options.force) {
+    return crdt::Error(member->name +
+                       " is not a member: " + describe(gossip::RosterFlag::kUnapproved, *member));
+  }
   if (!options.suffix.empty()) {
     if (const auto free = require_free_suffix(*roster, *member); !free) return free.error();
   }
@@ -216,6 +238,10 @@ crdt::Result<MemberChange> change(const PeersOptions& options, AdminClient& clie
   const auto taken = removes && !options.force ? remove_safely(client, body)
                                                : client.ask("POST", "/peers/entries", body);
   if (!taken) return taken.error();
+  if (options.approves) {
+    const auto withdrawn = withdraw_void_removals(proven, *member, key, client);
+    if (!withdrawn) return withdrawn.error();
+  }
   const bool others = std::any_of(peers.begin(), peers.end(), [&](const Json& other) {
     return other.value("state", "") == "active" && other.value("key", "") != peer->value("key", "");
   });
@@ -251,6 +277,8 @@ void print_change(const MemberChange& changed, const PeersOptions& options) {
               << "\n";
   } else if (changed.already_removed) {
     std::cout << name << " was already removed. Nothing was changed.\n";
+  } else if (options.approves) {
+    std::cout << name << " is approved as a member.\n";
   } else if (!options.suffix.empty()) {
     std::cout << name << " now uses the task-number suffix " << member.suffix
               << ". Existing tasks keep their numbers.\n";
@@ -314,6 +342,14 @@ void add_state(CLI::App& peers, Action& action, const std::string& verb, const s
   command->add_flag("--force", options->force, "Remove the peer even if changes may be lost");
 }
 
+void add_approve_command(CLI::App& peers, Action& action) {
+  const auto options = std::make_shared<PeersOptions>();
+  options->approves = true;
+  // Signs the present version again. The peer may have signed the next one while it was cut off.
+  add_change(peers, action, "approve", "Keep a peer that a replaced key admitted or removed",
+             options, [](gossip::Member& member) { --member.version; });
+}
+
 void add_suffix_command(CLI::App& peers, Action& action) {
   const auto options = std::make_shared<PeersOptions>();
   const MemberEdit edit = [options](gossip::Member& member) {
@@ -348,6 +384,7 @@ void add_peers(CLI::App& app, Action& action) {
             RosterState::kDraining);
   add_state(*peers, action, "activate", "Return a drained peer to service", RosterState::kActive);
   add_suffix_command(*peers, action);
+  add_approve_command(*peers, action);
   add_state(*peers, action, "remove",
             "Remove a peer permanently, after it has handed over its data", RosterState::kRemoved);
   peers->footer(example("remove b"));

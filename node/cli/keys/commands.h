@@ -9,5 +9,6 @@ void add_keys(CLI::App& app, Action& action);
 
 // The subcommands of `muster keys rotate`.
 void add_rotate_cluster_secret(CLI::App& rotate, Action& action);
+void add_rotate_operator(CLI::App& rotate, Action& action);
 
 }  // namespace node::cli

@@ -194,6 +194,39 @@ TEST_F(Bootstrap, AnAddedPeerCanBeDrainedRemovedAndBroughtBack) {
   ASSERT_TRUE(converges({0, 1, 2, 3}));
 }
 
+TEST_F(Bootstrap, TheFileKeepsWorkingAfterTheOperatorKeysAreReplaced) {
+  ASSERT_TRUE(start_three());
+  run_muster({"keys", "rotate", "operator", "--config", config(0), "--operator-key", operator_key(),
+              "--bootstrap-file", path("keys.json")});
+  run_muster(
+      {"keys", "rotate", "operator", "--config", config(0), "--operator-key", operator_key()});
+  lose_volume(1);
+  for (const int peer : {1, 3}) start(peer);
+  ASSERT_TRUE(converges({0, 1, 2, 3}));
+
+  lose_volume(3);
+  operate({"remove", "muster-3", "--force"});
+  start(3);
+  ASSERT_TRUE(becomes(3, "removed"));
+  lose_volume(3);
+  run_muster({"bootstrap", "rekey", "muster-3", "--file", path("keys.json"), "--operator-key",
+              operator_key()});
+  start(3);
+  ASSERT_TRUE(converges({0, 1, 2, 3}));
+}
+
+TEST_F(Bootstrap, AnEntryThatARotationDidNotKeepNeedsApproval) {
+  ASSERT_TRUE(start_three());
+  run_muster(
+      {"keys", "rotate", "operator", "--config", config(0), "--operator-key", operator_key()});
+  ASSERT_TRUE(converges({0, 1, 2}));
+  start(3);
+  ASSERT_TRUE(poll_until([&] { return count_of(roster_on(member(0)).dump(), "unapproved") > 0; }));
+  EXPECT_EQ(links_on(member(3)), 0);
+  operate({"approve", "muster-3"});
+  ASSERT_TRUE(converges({0, 1, 2, 3}));
+}
+
 TEST_F(Bootstrap, InvalidSettingsNeverReplaceAValidConfiguration) {
   using testing::HasSubstr;
   using testing::Pair;

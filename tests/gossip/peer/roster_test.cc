@@ -155,16 +155,15 @@ TEST(PeerRoster, RefusesCountsAndReportsAForgedEntry) {
   ASSERT_TRUE(roster.mesh.settle());
   ASSERT_TRUE(roster.mesh.settle());
   const std::uint64_t records = roster.mesh.digest(1).records;
-  Admissions outsider;
-  outsider.operator_seed = tests::seed(7);
-  const crdt::Record forged = to_record(kCluster, outsider.founder());
+  gossip::RosterEntry altered = roster.world.founder();
+  altered.member.state = RosterState::kRemoved;
+  const crdt::Record forged = to_record(kCluster, altered);
   roster.mesh.insert(0, {forged, {"t1", "honest"}});
   ASSERT_TRUE(roster.mesh.settle());
   EXPECT_EQ(roster.mesh.digest(1).records, records + 1);
   EXPECT_EQ(roster.mesh.peer(1).refusal_count(), 1U);
-  EXPECT_THAT(
-      roster.mesh.peer(1).last_refusals(),
-      Contains(AllOf(HasSubstr("is not an operator of this cluster"), HasSubstr("forwarded it"))));
+  EXPECT_THAT(roster.mesh.peer(1).last_refusals(),
+              Contains(AllOf(HasSubstr("signature is wrong"), HasSubstr("forwarded it"))));
   // A scan, which requests missing records by key, must not store the entry either.
   roster.mesh.restart(1);
   ASSERT_TRUE(roster.mesh.settle());
@@ -252,8 +251,7 @@ TEST(PeerRoster, ASessionWithAJoinerDoesNotEndCatchingUp) {
   EXPECT_THAT(roster.mesh.catching_up(0), testing::IsEmpty());
 }
 
-// The cursor has moved past the refused entry, so no peer would offer it again.
-TEST(PeerRoster, RefetchesARefusedEntryOnceItsOperatorIsTrusted) {
+TEST(PeerRoster, AnEntryHasNoEffectUntilItsOperatorIsTrusted) {
   RosterMesh roster(2);
   ASSERT_TRUE(roster.mesh.settle());
   Admissions second;

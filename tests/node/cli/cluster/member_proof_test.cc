@@ -18,8 +18,8 @@ class MemberProof : public testing::Test {
   }
 
   [[nodiscard]] crdt::Result<gossip::Member> proven(const std::string& name) const {
-    return node::cli::read_member_proof(entries, tests::kCluster,
-                                        {gossip::verify_key_of(ours.operator_seed)},
+    gossip::Roster roster(tests::kCluster, {gossip::verify_key_of(ours.operator_seed)});
+    return node::cli::read_member_proof(entries, roster,
                                         gossip::public_key_of(tests::identity(name)));
   }
 

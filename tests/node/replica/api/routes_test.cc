@@ -32,6 +32,8 @@ const std::map<std::string, std::string> kRouteRoles = {
     {"POST /peers/invite", "o"},
     {"POST /peers/remove", "o"},
     {"POST /peers/withdraw", "o"},
+    {"GET /keys/operator", "o"},
+    {"POST /keys/operator", "o"},
     {"GET /status", "ro"},
     {"GET /watch", "ro"},
     {"GET /models", "ro"},
