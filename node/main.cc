@@ -46,8 +46,8 @@ void add_commands(CLI::App& app, node::cli::Action& action) {
   group("Try it", {list<kDemoCommand>, list<kFakeSlackCommand>, add_slack, list<kBenchCommand>});
   group("Run a peer",
         {add_setup, add_init, add_join, add_bootstrap, add_serve, add_status, add_doctor});
-  group("Run a cluster", {add_invite, add_peers, add_keys, add_admins, add_sign_ins, add_config,
-                          add_forget, add_audit});
+  group("Run a cluster", {add_invite, add_peers, add_keys, add_settings, add_admins, add_sign_ins,
+                          add_config, add_forget, add_audit});
   group("Set up alerts and paging", {add_apply, add_providers, add_migrate});
   group("Be on call", {add_on_call, add_page, add_alerts, add_maintenance});
   group("Work with incidents", {add_ir, add_status_page, add_models, add_replay, add_events});

@@ -102,6 +102,7 @@ const Hooks& app_hooks() {
   static const Hooks kHooks = [] {
     Hooks all;
     for (const auto& feature : make_features()) all.add(feature->manifest().hooks);
+    all.health_checks.push_back({"/settings-findings", listed_warnings});
     all.health_checks.push_back({"/config?prefix=incident/", check_stored_keys, true});
     return all;
   }();

@@ -91,7 +91,7 @@ TEST(Manual, TheLinkCheckFindsAMissingFileAndAMissingHeading) {
 TEST(Manual, ListsTheCodesOfDoctor) {
   const std::regex literal(R"re("([a-z]+(-[a-z]+)*)")re");
   std::set<std::string> literals;
-  for (const char* folder : {"node/findings", "node/cli/diagnose"}) {
+  for (const char* folder : {"node/findings", "node/cli/diagnose", "node/admin/settings"}) {
     for (const std::string& path : files_under(folder, ".cc")) {
       literals.merge(captures(repository_file(path), literal));
     }

@@ -18,6 +18,7 @@
 #include "node/admin/incident_events.h"
 #include "node/admin/operator_keys.h"
 #include "node/admin/peers.h"
+#include "node/admin/shared_settings.h"
 #include "node/core/body_limit.h"
 #include "node/state/metrics.h"
 #include "slack/base/json/exact_json.h"
@@ -181,7 +182,7 @@ slack::RouteHandler on_node(AdminHandler serve, BodyFormat format) {
 
 std::span<const slack::Route> admin_routes() {
   static const auto kRotation = slack::QueryNames({"wait", "timeout", "assume_upgraded"});
-  static const std::vector<slack::Route> kRoutes{
+  static const std::vector<slack::Route> kRoutes = with_settings_routes({
       {"GET", "/", Access::kReader, "List the routes", on_node(serve_routes), lenient()},
       {"GET", "/admins", Access::kReader, "List the granted tokens", on_node(serve_admins),
        lenient()},
@@ -246,7 +247,7 @@ std::span<const slack::Route> admin_routes() {
        on_node(serve_status), lenient()},
       {"GET", "/watch", Access::kReader, "Stream keys and their changes; ?prefix=P",
        on_node(serve_watch), slack::QueryNames({"prefix"})},
-  };
+  });
   return kRoutes;
 }
 

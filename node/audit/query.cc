@@ -20,7 +20,8 @@ constexpr std::string_view kAuditActions[] = {
     "maintenance.start", "model.replay",    "override.add",    "override.end",   "peer.activate",
     "peer.approve",      "peer.drain",      "peer.invite",     "peer.remove",    "peer.update",
     "peer.withdraw",     "persona.onboard", "persona.picture", "persona.remove", "provider.remove",
-    "provider.set",      "signin.link",     "signin.revoke",   "token.grant",    "token.revoke"};
+    "provider.set",      "settings.remove", "settings.set",    "signin.link",    "signin.revoke",
+    "token.grant",       "token.revoke"};
 
 // `filter` is an action or the part before or after its dot.
 bool selects_action(std::string_view filter, std::string_view action) {

@@ -8,6 +8,7 @@
 #include <string_view>
 
 #include "gossip/crypto/noise_keys.h"
+#include "node/config/cluster_settings.h"
 #include "node/config/membership_file.h"
 #include "node/config/sections.h"
 #include "node/os/text_file.h"
@@ -18,10 +19,11 @@ namespace {
 
 // Reads parts of a configuration, with the same rules as load_config().
 struct PartialConfig {
-  PartialConfig(const nlohmann::json& json, const std::string& path)
+  PartialConfig(const nlohmann::json& json, const std::string& path,
+                const SecretValues& shared = {})
       : root(json, error, ""),
         files(path.empty() ? "" : std::filesystem::absolute(path).parent_path(), root, config,
-              inputs) {}
+              inputs, shared) {}
 
   std::optional<crdt::Error> error;
   Config config;
@@ -93,9 +95,10 @@ AwsVariables read_aws_variables() {
 
 crdt::Result<S3Config> load_s3_access(const std::string& path, const AwsVariables& variables) {
   if (path.empty()) return s3_access_from(variables);
-  const auto json = read_config_json(path);
+  auto json = read_config_json(path);
   if (!json) return json.error();
-  PartialConfig partial(*json, path);
+  const SecretValues shared = add_cluster_s3(path, *json);
+  PartialConfig partial(*json, path, shared);
   if (!partial.root.has("s3")) return s3_access_from(variables);
   partial.config.replica.name = partial.root.name("name");
   partial.config.replica.gossip.cluster = partial.root.object("peers").name("cluster");
@@ -104,6 +107,7 @@ crdt::Result<S3Config> load_s3_access(const std::string& path, const AwsVariable
   if (partial.error) return crdt::Error(path + ": " + partial.error->message);
 
   partial.files.run_deferred();
+  if (!partial.config.s3) return s3_access_from(variables);
   S3Config s3 = partial.config.s3.value_or(S3Config{});
   if (!partial.error) return s3;
   const auto keys = aws_keys_in(variables);

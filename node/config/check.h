@@ -13,7 +13,8 @@ enum class ConfigCheck {
   kKeysAndSecrets,  // Also the files and environment variables that they name.
 };
 
-// Fails if load_config() would refuse `text` as the contents of `path`.
+// Fails if load_config() would refuse `text` as the contents of `path`, or if neither it nor the
+// peer's store has a secret for Slack.
 [[nodiscard]] crdt::Result<void> check_config(std::string_view text, const std::string& path,
                                               ConfigCheck depth);
 

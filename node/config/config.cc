@@ -10,28 +10,32 @@
 
 #include "node/config/base_url.h"
 #include "node/config/check.h"
+#include "node/config/cluster_settings.h"
 #include "node/config/files.h"
 #include "node/config/member_secrets.h"
 #include "node/config/sections.h"
+#include "node/config/source.h"
 #include "node/net/host_port.h"
 #include "node/os/text_file.h"
 #include "node/state/retention.h"
 #include "slack/base/json/json_file.h"
 #include "slack/base/json/value_reader.h"
 #include "slack/base/text/ascii.h"
+#include "slack/base/text/sha256.h"
 #include "slack/features.h"
 
 namespace node {
 namespace {
 
-constexpr std::uint64_t kRetentionDays = 365;
-constexpr std::uint64_t kRetentionDaysMax = 36'500;
-
 // Reads the file's sections into one Config. The first error stays in `error`.
 class Loader {
  public:
-  Loader(const nlohmann::json& json, std::filesystem::path folder, ConfigInputs& inputs)
-      : root_(json, error, "", &config.values), files_(std::move(folder), root_, config, inputs) {}
+  explicit Loader(ConfigSource& source)
+      : root_(source.json, error, "", &config.values),
+        files_(std::filesystem::path(source.path).parent_path(), root_, config, source.inputs,
+               source.shared_secrets) {}
+
+  [[nodiscard]] const SecretValues& secrets() const { return files_.secrets(); }
 
   void load(ConfigCheck depth = ConfigCheck::kKeysAndSecrets) {
     config.replica.name = root_.name("name");
@@ -78,6 +82,8 @@ class Loader {
     root_.refuse_unknown();
     load_network_section(network, files_, config);
     load_slack_section(slack, files_, config);
+    if (config.lacks_slack_secret && !peers["cluster_secret_file"].present() && !error)
+      error = missing_slack_secret();
     if (has_admin) {
       load_admin(admin);
     } else {
@@ -98,10 +104,9 @@ class Loader {
   }
 
   void load_retention() {
-    // The minimum exceeds kRetentionMin, within which Slack and users may still need a stored
-    // reply. The maximum is 100 years.
-    constexpr std::uint64_t kLeast = kRetentionMin / std::chrono::hours(24) + 1;
-    const auto kept = root_.number_or("retention_days", kRetentionDays, kLeast, kRetentionDaysMax);
+    static_assert(kRetentionDaysMin * std::chrono::hours(24) > kRetentionMin);
+    const auto kept =
+        root_.number_or("retention_days", kRetentionDays, kRetentionDaysMin, kRetentionDaysMax);
     config.replica.retention.keep = std::chrono::hours(24) * kept;
   }
 
@@ -225,7 +230,19 @@ crdt::Result<nlohmann::json> parse_config(std::string_view text, const std::stri
   return json;
 }
 
-std::string Config::member_secrets() const { return member_secrets_text(*this); }
+std::string Config::member_secrets() const {
+  return for_joiners.empty() ? member_secrets_text(*this) : for_joiners;
+}
+
+crdt::Result<Config> load_source(ConfigSource& source) {
+  Loader loader(source);
+  loader.load();
+  if (loader.error) return *loader.error;
+  source.forms = extract_forms(source.json, loader.secrets());
+  loader.config.file = source.path;
+  loader.config.source = std::make_shared<ConfigSource>(source);
+  return std::move(loader.config);
+}
 
 crdt::Result<Config> load_config(const std::string& path) {
   ConfigInputs inputs;
@@ -240,20 +257,24 @@ crdt::Result<Config> load_config(const std::string& path, ConfigInputs& inputs) 
   }
   const auto json = parse_config(file->text, path);
   if (!json) return json.error();
-  Loader loader(*json, std::filesystem::absolute(path).parent_path(), inputs);
-  loader.load();
-  if (loader.error) return crdt::Error(path + ": " + loader.error->message);
-  loader.config.file = std::filesystem::absolute(path).string();
-  return std::move(loader.config);
+  ConfigSource source{std::filesystem::absolute(path), *json, inputs,
+                      slack::sha256_hex(file->text)};
+  auto config = load_source(source);
+  inputs = source.inputs;
+  if (!config) return crdt::Error(path + ": " + config.error().message);
+  return config;
 }
 
 crdt::Result<void> check_config(std::string_view text, const std::string& path, ConfigCheck depth) {
   const auto json = parse_config(text, path);
   if (!json) return json.error();
-  ConfigInputs inputs;
-  Loader loader(*json, std::filesystem::absolute(path).parent_path(), inputs);
+  ConfigSource source{std::filesystem::absolute(path), *json};
+  Loader loader(source);
   loader.load(depth);
   if (loader.error) return *loader.error;
+  if (loader.config.lacks_slack_secret &&
+      !read_cluster_settings(path, *json).contains(kSlackSection))
+    return missing_slack_secret();
   return {};
 }
 

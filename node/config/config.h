@@ -7,6 +7,7 @@
 #include <chrono>
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <nlohmann/json_fwd.hpp>
 #include <optional>
 #include <string>
@@ -29,6 +30,8 @@ struct NetworkConfig {
   Proxy proxy;          // slack.proxy and s3.proxy replace it.
   std::string ca_file;  // Adds to the system's certificate authorities.
 };
+
+struct ConfigSource;
 
 struct Config {
   ReplicaConfig replica;
@@ -59,6 +62,10 @@ struct Config {
   std::string file;                                 // Its absolute path.
   slack::SettingTexts values;                       // Secrets appear only as fingerprints.
   std::map<std::string, std::string> secret_files;  // See MemberSecrets::file_names.
+  std::shared_ptr<const ConfigSource> source;
+  // Slack is enabled, but neither a signing secret nor an app-level token is set.
+  bool lacks_slack_secret = false;
+  std::string for_joiners;  // Replaces member_secrets_text() if the cluster has some settings.
 
   // Returns what a joining peer receives. See member_secrets.h.
   [[nodiscard]] std::string member_secrets() const;
@@ -75,6 +82,7 @@ inline constexpr const char* kNoWorkspaceWarning =
 [[nodiscard]] crdt::Result<nlohmann::json> parse_config(std::string_view text,
                                                         const std::string& path);
 
+// Reads only the file. See cluster_settings.h for the rest.
 [[nodiscard]] crdt::Result<Config> load_config(const std::string& path);
 // Also adds the files that it tried to read to `inputs`, even if it fails.
 [[nodiscard]] crdt::Result<Config> load_config(const std::string& path, ConfigInputs& inputs);

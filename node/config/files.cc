@@ -30,10 +30,16 @@ SecretSource ConfigFiles::source(slack::ValueReader& section, const std::string&
   if (!file.empty() && !variable.empty()) {
     section.fail(name + "_file", "cannot be combined with " + name + "_env");
   }
-  return {section.path_of(name + (variable.empty() ? "_file" : "_env")), file, variable};
+  const auto shared = shared_.find(section.path_of(name));
+  return {section.path_of(name + (variable.empty() ? "_file" : "_env")), file, variable,
+          shared == shared_.end() ? "" : shared->second};
 }
 
 std::string ConfigFiles::read(const SecretSource& source, std::string_view hint) {
+  if (!source.shared.empty()) {
+    record_contents(source.key, source.shared);
+    return clean(source, source.shared);
+  }
   if (source.file.empty()) {
     const char* value = std::getenv(source.variable.c_str());
     if (value == nullptr) inputs_.note_unset(source.variable);
@@ -59,6 +65,7 @@ void ConfigFiles::note_file_name(const SecretSource& source, std::string_view se
 
 std::string ConfigFiles::clean(const SecretSource& source, std::string_view text) {
   auto secret = clean_secret(text);
+  if (secret && !secret->empty()) secrets_[source.key.substr(0, source.key.rfind('_'))] = *secret;
   if (secret) return *std::move(secret);
   fail(source.key, source.name() + ": " + secret.error().message);
   return "";
@@ -66,9 +73,7 @@ std::string ConfigFiles::clean(const SecretSource& source, std::string_view text
 
 std::string ConfigFiles::read_optional(const SecretSource& source) {
   if (!source.is_set()) return "";
-  if (source.file.empty() || !is_missing_file(source.file)) return read(source);
-  watch(source.key, source.file);
-  return "";
+  return source.file.empty() || !inputs_.is_missing(source.file) ? read(source) : "";
 }
 
 void ConfigFiles::watch(std::string_view key, const std::string& file) {

@@ -11,18 +11,23 @@
 #include <vector>
 
 #include "node/config/config.h"
+#include "node/config/setting_places.h"
 #include "slack/base/json/value_reader.h"
 
 namespace node {
 
-// The location of a secret. At most one of `file` and `variable` is set.
+// The location of a secret. At most one of `file`, `variable` and `shared` is set.
 struct SecretSource {
   std::string key{};  // The setting, such as "slack.bot_token_file".
   std::string file{};
   std::string variable{};
+  std::string shared{};  // The secret itself, from the cluster.
 
-  [[nodiscard]] bool is_set() const { return !file.empty() || !variable.empty(); }
+  [[nodiscard]] bool is_set() const {
+    return !file.empty() || !variable.empty() || !shared.empty();
+  }
   [[nodiscard]] std::string name() const {
+    if (!shared.empty()) return "the value";
     return file.empty() ? "the variable " + variable : file;
   }
   // Explains why the source yielded no secret.
@@ -35,8 +40,15 @@ class ConfigFiles {
  public:
   // Reports errors to `root`, warnings to `config`, and the files that it reads to `inputs`.
   ConfigFiles(std::filesystem::path folder, slack::ValueReader& root, Config& config,
-              ConfigInputs& inputs)
-      : folder_(std::move(folder)), root_(root), config_(config), inputs_(inputs) {}
+              ConfigInputs& inputs, SecretValues shared = {})
+      : folder_(std::move(folder)),
+        root_(root),
+        config_(config),
+        inputs_(inputs),
+        shared_(std::move(shared)) {}
+
+  // The secrets that have been read.
+  [[nodiscard]] const SecretValues& secrets() const { return secrets_; }
 
   // Resolves a path against the configuration's folder. An empty path stays empty.
   [[nodiscard]] std::string path(const std::string& text) const;
@@ -76,6 +88,8 @@ class ConfigFiles {
   slack::ValueReader& root_;
   Config& config_;
   ConfigInputs& inputs_;
+  SecretValues shared_;
+  SecretValues secrets_;
   std::vector<std::function<void()>> deferred_;
 };
 

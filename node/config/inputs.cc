@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "node/config/files.h"
+
 namespace node {
 namespace {
 
@@ -12,9 +14,20 @@ std::string result_of_read(const crdt::Result<TextFile>& file) {
 }  // namespace
 
 crdt::Result<TextFile> ConfigInputs::read(const std::string& path) {
-  auto file = read_text_file(path);
-  results_[path] = result_of_read(file);
-  return file;
+  if (!results_.contains(path)) {
+    const auto file = read_text_file(path);
+    results_[path] = result_of_read(file);
+    if (!file && is_missing_file(path)) missing_.insert(path);
+    if (file && file->world_readable) world_readable_.insert(path);
+  }
+  const std::string& result = results_.at(path);
+  const std::string text = result.substr(result.find(' ') + 1);
+  if (result.starts_with("error ")) return crdt::Error(text);
+  return TextFile{text, world_readable_.contains(path)};
+}
+
+bool ConfigInputs::is_missing(const std::string& path) {
+  return !read(path) && missing_.contains(path);
 }
 
 bool ConfigInputs::changed() const {

@@ -12,8 +12,10 @@ namespace node {
 
 class ConfigInputs {
  public:
-  // Reads a file, and remembers its contents or why it could not be read.
+  // Reads a file, and remembers its contents or why it could not be read. Later calls return that.
   [[nodiscard]] crdt::Result<TextFile> read(const std::string& path);
+  // Whether the file did not exist when it was first read.
+  [[nodiscard]] bool is_missing(const std::string& path);
 
   // The environment variables that the configuration names, and that this process lacks.
   void note_unset(const std::string& variable) { unset_.insert(variable); }
@@ -26,6 +28,8 @@ class ConfigInputs {
 
  private:
   std::map<std::string, std::string> results_;  // By path.
+  std::set<std::string> missing_;
+  std::set<std::string> world_readable_;
   std::set<std::string> unset_;
 };
 

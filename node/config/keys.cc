@@ -1,8 +1,10 @@
 #include "node/config/keys.h"
 
+#include <array>
 #include <initializer_list>
 #include <string_view>
 
+#include "node/admin/settings/own.h"
 #include "slack/features.h"
 
 namespace node {
@@ -25,35 +27,80 @@ ConfigKey::Adopt copy_setting(auto field) {
   };
 }
 
-// A secret can be replaced, but adding or removing one changes which parts of the peer run.
-// `recipient` is the setting that the secret belongs to. While that awaits a restart, so does the
-// secret.
-ConfigKey::Adopt replace_secret(auto field, std::string_view recipient = {}) {
-  return [field, recipient](Config& running, const Config& loaded) {
-    if (field(running).empty() != field(loaded).empty()) return false;
-    if (!recipient.empty() && !same_value(running.values, loaded.values, recipient)) return false;
-    field(running) = field(loaded);
-    return true;
-  };
-}
-
 void add_secret_keys(std::vector<ConfigKey>& keys) {
-  const auto add = [&keys](const std::string& name, const ConfigKey::Adopt& adopt) {
+  // A file that is suddenly empty does not remove a secret. `recipient` is the setting that the
+  // secret belongs to. While that awaits a restart, so does the secret.
+  const auto add = [&keys](const std::string& name, auto field, std::string_view recipient = {}) {
+    const auto adopt = [=](Config& running, const Config& loaded) {
+      const bool is_named = !same_value({}, loaded.values, name + "_file") ||
+                            !same_value({}, loaded.values, name + "_env");
+      if (is_named && field(loaded).empty() && !field(running).empty()) return false;
+      if (!same_value(running.values, loaded.values, recipient)) return false;
+      field(running) = field(loaded);
+      return true;
+    };
     keys.push_back({name + "_file", adopt});
     keys.push_back({name + "_env", adopt});
   };
-  add("slack.signing_secret",
-      replace_secret([](auto& c) -> auto& { return c.replica.signing_secret; }));
-  add("slack.previous_signing_secret",
-      copy_setting([](auto& c) -> auto& { return c.replica.previous_signing_secret; }));
-  add("slack.bot_token", replace_secret(
-                             [](auto& c) -> auto& { return c.slack_api.token; }, "slack.api_url"));
-  add("slack.app_token",
-      replace_secret(
-          [](auto& c) -> auto& { return c.slack_api.app_token; }, "slack.api_url"));
-  add("slack.client_secret",
-      replace_secret(
-          [](auto& c) -> auto& { return c.replica.app.client_secret; }, "slack.client_id"));
+  add(
+      "slack.signing_secret", [](auto& c) -> auto& { return c.replica.signing_secret; });
+  add(
+      "slack.bot_token", [](auto& c) -> auto& { return c.slack_api.token; }, "slack.api_url");
+  add(
+      "slack.app_token", [](auto& c) -> auto& { return c.slack_api.app_token; }, "slack.api_url");
+  for (const char* name :
+       {"slack.previous_signing_secret_file", "slack.previous_signing_secret_env"})
+    keys.push_back(
+        {name, copy_setting([](auto& c) -> auto& { return c.replica.previous_signing_secret; })});
+}
+
+bool adopt_oauth(Config& running, const Config& loaded) {
+  if (!same_value(running.values, loaded.values, "slack.api_url")) return false;
+  if (loaded.replica.app.oauth() && !running.replica.gossip.cluster_secret) return false;
+  running.replica.app.client_id = loaded.replica.app.client_id;
+  running.replica.app.client_secret = loaded.replica.app.client_secret;
+  running.replica.app.public_url = loaded.replica.app.public_url;
+  return true;
+}
+
+// The client is created with the keys that describe the machine.
+constexpr std::array kS3MachineKeys{"s3.ca_file", "s3.proxy"};
+
+bool adopt_s3(Config& running, const Config& loaded) {
+  for (const char* key : kS3MachineKeys) {
+    if (!same_value(running.values, loaded.values, key)) return false;
+  }
+  running.s3 = loaded.s3;
+  running.telemetry.s3_export = loaded.telemetry.s3_export;
+  running.log.copied = loaded.log.copied;
+  return true;
+}
+
+// Each of these groups changes as a whole.
+void add_grouped_keys(std::vector<ConfigKey>& keys) {
+  for (const char* name : {"client_id", "client_secret_file", "client_secret_env", "public_url"})
+    keys.push_back({std::string("slack.") + name, adopt_oauth});
+  for (const char* name : {"access_key_id",
+                           "secret_access_key_file",
+                           "secret_access_key_env",
+                           "region",
+                           "endpoint",
+                           "path_style",
+                           "allow_http",
+                           "role_arn",
+                           "read_role_arn",
+                           "external_id",
+                           "role_seconds",
+                           "sts_endpoint",
+                           "instance_profile",
+                           "metadata_endpoint",
+                           "bucket",
+                           "prefix",
+                           "export_seconds",
+                           "export_logs",
+                           "backup_seconds",
+                           "backup_keep"})
+    keys.push_back({std::string("s3.") + name, adopt_s3});
 }
 
 // Server::reconfigure() passes these settings on to the parts that use them.
@@ -63,6 +110,10 @@ void add_reloadable_keys(std::vector<ConfigKey>& keys) {
   };
   add(
       "reply_hold_ms", [](auto& c) -> auto& { return c.replica.reply_hold_max; });
+  add(
+      "retention_days", [](auto& c) -> auto& { return c.replica.retention.keep; });
+  add(
+      "slack.enabled", [](auto& c) -> auto& { return c.replica.app.has_slack; });
   add(
       "drain_ms", [](auto& c) -> auto& { return c.drain; });
   add(
@@ -102,8 +153,8 @@ void add_restart_keys(std::vector<ConfigKey>& keys) {
   const auto add = [&keys](const std::string& section, std::initializer_list<const char*> names) {
     for (const char* name : names) keys.push_back({section + name, nullptr});
   };
-  add("", {"name", "letter", "data_dir", "identity_file", "retention_days"});
-  add("slack.", {"enabled", "listen", "api_url", "proxy", "client_id", "public_url"});
+  add("", {"name", "letter", "data_dir", "identity_file"});
+  add("slack.", {"listen", "api_url", "proxy"});
   add("admin.", {"listen"});
   add("status.", {"listen"});
   add("network.", {"proxy", "proxy_user", "proxy_password_file", "proxy_password_env"});
@@ -112,12 +163,7 @@ void add_restart_keys(std::vector<ConfigKey>& keys) {
   add("peers.", {"seeds"});
   add("store.", {"map_bytes"});
   add("spool.", {"dir"});
-  add("s3.", {"access_key_id", "secret_access_key_file", "secret_access_key_env", "region"});
-  add("s3.", {"endpoint", "path_style", "allow_http", "ca_file", "proxy"});
-  add("s3.", {"role_arn", "read_role_arn", "external_id", "role_seconds", "sts_endpoint"});
-  add("s3.", {"instance_profile", "metadata_endpoint"});
-  add("s3.", {"bucket", "prefix", "export_seconds", "export_logs"});
-  add("s3.", {"backup_seconds", "backup_keep"});
+  for (const char* name : kS3MachineKeys) keys.push_back({name, nullptr});
 }
 
 void add_feature_keys(std::vector<ConfigKey>& keys) {
@@ -139,6 +185,7 @@ const std::vector<ConfigKey>& config_keys() {
   static const std::vector<ConfigKey> kKeys = [] {
     std::vector<ConfigKey> keys;
     add_secret_keys(keys);
+    add_grouped_keys(keys);
     add_reloadable_keys(keys);
     add_restart_keys(keys);
     add_feature_keys(keys);
@@ -152,12 +199,19 @@ ConfigUpdate plan_update(const Config& running, const Config& loaded) {
   for (const ConfigKey& key : config_keys()) {
     if (same_value(running.values, loaded.values, key.name)) continue;
     if (key.adopt && key.adopt(update.config, loaded)) {
-      update.config.values[key.name] = loaded.values.at(key.name);
+      update.config.values[key.name] =
+          loaded.values.contains(key.name) ? loaded.values.at(key.name) : "";
       update.adopted.push_back(key.name);
     } else {
       update.restart_needed.push_back(key.name);
     }
   }
+  ReplicaConfig& replica = update.config.replica;
+  replica.slack_calls = replica.app.oauth() || !update.config.slack_api.token.empty();
+  replica.app.of<OwnSettings>() = loaded.replica.app.of<OwnSettings>();
+  update.config.slack_api.missing_token_reason = loaded.slack_api.missing_token_reason;
+  update.config.source = loaded.source;
+  update.config.for_joiners = loaded.for_joiners;
   update.config.lone_drain = loaded.lone_drain;
   update.config.warnings = loaded.warnings;
   return update;

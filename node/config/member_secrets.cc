@@ -4,7 +4,9 @@
 #include <sstream>
 #include <string_view>
 
+#include "gossip/roster/join.h"
 #include "node/config/config.h"
+#include "node/config/source.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/sha256.h"
 #include "slack/features.h"
@@ -39,13 +41,29 @@ nlohmann::json copy_proxy(const Proxy& proxy) {
   return copy;
 }
 
+// Returns the sections that earlier releases do not copy, in the format of the others.
+nlohmann::json copy_further_sections(const ConfigSource& source) {
+  nlohmann::json copy = nlohmann::json::object();
+  for (const auto& [name, form] : source.forms) {
+    const SettingSection section = find_setting_section(name).value();
+    const bool is_retention = name == kRetentionSection && form.at("days") != kRetentionDays;
+    if (section.is_webhook() || name == "s3" || name == "personas" || is_retention)
+      insert_form(copy, section, form, nullptr);
+  }
+  for (const char* key : {"instance_profile", "metadata_endpoint", "proxy"}) {
+    if (const auto* value = slack::member(slack::child(source.json, "s3"), key))
+      copy["s3"][key] = *value;
+  }
+  return copy;
+}
+
 }  // namespace
 
 std::string file_name_key(std::string_view secret) {
   return slack::sha256_hex(secret).substr(0, 12);
 }
 
-std::string member_secrets_text(const Config& config) {
+std::string member_secrets_text(const Config& config, bool cluster_has_slack) {
   const slack::AppSettings& app = config.replica.app;
   const SlackApiConfig& api = config.slack_api;
   nlohmann::json rest = nlohmann::json::object();
@@ -74,8 +92,20 @@ std::string member_secrets_text(const Config& config) {
   if (app.console_url != "http://" + config.admin_listen) rest["console_url"] = app.console_url;
   if (slack::has_webhooks(app)) rest["not_copied"].push_back("webhooks");
   if (config.s3) rest["not_copied"].push_back("s3");
-  return config.replica.signing_secret + '\n' + api.token + '\n' + api.app_token + '\n' +
-         to_white_space(slack::json_text(rest));
+  if (cluster_has_slack) rest["cluster_has_slack"] = true;
+  if (config.source) {
+    rest["further"] = copy_further_sections(*config.source);
+    if (slack::child(config.source->json, "s3").contains("ca_file"))
+      rest["not_copied"].push_back("s3.ca_file");
+  }
+  const auto text = [&] {
+    return config.replica.signing_secret + '\n' + api.token + '\n' + api.app_token + '\n' +
+           to_white_space(slack::json_text(rest));
+  };
+  for (const char* key : {"webhooks", "s3"}) {
+    if (config.source && text().size() > gossip::kJoinSecretsBytesMax) rest["further"].erase(key);
+  }
+  return text();
 }
 
 MemberSecrets parse_member_secrets(const std::string& text) {
@@ -106,6 +136,13 @@ MemberSecrets parse_member_secrets(const std::string& text) {
   secrets.file_names = slack::child(*rest, "file_names");
   for (const nlohmann::json& key : slack::child(*rest, "not_copied")) {
     if (key.is_string()) secrets.not_copied.push_back(key.get<std::string>());
+  }
+  secrets.cluster_has_slack = slack::true_at(*rest, "cluster_has_slack");
+  for (const char* key : {"webhooks", "s3", "personas", "retention_days"}) {
+    const nlohmann::json* copy = slack::member(slack::child(*rest, "further"), key);
+    if (copy == nullptr) continue;
+    secrets.sections[key] = *copy;
+    std::erase(secrets.not_copied, key);
   }
   return secrets;
 }

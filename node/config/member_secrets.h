@@ -1,4 +1,4 @@
-// What a peer passes on to a joining peer: the Slack app's secrets and settings.
+// What a peer passes on to a joining peer: the settings that are only in its file.
 //
 // The text has four lines: the signing secret, the bot token, the app-level token, and a JSON
 // object with the rest. Any of the first three may be empty.
@@ -32,11 +32,12 @@ struct MemberSecrets {
   std::string console_url{};
   std::string status_listen{};
   bool has_settings = false;  // False if the sender runs an older release.
+  bool cluster_has_slack = false;
 };
 
 [[nodiscard]] std::string file_name_key(std::string_view secret);
 
-[[nodiscard]] std::string member_secrets_text(const Config& config);
+[[nodiscard]] std::string member_secrets_text(const Config& config, bool cluster_has_slack = false);
 
 // The inverse of member_secrets_text(). Ignores settings that this release does not know.
 [[nodiscard]] MemberSecrets parse_member_secrets(const std::string& text);

@@ -1,14 +1,17 @@
-// Applies changes of the configuration file, and of the files that it names, to a running peer.
+// Applies changes of the configuration file, of the files that it names and of the cluster's
+// settings to a running peer.
 //
 // 1. Files are compared by their contents, so it does not matter how they were replaced.
 // 2. A change counts only after two consecutive polls have read the same contents. This hides
 //    files that are being written.
 // 3. A reload applies all changed keys that can be reloaded, or none.
+// 4. While the file is invalid, the cluster's settings complete its last valid version.
 #pragma once
 
 #include <chrono>
 #include <functional>
 
+#include "node/admin/settings/sections.h"
 #include "node/config/config.h"
 #include "node/config/inputs.h"
 #include "node/core/event.h"
@@ -29,6 +32,11 @@ class ConfigReloader {
   // `log` must outlive the reloader.
   ConfigReloader(Config running, Log& log, Apply apply);
 
+  // Completes running() before the peer starts, and applies nothing.
+  void start_with(SettingForms shared);
+  // Applies the cluster's settings if they have changed. See OwnSettings for `unstored`.
+  void share(SettingForms shared, const std::map<std::string, std::string>& unstored);
+
   // Call it every kPollEvery.
   void poll();
 
@@ -36,12 +44,14 @@ class ConfigReloader {
   [[nodiscard]] const ReloadStatus& status() const { return status_; }
 
  private:
-  [[nodiscard]] crdt::Result<void> adopt(const Config& loaded);
+  [[nodiscard]] crdt::Result<void> adopt(const Config& file, bool has_changed);
 
   Config running_;
   Log& log_;
   const Apply apply_;
   ReloadStatus status_;
+  SettingForms shared_;
+  std::map<std::string, std::string> unstored_;
   ConfigInputs latest_;   // What the latest load read.
   bool settled_ = false;  // Whether status_ reflects latest_.
   int polls_since_load_ = 0;

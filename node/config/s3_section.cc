@@ -1,3 +1,4 @@
+#include <algorithm>
 #include <utility>
 
 #include "node/config/base_url.h"
@@ -127,6 +128,9 @@ void require_for(slack::ValueReader& section, const char* required,
 }  // namespace
 
 void load_s3_section(slack::ValueReader section, ConfigFiles& files, Config& config) {
+  const auto is_about_machine = [](const std::string& key) {
+    return key == "ca_file" || key == "proxy" || key == "instance_profile";
+  };
   S3Config& s3 = config.s3.emplace();
   load_s3_endpoints(section, s3);
   s3.ca_file = files.path(section.text_or("ca_file", ""));
@@ -151,6 +155,9 @@ void load_s3_section(slack::ValueReader section, ConfigFiles& files, Config& con
     }
     return;
   }
+  if (const auto keys = section.keys();
+      !keys.empty() && std::ranges::all_of(keys, is_about_machine))
+    return files.defer([&config] { config.s3.reset(); });
   if (!is_credential(s3.keys.id)) {
     section.fail("access_key_id", "expected an access key id, or set s3.instance_profile on EC2");
   }

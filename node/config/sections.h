@@ -21,11 +21,14 @@ void load_proxy(slack::ValueReader& section, ConfigFiles& files, const Config& c
                 Proxy& proxy);
 
 void load_slack_section(slack::ValueReader section, ConfigFiles& files, Config& config);
+// The error for Config::lacks_slack_secret, if the cluster cannot supply one.
+[[nodiscard]] crdt::Error missing_slack_secret();
 
 // REQUIRES the peer's name and the slack section.
 void load_peers_section(slack::ValueReader section, ConfigFiles& files, Config& config);
 
-// REQUIRES the names of the peer and the cluster.
+// A section with only ca_file and proxy leaves S3 off. REQUIRES the names of the peer and the
+// cluster.
 void load_s3_section(slack::ValueReader section, ConfigFiles& files, Config& config);
 
 // Loads the sections that features declare. `root` reads the whole file.

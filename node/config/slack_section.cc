@@ -32,20 +32,15 @@ bool load_app_token(slack::ValueReader& section, ConfigFiles& files, std::string
   return true;
 }
 
-void load_signing_secret(slack::ValueReader& section, ConfigFiles& files, bool is_optional,
-                         std::string& secret) {
+// Returns whether one is configured.
+bool load_signing_secret(slack::ValueReader& section, ConfigFiles& files, std::string& secret) {
   const SecretSource source = files.source(section, "signing_secret");
-  if (!source.is_set()) {
-    if (is_optional) return;
-    files.fail(source.key, std::string("is missing; set it or signing_secret_env") +
-                               kWhereSecretIs +
-                               ". Socket Mode needs app_token_file instead. To run without Slack, "
-                               "set slack.enabled to false");
-  }
+  if (!source.is_set()) return false;
   files.defer([source, &files, &secret] {
     secret = files.require_line(source, kWhereSecretIs);
     refuse_slack_token(secret, source, files);
   });
+  return true;
 }
 
 // The file may be missing or empty, so that it needs to exist only during a rotation.
@@ -122,11 +117,20 @@ void load_workspaces(slack::ValueReader& section, slack::AppSettings& app) {
 
 }  // namespace
 
+crdt::Error missing_slack_secret() {
+  return crdt::Error(
+      std::string("slack.signing_secret_file: is missing; set it or signing_secret_env") +
+      kWhereSecretIs +
+      ". Socket Mode needs app_token_file instead. To run without Slack, "
+      "set slack.enabled to false");
+}
+
 void load_slack_section(slack::ValueReader section, ConfigFiles& files, Config& config) {
   config.slack_listen = read_address(section, "listen");
   const bool socket_mode = load_app_token(section, files, config.slack_api.app_token);
   const bool has_slack = config.replica.app.has_slack = section.flag_or("enabled", true);
-  load_signing_secret(section, files, socket_mode || !has_slack, config.replica.signing_secret);
+  const bool verifies = load_signing_secret(section, files, config.replica.signing_secret);
+  config.lacks_slack_secret = has_slack && !socket_mode && !verifies;
   load_previous_signing_secret(section, files, config.replica);
   const SecretSource token = files.source(section, "bot_token");
   if (!has_slack && (socket_mode || token.is_set()))

@@ -21,6 +21,16 @@ namespace {
 // crdt/repository/keyspace.h.
 constexpr crdt::BytesView kProbeKey = "~probe";
 
+// How long open requests, such as one with ?wait=all, can delay a Replica's replacement. It
+// allows for the other peers' replacements, and for redialling them.
+constexpr std::chrono::seconds kReplacementDelayMax{10};
+
+bool announces_the_same(const ReplicaConfig& a, const ReplicaConfig& b) {
+  return slack::has_same_features(a.app, b.app) && a.slack_calls == b.slack_calls &&
+         a.app.has_slack == b.app.has_slack && a.app.oauth() == b.app.oauth() &&
+         a.retention.keep == b.retention.keep;
+}
+
 bool is_about_a_link(const Event& event) {
   return std::holds_alternative<LinkOpened>(event) || std::holds_alternative<LinkBytes>(event) ||
          std::holds_alternative<LinkClosed>(event) || std::holds_alternative<DialFailed>(event);
@@ -85,7 +95,7 @@ bool Driver::submit(Event event) {
 
 void Driver::reconfigure(ReplicaConfig config) {
   config.draining = config_.draining;
-  outdated_ = outdated_ || !slack::has_same_features(config.app, config_.app);
+  outdated_ = outdated_ || !announces_the_same(config, config_);
   config_ = config;
   if (outdated_) config.reply_hold_max = {};
   replica_->reconfigure(config);
@@ -95,8 +105,9 @@ void Driver::reconfigure(ReplicaConfig config) {
 bool Driver::replacement_due(crdt::Instant now) {
   if (!outdated_) return false;
   if (!replace_at_) replace_at_ = now + config_.reply_hold_max;
-  keep_earliest(wake_at_, *replace_at_);
-  return now >= *replace_at_;
+  const crdt::Instant due = open_.empty() ? *replace_at_ : *replace_at_ + kReplacementDelayMax;
+  keep_earliest(wake_at_, due);
+  return now >= due;
 }
 
 std::optional<crdt::Instant> Driver::wake_at() const {
@@ -159,14 +170,19 @@ void Driver::run_batch(const crdt::Now& now) {
     recover(now, committed.error());
     return;
   }
-  if (bugs_) note_open_requests(effects);
+  note_open_requests(effects);
   wake_at_ = effects.wake_at;
   const bool new_epoch = effects.new_epoch;
   performer_.perform(std::move(effects));
   batch_.clear();
   if (read_only()) return;
-  if (new_epoch || replacement_due(now.steady)) {
-    return replace_replica(now, Replica::Mode::kReadWrite);
+  if (new_epoch) return replace_replica(now, Replica::Mode::kReadWrite);
+  if (replacement_due(now.steady)) {
+    performer_.perform(replica_->release_replies());
+    const bool was_ready = replica_->takes_alerts();
+    replace_replica(now, Replica::Mode::kReadWrite);
+    if (was_ready) replica_->skip_start_wait();
+    return;
   }
   if (!queue_.empty()) return;
   if (const auto worked = store_.do_idle_work(); !worked) recover(now, worked.error());

@@ -104,8 +104,8 @@ class Driver {
   // Reconfigures the current Replica and all later ones, and queues a Wake. See
   // Replica::reconfigure(). REQUIRES that no batch is running.
   //
-  // A Replica announces its webhook endpoints when a link opens. If their names have changed, it is
-  // therefore replaced, as soon as it has sent the replies that it holds.
+  // A Replica announces its features and its retention when a link opens. If they have changed, it
+  // is therefore replaced, as soon as it has sent the replies that it holds.
   void reconfigure(ReplicaConfig config);
 
   [[nodiscard]] bool idle() const { return queue_.empty(); }
@@ -120,6 +120,7 @@ class Driver {
   // Whether changes are refused because the disk is full or the store is failing.
   [[nodiscard]] bool read_only() const { return probe_at_.has_value(); }
   [[nodiscard]] bool has_other_peers() const { return replica_->has_other_peers(); }
+  [[nodiscard]] const auto& shared_settings() const { return replica_->shared_settings(); }
 
  private:
   // An exception or a failed CHECK.
@@ -170,13 +171,13 @@ class Driver {
   std::optional<crdt::Instant> wake_at_;
   std::optional<crdt::Instant> probe_at_;   // Set while read-only.
   std::optional<crdt::Instant> failed_at_;  // When a batch last failed, except for a full disk.
-  bool outdated_ = false;  // The Replica's webhook endpoints differ from those in config_.
+  bool outdated_ = false;                   // What the Replica announces differs from config_.
   std::optional<crdt::Instant> replace_at_;
   bool built_from_failed_read_ = false;  // A read failed while the Replica was built.
 
   std::optional<BugHistory> bugs_;   // Set by survive_bugs().
   std::optional<CaughtBug> caught_;  // By the latest step_all().
-  std::set<ExchangeId> open_;        // The unanswered requests of earlier batches. Needs bugs_.
+  std::set<ExchangeId> open_;        // The unanswered requests of earlier batches.
   ExchangeId last_suspect_;          // Each request up to this one ends its batch.
 };
 

@@ -45,7 +45,7 @@ Findings check_retention(const nlohmann::json& status) {
                         "Peer " + fields::text_at(peer, "name") + " keeps records for " +
                             plural(theirs, "day") + ", and this peer for " + plural(own, "day") +
                             ". The longest period applies on every peer",
-                        "Set the same retention_days on all peers, and restart those you change"});
+                        "Run `muster settings move retention` on each peer whose file has one"});
   }
   add_blocked_purge(status, longest, findings);
   return findings;

@@ -13,9 +13,9 @@ constexpr std::uint64_t kForgedMin = 3;     // Fewer bad signatures may come fro
 constexpr std::uint64_t kForgedNoise = 10;  // Among valid requests, this many are a pattern.
 
 constexpr const char* kCopySigningSecret =
-    "Copy \"Basic Information\" > \"Signing Secret\" from the app's page at api.slack.com to "
-    "slack.signing_secret_file or signing_secret_env. A file is reloaded automatically; a variable "
-    "needs a restart";
+    "Copy \"Basic Information\" > \"Signing Secret\" from the app's page at api.slack.com, and "
+    "run `muster settings set slack signing_secret_file=-`. If the peer's file names a secret, "
+    "replace that one; a variable needs a restart";
 
 void add_bad_signatures(const nlohmann::json& status, Findings& findings) {
   using fields::count_at;

@@ -41,7 +41,7 @@ std::string refusal_advice(const std::string& where, const std::string& error) {
   }
   if (error == "missing_scope") {
     return "Add the scope under \"OAuth & Permissions\" at api.slack.com and reinstall the app. If "
-           "its bot token changes, give every peer the new one";
+           "its bot token changes, store it with `muster settings set slack`";
   }
   if (error == "not_in_channel" || error == "channel_not_found") {
     return "Invite the app to that channel";
@@ -52,7 +52,7 @@ std::string refusal_advice(const std::string& where, const std::string& error) {
   if (where.find('/') != std::string::npos) {
     return "If the error persists, check that the app may post and pin in that channel";
   }
-  return "Install the app in that workspace again, and give every peer its new bot token";
+  return "Install the app in that workspace again, and store its token with `muster settings`";
 }
 
 // `subject` is what Slack refuses, such as "board updates".
@@ -95,7 +95,7 @@ void add_peers_without_slack(const nlohmann::json& status, Findings& findings) {
       {"peer-without-slack",
        fields::peers_subject(without, "has", "have") +
            " no bot token for Slack. If the other peers fail, nobody is paged in Slack",
-       "Run `muster setup` there with the same credentials, and restart the peer",
+       "Run `muster settings move slack` here, and there with `--keep cluster`",
        /*is_problem=*/false});
 }
 

@@ -10,7 +10,6 @@
 #include "crdt/repository/keyspace.h"
 #include "gossip/crypto/noise_keys.h"
 #include "gossip/crypto/secret_fingerprint.h"
-#include "node/admin/providers.h"
 #include "node/state/records.h"
 #include "slack/domain/incident/model/timeline.h"
 #include "slack/domain/incident/vocabulary/channel_key.h"
@@ -30,7 +29,7 @@ ReplicaCore::ReplicaCore(ReplicaConfig settings, crdt::Rng& rng, crdt::Transacti
     note(Level::kError, {}, opened.error().message);
   keyring.load(repository);
   adopt_keyring();
-  adopt_shared_providers();
+  adopt_shared_settings();
 }
 
 void ReplicaCore::start_replication(crdt::Rng& rng, crdt::Transaction& txn) {
@@ -49,20 +48,18 @@ void ReplicaCore::reconfigure(ReplicaConfig next) {
   if (peer)
     peer->set_secrets(gossip::secret_fingerprint(next.signing_secret), next.gossip.member_secrets);
   next.gossip = std::move(config.gossip);  // It holds what was derived at construction.
-  using slack::oncall::PagingSettings;
-  next.app.of<PagingSettings>().shared = std::move(config.app.of<PagingSettings>().shared);
+  next.slack_calls = config.slack_calls;   // It has decided which features run.
   config = std::move(next);
+  copy_shared_settings();
 }
 
-void ReplicaCore::adopt_shared_providers() {
-  if (std::exchange(providers_checked_at_, repository.head()) == repository.head()) return;
-  const std::string key(kSharedProvidersKey);
-  const auto version = repository.version(key);
-  if (!version || *version == providers_version_) return;
-  const auto document = repository.copy_of(key);
-  if (!document) return;
-  providers_version_ = *version;
-  config.app.of<slack::oncall::PagingSettings>().shared = read_shared_providers(*document, vault);
+void ReplicaCore::adopt_shared_settings() {
+  if (shared_settings.update(repository, config.gossip)) copy_shared_settings();
+}
+
+void ReplicaCore::copy_shared_settings() {
+  config.app.of<SharedSettings>() = *shared_settings.current();
+  config.app.of<slack::oncall::PagingSettings>().shared = shared_settings.current()->providers();
 }
 
 crdt::Result<crdt::Repository::Outcome> ReplicaCore::commit(const crdt::Change& change) {
@@ -83,8 +80,7 @@ std::string ReplicaCore::draw_secret() {
 // A sealed value can arrive before its secret, so the values are read again.
 void ReplicaCore::adopt_keyring() {
   vault = vault_of(keyring, config.gossip);
-  providers_checked_at_.reset();
-  providers_version_ = {};
+  shared_settings.read_again();
 }
 
 void ReplicaCore::on_insert(const crdt::Record& record) {

@@ -7,6 +7,7 @@
 
 #include "crdt/repository/repository.h"
 #include "gossip/peer/peer.h"
+#include "node/admin/settings/store.h"
 #include "node/core/effects.h"
 #include "node/core/replica_config.h"
 #include "node/replica/isolation_watch.h"
@@ -27,9 +28,8 @@ struct ReplicaCore {
   // See Replica::reconfigure().
   void reconfigure(ReplicaConfig next);
 
-  // Brings the cluster's providers in `config` up to date. While their document is corrupt, the
-  // earlier ones stay.
-  void adopt_shared_providers();
+  // Brings the cluster's settings and providers in `config` up to date.
+  void adopt_shared_settings();
 
   // Applies a local change and, if it changed anything, pushes it. REQUIRES !read_only().
   [[nodiscard]] crdt::Result<crdt::Repository::Outcome> commit(const crdt::Change& change);
@@ -68,14 +68,13 @@ struct ReplicaCore {
   std::optional<gossip::Peer> peer;  // Absent while read-only.
   LongRequests long_requests;
   IsolationWatch isolation_watch;
+  SharedSettingsReader shared_settings;
 
  private:
   void on_insert(const crdt::Record& record);
   void adopt_keyring();
+  void copy_shared_settings();
 
-  // The end of the log, and the state of their document, when the providers were last read.
-  std::optional<std::uint64_t> providers_checked_at_;
-  crdt::VersionVector providers_version_;
   crdt::Rng::Seed secret_key_{};
   std::uint64_t secrets_drawn_ = 0;
 };

@@ -16,6 +16,7 @@ class Health {
   // Returns false, without replying, if the request is for another path.
   [[nodiscard]] bool serve(const crdt::Now& now, const HttpRequest& http);
   void tick(const crdt::Now& now);
+  void skip_start_wait() { started_ = true; }
 
   // Returns why load balancers should avoid this peer, or "" if it is ready.
   [[nodiscard]] std::string_view why_not_ready(const crdt::Now& now);

@@ -56,6 +56,9 @@ class Replica::Impl {
     core_.reconfigure(config);
   }
 
+  [[nodiscard]] const ReplicaCore& core() const { return core_; }
+  void skip_start_wait() { health_.skip_start_wait(); }
+
   std::optional<crdt::WallTime> take_slack_time() { return slack_.take_newest_timestamp(); }
 
   [[nodiscard]] bool has_other_peers() const {
@@ -151,7 +154,7 @@ class Replica::Impl {
   // Everything that can write runs before gossip ends the batch and sends the pushes.
   void on(const Now& now, const BatchEnd&) {
     std::optional<Instant>& wake_at = core_.effects.wake_at;
-    core_.adopt_shared_providers();
+    core_.adopt_shared_settings();
     if (core_.peer) core_.isolation_watch.update(now.steady, *core_.peer);
     reporter_.tick(now.steady);
     calls_.watch_takeovers(now.steady);
@@ -266,6 +269,14 @@ Replica::Replica(const ReplicaConfig& config, const crdt::Rng::Seed& seed, const
 Replica::~Replica() = default;
 
 void Replica::reconfigure(const ReplicaConfig& config) { impl_->reconfigure(config); }
+
+const std::shared_ptr<const SharedSettings>& Replica::shared_settings() const {
+  return impl_->core().shared_settings.current();
+}
+
+bool Replica::takes_alerts() const { return impl_->core().takes_alerts; }
+
+void Replica::skip_start_wait() { impl_->skip_start_wait(); }
 
 std::optional<crdt::WallTime> Replica::take_slack_time() { return impl_->take_slack_time(); }
 

@@ -19,6 +19,8 @@
 
 namespace node {
 
+struct SharedSettings;
+
 class Replica {
  public:
   enum class Mode { kReadWrite, kReadOnly };
@@ -36,6 +38,14 @@ class Replica {
   // Replaces the configuration between two batches. The next batch announces the change to peers.
   // REQUIRES that only settings which can be reloaded differ (node/config/keys.cc).
   void reconfigure(const ReplicaConfig& config);
+
+  // The cluster's settings as of the last batch. The pointer changes whenever they do.
+  [[nodiscard]] const std::shared_ptr<const SharedSettings>& shared_settings() const;
+
+  // A new Replica waits briefly for the other peers before it is ready. One that replaces a ready
+  // Replica for new settings must not, because all peers get those at the same time.
+  [[nodiscard]] bool takes_alerts() const;
+  void skip_start_wait();
 
   // Returns the newest timestamp among the Slack requests accepted since the previous call.
   [[nodiscard]] std::optional<crdt::WallTime> take_slack_time();

@@ -32,15 +32,22 @@ void Retention::limit_cutoff(const crdt::Now& now) {
       {.before = time - core_.config.retention.purge_age_min, .of = time + kDay});
 }
 
+std::chrono::seconds Retention::period() const {
+  const auto days = core_.shared_settings.current()->retention_days();
+  return std::max<std::chrono::seconds>(core_.config.retention.keep, 24h * days.value_or(0));
+}
+
 void Retention::tick(const crdt::Now& now) {
   if (!core_.peer || now.steady < check_at_) return;
   check_at_ = now.steady + core_.config.retention.check_interval;
   limit_cutoff(now);
   repeat_purges(now);
+  core_.adopt_shared_settings();  // They may have arrived in this batch.
+  if (!core_.shared_settings.current()->retention_days()) return;
   const auto slack_estimate = slack_now(now);
   // Uses the longest period of any peer, so that one wrong configuration cannot purge data.
-  const std::chrono::seconds keep = std::max<std::chrono::seconds>(
-      core_.config.retention.keep, 24h * core_.peer->keep_days_max());
+  const std::chrono::seconds keep =
+      std::max<std::chrono::seconds>(period(), 24h * core_.peer->keep_days_max());
   const crdt::WallTime before = slack_estimate.value_or(now.wall) - keep;
   const auto oldest = core_.repository.scrub().oldest_record();
   const auto is_due = [&](crdt::WallTime until) {
@@ -129,7 +136,7 @@ void Retention::move_cutoff(const crdt::Now& now, crdt::WallTime before,
 
 RetentionStatus Retention::status() const {
   const crdt::RetentionCutoff& cutoff = core_.repository.cutoff();
-  return {core_.config.retention.keep,
+  return {period(),
           cutoff.before(),
           cutoff.documents().size(),
           core_.repository.scrub().oldest_record(),

@@ -25,6 +25,8 @@ class Retention {
   [[nodiscard]] RetentionStatus status() const;
 
  private:
+  // The longer of this peer's period and the cluster's.
+  [[nodiscard]] std::chrono::seconds period() const;
   [[nodiscard]] std::optional<crdt::WallTime> slack_now(const crdt::Now& now) const;
   // Edits and commits one document. Returns false if it is corrupt or the change is refused.
   [[nodiscard]] bool update(const crdt::Now& now, const std::string& key, const crdt::RequestId& id,

@@ -5,7 +5,7 @@
 #include <set>
 
 #include "crdt/base/injected_bugs.h"
-#include "node/admin/providers.h"
+#include "node/admin/settings/sections.h"
 #include "node/core/display_text.h"
 #include "node/state/keyring.h"
 #include "slack/runtime/hooks/release.h"
@@ -17,7 +17,8 @@ namespace node {
 namespace {
 
 constexpr std::string_view kSecretWork = "cluster-secret";
-constexpr std::array kSealedPrefixes{kSharedProvidersKey, slack::kTokenKeyPrefix};
+constexpr std::array kSealedPrefixes{kSettingsDocuments[0], kSettingsDocuments[1],
+                                     slack::kTokenKeyPrefix};
 constexpr std::chrono::milliseconds kSecretPoll{500};
 // How long a peer leaves a replacement to each peer that ranks before it.
 constexpr std::chrono::seconds kSecretTakeover{2};

@@ -16,9 +16,15 @@ crdt::Result<std::unique_ptr<S3Client>> S3Client::open(boost::asio::io_context& 
                                                        const S3Config& config) {
   const bool tls =
       config.endpoint.starts_with("https:") || config.role.sts_endpoint.starts_with("https:");
-  const auto trust = tls ? TlsTrust::load(config.ca_file, config.extra_ca_file) : TlsTrust();
-  if (!trust) return trust.error();
-  return std::unique_ptr<S3Client>(new S3Client(io, config, *trust));
+  // A later endpoint may need it, even if this one does not.
+  const auto trust = TlsTrust::load(config.ca_file, config.extra_ca_file);
+  if (!trust && tls) return trust.error();
+  return std::unique_ptr<S3Client>(new S3Client(io, config, trust ? *trust : TlsTrust()));
+}
+
+void S3Client::reconfigure(boost::asio::io_context& io, const S3Config& config) {
+  config_ = config;
+  credentials_.restart(io);
 }
 
 S3Client::S3Client(boost::asio::io_context& io, const S3Config& config, const TlsTrust& trust)

@@ -32,6 +32,9 @@ class S3Client {
   [[nodiscard]] static crdt::Result<std::unique_ptr<S3Client>> open(boost::asio::io_context& io,
                                                                     const S3Config& config);
 
+  // Applies to later requests. The proxy and the certificate authorities stay.
+  void reconfigure(boost::asio::io_context& io, const S3Config& config);
+
   // Succeeds only if the store confirms the object with status 200 and an ETag.
   void put(const S3Object& object, std::string content_type, std::string body, OnResult on_result);
 
@@ -49,7 +52,7 @@ class S3Client {
 
   [[nodiscard]] S3Result<HttpAnswer> finish(S3Access access, WebResult result);
 
-  const S3Config config_;
+  S3Config config_;
   WebClient web_;
   S3Credentials credentials_;
 };

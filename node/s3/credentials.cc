@@ -29,12 +29,19 @@ S3Credentials::S3Credentials(boost::asio::io_context& io, const S3Config& config
               [this](OnAwsKeys done) { assume(config_.role.read_arn, std::move(done)); }),
       writer_(config.role.duration / 2,
               [this](OnAwsKeys done) { assume(config_.role.arn, std::move(done)); }) {
-  if (!config.metadata_endpoint.empty()) {
+  restart(io);
+}
+
+void S3Credentials::restart(boost::asio::io_context& io) {
+  for (AwsKeyCache* role : {&reader_, &writer_}) role->restart(config_.role.duration / 2);
+  if (!config_.metadata_endpoint.empty() && !metadata_web_) {
     metadata_web_ = std::make_unique<WebClient>(io, WebClient::Options{});
   }
 }
 
-AwsKeyCache* S3Credentials::base_cache() { return metadata_web_ ? &instance_ : nullptr; }
+AwsKeyCache* S3Credentials::base_cache() {
+  return config_.metadata_endpoint.empty() ? nullptr : &instance_;
+}
 
 AwsKeyCache* S3Credentials::cache_for(S3Access access) {
   if (access == S3Access::kRead && !config_.role.read_arn.empty()) return &reader_;
@@ -62,8 +69,9 @@ void S3Credentials::assume(const std::string& arn, OnAwsKeys on_keys) {
     if (keys) return on_keys(keys);
     instance_.clear();
     // The status is dropped, because callers would take 404 for a missing object.
-    on_keys(S3Failure{"cannot assume " + arn + ": " + keys.error().message,
-                      keys.error().temporary || (keys.error().stale_keys && metadata_web_)});
+    on_keys(
+        S3Failure{"cannot assume " + arn + ": " + keys.error().message,
+                  keys.error().temporary || (keys.error().stale_keys && base_cache() != nullptr)});
   };
   get_from(base_cache(),
            [this, arn, on_answer, on_keys = std::move(on_keys)](const S3Result<AwsKeys>& base) {

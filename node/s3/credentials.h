@@ -28,6 +28,9 @@ class S3Credentials {
   // Calls `on_keys` once, immediately if valid keys are available.
   void get(S3Access access, OnAwsKeys on_keys);
 
+  // Call it after the configuration has changed.
+  void restart(boost::asio::io_context& io);
+
   // Makes the next get() fetch new keys. Returns false if the keys are static.
   bool discard(S3Access access);
 
@@ -41,7 +44,7 @@ class S3Credentials {
 
   const S3Config& config_;
   WebClient& web_;
-  std::unique_ptr<WebClient> metadata_web_;  // Has no proxy. Null if the base keys are static.
+  std::unique_ptr<WebClient> metadata_web_;  // Has no proxy. Null until it is needed.
   AwsKeyCache instance_;
   AwsKeyCache reader_;
   AwsKeyCache writer_;

@@ -27,9 +27,14 @@ class AwsKeyCache {
   void get(OnAwsKeys on_keys);
 
   void clear() { keys_.reset(); }
+  // Like clear(), and does not keep the result of a running fetch either.
+  void restart(std::chrono::seconds age_max) {
+    age_max_ = age_max;
+    renew_at_ = {};
+  }
 
  private:
-  const std::chrono::seconds age_max_;
+  std::chrono::seconds age_max_;
   const Fetch fetch_;
   std::optional<AwsKeys> keys_;
   crdt::Instant renew_at_;

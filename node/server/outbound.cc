@@ -70,21 +70,27 @@ void call_bucket(S3Client& s3, const slack::HttpCall& call, slack::OnHttpResult 
   (call.write ? write_bucket : read_bucket)(s3, call, std::move(done));
 }
 
-PictureOptions::S3Download s3_picture_source(boost::asio::io_context& io, S3Client& s3) {
+// `s3` is null if none is configured.
+void download_s3_picture(boost::asio::io_context& io, S3Client* s3, const std::string& url,
+                         std::size_t bytes_max, const WebClient::OnResult& done) {
   using Kind = WebFailure::Kind;
-  return [&io, &s3](const std::string& url, std::size_t bytes_max,
-                    const WebClient::OnResult& done) {
-    const auto object = parse_s3_url(url);
-    if (!object) {
-      const WebFailure failure{Kind::kInvalid, object.error().message};
-      return boost::asio::post(io, [done, failure] { done(failure); });
-    }
-    s3.get(*object, bytes_max, [done](S3Result<HttpAnswer> result) {
-      if (result) return done(std::move(*result));
-      const S3Failure failure = result.error();
-      done(WebFailure{failure.temporary ? Kind::kUnreachable : Kind::kInvalid, failure.message});
-    });
-  };
+  auto object = parse_s3_url(url);
+  if (s3 == nullptr) object = crdt::Error("s3:// pictures need an s3 section in the configuration");
+  if (s3 == nullptr || !object) {
+    const WebFailure failure{Kind::kInvalid, object.error().message};
+    return boost::asio::post(io, [done, failure] { done(failure); });
+  }
+  s3->get(*object, bytes_max, [done](S3Result<HttpAnswer> result) {
+    if (result) return done(std::move(*result));
+    const S3Failure failure = result.error();
+    done(WebFailure{failure.temporary ? Kind::kUnreachable : Kind::kInvalid, failure.message});
+  });
+}
+
+// perform() gives each call the current token.
+SlackApiConfig without_bot_token(SlackApiConfig api) {
+  api.token.clear();
+  return api;
 }
 
 }  // namespace
@@ -96,34 +102,30 @@ crdt::Result<std::unique_ptr<OutboundServices>> OutboundServices::open(boost::as
   services->name_ = config.replica.name;
   services->network_ = config.network;
   services->bot_token_ = config.slack_api.token;
-  if (config.s3) {
-    auto s3 = S3Client::open(io, *config.s3);
-    if (!s3) return crdt::Error("cannot use S3: " + s3.error().message);
-    services->s3_ = std::move(*s3);
-    if (config.s3->backup.interval.count() > 0) {
-      services->backups_ = std::make_unique<BackupScheduler>(io, backup_job_of(config), log);
-    }
-  }
+  if (const auto opened = services->open_clients(config); !opened) return opened.error();
+  services->reconfigure_s3(config);
   services->telemetry_ =
       std::make_unique<Telemetry>(io, config.telemetry, services->s3_.get(), log);
-  if (const auto opened = services->open_slack(io, config); !opened) return opened.error();
+  if (const std::string& why = config.slack_api.missing_token_reason; !why.empty())
+    log.write(Level::kWarning, why + ": channels have no boards without the app's bot token");
+  if (config.admits_no_workspace()) log.write(Level::kWarning, kNoWorkspaceWarning);
   if (const auto opened = services->open_pictures(io, config); !opened) return opened.error();
   services->post_trust_ =
       std::async(std::launch::async, &TlsTrust::load, "", config.network.ca_file);
   return services;
 }
 
-crdt::Result<void> OutboundServices::open_slack(boost::asio::io_context& io, const Config& config) {
-  const SlackApiConfig& api = config.slack_api;
-  if (!api.missing_token_reason.empty()) {
-    log_.write(Level::kWarning,
-               api.missing_token_reason + ": channels have no boards without the app's bot token");
+crdt::Result<void> OutboundServices::open_clients(const Config& config) {
+  if (config.s3 && !s3_) {
+    auto s3 = S3Client::open(io_, *config.s3);
+    if (!s3) return crdt::Error("cannot use S3: " + s3.error().message);
+    s3_ = std::move(*s3);
   }
-  if (config.admits_no_workspace()) log_.write(Level::kWarning, kNoWorkspaceWarning);
-  if (!config.replica.slack_calls) return {};
-  auto client = SlackClient::open(io, {.api = api}, [this](ApiAnswer answer, std::string_view why) {
-    on_slack_answer(std::move(answer), why);
-  });
+  if (!config.replica.slack_calls || slack_) return {};
+  const SlackApiConfig api = without_bot_token(config.slack_api);
+  auto client = SlackClient::open(
+      io_, {.api = api},
+      [this](ApiAnswer answer, std::string_view why) { on_slack_answer(std::move(answer), why); });
   if (!client) return crdt::Error("cannot call Slack: " + client.error().message);
   slack_ = std::move(*client);
   return {};
@@ -132,9 +134,12 @@ crdt::Result<void> OutboundServices::open_slack(boost::asio::io_context& io, con
 crdt::Result<void> OutboundServices::open_pictures(boost::asio::io_context& io,
                                                    const Config& config) {
   PictureOptions options;
-  options.slack = config.slack_api;
+  options.slack = without_bot_token(config.slack_api);
   options.allow_private_addresses = slack::fetches_private_addresses(config.replica.app);
-  if (s3_) options.s3_download = s3_picture_source(io, *s3_);
+  options.s3_download = [this](const std::string& url, std::size_t bytes_max,
+                               const WebClient::OnResult& done) {
+    download_s3_picture(io_, s3_values_.empty() ? nullptr : s3_.get(), url, bytes_max, done);
+  };
   options.on_download = [this](double ms) { record({slack::Metric::kPictureFetch, ms}); };
   auto service = PictureService::open(io, options, [this](PictureAnswer answer) {
     static_cast<void>(intake_.submit(std::move(answer)));  // Answers are never refused.
@@ -158,7 +163,22 @@ PostClient& OutboundServices::post_client() {
 
 void OutboundServices::reconfigure(const Config& config) {
   bot_token_ = config.slack_api.token;
-  telemetry_->reconfigure(config.telemetry);
+  reconfigure_s3(config);
+  telemetry_->reconfigure(config.telemetry, s3_.get());
+}
+
+void OutboundServices::reconfigure_s3(const Config& config) {
+  slack::SettingTexts values = config.values;
+  std::erase_if(values,
+                [&](const auto& one) { return !config.s3 || !one.first.starts_with("s3."); });
+  if (std::exchange(s3_values_, values) == values) return;
+  if (config.s3) s3_->reconfigure(io_, *config.s3);
+  const bool backs_up = config.s3 && config.s3->backup.interval.count() > 0;
+  if (backups_) {
+    backups_->reconfigure(backs_up ? backup_job_of(config) : BackupJob());
+  } else if (backs_up) {
+    backups_ = std::make_unique<BackupScheduler>(io_, backup_job_of(config), log_);
+  }
 }
 
 void OutboundServices::perform(Effects& effects) {
@@ -183,11 +203,12 @@ void OutboundServices::call_s3(const PostCall& call) {
   };
   // What a feature writes is meant to be public, so its bucket will be.
   const auto& write = call.request.write;
-  if (s3_ && !(write && write->bucket == s3_->private_bucket()))
+  const bool has_s3 = !s3_values_.empty();
+  if (has_s3 && !(write && write->bucket == s3_->private_bucket()))
     return call_bucket(*s3_, call.request, done);
   const std::string error = "peer " + name_ +
-                            (s3_ ? " keeps its backups and logs in that bucket; use another one"
-                                 : " has no s3 section in its configuration");
+                            (has_s3 ? " keeps its backups and logs in that bucket; use another one"
+                                    : " has no s3 section in its configuration");
   boost::asio::post(io_, [done, error] { done({.error = error}); });
 }
 

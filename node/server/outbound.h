@@ -29,7 +29,9 @@ class OutboundServices {
   [[nodiscard]] static crdt::Result<std::unique_ptr<OutboundServices>> open(
       boost::asio::io_context& io, const Config& config, Intake& intake, Log& log);
 
-  // Adopts the bot token and the telemetry settings.
+  // Creates the clients that `config` needs. They stay idle until reconfigure().
+  [[nodiscard]] crdt::Result<void> open_clients(const Config& config);
+  // Adopts the bot token, and the settings for S3 and telemetry. REQUIRES open_clients().
   void reconfigure(const Config& config);
 
   // Consumes the calls, pictures, posts and samples of `effects`.
@@ -44,7 +46,7 @@ class OutboundServices {
   OutboundServices(boost::asio::io_context& io, Intake& intake, Log& log)
       : io_(io), intake_(intake), log_(log) {}
 
-  [[nodiscard]] crdt::Result<void> open_slack(boost::asio::io_context& io, const Config& config);
+  void reconfigure_s3(const Config& config);
   [[nodiscard]] crdt::Result<void> open_pictures(boost::asio::io_context& io, const Config& config);
   [[nodiscard]] PostClient& post_client();
   void call_s3(const PostCall& call);
@@ -56,11 +58,12 @@ class OutboundServices {
   Log& log_;
   std::string name_;
   NetworkConfig network_;
-  std::string bot_token_;         // For calls that have no token of their own.
-  std::unique_ptr<S3Client> s3_;  // Null unless S3 is configured.
+  std::string bot_token_;          // For calls that have no token of their own.
+  std::unique_ptr<S3Client> s3_;   // Null until S3 is configured.
+  slack::SettingTexts s3_values_;  // Empty while it is not.
   std::unique_ptr<Telemetry> telemetry_;
-  std::unique_ptr<BackupScheduler> backups_;  // Null unless backups are scheduled.
-  std::unique_ptr<SlackClient> slack_;        // Null unless ReplicaConfig::slack_calls is set.
+  std::unique_ptr<BackupScheduler> backups_;  // Null until backups are scheduled.
+  std::unique_ptr<SlackClient> slack_;        // Null until ReplicaConfig::slack_calls is set.
   std::unique_ptr<PictureService> pictures_;
   // Loaded by another thread, so that neither the start nor the first page waits for it.
   std::future<crdt::Result<TlsTrust>> post_trust_;

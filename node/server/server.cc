@@ -51,15 +51,20 @@ Server::Server(const Config& config, Log& log)
 
 Server::~Server() = default;
 
-boost::system::result<std::unique_ptr<Server>, StartFailure> Server::open(const Config& config,
+boost::system::result<std::unique_ptr<Server>, StartFailure> Server::open(const Config& file,
                                                                           Log& log) {
-  std::unique_ptr<Server> server(new Server(config, log));
+  std::unique_ptr<Server> server(new Server(file, log));
+  const Config& config = server->reloader_.running();
   auto store = open_local_store(config, log);
   if (!store) return StartFailure{store.error(), !store_may_open_later(config)};
   server->store_ = std::move(*store);
   if (const auto updated = update_catch_up_state(server->store_, config, log); !updated) {
     return StartFailure{updated.error()};
   }
+  server->settings_feed_.start(server->store_.front->begin());
+  server->store_.front->abort();
+  if (const auto reopened = log.reconfigure(config.log); !reopened)
+    return StartFailure{reopened.error()};
   if (const auto listening = server->listen(config); !listening)
     return StartFailure{listening.error()};
   auto outbound = OutboundServices::open(server->io_, config, *server, log);
@@ -151,7 +156,7 @@ crdt::Result<void> Server::listen(const Config& config) {
 }
 
 crdt::Result<void> Server::open_socket_mode(const Config& config) {
-  if (config.slack_api.app_token.empty()) return {};
+  if (config.slack_api.app_token.empty() || socket_mode_ || stage_ != Stage::kServing) return {};
   auto client = SocketModeClient::open(
       io_, {.api = config.slack_api, .socket = {.message_bytes_max = config.body_bytes_max}},
       *this);
@@ -170,9 +175,11 @@ ReplicaConfig Server::replica_config(const Config& config) const {
   return replica;
 }
 
-// The log comes first, because it is the only step that can fail.
+// The steps that can fail come first.
 crdt::Result<void> Server::reconfigure(const Config& config) {
+  if (const auto opened = outbound_->open_clients(config); !opened) return opened;
   if (const auto reopened = log_.reconfigure(config.log); !reopened) return reopened;
+  if (const auto opened = open_socket_mode(config); !opened) return opened;
   slack_->set_limits(config.body_bytes_max, config.connections_max);
   for (HttpServer* http : http_servers_) http->set_log_requests(log_.writes(Level::kDebug));
   store_.lmdb->set_disk_reserve(config.disk_reserve_bytes);
@@ -185,6 +192,7 @@ crdt::Result<void> Server::reconfigure(const Config& config) {
 
 void Server::poll_config() {
   reloader_.poll();
+  settings_feed_.poll();
   reload_timer_.expires_after(ConfigReloader::kPollEvery);
   reload_timer_.async_wait([this](error_code error) {
     if (!error) poll_config();
@@ -221,7 +229,8 @@ SystemFacts Server::measure(const HttpRequest& request) {
   facts.backup = outbound_->backup_status();
   if (request.target.starts_with("/metrics")) {
     facts.metrics = outbound_->telemetry().to_prometheus() + loop_.to_prometheus();
-    if (socket_mode_) facts.metrics += socket_mode_->metrics();
+    if (socket_mode_ && !reloader_.running().slack_api.app_token.empty())
+      facts.metrics += socket_mode_->metrics();
   }
   return facts;
 }
@@ -266,6 +275,7 @@ void Server::turn() {
   const crdt::Now now = read_clock();
   loop_.begin_turn(now.steady);
   driver_->run_batch(now);
+  settings_feed_.follow(driver_->shared_settings());
   check_journal(now.steady);
   const crdt::Now end = read_clock();
   if (const auto slow = loop_.end_turn(end.steady)) log_.write(Level::kInfo, *slow);
@@ -306,7 +316,7 @@ Uuid Server::next_uuid() {
 void Server::perform(Effects&& effects) {
   if (effects.granted) granted_ = *std::move(effects.granted);
   for (HttpReply& reply : effects.replies) {
-    if (socket_mode_ && socket_mode_->reply(reply)) continue;
+    if (settings_feed_.reply(reply) || (socket_mode_ && socket_mode_->reply(reply))) continue;
     if (!slack_->reply(reply) && !admin_->reply(reply) && status_) status_->reply(reply);
   }
   for (const StreamPart& part : effects.parts) {

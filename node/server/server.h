@@ -31,6 +31,7 @@
 #include "node/server/local_store.h"
 #include "node/server/outbound.h"
 #include "node/server/peer_transport.h"
+#include "node/server/settings_feed.h"
 #include "node/socket/client.h"
 #include "node/telemetry/loop_monitor.h"
 
@@ -50,7 +51,7 @@ class Server final : private Performer, private Intake {
 
   // Opens the store, binds all listeners and builds the Replica. `log` outlives the server.
   [[nodiscard]] static boost::system::result<std::unique_ptr<Server>, StartFailure> open(
-      const Config& config, Log& log);
+      const Config& file, Log& log);
   ~Server() override;
 
   [[nodiscard]] std::string slack_address() const { return slack_->address(); }
@@ -114,11 +115,12 @@ class Server final : private Performer, private Intake {
   std::vector<HttpServer*> http_servers_;  // Those three.
   std::unique_ptr<PeerTransport> peers_;
   std::unique_ptr<OutboundServices> outbound_;
-  std::unique_ptr<SocketModeClient> socket_mode_;      // Null without an app-level token.
+  std::unique_ptr<SocketModeClient> socket_mode_;      // Null until it has a token.
   std::optional<RollbackDetector> rollback_detector_;  // Created with the driver.
   std::unique_ptr<Driver> driver_;
   boost::asio::signal_set signals_;
-  ConfigReloader reloader_;          // Holds the settings that are in effect.
+  ConfigReloader reloader_;  // Holds the settings that are in effect.
+  SettingsFeed settings_feed_{reloader_, *this};
   std::vector<AdminToken> tokens_;   // The tokens in the data directory.
   std::vector<AdminToken> granted_;  // Cluster-wide tokens, used only for body limits.
   Timer wake_timer_;

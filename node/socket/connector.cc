@@ -47,10 +47,11 @@ void SocketConnector::reconfigure(const std::string& app_token, std::size_t mess
     if (connection.stage == Stage::kLive) connection.stage = Stage::kExpiring;
   }
   next_attempt_ = {};  // The new token need not wait out a refusal of the old one.
+  if (app_token.empty()) set_wanted(false);
 }
 
 void SocketConnector::set_wanted(bool wanted) {
-  wanted_ = wanted && !stopped_;
+  wanted_ = wanted && !stopped_ && !options_.api.app_token.empty();
   if (wanted_) return connect_if_due();
   if (has(Stage::kLive)) {
     callbacks_.log(Level::kInfo, "Socket Mode: disconnecting, because this peer is not ready");

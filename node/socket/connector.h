@@ -49,7 +49,8 @@ class SocketConnector {
   [[nodiscard]] static crdt::Result<std::unique_ptr<SocketConnector>> open(
       boost::asio::io_context& io, const SocketOptions& options, Callbacks callbacks);
 
-  // If either value changes, replaces the connection as if Slack had asked for a refresh.
+  // If either value changes, replaces the connection as if Slack had asked for a refresh. Without a
+  // token, it disconnects.
   void reconfigure(const std::string& app_token, std::size_t message_bytes_max);
 
   void set_wanted(bool wanted);

@@ -1,7 +1,8 @@
 // The rules for purging expired records. See crdt/repository/retention_cutoff.h.
 //
 // 1. One peer, the owner, advances the cutoff in steps. The target is the current time minus the
-//    longest RetentionConfig::keep of any peer.
+//    longest RetentionConfig::keep of any peer, or the cluster's retention if that is longer. An
+//    owner that cannot read the cluster's purges nothing.
 // 2. The owner first checks that every peer in the roster is linked and has what all others had. An
 //    absent peer blocks the purge until it returns or an operator removes it, so no record is
 //    purged before every peer has received it.

@@ -15,6 +15,8 @@ struct S3ExportConfig {
   std::string prefix;  // Empty, or ends with a slash.
   std::string origin;  // "cluster/peer"
   std::chrono::seconds interval{3'600};
+
+  bool operator==(const S3ExportConfig&) const = default;
 };
 
 struct TelemetryConfig {

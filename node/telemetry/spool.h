@@ -46,6 +46,7 @@ class Spool {
   void close_segment();
   // Takes effect at the next append.
   void set_bytes_max(std::uint64_t bytes_max) { options_.bytes_max = bytes_max; }
+  void set_when_full(WhenFull when_full) { options_.when_full = when_full; }
 
   [[nodiscard]] std::optional<std::filesystem::path> oldest_closed() const;
   // REQUIRES oldest_closed(). Succeeds if the file is already gone.

@@ -10,10 +10,8 @@ constexpr std::chrono::minutes kLogDropsEvery{1};
 
 Spool open_spool(const TelemetryConfig& config, const char* name, const char* extension,
                  std::string_view header) {
-  return Spool(
-      {std::filesystem::path(config.spool_dir) / name, extension, std::string(header),
-       config.spool_bytes_max,
-       config.s3_export ? Spool::WhenFull::kDropNewLines : Spool::WhenFull::kDeleteOldest});
+  return Spool({std::filesystem::path(config.spool_dir) / name, extension, std::string(header),
+                config.spool_bytes_max});
 }
 
 std::string describe_drops(const Spool& spool) {
@@ -32,12 +30,7 @@ Telemetry::Telemetry(boost::asio::io_context& io, const TelemetryConfig& config,
       metrics_{open_spool(config, "metrics", ".csv", kMetricsCsvHeader)},
       timer_(io.get_executor()) {
   log_drops_periodically();
-  if (!config.s3_export) return;
-  CHECK(s3 != nullptr);
-  log_.copy_to([this](std::string_view lines) { logs_.spool.append(lines); });
-  for (Stream* stream : {&logs_, &metrics_}) {
-    stream->uploader.emplace(io, *config.s3_export, stream->spool, *s3, log);
-  }
+  reconfigure(config, s3);
 }
 
 Telemetry::~Telemetry() {
@@ -45,9 +38,21 @@ Telemetry::~Telemetry() {
   log_.copy_to(nullptr);
 }
 
-void Telemetry::reconfigure(const TelemetryConfig& config) {
+void Telemetry::reconfigure(const TelemetryConfig& config, S3Client* s3) {
   config_ = config;
-  for (Stream* stream : {&logs_, &metrics_}) stream->spool.set_bytes_max(config.spool_bytes_max);
+  if (config.s3_export) log_.copy_to([this](std::string_view lines) { logs_.spool.append(lines); });
+  for (Stream* stream : {&logs_, &metrics_}) {
+    stream->spool.set_bytes_max(config.spool_bytes_max);
+    stream->spool.set_when_full(config.s3_export ? Spool::WhenFull::kDropNewLines
+                                                 : Spool::WhenFull::kDeleteOldest);
+    if (stream->uploader) {
+      stream->uploader->reconfigure(config.s3_export.value_or(S3ExportConfig()));
+    } else if (config.s3_export) {
+      CHECK(s3 != nullptr);
+      stream->uploader.emplace(timer_.get_executor().context(), *config.s3_export, stream->spool,
+                               *s3, log_);
+    }
+  }
 }
 
 void Telemetry::record(std::span<const slack::Sample> samples) {

@@ -22,8 +22,8 @@ class Telemetry {
   Telemetry(boost::asio::io_context& io, const TelemetryConfig& config, S3Client* s3, Log& log);
   ~Telemetry();
 
-  // REQUIRES the same spool directory and export as before.
-  void reconfigure(const TelemetryConfig& config);
+  // REQUIRES the same spool directory as before, and the same client if there was one.
+  void reconfigure(const TelemetryConfig& config, S3Client* s3 = nullptr);
 
   // Costs at most one write to the CSV file.
   void record(std::span<const slack::Sample> samples);

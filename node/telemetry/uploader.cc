@@ -16,6 +16,11 @@ SpoolUploader::SpoolUploader(boost::asio::io_context& io, S3ExportConfig config,
   resume_after({});  // An upload at startup reveals wrong settings immediately.
 }
 
+void SpoolUploader::reconfigure(S3ExportConfig config) {
+  if (config != config_) close_at_ = {};
+  config_ = std::move(config);
+}
+
 void SpoolUploader::resume_after(std::chrono::seconds delay) {
   timer_.expires_after(delay);
   timer_.async_wait([this](boost::system::error_code error) {
@@ -24,6 +29,7 @@ void SpoolUploader::resume_after(std::chrono::seconds delay) {
 }
 
 void SpoolUploader::upload_next() {
+  if (config_.bucket.empty()) return resume_after(kPollInterval);
   const crdt::Instant now = read_clock().steady;
   if (now >= close_at_ && !spool_.oldest_closed()) {
     spool_.close_segment();
@@ -41,10 +47,11 @@ void SpoolUploader::upload_next() {
       config_.prefix + spool_.name() + "/" + config_.origin + "/" + path->filename().string();
   const char* type = path->extension() == ".csv" ? "text/csv" : "text/plain";
   s3_.put({config_.bucket, key}, type, std::move(file->text),
-          [this](const S3Result<HttpAnswer>& result) {
+          [this, path](const S3Result<HttpAnswer>& result) {
             if (!result) return retry(result.error().message);
             ++uploads_;
-            release_segment();
+            // A spool that is no longer exported deletes its oldest segments.
+            spool_.oldest_closed() == path ? release_segment() : resume_after({});
           });
 }
 

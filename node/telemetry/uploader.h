@@ -25,6 +25,9 @@ class SpoolUploader {
   SpoolUploader(boost::asio::io_context& io, S3ExportConfig config, Spool& spool, S3Client& s3,
                 Log& log);
 
+  // Without a bucket, the uploader pauses.
+  void reconfigure(S3ExportConfig config);
+
   [[nodiscard]] std::uint64_t uploads() const { return uploads_; }
   [[nodiscard]] std::uint64_t failures() const { return failures_; }
   // Why the last attempt failed. Empty if it succeeded.
@@ -39,7 +42,7 @@ class SpoolUploader {
   void release_segment();
   void retry(const std::string& reason);
 
-  const S3ExportConfig config_;
+  S3ExportConfig config_;
   Spool& spool_;
   S3Client& s3_;
   Log& log_;

@@ -6,8 +6,8 @@
 #include "node/admin/apply.h"
 #include "node/admin/apply_plan.h"
 #include "node/admin/grants.h"
-#include "node/admin/providers.h"
 #include "node/admin/service_tokens.h"
+#include "node/admin/shared_settings.h"
 #include "node/findings/peers.h"
 #include "node/findings/status.h"
 #include "node/web/console_site.h"
@@ -140,10 +140,10 @@ std::span<const slack::Route> web_routes() {
        on_node(serve_providers), lenient()},
       {"PATCH", "/api/v1/providers/{}", Access::kOperator,
        "Set a provider for the cluster; ?wait=local|N|all",
-       on_node(serve_set_provider, BodyFormat::kRaw), lenient({"wait", "timeout"}),
+       on_node(serve_set_section, BodyFormat::kRaw), lenient({"wait", "timeout"}),
        crdt::kValueBytesMax},
       {"DELETE", "/api/v1/providers/{}", Access::kOperator,
-       "Remove the cluster's settings of a provider", on_node(serve_remove_provider),
+       "Remove the cluster's settings of a provider", on_node(serve_remove_section),
        lenient({"wait", "timeout"})},
       {"GET", "/api/v1/tokens", Access::kOperator, "List the granted tokens", on_node(serve_admins),
        lenient()},

@@ -19,6 +19,7 @@ constexpr std::pair<std::string_view, std::string_view> kAuditedRoutes[] = {
     {"DELETE /api/v1/sign-ins/", "signin.revoke"},
     {"DELETE /config/", "config.delete"},
     {"PATCH /api/v1/providers/", "provider.set"},
+    {"PATCH /settings/", "settings.set"},
     {"POST /admins/grant", "token.grant"},
     {"POST /admins/revoke", "token.revoke"},
     {"POST /api/v1/maintenance", "maintenance.start"},

@@ -140,7 +140,7 @@ enum class Check {
   kCredentialEndsWithPerson,
   kRenameKeepsChange,
   kMailedNameIsKnown,
-  kProviderIsOnEveryPeer,
+  kSettingIsOnEveryPeer,
   // Paging
   kPagingRequestIsServed,
   kDuePageIsSent,

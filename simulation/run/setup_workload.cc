@@ -10,6 +10,8 @@ namespace simulation {
 namespace {
 
 constexpr const char* kRenamedSuffix = "-renamed";
+constexpr const char* kSharedConsoleUrl = "https://shared-console.test";
+constexpr const char* kSharedLinksUrl = "https://shared-links.test";
 constexpr const char* kSpareOverrideEnd = "2099-01-01T00:00:00Z";
 
 // A change is lost with its only copy. A clone's disk is always discarded.
@@ -50,6 +52,18 @@ void SetupWorkload::schedule() {
   // A peer that lacks the team adds it, and removes nobody.
   send_at(random_.between(at - 1ms, at + 1ms), team("spare", {{"managers", {"U92"}}}),
           team_.is_changed, "U91");
+  schedule_settings();
+}
+
+// A peer that has the long retention refuses the short one. Any other peer makes the later change.
+void SetupWorkload::schedule_settings() {
+  const Duration length = context_.plan.options.length;
+  const Time first = random_.between(0us, length * 7 / 8);
+  const Time second = first + (random_.chance(1, 2) ? Duration(100us) : length / 16);
+  send_at(first, {"PATCH", "/settings/retention", {{"days", 2555}}}, has_long_retention_);
+  send_at(second, {"PATCH", "/settings/retention", {{"days", 400}}}, has_short_retention_);
+  send_at(first, {"PATCH", "/settings/urls", {{"console", kSharedConsoleUrl}}}, has_console_url_);
+  send_at(second, {"PATCH", "/settings/urls", {{"links", kSharedLinksUrl}}}, has_links_url_);
 }
 
 void SetupWorkload::send_at(Time at, const AdminClient::Question& question, bool& is_confirmed,
@@ -84,7 +98,14 @@ void SetupWorkload::audit(const HealedCluster& healed) {
       expect_at(peer, "/config/incident/teams/spare-renamed", "value", R"(["U92"])",
                 Check::kRenameKeepsChange);
     if (has_provider_)
-      expect_at(peer, "/api/v1/directory", "channels", "ntfy", Check::kProviderIsOnEveryPeer);
+      expect_at(peer, "/api/v1/directory", "channels", "ntfy", Check::kSettingIsOnEveryPeer);
+    if (has_long_retention_)
+      expect_at(peer, "/status", "retention", R"("days":2555)", Check::kSettingIsOnEveryPeer);
+    for (const auto& [is_set, text] : {std::pair(has_short_retention_, R"("days":)"),
+                                       {has_console_url_, kSharedConsoleUrl},
+                                       {has_links_url_, kSharedLinksUrl}}) {
+      if (is_set) expect_at(peer, "/settings", "sections", text, Check::kSettingIsOnEveryPeer);
+    }
     for (const Entry& one : schedules_) {
       if (one.is_renamed && one.is_changed)
         expect_at(peer, "/api/v1/schedules/" + one.name + kRenamedSuffix, "overrides",

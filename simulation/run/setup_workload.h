@@ -1,5 +1,6 @@
 // Renames schedules and a team while another peer adds an override or replaces the manager, and
-// sets a provider on one peer. After healing, every peer must have each change that was confirmed.
+// changes the cluster's settings on several peers at once. After healing, every peer must have each
+// change that was confirmed.
 #pragma once
 
 #include <array>
@@ -27,6 +28,7 @@ class SetupWorkload final : public Workload {
     bool is_changed = false;  // Under its first name.
   };
 
+  void schedule_settings();
   // A success confirms it if the response has `text` in it.
   void send_at(Time at, const AdminClient::Question& question, bool& is_confirmed,
                const char* text = "");
@@ -39,6 +41,10 @@ class SetupWorkload final : public Workload {
   std::array<Entry, 2> schedules_{{{"spare1"}, {"spare2"}}};
   Entry team_;
   bool has_provider_ = false;
+  bool has_long_retention_ = false;
+  bool has_short_retention_ = false;
+  bool has_console_url_ = false;
+  bool has_links_url_ = false;
 };
 
 }  // namespace simulation

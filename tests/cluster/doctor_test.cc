@@ -437,12 +437,11 @@ TEST_F(Doctor, NamesTheChangedKeysThatNeedARestart) {
   const Peer a = make("a");
   Process& serving = start(a);
   EXPECT_EQ(examine(a).words("changed-since-start"), "");
-  edit(a, "/retention_days", 30);
+  edit(a, "/letter", "z");
   ASSERT_TRUE(serving.read_until("need a restart")) << serving.output();
   const Diagnosis found = examine(a);
   EXPECT_EQ(found.code, 0) << "it may be meant so";
-  EXPECT_THAT(found.words("changed-since-start"),
-              AllOf(HasSubstr("retention_days"), HasSubstr("Restart")));
+  EXPECT_THAT(found.words("changed-since-start"), AllOf(HasSubstr("letter"), HasSubstr("Restart")));
 }
 
 TEST_F(Doctor, StopsReportingAWrongSecretOnceItIsReplaced) {

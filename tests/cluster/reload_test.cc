@@ -109,7 +109,7 @@ TEST_F(ReloadingPeers, RotateTheSigningSecretWithoutRefusingARequest) {
 TEST_F(ReloadingPeers, AdoptTheBotTokenLimitsMetricsAndLogLevelOnceTheFileIsValid) {
   const auto settings = nlohmann::json::parse(R"({
     "limits": {"body_bytes": 4096, "conections": 9}, "log": {"level": "debug"},
-    "metrics": {"slack_api_latency": false}, "retention_days": 30})");
+    "metrics": {"slack_api_latency": false}, "letter": "z"})");
   cluster[1].merge_settings(settings).value();
   for (const int peer : kPeers)
     node::replace_file(cluster[peer].file("bot-token"), node::cli::kDemoToken).value();
@@ -121,11 +121,10 @@ TEST_F(ReloadingPeers, AdoptTheBotTokenLimitsMetricsAndLogLevelOnceTheFileIsVali
 
   cluster[1].merge_settings({{"limits", {{"conections", nullptr}}}}).value();
   ASSERT_TRUE(serves_until(kOld, [&] { return !status(1)["config"].contains("error"); }));
-  EXPECT_EQ(status(1)["config"]["restart_needed"], nlohmann::json{"retention_days"});
-  EXPECT_THAT(metrics(1),
-              testing::AllOf(testing::HasSubstr("muster_config_reload_failed 0\n"),
-                             testing::HasSubstr("restart_needed{key=\"retention_days\"} 1\n"),
-                             testing::Not(testing::HasSubstr("slack_api_duration"))));
+  EXPECT_EQ(status(1)["config"]["restart_needed"], nlohmann::json{"letter"});
+  EXPECT_THAT(metrics(1), testing::AllOf(testing::HasSubstr("muster_config_reload_failed 0\n"),
+                                         testing::HasSubstr("restart_needed{key=\"letter\"} 1\n"),
+                                         testing::Not(testing::HasSubstr("slack_api_duration"))));
   EXPECT_EQ(send(1, kOld, long_text), 413);
   EXPECT_EQ(send(1, kOld, "add reload"), 200);
   EXPECT_TRUE(tests::poll_until([&] { return !slack->messages("C1").empty(); }));

@@ -4,6 +4,7 @@
 #include <nlohmann/json.hpp>
 
 #include "node/config/config.h"
+#include "node/config/file_edit.h"
 #include "slack/base/json/json_file.h"
 #include "slack/base/json/json_reader.h"
 #include "tests/support/fuzz_target.h"
@@ -11,6 +12,10 @@
 FUZZ_TARGET(config) {
   if (const auto value = slack::parse_edited_file(bytes)) {
     CHECK(slack::parse_json(slack::json_text(*value)).has_value());
+    nlohmann::json wanted = *value;
+    if (wanted.is_structured() && !wanted.empty()) wanted.erase(wanted.begin());
+    if (const auto reduced = node::reduce_config_text(bytes, wanted))
+      CHECK(slack::parse_edited_file(*reduced).value() == wanted);
   }
   const int file = ::memfd_create("config", MFD_CLOEXEC);
   CHECK(file >= 0);

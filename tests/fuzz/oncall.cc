@@ -3,10 +3,11 @@
 #include <nlohmann/json.hpp>
 
 #include "crdt/base/duration.h"
+#include "node/admin/settings/form.h"
+#include "node/admin/settings/provider_form.h"
 #include "node/os/time_zone.h"
 #include "simulation/long_run/story/story.h"
 #include "slack/base/json/json_reader.h"
-#include "slack/domain/changes/provider_form.h"
 #include "slack/domain/oncall/policy.h"
 #include "slack/domain/oncall/room.h"
 #include "slack/domain/oncall/service.h"
@@ -49,10 +50,11 @@ FUZZ_TARGET(oncall) {
     CHECK(to_text(*story).starts_with("length: "));
   }
 
-  for (const oncall::ProviderSection* section : oncall::provider_sections()) {
-    if (const auto form = changed_form(*section, nlohmann::json::object(),
-                                       slack::parse_json(bytes).value_or(nullptr)))
-      CHECK(!read_form(*section, *form).value().url.empty());
+  for (const node::SettingSection& section : node::setting_sections()) {
+    const auto form = changed_form(section, nullptr, slack::parse_json(bytes).value_or(nullptr));
+    if (form) CHECK(overridden_keys(section, *form, *form).empty());
+    if (form && section.provider != nullptr)
+      CHECK(!node::read_provider_form(*section.provider, *form).value().url.empty());
   }
   if (const auto room = slack::parse_input(bytes, oncall::read_room))
     CHECK(room->provider->is_room && room->address.starts_with("http"));

@@ -46,7 +46,8 @@ const std::vector<std::string_view> kFolderOrder = {
 
     "slack", "slack/fake/core", "slack/fake/channels", "slack/fake",
 
-    "node/core", "node/state", "node/findings", "node/audit", "node/feed", "node/admin",
+    "node/core", "node/state", "node/findings", "node/audit", "node/feed",
+    "node/admin/settings", "node/admin",
     "node/web", "node/replica", "node/engine", "node/os/stream", "node/os",
     "node/process", "node/disk", "node/net",
     "node/s3", "node/picture/heif", "node/picture", "node/telemetry", "node/socket",

@@ -35,6 +35,17 @@ BackupScheduler::BackupScheduler(boost::asio::io_context& io, BackupJob job, Log
   run_after({});  // Finds the newest backup, and reveals wrong settings immediately.
 }
 
+void BackupScheduler::reconfigure(BackupJob job) {
+  job_ = std::move(job);
+  const std::chrono::seconds interval = job_.s3.backup.interval;
+  status_ = {static_cast<std::uint64_t>(interval.count()),
+             interval.count() > 0 ? status_.last_success : 0};
+  first_backup_at_ = std::min<crdt::Instant>(first_backup_at_, read_clock().steady + interval);
+  backoff_.reset();
+  runs_old_job_ = process_.has_value();
+  if (!process_) run_after({});
+}
+
 void BackupScheduler::run_after(std::chrono::milliseconds delay) {
   timer_.expires_after(delay);
   timer_.async_wait([this](boost::system::error_code error) {
@@ -43,6 +54,7 @@ void BackupScheduler::run_after(std::chrono::milliseconds delay) {
 }
 
 void BackupScheduler::run() {
+  if (process_ || status_.every_seconds == 0) return;
   job_.list_only = read_clock().steady < first_backup_at_;
   if (const auto started = spawn(); !started) {
     BackupOutcome outcome;
@@ -92,6 +104,7 @@ BackupOutcome BackupScheduler::collect() {
 }
 
 void BackupScheduler::finish(const BackupOutcome& outcome) {
+  if (std::exchange(runs_old_job_, false)) return run_after({});
   if (outcome.newest != 0 || outcome.error.empty()) status_.last_success = outcome.newest;
   status_.error = outcome.error;
   if (!outcome.uploaded.empty()) {

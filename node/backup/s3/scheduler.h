@@ -39,6 +39,9 @@ class BackupScheduler {
   BackupScheduler(const BackupScheduler&) = delete;
   BackupScheduler& operator=(const BackupScheduler&) = delete;
 
+  // A running backup finishes first. An interval of zero stops the schedule.
+  void reconfigure(BackupJob job);
+
   [[nodiscard]] const BackupStatus& status() const { return status_; }
 
  private:
@@ -52,13 +55,14 @@ class BackupScheduler {
   BackupJob job_;
   Log& log_;
   const std::string program_;
-  const crdt::Instant first_backup_at_;
+  crdt::Instant first_backup_at_;
   Timer timer_;  // Starts the next run, or limits the current one.
   boost::asio::posix::basic_stream_descriptor<TcpExecutor> pipe_;
   std::optional<ChildProcess> process_;
   std::string output_;
   crdt::Backoff<std::chrono::seconds> backoff_{kBackoffMin, kBackoffMax};
   BackupStatus status_;
+  bool runs_old_job_ = false;
 };
 
 }  // namespace node

@@ -140,7 +140,8 @@ crdt::Result<std::string> install_config(const std::string& dir, const std::stri
   if (!valid) {
     auto kept = keep_previous_config(dir, valid.error(), strict);
     if (kept || strict || !lacks_only_credentials(config, path)) return kept;
-    warning = "the peer cannot start yet: " + valid.error().message;
+    warning =
+        "the peer cannot serve Slack unless the cluster has its settings: " + valid.error().message;
   }
   // Skipping an unchanged file lets a peer with a full disk restart.
   if (!current || current->text != config) {

@@ -12,6 +12,7 @@ void add_join(CLI::App& app, Action& action);
 void add_maintenance(CLI::App& app, Action& action);
 void add_peers(CLI::App& app, Action& action);
 void add_providers(CLI::App& app, Action& action);
+void add_settings(CLI::App& app, Action& action);
 void add_serve(CLI::App& app, Action& action);
 
 }  // namespace node::cli

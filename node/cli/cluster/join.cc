@@ -151,6 +151,7 @@ std::vector<std::string> apply_join_answer(gossip::JoinAnswer answer, NodeFiles&
   files.sections = secrets.sections;
   files.file_names = secrets.file_names;
   files.socket_mode = !files.app_token.empty();
+  files.cluster_has_slack = secrets.cluster_has_slack;
   copy_listeners(secrets, files);
   if (secrets.has_settings) return secrets.not_copied;
   return {"slack.api_url",
@@ -195,7 +196,9 @@ void print_json(const NodeFiles& files, const std::vector<std::string>& not_copi
 void print_joined(const NodeFiles& files, const std::vector<std::string>& not_copied) {
   std::cout << files.name << " has joined the cluster " << files.cluster << " at " << files.address
             << ".\n";
-  if (files.slack_settings.value("enabled", true)) {
+  if (files.cluster_has_slack) {
+    std::cout << "It gets the cluster's settings when it starts.\n";
+  } else if (files.slack_settings.value("enabled", true)) {
     std::cout << "It received the Slack app's secrets"
               << (files.client_secret.empty() ? "" : " and OAuth settings") << ".\n";
   }
@@ -207,6 +210,9 @@ void print_joined(const NodeFiles& files, const std::vector<std::string>& not_co
     std::cout << "\nAdd this peer to the proxy at "
               << escape_control(slack::string_at(files.sections["admin"], "public_url"))
               << ". The proxy must be able to reach\nits admin.listen, which is "
+              << files.listen_addresses.admin << ".\n";
+  } else if (files.cluster_has_slack) {
+    std::cout << "\nIf the peers are behind a proxy, add this one. Its admin.listen is "
               << files.listen_addresses.admin << ".\n";
   }
   std::cout << "\nStart the peer:\n  " << start_command(files.dir) << "\n";
@@ -257,8 +263,9 @@ void add_join(CLI::App& app, Action& action) {
   add_address_options(*command, options->address, options->listen_addresses);
   command->add_flag("--json", options->json, "Print the result as JSON");
   command->footer(
-      "The new peer receives the roster, the cluster secret, and the Slack app's secrets and\n"
-      "settings. No file is overwritten. If the command is interrupted, run it again.\n\n"
+      "The new peer receives the roster, the cluster secret, and the settings that are only in "
+      "its\n"
+      "sponsor's file. No file is overwritten. If the command is interrupted, run it again.\n\n"
       "Examples:\n  sudo muster join\n"
       "  muster invite | muster join --name b --dir ~/muster/b --port-offset 10");
   command->callback([options, &action] { action = [options] { return run(*options); }; });

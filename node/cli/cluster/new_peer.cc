@@ -121,6 +121,7 @@ crdt::Result<NodeFiles> create_peer(NewPeer& peer) {
   files.suffix = peer.suffix[0];
   files.listen_addresses = peer.listen_addresses;
   files.socket_mode = peer.socket_mode;
+  files.cluster_has_slack = peer.cluster_has_slack;
   files.slack_settings = peer.slack_settings;
   const auto identity = load_or_create_identity(peer.dir);
   if (!identity) return identity.error();

@@ -22,6 +22,7 @@ struct NewPeer {
   ListenAddresses listen_addresses;
   bool socket_mode = false;
   nlohmann::json slack_settings = nlohmann::json::object();  // More keys for the `slack` section.
+  bool cluster_has_slack = false;                            // See NodeFiles.
 };
 
 // Fills in the defaults of `peer`, writes the operator keys and the peer's directory, and drops

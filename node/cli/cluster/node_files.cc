@@ -58,14 +58,15 @@ std::string config_text(const NodeFiles& files, const nlohmann::json& sections) 
   config["letter"] = std::string(1, files.suffix);
   config["data_dir"] = "store";
   config["identity_file"] = "identity.key";
-  config["retention_days"] = 365;
   config["slack"] = {{"listen", files.listen_addresses.slack}};
-  const bool has_slack = files.slack_settings.value("enabled", true);
-  if (has_slack && (!files.socket_mode || !files.signing_secret.empty())) {
+  const bool awaits_secrets =
+      files.slack_settings.value("enabled", true) && !files.cluster_has_slack;
+  if ((awaits_secrets && !files.socket_mode) || !files.signing_secret.empty()) {
     config["slack"]["signing_secret_file"] = "signing-secret";
   }
-  if (files.socket_mode) config["slack"]["app_token_file"] = "app-token";
-  if (has_slack) config["slack"]["bot_token_file"] = "bot-token";
+  if ((awaits_secrets && files.socket_mode) || !files.app_token.empty())
+    config["slack"]["app_token_file"] = "app-token";
+  if (awaits_secrets || !files.bot_token.empty()) config["slack"]["bot_token_file"] = "bot-token";
   for (const auto& [key, value] : files.slack_settings.items()) config["slack"][key] = value;
   if (!files.client_secret.empty()) config["slack"]["client_secret_file"] = "client-secret";
   config["admin"] = {{"listen", files.listen_addresses.admin}};

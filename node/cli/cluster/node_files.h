@@ -40,6 +40,7 @@ struct NodeFiles {
   nlohmann::json sections = nlohmann::json::object();        // See slack::ConfigSection::copy.
   nlohmann::json file_names{};                               // See MemberSecrets.
   bool socket_mode = false;
+  bool cluster_has_slack = false;  // The file then names only the secrets that are given.
 };
 
 // Validates the names and listen addresses, and checks that no two listeners collide.

@@ -1,79 +1,29 @@
 // `muster providers`: sets, tests, lists and removes the cluster's paging providers.
 #include <CLI/CLI.hpp>
-#include <algorithm>
-#include <cstdlib>
 #include <iostream>
 #include <memory>
 #include "node/cli/cluster/commands.h"
-#include "node/cli/cluster/prompt.h"
+#include "node/cli/cluster/section_commands.h"
 #include "node/cli/common/peer_action.h"
-#include "node/cli/common/status_table.h"
 #include "node/cli/common/wait_options.h"
 #include "node/findings/fields.h"
-#include "node/os/named_file.h"
-#include "node/os/secret_text.h"
-#include "node/os/text_file.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/typed_text.h"
-#include "slack/domain/changes/provider_form.h"
+#include "slack/domain/oncall/provider.h"
 
 namespace node::cli {
 namespace {
 
 constexpr std::string_view kProvidersPath = "/api/v1/providers";
 
-struct ProviderOptions {
-  AdminOptions admin;
-  WaitOptions wait;
-  std::string name;
-  std::vector<std::string> words;
-  nlohmann::json changes = nlohmann::json::object();  // What the words say.
+struct ProviderOptions : SectionOptions {
   std::string test_to;
-  bool json = false;
 
   [[nodiscard]] std::string path() const {
     return crdt::concat(kProvidersPath, "/", slack::to_lower(slack::trim(name)));
   }
 };
-
-// No error repeats `source`, which may be the secret by mistake.
-crdt::Result<std::string> read_provider_secret(const std::string& key, const std::string& source) {
-  if (key.ends_with("_env")) {
-    const char* value = std::getenv(source.c_str());
-    return value == nullptr ? crdt::Error("this variable is not set") : clean_secret(value);
-  }
-  if (const auto file = read_text_file(source); file && source != "-")
-    return clean_secret(file->text);
-  const auto line = source == "-" && can_prompt() ? prompt_secret(key.substr(0, key.rfind('_')))
-                                                  : read_first_line(source);
-  return line ? clean_secret(*line) : crdt::Error("this file does not exist, or cannot be read");
-}
-
-crdt::Result<void> read_provider_words(ProviderOptions& options) {
-  const auto section = slack::oncall::find_provider_section(options.name);
-  if (!section) return section.error();
-  for (const std::string& word : options.words) {
-    const std::size_t equals = word.find('=');
-    if (equals == word.npos)
-      return crdt::Error("expected settings as KEY=VALUE, such as url=https://ntfy.sh");
-    std::string key = slack::to_lower(slack::trim(word.substr(0, equals)));
-    if (key.find('.') == key.npos) std::ranges::replace(key, '-', '_');
-    const std::string value = word.substr(equals + 1);
-    if (key.ends_with("_file") || key.ends_with("_env")) {
-      auto secret = read_provider_secret(key, value);
-      if (secret && secret->empty()) secret = crdt::Error("it is empty");
-      if (!secret) return crdt::Error(key + ": " + secret.error().message);
-      options.changes[key.substr(0, key.rfind('_'))] = *secret;
-    } else if (is_secret_setting(**section, key) && !value.empty()) {
-      return crdt::Error(crdt::concat("other users could see a secret on the command line; use ",
-                                      key, "_file=FILE, or ", key, "_file=- to type it"));
-    } else {
-      options.changes[key] = value;
-    }
-  }
-  return {};
-}
 
 // `printed` is what --json shows besides the result.
 int send_provider_test(const ProviderOptions& options, AdminClient& client,
@@ -112,61 +62,26 @@ int change_provider(const ProviderOptions& options, AdminClient& client, bool re
   if (!answer) return failed(answer.error(), client.failure());
   const std::string name = fields::text_at(*answer, "name");
   const nlohmann::json& wait = slack::child(*answer, "wait");
-  if (!options.json) {
-    std::cout << (removes ? "Removed " : "Set ") << name << " for the cluster.\n";
-    print_wait(wait, options.wait);
-  } else if (options.test_to.empty()) {
-    std::cout << slack::json_text(*answer) << "\n";
-  }
-  if (!slack::child(*answer, "file").is_null()) {
-    std::cerr << "Warning: this peer's config.json has paging." << name
-              << ", which it uses instead, also for tests. Remove it there.\n";
-  } else if (removes) {
-    std::cerr << "Warning: nobody is paged through " << name
-              << " now, except by peers whose files have it. `muster doctor` says whether people "
-                 "depend on it.\n";
-  }
+  if (options.json && options.test_to.empty()) std::cout << slack::json_text(*answer) << "\n";
+  print_section_change(options, *answer);
   if (name == slack::oncall::kMailboxSection && !removes) try_mailbox(options, client);
   const int tested = options.test_to.empty() ? kDone : send_provider_test(options, client, *answer);
   return tested != kDone ? tested : wait_outcome(wait, options.wait);
 }
 
-std::string provider_settings_text(const nlohmann::json& described) {
-  std::string text;
-  for (const auto& item : slack::child(described, "settings").items())
-    text += item.key() + '=' +
-            (item.value().is_string() ? item.value().get<std::string>() : item.value().dump()) +
-            ' ';
-  for (const nlohmann::json& key : slack::child(described, "secrets"))
-    text += key.get<std::string>() + "=(hidden) ";
-  return slack::escape_control(slack::trim(text));
-}
-
 int list_providers(const ProviderOptions& options, AdminClient& client) {
-  const auto answer = client.ask("GET", kProvidersPath);
-  if (!answer) return failed(answer.error(), client.failure());
-  std::vector<std::vector<std::string>> rows{{"provider", "set in", "settings"}};
-  for (const nlohmann::json& one : slack::child(*answer, "providers")) {
-    const std::string name = fields::text_at(one, "name");
-    const nlohmann::json& file = slack::child(one, "file");
-    const nlohmann::json& cluster = slack::child(one, "cluster");
-    if (!file.is_null()) rows.push_back({name, "this peer's file", provider_settings_text(file)});
-    if (!cluster.is_null())
-      rows.push_back({name, file.is_null() ? "the cluster" : "the cluster (unused here)",
-                      provider_settings_text(cluster)});
-    if (file.is_null() && cluster.is_null()) rows.push_back({name, "-", ""});
-  }
-  std::cout << (options.json ? slack::json_text(*answer) + '\n' : draw_rows(rows));
-  return kDone;
+  return list_sections(options, client, kProvidersPath, "provider");
 }
 
 using ProviderCommand = int (*)(const ProviderOptions&, AdminClient&);
 
 // The secrets are read before the client drops privileges.
 int run_provider_command(ProviderOptions options, ProviderCommand run) {
-  if (const auto read = run == list_providers ? crdt::Result<void>() : read_provider_words(options);
-      !read)
-    return failed(read.error(), kUnusable);
+  if (run != list_providers) {
+    const auto section = find_provider_section(options.name);
+    const auto read = section ? read_section_words(*section, options) : section.error();
+    if (!read) return failed(read.error(), kUnusable);
+  }
   return run_with_peer(options, run, AdminClient::kWriteConcernTimeout);
 }
 

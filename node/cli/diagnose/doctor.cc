@@ -24,7 +24,7 @@
 #include "node/cli/diagnose/doctor_slack.h"
 #include "node/cli/diagnose/doctor_socket.h"
 #include "node/cli/diagnose/member_states.h"
-#include "node/config/config.h"
+#include "node/config/cluster_settings.h"
 #include "node/config/files.h"
 #include "node/config/local_access.h"
 #include "node/core/display_text.h"
@@ -113,7 +113,7 @@ class Examination {
     if (const auto file = read_text_file(path); !file) return file.error();
     report_.checked.emplace_back("configuration");
     ConfigInputs inputs;
-    auto config = load_config(path, inputs);
+    auto config = load_whole_config(path, inputs);
     if (config) {
       config_ = std::move(*config);
       data_dir_ = config_->data_dir;

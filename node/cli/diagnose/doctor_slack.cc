@@ -35,8 +35,8 @@ Findings check_auth_test(const std::string& url, const ApiAnswer& answer) {
            "Slack refuses this peer's bot token (" + escape_control(word) +
                "), so channels get no board",
            std::string("Copy ") + kWhereTokensAre +
-               " to slack.bot_token_file or bot_token_env on every peer. A file is reloaded "
-               "automatically; a variable needs a restart"}};
+               ", and run `muster settings set slack bot_token_file=-`. If the peer's file names a "
+               "token, replace that one; a variable needs a restart"}};
 }
 
 }  // namespace

@@ -65,7 +65,8 @@ crdt::Result<void> CredentialCollector::collect_one(Credential credential) {
   const auto refusal = offer(credential, *text);
   if (!refusal) return refusal.error();
   if (refusal->empty()) return {};
-  const std::string reason = is_given ? *refusal : dir_.file_of(credential) + ": " + *refusal;
+  const bool is_in_file = !is_given && !dir_.shares("/slack/" + info.key);
+  const std::string reason = !is_in_file ? *refusal : dir_.file_of(credential) + ": " + *refusal;
   if (is_given || !request_.interactive) {
     failure_ = kFailed;
     return crdt::Error(reason + (is_given ? "" : ". Replace it with --" + info.file + "-file"));

@@ -97,8 +97,16 @@ crdt::Result<void> ask_for_provider(PagingRequest& request, std::ostream& out) {
 
 crdt::Result<void> store_mail_server(const PagingRequest& request, SetupDir& dir) {
   nlohmann::ordered_json email{{"url", request.smtp_url}, {"from", request.smtp_from}};
+  if (!request.smtp_user.empty() && request.smtp_password.empty())
+    return crdt::Error("the mail server's password is empty");
+  if (dir.shares("/paging/email/url")) {
+    email["user"] = slack::text_or_null(request.smtp_user);
+    email["password"] = slack::text_or_null(request.smtp_password);
+    email["tls"] = nullptr;
+    for (const auto& item : email.items()) dir.set("/paging/email/" + item.key(), item.value());
+    return {};
+  }
   if (!request.smtp_user.empty()) {
-    if (request.smtp_password.empty()) return crdt::Error("the mail server's password is empty");
     email["user"] = request.smtp_user;
     email["password_file"] = "smtp-password";
     const auto stored = replace_file(dir.path() + "/smtp-password", request.smtp_password + "\n");

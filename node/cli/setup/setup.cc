@@ -9,6 +9,7 @@
 #include <optional>
 #include <sstream>
 #include <string>
+#include "node/admin/settings/own.h"
 #include "node/cli/app/manifest.h"
 #include "node/cli/app/parsed_option.h"
 #include "node/cli/cluster/operator_key.h"
@@ -17,7 +18,7 @@
 #include "node/cli/setup/collector.h"
 #include "node/cli/setup/commands.h"
 #include "node/cli/setup/paging_setup.h"
-#include "node/config/config.h"
+#include "node/config/cluster_settings.h"
 #include "node/net/host_port.h"
 #include "node/os/named_file.h"
 #include "slack/base/json/json_reader.h"
@@ -79,8 +80,10 @@ void print_setup_steps(const SetupOptions& options, const SetupPlan& plan, const
   int number = 0;
   const auto step = [&number]() -> std::ostream& { return std::cout << "  " << ++number << ". "; };
   std::cout << "\nSetup is complete. Next steps:\n";
-  step() << "Start the peer" << (plan.created ? "" : ", or restart it if it is running")
-         << ":\n       " << (plan.created ? commands.start : commands.restart) << "\n";
+  const bool restarts = !plan.created && !(options.api_url + options.proxy).empty();
+  const char* if_running = restarts ? ", or restart it if it is running" : ", unless it is running";
+  step() << "Start the peer" << (plan.created ? "" : if_running) << ":\n       "
+         << (restarts ? commands.restart : commands.start) << "\n";
   if (!plan.url.empty() && (!plan.socket_mode || plan.personas) &&
       !plan.url.ends_with("//" + dir.setting("/slack/listen"))) {
     step() << "Forward " << plan.url << " to " << dir.setting("/slack/listen") << ".\n";
@@ -106,8 +109,8 @@ void print_setup_steps(const SetupOptions& options, const SetupPlan& plan, const
          << "muster invite" << commands.config << (name_key ? " --operator-key " + key : "")
          << "\n";
   if (!plan.personas) {
-    std::cout << (plan.has_slack ? "\nTo add personas" : "\nTo connect Slack")
-              << " later, run this on each peer: " << sudo
+    std::cout << (plan.has_slack ? "\nTo add personas" : "\nTo connect Slack") << " later, run this"
+              << (dir.shares("/slack/client_id") ? ": " : " on each peer: ") << sudo
               << (plan.has_slack ? "muster setup --personas" : "muster setup")
               << (commands.config.empty() ? "" : " --dir " + options.peer.dir) << "\n";
   }
@@ -138,8 +141,11 @@ crdt::Result<void> finish_setup(const SetupPlan& plan, SetupDir& dir) {
   const bool uses_variables = std::ranges::any_of(
       kCredentials, [&](Credential credential) { return !dir.variable_of(credential).empty(); });
   if (uses_variables) return {};
-  const auto config = load_config(dir.config_file());
-  return config ? crdt::Result<void>() : config.error();
+  const auto config = load_whole_config(dir.config_file());
+  if (!config) return config.error();
+  const auto& unusable = config->replica.app.of<OwnSettings>().unusable;
+  if (unusable.contains(kSlackSection)) return crdt::Error(unusable.at(kSlackSection));
+  return {};
 }
 
 int run_setup(SetupOptions& options) {

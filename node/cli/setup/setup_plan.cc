@@ -60,11 +60,10 @@ crdt::Result<void> choose_transport(SetupRequest& request, std::ostream& out) {
 
 crdt::Result<void> create_first_peer(SetupRequest& request, std::ostream& out) {
   NewPeer& peer = request.peer;
-  if (request.no_slack) {
-    peer.slack_settings["enabled"] = false;
-  } else if (const auto chosen = choose_transport(request, out); !chosen) {
-    return chosen;
+  if (!request.no_slack) {
+    if (const auto chosen = choose_transport(request, out); !chosen) return chosen;
   }
+  peer.cluster_has_slack = true;
   if (peer.name.empty()) peer.name = default_name();
   peer.suffix = "a";  // Invitations continue with b.
   peer.reuse_operator_key = peer.cluster.empty();
@@ -99,15 +98,30 @@ std::string local_personas_url(const SetupPlan& plan, const SetupDir& dir) {
   return url ? *url : "";
 }
 
+std::string how_to_change(const SetupDir& dir, const std::string& key, const std::string& command) {
+  return dir.shares("/slack/" + key) ? "run `muster settings " + command + '`'
+                                     : "edit " + dir.config_file();
+}
+
+// Records what a new peer was created for, in case setup is interrupted.
+crdt::Result<void> save_first_choices(const SetupRequest& request, SetupDir& dir) {
+  if (request.no_slack) dir.set("/slack/enabled", false);
+  auto done = dir.save_config();
+  if (done) done = dir.save_answer("transport", request.peer.socket_mode ? "socket" : "");
+  return done ? dir.save_answer("personas", "ask") : done;
+}
+
 crdt::Result<bool> wants_personas(const SetupRequest& request, const SetupPlan& plan,
                                   const SetupDir& dir, std::ostream& out) {
   const bool configured = !dir.setting("/slack/client_id").empty();
   const bool given =
       !request.client_id.empty() || request.given.contains(Credential::kClientSecret);
   if (request.personas == false && (configured || given)) {
-    return crdt::Error(configured
-                           ? "OAuth is already set up; to turn it off, edit " + dir.config_file()
-                           : "--no-personas excludes a client ID and a client secret");
+    return crdt::Error(
+        configured
+            ? "OAuth is already set up; to turn it off, " +
+                  how_to_change(dir, "client_id", "set slack client_id= client_secret= public_url=")
+            : "--no-personas excludes a client ID and a client secret");
   }
   if (request.personas) return *request.personas;
   if (configured || given) return true;
@@ -178,14 +192,16 @@ crdt::Result<SetupDir> plan_setup(SetupRequest& request, SetupPlan& plan, std::o
   if (!dir) return dir;
   if (const auto same = refuse_other_peer(request.peer, *dir); !same) return same.error();
   if (plan.created) {
-    if (const auto saved = dir->save_answer("personas", "ask"); !saved) return saved.error();
+    if (const auto saved = save_first_choices(request, *dir); !saved) return saved.error();
   } else {
     out << "Continuing with the peer " << dir->setting("/name") << " in " << request.peer.dir
         << ". Its addresses and keys stay as they are.\n";
   }
   if (request.no_slack) {
     if (dir->has_slack())
-      return crdt::Error("this peer uses Slack; to end that, edit " + dir->config_file());
+      return crdt::Error(
+          "this peer uses Slack; to end that, " +
+          how_to_change(*dir, "enabled", "set slack enabled=false bot_token= app_token="));
     plan.has_slack = plan.socket_mode = false;
     return dir;
   }
@@ -193,8 +209,8 @@ crdt::Result<SetupDir> plan_setup(SetupRequest& request, SetupPlan& plan, std::o
     if (const auto chosen = choose_transport(request, out); !chosen) return chosen.error();
     request.socket_mode = request.peer.socket_mode;
   }
-  plan.socket_mode = request.socket_mode.value_or(!dir->setting("/slack/app_token_file").empty() ||
-                                                  !dir->variable_of(Credential::kAppToken).empty());
+  plan.socket_mode = request.socket_mode.value_or(dir->is_configured(Credential::kAppToken) ||
+                                                  dir->answer("transport") == "socket");
   if (const auto used = refuse_unused(request, plan.socket_mode); !used) return used.error();
   plan.api.url = first_given({request.api_url, dir->setting("/slack/api_url"), plan.api.url});
   plan.api.proxy.address = first_given({request.proxy, dir->setting("/slack/proxy")});
@@ -213,8 +229,7 @@ crdt::Result<void> apply_setup(const SetupPlan& plan, SetupDir& dir) {
   dir.set_slack("enabled", "");
   for (const Credential credential : plan.credentials()) dir.configure(credential);
   if (!plan.socket_mode) {
-    dir.set_slack("app_token_file", "");
-    dir.set_slack("app_token_env", "");
+    for (const char* key : {"app_token", "app_token_file", "app_token_env"}) dir.set_slack(key, "");
   } else if (!path_exists(dir.file_of(Credential::kSigningSecret))) {
     dir.set_slack("signing_secret_file", "");
   }
@@ -227,7 +242,9 @@ crdt::Result<void> apply_setup(const SetupPlan& plan, SetupDir& dir) {
     dir.set_slack("public_url", plan.url);
   }
   if (const auto saved = dir.save_config(); !saved) return saved;
-  return dir.save_answer("personas", "no");  // From here on, config.json decides.
+  // From here on, the settings decide.
+  if (const auto saved = dir.save_answer("transport", ""); !saved) return saved;
+  return dir.save_answer("personas", "no");
 }
 
 }  // namespace node::cli

@@ -51,7 +51,7 @@ struct SetupPlan {
 [[nodiscard]] crdt::Result<SetupDir> plan_setup(SetupRequest& request, SetupPlan& plan,
                                                 std::ostream& out);
 
-// Writes the plan to config.json. REQUIRES stored credentials.
+// Writes the plan to the settings. REQUIRES stored credentials.
 [[nodiscard]] crdt::Result<void> apply_setup(const SetupPlan& plan, SetupDir& dir);
 
 }  // namespace node::cli

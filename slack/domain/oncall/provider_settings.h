@@ -39,7 +39,7 @@ using ProviderMap =
   return found == all.end() ? kAbsent : found->second;
 }
 
-// The replica keeps these up to date. See node/admin/providers.h.
+// The replica keeps these up to date. See node/admin/settings/store.h.
 struct SharedProviders {
   ProviderMap providers{};
   std::map<std::string, std::string> problems{};  // By the same keys. Each ends a sentence.

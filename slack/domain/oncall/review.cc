@@ -280,13 +280,13 @@ class OnCallReview {
       add({"no-console-url",
            "Signing in from a page leads to " + settings.console_url +
                ", which a phone probably cannot reach",
-           "Publish the console over TLS, and set admin.public_url on every peer", false});
+           "Publish the console over TLS, and run `muster settings set urls console=URL`", false});
     }
     if (!links.empty()) return;
     add({"no-public-url",
          "The links and buttons in pages lead to " + settings.console_url +
              ", which a phone probably cannot reach",
-         "Set paging.public_url on every peer", false});
+         "Run `muster settings set urls links=URL`", false});
   }
 
   void review_maintenance() {

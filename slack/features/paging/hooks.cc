@@ -79,15 +79,6 @@ void review_on_call(const ApplyPreview& preview, std::vector<std::string>& warni
   for (const Finding& finding : review(setup)) warnings.push_back(finding.message);
 }
 
-Findings check_on_call(const nlohmann::json& response) {
-  Findings findings;
-  for (const nlohmann::json& one : child(response, "warnings")) {
-    findings.push_back({string_at(one, "code"), string_at(one, "message"), string_at(one, "remedy"),
-                        true_at(one, "urgent")});
-  }
-  return findings;
-}
-
 }  // namespace
 
 Hooks paging_hooks() {
@@ -147,7 +138,7 @@ Hooks paging_hooks() {
                            .resolve = users::resolve_to_handles,
                            .authorize = authorize_manager}},
           .config_sections = {config_section()},
-          .health_checks = {{kOnCallWarningsPath, check_on_call}},
+          .health_checks = {{kOnCallWarningsPath, listed_warnings}},
           // One for each outbox. Direct messages need none, which leaves room for test pages,
           // sign-in links and polls.
           .requests_max = providers().size() * work::kRequestsInFlightMax};

@@ -119,8 +119,7 @@ class SignOnFeature final : public Feature {
     return [this, serve](const RouteRequest& request, const Respond& respond) {
       if (!context_->settings().of<OidcSettings>().issuer.empty())
         return serve(*flow_, request, respond);
-      respond(web_page(404, "Single sign-on is not set up",
-                       "An operator must configure oidc on this peer."));
+      respond(web_page(404, "Single sign-on is not set up", "An operator must configure oidc."));
     };
   }
 

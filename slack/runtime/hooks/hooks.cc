@@ -26,6 +26,15 @@ std::string HealthCheck::take(const nlohmann::json& response, Findings& all) con
   return std::string(path) + '&' + form_encode("after", next);
 }
 
+Findings listed_warnings(const nlohmann::json& response) {
+  Findings findings;
+  for (const nlohmann::json& one : child(response, "warnings")) {
+    findings.push_back({string_at(one, "code"), string_at(one, "message"), string_at(one, "remedy"),
+                        true_at(one, "urgent")});
+  }
+  return findings;
+}
+
 void Hooks::add(const Hooks& other) {
   const auto append = [](auto& all, const auto& more) {
     all.insert(all.end(), more.begin(), more.end());

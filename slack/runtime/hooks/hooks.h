@@ -170,6 +170,9 @@ struct HealthCheck {
   [[nodiscard]] std::string take(const nlohmann::json& response, Findings& all) const;
 };
 
+// A HealthCheck::check for a route that lists {code, message, remedy, urgent} under "warnings".
+[[nodiscard]] Findings listed_warnings(const nlohmann::json& response);
+
 struct Hooks {
   std::vector<SharedKey> shared_keys{};
   std::vector<ConfigSection> config_sections{};

@@ -253,7 +253,7 @@ TEST_F(Bootstrap, ANewPeerNeedsValidSettingsButNotItsSecrets) {
   using testing::Pair;
   EXPECT_THAT(prepare(R"({"lgo": {}})"), Pair(2, HasSubstr("lgo")));
   EXPECT_FALSE(std::filesystem::exists(config(0)));
-  EXPECT_THAT(prepare("{}"), Pair(0, HasSubstr("cannot start yet")));
+  EXPECT_THAT(prepare("{}"), Pair(0, HasSubstr("cannot serve Slack")));
   EXPECT_TRUE(std::filesystem::exists(config(0)));
   EXPECT_THAT(prepare(R"({"lgo": {}})"), Pair(2, HasSubstr("lgo")));
   EXPECT_THAT(prepare(R"({"slack": {"signing_secret_file": "mounted-later"}})"),

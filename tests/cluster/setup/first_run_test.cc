@@ -57,8 +57,7 @@ class FirstRun : public testing::Test {
     ASSERT_EQ(joined.code, 0) << joined.output;
     // Without the API URL, the new peer would send the tokens to Slack itself.
     ASSERT_EQ(home.slack_section(name).at("api_url"), home.slack_section().at("api_url"));
-    EXPECT_EQ(home.slack_section(name).at("public_url"), home.slack_section().at("public_url"));
-    EXPECT_EQ(home.text(name + "/client-secret"), home.text("a/client-secret"));
+    EXPECT_EQ(home.slack_section(name).size(), 2U) << "only listen and api_url";
     serve({"serve", "--config", home.path(name + "/config.json")});
   }
 

@@ -9,7 +9,7 @@
 #include <nlohmann/json.hpp>
 #include <string>
 
-#include "node/config/config.h"
+#include "node/config/cluster_settings.h"
 #include "node/demo/prompt/slack.h"
 #include "node/os/clock.h"
 #include "slack/base/text/form.h"
@@ -41,7 +41,7 @@ class SetupCommand : public testing::Test {
     words.insert(words.end(), {"--app-token-file", "-", "--bot-token-file", "-"});
     return setup(words, std::string(node::cli::kDemoAppToken) + "\n" + bot + "\n");
   }
-  node::Config config() { return node::load_config(home.path("a/config.json")).value(); }
+  node::Config config() { return node::load_whole_config(home.path("a/config.json")).value(); }
 
   // Installs the app with too few scopes.
   std::string narrow_bot_token() {
@@ -98,7 +98,8 @@ TEST_F(SetupCommand, APublicUrlSelectsHttpAndSecretsAreCleaned) {
   ASSERT_EQ(ran.code, 0) << ran.output;
   EXPECT_THAT(ran.output, AllOf(HasSubstr("Forward https://muster.example.com to 127.0.0.1:"),
                                 HasSubstr("muster setup --personas"), Not(HasSubstr("shhh"))));
-  EXPECT_EQ(home.text("a/signing-secret"), "shhh\n");
+  EXPECT_EQ(config().replica.signing_secret, "shhh");
+  EXPECT_THAT(home.text("a/config.json") + home.text("a/setup.json"), Not(HasSubstr("signing")));
   EXPECT_EQ(config().slack_api.token, node::cli::kDemoToken);
   EXPECT_EQ(config().slack_api.app_token, "");
 
@@ -110,6 +111,30 @@ TEST_F(SetupCommand, APublicUrlSelectsHttpAndSecretsAreCleaned) {
   EXPECT_THAT(added.output, HasSubstr("only connecting a profile or installing the app confirms"));
   EXPECT_THAT(added.output, HasSubstr("https://muster.example.com/slack/oauth/callback"));
   EXPECT_EQ(config().replica.app.client_secret, node::cli::kDemoClientSecret);
+}
+
+TEST_F(SetupCommand, ConnectsARunningPeerToSlackThroughTheCluster) {
+  ASSERT_EQ(home.run(home.on_free_ports({"setup", "--no-slack", "--ntfy-url", slack->url()})).code,
+            0);
+  auto file = nlohmann::json::parse(home.text("a/config.json"));
+  EXPECT_THAT(file.dump(), Not(testing::ContainsRegex("enabled|ntfy")));
+  file["slack"]["api_url"] = slack->url();
+  home.write("a/config.json", file.dump());
+  const auto peer = home.start({"serve"});
+  ASSERT_TRUE(peer->read_until("listening slack="));
+  EXPECT_THAT(home.run({"providers", "list"}).output, testing::ContainsRegex("ntfy +the cluster"));
+  ASSERT_EQ(setup_with_tokens().code, 0);
+  EXPECT_TRUE(peer->read_until("Socket Mode: connected")) << peer->output();
+  EXPECT_TRUE(tests::poll_until([&] { return !home.has("a/store/slack.pending"); }));
+  EXPECT_EQ(config().slack_api.token, node::cli::kDemoToken);
+  EXPECT_EQ(home.text("a/config.json"), file.dump());
+}
+
+TEST_F(SetupCommand, KeepsUsingSecretsThatAreInFiles) {
+  ASSERT_EQ(setup({}).code, 2);
+  home.write("a/app-token", node::cli::kDemoAppToken);
+  ASSERT_EQ(setup({"--bot-token-file", "-"}, node::cli::kDemoToken).code, 0);
+  EXPECT_EQ(node::load_config(home.path("a/config.json"))->slack_api.token, node::cli::kDemoToken);
 }
 
 TEST_F(SetupCommand, InvalidOptionsAreRefusedBeforeAnythingIsCreated) {
@@ -208,7 +233,7 @@ TEST_F(SetupCommand, AsRootGivesTheSecretsToTheServiceButNotTheOperatorKey) {
   const CommandResult ran = setup_with_tokens();
   ASSERT_EQ(ran.code, 0) << ran.output;
   for (const std::string file :
-       {"a/app-token", "a/bot-token", "a/config.json", "muster-operator/operator.key"}) {
+       {"a/store/slack.pending", "a/setup.json", "a/config.json", "muster-operator/operator.key"}) {
     struct stat info {};
     ASSERT_EQ(::stat(home.path(file).c_str(), &info), 0);
     EXPECT_EQ(info.st_uid, file.starts_with("a/") ? kServiceUser : 0) << file;

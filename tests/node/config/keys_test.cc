@@ -56,6 +56,7 @@ TEST_F(ConfigKeys, TheManualListsExactlyTheKeysThatReload) {
   for (const node::ConfigKey& key : node::config_keys()) {
     std::string name = key.name.starts_with("metrics.") ? "metrics.NAME" : key.name;
     if (name.starts_with("paging.")) name = "paging";
+    if (name.starts_with("s3.") && name != "s3.ca_file" && name != "s3.proxy") name = "s3";
     if (name.ends_with("_env")) name.replace(name.size() - 3, 3, "file");
     EXPECT_EQ(table.find('`' + name + '`') != std::string::npos, key.adopt != nullptr) << name;
   }
@@ -128,12 +129,10 @@ TEST_F(ConfigKeys, ADefaultThatIsWrittenOutOrPaddingAroundASecretIsNoChange) {
   EXPECT_THAT(result.restart_needed, testing::IsEmpty());
 }
 
-TEST_F(ConfigKeys, RemovingASecretNeedsARestart) {
+TEST_F(ConfigKeys, AnEmptiedFileRemovesItsSecretOnlyAtARestart) {
   write("bot-token", "");
-  const node::ConfigUpdate result = update(R"({"slack": {"signing_secret_file": null,
-                                                         "previous_signing_secret_file": null}})");
-  EXPECT_THAT(result.restart_needed,
-              testing::ElementsAre("slack.signing_secret_file", "slack.bot_token_file"));
+  const node::ConfigUpdate result = update();
+  EXPECT_THAT(result.restart_needed, testing::ElementsAre("slack.bot_token_file"));
   EXPECT_EQ(result.config.member_secrets(), running.member_secrets());
 }
 

@@ -124,11 +124,11 @@ TEST_F(ConfigReload, ALogThatCannotBeOpenedBlocksTheReloadUntilItCan) {
 }
 
 TEST_F(ConfigReload, AKeyNeedsARestartUntilItIsReverted) {
-  edit(R"({"retention_days": 30})");
+  edit(R"({"letter": "z"})");
   edit(R"({"drain_ms": 1})");
-  EXPECT_THAT(status().restart_needed, testing::ElementsAre("retention_days"));
+  EXPECT_THAT(status().restart_needed, testing::ElementsAre("letter"));
   EXPECT_EQ(reloader->running().drain.count(), 1);
-  edit(R"({"retention_days": null})");
+  edit(R"({"letter": "a"})");
   EXPECT_THAT(status().restart_needed, testing::IsEmpty());
 }
 

@@ -1,7 +1,8 @@
 // Providers that are set for the whole cluster.
 #include <random>
 
-#include "slack/domain/changes/provider_form.h"
+#include "node/admin/settings/form.h"
+#include "node/admin/settings/provider_form.h"
 #include "tests/node/replica/paging/pager.h"
 
 namespace tests::paging {
@@ -87,26 +88,30 @@ TEST(ProviderForms, ReadBackAsTheyWereAndShowNoSecret) {
                                       "password",   "auth_token", "account_sid", "max_texts",
                                       "allow_http", "services.a"};
   for (const auto* section : slack::oncall::provider_sections()) {
+    const node::SettingSection shared = node::find_provider_section(section->key).value();
     std::mt19937 random(section->key.size());
     json form = json::object();
     for (int i = 0; i < 300; ++i) {
       json changes = json::object();
       for (const std::string& key : keys) {
-        if (is_secret_setting(*section, key)) {
+        if (shared.is_secret(key)) {
           changes[key] = "7:SECRET";
         } else if (std::ranges::count(section->settings, key) > 0 && random() % 2 == 0) {
           changes[key] = values[random() % values.size()];
         }
       }
-      const auto changed = changed_form(*section, form, changes);
+      const auto changed = changed_form(shared, form, changes);
       if (changed) form = *changed;
-      EXPECT_THAT(changed ? describe_form(*section, form).dump() : changed.error().message,
+      EXPECT_THAT(changed ? describe_form(shared, form).dump() : changed.error().message,
                   Not(HasSubstr("7:SECRET")));
       if (!changed) continue;
-      EXPECT_THAT(describe_form(*section, form)["settings"].value("url", ""),
+      EXPECT_THAT(describe_form(shared, form)["settings"].value("url", ""),
                   Not(HasSubstr("SECRET")));
-      const auto settings = read_form(*section, form).value();
-      EXPECT_TRUE(read_form(*section, form_of(*section, settings)).value() == settings) << form;
+      const auto settings = node::read_provider_form(*section, form).value();
+      EXPECT_TRUE(
+          node::read_provider_form(*section, node::provider_form(*section, settings)).value() ==
+          settings)
+          << form;
     }
   }
 }
@@ -125,8 +130,9 @@ TEST(ProviderForms, NoStoredSecretGoesToAnotherHost) {
     "mailbox": {"url": "imaps://a1.test", "user": "a", "token_url": "https://a1.test/?key=SECRET",
                 "client_id": "a", "client_secret": "a", "refresh_token": "a"}})");
   for (const auto* section : slack::oncall::provider_sections()) {
+    const node::SettingSection shared = node::find_provider_section(section->key).value();
     const json& form = forms.at(std::string(section->key));
-    const json described = describe_form(*section, form);
+    const json described = describe_form(shared, form);
     EXPECT_THAT(described.dump(), Not(HasSubstr("SECRET")));
     for (const std::string_view setting : section->settings) {
       if (!setting.ends_with("url")) continue;
@@ -135,10 +141,10 @@ TEST(ProviderForms, NoStoredSecretGoesToAnotherHost) {
       url.at(url.find('1')) = '2';
       json changes{{key, url}};
       for (const std::string secret : described["secrets"]) {
-        EXPECT_FALSE(changed_form(*section, form, changes)) << section->key << changes;
+        EXPECT_FALSE(changed_form(shared, form, changes)) << section->key << changes;
         changes[secret] = form[secret];
       }
-      EXPECT_TRUE(changed_form(*section, form, changes)) << section->key << changes;
+      EXPECT_TRUE(changed_form(shared, form, changes)) << section->key << changes;
     }
   }
 }

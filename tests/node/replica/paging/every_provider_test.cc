@@ -1,5 +1,6 @@
 // Every provider in the table, with every kind of message.
-#include "slack/domain/changes/provider_form.h"
+#include "node/admin/settings/provider_form.h"
+#include "node/admin/settings/sections.h"
 #include "slack/features.h"
 #include "tests/node/replica/paging/pager.h"
 #include "tests/node/replica/workspace.h"
@@ -26,8 +27,8 @@ void set_all_providers(slack::AppSettings& app, bool has_gateway) {
   paging.providers["telegram"] = {.url = "https://telegram.test", .secret = "7:bot-token"};
   if (!has_gateway) return;
   paging.providers["sms_gateway"] =
-      read_form(*slack::oncall::find_provider_section("sms_gateway").value(),
-                {{"url", "https://gateway.test/?to=${to}&text=${text}"}})
+      node::read_provider_form(*node::find_provider_section("sms_gateway").value().provider,
+                               {{"url", "https://gateway.test/?to=${to}&text=${text}"}})
           .value();
 }
 

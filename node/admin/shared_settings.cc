@@ -1,0 +1,257 @@
+#include "node/admin/shared_settings.h"
+
+#include <algorithm>
+
+#include "node/admin/audit.h"
+#include "node/admin/caller.h"
+#include "node/admin/config_key.h"
+#include "node/admin/settings/form.h"
+#include "node/admin/settings/own.h"
+#include "node/admin/settings/store.h"
+#include "node/state/keyring.h"
+#include "slack/base/json/json_reader.h"
+#include "slack/base/text/comma_list.h"
+#include "slack/base/text/typed_text.h"
+#include "slack/domain/oncall/provider.h"
+#include "slack/runtime/hooks/release.h"
+
+namespace node {
+namespace {
+
+// One section, as the cluster and this peer's file have it.
+struct SectionState {
+  SectionState(const AdminContext& context, SettingSection which, const crdt::Document& document,
+               const slack::Vault& keys)
+      : section(std::move(which)),
+        vault(keys),
+        stored(read_stored_section(document, section, vault)),
+        in_file(form_in(forms_in_file(context.config), section.name)) {}
+
+  SettingSection section;
+  const slack::Vault& vault;
+  StoredSection stored;
+  nlohmann::json in_file;
+};
+
+nlohmann::json describe_section(const SectionState& state) {
+  const SettingSection& section = state.section;
+  nlohmann::json out{{"name", section.name}, {"cluster", nullptr}, {"file", nullptr}};
+  if (!state.stored.form.is_null()) {
+    out["cluster"] = describe_form(section, state.stored.form);
+    out["cluster"]["set_by"] = state.stored.set_by;
+  }
+  if (!state.in_file.is_null()) out["file"] = describe_form(section, state.in_file);
+  if (section.provider == nullptr) return out;
+  out["channels"] = nlohmann::json::array();
+  for (const slack::oncall::Provider& provider : slack::oncall::providers()) {
+    if (provider.has_section(section.name)) out["channels"].push_back(provider.name);
+  }
+  return out;
+}
+
+void answer_with_sections(AdminContext& context, const AdminRequest& request,
+                          const std::vector<SettingSection>& sections, const char* member,
+                          nlohmann::json body) {
+  const slack::Vault vault = vault_of(context.repository, context.config.gossip);
+  for (const SettingSection& section : sections) {
+    const auto document = context.repository.document(section.document());
+    if (!document) return refuse(context, request, 503, document.error().message);
+    body[member].push_back(describe_section({context, section, **document, vault}));
+  }
+  body["peer"] = context.config.name;
+  answer(context, request, body);
+}
+
+// The period by which records are purged now.
+std::int64_t longest_retention(const AdminContext& context, const SectionState& state) {
+  return std::max<std::int64_t>({context.config.retention.keep / std::chrono::hours(24),
+                                 context.peer->keep_days_max(),
+                                 slack::number_at(state.stored.form, "days").value_or(0)});
+}
+
+using SectionEdited = boost::system::result<void, AccessRefusal>;
+
+SectionEdited store_section(AdminContext& context, const SectionState& state,
+                            const nlohmann::json& form, const nlohmann::json& given,
+                            crdt::Edit& edit) {
+  const bool is_provider = state.section.provider != nullptr;
+  if (!context.config.gossip.cluster_secret)
+    return AccessRefusal{409,
+                         "this peer has no cluster secret to encrypt the settings with; set "
+                         "peers.cluster_secret_file on every peer"};
+  const slack::Release& first = is_provider ? slack::kRelease05 : slack::kRelease06;
+  if (context.peer->knows_older("alerts", first.alerts))
+    return AccessRefusal{409, crdt::concat("some peers run a release that reads ",
+                                           is_provider ? "providers" : "these settings",
+                                           " only from its own file; upgrade them first")};
+  const auto& check = context.config.app.of<OwnSettings>().check;
+  crdt::Result<void> done = check_form(state.section, form);
+  if (done && check && !is_provider) done = check(state.section, form);
+  if (done) done = write_stored_section(edit, state.section, form, given, state.vault);
+  if (!done) return AccessRefusal{400, done.error().message + "; nothing was changed"};
+  return {};
+}
+
+SectionEdited set_section(AdminContext& context, const AdminRequest& request,
+                          const SectionState& state, crdt::Edit& edit) {
+  const nlohmann::json changes =
+      slack::parse_json(slack::without_padding(request.http.body)).value_or(nullptr);
+  const nlohmann::json& before = state.stored.form.empty() ? state.in_file : state.stored.form;
+  const auto form = changed_form(state.section, before, changes);
+  if (!form) return AccessRefusal{400, form.error().message + "; nothing was changed"};
+  if (form->empty() && (before.empty() || !state.section.mixes))
+    return AccessRefusal{400,
+                         crdt::concat(state.section.name, " needs a setting; it has ",
+                                      slack::comma_list(state.section.keys, &SettingKey::name))};
+  if (state.section.name == kRetentionSection && request.query.at("confirm") != "true") {
+    const std::int64_t days = form->at("days");
+    const std::int64_t longest = longest_retention(context, state);
+    if (days < longest || !state.stored.is_readable)
+      return AccessRefusal{
+          428, crdt::concat("records are kept for ", std::to_string(longest),
+                            " days, and those older than ", std::to_string(days),
+                            " days would be purged for good; confirm that with --yes, or with "
+                            "?confirm=true in the API")};
+  }
+  return store_section(context, state, *form, changes, edit);
+}
+
+SectionEdited remove_section(AdminContext&, const AdminRequest&, const SectionState& state,
+                             crdt::Edit& edit) {
+  if (state.section.name == kRetentionSection)
+    return AccessRefusal{400, "a cluster always has a retention; set days=365 for the default"};
+  remove_stored_section(edit, state.section);
+  if (edit.empty()) return AccessRefusal{404, state.section.name + " is not set for the cluster"};
+  return {};
+}
+
+// Stores a section of this peer's file, so that the caller can remove it there.
+SectionEdited share_section(AdminContext& context, const AdminRequest& request,
+                            const SectionState& state, crdt::Edit& edit) {
+  const std::string_view keep = request.query.at("keep");
+  if (!keep.empty() && keep != "file" && keep != "cluster")
+    return AccessRefusal{400, "keep must be file or cluster"};
+  if (state.in_file.is_null())
+    return AccessRefusal{404, "this peer's file has no settings for " + state.section.name};
+  if (!state.stored.is_readable)
+    return AccessRefusal{409, "the cluster's settings " + state.stored.problem};
+  const nlohmann::json& shared = state.stored.form;
+  nlohmann::json form = keep == "file" || shared.empty() ? state.in_file : shared;
+  const auto differing = overridden_keys(state.section, state.in_file, shared);
+  if (state.section.name == kRetentionSection && shared.empty()) {
+    form["days"] = longest_retention(context, state);
+  } else if (state.section.name == kRetentionSection &&
+             slack::number_at(state.in_file, "days") < slack::number_at(shared, "days")) {
+    form = shared;  // Only a confirmed change shortens it.
+  } else if (keep.empty() && !differing.empty()) {
+    return AccessRefusal{409, "this peer's file and the cluster differ in " +
+                                  slack::comma_list(differing) +
+                                  "; choose with --keep file or --keep cluster"};
+  } else if (state.section.mixes && !shared.empty() && keep != "cluster") {
+    form = shared;
+    form.update(state.in_file);
+  }
+  return store_section(context, state, form, nullptr, edit);
+}
+
+void edit_section(AdminContext& context, const AdminRequest& request,
+                  decltype(&set_section) write) {
+  if (const auto why = why_unwritable(context); !why.empty())
+    return refuse(context, request, 503, why);
+  const auto concern = parse_write_concern(request.query, 1 + context.peer->holders(0).size());
+  if (!concern) return refuse(context, request, 400, concern.error().message);
+  const auto section = request.http.target.starts_with("/api/")
+                           ? find_provider_section(request.rest)
+                           : find_setting_section(request.rest);
+  if (!section) return refuse(context, request, 404, section.error().message);
+  const slack::Vault vault = vault_of(context.repository, context.config.gossip);
+  const std::string key = section->document();
+  const auto document = context.repository.document(key);
+  if (!document) return refuse(context, request, 503, document.error().message);
+
+  crdt::Edit edit = admin_edit(
+      context, request, request.caller.name.substr(0, crdt::kAuthorBytesMax), key, **document);
+  const SectionEdited edited =
+      write(context, request, {context, *section, **document, vault}, edit);
+  if (!edited) return refuse(context, request, edited.error().status, edited.error().why);
+  const bool removes = write == remove_section;
+  const char* action = removes ? "settings.remove" : "settings.set";
+  if (section->provider != nullptr) action = removes ? "provider.remove" : "provider.set";
+  const auto row = edit.empty() ? context.repository.head()
+                                : apply_audited(context, request, {{{key, edit.finish()}}, {}},
+                                                {action, section->name});
+  if (!row) return refuse(context, request, 503, row.error().message);
+  context.answer_when_replicated(
+      request, *row, *concern,
+      describe_section({context, *section, *context.repository.document(key).value(), vault}));
+}
+
+void serve_shared_settings(AdminContext& context, const AdminRequest& request) {
+  const auto& own = context.config.app.of<OwnSettings>();
+  const auto& shared = context.config.app.of<SharedSettings>();
+  std::set<std::string> names = shared.unreadable;
+  for (const SettingForms* forms : {&own.forms, &shared.forms}) {
+    for (const auto& [name, form] : *forms) names.insert(name);
+  }
+  std::vector<SettingSection> sections = setting_sections();
+  for (const std::string& name : names) {
+    if (name.starts_with(kWebhookSectionPrefix))
+      sections.push_back(find_setting_section(name).value());
+  }
+  answer_with_sections(context, request, sections, "sections", {{"file_hash", own.file_hash}});
+}
+
+void serve_settings_findings(AdminContext& context, const AdminRequest& request) {
+  nlohmann::json list = nlohmann::json::array();
+  // A peer that is joining or catching up may not have the settings yet.
+  for (const slack::Finding& one :
+       context.unavailable.empty() ? review_own_settings(context.config) : slack::Findings()) {
+    list.push_back({{"code", one.code},
+                    {"message", one.message},
+                    {"remedy", one.remedy},
+                    {"urgent", one.is_problem}});
+  }
+  answer(context, request, {{"warnings", std::move(list)}});
+}
+
+void serve_share_section(AdminContext& context, const AdminRequest& request) {
+  edit_section(context, request, share_section);
+}
+
+}  // namespace
+
+void serve_providers(AdminContext& context, const AdminRequest& request) {
+  std::vector<SettingSection> sections = setting_sections();
+  std::erase_if(sections, [](const SettingSection& one) { return one.provider == nullptr; });
+  answer_with_sections(context, request, sections, "providers", {});
+}
+
+void serve_set_section(AdminContext& context, const AdminRequest& request) {
+  edit_section(context, request, set_section);
+}
+
+void serve_remove_section(AdminContext& context, const AdminRequest& request) {
+  edit_section(context, request, remove_section);
+}
+
+std::vector<slack::Route> with_settings_routes(std::vector<slack::Route> routes) {
+  using slack::Access;
+  using slack::lenient;
+  const std::vector<slack::Route> own{
+      {"GET", "/settings", Access::kOperator, "List the settings of the cluster and of this peer",
+       on_node(serve_shared_settings), lenient()},
+      {"PATCH", "/settings/", Access::kOperator, "Set a section for the cluster; ?confirm=true",
+       on_node(serve_set_section, BodyFormat::kRaw), lenient({"confirm", "wait", "timeout"}),
+       crdt::kValueBytesMax},
+      {"POST", "/settings/", Access::kOperator, "Store this peer's section; ?keep=file|cluster",
+       on_node(serve_share_section), lenient({"keep", "wait", "timeout"})},
+      {"DELETE", "/settings/", Access::kOperator, "Remove a section from the cluster",
+       on_node(serve_remove_section), lenient({"wait", "timeout"})},
+      {"GET", "/settings-findings", Access::kReader, "List problems with the cluster's settings",
+       on_node(serve_settings_findings), lenient()},
+  };
+  routes.insert(routes.end(), own.begin(), own.end());
+  return routes;
+}
+
+}  // namespace node

@@ -1,0 +1,128 @@
+#include "node/config/cluster_settings.h"
+
+#include <gmock/gmock.h>
+
+#include <set>
+
+#include "node/admin/settings/own.h"
+#include "node/config/keys.h"
+#include "node/config/member_secrets.h"
+#include "node/config/reloader.h"
+#include "slack/features/webhooks/settings.h"
+#include "tests/node/config/fixture.h"
+
+namespace {
+
+class ClusterSettings : public tests::ConfigTest {
+ protected:
+  ClusterSettings() {
+    write("cluster-secret", gossip::exposed_hex(tests::key_number(9)));
+    config_json["peers"]["cluster_secret_file"] = "cluster-secret";
+    shared["webhooks.a"]["secret"] = "whsec_" + std::string(32, 'A');
+  }
+
+  node::Config whole() { return node::with_cluster_settings(load().value(), shared); }
+
+  node::SettingForms shared = json::parse(R"({
+    "slack": {"signing_secret": "shared", "bot_token": "xoxb-1", "app_token": "xapp-1",
+              "client_id": "1.2", "client_secret": "c", "public_url": "https://muster.test"},
+    "urls": {"console": "https://console.test", "links": "https://links.test"},
+    "oidc": {"url": "https://login.test", "client_id": "a", "client_secret": "b"},
+    "s3": {"endpoint": "https://s3.test", "access_key_id": "id", "secret_access_key": "key",
+           "bucket": "archive", "backup_seconds": 60},
+    "webhooks.a": {"url": "https://hook.test"}, "heartbeat": {"url": "https://ping.test"},
+    "retention": {"days": 30}, "personas": {"queue_size": 5}})");
+};
+
+TEST_F(ClusterSettings, AllComeAndGoWithoutARestart) {
+  config_json["slack"].erase("signing_secret_file");
+  config_json.erase("admin");
+  config_json["s3"]["proxy"] = "proxy.test:3128";
+  const node::Config bare = load().value();
+  EXPECT_TRUE(bare.lacks_slack_secret);
+  const node::ConfigUpdate added = node::plan_update(bare, whole());
+  EXPECT_THAT(added.restart_needed, testing::IsEmpty());
+  EXPECT_THAT(added.config.replica.app.of<node::OwnSettings>().unusable, testing::IsEmpty());
+  EXPECT_EQ(added.config.replica.signing_secret, "shared");
+  EXPECT_TRUE(added.config.replica.slack_calls && added.config.replica.app.oauth());
+  EXPECT_EQ(added.config.replica.app.console_url, "https://console.test");
+  EXPECT_EQ(added.config.s3.value().keys.secret, "key");
+  EXPECT_EQ(added.config.s3.value().proxy.address, "proxy.test:3128");
+  EXPECT_EQ(added.config.replica.retention.keep, std::chrono::hours(24 * 30));
+  const node::ConfigUpdate removed = node::plan_update(added.config, bare);
+  EXPECT_THAT(removed.restart_needed, testing::IsEmpty());
+  EXPECT_FALSE(removed.config.replica.slack_calls || removed.config.s3);
+}
+
+TEST_F(ClusterSettings, EveryKeyBelongsToTheMachineOrIsSharedAndReloads) {
+  std::set<std::string> places{"/webhooks", "/paging/pagerduty/services"};
+  for (const node::SettingSection& section : node::setting_sections()) {
+    for (const node::SettingKey& key : section.keys)
+      places.insert(node::place_of_setting({}, section, key) + (key.is_secret ? "_file" : ""));
+  }
+  for (const node::ConfigKey& key : node::config_keys()) {
+    std::string place = '/' + key.name;
+    std::ranges::replace(place, '.', '/');
+    if (places.contains(place)) {
+      EXPECT_TRUE(key.adopt) << key.name;
+      continue;
+    }
+    EXPECT_THAT(key.name,
+                testing::MatchesRegex(
+                    "name|letter|data_dir|identity_file|reply_hold_ms|drain_ms|.*_env|"
+                    "(peers|network|limits|log|metrics|spool|store)\\..*|.*\\.(listen|proxy)|"
+                    "slack.api_url|s3.(ca_file|instance_profile|metadata_endpoint)|"
+                    "personas.allow_private_addresses"));
+  }
+}
+
+TEST_F(ClusterSettings, TheFileComesFirstAndItsSecretsGoToNoOtherServer) {
+  write("hook", "whsec_" + std::string(32, 'B'));
+  config_json.merge_patch(json::parse(R"({"slack": {"bot_token_file": "absent"},
+    "s3": {"access_key_id": "own", "secret_access_key_file": "secret"},
+    "webhooks": [{"name": "b", "url": "https://own.test", "secret_file": "hook"}]})"));
+  shared["slack"]["api_url"] = "https://other.test/";
+  shared["personas"]["allow_private_addresses"] = true;
+  const node::Config config = whole();
+  EXPECT_EQ(config.replica.signing_secret, "shhh");
+  EXPECT_EQ(config.slack_api.token, "xoxb-1");
+  EXPECT_EQ(config.slack_api.url, node::SlackApiConfig().url);
+  EXPECT_EQ(config.values.at("personas.allow_private_addresses"), "false\n");
+  EXPECT_THAT(config.s3.value().endpoint, testing::EndsWith("amazonaws.com"));
+  EXPECT_EQ(config.replica.app.of<slack::WebhookEndpoints>().size(), 2U);
+
+  const node::MemberSecrets copied = node::parse_member_secrets(config.member_secrets());
+  EXPECT_EQ(copied.signing_secret + copied.bot_token + copied.console_url, "");
+  EXPECT_EQ(copied.sections.size(), 1U);
+  EXPECT_EQ(copied.sections.at("webhooks").size(), 1U);
+  EXPECT_THAT(copied.not_copied, testing::IsEmpty());
+}
+
+TEST_F(ClusterSettings, AnUnusableSectionIsLeftOutAndReported) {
+  shared["oidc"].erase("client_id");
+  config_json["s3"]["ca_file"] = "absent.pem";
+  const node::Config config = whole();
+  EXPECT_EQ(config.slack_api.token, "xoxb-1");
+  EXPECT_FALSE(config.s3);
+  const slack::Findings findings = node::review_own_settings(config.replica);
+  ASSERT_EQ(findings.size(), 2U);
+  EXPECT_THAT(findings[0].message, testing::HasSubstr("oidc.client_id: is missing"));
+  EXPECT_THAT(findings[1].message, testing::HasSubstr("absent.pem"));
+}
+
+TEST_F(ClusterSettings, ApplyWhileTheFileIsInvalid) {
+  config_json["log"]["file"] = "log";
+  const node::Config config = load().value();
+  const auto log = node::Log::open(config.log).value();
+  node::ConfigReloader reloader(config, *log,
+                                [](const node::Config&) { return crdt::Result<void>(); });
+  write("config.json", "{");
+  write("secret", "");
+  for (int i = 0; i < 2; ++i) reloader.poll();
+  reloader.share(shared, {});
+  EXPECT_NE(reloader.status().error, "");
+  EXPECT_EQ(reloader.running().slack_api.token, "xoxb-1");
+  EXPECT_EQ(reloader.running().replica.signing_secret, "shhh");
+}
+
+}  // namespace
