@@ -245,6 +245,16 @@ bool is_unseen_restart(const std::string& name, const AlertIncident& incident) {
          });
 }
 
+// Counts a firing under any start that the product has given it.
+std::ptrdiff_t times_listed(const std::string& name, const std::vector<AlertIncident>& incidents) {
+  std::ptrdiff_t count = 0;
+  for (const AlertIncident& incident : incidents) {
+    count += std::ranges::count_if(
+        incident.fired, [&](std::string_view one) { return one.substr(0, one.find('+')) == name; });
+  }
+  return count;
+}
+
 }  // namespace
 
 int severity_of(const PlannedAlert& alert) {
@@ -296,6 +306,7 @@ std::optional<Failure> check_resumed_alerts(const std::vector<AlertIncident>& in
   for (const AlertIncident& incident : incidents) {
     for (const std::string& name : incident.resumed) {
       coverage.ran(Check::kAlertTakesEffectOnce);
+      if (times_listed(name, incidents) == 1) continue;
       const auto hid_it = [&](const AlertIncident& other) {
         return is_unseen_restart(name, other);
       };

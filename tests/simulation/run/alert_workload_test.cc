@@ -127,14 +127,16 @@ TEST(AlertChecks, ExpectNoResolutionOfAFiringThatWasOnlyReportedAfterIt) {
 TEST(AlertChecks, LetAnAlertFireAgainWhoseResolverSawOnlyAnEarlierFiring) {
   AlertIncident closed{.names = {"a"}, .group = "g", .resolved = true, .fired = {"g/web@5"}};
   AlertIncident next{.names = {"b"}, .group = "g", .resumed = {"g/web@5"}};
+  next.fired = {"g/web@5+later"};
   Coverage coverage;
+  EXPECT_FALSE(check_resumed_alerts({next}, {}, coverage)) << "it is listed only once";
   const auto fails = [&] { return check_resumed_alerts({closed, next}, {}, coverage).has_value(); };
   EXPECT_TRUE(fails());
   closed.unseen = {"g/web@5"};
   EXPECT_TRUE(fails());
   closed.fired.insert("g/web@1");
   EXPECT_FALSE(fails());
-  next.fired = {"g/web@5"};
+  next.fired.insert("g/web@5");
   EXPECT_TRUE(fails());
 }
 
