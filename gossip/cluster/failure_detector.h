@@ -43,6 +43,7 @@ class FailureDetector {
   [[nodiscard]] bool lacks_swim(const PublicKey& key) const;
   [[nodiscard]] const MemberTable& members() const { return swim_.table(); }
   [[nodiscard]] const PeerClocks& clocks() const { return clocks_; }
+  [[nodiscard]] const RoundTrips& round_trips() const { return swim_.round_trips(); }
 
  private:
   [[nodiscard]] Link* link_to(MemberId id) const;

@@ -17,7 +17,7 @@ Membership::Membership(MemberId self, std::uint64_t incarnation, const crdt::Rng
       suspicions_(table_, disseminator_, period),
       order_(table_, rng_),
       prober_(table_, disseminator_, suspicions_, order_, rng_, period),
-      relay_(table_, disseminator_, suspicions_, prober_, period),
+      relay_(table_, disseminator_, suspicions_, prober_),
       updates_(table_, disseminator_, suspicions_, order_, prober_),
       views_(table_, disseminator_) {
   CHECK(incarnation > 0);
@@ -83,6 +83,7 @@ void Membership::on_message(Instant now, MemberId from, const Swim& message) {
       disseminator_.send_with_updates(from, disseminator_.message(SwimKind::kAck, message.number));
       return views_.compare_digests(now, from, message);
     case SwimKind::kAck:
+      prober_.round_trips().on_ack(now, from, message.number);
       if (!relay_.on_ack(from, message.number)) prober_.on_ack(from, message.number);
       return views_.compare_digests(now, from, message);
     case SwimKind::kProbeFor:

@@ -77,6 +77,7 @@ class Membership {
   [[nodiscard]] MembershipOutput take_output();
   [[nodiscard]] crdt::Instant wake_at() const;
   [[nodiscard]] const MemberTable& table() const { return table_; }
+  [[nodiscard]] const RoundTrips& round_trips() const { return prober_.round_trips(); }
 
  private:
   void start(crdt::Instant now);

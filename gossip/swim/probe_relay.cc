@@ -9,14 +9,14 @@ using crdt::Instant;
 void ProbeRelay::on_request(Instant now, MemberId from, const Swim& message) {
   // The requester waits half a period, so a kNack at this deadline still reaches it in time.
   const Request request{from, message.number, message.target,
-                        now + prober_.scaled(period_ * 2 / 5)};
+                        now + prober_.scaled(prober_.period_for(message.target) * 2 / 5)};
   const RemoteMember* target = table_.find(request.target);
   if (target == nullptr || !target->linked || requests_.size() >= kRequestsMax) {
     return reply(request, SwimKind::kNack);
   }
   const std::uint32_t number = prober_.next_number();
   requests_[number] = request;
-  disseminator_.send_with_updates(request.target, disseminator_.message(SwimKind::kProbe, number));
+  prober_.send_probe(now, request.target, number);
 }
 
 bool ProbeRelay::on_ack(MemberId from, std::uint32_t number) {

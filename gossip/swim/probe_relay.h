@@ -2,7 +2,6 @@
 // requester. If the target does not answer, this node accuses it too.
 #pragma once
 
-#include <chrono>
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -22,12 +21,8 @@ class ProbeRelay {
   static constexpr std::size_t kRequestsMax = 64;
 
   ProbeRelay(const MemberTable& table, Disseminator& disseminator, SuspicionTracker& suspicions,
-             Prober& prober, std::chrono::milliseconds period)
-      : table_(table),
-        disseminator_(disseminator),
-        suspicions_(suspicions),
-        prober_(prober),
-        period_(period) {}
+             Prober& prober)
+      : table_(table), disseminator_(disseminator), suspicions_(suspicions), prober_(prober) {}
 
   // Handles a kProbeFor message.
   void on_request(crdt::Instant now, MemberId from, const Swim& message);
@@ -52,7 +47,6 @@ class ProbeRelay {
   Disseminator& disseminator_;
   SuspicionTracker& suspicions_;
   Prober& prober_;
-  std::chrono::milliseconds period_;
   std::map<std::uint32_t, Request> requests_;  // By the number of this node's probe.
 };
 

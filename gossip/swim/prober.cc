@@ -13,10 +13,12 @@ void Prober::start(Instant now) {
 }
 
 void Prober::remove(MemberId id) {
+  round_trips_.forget(id);
   if (probe_ && probe_->target == id) probe_.reset();
 }
 
 void Prober::on_link_down(Instant now, MemberId id) {
+  round_trips_.forget(id);
   if (probe_ && probe_->target == id && !probe_->proxies_asked) probe_->direct_deadline = now;
   // Only one end redials, and that may be the one that has died. The pause lets a redial succeed.
   if (!probe_ && order_.has_urgent()) {
@@ -68,13 +70,27 @@ void Prober::adjust_health(int change) {
   health_score_ = std::clamp(health_score_ + change, 0, kHealthScoreMax);
 }
 
+std::chrono::milliseconds Prober::period_for(MemberId target) const {
+  const auto round_trip = round_trips_.of(target);
+  if (!round_trip) return period_;
+  return std::clamp(std::chrono::ceil<std::chrono::milliseconds>(3 * *round_trip), period_,
+                    kDistantPeriodsMax * period_);
+}
+
+void Prober::send_probe(Instant now, MemberId target, std::uint32_t number) {
+  round_trips_.on_probe(now, target, number);
+  disseminator_.send_with_updates(target, disseminator_.message(SwimKind::kProbe, number));
+}
+
 void Prober::begin_probe(Instant now) {
   const std::optional<MemberId> target = order_.next();
   if (!target) return;
-  probe_ = Probe{*target, next_number(), now + scaled(period_ / 2), now + scaled(period_),
+  const std::chrono::milliseconds period = period_for(*target);
+  probe_ = Probe{*target, next_number(), now + scaled(period / 2), now + scaled(period),
                  table_.all().at(*target).linked};
   if (!probe_->direct) return ask_proxies(now);
-  disseminator_.send_with_updates(*target, disseminator_.message(SwimKind::kProbe, probe_->number));
+  if (period > period_) next_probe_at_ = probe_->deadline;
+  send_probe(now, *target, probe_->number);
 }
 
 void Prober::ask_proxies(Instant now) {

@@ -2,6 +2,7 @@
 //
 // A linked target has half a period to answer directly. Then up to kProxies other members probe
 // it too (gossip/swim/probe_relay.h). A target without a link is probed only through proxies.
+// The period is longer for a distant target.
 //
 // The prober also keeps Lifeguard's local health score. Missing replies, stalls and suspicions of
 // this node suggest a local problem. They raise the score, which lengthens periods and timeouts.
@@ -17,6 +18,7 @@
 #include "gossip/swim/disseminator.h"
 #include "gossip/swim/member_table.h"
 #include "gossip/swim/probe_order.h"
+#include "gossip/swim/round_trips.h"
 #include "gossip/swim/suspicion_tracker.h"
 
 namespace gossip {
@@ -25,6 +27,7 @@ class Prober {
  public:
   static constexpr std::size_t kProxies = 3;  // k in SWIM and Lifeguard.
   static constexpr int kHealthScoreMax = 7;   // As in Lifeguard. Periods are then 8 times as long.
+  static constexpr int kDistantPeriodsMax = 4;  // Limits how long a slow link hides a crash.
 
   Prober(const MemberTable& table, Disseminator& disseminator, SuspicionTracker& suspicions,
          ProbeOrder& order, crdt::Rng& rng, std::chrono::milliseconds period)
@@ -55,6 +58,12 @@ class Prober {
   [[nodiscard]] std::chrono::milliseconds scaled(std::chrono::milliseconds time) const {
     return time * (health_score_ + 1);
   }
+  // The time for one probe of `target`: the usual period, or three round trips if that is longer.
+  [[nodiscard]] std::chrono::milliseconds period_for(MemberId target) const;
+  // Sends a probe over the link with `target`.
+  void send_probe(crdt::Instant now, MemberId target, std::uint32_t number);
+  [[nodiscard]] RoundTrips& round_trips() { return round_trips_; }
+  [[nodiscard]] const RoundTrips& round_trips() const { return round_trips_; }
   // Relayed probes draw from the same sequence, so that a kAck matches at most one probe.
   [[nodiscard]] std::uint32_t next_number() { return next_number_++; }
 
@@ -84,6 +93,7 @@ class Prober {
   std::uint32_t next_number_ = 1;
   std::optional<Probe> probe_;
   crdt::Instant next_probe_at_{};
+  RoundTrips round_trips_;
 };
 
 }  // namespace gossip

@@ -66,6 +66,33 @@ TEST(Membership, SuspectsADeadProcessThatNobodyRedialsWithoutWaitingForTheNextPe
 
 INSTANTIATE_TEST_SUITE_P(Sizes, ClusterOf, testing::Values(4, 32, 100));
 
+TEST(Membership, StopsSuspectingDistantMembersOnceItHasMeasuredThem) {
+  for (const auto round_trip : {450ms, 700ms, 1000ms}) {
+    SCOPED_TRACE(round_trip.count());
+    MemberWorld world(3, 1);
+    world.set_latency(round_trip / 2);
+    world.run_for(30s);
+    EXPECT_FALSE(world.run_until(120s, [&] { return !world.all_alive(); }));
+    EXPECT_EQ(world.deaths(), 0u);
+    world.kill_host(2);
+    EXPECT_TRUE(world.run_until(15s, [&] { return world.all_believe(2, Liveness::kDead); }));
+  }
+}
+
+TEST(RoundTrips, OnePauseDoesNotChangeTheEstimate) {
+  RoundTrips trips;
+  EXPECT_FALSE(trips.of({1}));
+  const auto after = [&](std::chrono::milliseconds sample) {
+    trips.on_probe({}, {1}, 7);
+    trips.on_ack({}, {1}, 8);  // For a probe that it has relayed.
+    trips.on_ack(crdt::Instant(sample), {1}, 7);
+    return trips.of({1});
+  };
+  EXPECT_EQ(after(20ms), 20ms);
+  EXPECT_EQ(after(900ms), 20ms);
+  EXPECT_EQ(after(800ms), 800ms);
+}
+
 TEST(Membership, AnIdleMemberSendsTwoMessagesPerPeriod) {
   SettledWorld world(32, 1);
   const std::uint64_t before = world.messages();

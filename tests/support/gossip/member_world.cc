@@ -34,7 +34,7 @@ MemberWorld::MemberWorld(std::size_t nodes, std::uint64_t seed, bool sparse)
 }
 
 MemberWorld::Duration MemberWorld::delay() {
-  return 1ms + std::chrono::microseconds(rng_.below(4'000));
+  return latency_ + std::chrono::microseconds(rng_.below(4'000));
 }
 
 void MemberWorld::at(Duration after, std::function<void()> event) {

@@ -45,6 +45,7 @@ class MemberWorld {
   void pause(std::size_t node, Duration time);
   void cut(std::size_t a, std::size_t b);  // Closes the link and blocks it until heal().
   void heal();
+  void set_latency(Duration one_way) { latency_ = one_way; }  // Up to 4 ms are added.
 
   // Delivers `message` to `to` as if `from` had sent it.
   void inject(std::size_t from, std::size_t to, const gossip::Swim& message);
@@ -96,6 +97,7 @@ class MemberWorld {
   std::size_t deaths_ = 0;
   std::size_t violations_ = 0;
   std::uint64_t messages_ = 0;
+  Duration latency_ = std::chrono::milliseconds(1);
 };
 
 }  // namespace test
