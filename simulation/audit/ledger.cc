@@ -29,6 +29,7 @@ constexpr std::pair<std::string_view, std::string_view> kAuditedRoutes[] = {
     {"POST /forget", "forget."},
     {"POST /import", "data.import"},
     {"POST /keys/cluster-secret", "key.rotate"},
+    {"POST /keys/operator", "key.rotate"},
     {"POST /peers/entries", "peer."},
     {"POST /peers/invite", "peer.invite"},
     {"POST /peers/remove", "peer."},

@@ -146,7 +146,8 @@ void OperatorChecker::poll() {
 void OperatorChecker::poll_node(Removal& removal, NodeIndex node) {
   // A node acts on a stored removal only after it has performed the batch's effects.
   const bool able = cluster_.machine(node).running() && !cluster_.machine(node).process().busy();
-  if (!able || !holds_record(cluster_.machine(node).store(), removal.entry)) {
+  if (!able || !holds_record(cluster_.machine(node).store(), removal.entry) ||
+      rotations_.may_be_void(removal.entry, node)) {
     removal.known.erase(node);
     return;
   }
@@ -154,7 +155,7 @@ void OperatorChecker::poll_node(Removal& removal, NodeIndex node) {
   if (fresh || scheduler_.now() - since->second < kClosesWithin) return;
   if (removal.checked.insert(node).second) coverage_.ran(Check::kRemovedPeerIsDisconnected);
   const std::uint64_t sent_bytes = cluster_.network().bytes_sent_between(node, removal.machine);
-  if (sent_bytes <= kHandshakeBytesMax) return;
+  if (sent_bytes <= kHandshakeBytesMax + rotations_.proof_bytes()) return;
   fail(Check::kRemovedPeerIsDisconnected,
        name_of(node) + " knows that " + name_of(removal.machine) + " was removed and has said " +
            std::to_string(sent_bytes) + " bytes to it on a link that stands");
@@ -192,6 +193,7 @@ void OperatorChecker::roster_unanswered(NodeIndex node) {
 }
 
 void OperatorChecker::check_rosters(const std::map<NodeIndex, json>& rosters) {
+  rotations_.check_converged(rosters);
   std::optional<json> first;
   const std::set<std::string> reserved = reserved_suffixes(rosters.begin()->second);
   for (const auto& [node, roster] : rosters) {

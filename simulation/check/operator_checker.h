@@ -18,6 +18,7 @@
 #include <string_view>
 #include <vector>
 
+#include "simulation/check/rotation_checker.h"
 #include "simulation/check/secret_checker.h"
 #include "simulation/cluster/cluster.h"
 #include "simulation/core/failure.h"
@@ -27,7 +28,13 @@ namespace simulation {
 class OperatorChecker {
  public:
   OperatorChecker(Cluster& cluster, Scheduler& scheduler, Coverage& coverage, Verdict& verdict)
-      : cluster_(cluster), scheduler_(scheduler), coverage_(coverage), verdict_(verdict) {}
+      : cluster_(cluster),
+        scheduler_(scheduler),
+        coverage_(coverage),
+        verdict_(verdict),
+        rotations_(cluster, scheduler, coverage, verdict) {}
+
+  [[nodiscard]] RotationChecker& rotations() { return rotations_; }
 
   // --- Reports from the operators ---
   void joined(const std::string& token, NodeIndex machine, const gossip::PublicKey& key);
@@ -86,6 +93,7 @@ class OperatorChecker {
   Coverage& coverage_;
   Verdict& verdict_;
   SecretChecker secrets_{cluster_, scheduler_, coverage_, verdict_};
+  RotationChecker rotations_;
   std::vector<Removal> removals_;
   std::map<std::string, std::set<std::string>> joined_;     // Keys by token.
   std::map<std::string, std::vector<std::string>> tokens_;  // Admin tokens, by name.

@@ -142,6 +142,8 @@ constexpr std::array<CheckInfo, kChecks> kCheckInfos{{
      "two peers with one suffix are flagged"},
     {Check::kSharedTokenIsFlagged, kSafety, "shared-token-is-flagged",
      "two peers that joined with one token are flagged"},
+    {Check::kRotationTakesEffect, kSafety, "rotation-takes-effect",
+     "a rotation keeps the members, and ends the power of the replaced operator key"},
     {Check::kAuditLogIsComplete, kSafety, "audit-log-is-complete",
      "every audited change has one entry on every peer"},
     {Check::kEventWasRequested, kSafety, "event-was-requested", "every event was requested"},

@@ -86,6 +86,7 @@ enum class Check {
   kInvitationsAreEqual,
   kSharedSuffixIsFlagged,
   kSharedTokenIsFlagged,
+  kRotationTakesEffect,
   kAuditLogIsComplete,
   // Incidents
   kEventWasRequested,

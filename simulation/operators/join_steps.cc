@@ -8,11 +8,9 @@
 
 namespace simulation {
 
-JoinSteps::JoinSteps(const StepContext& run, StateSteps& state_steps, RosterDecisions& decisions)
-    : run_(run),
-      state_steps_(state_steps),
-      decisions_(decisions),
-      seed_(operator_seed(run.plan.options.seed)) {
+JoinSteps::JoinSteps(const StepContext& run, const OperatorKeys& keys, StateSteps& state_steps,
+                     RosterDecisions& decisions)
+    : run_(run), state_steps_(state_steps), decisions_(decisions), keys_(keys) {
   for (NodeIndex node = 0; node < run.plan.options.members; ++node) {
     suffixes_[letter_of(node)] = public_key_of(identity_of(run.plan.options.seed, node, 0));
   }
@@ -23,8 +21,8 @@ void JoinSteps::make_token(std::size_t step, const OnToken& then) {
   run_.admin.ask(peer, {"GET", "/peers", {}}, [=, this](const AdminClient::Answer& roster) {
     if (roster.status != 200) return run_.steps.retry(step, "no roster");
     RandomStream random = run_.steps.random_for(step, "invitation");
-    auto [token, body] =
-        draw_invitation(random.rng(), seed_, kRunBegins + run_.scheduler.now(), roster.body);
+    auto [token, body] = draw_invitation(random.rng(), keys_.trusted_by(roster.body),
+                                         kRunBegins + run_.scheduler.now(), roster.body);
     run_.admin.ask(peer, {"POST", "/peers/invite", body},
                    [this, step, then, token = std::move(token)](const AdminClient::Answer& answer) {
                      if (answer.status != 200)
@@ -150,6 +148,8 @@ void JoinSteps::set_up(std::size_t step, const gossip::Token& token,
       joined_setup(identity_of(run_.plan.options.seed, machine, state.folder), token, answer);
   const gossip::PublicKey key = public_key_of(setup.identity);
   run_.checker.joined(gossip::short_id(token.permit.id), machine, key);
+  // An interrupted attempt may have left an admission that the checker does not know.
+  if (state.interruption.empty()) run_.checker.rotations().signed_entry(answer.entries.front());
   const auto [owner, fresh] = suffixes_.try_emplace(setup.suffix, key);
   if (!fresh && owner->second != key) run_.hooks.on_shared_suffix(setup.suffix);
   run_.cluster.machine(machine).set_up(setup);

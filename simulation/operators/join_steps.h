@@ -21,7 +21,8 @@ namespace simulation {
 class JoinSteps {
  public:
   // Records each admission in `decisions`.
-  JoinSteps(const StepContext& run, StateSteps& state_steps, RosterDecisions& decisions);
+  JoinSteps(const StepContext& run, const OperatorKeys& keys, StateSteps& state_steps,
+            RosterDecisions& decisions);
 
   void invite(std::size_t step);
   void join(std::size_t step);
@@ -52,7 +53,7 @@ class JoinSteps {
   const StepContext& run_;
   StateSteps& state_steps_;
   RosterDecisions& decisions_;
-  gossip::SigningSeed seed_;
+  const OperatorKeys& keys_;
   std::map<std::size_t, Join> joins_;  // By step.
   std::map<std::string, gossip::Token> tokens_;
   std::map<char, gossip::PublicKey> suffixes_;

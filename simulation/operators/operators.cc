@@ -14,12 +14,16 @@ Operators::Operators(const Plan& plan, Cluster& cluster, Scheduler& scheduler, C
                      OperatorChecker& checker, AdminClient& admin, OperatorHooks hooks)
     : steps_(plan, cluster, scheduler, coverage, [this](std::size_t step) { attempt(step); }),
       run_{plan, cluster, scheduler, coverage, checker, admin, steps_, std::move(hooks)},
-      states_(run_, decisions_),
-      joins_(run_, states_, decisions_),
+      keys_(operator_seed(plan.options.seed)),
+      states_(run_, keys_, decisions_),
+      rotations_(run_, keys_, states_),
+      joins_(run_, keys_, states_, decisions_),
       access_(run_),
       files_(run_) {}
 
-bool Operators::fault_free() const { return run_.scheduler.now() > busy_until_; }
+bool Operators::fault_free() const {
+  return run_.scheduler.now() > busy_until_ && rotations_.settled();
+}
 
 void Operators::attempt(std::size_t step) {
   const OperatorAction kind = run_.plan.operator_steps[step].kind;
@@ -36,6 +40,8 @@ void Operators::attempt(std::size_t step) {
     case OperatorAction::kRemove:
     case OperatorAction::kForceRemove:
       return states_.change_state(step, gossip::RosterState::kRemoved);
+    case OperatorAction::kRotateOperator:
+      return rotations_.rotate(step);
     case OperatorAction::kGrant:
       return access_.grant(step);
     case OperatorAction::kRevoke:
@@ -66,6 +72,7 @@ bool Operators::known_elsewhere(NodeIndex machine, const crdt::Bytes& entry) con
 
 void Operators::expedite() {
   steps_.expedite();
+  rotations_.expedite();
   for (const auto& [machine, decision] : decisions_) {
     const std::size_t step = decision.step;
     if (!steps_.state(step).done || known_elsewhere(machine, decision.entry)) continue;

@@ -12,6 +12,7 @@
 #include "simulation/operators/access_steps.h"
 #include "simulation/operators/file_steps.h"
 #include "simulation/operators/join_steps.h"
+#include "simulation/operators/rotation_steps.h"
 #include "simulation/operators/state_steps.h"
 #include "simulation/operators/step_context.h"
 #include "simulation/operators/step_tracker.h"
@@ -32,7 +33,7 @@ class Operators {
   // The OperatorChecker checks the answers.
   void inspect(const std::vector<NodeIndex>& nodes);
 
-  [[nodiscard]] bool idle() const { return steps_.idle(); }
+  [[nodiscard]] bool idle() const { return steps_.idle() && rotations_.settled(); }
   // Describes the unfinished steps and their last errors.
   [[nodiscard]] std::string unfinished_steps() const { return steps_.unfinished_steps(); }
   // Whether the last membership change has had time to reach every peer.
@@ -49,7 +50,9 @@ class Operators {
   StepTracker steps_;
   StepContext run_;
   RosterDecisions decisions_;
+  OperatorKeys keys_;
   StateSteps states_;
+  RotationSteps rotations_;
   JoinSteps joins_;
   AccessSteps access_;
   FileSteps files_;

@@ -12,7 +12,8 @@ std::pair<gossip::Token, nlohmann::json> draw_invitation(crdt::Rng& rng,
   gossip::Token token;
   token.cluster = kClusterName;
   token.seed = gossip::draw_signing_seed(rng);
-  token.operators = gossip::hash_of({verify_key_of(signer)});
+  const auto first_key = roster.at("first_operators").at(0).get<std::string>();
+  token.operators = gossip::hash_of({gossip::verify_key_from_hex(first_key).value()});
   gossip::TokenId id{};
   rng.fill(id);
   const auto expires = std::chrono::floor<std::chrono::seconds>(now) + kTokenLifetime;

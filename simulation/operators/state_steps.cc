@@ -32,6 +32,13 @@ bool StateSteps::runs_on(NodeIndex machine, const gossip::PublicKey& node) const
          run_.cluster.machine(machine).public_key() == node;
 }
 
+crdt::Record StateSteps::signed_entry(const gossip::Member& member,
+                                      const gossip::SigningSeed& signer) const {
+  crdt::Record entry = to_record(kClusterName, sign_as_operator(kClusterName, member, signer));
+  run_.checker.rotations().signed_entry(entry);
+  return entry;
+}
+
 void StateSteps::change_state(std::size_t step, RosterState state) {
   const NodeIndex machine = run_.steps.machine_of(step);
   // As `muster peers remove` advises, the operator looks for a peer that is linked to the machine.
@@ -44,6 +51,7 @@ void StateSteps::change_state(std::size_t step, RosterState state) {
                             run_.plan.operator_steps[step].kind == OperatorAction::kRemove;
   run_.admin.ask(peer, {"GET", "/peers", {}}, [=, this](const AdminClient::Answer& answer) {
     if (answer.status != 200) return run_.steps.retry(step, "no roster");
+    const gossip::SigningSeed signer = keys_.trusted_by(answer.body);
     const auto leaving = leaving_.find(machine);
     // A signed removal may have been refused, or accepted and not replicated yet.
     bool gone = leaving == leaving_.end() || run_.steps.fully_propagated();
@@ -58,15 +66,15 @@ void StateSteps::change_state(std::size_t step, RosterState state) {
       const gossip::PublicKey key = member_in(row, state).node_key;
       const bool serves = runs_on(machine, key);
       if (drains_first && serves && !drained_.contains(machine)) {
-        return sign(step, peer, row, RosterState::kDraining, kEntriesTarget);
+        return sign(step, peer, row, RosterState::kDraining, kEntriesTarget, signer);
       }
       if (!drains_first || !(serves || handing_over_.contains(key))) {
-        return sign(step, peer, row, state, kEntriesTarget);
+        return sign(step, peer, row, state, kEntriesTarget, signer);
       }
       if (row["link"] == "relayed") return run_.steps.retry(step, kNotANeighbor);
       if (row["link"] != "linked") return run_.steps.retry(step, "it is unreachable");
       handing_over_.insert(key);
-      return sign(step, peer, row, state, kRemoveTarget);
+      return sign(step, peer, row, state, kRemoveTarget, signer);
     }
     // The node is already removed, or this peer does not know it yet.
     if (run_.cluster.placement().is_member(machine) || !gone)
@@ -78,10 +86,10 @@ void StateSteps::change_state(std::size_t step, RosterState state) {
 }
 
 void StateSteps::sign(std::size_t step, NodeIndex peer, const json& row, RosterState state,
-                      const char* target) {
+                      const char* target, const gossip::SigningSeed& signer) {
   const NodeIndex machine = run_.steps.machine_of(step);
   const gossip::Member member = member_in(row, state);
-  const crdt::Record entry = to_record(kClusterName, sign_as_operator(kClusterName, member, seed_));
+  const crdt::Record entry = signed_entry(member, signer);
   // The load balancer follows the change at its next health check, even if the request gets no
   // response.
   const bool removes = state == RosterState::kRemoved;
@@ -147,8 +155,9 @@ void StateSteps::watch_drained(NodeIndex machine, const crdt::Bytes& entry, std:
       return run_.coverage.excused(Check::kDrainedPeerIsNotReady);
     }
     run_.admin.ask(
-        machine, {"GET", "/status", {}}, [this, machine](const AdminClient::Answer& answer) {
-          if (!drained_.contains(machine)) return;
+        machine, {"GET", "/status", {}}, [this, machine, entry](const AdminClient::Answer& answer) {
+          if (!drained_.contains(machine) || run_.checker.rotations().may_be_void(entry, machine))
+            return;
           if (!run_.coverage.runs_unless(answer.status != 200, Check::kDrainedPeerIsNotReady))
             return;
           if (answer.body.value("ready", false)) run_.checker.ready_although_drained(machine);
@@ -157,16 +166,36 @@ void StateSteps::watch_drained(NodeIndex machine, const crdt::Bytes& entry, std:
 }
 
 void StateSteps::remove_erased_node(std::size_t step, gossip::Member member,
-                                    std::function<void()> then) {
+                                    const std::function<void()>& then) {
   member.state = RosterState::kRemoved;
   ++member.version;
-  const crdt::Record entry = to_record(kClusterName, sign_as_operator(kClusterName, member, seed_));
-  run_.checker.removed(run_.steps.machine_of(step), member.node_key, entry.key);
-  const auto answered = [this, step, then = std::move(then)](const AdminClient::Answer& answer) {
-    if (answer.status != 200) return run_.steps.retry(step, "not taken: " + answer.error_text());
-    then();
+  const NodeIndex peer = run_.steps.peer_for(step);
+  const auto remove = [=, this](const gossip::SigningSeed& signer) {
+    const crdt::Record entry = signed_entry(member, signer);
+    run_.checker.removed(run_.steps.machine_of(step), member.node_key, entry.key);
+    const auto answered = [this, step, then](const AdminClient::Answer& answer) {
+      if (answer.status != 200) return run_.steps.retry(step, "not taken: " + answer.error_text());
+      then();
+    };
+    run_.admin.ask(peer, entry_question(kEntriesTarget, entry), answered);
   };
-  run_.admin.ask(run_.steps.peer_for(step), entry_question(kEntriesTarget, entry), answered);
+  if (!keys_.rotated()) return remove(keys_.first());
+  run_.admin.ask(peer, {"GET", "/peers", {}}, [=, this](const AdminClient::Answer& answer) {
+    if (answer.status != 200) return run_.steps.retry(step, "no roster");
+    remove(keys_.trusted_by(answer.body));
+  });
+}
+
+void StateSteps::sign_again(NodeIndex peer, const gossip::Member& member,
+                            const gossip::SigningSeed& signer) {
+  const crdt::Record entry = signed_entry(member, signer);
+  if (member.state == RosterState::kRemoved) {
+    const auto machine = static_cast<NodeIndex>(member.name.front() - 'a');
+    run_.checker.removed(machine, member.node_key, entry.key);
+    if (run_.cluster.placement().role(machine) == MachineRole::kRemoved)
+      force_removed_.insert(machine);
+  }
+  run_.admin.ask(peer, entry_question(kEntriesTarget, entry), [](const AdminClient::Answer&) {});
 }
 
 void StateSteps::forget_machine(NodeIndex machine) {

@@ -42,8 +42,9 @@ void share_one_invitation(Plan& plan) {
   const auto first = static_cast<NodeIndex>(plan.options.members);
   const NodeIndex second = first + 1;
   if (first == 0 || second >= plan.options.nodes || plan.options.length < 30s) return;
-  std::erase_if(plan.operator_steps,
-                [](const OperatorStep& step) { return step.kind <= OperatorAction::kForceRemove; });
+  std::erase_if(plan.operator_steps, [](const OperatorStep& step) {
+    return step.kind <= OperatorAction::kRotateOperator;
+  });
   std::erase_if(plan.faults, [](const Fault& fault) {
     return fault.at < 25s || loses_disk(fault.kind) || fault.kind == FaultKind::kDuringJoin;
   });

@@ -16,6 +16,8 @@ constexpr std::array kOperatorActions{
     OperatorActionInfo{OperatorAction::kActivate, "activate", "takes the drain of {about} back"},
     OperatorActionInfo{OperatorAction::kRemove, "remove", "removes {about}"},
     OperatorActionInfo{OperatorAction::kForceRemove, "force-out", "removes {about} by force"},
+    OperatorActionInfo{OperatorAction::kRotateOperator, "rotate-operator",
+                       "replaces the operator key"},
     OperatorActionInfo{OperatorAction::kGrant, "grant", "grants {about} a token"},
     OperatorActionInfo{OperatorAction::kRevoke, "revoke", "revokes {about}"},
     OperatorActionInfo{OperatorAction::kUseToken, "knock", "tries the token of {about}"},
@@ -52,6 +54,7 @@ class OperatorPlanner {
     const Time end = std::max<Time>(0us, plan_.options.length - kTail);
     for (Time at = random_.exponential(every); at < end; at += random_.exponential(every))
       draw_episode(at);
+    draw_operator_rotations();
     // One invitation is never used, so its task-number suffix stays reserved.
     const bool has_spare_suffix = plan_.options.nodes < kSuffixes;
     if (has_spare_suffix)
@@ -167,6 +170,28 @@ class OperatorPlanner {
     if (random_.chance(4, 5)) add_step(OperatorAction::kRevoke, moment(), name);
     for (int i = 0; i < 2; ++i)
       add_step(OperatorAction::kUseToken, at + random_.between(0us, 12s), name);
+  }
+
+  // Rotates shortly before a change of membership, often on a peer that is cut off from it.
+  void draw_operator_rotations() {
+    RandomStream random(plan_.options.seed, "key rotations");
+    std::vector<OperatorStep> changes = plan_.operator_steps;
+    std::erase_if(changes, [](const OperatorStep& step) { return !is_about_machine(step.kind); });
+    for (auto left = random.below(3); left > 0 && !changes.empty(); --left) {
+      OperatorStep step = random.pick(changes);
+      const Time at = std::max<Time>(0us, step.at - random.between(0us, 1s));
+      step = {OperatorAction::kRotateOperator, at, "", "", step.peers};
+      if (random.chance(1, 4)) plan_.operator_steps.push_back(step);  // A concurrent rotation.
+      std::ranges::reverse(step.peers);
+      plan_.operator_steps.push_back(step);
+      const auto add_fault = [&](FaultKind kind, Time from) {
+        const Duration lasts = std::min(random.between(2s, 10s), plan_.options.length - from);
+        if (!plan_.options.faults.contains(kind)) return;
+        plan_.faults.push_back({kind, from, lasts, {step.peers.front()}, 0, 0});
+      };
+      if (random.chance(2, 3)) add_fault(FaultKind::kPartition, at);
+      if (random.chance(1, 3)) add_fault(FaultKind::kCrash, at + random.between(0us, 100ms));
+    }
   }
 
   // The export is imported later, and twice. Neither import may undo a change.

@@ -59,20 +59,21 @@ struct Fault {
 };
 
 enum class OperatorAction {
-  kInvite,        // Creates the token named `subject`.
-  kJoin,          // Joins the machine `subject` with the token named `token`.
-  kDrain,         // Drains the peer `subject`.
-  kActivate,      // Ends the drain of the peer `subject`.
-  kRemove,        // Removes the peer `subject` once other peers have all its data.
-  kForceRemove,   // Removes the peer `subject`, even if that loses data.
-  kGrant,         // Grants a token to the admin `subject`.
-  kRevoke,        // Revokes the admin `subject` permanently.
-  kUseToken,      // Tries the tokens of the admin `subject` on one peer.
-  kForget,        // Deletes the data of the channel `subject`.
-  kExport,        // Exports a peer's data to the file `subject`.
-  kImport,        // Imports the latest export to the file `subject`.
-  kRotateSecret,  // Rotates the cluster secret.
-  kSeal,          // Sets a provider's token to `subject`. "nothing" removes the provider.
+  kInvite,          // Creates the token named `subject`.
+  kJoin,            // Joins the machine `subject` with the token named `token`.
+  kDrain,           // Drains the peer `subject`.
+  kActivate,        // Ends the drain of the peer `subject`.
+  kRemove,          // Removes the peer `subject` once other peers have all its data.
+  kForceRemove,     // Removes the peer `subject`, even if that loses data.
+  kRotateOperator,  // Replaces the operator key.
+  kGrant,           // Grants a token to the admin `subject`.
+  kRevoke,          // Revokes the admin `subject` permanently.
+  kUseToken,        // Tries the tokens of the admin `subject` on one peer.
+  kForget,          // Deletes the data of the channel `subject`.
+  kExport,          // Exports a peer's data to the file `subject`.
+  kImport,          // Imports the latest export to the file `subject`.
+  kRotateSecret,    // Rotates the cluster secret.
+  kSeal,            // Sets a provider's token to `subject`. "nothing" removes the provider.
 };
 
 [[nodiscard]] inline bool is_about_machine(OperatorAction kind) {
