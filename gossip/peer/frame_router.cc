@@ -36,6 +36,8 @@ LinkResult FrameRouter::on_message(Instant now, Link& link, const Message& messa
     detector_.on_swim(now, link, *swim);
   } else if (const auto* addresses = std::get_if<Addresses>(&message)) {
     seeds_.on_addresses(link, *addresses);
+  } else if (const auto* step = std::get_if<BulletinStep>(&message)) {
+    bulletins_.on_message(link, *step);
   } else {
     return replicator_.on_message(now, link, message);
   }
@@ -70,6 +72,7 @@ void FrameRouter::establish(Instant now, Link& link, const Hello& hello) {
   seeds_.on_established(link, *peer);
   profiles_.warn_about_mismatches(link, roster_.find(self_.key) != nullptr);
   replicator_.on_established(now, link);
+  bulletins_.on_established(link);
 }
 
 }  // namespace gossip

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "crdt/base/instant.h"
+#include "gossip/cluster/bulletin_board.h"
 #include "gossip/cluster/dialer.h"
 #include "gossip/cluster/failure_detector.h"
 #include "gossip/cluster/peer_profiles.h"
@@ -21,7 +22,8 @@ class FrameRouter {
  public:
   FrameRouter(const LocalNode& self, const Roster& roster, LinkTable& links, PeerTable& peers,
               Dialer& dialer, FailureDetector& detector, SeedFinder& seeds, PeerProfiles& profiles,
-              Replicator& replicator, LinkSupervisor& supervisor, Output& output)
+              BulletinBoard& bulletins, Replicator& replicator, LinkSupervisor& supervisor,
+              Output& output)
       : self_(self),
         roster_(roster),
         links_(links),
@@ -30,6 +32,7 @@ class FrameRouter {
         detector_(detector),
         seeds_(seeds),
         profiles_(profiles),
+        bulletins_(bulletins),
         replicator_(replicator),
         supervisor_(supervisor),
         output_(output) {}
@@ -50,6 +53,7 @@ class FrameRouter {
   FailureDetector& detector_;
   SeedFinder& seeds_;
   PeerProfiles& profiles_;
+  BulletinBoard& bulletins_;
   Replicator& replicator_;
   LinkSupervisor& supervisor_;
   Output& output_;

@@ -5,6 +5,7 @@
 
 #include "crdt/base/deadline.h"
 #include "crdt/base/seed.h"
+#include "gossip/cluster/bulletin_board.h"
 #include "gossip/cluster/work_ownership.h"
 #include "gossip/peer/authorizer.h"
 #include "gossip/peer/frame_router.h"
@@ -41,6 +42,7 @@ struct Peer::Components {
   SeedFinder seeds{self, links, peers, rng, output};
   PeerProfiles profiles{self, output};
   UnknownPeers unknown{output};
+  BulletinBoard bulletins{member_of(self.key), links, peers};
 
   Replicator replicator{self, repository, links, peers, topology, profiles, refusals, rng, output};
   RosterSync& roster_sync = replicator.roster_sync();
@@ -55,8 +57,8 @@ struct Peer::Components {
   Authorizer authorizer{peers, detector, seeds, unknown, roster_sync, follower};
   LinkOpener opener{self,    repository, roster, links,      peers, dialer, profiles,
                     unknown, authorizer, joins,  supervisor, rng,   output};
-  FrameRouter router{self,  roster,   links,      peers,      dialer, detector,
-                     seeds, profiles, replicator, supervisor, output};
+  FrameRouter router{self,  roster,   links,     peers,      dialer,     detector,
+                     seeds, profiles, bulletins, replicator, supervisor, output};
   WriteTracker writes{
       repository, roster, links, peers, topology, detector, replicator.holder_query()};
   StatusBuilder status{repository, repository.cursors(), roster, peers, dialer, detector, profiles,
@@ -126,6 +128,7 @@ void Peer::batch_end(Instant now) {
   update_liveness(now);
   update_topology(now);
   parts_->seeds.end_batch(now);
+  parts_->bulletins.end_batch();
   parts_->replicator.send(now);
   for (crdt::CorruptionMessage& message : parts_->repository.repairs().take_messages()) {
     parts_->output.warn(std::move(message.text),
@@ -293,6 +296,10 @@ bool Peer::has_substitute() const { return parts_->ownership.has_substitute(); }
 std::uint64_t Peer::takeovers() const { return parts_->ownership.takeovers(); }
 
 std::vector<PeerStatus> Peer::status() const { return parts_->status.build(last_event_); }
+std::optional<std::chrono::microseconds> Peer::round_trip(const PublicKey& key) const {
+  return parts_->detector.round_trips().of(member_of(key));
+}
+BulletinBoard& Peer::bulletins() { return parts_->bulletins; }
 const Roster& Peer::roster() const { return parts_->roster; }
 const RosterStatus* Peer::self() const { return parts_->roster_sync.own_status(); }
 std::uint64_t Peer::incarnation() const { return parts_->detector.members().self().incarnation; }

@@ -35,6 +35,8 @@
 
 namespace gossip {
 
+class BulletinBoard;
+
 class Peer : public PeerLimits {
  public:
   // `self` is the replica id of this epoch. `repository` must outlive the Peer.
@@ -152,6 +154,10 @@ class Peer : public PeerLimits {
 
   // Sorted by name.
   [[nodiscard]] std::vector<PeerStatus> status() const;
+  // Returns nothing without a link, and until a probe on it was answered.
+  [[nodiscard]] std::optional<std::chrono::microseconds> round_trip(const PublicKey& key) const;
+  // What the members say about themselves.
+  [[nodiscard]] BulletinBoard& bulletins();
   [[nodiscard]] const Roster& roster() const;
   // This node's roster status, or nullptr if it has no entry.
   [[nodiscard]] const RosterStatus* self() const;

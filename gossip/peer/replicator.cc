@@ -108,7 +108,7 @@ LinkResult Replicator::on_message(Instant now, Link& link, const Message& messag
   } else if (std::holds_alternative<Pong>(message)) {
     answers_.on_pong(link);
   }
-  static_assert(std::variant_size_v<Message> == 20, "route the new message kind");
+  static_assert(std::variant_size_v<Message> == 21, "route the new message kind");
   return std::nullopt;
 }
 

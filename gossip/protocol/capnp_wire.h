@@ -17,7 +17,7 @@ struct CapnpBody {
   bool packed = false;
 };
 
-// REQUIRES a message without a custom encoding, so not Push, Pushed, Compare, Addresses or Removal.
+// REQUIRES a message without a custom encoding in gossip/protocol/wire.cc.
 [[nodiscard]] CapnpBody capnp_body(const Message& message);
 
 // Returns nullopt for a message of an unknown kind, which the caller skips.

@@ -24,6 +24,7 @@
 #include "crdt/document/version_vector.h"
 #include "crdt/repository/log_row.h"
 #include "crdt/repository/repository.h"
+#include "gossip/protocol/bulletin.h"
 #include "gossip/protocol/member.h"
 
 namespace gossip {
@@ -302,8 +303,8 @@ struct Pong {
   bool operator==(const Pong&) const = default;
 };
 
-using Message =
-    std::variant<Hello, Resume, Linked, Push, Pushed, Offer, Expand, Resolved, Want, FragmentPart,
-                 Records, Ping, Pong, Lacking, Swim, Compare, Inquiry, Holding, Addresses, Removal>;
+using Message = std::variant<Hello, Resume, Linked, Push, Pushed, Offer, Expand, Resolved, Want,
+                             FragmentPart, Records, Ping, Pong, Lacking, Swim, Compare, Inquiry,
+                             Holding, Addresses, Removal, BulletinStep>;
 
 }  // namespace gossip

@@ -25,7 +25,8 @@ enum Kind : std::uint8_t {
   kPushed,
   kCompare,
   kAddresses,
-  kRemoval
+  kRemoval,
+  kBulletin
 };
 
 // Holds nullopt for a message that the caller skips.
@@ -48,6 +49,24 @@ Decoded decode_removal(BytesView body) {
   if (in.bad() || attempt > UINT32_MAX) return Error("malformed removal message");
   if (step > Removal::Step::kRefuse) return std::optional<Message>();
   return std::optional<Message>(Removal{step, static_cast<std::uint32_t>(attempt), Bytes(entry)});
+}
+
+Bytes bulletin_body(const BulletinStep& step) {
+  return crdt::ByteWriter()
+      .byte(static_cast<std::uint8_t>(step.kind))
+      .number(step.bulletin.author.value)
+      .varint(step.bulletin.version)
+      .length_prefixed(step.bulletin.body)
+      .take();
+}
+
+Decoded decode_bulletin(BytesView body) {
+  crdt::ByteReader in(body);
+  BulletinStep step{static_cast<BulletinStep::Kind>(in.byte()),
+                    {{in.number()}, in.varint(), Bytes(in.length_prefixed(Bulletin::kBytesMax))}};
+  if (step.kind > BulletinStep::Kind::kDelivery) return std::optional<Message>();
+  if (in.bad()) return Error("malformed bulletin");
+  return std::optional<Message>(std::move(step));
 }
 
 Decoded decode(std::uint8_t kind, BytesView body, crdt::ReceivedNames& names) {
@@ -80,6 +99,8 @@ Decoded decode(std::uint8_t kind, BytesView body, crdt::ReceivedNames& names) {
     }
     case kRemoval:
       return decode_removal(body);
+    case kBulletin:
+      return decode_bulletin(body);
     default:
       return std::optional<Message>();
   }
@@ -118,6 +139,9 @@ Bytes encode(const Message& message) {
   }
   if (const auto* removal = std::get_if<Removal>(&message)) {
     return framed(kRemoval, removal_body(*removal));
+  }
+  if (const auto* step = std::get_if<BulletinStep>(&message)) {
+    return framed(kBulletin, bulletin_body(*step));
   }
   const CapnpBody encoded = capnp_body(message);
   return framed(encoded.packed ? kPacked : kUnpacked, encoded.body);

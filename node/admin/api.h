@@ -35,6 +35,7 @@ class SettingsCopy;
 class PendingRemoval;
 struct AdminContext;
 struct AdminRequest;
+struct ClusterHealth;
 struct ScannedPreview;
 
 // Like slack::LongWork.
@@ -81,6 +82,7 @@ struct AdminContext {
   std::function<slack::ClusterView()> cluster;
   std::function<SlackState()> slack_state;  // May send a probe, whose result a later call returns.
   const ScannedPreview* preview = nullptr;  // Set if the request is served again after its scan.
+  std::function<ClusterHealth()> cluster_health{};
 };
 
 struct AdminRequest {

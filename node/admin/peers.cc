@@ -9,6 +9,7 @@
 #include "gossip/roster/token.h"
 #include "node/admin/audit.h"
 #include "node/admin/removal.h"
+#include "node/findings/cluster.h"
 #include "slack/base/text/calendar.h"
 
 namespace node {
@@ -93,6 +94,14 @@ json rows_of(const gossip::Peer& peer, const ReplicaConfig& config) {
   std::stable_sort(rows.begin(), rows.end(), [](const json& a, const json& b) {
     return a["name"].get_ref<const std::string&>() < b["name"].get_ref<const std::string&>();
   });
+  return rows;
+}
+
+json with_health(json rows, const ClusterHealth& health) {
+  for (json& row : rows) {
+    const auto peer = std::ranges::find(health.peers, text_in(row, "key"), &PeerHealth::key);
+    if (peer != health.peers.end()) row["health"] = peer_health_json(health, *peer);
+  }
   return rows;
 }
 
@@ -194,7 +203,7 @@ void serve_peers(AdminContext& context, const AdminRequest& request) {
           {"waiting", peer.roster().waiting()},
           {"free_letter", std::string(1, free_suffix(peer.roster(), context.now.wall))},
           {"invitations", invitations_of(peer.roster(), context.now.wall)},
-          {"peers", rows_of(peer, context.config)}});
+          {"peers", with_health(rows_of(peer, context.config), context.cluster_health())}});
 }
 
 void serve_peer_entries(AdminContext& context, const AdminRequest& request) {

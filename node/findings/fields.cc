@@ -28,6 +28,11 @@ Names texts_at(const nlohmann::json& object, std::string_view key) {
   return texts;
 }
 
+Finding finding_in(const nlohmann::json& object) {
+  return {text_at(object, "name"), text_at(object, "what"), text_at(object, "todo"),
+          true_at(object, "wrong")};
+}
+
 bool has_roster(const nlohmann::json& status) { return !text_at(status, "member_state").empty(); }
 
 bool is_unlinked(const nlohmann::json& peer) {

@@ -8,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "node/findings/finding.h"
 #include "slack/base/json/json_reader.h"
 
 namespace node::fields {
@@ -22,6 +23,9 @@ using slack::true_at;
 [[nodiscard]] std::string text_at(const nlohmann::json& object, std::string_view key);
 // The strings of an array, escaped like text_at().
 [[nodiscard]] Names texts_at(const nlohmann::json& object, std::string_view key);
+
+// Reads a finding as the API writes it, escaped like text_at().
+[[nodiscard]] Finding finding_in(const nlohmann::json& object);
 
 // False in a static cluster, whose configuration files list the peers.
 [[nodiscard]] bool has_roster(const nlohmann::json& status);

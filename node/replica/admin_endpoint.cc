@@ -16,12 +16,14 @@ namespace node {
 
 AdminEndpoint::AdminEndpoint(ReplicaCore& core, FeatureRoutes& routes, HeldReplies& held,
                              std::function<Status()> status,
-                             std::function<SlackState()> slack_state)
+                             std::function<SlackState()> slack_state,
+                             std::function<ClusterHealth()> cluster_health)
     : core_(core),
       routes_(routes),
       held_(held),
       status_(std::move(status)),
-      slack_state_(std::move(slack_state)) {}
+      slack_state_(std::move(slack_state)),
+      cluster_health_(std::move(cluster_health)) {}
 
 crdt::Result<std::uint64_t> AdminEndpoint::apply(const crdt::Change& change) {
   if (const auto unavailable = core_.why_unavailable(); !unavailable.empty())
@@ -38,17 +40,18 @@ crdt::Result<std::uint64_t> AdminEndpoint::apply(const crdt::Change& change) {
   return outcome->seq;
 }
 
+bool AdminEndpoint::queue_long(const slack::LongKind& kind, AdminWork work) {
+  auto part = [this, work = std::move(work)](slack::Budget& budget) {
+    AdminContext context = make_context();
+    return work(context, budget);
+  };
+  return core_.long_requests.add(kind, std::move(part), core_.takes_alerts);
+}
+
 AdminContext AdminEndpoint::make_context() {
   const auto answer_when_replicated = [this](const AdminRequest& request, std::uint64_t seq,
                                              const WriteConcern& concern, nlohmann::json body) {
     held_.hold_for(concern, seq, {request.http.exchange, 200, kJson, {}, false}, std::move(body));
-  };
-  const auto queue_long = [this](const slack::LongKind& kind, AdminWork work) {
-    auto part = [this, work = std::move(work)](slack::Budget& budget) {
-      AdminContext context = make_context();
-      return work(context, budget);
-    };
-    return core_.long_requests.add(kind, std::move(part), core_.takes_alerts);
   };
   return {
       core_.now,
@@ -66,12 +69,14 @@ AdminContext AdminEndpoint::make_context() {
       std::bind_front(&FeatureRoutes::dispatch, &routes_),
       streams_,
       removal_,
-      queue_long,
+      std::bind_front(&AdminEndpoint::queue_long, this),
       settings_,
       [this](std::uint64_t seq, HttpReply reply) { held_.send_after(seq - 1, std::move(reply)); },
       [this] { return core_.draw_secret(); },
       [this] { return cluster_view(core_); },
-      slack_state_};
+      slack_state_,
+      nullptr,
+      cluster_health_};
 }
 
 void AdminEndpoint::serve(const HttpRequest& http) {

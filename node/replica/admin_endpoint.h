@@ -15,9 +15,12 @@ namespace node {
 class AdminEndpoint {
  public:
   AdminEndpoint(ReplicaCore& core, FeatureRoutes& routes, HeldReplies& held,
-                std::function<Status()> status, std::function<SlackState()> slack_state);
+                std::function<Status()> status, std::function<SlackState()> slack_state,
+                std::function<ClusterHealth()> cluster_health);
 
   void serve(const HttpRequest& http);
+  // See AdminContext::queue_long.
+  [[nodiscard]] bool queue_long(const slack::LongKind& kind, AdminWork work);
   void cancel(ExchangeId exchange);
   // Advances the removal of a peer, and ends the sessions of replaced tokens. Call in every batch,
   // before gossip ends it.
@@ -39,6 +42,7 @@ class AdminEndpoint {
   HeldReplies& held_;
   std::function<Status()> status_;
   std::function<SlackState()> slack_state_;
+  std::function<ClusterHealth()> cluster_health_;
   // The end of the log, and the state of the grants, when publish_grants() last ran.
   std::optional<std::uint64_t> grants_checked_at_;
   crdt::VersionVector grants_published_;

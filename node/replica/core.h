@@ -10,6 +10,7 @@
 #include "node/admin/settings/store.h"
 #include "node/core/effects.h"
 #include "node/core/replica_config.h"
+#include "node/findings/finding.h"
 #include "node/replica/isolation_watch.h"
 #include "node/replica/long_requests.h"
 #include "node/state/keyring.h"
@@ -69,6 +70,7 @@ struct ReplicaCore {
   LongRequests long_requests;
   IsolationWatch isolation_watch;
   SharedSettingsReader shared_settings;
+  std::optional<Findings> findings;  // See slack::FeatureContext::own_findings().
 
  private:
   void on_insert(const crdt::Record& record);

@@ -94,6 +94,9 @@ class FeatureHost final : private slack::FeatureContext {
   bool must_probe(std::string_view server) const override {
     return core_.isolation_watch.must_probe(core_.now.steady, server);
   }
+  const Findings* own_findings() const override {
+    return core_.findings ? &*core_.findings : nullptr;
+  }
   bool queue_long(const slack::LongKind& kind, slack::LongWork work) override {
     return core_.long_requests.add(kind, std::move(work), core_.takes_alerts);
   }

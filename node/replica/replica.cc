@@ -11,6 +11,7 @@
 #include "node/replica/health.h"
 #include "node/replica/retention.h"
 #include "node/replica/secret_keeper.h"
+#include "node/replica/self_check.h"
 #include "node/replica/slack_endpoint.h"
 #include "node/replica/status_reporter.h"
 #include "node/state/alert_refusals.h"
@@ -54,6 +55,7 @@ class Replica::Impl {
   void reconfigure(const ReplicaConfig& config) {
     slack_.reconfigure(config);
     core_.reconfigure(config);
+    self_check_.expedite();
   }
 
   [[nodiscard]] const ReplicaCore& core() const { return core_; }
@@ -148,6 +150,7 @@ class Replica::Impl {
 
   void on(const Now&, const SystemFacts& facts) {
     reporter_.set_system(facts);
+    self_check_.set_system(facts);
     admin_.streams().set_system(facts);
   }
 
@@ -168,6 +171,7 @@ class Replica::Impl {
         keep_earliest(wake_at, secrets_.tick(now.steady));
         for (const auto& host : features_) keep_earliest(wake_at, host->tick(now));
       }
+      keep_earliest(wake_at, self_check_.tick());
       core_.peer->set_may_own_work(!core_.config.draining && !calls_.yields_ownership(now.steady));
       core_.peer->batch_end(now.steady);
     }
@@ -241,6 +245,12 @@ class Replica::Impl {
     return status;
   }
 
+  Status status_with_conflicts() {
+    Status all = status(core_.now);
+    all.conflicts = reporter_.count_conflicts();
+    return all;
+  }
+
   Instant began_;
   ReplicaCore core_;
   SecretKeeper secrets_{core_};
@@ -250,8 +260,12 @@ class Replica::Impl {
   RequestRouter router_{core_, features_, held_};
   SlackEndpoint slack_{core_, router_};
   FeatureRoutes routes_{core_, features_, held_};
-  AdminEndpoint admin_{core_, routes_, held_, [this] { return status(core_.now); },
-                       [this] { return slack_state(core_.now); }};
+  AdminEndpoint admin_{core_,
+                       routes_,
+                       held_,
+                       [this] { return status_with_conflicts(); },
+                       [this] { return slack_state(core_.now); },
+                       [this] { return self_check_.cluster_health(); }};
   AlertRefusals refusals_{core_.now, core_.effects, [this](std::string_view token) {
                             const std::string name = name_of_token(core_.repository, token);
                             const auto role = role_of_name(core_.repository, name);
@@ -260,6 +274,7 @@ class Replica::Impl {
   Health health_{core_, began_};
   Retention retention_{core_, began_};
   StatusReporter reporter_{core_};
+  SelfCheck self_check_{core_, admin_, began_, [this] { return status(core_.now); }};
 };
 
 Replica::Replica(const ReplicaConfig& config, const crdt::Rng::Seed& seed, const Now& now,

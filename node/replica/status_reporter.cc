@@ -49,7 +49,6 @@ Status StatusReporter::status(const crdt::Now& now) {
   status.unreadable = core_.repository.repairs().unreadable_documents();
   status.log_head = core_.repository.head();
   status.digest = core_.repository.digest();
-  status.conflicts = count_conflicts();
   status.tokens = check_tokens(core_.repository, core_.config.gossip);
   status.catching_up = core_.repository.recovery().catching_up();
   if (core_.peer) {

@@ -15,12 +15,11 @@ class StatusReporter {
   // Samples the end of the log, so that a peer's lag can be given in seconds.
   void tick(crdt::Instant now);
 
-  // Leaves readiness, retention and features' work for their owners to fill in.
+  // Leaves readiness, retention, conflicts and features' work for the caller to fill in.
   [[nodiscard]] Status status(const crdt::Now& now);
-
- private:
   [[nodiscard]] std::optional<std::uint64_t> count_conflicts();
 
+ private:
   ReplicaCore& core_;
   std::optional<crdt::Instant> began_;  // The first tick.
   LogHistory log_history_;

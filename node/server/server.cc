@@ -27,6 +27,7 @@ namespace {
 
 // Bounds how long corruption in the journal goes unnoticed. A check reads each page from disk once.
 constexpr std::chrono::minutes kCheckJournalEvery{10};
+constexpr std::chrono::seconds kMeasureEvery{5};
 
 constexpr std::size_t kAdminConnectionsMax = 256;  // Enough for operators, a scraper and leaks.
 // Each has one request at a time, so this bounds how many can be queued ahead of an alert.
@@ -193,6 +194,7 @@ crdt::Result<void> Server::reconfigure(const Config& config) {
 void Server::poll_config() {
   reloader_.poll();
   settings_feed_.poll();
+  measure_for_checks();
   reload_timer_.expires_after(ConfigReloader::kPollEvery);
   reload_timer_.async_wait([this](error_code error) {
     if (!error) poll_config();
@@ -210,7 +212,7 @@ void Server::run() {
   check_journal(journal_due_);  // The next start depends on the journal.
 }
 
-SystemFacts Server::measure(const HttpRequest& request) {
+SystemFacts Server::measure(bool with_metrics) {
   const DiskSpace disk = disk_space_of(reloader_.running().data_dir);
   SystemFacts facts;
   facts.store_bytes = store_.front->size().used_bytes;
@@ -227,12 +229,17 @@ SystemFacts Server::measure(const HttpRequest& request) {
   facts.export_error = outbound_->telemetry().export_error();
   facts.config = reloader_.status();
   facts.backup = outbound_->backup_status();
-  if (request.target.starts_with("/metrics")) {
-    facts.metrics = outbound_->telemetry().to_prometheus() + loop_.to_prometheus();
-    if (socket_mode_ && !reloader_.running().slack_api.app_token.empty())
-      facts.metrics += socket_mode_->metrics();
-  }
+  if (with_metrics) facts.metrics = outbound_->telemetry().to_prometheus() + loop_.to_prometheus();
+  if (socket_mode_ && !reloader_.running().slack_api.app_token.empty())
+    facts.metrics += socket_mode_->metrics();
   return facts;
+}
+
+void Server::measure_for_checks() {
+  const crdt::Instant now = read_clock().steady;
+  if (now < measure_due_) return;
+  measure_due_ = now + kMeasureEvery;
+  static_cast<void>(submit(measure(/*with_metrics=*/false)));  // Never refused.
 }
 
 bool Server::submit(Event event) {
@@ -242,7 +249,8 @@ bool Server::submit(Event event) {
   const bool may_report = request != nullptr && request->listener == Listener::kAdmin &&
                           !slack::is_delivery_path(request->target) &&
                           request->target != "/healthz";
-  if (may_report) static_cast<void>(driver_->submit(measure(*request)));  // Never refused.
+  if (may_report)  // The driver never refuses this event.
+    static_cast<void>(driver_->submit(measure(request->target.starts_with("/metrics"))));
   if (!driver_->submit(std::move(event))) return false;
   schedule_turn();
   return true;

@@ -87,7 +87,9 @@ class Server final : private Performer, private Intake {
   [[nodiscard]] ReplicaConfig replica_config(const Config& config) const;
   [[nodiscard]] crdt::Result<void> reconfigure(const Config& config);
   void poll_config();
-  [[nodiscard]] SystemFacts measure(const HttpRequest& request);
+  [[nodiscard]] SystemFacts measure(bool with_metrics);
+  // Gives the replica measurements for its health checks, if they are due.
+  void measure_for_checks();
   // Loads the local tokens and publishes the admin address. REQUIRES the store and the listeners.
   [[nodiscard]] std::vector<AdminToken> open_admin_access(const std::string& data_dir);
   void check_journal(crdt::Instant now);
@@ -141,6 +143,7 @@ class Server final : private Performer, private Intake {
   DescriptorCount descriptors_;
   LoopMonitor loop_;
   std::size_t still_open_ = 0;  // While stopping: the servers and clients with connections.
+  crdt::Instant measure_due_{};
 };
 
 }  // namespace node

@@ -1,24 +1,8 @@
 #include "node/socket/state.h"
 
-#include <utility>
-
 #include "node/telemetry/prometheus.h"
 
 namespace node {
-namespace {
-
-constexpr std::string_view kSocketStateMetric = "muster_socket_mode_state";
-constexpr std::pair<SocketState, std::string_view> kSocketStateLabels[] = {
-    {SocketState::kStandby, R"({state="standby"})"},
-    {SocketState::kConnecting, R"({state="connecting"})"},
-    {SocketState::kConnected, R"({state="connected"})"},
-    {SocketState::kUnreachable, R"({state="unreachable"})"},
-    {SocketState::kRefusedToken, R"({state="refused_token"})"},
-    {SocketState::kDisabled, R"({state="disabled"})"},
-    {SocketState::kTooMany, R"({state="too_many_connections"})"},
-};
-
-}  // namespace
 
 std::string socket_metrics(SocketState state, const SocketCounters& counters) {
   std::string out;
@@ -35,14 +19,6 @@ std::string socket_metrics(SocketState state, const SocketCounters& counters) {
   counter("muster_socket_mode_unacknowledged_total",
           "Envelopes that were declined or lost their connection.", counters.unacknowledged);
   return out;
-}
-
-std::optional<SocketState> socket_state_in(std::string_view metrics) {
-  for (const auto& [state, label] : kSocketStateLabels) {
-    const std::string line = std::string(kSocketStateMetric).append(label).append(" 1\n");
-    if (metrics.find(line) != std::string_view::npos) return state;
-  }
-  return std::nullopt;
 }
 
 }  // namespace node

@@ -1,20 +1,20 @@
 #include "node/web/routes.h"
 
-#include <memory>
 #include <vector>
 
 #include "node/admin/apply.h"
 #include "node/admin/apply_plan.h"
+#include "node/admin/feature_checks.h"
 #include "node/admin/grants.h"
 #include "node/admin/service_tokens.h"
 #include "node/admin/shared_settings.h"
+#include "node/findings/cluster.h"
 #include "node/findings/peers.h"
 #include "node/findings/status.h"
 #include "node/web/console_site.h"
 #include "node/web/sessions.h"
 #include "slack/base/json/exact_json.h"
 #include "slack/base/json/json_reader.h"
-#include "slack/features.h"
 #include "slack/runtime/feature/long_work.h"
 
 namespace node {
@@ -38,12 +38,7 @@ void redirect_to_console(AdminContext& context, const AdminRequest& request) {
 
 nlohmann::json findings_json(const Findings& found) {
   nlohmann::json findings = nlohmann::json::array();
-  for (const Finding& finding : found) {
-    findings.push_back({{"name", finding.code},
-                        {"what", finding.message},
-                        {"todo", finding.remedy},
-                        {"wrong", finding.is_problem}});
-  }
+  for (const Finding& finding : found) findings.push_back(finding_json(finding));
   return findings;
 }
 
@@ -53,50 +48,25 @@ void serve_cluster(AdminContext& context, const AdminRequest& request) {
   const slack::ClusterView cluster = context.cluster();
   Findings found = check_reach(cluster.peers - cluster.reachable, cluster.peers - 1);
   append_findings(found, check_status(status, slack::string_at(status, "software")));
-  answer(context, request, {{"status", status}, {"findings", findings_json(found)}});
+  const ClusterHealth health = context.cluster_health();
+  nlohmann::json peers = nlohmann::json::array();
+  for (const PeerHealth& peer : health.peers) peers.push_back(peer_health_json(health, peer));
+  answer(context, request,
+         {{"status", status},
+          {"findings", findings_json(found)},
+          {"peers", peers},
+          {"peer_findings", peer_findings_json(health)}});
 }
-
-// Runs the features' checks one after the other. The routes that they read may answer in parts too.
-struct HealthReport {
-  ExchangeId exchange;
-  slack::Caller caller;
-  std::span<const slack::HealthCheck> checks = slack::app_hooks().health_checks;  // Those left.
-  std::string next_page{};  // Of the first check.
-  std::shared_ptr<std::optional<slack::RouteResponse>> awaited{};
-  Findings found{};
-
-  static nlohmann::json body_of(const slack::RouteResponse& response) {
-    if (response.status == 403 || response.status == 404) return nlohmann::json::object();
-    nlohmann::json body = slack::parse_json(response.body).value_or(nullptr);
-    if (response.status != 200) return slack::string_at(body, "error");
-    return body;
-  }
-
-  bool operator()(AdminContext& context, slack::Budget& budget) {
-    while (!checks.empty()) {
-      if (budget.left() == 0) return false;
-      if (awaited == nullptr) {
-        awaited = std::make_shared<std::optional<slack::RouteResponse>>();
-        get_route(context, caller, next_page.empty() ? std::string(checks[0].path) : next_page,
-                  [into = awaited](slack::RouteResponse response) { *into = std::move(response); });
-      }
-      if (!awaited->has_value()) return false;
-      budget.spend(slack::Budget::kItem + awaited->value().body.size());
-      next_page = checks[0].take(body_of(awaited->value()), found);
-      if (next_page.empty()) checks = checks.subspan(1);
-      awaited.reset();
-    }
-    context.effects.replies.push_back(
-        {exchange, 200, kJson, slack::exact_json_text({{"findings", findings_json(found)}})});
-    return true;
-  }
-};
 
 // These cost much more than the cluster's findings, so the console asks for them less often.
 void serve_health(AdminContext& context, const AdminRequest& request) {
   static constexpr slack::LongKind kReports{"this peer is running too many checks; try again",
                                             slack::LongKind::Order::kOneByOne, 256};
-  if (!context.queue_long(kReports, HealthReport{request.http.exchange, request.caller}))
+  const auto send = [exchange = request.http.exchange](AdminContext& later, const Findings& found) {
+    later.effects.replies.push_back(
+        {exchange, 200, kJson, slack::exact_json_text({{"findings", findings_json(found)}})});
+  };
+  if (!context.queue_long(kReports, check_features(request.caller, send)))
     refuse(context, request, 503, kReports.refusal);
 }
 

@@ -1,9 +1,12 @@
 #include "simulation/replication/recovery_checker.h"
 
 #include <algorithm>
+#include <map>
 #include <string>
 
 #include "crdt/base/check.h"
+#include "crdt/repository/local_rows.h"
+#include "node/findings/report.h"
 #include "simulation/check/bounds.h"
 #include "simulation/check/equality.h"
 #include "simulation/cluster/store_view.h"
@@ -17,11 +20,36 @@ constexpr std::size_t kLateWritesMax = 3;
 // An operator's purge is repeated for changes that arrived after it. That is a write on every node,
 // and another sweep.
 constexpr std::size_t kLateWritesAfterPurgeMax = kLateWritesMax + 2;
+// For each node: its first health report, the end of a finding, and the first features' checks.
+constexpr std::size_t kLateReportsMax = 3;
 constexpr Duration kWritesSampledEvery = 1s;
 
 std::uint64_t outgoing_requests(Cluster& cluster) {
   return cluster.api().calls() - cluster.api().lookups() +
          cluster.outbound().webhooks().requests().size();
+}
+
+// The intact health reports in the nodes' stores, by author.
+using HeldReports = std::multimap<crdt::Bytes, crdt::Bytes>;
+
+HeldReports held_reports(Cluster& cluster, const std::vector<NodeIndex>& nodes) {
+  HeldReports held;
+  for (const NodeIndex node : nodes) {
+    node::Store& store = cluster.machine(node).store();
+    crdt::LocalRows(store.begin(), node::kPeerReportRows)
+        .scan({}, {}, [&](crdt::BytesView author, const crdt::Result<crdt::BytesView>& report) {
+          if (report) held.emplace(author, *report);
+          return true;
+        });
+    store.abort();
+  }
+  return held;
+}
+
+bool reports_disagree(const HeldReports& held) {
+  return std::ranges::any_of(held, [&](const auto& entry) {
+    return entry.second != held.lower_bound(entry.first)->second;
+  });
 }
 
 }  // namespace
@@ -125,6 +153,7 @@ void RecoveryChecker::check_quiescence() {
   // minute. A webhook whose response was lost is sent again.
   const Time requests_until = now() + kBoardsMax;
   const auto versions = [&] { return outline_of(cluster.machine(nodes.front()).store()).versions; };
+  std::size_t late_reports = 0;
   while (passing()) {
     wait_for_purge();
     const Time begin = now();
@@ -132,6 +161,8 @@ void RecoveryChecker::check_quiescence() {
     const std::uint64_t requests = outgoing_requests(cluster);
     const std::uint64_t sent = cluster.network().bytes_sent();
     const auto documents = versions();
+    const HeldReports reports = held_reports(cluster, nodes);
+    const std::vector<WritingPeriods> earlier_writes = late_writes;
     pass_counting_writes(kQuiet, late_writes);
     // A purge or a request is a new change, which has late writes of its own.
     if (context_.archive.cutoff_moved_at() >= begin ||
@@ -141,7 +172,14 @@ void RecoveryChecker::check_quiescence() {
       continue;
     }
     const std::vector<std::uint64_t> after = writes();
+    if (after == before && context_.nemesis.broken().empty() && reports_disagree(reports))
+      context_.verdict.fail({Check::kPeersConverge, "peers hold different health reports", now()});
     if (after == before) return check_links(begin, sent);
+    if (held_reports(cluster, nodes) != reports &&
+        ++late_reports <= kLateReportsMax * cluster.size()) {
+      late_writes = earlier_writes;
+      if (versions() == documents) continue;
+    }
     // An outbox that drops a needless message changes a document without a request.
     if (versions() != documents) std::ranges::fill(late_writes, WritingPeriods());
     const bool too_long = ++busy_periods > kLateWritesMax * cluster.size();

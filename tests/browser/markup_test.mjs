@@ -197,6 +197,22 @@ test("cluster", async () => {
   await checkPage();
 });
 
+test("cluster with the findings of other peers", async () => {
+  const body = await demo.api(1, "GET", "/cluster");
+  const peers = [
+    { name: "peer-2", old: false, age_seconds: 5 },
+    { name: "peer-3", old: true, age_seconds: 600 },
+  ];
+  const what = `Disk ${TAG}`;
+  body.peer_findings = [{ id: "1", name: "full-disk", what, todo: "Act", wrong: true, peers }];
+  await tab.page.route("**/api/v1/cluster", (route) => route.fulfill({ json: body }));
+  await tab.go("/cluster");
+  await tab.page.getByText(/On peer-2 \(for .*peer-3 \(old/).waitFor();
+  await tab.role("row", /peer-2.*B.* ms/).waitFor();
+  await checkPage();
+  await tab.page.unroute("**/api/v1/cluster");
+});
+
 // The demo's cluster is static, so its peers cannot be drained. The response is edited instead.
 test("cluster with a drained peer", async () => {
   const body = await demo.api(1, "GET", "/cluster");

@@ -14,6 +14,7 @@
 #include "node/cli/common/admin_client.h"
 #include "node/cli/common/status_table.h"
 #include "node/core/display_text.h"
+#include "node/findings/fields.h"
 #include "node/os/log.h"
 
 namespace node::cli {
@@ -30,6 +31,8 @@ struct PeersOptions {
   bool json = false;
   bool force = false;
   bool approves = false;
+  bool removes = false;
+  bool dry_run = false;
 };
 
 std::string time_left_text(std::uint64_t seconds) {
@@ -50,6 +53,22 @@ std::string link_text(const Json& peer) {
   return link != "linked" || lag == 0 ? link : link + ", " + plural(lag, "change") + " behind";
 }
 
+// The version, the free space and the round-trip time.
+std::vector<std::string> health_cells(const Json& health) {
+  std::vector<std::string> cells(3, "-");
+  const std::string software = fields::text_at(health, "software");
+  if (!software.empty()) cells[0] = software.substr(software.find(' ') + 1);
+  if (health.contains("disk_free_bytes")) {
+    cells[1] = size_text(fields::count_at(health, "disk_free_bytes"));
+    if (fields::text_at(health, "report") == "old") cells[1] += " (old)";
+  }
+  if (health.contains("round_trip_us")) {
+    const std::uint64_t ms = fields::count_at(health, "round_trip_us") / 1000;
+    cells[2] = ms == 0 ? "<1 ms" : std::to_string(ms) + " ms";
+  }
+  return cells;
+}
+
 int list(const PeersOptions& options) {
   auto client = AdminClient::open(options.peer);
   if (!client) return failed(client.error(), kUnusable);
@@ -59,13 +78,16 @@ int list(const PeersOptions& options) {
     std::cout << roster->dump(2) << "\n";
     return kDone;
   }
-  std::vector<std::vector<std::string>> rows{{"name", "state", "letter", "address", "key", "link"}};
+  std::vector<std::vector<std::string>> rows{
+      {"name", "state", "letter", "address", "key", "link", "version", "free", "round trip"}};
   std::string remarks;
   for (const Json& peer : roster->at("peers")) {
     const std::string name = escaped_field(peer, "name");
     rows.push_back({name, escaped_field(peer, "state"), escaped_field(peer, "letter", "-"),
                     escaped_field(peer, "address"), escaped_field(peer, "key").substr(0, 16),
                     link_text(peer)});
+    for (std::string& cell : health_cells(fields::child(peer, "health")))
+      rows.back().push_back(std::move(cell));
     for (const Json& flag : peer.value("flags", Json::array())) {
       remarks += "  Warning for " + name + " (" + escaped_field(peer, "key").substr(0, 16) +
                  "): " + escape_control(flag.get<std::string>()) + "\n";
@@ -150,6 +172,28 @@ void warn_of_loss(const Json& peer) {
               << " at the last contact";
   }
   std::cerr << ".\nTo keep them, run muster export on that peer, then muster import on another.\n";
+}
+
+// Says what would stop with the peer. It asks nothing, because a script can have a terminal too.
+crdt::Result<void> warn_of_sole_duties(const PeersOptions& options, AdminClient& client) {
+  const auto roster = client.ask("GET", "/peers");
+  if (!roster) return roster.error();
+  const auto peer = find(roster->at("peers"), options.name);
+  if (!peer) return peer.error();
+  if (is_removed(*peer)) return {};
+  const std::string name = escaped_field(*peer, "name");
+  const Json& health = fields::child(*peer, "health");
+  if (!health.contains("report_age_seconds")) {
+    std::cerr << "There is no report from " << name
+              << ". Check its configuration for work that no other peer does, such as backups.\n";
+  }
+  const fields::Names duties = fields::texts_at(health, "sole_duties");
+  if (duties.empty()) return {};
+  std::cerr << "Warning: no other running peer is known to do this work of " << name << ":\n";
+  for (const std::string& duty : duties) std::cerr << "  It " << duty << ".\n";
+  std::cerr << "To keep that work going, run muster settings move there, or give another peer "
+               "these settings.\n";
+  return {};
 }
 
 // Returns when the leaving peer has handed over its data and stored the entry.
@@ -308,6 +352,14 @@ int run_change(const PeersOptions& options, const MemberEdit& edit) {
   auto client =
       AdminClient::open(options.peer, AdminClient::kAnswerWithin + PendingRemoval::kTimeout);
   if (!client) return failed(client.error(), kUnusable);
+  if (options.removes) {
+    if (const auto warned = warn_of_sole_duties(options, *client); !warned)
+      return failed(warned.error());
+  }
+  if (options.dry_run) {
+    std::cerr << "This was a dry run. Nothing was changed.\n";
+    return kDone;
+  }
   const auto changed = change_with_retries(options, *client, *key, edit);
   if (!changed) return failed(changed.error());
   print_change(*changed, options);
@@ -339,6 +391,8 @@ void add_state(CLI::App& peers, Action& action, const std::string& verb, const s
   const MemberEdit edit = [state](gossip::Member& member) { member.state = state; };
   CLI::App* command = add_change(peers, action, verb, help, options, edit);
   if (state != RosterState::kRemoved) return;
+  options->removes = true;
+  command->add_flag("--dry-run", options->dry_run, "Only say what work would stop with the peer");
   command->add_flag("--force", options->force, "Remove the peer even if changes may be lost");
 }
 
@@ -372,7 +426,8 @@ void add_peers(CLI::App& app, Action& action) {
   CLI::App* peers = app.add_subcommand("peers", "List, drain or remove the cluster's peers");
   peers->require_subcommand(1);
   auto options = std::make_shared<PeersOptions>();
-  CLI::App* listing = peers->add_subcommand("list", "List the peers and the state of their links");
+  CLI::App* listing =
+      peers->add_subcommand("list", "List the peers with their links, versions and free space");
   add_admin_options(*listing, options->peer);
   listing->add_flag("--json", options->json, "Print the result as JSON");
   listing->footer(example("list"));

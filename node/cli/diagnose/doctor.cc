@@ -3,7 +3,6 @@
 #include <unistd.h>
 #include <CLI/CLI.hpp>
 #include <algorithm>
-#include <boost/algorithm/string/join.hpp>
 #include <chrono>
 #include <filesystem>
 #include <iostream>
@@ -38,32 +37,6 @@
 namespace node::cli {
 namespace {
 
-nlohmann::json reload_status_in(const nlohmann::json& status) {
-  const auto found = status.find("config");
-  return found != status.end() && found->is_object() ? *found : nlohmann::json::object();
-}
-
-// Returns the findings in the "config" object of a running peer's status.
-Findings check_reload(const nlohmann::json& status) {
-  const nlohmann::json config = reload_status_in(status);
-  Findings findings;
-  if (const std::string error = config.value("error", ""); !error.empty()) {
-    findings.push_back(
-        {"failed-reload",
-         "The running peer keeps its old settings, because the reload failed: " + error,
-         "Correct or revert the change; the peer then reloads automatically. Do not "
-         "restart it before that, because it would not start"});
-  }
-  const auto keys = config.value("restart_needed", std::vector<std::string>());
-  if (!keys.empty()) {
-    findings.push_back(
-        {"changed-since-start",
-         "The running peer keeps the old value of these changed keys: " + boost::join(keys, ", "),
-         "Restart the peer, or revert the change", false});
-  }
-  return findings;
-}
-
 // For a configuration that is too broken to name its data_dir. Returns the directory that
 // `muster init` would have chosen if a peer runs there with this file, and otherwise "".
 std::string data_dir_of_peer_using(const std::string& config_file) {
@@ -75,7 +48,8 @@ std::string data_dir_of_peer_using(const std::string& config_file) {
   const auto status = client->ask("GET", "/status");
   std::error_code unknown;
   const bool uses_it =
-      status && fs::equivalent(reload_status_in(*status).value("file", ""), config_file, unknown);
+      status && fs::equivalent(slack::string_at(fields::child(*status, "config"), "file"),
+                               config_file, unknown);
   return uses_it ? data_dir : "";
 }
 
@@ -85,6 +59,7 @@ constexpr std::size_t kReportColumnsMax = 100;  // Longer lines are hard to read
 struct DoctorOptions {
   AdminOptions admin;
   bool json = false;
+  bool cluster = false;
 };
 
 // Finds the peer and runs the checks that apply to it.
@@ -195,7 +170,6 @@ class Examination {
       report_.checked.emplace_back("backups");
     }
     report_.add(check_status(status, "muster " + std::string(kVersion)));
-    report_.add(check_reload(status));
     // A peer that is joining or catching up refuses most routes, and its state is the problem.
     const bool explained = !report_.not_ready.empty() && !report_.healthy();
     Findings found =
@@ -214,6 +188,13 @@ class Examination {
       examine_store(config_, data_dir_, report_);
     }
     examine_links(config_, status, client, report_);
+    examine_other_peers(client);
+  }
+
+  // An older release lacks the key, or the route.
+  void examine_other_peers(AdminClient& client) {
+    const auto cluster = client.ask("GET", "/api/v1/cluster");
+    if (cluster && cluster->contains("peer_findings")) report_.add_reports(*cluster);
   }
 
   AdminOptions admin_;
@@ -240,7 +221,7 @@ int doctor(const DoctorOptions& options) {
   } else {
     std::cout << report->to_text(report_columns());
   }
-  return report->healthy() ? kDone : kFailed;
+  return (options.cluster ? report->cluster_healthy() : report->healthy()) ? kDone : kFailed;
 }
 
 }  // namespace
@@ -251,10 +232,13 @@ void add_doctor(CLI::App& app, Action& action) {
       app.add_subcommand("doctor", "Check a peer for problems and explain how to fix them");
   add_admin_options(*command, options->admin);
   command->add_flag("--json", options->json, "Print the findings as JSON");
+  command->add_flag("--cluster", options->cluster,
+                    "Exit with 1 also if another peer reports a problem");
   command->footer(
       "Run this on the peer's machine, so that it can also check files, ports and connections to\n"
-      "other peers. The peer may be running or stopped.\n"
-      "Exit codes: 0 if there are no problems, 1 if there are, 2 if the check could not run.\n"
+      "other peers. The peer may be running or stopped. A running peer also lists what the\n"
+      "other peers have found.\n"
+      "Exit codes: 0 if this peer has no problems, 1 if it has, 2 if the check could not run.\n"
       "Example:\n  sudo muster doctor");
   command->callback([options, &action] {
     require_peer(options->admin);

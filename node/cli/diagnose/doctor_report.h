@@ -2,7 +2,7 @@
 #pragma once
 
 #include <cstddef>
-#include <nlohmann/json_fwd.hpp>
+#include <nlohmann/json.hpp>
 #include <string>
 #include <vector>
 
@@ -16,12 +16,19 @@ struct DoctorReport {
   std::string not_ready;  // The reason that /readyz gives, or empty.
   Findings findings;
   std::vector<std::string> checked;  // The subjects of the checks that ran.
+  // What the peers report about themselves, as in GET /api/v1/cluster.
+  nlohmann::json peers = nlohmann::json::array();
+  nlohmann::json peer_findings = nlohmann::json::array();
 
   void add(const Findings& more) { append_findings(findings, more); }
   void add_problem(std::string code, std::string what, std::string todo);
+  // Takes the response of that route. REQUIRES that `findings` is complete.
+  void add_reports(const nlohmann::json& cluster);
 
-  // True if all findings are notes.
+  // True if all findings of this peer are notes.
   [[nodiscard]] bool healthy() const;
+  // The same for the findings of all peers.
+  [[nodiscard]] bool cluster_healthy() const;
 
   // Both list problems before notes.
   [[nodiscard]] nlohmann::json to_json() const;

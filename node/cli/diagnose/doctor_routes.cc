@@ -4,7 +4,7 @@
 #include <iterator>
 #include <nlohmann/json.hpp>
 
-#include "node/cli/diagnose/doctor_socket.h"
+#include "node/findings/socket_mode.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/features.h"
 

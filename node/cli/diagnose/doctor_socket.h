@@ -2,7 +2,6 @@
 #pragma once
 
 #include <chrono>
-#include <string_view>
 
 #include "node/findings/finding.h"
 #include "node/net/slack_api_config.h"
@@ -13,8 +12,5 @@ namespace node::cli {
 // returns is not dialled, so no request can reach this process.
 [[nodiscard]] Findings examine_app_token(const SlackApiConfig& api,
                                          std::chrono::milliseconds timeout);
-
-// Reports a connection that is down. `metrics` is a running peer's response to /metrics.
-[[nodiscard]] Findings check_socket_mode(std::string_view metrics);
 
 }  // namespace node::cli

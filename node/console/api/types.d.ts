@@ -95,4 +95,9 @@ export type Status = {
   system?: { store_bytes: number; disk_free_bytes: number };
 };
 
-export type Cluster = { status: Status; findings: Api.Finding[] };
+export type Cluster = {
+  status: Status;
+  findings: Api.Finding[];
+  peers?: Api.PeerHealth[];
+  peer_findings?: Api.Finding[];
+};

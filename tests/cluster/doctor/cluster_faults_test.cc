@@ -70,6 +70,40 @@ TEST_F(DoctorOnACluster, ReportsDrainedAndUnreachablePeers) {
                                   HasSubstr("peers.seeds"), Not(HasSubstr("no-active-peer"))));
 }
 
+TEST_F(DoctorOnACluster, ListsTheProblemsAndTheWorkOfAnotherPeerUntilItIsRemoved) {
+  const std::string first = cluster[1].config();
+  const auto await_in_doctor = [&](int code, const std::string& text) {
+    tests::await(cluster, text, [&] { return tests::count_of(doctor(1, code), text) > 0; });
+  };
+  ASSERT_TRUE(cluster[3].stop());
+  auto config = nlohmann::json::parse(node::read_text_file(cluster[3].config()).value().text);
+  config["status"]["listen"] = "127.0.0.1:0";
+  node::replace_file(cluster[3].config(), config.dump()).value();
+  cluster[3].start().value();
+  tests::await_convergence(cluster);
+  node::replace_file(cluster[3].config(), "{").value();
+  await_in_doctor(0, "Problem: failed-reload");
+  EXPECT_THAT(tests::run_muster({"doctor", "--cluster", "--config", first}, 1),
+              AllOf(HasSubstr("found on other peers"), HasSubstr("On: c (for "),
+                    HasSubstr("Only c serves the status page")));
+  auto report = nlohmann::json::parse(tests::run_muster({"doctor", "--json", "--config", first}));
+  EXPECT_EQ(report["healthy"], true);
+  EXPECT_EQ(report["cluster_healthy"], false);
+  EXPECT_THAT(report["findings"].dump(), Not(HasSubstr("failed-reload")));
+  EXPECT_THAT(tests::run_muster({"peers", "list", "--config", first}),
+              testing::ContainsRegex("linked +[0-9.]+ +[0-9.]+ .iB +<?[0-9]+ ms"));
+
+  cluster[3].kill();
+  tests::await_convergence(cluster, {1, 2});
+  await_in_doctor(1, "On: c (OLD: ");
+  for (const char* flag : {"--dry-run", "--force"}) {
+    EXPECT_THAT(tests::run_muster({"peers", "remove", "c", flag, "--config", first,
+                                   "--operator-key", cluster[1].file("../operator/operator.key")}),
+                HasSubstr("It serves the status page."));
+  }
+  EXPECT_THAT(doctor(1, 0), Not(HasSubstr("On: c")));
+}
+
 TEST_F(DoctorOnACluster, ReportsAWrongClusterSecretAtEveryStage) {
   tests::PersonaDriver(cluster, *slack).install(1);
   await_in_status(2, "/oauth_tokens/readable", 1);
@@ -90,8 +124,10 @@ TEST_F(DoctorOnACluster, ReportsAWrongClusterSecretAtEveryStage) {
                     HasSubstr("this peer's is probably wrong"), HasSubstr("undecryptable-tokens"),
                     HasSubstr("1 of 1"), Not(HasSubstr("refused-call"))));
   await_in_status(1, "/peers/0/other_cluster_secret", true);
-  EXPECT_THAT(doctor(1, 1), AllOf(HasSubstr("different-cluster-secrets"), HasSubstr("Peer b "),
-                                  Not(HasSubstr("undecryptable-tokens"))));
+  const std::string on_first = doctor(1, 1);
+  EXPECT_THAT(on_first.substr(0, on_first.find("From the peers' reports")),
+              AllOf(HasSubstr("different-cluster-secrets"), HasSubstr("Peer b "),
+                    Not(HasSubstr("undecryptable-tokens"))));
 
   ASSERT_TRUE(cluster[2].stop());
   replace_cluster_secret(2, original);

@@ -87,6 +87,9 @@ class MessageGenerator {
       case 18:
         return Removal{static_cast<Removal::Step>(below(5)), static_cast<std::uint32_t>(number()),
                        bytes(300)};
+      case 19:
+        return BulletinStep{static_cast<BulletinStep::Kind>(below(3)),
+                            {{number()}, number(), bytes(300)}};
       default:
         return swim();
     }
@@ -420,6 +423,13 @@ TEST(Wire, SkipsAndCountsAnUnknownMessageAndDecodesTheRest) {
     EXPECT_EQ(read->messages, (std::vector<Message>{Expand{1}, Expand{2}}));
     EXPECT_EQ(read->skipped, 1u);
   }
+}
+
+TEST(Wire, LimitsTheSizeOfABulletin) {
+  BulletinStep step{BulletinStep::Kind::kDelivery, {{1}, 1, Bytes(Bulletin::kBytesMax, 'x')}};
+  EXPECT_TRUE(accepted(step));
+  step.bulletin.body += 'x';
+  EXPECT_FALSE(accepted(step));
 }
 
 TEST(Wire, NameDefinitionsAreNotCountedAsSkipped) {

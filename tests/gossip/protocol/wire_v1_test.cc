@@ -140,7 +140,7 @@ TEST(WireV1, HasARecordingOfEveryKindOfMessage) {
   if (std::getenv("MUSTER_RECORD_WIRE") != nullptr) record_missing_messages();
   std::set<std::size_t> kinds;
   for (const auto& [name, message] : messages()) kinds.insert(message.index());
-  constexpr std::size_t kCameLater = 4;  // Inquiry, Holding, Addresses and Removal.
+  constexpr std::size_t kCameLater = 5;  // Inquiry, Holding, Addresses, Removal and BulletinStep.
   EXPECT_THAT(kinds, SizeIs(std::variant_size_v<Message> - kCameLater));
   EXPECT_THAT(recorded_messages(), SizeIs(messages().size()));
 }

@@ -11,7 +11,8 @@ import { signInsSection } from "./sign_ins.js";
 import { isDrained, isUnreachable, lagText, linkOf, topologyView } from "./topology.js";
 
 /** @import { Resource } from "../../api/resource.js" */
-/** @import { Cluster, Finding, PeerStatus, Status, Webhook } from "../../api/types.js" */
+/** @import { Cluster, Finding, PeerHealth, PeerStatus } from "../../api/types.js" */
+/** @import { Status, Webhook } from "../../api/types.js" */
 
 const STATUS_POLL_MS = 1500;
 const WEBHOOKS_POLL_MS = 5000;
@@ -31,13 +32,39 @@ function figuresView(status) {
 }
 
 /**
- * @param {Finding[]} ofPeers
- * @param {Resource<{findings: Finding[]}>} health Has the other findings.
+ * Adds the peers' reports to this peer's findings, which are newer than its own report.
+ * @param {Finding[]} own
+ * @param {Cluster} cluster
+ * @returns {Finding[]}
  */
-function healthView(ofPeers, health) {
-  const findings = [...ofPeers, ...(health.data?.findings ?? [])];
+function withReports(own, { status, peer_findings: reported = [] }) {
+  const holders = new Map(reported.map(({ id, peers }) => [id, peers]));
+  const ownIds = new Set(own.map(({ id }) => id));
+  const others = reported.flatMap((finding) => {
+    const peers = finding.peers?.filter(
+      (peer) => peer.name !== status.name || peer.age_seconds === undefined,
+    );
+    return ownIds.has(finding.id) || !peers?.length ? [] : [{ ...finding, peers }];
+  });
+  return [...own.map((finding) => ({ ...finding, peers: holders.get(finding.id) })), ...others];
+}
+
+/** @param {NonNullable<Finding["peers"]>[number]} holder */
+function holderText({ name, old, age_seconds: age }) {
+  if (age === undefined) return name;
+  return old
+    ? `${name} (old: out of reach; found ${duration(age)} ago)`
+    : `${name} (for ${duration(age)})`;
+}
+
+/**
+ * @param {Cluster} cluster
+ * @param {Resource<{findings: Finding[]}>} health Has the other findings of this peer.
+ */
+function healthView(cluster, health) {
+  const findings = withReports([...cluster.findings, ...(health.data?.findings ?? [])], cluster);
   const allClear = () =>
-    h("p.card-body.finding.success", icon("ok"), "The checks of this peer find no problems.");
+    h("p.card-body.finding.success", icon("ok"), "The checks find no problems.");
   const sorted = [...findings].sort((a, b) => Number(b.wrong) - Number(a.wrong));
   return card(
     "Health",
@@ -46,7 +73,7 @@ function healthView(ofPeers, health) {
       ? loaded(health, allClear)
       : h(
           "ul.items",
-          sorted.map(({ name, what, todo, wrong }) =>
+          sorted.map(({ name, what, todo, wrong, peers }) =>
             h(
               "li.finding",
               { class: wrong ? "danger" : "info" },
@@ -58,6 +85,7 @@ function healthView(ofPeers, health) {
                   h("span.visually-hidden", wrong ? "Problem: " : "Note: "),
                   sentence(what),
                 ),
+                peers && h("p.small.prose", `On ${peers.map(holderText).join(", ")}`),
                 h("p.muted.small.prose", sentence(todo)),
                 h("p.muted.mono", name),
               ),
@@ -67,8 +95,14 @@ function healthView(ofPeers, health) {
   );
 }
 
-/** @param {PeerStatus} peer */
-function peerRow(peer) {
+/**
+ * @param {PeerStatus} peer
+ * @param {PeerHealth[]} all
+ */
+function peerRow(peer, all) {
+  const health = all.find(({ name }) => name === peer.name);
+  const free = health?.disk_free_bytes;
+  const roundTrip = health?.round_trip_us;
   const { label, tone } = linkOf(peer);
   return {
     key: peer.name,
@@ -86,7 +120,9 @@ function peerRow(peer) {
       ],
       lagText(peer),
       h("span.mono", peer.address),
-      peer.software ?? "–",
+      peer.software ?? health?.software ?? "–",
+      free === undefined ? "–" : bytes(free) + (health?.report === "old" ? " (old)" : ""),
+      roundTrip === undefined ? "–" : `${(roundTrip / 1000).toFixed(1)} ms`,
     ],
   };
 }
@@ -95,8 +131,10 @@ function peerRow(peer) {
  * @param {Cluster} cluster
  * @param {Resource<{findings: Finding[]}>} health
  */
-function clusterView({ status, findings }, health) {
-  const headings = ["Peer", "Link", "Replication", "Address", "Software"];
+function clusterView(cluster, health) {
+  const { status, peers = [] } = cluster;
+  const rows = status.peers.map((peer) => peerRow(peer, peers));
+  const headings = ["Peer", "Link", "Replication", "Address", "Software", "Free", "Round trip"];
   const alone = status.peers.length === 0;
   return [
     figuresView(status),
@@ -111,8 +149,8 @@ function clusterView({ status, findings }, health) {
       ),
       session.hasSlack && backlogView(status),
     ),
-    healthView(findings, health),
-    !alone && card("Peers", null, table("Peers", headings, status.peers.map(peerRow))),
+    healthView(cluster, health),
+    !alone && card("Peers", null, table("Peers", headings, rows)),
   ];
 }
 
