@@ -13,6 +13,7 @@
 #include "node/config/sections.h"
 #include "node/os/text_file.h"
 #include "node/s3/protocol.h"
+#include "slack/base/json/json_reader.h"
 
 namespace node {
 namespace {
@@ -54,6 +55,32 @@ std::optional<AwsKeys> aws_keys_in(const AwsVariables& variables) {
   return keys;
 }
 
+// Adds what `section` lacks.
+void add_aws_server(const AwsVariables& variables, nlohmann::json& section) {
+  const auto copy = [&](const char* key, std::initializer_list<std::string_view> names) {
+    const std::string value = first_aws_variable(variables, names);
+    if (!value.empty()) section.emplace(key, value);
+  };
+  copy("region", {"AWS_REGION", "AWS_DEFAULT_REGION"});
+  copy("endpoint", {"AWS_ENDPOINT_URL_S3", "AWS_ENDPOINT_URL"});
+  copy("ca_file", {"AWS_CA_BUNDLE"});
+}
+
+nlohmann::json with_given_s3_settings(const nlohmann::json& of_file, const GivenS3Settings& given) {
+  nlohmann::json section = of_file.is_object() ? of_file : nlohmann::json::object();
+  if (given.instance_profile || given.texts.contains("access_key_id")) {
+    // The file's roles trust the file's user.
+    for (const char* key : {"access_key_id", "secret_access_key_file", "secret_access_key_env",
+                            "instance_profile", "metadata_endpoint", "role_arn", "read_role_arn",
+                            "external_id", "role_seconds", "sts_endpoint"})
+      section.erase(key);
+  }
+  for (const auto& [key, value] : given.texts) section[key] = value;
+  if (given.instance_profile) section["instance_profile"] = true;
+  section["allow_http"] = true;  // The URL's scheme is the operator's choice.
+  return section;
+}
+
 crdt::Result<S3Config> s3_access_from(const AwsVariables& variables) {
   const auto keys = aws_keys_in(variables);
   if (!keys) {
@@ -64,13 +91,7 @@ crdt::Result<S3Config> s3_access_from(const AwsVariables& variables) {
   nlohmann::json section = {{"access_key_id", keys->id},
                             {"secret_access_key_env", "AWS_SECRET_ACCESS_KEY"},
                             {"allow_http", true}};  // The URL's scheme is the operator's choice.
-  const auto copy = [&](const char* key, std::initializer_list<std::string_view> names) {
-    const std::string value = first_aws_variable(variables, names);
-    if (!value.empty()) section[key] = value;
-  };
-  copy("region", {"AWS_REGION", "AWS_DEFAULT_REGION"});
-  copy("endpoint", {"AWS_ENDPOINT_URL_S3", "AWS_ENDPOINT_URL"});
-  copy("ca_file", {"AWS_CA_BUNDLE"});
+  add_aws_server(variables, section);
   PartialConfig partial(section, "");
   load_s3_section(partial.root, partial.files, partial.config);
   if (partial.error) return crdt::Error("invalid AWS_* variable: " + partial.error->message);
@@ -80,6 +101,50 @@ crdt::Result<S3Config> s3_access_from(const AwsVariables& variables) {
 }
 
 }  // namespace
+
+crdt::Result<S3Config> load_given_s3_access(const std::string& path, const AwsVariables& variables,
+                                            const GivenS3Settings& given) {
+  nlohmann::json json = nlohmann::json::object();
+  if (!path.empty()) {
+    const auto read = read_config_json(path);
+    if (!read) return read.error();
+    if (read->is_object()) json = *read;
+  }
+  nlohmann::json& section = json["s3"];
+  section = with_given_s3_settings(section, given);
+  add_aws_server(variables, section);
+  const bool has_keys = !slack::true_at(section, "instance_profile");
+  const bool names_secret =
+      section.contains("secret_access_key_file") || section.contains("secret_access_key_env");
+  AwsKeys keys{"", given.secret};
+  if (has_keys && !names_secret) {
+    if (keys.secret.empty()) {
+      keys.secret = first_aws_variable(variables, {"AWS_SECRET_ACCESS_KEY"});
+      keys.session_token = first_aws_variable(variables, {"AWS_SESSION_TOKEN"});
+    }
+    section.emplace("access_key_id", first_aws_variable(variables, {"AWS_ACCESS_KEY_ID"}));
+    section["secret_access_key_env"] = "AWS_SECRET_ACCESS_KEY";
+    if (!is_credential(keys.secret) || slack::string_at(section, "access_key_id").empty())
+      return crdt::Error("no S3 credentials; give --access-key-id and --secret-access-key-file");
+  }
+  PartialConfig partial(json, path);
+  partial.config.replica.name = path.empty() ? "restore" : partial.root.name("name");
+  if (!path.empty())
+    partial.config.replica.gossip.cluster = partial.root.object("peers").name("cluster");
+  load_network_section(partial.root.object("network"), partial.files, partial.config);
+  load_s3_section(partial.root.object("s3"), partial.files, partial.config);
+  if (!partial.error) {
+    partial.files.run_deferred();  // Reads the proxy's password, and then the secret.
+    if (partial.error && !keys.secret.empty() &&
+        partial.error->message.find("secret_access_key") != std::string::npos)
+      partial.error.reset();
+  }
+  if (partial.error) return crdt::Error("invalid S3 settings: " + partial.error->message);
+  S3Config s3 = partial.config.s3.value_or(S3Config{});
+  if (!keys.secret.empty()) s3.keys = {s3.keys.id, keys.secret, keys.session_token};
+  if (s3.backup.folder.ends_with("//")) s3.backup.folder.pop_back();  // The cluster is unknown.
+  return s3;
+}
 
 AwsVariables read_aws_variables() {
   AwsVariables variables;

@@ -13,6 +13,7 @@
 #include "node/backup/s3/transfer.h"
 #include "node/cli/common/progress.h"
 #include "node/cli/common/store_location.h"
+#include "node/cli/data/backup_bucket.h"
 #include "node/cli/data/commands.h"
 #include "node/config/backup_settings.h"
 #include "node/config/membership_file.h"
@@ -28,15 +29,11 @@ struct RestoreOptions {
   StoreLocationOptions place;
   std::string file;
   std::string node;
+  GivenS3Settings s3;
   bool list = false;
   bool accept = false;
   bool ignore_secret = false;
   bool json = false;
-};
-
-struct RestoreSource {
-  std::unique_ptr<BlockingS3Client> s3;
-  S3Object location;
 };
 
 void warn_of_restore(const std::string& text) {
@@ -81,23 +78,12 @@ void print(const RestoreReport& report, const std::string& source, const std::st
          "Check them under Alerts in the console, and close those that have ended.\n";
 }
 
-crdt::Result<RestoreSource> open_restore_source(const RestoreOptions& options,
-                                                const AwsVariables& variables) {
-  const auto access = load_s3_access(options.place.config, variables);
-  if (!access) return access.error();
-  auto location = parse_s3_location(options.file, {access->backup.bucket, access->backup.folder});
-  if (!location) return location.error();
-  auto s3 = BlockingS3Client::open(*access);
-  if (!s3) return s3.error();
-  return RestoreSource{std::move(*s3), std::move(*location)};
-}
-
 int list_restorable(const RestoreOptions& options, const AwsVariables& variables) {
   if (!is_s3_location(options.file)) {
     return failed(crdt::Error("--list needs an s3:// location"), kUnusable);
   }
   if (!options.place.config.empty()) drop_privileges_for(options.place.config);
-  auto source = open_restore_source(options, variables);
+  auto source = open_backup_bucket(options.file, options.place.config, variables, options.s3);
   if (!source) return failed(source.error(), kUnusable);
   S3Object& folder = source->location;
   if (!is_s3_folder(folder)) folder.key += '/';
@@ -141,7 +127,7 @@ crdt::Result<node::RestoreOptions> restore_target(const RestoreOptions& options)
   return target;
 }
 
-crdt::Result<NamedFile> download_for_restore(const RestoreSource& source,
+crdt::Result<NamedFile> download_for_restore(const BackupBucket& source,
                                              const node::RestoreOptions& target) {
   if (const auto entered = make_dir_and_drop_privileges(target.dir); !entered)
     return entered.error();
@@ -188,7 +174,7 @@ int restore(const RestoreOptions& options) {
   const auto target = restore_target(options);
   if (!target) return failed(target.error(), kUnusable);
   if (!remote) return restore_from(*local, *target, options);
-  const auto source = open_restore_source(options, variables);
+  const auto source = open_backup_bucket(options.file, options.place.config, variables, options.s3);
   if (!source) return failed(source.error(), kUnusable);
   const auto downloaded = download_for_restore(*source, *target);
   return downloaded ? restore_from(*downloaded, *target, options) : failed(downloaded.error());
@@ -210,6 +196,7 @@ void add_restore(CLI::App& app, Action& action) {
                     "Let the peer serve without catching up; use it only if no other peer is left");
   command->add_flag("--ignore-cluster-secret", options->ignore_secret,
                     "Restore even if the cluster secret does not decrypt the Slack OAuth tokens");
+  add_bucket_options(*command, options->s3);
   command->add_flag("--json", options->json, "Print the result as JSON");
   command->footer(
       "The whole backup is verified first, and an existing store is never replaced. The peer then\n"
@@ -218,10 +205,11 @@ void add_restore(CLI::App& app, Action& action) {
       "  s3://                 The cluster's newest intact backup in the configured bucket\n"
       "  s3://BUCKET/PREFIX/   The newest intact backup under the prefix\n"
       "  s3://BUCKET/KEY       One object\n"
-      "S3 settings come from the configuration's s3 section, or else from AWS_ACCESS_KEY_ID,\n"
-      "AWS_SECRET_ACCESS_KEY, AWS_SESSION_TOKEN, AWS_REGION and AWS_ENDPOINT_URL.\n"
+      "S3 settings come from the options, or else from the configuration's s3 section, or else\n"
+      "from AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY, AWS_SESSION_TOKEN, AWS_REGION and\n"
+      "AWS_ENDPOINT_URL.\n"
       "\nExamples:\n  muster restore /backup/monday.backup\n  muster restore s3:// --list\n"
-      "  muster restore s3://");
+      "  muster restore s3:// --bucket example --access-key-id ID --secret-access-key-file secret");
   command->callback([options, &action] { action = [options] { return restore(*options); }; });
 }
 

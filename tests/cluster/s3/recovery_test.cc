@@ -82,6 +82,35 @@ class S3Recovery : public testing::Test {
   std::unique_ptr<tests::PersonaDriver> driver;
 };
 
+TEST_F(S3Recovery, OptionsReplaceTheSettingsThatWereLost) {
+  tests::LocalPeer& peer = (*cluster)[1];
+  ASSERT_TRUE(tests::send_balanced(*cluster, 1, "C1", "add disk full"));
+  tests::await_convergence(*cluster);
+  await_backup(1);
+  for (const int each : tests::kThreePeers) (*cluster)[each].kill();
+  EXPECT_THAT(run_muster({"config", "dump", "--backup", "s3://", "--config", peer.config()}),
+              HasSubstr("version: 1"));
+  std::filesystem::remove_all(peer.file("store"));
+  peer.merge_settings({{"s3", nullptr}}).value();
+
+  const std::string secret = safe.path() / "typed-secret";
+  const auto with_options = [&](const char* option, const std::string& place, int expected) {
+    return run_muster(
+        {"restore", "s3://", option, place, "--accept", "--endpoint", minio->endpoint(), "--bucket",
+         Minio::kBucket, "--access-key-id", Minio::kKeyId, "--secret-access-key-file", secret},
+        expected);
+  };
+  EXPECT_THAT(with_options("--config", peer.config(), 2), HasSubstr("typed-secret"));
+  node::replace_file(secret, "wrong").value();
+  EXPECT_THAT(with_options("--config", peer.config(), 1), HasSubstr("SignatureDoesNotMatch"));
+  node::replace_file(secret, std::string(Minio::kSecret) + "\r\n").value();
+  with_options("--data", safe.path() / "copy", 0);
+  with_options("--config", peer.config(), 0);
+  peer.start().value();
+  tests::await_convergence(*cluster, {1});
+  EXPECT_THAT(tests::reply_on(peer, "C1", "list"), HasSubstr("disk full"));
+}
+
 TEST_F(S3Recovery, TheRunbookRecoversFromTheLossOfEveryPeer) {
   for (const int peer : tests::kThreePeers) {
     tests::checked_output({"/bin/tar", "-C", (*cluster)[peer].folder(), "--exclude=./store",
