@@ -1744,7 +1744,7 @@ paths:
   /cluster:
     get:
       operationId: getCluster
-      summary: Read this peer's status and health findings
+      summary: Read this peer's status, and the health findings of all peers
       x-roles: [reader, operator]
       responses:
         '200':
@@ -3457,6 +3457,32 @@ components:
           description: The response of GET /status.
           type: object
         findings: {type: array, items: {$ref: '#/components/schemas/Finding'}}
+        peers:
+          description: This peer is the first.
+          type: array
+          items: {$ref: '#/components/schemas/PeerHealth'}
+        peer_findings:
+          description: The results of all peers' background checks. Each finding appears once.
+          type: array
+          items: {$ref: '#/components/schemas/Finding'}
+    PeerHealth:
+      type: object
+      required: [name, report, sole_duties]
+      properties:
+        name: {type: string}
+        report:
+          description: It is old while the peer is out of reach.
+          enum: [current, old, unknown]
+        report_age_seconds:
+          description: A peer sends a new report only when something has changed.
+          type: integer
+        software: {type: string}
+        disk_free_bytes: {type: integer}
+        round_trip_us: {type: integer}
+        sole_duties:
+          description: The peer's work that no other reachable peer is known to do.
+          type: array
+          items: {type: string}
     Health:
       type: object
       required: [findings]
@@ -3470,6 +3496,19 @@ components:
         what: {type: string}
         todo: {type: string}
         wrong: {type: boolean}
+        id:
+          description: Equal for findings that differ only in their figures.
+          type: string
+        peers:
+          description: In `peer_findings`, the peers that have it. The text is that of the first.
+          type: array
+          items:
+            type: object
+            required: [name, old]
+            properties:
+              name: {type: string}
+              old: {type: boolean}
+              age_seconds: {type: integer}
     Models:
       type: object
       required: [models]

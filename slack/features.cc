@@ -7,6 +7,7 @@
 #include "slack/domain/oncall/provider.h"
 #include "slack/domain/people/oidc_settings.h"
 #include "slack/features/alerts/feature.h"
+#include "slack/features/alerts/heartbeats/settings.h"
 #include "slack/features/api/feature.h"
 #include "slack/features/history/feature.h"
 #include "slack/features/models/feature.h"
@@ -115,6 +116,10 @@ bool has_same_features(const AppSettings& a, const AppSettings& b) {
 }
 
 bool has_webhooks(const AppSettings& settings) { return !settings.of<WebhookEndpoints>().empty(); }
+
+bool sends_heartbeat(const AppSettings& settings) {
+  return !settings.of<HeartbeatSettings>().url.empty();
+}
 
 bool fetches_private_addresses(const AppSettings& settings) {
   return settings.of<PersonaSettings>().allow_private_addresses;

@@ -15,6 +15,7 @@ namespace slack {
 
 // What the node must know of the features' settings.
 [[nodiscard]] bool has_webhooks(const AppSettings& settings);
+[[nodiscard]] bool sends_heartbeat(const AppSettings& settings);
 [[nodiscard]] bool fetches_private_addresses(const AppSettings& settings);  // For pictures.
 // The response that tells the console how people can sign in without Slack.
 [[nodiscard]] nlohmann::json sign_in_methods(const AppSettings& settings);

@@ -230,7 +230,7 @@ std::span<const slack::Route> admin_routes() {
       {"GET", "/metrics", Access::kReader, "Read the Prometheus metrics", on_node(serve_metrics),
        lenient()},
       {"GET", "/peers", Access::kReader, "List the cluster's members", on_node(serve_peers),
-       lenient()},
+       lenient({"health"})},
       {"GET", "/peers/", Access::kReader, "List the signed roster entries for a peer's key",
        on_node(serve_peer_entries), lenient()},
       {"POST", "/peers/entries", Access::kOperator, "Submit a signed roster entry: {entry}",

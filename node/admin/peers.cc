@@ -97,12 +97,10 @@ json rows_of(const gossip::Peer& peer, const ReplicaConfig& config) {
   return rows;
 }
 
-json with_health(json rows, const ClusterHealth& health) {
-  for (json& row : rows) {
-    const auto peer = std::ranges::find(health.peers, text_in(row, "key"), &PeerHealth::key);
-    if (peer != health.peers.end()) row["health"] = peer_health_json(health, *peer);
-  }
-  return rows;
+json health_by_key(const ClusterHealth& health) {
+  json all = json::object();
+  for (const PeerHealth& peer : health.peers) all[peer.key] = peer_health_json(health, peer);
+  return all;
 }
 
 // Lists this peer first, because the caller is known to reach it.
@@ -199,11 +197,13 @@ void serve_peers(AdminContext& context, const AdminRequest& request) {
           {"cluster", peer.roster().cluster()},
           {"operators", std::move(operators)},
           {"first_operators", std::move(first_operators)},
+          {"health",
+           request.query.at("health") == "true" ? health_by_key(context.cluster_health()) : json()},
           {"refused", peer.last_refusals()},
           {"waiting", peer.roster().waiting()},
           {"free_letter", std::string(1, free_suffix(peer.roster(), context.now.wall))},
           {"invitations", invitations_of(peer.roster(), context.now.wall)},
-          {"peers", with_health(rows_of(peer, context.config), context.cluster_health())}});
+          {"peers", rows_of(peer, context.config)}});
 }
 
 void serve_peer_entries(AdminContext& context, const AdminRequest& request) {

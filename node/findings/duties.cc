@@ -5,7 +5,7 @@
 #include "node/core/socket_state.h"
 #include "slack/domain/oncall/provider_settings.h"
 #include "slack/domain/people/oidc_settings.h"
-#include "slack/features/alerts/heartbeats/settings.h"
+#include "slack/features.h"
 
 namespace node {
 
@@ -28,7 +28,7 @@ std::set<std::string> own_duties(const ReplicaConfig& config, const SystemFacts&
   if (app.oauth()) duties.insert("serves Slack's OAuth");
   if (app.serves_status_page) duties.insert("serves the status page");
   if (!app.of<slack::OidcSettings>().issuer.empty()) duties.insert("offers single sign-on");
-  if (!app.of<slack::HeartbeatSettings>().url.empty()) duties.insert("sends Muster's heartbeat");
+  if (slack::sends_heartbeat(app)) duties.insert("sends Muster's heartbeat");
   const auto& paging = app.of<slack::oncall::PagingSettings>();
   for (const auto* providers : {&paging.providers, &paging.shared.providers}) {
     for (const auto& [key, settings] : *providers) {

@@ -23,8 +23,8 @@ constexpr std::chrono::seconds kCheckFeaturesEvery{300};
 // A part takes at most about 10 ms, so the checks use at most a two-thousandth of a core.
 constexpr std::chrono::seconds kCheckPausePerPart{20};
 // A replica without a server gets no measurements, and may run for months of virtual time. Its
-// pauses double while there is no news.
-constexpr int kCheckSlowdownMax = 32;
+// pauses grow while there is no news.
+constexpr int kCheckSlowdownMax = 64;
 constexpr std::size_t kOwnFindingsListedMax =
     200;  // The console asks for them every second or two.
 
@@ -75,7 +75,7 @@ void SelfCheck::start_feature_checks() {
     status_due_ = core_.now.steady;
     features_due_ = core_.now.steady +
                     std::max(slowdown_ * kCheckFeaturesEvery, feature_parts_ * kCheckPausePerPart);
-    if (system_.disk_bytes == 0) slowdown_ = std::min(2 * slowdown_, kCheckSlowdownMax);
+    if (system_.disk_bytes == 0) slowdown_ = std::min(4 * slowdown_, kCheckSlowdownMax);
   };
   // Every reader can see the result, on any peer.
   const AdminWork checks = check_features({slack::Role::kReader}, finish);

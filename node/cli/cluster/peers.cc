@@ -53,6 +53,10 @@ std::string link_text(const Json& peer) {
   return link != "linked" || lag == 0 ? link : link + ", " + plural(lag, "change") + " behind";
 }
 
+const Json& health_in_roster(const Json& roster, const Json& peer) {
+  return fields::child(fields::child(roster, "health"), fields::text_at(peer, "key"));
+}
+
 // The version, the free space and the round-trip time.
 std::vector<std::string> health_cells(const Json& health) {
   std::vector<std::string> cells(3, "-");
@@ -72,7 +76,7 @@ std::vector<std::string> health_cells(const Json& health) {
 int list(const PeersOptions& options) {
   auto client = AdminClient::open(options.peer);
   if (!client) return failed(client.error(), kUnusable);
-  const auto roster = client->ask("GET", "/peers");
+  const auto roster = client->ask("GET", "/peers?health=true");
   if (!roster) return failed(roster.error());
   if (options.json) {
     std::cout << roster->dump(2) << "\n";
@@ -86,7 +90,7 @@ int list(const PeersOptions& options) {
     rows.push_back({name, escaped_field(peer, "state"), escaped_field(peer, "letter", "-"),
                     escaped_field(peer, "address"), escaped_field(peer, "key").substr(0, 16),
                     link_text(peer)});
-    for (std::string& cell : health_cells(fields::child(peer, "health")))
+    for (std::string& cell : health_cells(health_in_roster(*roster, peer)))
       rows.back().push_back(std::move(cell));
     for (const Json& flag : peer.value("flags", Json::array())) {
       remarks += "  Warning for " + name + " (" + escaped_field(peer, "key").substr(0, 16) +
@@ -176,13 +180,13 @@ void warn_of_loss(const Json& peer) {
 
 // Says what would stop with the peer. It asks nothing, because a script can have a terminal too.
 crdt::Result<void> warn_of_sole_duties(const PeersOptions& options, AdminClient& client) {
-  const auto roster = client.ask("GET", "/peers");
+  const auto roster = client.ask("GET", "/peers?health=true");
   if (!roster) return roster.error();
   const auto peer = find(roster->at("peers"), options.name);
   if (!peer) return peer.error();
   if (is_removed(*peer)) return {};
   const std::string name = escaped_field(*peer, "name");
-  const Json& health = fields::child(*peer, "health");
+  const Json& health = health_in_roster(*roster, *peer);
   if (!health.contains("report_age_seconds")) {
     std::cerr << "There is no report from " << name
               << ". Check its configuration for work that no other peer does, such as backups.\n";

@@ -188,13 +188,18 @@ class Examination {
       examine_store(config_, data_dir_, report_);
     }
     examine_links(config_, status, client, report_);
-    examine_other_peers(client);
+    examine_other_peers(status, client);
   }
 
   // An older release lacks the key, or the route.
-  void examine_other_peers(AdminClient& client) {
+  void examine_other_peers(const nlohmann::json& status, AdminClient& client) {
     const auto cluster = client.ask("GET", "/api/v1/cluster");
-    if (cluster && cluster->contains("peer_findings")) report_.add_reports(*cluster);
+    if (cluster && cluster->contains("peer_findings")) return report_.add_reports(*cluster);
+    if (fields::child(status, "peers").empty()) return;
+    report_.add({{"unknown-health",
+                  "The other peers' health is unknown: " +
+                      (cluster ? "this peer runs a release before 0.6.0" : cluster.error().message),
+                  "Run `muster doctor` on their machines", false}});
   }
 
   AdminOptions admin_;

@@ -2,6 +2,7 @@
 
 #include <gtest/gtest.h>
 
+#include "gossip/protocol/wire.h"
 #include "tests/gossip/peer/sparse_mesh.h"
 
 namespace gossip {
@@ -26,6 +27,14 @@ struct BulletinMesh : test::SparseMesh {
     return count;
   }
 };
+
+TEST(Bulletins, HaveASizeLimit) {
+  crdt::ReceivedNames names;
+  BulletinStep step{BulletinStep::Kind::kDelivery, {{1}, 1, crdt::Bytes(Bulletin::kBytesMax, 'x')}};
+  EXPECT_TRUE(read_frame(encode(step), names));
+  step.bulletin.body += 'x';
+  EXPECT_FALSE(read_frame(encode(step), names));
+}
 
 TEST(Bulletins, ReachEachPeerOfASparseClusterOnce) {
   BulletinMesh mesh(16);

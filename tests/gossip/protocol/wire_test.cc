@@ -88,8 +88,7 @@ class MessageGenerator {
         return Removal{static_cast<Removal::Step>(below(5)), static_cast<std::uint32_t>(number()),
                        bytes(300)};
       case 19:
-        return BulletinStep{static_cast<BulletinStep::Kind>(below(3)),
-                            {{number()}, number(), bytes(300)}};
+        return bulletin_step();
       default:
         return swim();
     }
@@ -99,6 +98,9 @@ class MessageGenerator {
 
  private:
   std::uint64_t number() { return below(~std::uint64_t{0}) >> below(64); }
+  BulletinStep bulletin_step() {
+    return {static_cast<BulletinStep::Kind>(below(3)), {{number()}, number(), bytes(300)}};
+  }
   bool flag() { return below(2) == 0; }
   Bytes bytes(std::size_t size_max) {
     Bytes out(below(size_max + 1), '\0');
@@ -423,13 +425,6 @@ TEST(Wire, SkipsAndCountsAnUnknownMessageAndDecodesTheRest) {
     EXPECT_EQ(read->messages, (std::vector<Message>{Expand{1}, Expand{2}}));
     EXPECT_EQ(read->skipped, 1u);
   }
-}
-
-TEST(Wire, LimitsTheSizeOfABulletin) {
-  BulletinStep step{BulletinStep::Kind::kDelivery, {{1}, 1, Bytes(Bulletin::kBytesMax, 'x')}};
-  EXPECT_TRUE(accepted(step));
-  step.bulletin.body += 'x';
-  EXPECT_FALSE(accepted(step));
 }
 
 TEST(Wire, NameDefinitionsAreNotCountedAsSkipped) {
