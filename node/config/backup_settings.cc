@@ -86,7 +86,7 @@ crdt::Result<S3Config> s3_access_from(const AwsVariables& variables) {
   if (!keys) {
     return crdt::Error(
         "no S3 credentials; add an s3 section to the configuration, or set AWS_ACCESS_KEY_ID and "
-        "AWS_SECRET_ACCESS_KEY");
+        "AWS_SECRET_ACCESS_KEY. muster restore also takes them as options");
   }
   nlohmann::json section = {{"access_key_id", keys->id},
                             {"secret_access_key_env", "AWS_SECRET_ACCESS_KEY"},

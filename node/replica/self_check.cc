@@ -19,6 +19,7 @@ namespace {
 constexpr std::chrono::seconds kFirstCheckAfter{10};
 constexpr std::chrono::seconds kCheckPauseMin{1};
 constexpr std::chrono::seconds kCheckStatusEvery{60};
+constexpr std::chrono::seconds kCheckProblemEvery{5};  // So that the others soon learn of a repair.
 constexpr std::chrono::seconds kCheckFeaturesEvery{300};
 // A part takes at most about 10 ms, so the checks use at most a two-thousandth of a core.
 constexpr std::chrono::seconds kCheckPausePerPart{20};
@@ -49,6 +50,8 @@ SelfCheck::SelfCheck(ReplicaCore& core, AdminEndpoint& admin, crdt::Instant bega
 void SelfCheck::set_system(const SystemFacts& facts) {
   if (!checked_at_) status_due_ = core_.now.steady;
   if (decisive_facts(facts) != decisive_facts(system_)) expedite();
+  if (checked_at_ && has_status_problem_)
+    status_due_ = std::min(status_due_, *checked_at_ + kCheckProblemEvery);
   system_ = facts;
   slowdown_ = 1;
 }
@@ -109,6 +112,7 @@ void SelfCheck::check_now() {
   Findings findings = check_status(json, slack::string_at(json, "software"));
   append_findings(findings, check_socket_mode(system_.metrics));
   append_findings(findings, check_links(status));
+  has_status_problem_ = std::ranges::any_of(findings, &Finding::is_problem);
   if (of_features_) append_findings(findings, *of_features_);
   std::stable_partition(findings.begin(), findings.end(), std::mem_fn(&Finding::is_problem));
 

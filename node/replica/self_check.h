@@ -49,6 +49,7 @@ class SelfCheck {
   int feature_parts_ = 0;  // Of the latest run.
   int slowdown_ = 1;       // Multiplies the pauses between checks.
   bool was_available_ = true;
+  bool has_status_problem_ = false;
   std::map<std::string, crdt::Instant> unlinked_since_;  // By the names of live peers.
 };
 
