@@ -6,6 +6,7 @@
 
 #include "node/cli/cluster/operator_key.h"
 #include "tests/cluster/cluster.h"
+#include "tests/support/webhook_phone.h"
 
 namespace tests {
 namespace {
@@ -110,7 +111,15 @@ TEST_F(OperatorRotation, APeerThatWasDownMeetsOnlyAPeerOfALaterKey) {
         [&] { return roster_on(cluster[2])["operators"] == roster_on(cluster[3])["operators"]; });
 }
 
-TEST_F(OperatorRotation, APeerThatWasAdmittedConcurrentlyWorksAloneUntilItIsApproved) {
+TEST_F(OperatorRotation, APeerThatWasAdmittedConcurrentlyPagesAloneUntilItIsApproved) {
+  WebhookPhone phone;
+  run_muster(
+      {"providers", "set", "webhook", "url=" + phone.url(), "--config", cluster[1].config()});
+  const auto setup = nlohmann::json::parse(R"({
+      "people": {"ann": {"contacts": [{"webhook": true}]}},
+      "policies": {"shop": {"steps": [{"notify": [{"person": "ann"}], "wait": "1h"}]}},
+      "alerts": {"rules": [{"page": "shop"}]}})");
+  cluster[1].admin().ask("POST", "/apply", setup).value();
   add(2);
   rotate_unseen();
   add(3, 2, "old");
@@ -119,6 +128,8 @@ TEST_F(OperatorRotation, APeerThatWasAdmittedConcurrentlyWorksAloneUntilItIsAppr
   await(cluster, "closed links", [&] { return links_on(cluster[3]) == 0; });
   EXPECT_THAT(findings(1), HasSubstr("unapproved-peer"));
   EXPECT_THAT(run_slack(cluster[3], "add while alone"), HasSubstr("while alone"));
+  cluster[3].admin().ask("POST", "/api/v1/alerts/generic", {{"title", "Shop is down"}}).value();
+  EXPECT_FALSE(phone.await("P-ann", "Shop is down").empty());
   EXPECT_THAT(operate(1, {"peers", "drain", "c"}, 1), HasSubstr("muster peers approve"));
   operate(1, {"peers", "approve", "c"});
   await_task(1, "while alone");
