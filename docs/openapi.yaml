@@ -932,6 +932,17 @@ paths:
           content: {application/json: {schema: {$ref: '#/components/schemas/Heartbeats'}}}
         4XX: {$ref: '#/components/responses/Error'}
         '503': {$ref: '#/components/responses/Error'}
+  /self-alerts/warnings:
+    get:
+      operationId: listSelfAlertWarnings
+      summary: List what could hide Muster's own trouble
+      x-roles: [reader, operator]
+      responses:
+        '200':
+          description: The view of this peer.
+          content: {application/json: {schema: {$ref: '#/components/schemas/OnCallWarnings'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
   /monitors:
     get:
       operationId: listMonitors
@@ -2980,6 +2991,7 @@ components:
               code: {type: string}
               message: {type: string}
               remedy: {type: string}
+              about: {type: string, description: The shared key or the person that it concerns.}
               urgent: {type: boolean}
     Contact:
       description: >-

@@ -85,9 +85,11 @@ Features make_features(const AppSettings& settings) {
   auto open_incidents = chat::add_features(features, &read_models->models(), pages);
   features.push_back(api::make_api_feature());
   features.push_back(std::move(read_models));
-  features.push_back(alerts::make_alert_feature());
+  const auto paging_health =
+      std::make_shared<alerts::PagingHealthSource>([] { return alerts::PagingHealth(); });
+  features.push_back(alerts::make_alert_feature(paging_health));
   webhooks::add_features(features, settings.of<WebhookEndpoints>());
-  features.push_back(paging::make_feature(pages));
+  features.push_back(paging::make_feature(pages, paging_health));
   features.push_back(history::make_feature(pages));
   features.push_back(direct_pages::make_feature(paging::answer_as));
   alert_messages::add_features(features, std::move(open_incidents));

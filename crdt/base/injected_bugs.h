@@ -144,6 +144,8 @@ enum class Bug {
   kRemovedPeerKeepsSecret,
   kResealedCopyCounts,
   kReplacedKeyCounts,
+  // Self-alerts.
+  kRestartIsOutage,
 };
 
 #ifdef MUSTER_PLANTED

@@ -10,6 +10,7 @@
 #include "crdt/repository/keyspace.h"
 #include "gossip/crypto/noise_keys.h"
 #include "gossip/crypto/secret_fingerprint.h"
+#include "node/admin/known_senders.h"
 #include "node/state/records.h"
 #include "slack/domain/incident/model/timeline.h"
 #include "slack/domain/incident/vocabulary/channel_key.h"
@@ -132,6 +133,15 @@ void ReplicaCore::note(Level level, const Uuid& request, std::string text) {
 void ReplicaCore::reply(const HttpRequest& to, int status, std::string body,
                         std::string_view content_type) {
   effects.replies.push_back({to.exchange, status, content_type, std::move(body), false});
+}
+
+void ReplicaCore::note_refusal(const DeliveryRefused& refused) {
+  if (!peer || refused.status >= 500 || refused.status == 408) return;
+  const auto sender = find_known_sender(repository, bearer_token(refused.authorization));
+  if (!sender) return;
+  refused_senders[sender->name] = {
+      peer->cluster_time(now), refused.error,
+      refused.status == 401 ? std::optional(sender->changed_at) : std::nullopt};
 }
 
 void ReplicaCore::refuse_method(const HttpRequest& to, std::string_view allowed) {

@@ -16,6 +16,7 @@
 #include "node/state/keyring.h"
 #include "node/state/status.h"
 #include "node/state/vitals.h"
+#include "slack/runtime/feature/peer_facts.h"
 
 namespace node {
 
@@ -50,6 +51,8 @@ struct ReplicaCore {
 
   void reply(const HttpRequest& to, int status, std::string body,
              std::string_view content_type = kJson);
+  // Adds to `refused_senders`, unless the sender is a stranger, or will try again.
+  void note_refusal(const DeliveryRefused& refused);
   void refuse_method(const HttpRequest& to, std::string_view allowed);
   void note(Level level, const Uuid& request, std::string text);
 
@@ -67,6 +70,7 @@ struct ReplicaCore {
   slack::Vault vault{""};  // Follows `keyring`.
   crdt::Repository repository;
   std::optional<gossip::Peer> peer;  // Absent while read-only.
+  slack::RefusedSenders refused_senders;
   LongRequests long_requests;
   IsolationWatch isolation_watch;
   SharedSettingsReader shared_settings;

@@ -202,6 +202,22 @@ std::vector<std::string> FeatureHost::peer_names() const {
   return names;
 }
 
+slack::PeerFacts FeatureHost::peer_facts(std::uint16_t version) const {
+  constexpr auto kActive = gossip::RosterState::kActive;
+  slack::PeerFacts facts{.is_active = core_.member_state().value_or(kActive) == kActive,
+                         .refused_senders = core_.refused_senders};
+  if (!core_.peer) return facts;
+  for (const gossip::PeerStatus& peer : core_.peer->status()) {
+    const gossip::RosterStatus* entry = core_.peer->roster().find(peer.public_key);
+    const auto theirs = peer.features.find(std::string(manifest_.name));
+    facts.others.push_back({.name = peer.name,
+                            .is_reachable = peer.state == "linked" || peer.member == "alive",
+                            .is_active = entry == nullptr || entry->member.state == kActive,
+                            .is_older = theirs != peer.features.end() && theirs->second < version});
+  }
+  return facts;
+}
+
 void FeatureHost::sample(slack::Metric metric, double value) {
   core_.effects.samples.push_back({metric, value});
 }

@@ -88,6 +88,7 @@ class FeatureHost final : private slack::FeatureContext {
   bool all_peers_hold(std::uint64_t row) override;
   slack::ClusterView cluster() const override { return cluster_view(core_); }
   std::vector<std::string> peer_names() const override;
+  slack::PeerFacts peer_facts(std::uint16_t version) const override;
   slack::Isolation isolation() const override {
     return core_.isolation_watch.isolation(core_.now.steady);
   }

@@ -266,11 +266,13 @@ class Replica::Impl {
                        [this] { return status_with_conflicts(); },
                        [this] { return slack_state(core_.now); },
                        [this] { return self_check_.cluster_health(); }};
-  AlertRefusals refusals_{core_.now, core_.effects, [this](std::string_view token) {
+  AlertRefusals refusals_{core_.now, core_.effects,
+                          [this](std::string_view token) {
                             const std::string name = name_of_token(core_.repository, token);
                             const auto role = role_of_name(core_.repository, name);
                             return role ? std::optional(AdminToken{name, *role}) : std::nullopt;
-                          }};
+                          },
+                          [this](const DeliveryRefused& refused) { core_.note_refusal(refused); }};
   Health health_{core_, began_};
   Retention retention_{core_, began_};
   StatusReporter reporter_{core_};

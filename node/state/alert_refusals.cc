@@ -80,6 +80,7 @@ void AlertRefusals::add(const DeliveryRefused& refused) {
                               {},
                               "refused a delivery of alerts with the token " + token + " (HTTP " +
                                   std::to_string(refused.status) + "): " + entry.error});
+  on_refusal_({refused.authorization, refused.status, entry.error});
 }
 
 std::string AlertRefusals::token_name(const std::string& authorization) {

@@ -20,9 +20,14 @@ class AlertRefusals {
   // Returns the name and the role that a token has or had, or nothing if it has no known name.
   using FindToken = std::function<std::optional<AdminToken>(std::string_view token)>;
 
+  using OnRefusal = std::function<void(const DeliveryRefused&)>;
+
   // `now` and `effects` are those of the replica's current step.
-  AlertRefusals(const crdt::Now& now, Effects& effects, FindToken find_token)
-      : now_(now), effects_(effects), find_token_(std::move(find_token)) {}
+  AlertRefusals(const crdt::Now& now, Effects& effects, FindToken find_token, OnRefusal on_refusal)
+      : now_(now),
+        effects_(effects),
+        find_token_(std::move(find_token)),
+        on_refusal_(std::move(on_refusal)) {}
 
   // Watches for the reply if the request may be a delivery, also one to a wrong address.
   void watch(const HttpRequest& http);
@@ -51,6 +56,7 @@ class AlertRefusals {
   const crdt::Now& now_;
   Effects& effects_;
   FindToken find_token_;
+  OnRefusal on_refusal_;
   std::map<ExchangeId, Watched> watched_;
   std::map<std::pair<std::string, std::string_view>, Entry> entries_;  // By token and cause.
 };

@@ -13,6 +13,7 @@
 #include "simulation/long_run/check/preview_checker.h"
 #include "simulation/long_run/check/reach_checker.h"
 #include "simulation/long_run/check/ring_checker.h"
+#include "simulation/long_run/check/self_checker.h"
 #include "simulation/long_run/check/silence_checker.h"
 #include "simulation/long_run/story/calendar.h"
 #include "slack/base/text/comma_list.h"
@@ -37,6 +38,7 @@ class LongRun {
     if (const auto ready = operator_.set_up(); !ready) return ready.error();
     while (peer_.now() < story_.length && !has_found_it()) step();
     history_.check();
+    check_self_alerts();
     outcome_.breaches = verdict_.breaches();
     for (const auto& [problem, alert] : ledger_.known.alerts)
       outcome_.firings += static_cast<std::uint64_t>(alert.version.firing);
@@ -71,6 +73,7 @@ class LongRun {
   }
 
   std::string act(const Event& event) {
+    self_.note(event);
     switch (event.verb) {
       case Verb::kBreak:
       case Verb::kRecover:
@@ -125,7 +128,13 @@ class LongRun {
     return "The provider " + event.what + " refuses the address of " + event.who + length;
   }
 
+  void check_self_alerts() {
+    for (const std::string& title : self_.check())
+      outcome_.journal.push_back({peer_.now(), crdt::concat("Muster has raised ", title, ".")});
+  }
+
   void look() {
+    self_.look(operator_.was_warned());
     silence_.look();
     reach_.look(peer_.now());
     if (!peer_.is_running()) return;
@@ -133,6 +142,7 @@ class LongRun {
     if (peer_.now() >= checks_history_at_) {
       checks_history_at_ = peer_.now() + kListAlertsEvery;
       history_.check();
+      check_self_alerts();
     }
     if (peer_.now() < lists_at_) return;
     lists_at_ = peer_.now() + kListAlertsEvery;
@@ -142,10 +152,16 @@ class LongRun {
   void take_messages() {
     for (const Message& message : providers_.take_messages()) {
       ledger_.advance(message.at);
+      self_.note(message);
+      history_.note(message);
+      if (is_self_page(message)) {
+        rings_.check(message, {});
+        reach_.note_use(message);
+        continue;
+      }
       const std::vector<std::string> named = ledger_.problems_in(message.text);
       const std::string recipient = ledger_.staff.owner_of(message.contact());
       rings_.check(message, named);
-      history_.note(message);
       for (const std::string& problem : ledger_.note_message(message, recipient, named)) {
         silence_.note(problem, message);
         reach_.note(problem, message);
@@ -190,6 +206,7 @@ class LongRun {
   ReachChecker reach_{ledger_, providers_, rota_, verdict_};
   RingChecker rings_{ledger_, rota_, verdict_};
   HistoryChecker history_{ledger_, peer_, verdict_};
+  SelfChecker self_{ledger_, peer_, rota_, verdict_};
   Time checks_history_at_ = kListAlertsEvery;
 };
 

@@ -106,7 +106,8 @@ using PagingAttempts = std::vector<const PagingAttempt*>;
 struct PagingLedger {
   std::vector<PagingAttempt> attempts;
   std::vector<PageMessage> messages;
-  std::vector<PagingMoment> moments;  // One for each kMomentEvery, from time 0.
+  std::vector<PagingMoment> moments;         // One for each kMomentEvery, from time 0.
+  std::vector<PageMessage> self_messages{};  // About Muster itself. `messages` has the others.
 
   // Returns the index of the last moment up to `time`.
   [[nodiscard]] std::size_t moment_index(Time time) const;

@@ -77,7 +77,8 @@ void PagingObserver::receive(NodeIndex sender, const slack::HttpCall& call,
   const std::string link = data.at("acknowledge_url");
   message.link = link.substr(std::min(link.find("/paging/"), link.size()));
   message.is_answer_lost = state == ProviderState::kLosesAnswers;
-  ledger_.messages.push_back(std::move(message));
+  const bool is_own = message.homes == std::set<std::string>{"Muster"};
+  (is_own ? ledger_.self_messages : ledger_.messages).push_back(std::move(message));
 }
 
 void PagingObserver::sample_peer(NodeIndex index, PagingMoment& moment) {

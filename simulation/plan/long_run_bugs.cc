@@ -21,6 +21,8 @@ std::span<const InjectedBug> long_run_bugs() {
                   "close_after closes an alert of which nobody has heard", "--days"},
       InjectedBug{Bug::kHighestSeverityStays, "highest-severity-stays", "slack",
                   "a key stays urgent after its severity has fallen", "--days"},
+      InjectedBug{Bug::kRestartIsOutage, "restart-is-outage", "slack",
+                  "a peer that restarts reports the time for which it ran as an outage", "--days"},
       InjectedBug{Bug::kQuietAlertRaisesAlarm, "quiet-alert-raises-alarm", "slack",
                   "the metric of unattended alerts counts quiet ones", "--days"},
       InjectedBug{Bug::kPreviewMissesEdits, "preview-misses-edits", "slack",

@@ -9,6 +9,7 @@
 #include "simulation/paging/escalation_checks.h"
 #include "simulation/paging/history_checks.h"
 #include "simulation/paging/message_checks.h"
+#include "simulation/paging/self_checks.h"
 #include "simulation/plan/paging.h"
 #include "slack/base/json/json_reader.h"
 
@@ -64,6 +65,7 @@ std::optional<Failure> PagingWorkload::check_listing(const HealedCluster& healed
                                                    ? slack::string_at(alert, "attention")
                                                    : slack::string_at(silence, "reason");
   }
+  if (auto failure = check_listed_self_alerts(ledger_, listed)) return failure;
   return check_listed_alerts(senders_.alerts(), ledger_, peer, listed, context_.coverage);
 }
 
@@ -125,9 +127,9 @@ void PagingWorkload::audit(const HealedCluster& healed) {
   healed.pass(kLastRequestsTake);
   observer_.stop();
   std::optional<Failure> earliest;
-  for (const auto& failure :
-       {check_escalations(senders_.alerts(), ledger_, context_.coverage),
-        check_page_messages(senders_.alerts(), ledger_, context_.coverage), listing, histories}) {
+  for (const auto& failure : {check_escalations(senders_.alerts(), ledger_, context_.coverage),
+                              check_page_messages(senders_.alerts(), ledger_, context_.coverage),
+                              check_self_messages(ledger_), listing, histories}) {
     if (failure && (!earliest || failure->at < earliest->at)) earliest = failure;
   }
   if (earliest) context_.verdict.fail(*std::move(earliest));

@@ -180,6 +180,8 @@ void Onlooker::read_pages(const nlohmann::json& incident, const std::string& key
 
 void Onlooker::read_alerts() {
   for (const nlohmann::json& alert : child(get("alerts?state=all"), "alerts")) {
+    // The single peer has no faults to report.
+    if (string_at(alert, "service") == "Muster") continue;
     const std::string title = string_at(alert, "title");
     const std::string id = string_at(alert, "id");
     const std::string key = concat("the alert \"", title, "\" (", id, ")");

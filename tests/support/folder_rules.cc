@@ -33,6 +33,7 @@ const std::vector<std::string_view> kFolderOrder = {
 
     "slack/features/api/index", "slack/features/status/site",
     "slack/features/paging/providers", "slack/features/paging/work",
+    "slack/features/paging/results",
     "slack/features/paging/crossings", "slack/features/paging/front",
     kAnyFeature,
 

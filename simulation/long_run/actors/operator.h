@@ -23,6 +23,7 @@ class Operator {
 
   // What the preview of the latest edit or rename said.
   [[nodiscard]] const nlohmann::json& effects() const { return effects_; }
+  [[nodiscard]] bool was_warned() const { return !warnings_.empty(); }
   // When the stopped peer starts again.
   [[nodiscard]] Time starts_at() const { return peer_.is_running() ? Time::max() : starts_at_; }
 

@@ -52,6 +52,8 @@ constexpr PromiseInfo kPromises[] = {
      "The histories name exactly the pages' messages that providers received."},
     {Promise::kInsightsAreTrue, "insights-are-true",
      "Insights agrees with a count of those messages' pages."},
+    {Promise::kSelfAlertHasACause, "self-alert-has-a-cause",
+     "Muster raises no alert about itself without a cause, and rings only for lost pages."},
 };
 
 }  // namespace

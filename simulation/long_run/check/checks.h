@@ -38,6 +38,7 @@ enum class Promise {
   // Every page can say why it came.
   kHistoryIsTrue,
   kInsightsAreTrue,
+  kSelfAlertHasACause,
 };
 
 struct PromiseInfo {

@@ -1,6 +1,7 @@
 #include "simulation/long_run/check/ledger.h"
 
 #include <algorithm>
+#include <array>
 
 #include "simulation/long_run/story/calendar.h"
 #include "slack/base/json/json_reader.h"
@@ -273,6 +274,20 @@ bool Ledger::have_one_subject(const std::vector<std::string>& problems) const {
   return std::ranges::all_of(problems, [&](const std::string& one) {
     return story.subject_of(one) == story.subject_of(problems.front());
   });
+}
+
+// A text can be cut before the name of the service, and a bundle has none.
+bool is_self_page(const Message& message) {
+  constexpr std::array kMarks{"(Muster)",
+                              "Pages could not be delivered",
+                              "Nobody can be paged for",
+                              "Pages do not reach",
+                              "Muster cannot",
+                              "`muster doctor`",
+                              "Muster was down"};
+  return message.provider != kAnnouncement && std::ranges::any_of(kMarks, [&](const char* mark) {
+           return message.text.find(mark) != std::string::npos;
+         });
 }
 
 bool counts_others(const std::string& text) {

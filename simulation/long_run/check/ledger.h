@@ -164,6 +164,8 @@ class Ledger {
   void report_if_missing(const std::string& problem, Time now);
 };
 
+// Whether it is a page for an alert of Muster about itself.
+[[nodiscard]] bool is_self_page(const Message& message);
 // Whether a message or a reply counts alerts that it does not name.
 [[nodiscard]] bool counts_others(const std::string& text);
 

@@ -21,7 +21,7 @@ ReachChecker::Progress& ReachChecker::progress_of(const std::string& problem) {
 }
 
 void ReachChecker::note(const std::string& problem, const Message& message) {
-  used_at_[message.contact()] = message.at;
+  note_use(message);
   if (message.volume == Message::Volume::kQuiet || message.provider == kAnnouncement) return;
   Progress& progress = progress_of(problem);
   progress.tried.insert(message.contact());

@@ -20,6 +20,8 @@ class ReachChecker {
 
   // For each message that may be about the problem.
   void note(const std::string& problem, const Message& message);
+  // For any message that counts toward a cap.
+  void note_use(const Message& message) { used_at_[message.contact()] = message.at; }
   // Call it at least once a minute.
   void look(Time now);
 

@@ -22,9 +22,10 @@ std::string without_escapes(std::string text) {
   return text;
 }
 
-// A reminder or a list of stale alerts is no page. Most providers show that only in the title.
+// Notices such as reminders are no pages. Most providers show that only in the title.
 bool is_reminder(const std::string& text) {
-  return text.find("you acknowledged ") != std::string::npos ||
+  return text.find("Missed: ") != std::string::npos ||
+         text.find("you acknowledged ") != std::string::npos ||
          text.find(" stale alert") != std::string::npos;
 }
 

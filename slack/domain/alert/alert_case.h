@@ -38,7 +38,7 @@ struct AlertCase {
   // Whether a sender that is known to repeat has stopped. Nothing is put aside unheard.
   bool has_sender_stopped() {
     const std::optional<crdt::WallTime> time = record.pattern().stops_at();
-    return time && result.is_heard_of && !record.is_heartbeat() && has_passed(*time);
+    return time && result.is_heard_of && !record.is_from_muster() && has_passed(*time);
   }
 
   // Each policy gives the alert an attention, and the loudest prevails.

@@ -79,7 +79,7 @@ std::optional<Silence> silence_of_acknowledgement(AlertCase& alert, const Record
     return Silence{Silence::Reason::kAcknowledged, given.by, "", ends};
   }
   const bool is_reported =
-      record.is_heartbeat() || std::max(record.reported(), record.pattern().arrived) >= lapses;
+      record.is_from_muster() || std::max(record.reported(), record.pattern().arrived) >= lapses;
   if (is_reported || (own_timeout && alert.has_passed(times_out) && !alert.has_sender_stopped()))
     return std::nullopt;
   return Silence{Silence::Reason::kStale};

@@ -7,6 +7,7 @@
 #include "crdt/base/injected_bugs.h"
 #include "slack/domain/alert/answer_rules.h"
 #include "slack/domain/alert/escalation.h"
+#include "slack/domain/alert/self_alerts.h"
 #include "slack/domain/incident/model/audience.h"
 
 namespace slack::alerts {
@@ -82,6 +83,7 @@ bool Reach::has_anyone() const {
 }
 
 Routing routing_of(const AlertDetails& details, const AlertConfig& config, crdt::WallTime began) {
+  if (details.token_service == kSelfService) return route_self_alert(config, details.alert.labels);
   std::set<std::string> fixed;
   for (const std::string& policy : details.fixed_policies)
     fixed.insert(config.renames.present_target(policy));

@@ -11,6 +11,7 @@
 #include "slack/base/text/comma_list.h"
 #include "slack/base/text/typed_text.h"
 #include "slack/domain/alert/heartbeat_keys.h"
+#include "slack/domain/alert/self_alerts.h"
 #include "slack/domain/oncall/references.h"
 #include "slack/runtime/feature/token_service.h"
 
@@ -329,7 +330,7 @@ class RouteReview {
              is_unrouted(route_by({}, severity)) && !is_unrouted(route_by(rule, severity));
     };
     return pages({}, severity) || std::ranges::any_of(config_.rules.rules, [&](const Rule& rule) {
-             return can_have(rule, severity, settings_) &&
+             return !is_for_self_alerts(rule) && can_have(rule, severity, settings_) &&
                     (pages(rule, severity) || silences_all(rule));
            });
   }

@@ -7,6 +7,7 @@
 
 #include "crdt/base/injected_bugs.h"
 #include "slack/domain/alert/position.h"
+#include "slack/domain/alert/self_alerts.h"
 #include "slack/domain/incident/model/audience.h"
 
 namespace slack::alerts {
@@ -270,7 +271,7 @@ void Escalation::escalate(const PageEntry* last, const PageEntry* fallback) {
   alert_.raise(Attention::kUnattended, repeat_time(has_policy ? last : fallback));
   if (has_policy && last == nullptr) return;  // Its page comes first, and records why it fails.
   if (!may_fall_back) return;
-  need_.target = alert_.safeguards().fallback;
+  need_.target = fallback_for(around_.config, alert_.routing);
   need_.is_fallback = true;
   need_.is_handover = false;
   need_.step = 0;
@@ -402,7 +403,7 @@ std::optional<crdt::WallTime> Escalation::repeat_time(const PageEntry* entry) co
 }
 
 bool Escalation::has_fallback() const {
-  const std::string& fallback = alert_.safeguards().fallback;
+  const std::string fallback = fallback_for(around_.config, alert_.routing);
   return !fallback.empty() && fallback != need_.policy &&
          !crdt::injected(crdt::Bug::kUnansweredPageIsFinal);
 }

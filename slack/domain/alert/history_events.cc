@@ -6,6 +6,7 @@
 #include "slack/base/text/comma_list.h"
 #include "slack/domain/alert/attention.h"
 #include "slack/domain/alert/incident_facts.h"
+#include "slack/domain/alert/self_alerts.h"
 #include "slack/domain/alert/wording.h"
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/runtime/feature/packed.h"
@@ -48,7 +49,9 @@ std::string explain_route(const AlertConfig& config, const AlertDetails& details
                           const Routing& routing) {
   const Labels& labels = details.alert.labels;
   std::string text;
-  if (const auto rule = config.rules.position_for(labels)) {
+  if (is_self_alert(routing)) {
+    text = "Muster has raised it about itself. ";
+  } else if (const auto rule = config.rules.position_for(labels)) {
     text = crdt::concat("Rule ", std::to_string(*rule + 1), " matched",
                         matched_labels(config.rules.rules.at(*rule).match, labels), ". ");
   }

@@ -8,6 +8,7 @@
 #include "crdt/base/hash64.h"
 #include "crdt/base/injected_bugs.h"
 #include "crdt/document/path.h"
+#include "slack/domain/alert/self_alerts.h"
 #include "slack/domain/incident/vocabulary/alert_source.h"
 #include "slack/runtime/feature/packed.h"
 
@@ -179,6 +180,8 @@ crdt::WallTime AlertRecord::last_answered_at() const {
 bool AlertRecord::is_heartbeat() const {
   return current().actor == crdt::concat(kAlertActorPrefix, "heartbeat");
 }
+
+bool AlertRecord::is_from_muster() const { return is_heartbeat() || current().actor == kSelfActor; }
 
 crdt::Result<AlertRecord> load_record(FeatureContext& context, const std::string& key) {
   return context.inspect(key, [&](const crdt::Document& one) { return read_record(key, one); });

@@ -318,8 +318,9 @@ struct AlertRecord {
   [[nodiscard]] const RecordedAnswer* latest_answer() const;
   // A new answer counts only if it is dated later than this, even on a peer with a slow clock.
   [[nodiscard]] crdt::WallTime last_answered_at() const;
-  // Muster itself reports a missing heartbeat, only once, and knows that it is still missing.
   [[nodiscard]] bool is_heartbeat() const;
+  // Muster reports a missing heartbeat or a self-alert only once, and knows that it still fires.
+  [[nodiscard]] bool is_from_muster() const;
 };
 
 [[nodiscard]] AlertRecord read_record(const std::string& key, const crdt::Document& document);

@@ -5,6 +5,7 @@
 
 #include "crdt/base/injected_bugs.h"
 #include "slack/base/text/ascii.h"
+#include "slack/domain/alert/self_alerts.h"
 #include "slack/domain/incident/change/lifecycle.h"
 #include "slack/domain/incident/settings/store.h"
 #include "slack/domain/oncall/setup.h"
@@ -140,6 +141,7 @@ std::set<std::string> AlertConfig::policies_for(const Rule& rule, const Severity
 
 Routing AlertConfig::route(const Labels& labels, const std::string& token_service,
                            crdt::WallTime began) const {
+  if (token_service == kSelfService) return route_self_alert(*this, labels);
   const Rule rule = rules.rule_for(labels);
   const Severity* severity = severity_for(settings, rule, labels);
   Routing routing{.severity = severity == nullptr ? "" : severity->name,
@@ -188,7 +190,9 @@ Routing AlertConfig::route(const Labels& labels, const std::string& token_servic
 }
 
 bool AlertConfig::pages_for_any_alert() const {
-  const auto has_page = [&](const Rule& rule) { return !policies_for(rule, nullptr).empty(); };
+  const auto has_page = [&](const Rule& rule) {
+    return !is_for_self_alerts(rule) && !policies_for(rule, nullptr).empty();
+  };
   return !safeguards.fallback.empty() ||
          std::ranges::any_of(services, [](const auto& one) { return !one.second.is_trial; }) ||
          std::ranges::any_of(rules.rules, has_page) ||

@@ -89,4 +89,10 @@ std::string service_with_key(const PeerView& peer, std::string_view key) {
   return "";
 }
 
+std::string last_service_with_key(crdt::ReadView& store, std::string_view key) {
+  const auto hint = store.copy_of(hint_key_of(hash_of_service_key(key)));
+  const crdt::Leaf* owner = hint ? hint->winner(kKeyOwnerPath) : nullptr;
+  return owner == nullptr ? "" : owner->value;
+}
+
 }  // namespace slack::oncall

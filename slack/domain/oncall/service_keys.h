@@ -36,5 +36,7 @@ void index_service_keys(FeatureContext& context, const std::string& service);
 
 // Returns the first_name() of the service that has the key, or "".
 [[nodiscard]] std::string service_with_key(const PeerView& peer, std::string_view key);
+// Returns the service that has the key or had it last, or "".
+[[nodiscard]] std::string last_service_with_key(crdt::ReadView& store, std::string_view key);
 
 }  // namespace slack::oncall

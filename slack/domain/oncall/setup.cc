@@ -121,6 +121,17 @@ std::string entry_key_of(users::PeopleList& people, const std::string& user) {
   return config_key_of(kPeopleKeys, people.entry_of(user));
 }
 
+Policy operators_policy(users::PeopleList& people) {
+  PolicyStep step;
+  for (const std::string& name : people.reader().names(users::kPeopleKeys)) {
+    // Few entries need to be parsed.
+    if (people.reader().value(users::kPeopleKeys, name).find("\"operator\"") == name.npos) continue;
+    std::string id = people.id_of(name);
+    if (people.profile(id).is_operator) step.people.push_back(std::move(id));
+  }
+  return {{std::move(step)}};
+}
+
 }  // namespace
 
 std::string OnCallSetup::label(const std::string& user) {
@@ -210,6 +221,7 @@ std::optional<Policy> OnCallSetup::policy_or_schedule(const std::string& name) {
 }
 
 std::optional<Policy> OnCallSetup::policy_for(const std::string& target) {
+  if (target == kOperatorsTarget) return operators_policy(people_);
   if (PersonId(target).is_person()) return Policy{{{.people = {target}}}, kDirectPageRepeats};
   if (auto named = policy_or_schedule(target)) return named;
   const auto owner = service(target);
@@ -217,6 +229,7 @@ std::optional<Policy> OnCallSetup::policy_for(const std::string& target) {
 }
 
 bool OnCallSetup::has_step_for(const std::string& target, const std::string& schedule) {
+  if (target == kOperatorsTarget) return false;
   const std::string text = value(kPolicyKeys, target);
   if (text != "null" && to_lower(text).find(without_next(schedule)) == text.npos) return false;
   auto stored = parse_stored(text, read_policy);

@@ -14,6 +14,8 @@
 #include "slack/features/alerts/heartbeats/sender.h"
 #include "slack/features/alerts/hooks.h"
 #include "slack/features/alerts/mail/mailbox.h"
+#include "slack/features/alerts/self/checks.h"
+#include "slack/features/alerts/self/monitor.h"
 #include "slack/features/alerts/show/auto_resolve.h"
 #include "slack/features/alerts/show/duplicates.h"
 #include "slack/features/alerts/store/events.h"
@@ -38,13 +40,16 @@ constexpr std::size_t kRelistTurnsMax = 4;
 
 class AlertFeature final : public Feature {
  public:
+  explicit AlertFeature(std::shared_ptr<const PagingHealthSource> paging)
+      : paging_(std::move(paging)) {}
+
   [[nodiscard]] Manifest manifest() const override {
     return {
         .name = "alerts",
         .version = kThisRelease.alerts,
         .key_prefixes = {kGroupKeyPrefix, kChannelKeyPrefix, kEventRecordPrefix,
                          kGroupedRecordPrefix, kBeatKeyPrefix, kHeartbeatConfigPrefix,
-                         kSafeguardsDocument, kServiceConfigPrefix},
+                         kSafeguardsDocument, kServiceConfigPrefix, kTroubleKey},
         .initial_rows = 10'000,  // As for boards.
         .counters =
             {{"alert_deliveries", "Deliveries of alerts that were accepted."},
@@ -64,6 +69,7 @@ class AlertFeature final : public Feature {
   void start(FeatureContext& context) override {
     context_ = &context;
     monitor_.emplace(setup_.emplace(context));
+    self_.emplace(*setup_, *paging_, monitor_->cut_off_page());
     sender_.emplace(context);
     mailbox_.emplace(*setup_);
     services_.emplace(*setup_);
@@ -93,6 +99,11 @@ class AlertFeature final : public Feature {
         routes.end(),
         {{"GET", kHeartbeatListPath, Access::kViewer, "List the heartbeats",
           with_context(list_heartbeats), lenient()},
+         {"GET", kSelfWarningsPath, Access::kReader, "What could hide Muster's own trouble",
+          [this](const RouteRequest&) {
+            return serve_self_warnings(*setup_, self_->is_paging_blocked());
+          },
+          lenient()},
          {"GET", kMailboxPath, Access::kViewer, "Show whether the mailbox is being read",
           [this](const RouteRequest&) { return mailbox_->serve_status(); }, lenient()},
          {"POST", kMailboxTestPath, Access::kOperator, "Try the mailbox's settings",
@@ -105,6 +116,10 @@ class AlertFeature final : public Feature {
   bool changed(FeatureContext& context, std::string_view key, std::uint64_t row) override {
     if (key.starts_with(kBeatKeyPrefix) || key.starts_with(kHeartbeatConfigPrefix)) {
       monitor_->changed(std::string(key.substr(key.rfind('/') + 1)));
+      return true;
+    }
+    if (key == kTroubleKey) {
+      self_->episodes_changed();
       return true;
     }
     if (key == kSafeguardsDocument) {
@@ -142,7 +157,8 @@ class AlertFeature final : public Feature {
     for (const std::string& key : index_->next_unindexed()) index_stored(key);
     if (!index_->is_complete()) keep_earliest(deadline, context_->now().steady + work::kSlicePause);
     keep_earliest(deadline, monitor_->tick());
-    keep_earliest(deadline, sender_->tick());
+    keep_earliest(deadline, self_->tick());
+    keep_earliest(deadline, sender_->tick(self_->is_paging_blocked()));
     keep_earliest(deadline, mailbox_->tick());
     keep_earliest(deadline, expiry_->tick());
     return deadline;
@@ -173,6 +189,7 @@ class AlertFeature final : public Feature {
     if (record->details && !record->current().home().is_service())
       index_->add({record->current().incident, key});
     setup_->turns().note(*record);
+    self_->record_changed(*record);
     if (record->details && record->pattern().group_source != 0)
       index_->set_in_group(record->pattern().group_source, key, record->firing());
     return may_need_repair(*record, closures_of(*context_));
@@ -248,9 +265,11 @@ class AlertFeature final : public Feature {
     return done;
   }
 
+  std::shared_ptr<const PagingHealthSource> paging_;
   FeatureContext* context_ = nullptr;
   std::optional<IntakeSetup> setup_;
   std::optional<HeartbeatMonitor> monitor_;
+  std::optional<SelfMonitor> self_;
   std::optional<HeartbeatSender> sender_;
   std::optional<Mailbox> mailbox_;
   std::optional<ServiceDesk> services_;
@@ -261,6 +280,8 @@ class AlertFeature final : public Feature {
 
 }  // namespace
 
-std::unique_ptr<Feature> make_alert_feature() { return std::make_unique<AlertFeature>(); }
+std::unique_ptr<Feature> make_alert_feature(std::shared_ptr<const PagingHealthSource> paging) {
+  return std::make_unique<AlertFeature>(std::move(paging));
+}
 
 }  // namespace slack::alerts

@@ -3,10 +3,12 @@
 
 #include <memory>
 
+#include "slack/domain/alert/self_alerts.h"
 #include "slack/runtime/feature/feature.h"
 
 namespace slack::alerts {
 
-[[nodiscard]] std::unique_ptr<Feature> make_alert_feature();
+[[nodiscard]] std::unique_ptr<Feature> make_alert_feature(
+    std::shared_ptr<const PagingHealthSource> paging);
 
 }  // namespace slack::alerts

@@ -12,6 +12,7 @@
 #include "slack/base/text/typed_text.h"
 #include "slack/domain/alert/coverage.h"
 #include "slack/domain/alert/rules.h"
+#include "slack/domain/alert/self_alerts.h"
 #include "slack/domain/incident/hooks.h"
 #include "slack/domain/oncall/review.h"
 #include "slack/domain/oncall/service_keys.h"
@@ -23,8 +24,10 @@
 #include "slack/features/alerts/heartbeats/routes.h"
 #include "slack/features/alerts/heartbeats/sender.h"
 #include "slack/features/alerts/mail/mailbox.h"
+#include "slack/features/alerts/self/checks.h"
 #include "slack/features/alerts/show/placement.h"
 #include "slack/runtime/feature/shared_config.h"
+#include "slack/runtime/hooks/hooks.h"
 
 namespace slack::alerts {
 namespace {
@@ -73,6 +76,7 @@ std::vector<RuleProblem> find_rule_problems(std::string_view json) {
     }
     for (std::size_t earlier = 0; earlier < i; ++earlier) {
       const Rule& other = rules[earlier];
+      if (is_for_self_alerts(rules[i]) != is_for_self_alerts(other)) continue;
       const bool never = shadows(other, rules[i]);
       const bool leaks = rules[i].is_private && !other.is_private && !other.ignore;
       if (!never && !(leaks && may_overlap(other, rules[i]))) continue;
@@ -337,6 +341,7 @@ Hooks alert_hooks() {
           .config_sections = {heartbeat_config_section()},
           .health_checks = {{"/config?prefix=incident/alerts", check_stored_rules},
                             {kHeartbeatListPath, check_heartbeats},
+                            {kSelfWarningsPath, listed_warnings},
                             {kMailboxPath, check_mailbox_status}},
           .requests_max = 2};
 }

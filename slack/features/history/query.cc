@@ -40,7 +40,7 @@ crdt::Result<void> FiringQuery::read_parameters(const Form& form) {
 
 bool FiringQuery::is_in_scope(const FiringRow& row) const {
   if (row.started >= until || (row.ended && *row.ended < since)) return false;
-  if (!service_.empty() && row.heading.service != service_) return false;
+  if (!service_.empty() && to_lower(row.heading.service) != service_) return false;
   const auto is_member = [this](const PagedOne& one) { return members_.contains(one.person); };
   return !owned_ || std::ranges::any_of(row.paged, is_member) ||
          owned_->contains(row.heading.service) ||

@@ -29,9 +29,10 @@
 #include "slack/features/paging/front/sign_in_links.h"
 #include "slack/features/paging/front/swap_api.h"
 #include "slack/features/paging/hooks.h"
+#include "slack/features/paging/results/end_notices.h"
+#include "slack/features/paging/results/loss_watch.h"
 #include "slack/features/paging/work/alert_notices.h"
 #include "slack/features/paging/work/appointments.h"
-#include "slack/features/paging/work/end_notices.h"
 #include "slack/features/paging/work/handoffs.h"
 #include "slack/features/paging/work/provider_setup.h"
 #include "slack/features/paging/work/tickets.h"
@@ -53,6 +54,7 @@ struct PagingParts {
         addresses(context),
         turns(context),
         watch(context),
+        losses(context),
         alert_pager(store, watch, turns),
         dispatcher(store, watch, addresses),
         escalator(store, dispatcher, turns),
@@ -68,7 +70,9 @@ struct PagingParts {
     alert_pager.on_survey = [this](const Home& home, const std::vector<AssessedAlert>& firing) {
       alert_notices.surveyed(home, firing);
       end_notices.surveyed(home, firing);
+      losses.surveyed(home, firing);
     };
+    escalator.on_pages = std::bind_front(&LossWatch::examined, &losses);
   }
 
   PageStore store;
@@ -76,6 +80,7 @@ struct PagingParts {
   AddressBook addresses;
   Turns turns;
   AlertWatch watch;
+  LossWatch losses;
   AlertPager alert_pager;
   Dispatcher dispatcher;
   Escalator escalator;
@@ -92,8 +97,9 @@ struct PagingParts {
 
 class PagingFeature final : public Feature {
  public:
-  explicit PagingFeature(std::shared_ptr<alerts::PageDirectory> directory)
-      : directory_(std::move(directory)) {}
+  PagingFeature(std::shared_ptr<alerts::PageDirectory> directory,
+                std::shared_ptr<alerts::PagingHealthSource> health)
+      : directory_(std::move(directory)), health_(std::move(health)) {}
 
   [[nodiscard]] Manifest manifest() const override {
     return {.name = "paging",
@@ -111,6 +117,7 @@ class PagingFeature final : public Feature {
 
   void start(FeatureContext& context) override {
     parts_ = std::make_unique<PagingParts>(context);
+    *health_ = [&parts = *parts_] { return parts.losses.health(); };
     directory_->homes = [&parts = *parts_] {
       std::set<Home> homes;
       for (const auto& some : {parts.escalator.incidents(), parts.watch.active_incidents()})
@@ -382,6 +389,7 @@ class PagingFeature final : public Feature {
   }
 
   std::shared_ptr<alerts::PageDirectory> directory_;
+  std::shared_ptr<alerts::PagingHealthSource> health_;
   std::unique_ptr<PagingParts> parts_;
   std::set<std::string> changed_people_;
   std::set<std::string> changed_settings_;
@@ -392,8 +400,9 @@ class PagingFeature final : public Feature {
 
 }  // namespace
 
-std::unique_ptr<Feature> make_feature(std::shared_ptr<alerts::PageDirectory> directory) {
-  return std::make_unique<PagingFeature>(std::move(directory));
+std::unique_ptr<Feature> make_feature(std::shared_ptr<alerts::PageDirectory> directory,
+                                      std::shared_ptr<alerts::PagingHealthSource> health) {
+  return std::make_unique<PagingFeature>(std::move(directory), std::move(health));
 }
 
 }  // namespace slack::paging

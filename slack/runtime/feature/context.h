@@ -21,6 +21,7 @@
 #include "slack/runtime/feature/http_call.h"
 #include "slack/runtime/feature/isolation.h"
 #include "slack/runtime/feature/link_key.h"
+#include "slack/runtime/feature/peer_facts.h"
 #include "slack/runtime/feature/request_origin.h"
 #include "slack/runtime/feature/sample.h"
 #include "slack/runtime/feature/settings.h"
@@ -183,6 +184,8 @@ class FeatureContext {
   [[nodiscard]] virtual const std::vector<Finding>* own_findings() const { return nullptr; }
   // One key for each rotation of the cluster secret: the current one, then the latest first.
   [[nodiscard]] virtual std::vector<LinkKey> link_keys() const { return {}; }
+  // `version` is that of the feature, for OtherPeer::is_older.
+  [[nodiscard]] virtual PeerFacts peer_facts(std::uint16_t /*version*/) const { return {}; }
 };
 
 }  // namespace slack

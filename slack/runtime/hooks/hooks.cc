@@ -30,9 +30,18 @@ Findings listed_warnings(const nlohmann::json& response) {
   Findings findings;
   for (const nlohmann::json& one : child(response, "warnings")) {
     findings.push_back({string_at(one, "code"), string_at(one, "message"), string_at(one, "remedy"),
-                        true_at(one, "urgent")});
+                        true_at(one, "urgent"), string_at(one, "about")});
   }
   return findings;
+}
+
+nlohmann::json warning_of(const Finding& finding) {
+  nlohmann::json warning{{"code", finding.code},
+                         {"message", finding.message},
+                         {"remedy", finding.remedy},
+                         {"urgent", finding.is_problem}};
+  if (!finding.about.empty()) warning["about"] = finding.about;
+  return warning;
 }
 
 void Hooks::add(const Hooks& other) {

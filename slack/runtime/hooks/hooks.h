@@ -172,6 +172,8 @@ struct HealthCheck {
 
 // A HealthCheck::check for a route that lists {code, message, remedy, urgent} under "warnings".
 [[nodiscard]] Findings listed_warnings(const nlohmann::json& response);
+// Returns one item of that list.
+[[nodiscard]] nlohmann::json warning_of(const Finding& finding);
 
 struct Hooks {
   std::vector<SharedKey> shared_keys{};

@@ -70,6 +70,11 @@ TEST_F(SimulatedScenario, RepeatsExactlyAndAReportChangesNothing) {
   EXPECT_THAT(text_of(page), HasSubstr("raj was woken by sms"));
 }
 
+TEST_F(SimulatedScenario, TheOperatorsHearOfADeadPeerAndALostPageInTime) {
+  for (const char* name : {"self-alerts/dead-peers", "self-alerts/lost-page"})
+    run_file(0, example(name));
+}
+
 TEST_F(SimulatedScenario, TheReadmeShowsAnExampleInFull) {
   EXPECT_THAT(text_of(tests::source_dir() + "/README.md"),
               HasSubstr(text_of(example("partition"))));

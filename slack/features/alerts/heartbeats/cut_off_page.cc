@@ -4,6 +4,7 @@
 #include <tuple>
 #include <utility>
 
+#include "slack/domain/incident/model/audience.h"
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/features/alerts/store/events.h"
 
@@ -12,6 +13,18 @@ namespace {
 
 constexpr std::chrono::seconds kCutOffReviewEvery{1};
 constexpr std::size_t kWaitingBeatsNamedMax = 20;
+
+std::set<std::string> first_people_of(const Routing& routing, const Surroundings& around) {
+  std::set<std::string> people;
+  const auto add = [&](const std::string& policy) {
+    for (std::set<std::string> step : around.reach(policy).people) {
+      if (!step.empty()) return people.merge(step);
+    }
+  };
+  for (const std::string& policy : routing.policies) add(policy);
+  if (people.empty()) add(around.config.safeguards.fallback);
+  return people;
+}
 
 }  // namespace
 
@@ -50,21 +63,39 @@ std::string CutOffPage::text() const {
          ". ";
 }
 
+bool CutOffPage::has_told(const Routing& routing, const AlertConfig& config) {
+  if (woken_.empty()) return false;
+  const Moment moment(context_, config, future_times_);
+  return std::ranges::find_first_of(woken_, first_people_of(routing, moment.around())) !=
+         woken_.end();
+}
+
+std::string CutOffPage::join(const std::string& record_key) {
+  lone_key_ = record_key;
+  return std::ranges::any_of(members_, [](const auto& one) { return one.second.waits; }) ? text()
+                                                                                         : "";
+}
+
 bool CutOffPage::Member::stands_for(const std::string& name, const Member& other) const {
   return standing == Standing::kAll || (standing == Standing::kNamed && named.contains(name)) ||
          (standing != Standing::kNone &&
           std::ranges::includes(routing.policies, other.routing.policies));
 }
 
-CutOffPage::Standing CutOffPage::standing_of(const std::string& name, Member& member,
+CutOffPage::Standing CutOffPage::standing_of(const std::string& key, Member& member,
                                              const Moment& moment) {
   const auto if_told = [&](Standing then) { return member.has_told ? then : Standing::kNone; };
-  auto record = load_record(context_, heartbeat_record_key(name));
+  auto record = load_record(context_, key);
   if (!record || !record->details || !record->firing()) return if_told(Standing::kNamed);
   moment.collect(*record);
   const AlertConfig& config = moment.around().config;
   member.routing = routing_of(*record, config);
   member.has_told |= is_heard_of(*record, member.routing, config.settings);
+  for (const PageEntry& page : record->pages) {
+    if (page.progress() != nullptr && !page.version.is_quiet &&
+        record->is_this_firing(page.version))
+      member.woken.merge(split_names(page.progress()->reached));
+  }
   const Assessment now = moment.assess_collected(*record, member.routing);
   if (now.silence) {
     const Silence::Reason reason = now.silence->reason;
@@ -89,15 +120,21 @@ bool CutOffPage::release_next(const AlertConfig& config) {
   std::vector<const Member*> raised;
   for (auto& [name, member] : members_) {
     if (member.waits) continue;
-    member.standing = standing_of(name, member, moment);
+    member.standing = standing_of(heartbeat_record_key(name), member, moment);
+    woken_.merge(member.woken);
     if (member.standing == Standing::kAll) member.named = waiting;
     raised.push_back(&member);
   }
+  if (!lone_key_.empty()) lone_.standing = standing_of(lone_key_, lone_, moment);
+  if (lone_.standing == Standing::kAll) lone_.named = waiting;
+  if (!lone_.woken.empty()) raised.push_back(&lone_);
   Member* next = nullptr;
   for (const std::string& name : waiting) {
     Member& member = members_.at(name);
     const bool is_covered = std::ranges::any_of(raised, [&](const Member* one) {
-      return quietness(*one) <= quietness(member) && one->stands_for(name, member);
+      return quietness(*one) <= quietness(member) && one->stands_for(name, member) &&
+             (one != &lone_ ||
+              std::ranges::includes(lone_.woken, first_people_of(member.routing, moment.around())));
     });
     if (!is_covered && (next == nullptr || quietness(member) < quietness(*next))) next = &member;
   }
@@ -110,6 +147,11 @@ bool CutOffPage::release_next(const AlertConfig& config) {
 std::vector<std::string> CutOffPage::review(const std::function<const AlertConfig*()>& config) {
   const Isolation isolation = context_.isolation();
   gets_beats_ &= isolation.is_cut_off;
+  if (!isolation.is_cut_off) {
+    lone_key_.clear();
+    lone_ = {};
+    woken_.clear();
+  }
   std::vector<std::string> due;
   if (members_.empty() || context_.now().steady < review_at_) return due;
   review_at_ = context_.now().steady + kCutOffReviewEvery;

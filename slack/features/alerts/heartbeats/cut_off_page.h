@@ -2,6 +2,8 @@
 //
 // The most severe one raises its alert, which names the others. Those wait for as long as an alert
 // that is at least as severe *stands for* them.
+//
+// The self-alert of a lone peer shares that page only with people whom both would wake.
 #pragma once
 
 #include <functional>
@@ -36,6 +38,11 @@ class CutOffPage {
   // Returns the sentences that begin the description of a member's alert.
   [[nodiscard]] std::string text() const;
 
+  // Whether a heartbeat's page has woken one of the first people whom the self-alert would page.
+  [[nodiscard]] bool has_told(const Routing& routing, const AlertConfig& config);
+  // Lets the self-alert with this record stand for heartbeats. Returns text() if any of them waits.
+  [[nodiscard]] std::string join(const std::string& record_key);
+
   // Returns the heartbeats to examine again. Call it on every tick. `config` may return nullptr.
   [[nodiscard]] std::vector<std::string> review(const std::function<const AlertConfig*()>& config);
   [[nodiscard]] std::optional<crdt::Instant> review_at() const {
@@ -57,17 +64,21 @@ class CutOffPage {
     bool has_told = false;  // Its alert has reached someone.
     Standing standing = Standing::kNone;
     std::set<std::string> named;
+    std::set<std::string> woken;
 
     [[nodiscard]] bool stands_for(const std::string& name, const Member& other) const;
   };
 
-  [[nodiscard]] Standing standing_of(const std::string& name, Member& member, const Moment& moment);
+  [[nodiscard]] Standing standing_of(const std::string& key, Member& member, const Moment& moment);
   // Ends the wait of the most severe heartbeat that no alert stands for. False if there is none.
   bool release_next(const AlertConfig& config);
 
   FeatureContext& context_;
   std::map<std::string, Member> members_;  // By name.
   bool gets_beats_ = false;                // Since this peer was cut off.
+  std::string lone_key_;                   // Of the self-alert's record, or "".
+  Member lone_;
+  std::set<std::string> woken_;  // By heartbeats, since this peer was cut off.
   std::string reviewed_text_;
   crdt::Instant review_at_;
   FutureTimes future_times_;

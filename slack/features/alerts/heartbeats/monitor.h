@@ -26,6 +26,7 @@ class HeartbeatMonitor {
   }
   [[nodiscard]] std::optional<crdt::Instant> tick();
   [[nodiscard]] std::size_t missing_count() const { return missing_.size(); }
+  [[nodiscard]] CutOffPage& cut_off_page() { return cut_off_page_; }
 
  private:
   // When this peer first saw the present beat and declaration.

@@ -41,9 +41,9 @@ ConfigSection heartbeat_config_section() {
   return section;
 }
 
-std::optional<crdt::Instant> HeartbeatSender::tick() {
+std::optional<crdt::Instant> HeartbeatSender::tick(bool is_paging_blocked) {
   const HeartbeatSettings& settings = context_.settings().of<HeartbeatSettings>();
-  if (settings.url.empty() || running_) return std::nullopt;
+  if (settings.url.empty() || running_ || is_paging_blocked) return std::nullopt;
   const crdt::Instant now = context_.now().steady;
   const std::chrono::seconds pause =
       failing_ ? std::min(settings.every, kFailedBeatPause) : settings.every;

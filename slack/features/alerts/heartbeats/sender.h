@@ -15,8 +15,8 @@ class HeartbeatSender {
  public:
   explicit HeartbeatSender(FeatureContext& context) : context_(context) {}
 
-  // Sends nothing while this peer cannot take alerts.
-  [[nodiscard]] std::optional<crdt::Instant> tick();
+  // Sends nothing while this peer cannot take alerts, or no urgent page can be delivered.
+  [[nodiscard]] std::optional<crdt::Instant> tick(bool is_paging_blocked);
 
  private:
   void record(const HttpResult& result);

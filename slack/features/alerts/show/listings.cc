@@ -5,6 +5,7 @@
 
 #include "slack/domain/alert/attachment.h"
 #include "slack/domain/alert/incident_facts.h"
+#include "slack/domain/alert/self_alerts.h"
 
 namespace slack::alerts {
 
@@ -15,7 +16,7 @@ std::optional<Placement> place_without_group(const Intake& intake, const AlertRe
   if (routing.service.empty()) return std::nullopt;
   const bool is_private = intake.config.rules.rule_for(alert.labels).is_private ||
                           (record.firing() && record.details && record.details->is_private);
-  if (is_private) return std::nullopt;
+  if (is_private && !is_self_alert(routing)) return std::nullopt;
   Placement placement{.incident = Home::of_service(routing.service),
                       .id = alert.id,
                       .shown_as = alert.id,

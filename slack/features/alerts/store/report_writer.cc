@@ -7,7 +7,9 @@
 #include "slack/domain/alert/attachment.h"
 #include "slack/domain/alert/attention.h"
 #include "slack/domain/alert/history_events.h"
+#include "slack/domain/alert/self_alerts.h"
 #include "slack/domain/alert/trial.h"
+#include "slack/domain/oncall/setup.h"
 #include "slack/features/alerts/show/demands.h"
 #include "slack/features/alerts/store/inherited.h"
 #include "slack/features/alerts/store/tested_labels.h"
@@ -142,6 +144,8 @@ AlertDetails ReportWriter::details_for(const AlertRecord& record, const Alert& a
   AlertDetails details{alert,         payload_.group_key,   payload_.group_labels,
                        intake_.token, placement.is_private, placement.severity};
   details.token_service = intake_.service;
+  // A peer of an older release that gets the record then applies no rule to it.
+  if (intake_.service == kSelfService) details.fixed_policies = {oncall::kOperatorsTarget};
   details.last_service = placement.incident.is_service() ? placement.incident.service()
                                                          : intake_.route(alert.labels).service;
   if (details.last_service.empty() && record.firing() && record.details)

@@ -255,7 +255,8 @@ class AlertLister {
       return std::nullopt;
     const std::string service = home.is_service() ? present_service(home.service())
                                                   : alert.route(moment_.around().config).service;
-    if (!query.service.empty() && service != present_service(query.service)) return std::nullopt;
+    if (!query.service.empty() && to_lower(service) != present_service(query.service))
+      return std::nullopt;
     alerts::Assessment assessment = alert.assess(moment_);
     if (!query.state.empty() && state_name(assessment) != query.state) return std::nullopt;
     return VisibleAlert{std::move(alert), home, service, std::move(assessment)};

@@ -23,6 +23,7 @@
 #include "slack/features/paging/front/contact_api.h"
 #include "slack/features/paging/front/setup_report.h"
 #include "slack/features/paging/front/swap_api.h"
+#include "slack/runtime/hooks/hooks.h"
 
 namespace slack::paging {
 
@@ -106,10 +107,7 @@ struct WarningsReport : SetupReport {
 
   void add(const Finding& finding) {
     if (!concerns_caller(setup, caller, finding)) return;
-    body["warnings"].push_back({{"code", finding.code},
-                                {"message", finding.message},
-                                {"remedy", finding.remedy},
-                                {"urgent", finding.is_problem}});
+    body["warnings"].push_back(warning_of(finding));
   }
 
   std::optional<alerts::AlertConfig> config;

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "slack/base/markup/mrkdwn.h"
+#include "slack/domain/alert/self_alerts.h"
 #include "slack/domain/alert/wording.h"
 #include "slack/domain/incident/model/audience.h"
 #include "slack/domain/incident/render/phrases.h"
@@ -21,6 +22,15 @@ bool is_member_of(const WatchedAlert& alert, const std::string& page) {
 bool keeps_sending(const alerts::Assessment& assessment, const std::string& page) {
   return std::ranges::any_of(
       assessment.kept, [&](const alerts::KeptPage& kept) { return kept.id == page && !kept.hold; });
+}
+
+void name_affected_alerts(FeatureContext& context, const WatchedAlert& alert, FoundPage& found) {
+  const auto names =
+      alerts::affected_alert_names(context, alert.record.details.value().alert.labels);
+  if (names.empty()) return;
+  const std::string text = ": " + listed(names);
+  found.title += text;
+  found.text.insert(std::min(found.text.find('\n'), found.text.size()), text);
 }
 
 }  // namespace
@@ -212,7 +222,7 @@ bool AlertWatch::describe(FoundPage& found) {
     firing.push_back(alert);
     found.alerts.push_back({alerts::alert_id(alert->record.key), alert->name});
     found.began = std::min(found.began, alert->record.current().first_report());
-    if (!alert->record.is_heartbeat())
+    if (!alert->record.is_from_muster())
       found.reported =
           std::max({found.reported, alert->record.reported(), alert->record.pattern().arrived});
   }
@@ -226,6 +236,8 @@ bool AlertWatch::describe(FoundPage& found) {
       (severity.empty() ? ""
                         : escape(now.around().config.settings.severity_label(severity)) + ": ") +
       found.text.substr(0, found.text.find('\n'));
+  if (!firing.empty() && is_self_alert(firing.front()->routing.value()))
+    name_affected_alerts(context_, *firing.front(), found);
   // A page can arrive before its entry in the record, and after a window that holds it.
   const auto is_held = [&](const PagedAlert& alert) {
     const auto record = alerts::load_record(context_, alerts::record_key(alert.id));

@@ -8,6 +8,7 @@
 
 #include "crdt/base/injected_bugs.h"
 #include "slack/base/markup/mrkdwn.h"
+#include "slack/domain/alert/self_alerts.h"
 #include "slack/domain/incident/model/audience.h"
 #include "slack/runtime/feature/packed.h"
 
@@ -96,6 +97,10 @@ class DigestSorter {
     const alerts::Routing& routing = one.alert->route(config_);
     if (!routing.is_urgent || crdt::injected(crdt::Bug::kUnattendedIsQuiet)) return;
     const alerts::AlertRecord& record = one.alert->record;
+    // The alerts that this one is about are announced themselves.
+    if (is_self_alert(routing) &&
+        label_value(record.details.value().alert.labels, "finding") == "nobody-to-page")
+      return;
     crdt::WallTime began = std::max(record.current().first_report(), record.pattern().failed_anew);
     if (const alerts::Closure* closure = record.overruled_closure())
       began = std::max(began, closure->version.reported);

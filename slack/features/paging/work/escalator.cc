@@ -29,7 +29,9 @@ Escalator::Escalator(PageStore& store, Dispatcher& dispatcher, const Turns& turn
 
 void Escalator::changed(const Home& incident, std::uint64_t row) {
   const auto document = context_.document(incident.pages_key());
-  if (document && !incident.is_service() && !has_pages(**document)) return;
+  if (document && !incident.is_service() && !has_pages(**document) &&
+      !queue_.items().contains(incident))
+    return;
   queue_.set_row(incident, row);
   queue_.wait_until(incident, context_.now().steady);
 }
@@ -53,12 +55,13 @@ void Escalator::examine(const Home& id) {
   const auto document = context_.document(id.pages_key());
   if (!document) return queue_.wait_until(id, now + work::kRepairWait);
   const Incident incident = read_incident(**document, id.as_incident());
-  if (incident.merged_into) return;
+  OnCallSetup setup(context_);
+  if (incident.merged_into) return on_pages(id, {}, setup);
   const crdt::WallTime closed_at = incident.phase.time();
   const crdt::WallTime withdrawn_at =
       read_field(**document, FieldId{FieldKind::kDeclared}.path()).time();
   const std::vector<Page> pages = read_pages(**document);
-  OnCallSetup setup(context_);
+  on_pages(id, pages, setup);
   Sightings before = std::exchange(queue_.at(id).sightings, {});
   for (auto page = pages.begin(); page != pages.end(); ++page) {
     const auto earlier = before.find(page->id);

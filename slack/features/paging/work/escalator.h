@@ -4,6 +4,7 @@
 // that two peers begin is the same step, so the peers only take turns to avoid needless writes.
 #pragma once
 
+#include <functional>
 #include <map>
 #include <optional>
 #include <string>
@@ -30,6 +31,9 @@ class Escalator {
 
   // Those that may have a page that is waiting.
   [[nodiscard]] std::vector<Home> incidents() const;
+
+  // Called in each examination of an incident or a service.
+  std::function<void(const Home&, const std::vector<Page>&, OnCallSetup&)> on_pages;
 
  private:
   // When this peer first saw a page at its present step.

@@ -27,7 +27,8 @@ std::vector<Contact> contacts_for_notice(OnCallSetup& setup, const Notice& notic
     if (notice.via == Notice::Via::kOutsideSlack &&
         (contact.provider == direct || contact.provider->is_read_by_program))
       return true;
-    return contact.is_urgent_only() || !contact.provider->takes_notices;
+    return (contact.is_urgent_only() && notice.via != Notice::Via::kAllContacts) ||
+           !contact.provider->takes_notices;
   });
   return contacts;
 }

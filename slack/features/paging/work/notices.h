@@ -39,6 +39,7 @@ struct Notice {
     kDirectMessage,  // Only the one in Slack.
     kOutsideSlack,   // The others of kContacts that a person reads.
     kChannel,        // `to` is a channel in Slack.
+    kAllContacts,    // Also those that are only for urgent pages.
   };
 
   std::string_view kind;  // A literal. Webhooks receive it.

@@ -87,6 +87,7 @@ const std::map<std::string, std::string> kRouteRoles = {
     {"GET /api/v1/alerts/heartbeats/{}/{}", "ao"},
     {"POST /api/v1/alerts/heartbeats/{}/{}", "ao"},
     {"POST /api/v1/alerts/email", "ao"},
+    {"GET /api/v1/self-alerts/warnings", "ro"},
     {"GET /api/v1/mailbox", "rso"},
     {"POST /api/v1/mailbox/test", "o"},
     {"GET /api/v1/monitors", "rso"},

@@ -2,6 +2,7 @@
 
 #include <cstdlib>
 #include <fstream>
+#include "crdt/repository/local_rows.h"
 
 namespace tests::incident {
 
@@ -75,6 +76,9 @@ void Team::stop_until(crdt::WallTime time, std::optional<std::size_t> absent) {
   run();
   for (std::size_t peer = 0; peer < cluster.size(); ++peer) {
     if (cluster.running(peer)) cluster.crash(peer);
+    // The stop stands for idle time, so the peers must not report it as an outage.
+    crdt::LocalRows(cluster.store(peer).begin(), "alerts").erase("uptime");
+    ASSERT_TRUE(cluster.store(peer).commit());
   }
   ASSERT_GT(time, now());
   cluster.pass(std::chrono::floor<std::chrono::milliseconds>(time - now()));

@@ -1,4 +1,4 @@
-#include "slack/features/paging/work/end_notices.h"
+#include "slack/features/paging/results/end_notices.h"
 
 #include <algorithm>
 
@@ -48,10 +48,17 @@ void EndNotices::examine(const std::string& key) {
   const crdt::WallTime ended = firing.ended.value();
   const bool is_public = privacy_of_firing(context_, firing) == Privacy::kPublic;
   const std::string title = is_public ? firing.heading.title : "A private alert";
+  const crdt::WallTime period = std::chrono::floor<EndPeriods>(ended);
+  const auto bundle_of = [&](const std::string& user) -> Bundle& {
+    const Bundle first{.due = context_.now().steady + EndPeriods(1), .missed = {period, user, {}}};
+    return bundles_.try_emplace({period, user}, first).first->second;
+  };
+  for (const std::string& user : people_who_missed(context_, firing)) {
+    MissedNotice& missed = bundle_of(user).missed;
+    if (++missed.count <= kEndedAlertsNamedMax) missed.alerts.push_back(alert);
+  }
   for (const std::string& user : woken) {
-    const Bundle first{context_.now().steady + EndPeriods(1)};
-    Bundle& bundle =
-        bundles_.try_emplace({std::chrono::floor<EndPeriods>(ended), user}, first).first->second;
+    Bundle& bundle = bundle_of(user);
     bundle.paged_together = std::max(bundle.paged_together, together);
     if (++bundle.count > kEndedAlertsNamedMax) continue;
     const std::string time = Addressee(context_, outboxes_, user, false).time(ended);
@@ -61,6 +68,8 @@ void EndNotices::examine(const std::string& key) {
 }
 
 void EndNotices::tell(crdt::WallTime period, const std::string& user, const Bundle& bundle) {
+  if (bundle.missed.count > 0) send_missed_notice(context_, outboxes_, bundle.missed);
+  if (bundle.count == 0) return;
   // Behind the new page of an alert that has returned, the notice would be a false all-clear.
   const auto has_returned = [&context = context_, named = bundle.named] {
     return std::ranges::any_of(named, [&](const EndedAlert& one) {
@@ -83,6 +92,7 @@ void EndNotices::tell(crdt::WallTime period, const std::string& user, const Bund
 }
 
 std::optional<crdt::Instant> EndNotices::tick() {
+  if (!std::exchange(has_started_, true)) resume_missed_notices(context_, outboxes_);
   auto deadline = gone_.run([this](const std::string& key) { examine(key); });
   while (!bundles_.empty() && bundles_.begin()->second.due <= context_.now().steady) {
     const auto node = bundles_.extract(bundles_.begin());

@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "slack/features/paging/results/missed_notices.h"
 #include "slack/features/paging/work/alert_watch.h"
 #include "slack/features/paging/work/outboxes.h"
 #include "slack/runtime/work/queue.h"
@@ -37,6 +38,7 @@ class EndNotices {
     std::vector<EndedAlert> named{};
     std::size_t count = 0;
     std::uint64_t paged_together = 0;  // The most alerts that one of their pages had.
+    MissedNotice missed{};             // Those that could not wake the person.
   };
 
   void tell(crdt::WallTime period, const std::string& user, const Bundle& bundle);
@@ -47,6 +49,7 @@ class EndNotices {
   std::map<Home, std::set<std::string>> paged_;  // Keys of the firing alerts that have pages.
   work::Queue<std::string> gone_;
   std::map<std::pair<crdt::WallTime, std::string>, Bundle> bundles_;  // By period and person.
+  bool has_started_ = false;
 };
 
 }  // namespace slack::paging

@@ -1,0 +1,92 @@
+#include "simulation/long_run/check/self_checker.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "simulation/long_run/story/calendar.h"
+#include "slack/base/json/json_reader.h"
+
+namespace simulation::long_run {
+namespace {
+
+// An outage has 15 minutes, and the peer knows its beginning to within six.
+constexpr std::chrono::minutes kReportedStopMin{9};
+
+}  // namespace
+
+void SelfChecker::add(Cause cause, Time at) {
+  causes_[cause].insert(std::chrono::floor<std::chrono::minutes>(at));
+}
+
+void SelfChecker::note(const Event& event) {
+  if (event.verb == Verb::kRestore ||
+      (event.verb == Verb::kRestart && event.length >= kReportedStopMin))
+    add(Cause::kLongStop, event.at + event.length);
+  if (event.verb == Verb::kApply || event.verb == Verb::kRestore)
+    add(Cause::kNewCredential, event.at);
+}
+
+void SelfChecker::note(const Message& message) {
+  const Contact* contact = ledger_.staff.contact(message.contact());
+  // Muster itself refuses a text or a call that follows too many others.
+  const bool may_be_capped =
+      contact != nullptr && contact->has_cap() &&
+      message.at < std::exchange(capped_at_[contact->key()], message.at) + 15min;
+  if (may_be_capped || (message.result != Message::Result::kDelivered && !is_self_page(message)))
+    add(Cause::kFailedMessage, message.at);
+}
+
+void SelfChecker::look(bool has_warning) {
+  const Time now = peer_.now();
+  const auto is_empty = [&](const auto& policy) {
+    return rota_.duties(policy.first, true).empty();
+  };
+  const auto leaves = [](const auto& one) { return one.second.leaves_at != Time::max(); };
+  const bool has_fallback = !rota_.duties(ledger_.intent.fallback, true).empty();
+  if (!has_fallback) add(Cause::kNoFallback, now);
+  if (has_warning || !has_fallback || std::ranges::any_of(ledger_.staff.policies, is_empty) ||
+      std::ranges::any_of(ledger_.staff.responders, leaves))
+    add(Cause::kFlawedSetup, now);
+}
+
+bool SelfChecker::has_cause(const std::string& code, Time began) {
+  const auto within = [&](Cause cause, Duration time) {
+    const auto found = causes_[cause].lower_bound(began - time);
+    return found != causes_[cause].end() && *found <= began;
+  };
+  if (code == "lost-pages" || code == "failing-contact" || code == "failing-provider")
+    return within(Cause::kFailedMessage, 25h);
+  if (code == "nobody-to-page") return within(Cause::kNoFallback, 2min);
+  if (code == "recent-outage") return within(Cause::kLongStop, 2min);
+  if (code == "refused-sender" || code == "revoked-token")
+    return within(Cause::kNewCredential, began);
+  static const std::set<std::string> kOfSetup{
+      "broken-alert-rule",     "deactivated-person", "high-severity-is-quiet",
+      "missing-provider",      "no-contact",         "route-to-nobody",
+      "severity-pages-nobody", "unknown-room",       "unknown-schedule"};
+  // A simulated peer runs its health checks only every few hours.
+  return kOfSetup.contains(code) && within(Cause::kFlawedSetup, 6h);
+}
+
+std::vector<std::string> SelfChecker::check() {
+  using slack::string_at;
+  std::vector<std::string> titles;
+  const nlohmann::json list = peer_.call("GET", "/api/v1/alerts?state=all&service=Muster").body();
+  for (const nlohmann::json& one : slack::child(list, "alerts")) {
+    const Time began = parse_instant(string_at(one, "started_at")).value();
+    if (!checked_.emplace(string_at(one, "id"), began).second) continue;
+    const nlohmann::json whole = peer_.call("GET", "/api/v1/alerts/" + string_at(one, "id")).body();
+    const std::string code = string_at(whole.at("labels"), "finding");
+    const bool may_ring =
+        code == "lost-pages" || code == "nobody-to-page" || code == "revoked-token";
+    const bool is_too_loud = slack::true_at(one, "urgent") && !may_ring;
+    titles.push_back(crdt::concat(code, " at ", moment_text(began), ": ", string_at(one, "title")));
+    if (!is_too_loud && has_cause(code, began)) continue;
+    verdict_.add({Promise::kSelfAlertHasACause, peer_.now(), "",
+                  crdt::concat("Nothing explains ", is_too_loud ? "the urgency of " : "",
+                               titles.back(), ".")});
+  }
+  return titles;
+}
+
+}  // namespace simulation::long_run

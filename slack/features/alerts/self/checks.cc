@@ -1,0 +1,74 @@
+#include "slack/features/alerts/self/checks.h"
+
+#include <nlohmann/json.hpp>
+
+#include "slack/domain/alert/self_alerts.h"
+#include "slack/domain/incident/render/phrases.h"
+#include "slack/domain/oncall/setup.h"
+#include "slack/features/alerts/heartbeats/settings.h"
+#include "slack/runtime/hooks/hooks.h"
+
+namespace slack::alerts {
+namespace {
+
+constexpr const char* kSetOwnHeartbeat =
+    "Set heartbeat.url to an outside monitor, which then notices when Muster stops";
+
+bool sends_own_heartbeat(const FeatureContext& context) {
+  return !context.settings().of<HeartbeatSettings>().url.empty();
+}
+
+bool quiet_self_alerts_arrive(FeatureContext& context, const AlertConfig& config) {
+  const Routing routing =
+      route_self_alert(config, {{"integration", kSelfService}, {"severity", kQuietSelfSeverity}});
+  if (routing.silence) return true;
+  oncall::OnCallSetup setup(context);
+  for (const std::string& target : {fallback_for(config, routing), *routing.policies.begin()}) {
+    const oncall::Policy policy = setup.policy_for(target).value_or(oncall::Policy());
+    for (const oncall::PolicyStep& step : policy.steps) {
+      for (const std::string& user : setup.people_to_notify(step, setup.peer().now)) {
+        if (!setup.contacts_for_page(user, true).empty()) return true;
+      }
+    }
+  }
+  return false;
+}
+
+}  // namespace
+
+Finding outage_finding(FeatureContext& context, const Downtime& outage) {
+  const bool is_watched = sends_own_heartbeat(context);
+  return {"recent-outage",
+          crdt::concat("Muster was down from about ", utc_text(outage.from), " to ",
+                       utc_text(outage.until), " UTC. No peer took alerts in that time"),
+          crdt::concat("Check your monitors for what was missed", is_watched ? "" : ". ",
+                       is_watched ? "" : kSetOwnHeartbeat),
+          !is_watched};
+}
+
+RouteResponse serve_self_warnings(IntakeSetup& setup, bool is_paging_blocked) {
+  FeatureContext& context = setup.context();
+  const auto config = setup.config();
+  if (!config) return error_response(503, config.error().message);
+  nlohmann::json warnings = nlohmann::json::array();
+  const auto add = [&](const Finding& finding) { warnings.push_back(warning_of(finding)); };
+  if (const auto outage = recent_outage(context)) add(outage_finding(context, *outage));
+  if (is_paging_blocked && sends_own_heartbeat(context)) {
+    add({"withheld-heartbeat",
+         "This peer withholds its heartbeat, because no urgent page can be delivered",
+         "Repair the provider or the contact. The heartbeat resumes once a page arrives", false});
+  }
+  const bool pages = (*config)->pages_for_any_alert();
+  if (pages && context.cluster().peers == 1 && !sends_own_heartbeat(context)) {
+    add({"no-heartbeat", "This is the only peer, and nobody would be told if it stopped",
+         kSetOwnHeartbeat, false});
+  }
+  if (pages && !quiet_self_alerts_arrive(context, **config)) {
+    add({"no-operator", "Nobody would be told of Muster's own trouble, such as a full disk",
+         "Give a person `operator: true` and a contact such as e-mail, or set safeguards.fallback",
+         false});
+  }
+  return json_response({{"warnings", std::move(warnings)}});
+}
+
+}  // namespace slack::alerts

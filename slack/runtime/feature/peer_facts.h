@@ -1,0 +1,35 @@
+// What a peer knows of trouble without waiting for a health check.
+#pragma once
+
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "crdt/base/instant.h"
+
+namespace slack {
+
+struct OtherPeer {
+  std::string name;
+  bool is_reachable = false;
+  bool is_active = false;  // It is neither joining nor drained.
+  bool is_older = false;   // It runs an older version of the feature.
+};
+
+// The latest refused delivery of a sender whose credential is genuine.
+struct RefusedSender {
+  crdt::WallTime at;
+  std::string error;
+  std::optional<crdt::WallTime> revoked_at{};  // Set if that is the cause.
+};
+
+using RefusedSenders = std::map<std::string, RefusedSender>;  // By the token's name.
+
+struct PeerFacts {
+  bool is_active = true;
+  std::vector<OtherPeer> others{};
+  RefusedSenders refused_senders{};
+};
+
+}  // namespace slack
