@@ -121,17 +121,6 @@ std::string entry_key_of(users::PeopleList& people, const std::string& user) {
   return config_key_of(kPeopleKeys, people.entry_of(user));
 }
 
-Policy operators_policy(users::PeopleList& people) {
-  PolicyStep step;
-  for (const std::string& name : people.reader().names(users::kPeopleKeys)) {
-    // Few entries need to be parsed.
-    if (people.reader().value(users::kPeopleKeys, name).find("\"operator\"") == name.npos) continue;
-    std::string id = people.id_of(name);
-    if (people.profile(id).is_operator) step.people.push_back(std::move(id));
-  }
-  return {{std::move(step)}};
-}
-
 }  // namespace
 
 std::string OnCallSetup::label(const std::string& user) {
@@ -221,7 +210,7 @@ std::optional<Policy> OnCallSetup::policy_or_schedule(const std::string& name) {
 }
 
 std::optional<Policy> OnCallSetup::policy_for(const std::string& target) {
-  if (target == kOperatorsTarget) return operators_policy(people_);
+  if (target == kOperatorsTarget) return Policy{{{.people = people_.operator_ids()}}};
   if (PersonId(target).is_person()) return Policy{{{.people = {target}}}, kDirectPageRepeats};
   if (auto named = policy_or_schedule(target)) return named;
   const auto owner = service(target);

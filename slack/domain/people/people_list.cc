@@ -214,6 +214,17 @@ std::set<std::string> PeopleList::ids_of(const std::string& name) {
   return {id, is_handle(entry) ? PersonId::of_handle(entry) : id};
 }
 
+std::vector<std::string> PeopleList::operator_ids() {
+  std::vector<std::string> ids;
+  for (const std::string& name : reader_.names(kPeopleKeys)) {
+    // Few entries need to be parsed.
+    if (reader_.value(kPeopleKeys, name).find("\"operator\"") == name.npos) continue;
+    std::string id = id_of(name);
+    if (profile(id).is_operator) ids.push_back(std::move(id));
+  }
+  return ids;
+}
+
 std::string PeopleList::name_of(const std::string& id) {
   if (!is_slack_id(id)) return "";
   std::string name = entry_of(id);

@@ -99,6 +99,8 @@ class PeopleList {
   // Returns the entry's name or handle, or else the name in Slack. Empty if none is known.
   [[nodiscard]] std::string name_of(const std::string& id);
 
+  [[nodiscard]] std::vector<std::string> operator_ids();
+
   // Returns the id for a handle, an e-mail address or an id. Any Slack id is accepted. An error
   // names the nearest handle.
   [[nodiscard]] crdt::Result<std::string> find(std::string_view typed);
