@@ -69,6 +69,14 @@ std::int64_t longest_retention(const AdminContext& context, const SectionState& 
                                  slack::number_at(state.stored.form, "days").value_or(0)});
 }
 
+// Release 0.1.0 announces no features.
+bool has_peer_before(const gossip::Peer& peer, const slack::Release& release) {
+  return peer.knows_older("alerts", release.alerts) ||
+         std::ranges::any_of(peer.status(), [](const gossip::PeerStatus& other) {
+           return other.state == "linked" && other.features.empty();
+         });
+}
+
 using SectionEdited = boost::system::result<void, AccessRefusal>;
 
 SectionEdited store_section(AdminContext& context, const SectionState& state,
@@ -80,7 +88,7 @@ SectionEdited store_section(AdminContext& context, const SectionState& state,
                          "this peer has no cluster secret to encrypt the settings with; set "
                          "peers.cluster_secret_file on every peer"};
   const slack::Release& first = is_provider ? slack::kRelease05 : slack::kRelease06;
-  if (context.peer->knows_older("alerts", first.alerts))
+  if (has_peer_before(*context.peer, first))
     return AccessRefusal{409, crdt::concat("some peers run a release that reads ",
                                            is_provider ? "providers" : "these settings",
                                            " only from its own file; upgrade them first")};
