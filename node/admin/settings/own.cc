@@ -3,7 +3,6 @@
 #include "node/admin/settings/form.h"
 #include "node/admin/settings/provider_form.h"
 #include "node/admin/settings/store.h"
-#include "slack/base/json/json_reader.h"
 #include "slack/base/text/comma_list.h"
 
 namespace node {
@@ -37,15 +36,6 @@ SettingForms forms_in_file(const ReplicaConfig& config) {
     if (!form.empty()) forms.emplace(section->key, std::move(form));
   }
   return forms;
-}
-
-std::vector<std::string> unshared_settings(const ReplicaConfig& config) {
-  std::vector<std::string> names;
-  for (const auto& [name, form] : forms_in_file(config)) {
-    if (name == kRetentionSection && slack::number_at(form, "days") == kRetentionDays) continue;
-    if (!config.app.of<SharedSettings>().forms.contains(name)) names.push_back(name);
-  }
-  return names;
 }
 
 slack::Findings review_own_settings(const ReplicaConfig& config) {

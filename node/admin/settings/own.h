@@ -4,7 +4,6 @@
 #include <functional>
 #include <map>
 #include <string>
-#include <vector>
 
 #include "node/admin/settings/sections.h"
 #include "node/core/replica_config.h"
@@ -24,10 +23,6 @@ struct OwnSettings {
 };
 
 [[nodiscard]] SettingForms forms_in_file(const ReplicaConfig& config);
-
-// Returns the sections that this peer's file has and the cluster lacks. The default retention,
-// which earlier releases wrote into every file, does not count.
-[[nodiscard]] std::vector<std::string> unshared_settings(const ReplicaConfig& config);
 
 // The on-call review reports on the providers.
 [[nodiscard]] slack::Findings review_own_settings(const ReplicaConfig& config);
