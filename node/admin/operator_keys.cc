@@ -78,8 +78,11 @@ void serve_operator_rotation(AdminContext& context, const AdminRequest& request)
                                  {{"changed", changes}});
 }
 
-OperatorKeyStatus operator_key_status(const gossip::Roster& roster) {
-  OperatorKeyStatus status{{}, {}, roster.keys().is_split(), roster.keys().has_foreign_start()};
+OperatorKeyStatus operator_key_status(const gossip::Roster& roster, const gossip::Config& config) {
+  const bool admits_nobody =
+      !config.roster.empty() && roster.members().empty() && roster.unapproved().empty();
+  OperatorKeyStatus status{
+      {}, {}, roster.keys().is_split(), admits_nobody || roster.keys().has_foreign_start()};
   for (const auto& [key, node] : roster.unapproved()) status.unapproved.push_back(node.member.name);
   for (const auto& [key, node] : roster.members()) {
     if (std::ranges::count(node.flags, gossip::RosterFlag::kVoidRemoval) == 0) continue;

@@ -15,6 +15,7 @@ inline constexpr std::size_t kRotationBodyBytesMax = 1 << 20;  // The size limit
 void serve_operator_records(AdminContext& context, const AdminRequest& request);
 void serve_operator_rotation(AdminContext& context, const AdminRequest& request);
 
-[[nodiscard]] OperatorKeyStatus operator_key_status(const gossip::Roster& roster);
+[[nodiscard]] OperatorKeyStatus operator_key_status(const gossip::Roster& roster,
+                                                    const gossip::Config& config);
 
 }  // namespace node

@@ -2,7 +2,8 @@
 
 #include <sstream>
 
-#include "gossip/roster/roster.h"
+#include "gossip/roster/entry.h"
+#include "gossip/roster/rotation.h"
 #include "gossip/roster/secret_share.h"
 #include "node/os/text_file.h"
 
@@ -39,16 +40,6 @@ crdt::Result<void> read_line(const std::string& kind, const std::string& hex,
   return {};
 }
 
-// With such a file, the peer would recognize no other peer, and would take commands alone.
-bool admits_nobody(const Membership& membership, const std::string& cluster) {
-  gossip::Roster roster(cluster, membership.operators);
-  for (const crdt::Record& entry : membership.entries) {
-    roster.insert(entry);
-    if (!roster.members().empty() || !roster.unapproved().empty()) return false;
-  }
-  return !membership.entries.empty();
-}
-
 }  // namespace
 
 std::string membership_text(const Membership& membership) {
@@ -78,11 +69,6 @@ crdt::Result<Membership> read_membership(std::string_view text, const std::strin
     if (!read) return crdt::Error("line " + std::to_string(number) + ": " + read.error().message);
   }
   if (membership.operators.empty()) return crdt::Error("the file lists no operator");
-  if (admits_nobody(membership, cluster)) {
-    return crdt::Error(
-        "the keys in the \"operator\" lines did not sign the entries. Put the original lines back; "
-        "to replace the keys, run `muster keys rotate operator`");
-  }
   return membership;
 }
 

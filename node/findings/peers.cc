@@ -131,8 +131,9 @@ void add_operator_keys(const nlohmann::json& status, Findings& findings) {
   if (fields::true_at(status, "membership_changed")) {
     findings.push_back({"membership-changed",
                         "The membership file does not list the cluster's first operator keys, so "
-                        "this peer ignores their replacement",
-                        "Put the file's original \"operator\" lines back, and restart the peer"});
+                        "this peer ignores the members and the keys that those have signed",
+                        "Put the file's original \"operator\" lines back, and restart the peer. To "
+                        "replace the keys, run `muster keys rotate operator`"});
   }
 }
 

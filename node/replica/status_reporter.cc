@@ -56,7 +56,8 @@ Status StatusReporter::status(const crdt::Now& now) {
     status.roster_refused = {core_.peer->last_refusals().begin(),
                              core_.peer->last_refusals().end()};
   }
-  if (core_.peer) status.operator_keys = operator_key_status(core_.peer->roster());
+  if (core_.peer)
+    status.operator_keys = operator_key_status(core_.peer->roster(), core_.config.gossip);
   status.suffix = core_.suffix();
   if (const gossip::RosterStatus* self = core_.peer ? core_.peer->self() : nullptr) {
     status.member_state = gossip::name_of(self->member.state);
