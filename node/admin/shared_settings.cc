@@ -14,9 +14,15 @@
 #include "slack/base/text/typed_text.h"
 #include "slack/domain/oncall/provider.h"
 #include "slack/runtime/hooks/release.h"
+#include "slack/workspace/feature/sealed_values.h"
 
 namespace node {
 namespace {
+
+bool is_removed_section(const crdt::Document& document, const std::string& name) {
+  return std::ranges::any_of(slack::sealed_values(document, name),
+                             [](const crdt::Leaf* leaf) { return leaf->value.empty(); });
+}
 
 // One section, as the cluster and this peer's file have it.
 struct SectionState {
@@ -143,21 +149,29 @@ SectionEdited share_section(AdminContext& context, const AdminRequest& request,
     return AccessRefusal{404, "this peer's file has no settings for " + state.section.name};
   if (!state.stored.is_readable)
     return AccessRefusal{409, "the cluster's settings " + state.stored.problem};
+  if (keep != "file" && is_removed_section(edit.document(), state.section.name)) {
+    if (keep == "cluster") return {};
+    return AccessRefusal{409,
+                         "it was removed from the cluster; remove it here too with --keep cluster, "
+                         "or restore it with --keep file"};
+  }
   const nlohmann::json& shared = state.stored.form;
-  nlohmann::json form = keep == "file" || shared.empty() ? state.in_file : shared;
+  if (state.section.name == kRetentionSection)  // Only a confirmed change shortens it.
+    return store_section(context, state, {{"days", longest_retention(context, state)}}, nullptr,
+                         edit);
   const auto differing = overridden_keys(state.section, state.in_file, shared);
-  if (state.section.name == kRetentionSection && shared.empty()) {
-    form["days"] = longest_retention(context, state);
-  } else if (state.section.name == kRetentionSection &&
-             slack::number_at(state.in_file, "days") < slack::number_at(shared, "days")) {
-    form = shared;  // Only a confirmed change shortens it.
-  } else if (keep.empty() && !differing.empty()) {
+  if (keep.empty() && !differing.empty()) {
     return AccessRefusal{409, "this peer's file and the cluster differ in " +
                                   slack::comma_list(differing) +
                                   "; choose with --keep file or --keep cluster"};
-  } else if (state.section.mixes && !shared.empty() && keep != "cluster") {
+  }
+  nlohmann::json form = keep == "file" || shared.empty() ? state.in_file : shared;
+  if (state.section.mixes && !shared.empty()) {
     form = shared;
-    form.update(state.in_file);
+    for (const auto& item : state.in_file.items()) {
+      if (keep == "file" || std::ranges::count(differing, item.key()) == 0)
+        form[item.key()] = item.value();
+    }
   }
   return store_section(context, state, form, nullptr, edit);
 }
@@ -209,11 +223,27 @@ void serve_shared_settings(AdminContext& context, const AdminRequest& request) {
   answer_with_sections(context, request, sections, "sections", {{"file_hash", own.file_hash}});
 }
 
+slack::Findings review_sections(AdminContext& context) {
+  slack::Findings findings = review_own_settings(context.config);
+  for (const auto& [name, form] : forms_in_file(context.config)) {
+    const auto document =
+        context.repository.document(find_setting_section(name).value().document());
+    if (!document || !is_removed_section(**document, name)) continue;
+    findings.push_back({"overridden-settings",
+                        crdt::concat("This peer still uses its file's settings for ", name,
+                                     ", which were removed from the cluster"),
+                        crdt::concat("To remove them here too, run `muster settings move ", name,
+                                     " --keep cluster` on this peer"),
+                        false});
+  }
+  return findings;
+}
+
 void serve_settings_findings(AdminContext& context, const AdminRequest& request) {
   nlohmann::json list = nlohmann::json::array();
   // A peer that is joining or catching up may not have the settings yet.
   for (const slack::Finding& one :
-       context.unavailable.empty() ? review_own_settings(context.config) : slack::Findings()) {
+       context.unavailable.empty() ? review_sections(context) : slack::Findings()) {
     list.push_back({{"code", one.code},
                     {"message", one.message},
                     {"remedy", one.remedy},

@@ -134,7 +134,8 @@ void load_slack_section(slack::ValueReader section, ConfigFiles& files, Config& 
   load_previous_signing_secret(section, files, config.replica);
   const SecretSource token = files.source(section, "bot_token");
   if (!has_slack && (socket_mode || token.is_set()))
-    section.fail("enabled", "is false, but a token is set; remove one of the two");
+    section.fail("enabled",
+                 "is false, but a token is set; set enabled to true, or remove the token");
   files.defer([token, &files, &config] { read_bot_token(token, files, config); });
 
   SlackApiConfig& api = config.slack_api;

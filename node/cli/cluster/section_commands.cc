@@ -74,6 +74,12 @@ void print_section_change(const SectionOptions& options, const nlohmann::json& a
   const bool is_provider = answer.contains("channels");
   if (!options.json) {
     std::cout << (is_removed ? "Removed " : "Set ") << name << " for the cluster.\n";
+    if (name == "webhook" && !is_removed)
+      std::cout
+          << "That is the provider that sends pages. A receiver of events is webhooks.NAME.\n";
+    for (const auto& item : options.changes.items()) {
+      if (item.value() == "") std::cout << "Removed its " << item.key() << ".\n";
+    }
     print_wait(slack::child(answer, "wait"), options.wait);
   }
   if (!slack::child(answer, "file").is_null()) {
@@ -88,6 +94,10 @@ void print_section_change(const SectionOptions& options, const nlohmann::json& a
     std::cerr << "Warning: nobody is paged through " << name
               << " now, except by peers whose files have it. `muster doctor` says whether people "
                  "depend on it.\n";
+  } else if (is_removed) {
+    std::cerr
+        << "Warning: every peer stops using " << name
+        << " now, unless its own file has it. `muster doctor` names such peers within minutes.\n";
   }
 }
 

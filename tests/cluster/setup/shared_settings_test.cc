@@ -159,6 +159,21 @@ TEST_F(SetOnce, AFileThatDiffersIsReportedAndMovesOnlyByChoice) {
               testing::IsEmpty());
 }
 
+TEST_F(SetOnce, AMoveLosesNoKeyShortensNoRetentionAndRestoresNothing) {
+  join_others();
+  run(1, {"settings", "move"});
+  EXPECT_THAT(run(1, {"settings", "remove", "webhooks.tickets"}), HasSubstr("its own file"));
+  EXPECT_THAT(run(1, {"settings", "set", "slack", "bot_token="}),
+              HasSubstr("Removed its bot_token"));
+  set(1, {"retention", "days=30", "--yes"});
+  EXPECT_THAT(doctor(2), HasSubstr("webhooks.tickets, which were removed"));
+  EXPECT_THAT(run(2, {"settings", "move", "webhooks.tickets"}, 1), HasSubstr("was removed"));
+  run(2, {"settings", "move", "--keep", "cluster"});
+  EXPECT_THAT(
+      run(2, {"settings", "list"}),
+      testing::AllOf(HasSubstr("bot_token="), HasSubstr("days=2555"), Not(HasSubstr("tickets"))));
+}
+
 TEST_F(SetOnce, BackupsAddressesAndSignOnStartOnEveryPeer) {
   if (const std::string why = tests::Minio::install(); !why.empty()) GTEST_SKIP() << why;
   const tests::Minio minio;
