@@ -230,6 +230,8 @@ alerts::PagingHealth LossWatch::health() {
     trouble.advice = "They failed by " + members_text(trouble) +
                      ". See the console's Alerts page, and tell the responders in another way. "
                      "Then run `muster doctor`, and repair the provider or the contact.";
+    // An answer covers no alert that is lost later.
+    trouble.members.insert(lost.subjects.begin(), lost.subjects.end());
   } else if (health.is_blocked) {
     health.troubles.push_back({"lost-pages"});
   }

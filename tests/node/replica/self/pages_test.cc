@@ -37,6 +37,17 @@ TEST(SelfLostPages, ReachTheOperatorsByAnotherProviderWithinAMinute) {
   }
 }
 
+TEST(SelfLostPages, RingAgainForAnAlertThatIsLostAfterTheAnswer) {
+  OperatedShop team;
+  team.fail("ntfy", 401);
+  team.trigger("Disk", "critical");
+  team.wait(59s);
+  team.say("Pages could not be delivered", "ack");
+  team.trigger("Power", "critical");
+  team.wait(59s);
+  EXPECT_THAT(team.told(), ElementsAre(HasSubstr("Disk"), HasSubstr("Power")));
+}
+
 TEST(SelfLostPages, StopTheHeartbeatUntilTheirOwnAlertArrives) {
   OperatedShop team(kOlgaUsesNtfy);
   EXPECT_TRUE(team.beats());
