@@ -28,7 +28,8 @@ std::optional<KnownSender> find_known_sender(crdt::ReadView& repository, std::st
                        last_written_at(*entry, "value")};
   }
   const std::string name = name_of_token(repository, token);
-  if (!role_of_name(repository, name)) return std::nullopt;
+  if (role_of_name(repository, name).value_or(AdminRole::kReader) == AdminRole::kReader)
+    return std::nullopt;
   const auto grants = repository.document(std::string(kGrantsKey));
   if (!grants) return std::nullopt;
   const std::string hash = crdt::to_hex(gossip::view_of(hash_token(token)));
