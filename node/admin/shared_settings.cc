@@ -83,6 +83,13 @@ bool has_peer_before(const gossip::Peer& peer, const slack::Release& release) {
          });
 }
 
+AccessRefusal unconfirmed_retention(std::int64_t days_now, std::int64_t days) {
+  return {428, crdt::concat("records are kept for ", std::to_string(days_now),
+                            " days, and those older than ", std::to_string(days),
+                            " days would be purged for good; confirm that with --yes, or with "
+                            "?confirm=true in the API")};
+}
+
 using SectionEdited = boost::system::result<void, AccessRefusal>;
 
 SectionEdited store_section(AdminContext& context, const SectionState& state,
@@ -120,12 +127,7 @@ SectionEdited set_section(AdminContext& context, const AdminRequest& request,
   if (state.section.name == kRetentionSection && request.query.at("confirm") != "true") {
     const std::int64_t days = form->at("days");
     const std::int64_t longest = longest_retention(context, state);
-    if (days < longest || !state.stored.is_readable)
-      return AccessRefusal{
-          428, crdt::concat("records are kept for ", std::to_string(longest),
-                            " days, and those older than ", std::to_string(days),
-                            " days would be purged for good; confirm that with --yes, or with "
-                            "?confirm=true in the API")};
+    if (days < longest || !state.stored.is_readable) return unconfirmed_retention(longest, days);
   }
   return store_section(context, state, *form, changes, edit);
 }
@@ -137,6 +139,18 @@ SectionEdited remove_section(AdminContext&, const AdminRequest&, const SectionSt
   remove_stored_section(edit, state.section);
   if (edit.empty()) return AccessRefusal{404, state.section.name + " is not set for the cluster"};
   return {};
+}
+
+SectionEdited share_retention(AdminContext& context, const AdminRequest& request,
+                              const SectionState& state, crdt::Edit& edit) {
+  const auto shared = slack::number_at(state.stored.form, "days");
+  const std::int64_t own = slack::number_at(state.in_file, "days").value_or(0);
+  if (shared && own > *shared && request.query.at("keep") == "cluster") {
+    if (request.query.at("confirm") == "true") return {};
+    return unconfirmed_retention(own, *shared);
+  }
+  const std::int64_t days = shared ? std::max(own, *shared) : longest_retention(context, state);
+  return store_section(context, state, {{"days", days}}, nullptr, edit);
 }
 
 // Stores a section of this peer's file, so that the caller can remove it there.
@@ -156,9 +170,8 @@ SectionEdited share_section(AdminContext& context, const AdminRequest& request,
                          "or restore it with --keep file"};
   }
   const nlohmann::json& shared = state.stored.form;
-  if (state.section.name == kRetentionSection)  // Only a confirmed change shortens it.
-    return store_section(context, state, {{"days", longest_retention(context, state)}}, nullptr,
-                         edit);
+  if (state.section.name == kRetentionSection)
+    return share_retention(context, request, state, edit);
   const auto differing = overridden_keys(state.section, state.in_file, shared);
   if (keep.empty() && !differing.empty()) {
     return AccessRefusal{409, "this peer's file and the cluster differ in " +
@@ -282,7 +295,7 @@ std::vector<slack::Route> with_settings_routes(std::vector<slack::Route> routes)
        on_node(serve_set_section, BodyFormat::kRaw), lenient({"confirm", "wait", "timeout"}),
        crdt::kValueBytesMax},
       {"POST", "/settings/", Access::kOperator, "Store this peer's section; ?keep=file|cluster",
-       on_node(serve_share_section), lenient({"keep", "wait", "timeout"})},
+       on_node(serve_share_section), lenient({"keep", "confirm", "wait", "timeout"})},
       {"DELETE", "/settings/", Access::kOperator, "Remove a section from the cluster",
        on_node(serve_remove_section), lenient({"wait", "timeout"})},
       {"GET", "/settings-findings", Access::kReader, "List problems with the cluster's settings",

@@ -129,7 +129,8 @@ int move_shared_sections(const SharedSettingOptions& options, AdminClient& clien
     if (!section || one.at("file").is_null() || (!options.name.empty() && options.name != name))
       continue;
     const auto answer =
-        client.ask("POST", crdt::concat("/settings/", name, *query, "&keep=", options.keep));
+        client.ask("POST", crdt::concat("/settings/", name, *query, "&keep=", options.keep,
+                                        options.yes ? "&confirm=true" : ""));
     const int outcome = answer ? wait_outcome(slack::child(*answer, "wait"), options.wait)
                                : failed(crdt::Error(crdt::concat(
                                      name, " stays in the file: ", answer.error().message)));
@@ -217,7 +218,8 @@ void add_settings(CLI::App& app, Action& action) {
     add_wait_options(*command, options->wait);
   }
   set->add_option("settings", options->words, "KEY=VALUE");
-  set->add_flag("--yes", options->yes, "Shorten the retention without asking");
+  for (CLI::App* command : {set, move})
+    command->add_flag("--yes", options->yes, "Shorten the retention without asking");
   move->add_option("--keep", options->keep, "Whose settings count if the two differ")
       ->transform(CLI::IsMember({"file", "cluster"}, CLI::ignore_case));
 }

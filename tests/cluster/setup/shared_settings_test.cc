@@ -168,10 +168,12 @@ TEST_F(SetOnce, AMoveLosesNoKeyShortensNoRetentionAndRestoresNothing) {
   set(1, {"retention", "days=30", "--yes"});
   EXPECT_THAT(doctor(2), HasSubstr("webhooks.tickets, which were removed"));
   EXPECT_THAT(run(2, {"settings", "move", "webhooks.tickets"}, 1), HasSubstr("was removed"));
-  run(2, {"settings", "move", "--keep", "cluster"});
+  EXPECT_THAT(run(2, {"settings", "move", "--keep", "cluster"}, 1), HasSubstr("--yes"));
   EXPECT_THAT(
       run(2, {"settings", "list"}),
       testing::AllOf(HasSubstr("bot_token="), HasSubstr("days=2555"), Not(HasSubstr("tickets"))));
+  run(2, {"settings", "move", "--keep", "cluster", "--yes"});
+  EXPECT_THAT(run(2, {"settings", "list"}), Not(HasSubstr("days=2555")));
 }
 
 TEST_F(SetOnce, BackupsAddressesAndSignOnStartOnEveryPeer) {
