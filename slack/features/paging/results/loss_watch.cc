@@ -114,8 +114,8 @@ LossWatch::Loss LossWatch::loss_of(const Page& page, OnCallSetup& setup) {
 void LossWatch::examined(const Home& home, const std::vector<Page>& pages, OnCallSetup& setup) {
   const bool is_own = home == self_home();
   const auto has_failure = [](const Page& page) { return page.waiting() && !page.failed.empty(); };
-  const bool needs_contacts =
-      is_own || !undelivered_.empty() || std::ranges::any_of(pages, has_failure);
+  const bool needs_contacts = is_own || !undelivered_.empty() || !blocked_by_.empty() ||
+                              std::ranges::any_of(pages, has_failure);
   Loss all;
   std::set<std::string> reached;  // By a later page, such as the fallback's.
   for (auto page = pages.rbegin(); page != pages.rend(); ++page) {
@@ -154,10 +154,17 @@ void LossWatch::surveyed(const Home& home, const std::vector<AssessedAlert>& fir
 }
 
 // Once the other pages have ended, that of the self-alert is all that still tries the providers.
+// An answer ends that too, but shows no provider to work.
 bool LossWatch::is_blocked(const Loss& of_others) {
   Loss all = of_others;
+  const std::set<const Provider*> earlier = std::exchange(blocked_by_, {});
+  const auto fails = [&](const Provider* one) {
+    return error_of_provider(context_, *one).has_value();
+  };
   if (const auto own = undelivered_.find(self_home()); own != undelivered_.end()) {
     all.add(own->second);
+  } else if (alerted_since_ && !earlier.empty() && std::ranges::all_of(earlier, fails)) {
+    all.retried.insert(earlier.begin(), earlier.end());
   } else if (all.subjects.empty() || context_.now().steady < all.seen_at + kPageLostAfter) {
     return false;
   }
@@ -170,7 +177,9 @@ bool LossWatch::is_blocked(const Loss& of_others) {
     return of_others.subjects.empty() && all.providers.contains(&provider) && !is_failing &&
            !all.retried.contains(&provider) && status.succeeded_at > all.latest + kPageLostAfter;
   };
-  return std::ranges::none_of(providers(), works);
+  if (std::ranges::any_of(providers(), works)) return false;
+  blocked_by_ = std::move(all.retried);
+  return true;
 }
 
 void LossWatch::add_failed_routes(alerts::Troubles& troubles, bool are_due) {
@@ -227,9 +236,10 @@ alerts::PagingHealth LossWatch::health() {
       trouble.members.emplace(provider->name);
       trouble.error = error_of_provider(context_, *provider).value_or(trouble.error);
     }
-    trouble.advice = "They failed by " + members_text(trouble) +
-                     ". See the console's Alerts page, and tell the responders in another way. "
-                     "Then run `muster doctor`, and repair the provider or the contact.";
+    trouble.advice =
+        "They failed by " + members_text(trouble) +
+        ". See the console's Alerts page, and tell the responders in another way. "
+        "Then run `muster doctor`, repair the provider or the contact, and send a test page.";
     // An answer covers no alert that is lost later.
     trouble.members.insert(lost.subjects.begin(), lost.subjects.end());
   } else if (health.is_blocked) {
@@ -242,8 +252,9 @@ alerts::PagingHealth LossWatch::health() {
   health.troubles.push_back(
       {.code = "nobody-to-page",
        .title = "Nobody can be paged for an alert",
-       .advice = "Answer it on the console's Alerts page. Then repair its route or its schedule, "
-                 "or set safeguards.fallback. `muster doctor` says what is missing.",
+       .advice =
+           "Answer it on the console's Alerts page. Then repair its route or its schedule, "
+           "or set safeguards.fallback. If it should page nobody, add a rule with `notify: false`.",
        .members = unrouted.subjects,
        .due = unrouted.seen_at + kPageLostAfter,
        .urgent_since = unrouted.latest,

@@ -55,6 +55,7 @@ class LossWatch {
   FeatureContext& context_;
   Losses undelivered_;
   Losses unrouted_;
+  std::set<const Provider*> blocked_by_;  // The failing providers, while paging is blocked.
   std::map<std::string, FailedRoute> failed_routes_;
   std::map<const Provider*, crdt::WallTime> delivered_at_;  // Of the latest urgent page.
   std::optional<crdt::WallTime> alerted_since_;  // The start of the oldest urgent self-alert.

@@ -67,6 +67,23 @@ TEST(SelfLostPages, StopTheHeartbeatUntilTheirOwnAlertArrives) {
   EXPECT_THAT(team.own(), IsEmpty());
 }
 
+TEST(SelfLostPages, AnAnswerDoesNotRestartTheHeartbeat) {
+  OperatedShop team(kOlgaUsesNtfy);
+  team.fail("ntfy", 401);
+  team.trigger("Disk", "critical");
+  team.idle(1min);
+  team.recover("Disk");
+  team.say("Pages could not be delivered", "ack");
+  team.idle(1min);
+  EXPECT_FALSE(team.beats());
+  EXPECT_THAT(team.own(), ElementsAre(kLostPagesTitle));
+  team.fault = {};
+  team.trigger("Power");
+  team.idle(2min);
+  EXPECT_TRUE(team.beats());
+  EXPECT_THAT(team.own(), IsEmpty());
+}
+
 TEST(SelfLostPages, AreNotThoseThatAnotherPeerDelivers) {
   OperatedShop team;
   team.fault = [](const Request& request) {
