@@ -118,7 +118,7 @@ TEST_F(SharedHealth, LastingFindingsCostNeitherTrafficNorWrites) {
   };
   const std::size_t healthy = traffic_in(40s);
   for (std::size_t peer = 0; peer < 3; ++peer) measure(peer, 500);
-  cluster.pass(30s);
+  cluster.pass(8min);  // They raise one alert.
   const std::uint64_t commits = cluster.store(0).commits();
   EXPECT_LT(traffic_in(400s), healthy * 105 / 10);
   EXPECT_EQ(cluster.store(0).commits(), commits);

@@ -79,7 +79,8 @@ TEST(OpsgeniePriority, ARisePagesAndKeepsTheRestOfTheAlert) {
 
   send("POST", "/disk/close", json::object());
   EXPECT_EQ(send("PUT", "/disk/priority", rise).body["action"], "unmatched");
-  EXPECT_THAT(team.attentions(), IsEmpty());
+  EXPECT_THAT(team.read("/alerts?state=firing&service=shop")["alerts"], IsEmpty());
+  EXPECT_EQ(team.read(path)["state"], "resolved");
 }
 
 }  // namespace
