@@ -44,7 +44,13 @@ void Uptime::note_running(bool has_older_peer) {
   const crdt::WallTime now = context_.cluster_time();
   if (!std::exchange(has_started_, true)) {
     const auto stored = context_.local_rows().get(kUptimeRow);
-    row_ = stored && *stored ? unpack<Row>(**stored) : Row{now};
+    if (stored && *stored) {
+      row_ = unpack<Row>(**stored);
+    } else {
+      // A peer that begins without any policy is new, and has not been upgraded.
+      row_ = {is_used_for_paging(context_) ? now : crdt::WallTime()};
+      context_.local_rows().put(kUptimeRow, pack(row_));
+    }
     if (row_.ran_at != crdt::WallTime() && row_.ran_at + kDowntimeMin <= now) {
       const std::string path = crdt::child_path("peer", context_.peer_names().front());
       context_.update(kDowntimeKey, now, [&](crdt::Edit& edit) {

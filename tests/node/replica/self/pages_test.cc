@@ -111,6 +111,19 @@ TEST(SelfLostPages, AnAlertThatEndedMeanwhileIsANoticeEvenAfterARestart) {
   }
 }
 
+TEST(SelfSenders, ARevokedTokenIsUrgentOnAPeerThatBeganLater) {
+  OperatedShop team;
+  team.write("POST", "//admins/revoke?wait=all", {{"name", "monitor"}});
+  team.idle(10s);
+  team.cluster.crash(2);
+  team.cluster.wipe(2);
+  team.cluster.start(2);
+  team.idle(1min);
+  send_refused(team, team.token, 2);
+  team.wait(25s);
+  EXPECT_THAT(team.own(), ElementsAre(std::string("!") + kRevokedTitle));
+}
+
 void report_by_twilio(OperatedShop& team, const std::string& channel,
                       const std::map<std::string, std::string>& form) {
   const std::string callback = team.last(channel).fields["StatusCallback"];
