@@ -20,6 +20,9 @@ namespace {
 nlohmann::json not_overridden(const ConfigSource& source, const SettingSection& section,
                               nlohmann::json form) {
   const nlohmann::json& own = form_in(source.forms, section.name);
+  if (section.name == kRetentionSection &&
+      slack::number_at(form, "days") > slack::number_at(own, "days"))
+    return form;
   if ((!own.empty() && !section.mixes) || slack::child(own, "enabled") == false) return nullptr;
   for (const auto& item : own.items()) form.erase(item.key());
   if (own.contains("signing_secret")) form.erase("previous_signing_secret");

@@ -7,6 +7,7 @@
 #include <string>
 #include "gossip/roster/entry.h"
 #include "node/admin/removal.h"
+#include "node/admin/settings/sections.h"
 #include "node/cli/cluster/commands.h"
 #include "node/cli/cluster/member_proof.h"
 #include "node/cli/cluster/operator_key.h"
@@ -178,6 +179,29 @@ void warn_of_loss(const Json& peer) {
   std::cerr << ".\nTo keep them, run muster export on that peer, then muster import on another.\n";
 }
 
+// The longest period of any member applies, so a removal could otherwise start a purge.
+crdt::Result<void> keep_retention_of(const std::string& name, AdminClient& client, bool dry_run) {
+  const auto status = client.ask("GET", "/status");
+  if (!status) return status.error();
+  std::uint64_t leaving = 0;
+  std::uint64_t remaining = 0;
+  const auto count = [&](const Json& peer, std::uint64_t days) {
+    std::uint64_t& longest = fields::text_at(peer, "name") == name ? leaving : remaining;
+    longest = std::max(longest, days);
+  };
+  count(*status, fields::count_at(fields::child(*status, "retention"), "days"));
+  for (const Json& peer : fields::child(*status, "peers"))
+    count(peer, fields::count_at(peer, "retention_days"));
+  if (leaving <= (remaining == 0 ? kRetentionDays : remaining)) return {};
+  std::cerr << "Only " << escape_control(name) << " keeps records for " << leaving
+            << " days, so its removal sets that retention for the cluster.\n";
+  if (dry_run) return {};
+  const auto stored = client.ask("PATCH", "/settings/retention", {{"days", leaving}});
+  if (stored) return {};
+  return crdt::Error("to keep the older records, first set retention_days on another peer: " +
+                     stored.error().message);
+}
+
 // Says what would stop with the peer. It asks nothing, because a script can have a terminal too.
 crdt::Result<void> warn_of_sole_duties(const PeersOptions& options, AdminClient& client) {
   const auto roster = client.ask("GET", "/peers?health=true");
@@ -190,6 +214,11 @@ crdt::Result<void> warn_of_sole_duties(const PeersOptions& options, AdminClient&
   if (!health.contains("report_age_seconds")) {
     std::cerr << "There is no report from " << name
               << ". Check its configuration for work that no other peer does, such as backups.\n";
+  }
+  if (const auto kept = keep_retention_of(fields::text_at(*peer, "name"), client, options.dry_run);
+      !kept) {
+    if (!options.force) return kept.error();
+    std::cerr << "Warning: " << kept.error().message << ".\n";
   }
   const fields::Names duties = fields::texts_at(health, "sole_duties");
   if (duties.empty()) return {};

@@ -102,6 +102,26 @@ TEST_F(SetOnce, WithFilesAloneWebhooksAndRetentionOutliveTheFirstPeer) {
   expect_all_outlives_the_first_peer();
 }
 
+TEST_F(SetOnce, TheLongestRetentionOutlivesTheOnlyFileThatHasIt) {
+  join_others();
+  const auto await_days = [&](int days) {
+    for (const int peer : {2, 3}) {
+      tests::await(cluster, "the announced retention", [&] {
+        const nlohmann::json others = status(peer)["peers"];
+        return std::ranges::all_of(others, [&](const nlohmann::json& other) {
+          return other["state"] == "linked" &&
+                 other.value("retention_days", 0) == (other["name"] == "a" ? 2555 : days);
+        });
+      });
+    }
+  };
+  for (const int peer : {2, 3}) cluster[peer].merge_settings({{"retention_days", 365}}).value();
+  await_days(365);
+  const auto removed = run_as_operator(cluster, {"peers", "remove", "a"}, 2);
+  EXPECT_EQ(removed.code, 0) << removed.output;
+  await_days(2555);
+}
+
 TEST_F(SetOnce, MovedWebhooksAndRetentionOutliveTheFirstPeer) {
   move_and_join();
   for (const int peer : tests::kThreePeers)
