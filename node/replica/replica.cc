@@ -55,7 +55,7 @@ class Replica::Impl {
   void reconfigure(const ReplicaConfig& config) {
     slack_.reconfigure(config);
     core_.reconfigure(config);
-    self_check_.expedite();
+    self_check_.settings_changed();
   }
 
   [[nodiscard]] const ReplicaCore& core() const { return core_; }

@@ -60,6 +60,11 @@ void SelfCheck::expedite() {
   if (checked_at_) status_due_ = std::min(status_due_, *checked_at_ + kCheckPauseMin);
 }
 
+void SelfCheck::settings_changed() {
+  expedite();
+  features_due_ = std::min(features_due_, core_.now.steady + kCheckPauseMin);
+}
+
 crdt::Instant SelfCheck::tick() {
   // A failed write would close the links, and the others would not learn that the disk is full.
   reports_.store(system_.disk_free_bytes >= system_.disk_reserve_bytes);

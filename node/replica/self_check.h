@@ -24,6 +24,8 @@ class SelfCheck {
   void set_system(const SystemFacts& facts);
   // Checks the status within a second, because something has changed.
   void expedite();
+  // Also repeats the checks of the features soon.
+  void settings_changed();
   // Call in every batch of a writable replica, before gossip ends it. Returns the next deadline.
   [[nodiscard]] crdt::Instant tick();
 

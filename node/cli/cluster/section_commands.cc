@@ -95,9 +95,8 @@ void print_section_change(const SectionOptions& options, const nlohmann::json& a
               << " now, except by peers whose files have it. `muster doctor` says whether people "
                  "depend on it.\n";
   } else if (is_removed) {
-    std::cerr
-        << "Warning: every peer stops using " << name
-        << " now, unless its own file has it. `muster doctor` names such peers within minutes.\n";
+    std::cerr << "Warning: every peer stops using " << name
+              << " now, unless its own file has it. `muster doctor` names such peers.\n";
   }
 }
 

@@ -172,6 +172,8 @@ TEST_F(SetOnce, AFileThatDiffersIsReportedAndMovesOnlyByChoice) {
   EXPECT_THAT(doctor(2), Not(HasSubstr("overridden-settings")));
   set(1, {"slack", "bot_token_file=" + secret_file("t", node::cli::kDemoToken)});
   EXPECT_THAT(doctor(2), HasSubstr("settings for slack in bot_token"));
+  tests::await(cluster, "the other peers' findings",
+               [&] { return doctor(1).find("overridden-settings") != std::string::npos; });
   EXPECT_THAT(run(2, {"settings", "move"}, 1), HasSubstr("differ in bot_token"));
   EXPECT_THAT(file_of(2), testing::AllOf(HasSubstr("bot_token_file"), Not(HasSubstr("webhooks"))));
   EXPECT_THAT(run(2, {"settings", "move", "--keep", "cluster"}), HasSubstr("b/bot-token"));
