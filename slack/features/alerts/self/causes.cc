@@ -73,10 +73,11 @@ bool TroubleCauses::is_lost(const std::string& peer) const {
 
 void TroubleCauses::add_peers(Troubles& troubles, const PeerFacts& facts) {
   Sightings before = std::exchange(unreachable_since_, {});
-  Trouble trouble{.code = kDeadPeerCode,
-                  .advice =
-                      "Start the missing peers, or repair the network. `muster doctor` says "
-                      "why a link fails. If a machine is gone, run `muster peers remove`."};
+  Trouble trouble{
+      .code = kDeadPeerCode,
+      .advice =
+          "Start the missing peers, free their disks, or repair the network. `muster doctor` says "
+          "why a link fails. If a machine is gone, run `muster peers remove`."};
   crdt::Instant all_lost_at = crdt::Instant::min();
   for (const OtherPeer& peer : facts.others) {
     if (peer.is_reachable) continue;
