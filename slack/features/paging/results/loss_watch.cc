@@ -6,6 +6,7 @@
 #include "slack/domain/alert/history_events.h"
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/domain/oncall/contact_status.h"
+#include "slack/domain/oncall/provider.h"
 #include "slack/features/paging/work/step_people.h"
 #include "slack/runtime/work/ledger.h"
 

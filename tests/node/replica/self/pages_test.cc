@@ -116,7 +116,7 @@ TEST(SelfSenders, ARevokedTokenIsUrgentOnAPeerThatBeganLater) {
   team.write("POST", "//admins/revoke?wait=all", {{"name", "monitor"}});
   team.idle(10s);
   team.cluster.crash(2);
-  team.cluster.wipe(2);
+  team.cluster.store(2) = node::MemoryStore();
   team.cluster.start(2);
   team.idle(1min);
   send_refused(team, team.token, 2);
