@@ -78,8 +78,7 @@ TEST(SelfLostPages, AnAnswerDoesNotRestartTheHeartbeat) {
   EXPECT_FALSE(team.beats());
   EXPECT_THAT(team.own(), ElementsAre(kLostPagesTitle));
   team.fault = {};
-  team.trigger("Power");
-  team.idle(2min);
+  team.idle(6min);  // The notice of the missed alert arrives after the provider's pause.
   EXPECT_TRUE(team.beats());
   EXPECT_THAT(team.own(), IsEmpty());
 }
