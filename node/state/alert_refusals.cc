@@ -45,6 +45,11 @@ void AlertRefusals::watch(const HttpRequest& http) {
   if (on_route ? http.method == "GET" && authorization.empty()
                : http.method == "GET" || authorization.empty())
     return;
+  // Other roles read alerts at these addresses.
+  if (http.method == "GET" && !http.target.starts_with("/api/v1/alerts/heartbeats/")) {
+    const auto token = find_token_(bearer_token(authorization));
+    if (token && token->role != AdminRole::kAlerts) return;
+  }
   // SNS sends its credentials only after a 401, and perhaps to another peer.
   const bool is_sns = slack::route_path(http.target) == kSnsDeliveryPath ||
                       std::ranges::any_of(http.other_headers, [](const auto& header) {

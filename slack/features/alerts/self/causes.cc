@@ -56,8 +56,8 @@ Trouble trouble_of_sender(const std::string& token, const RefusedSender& refused
           .about = token,
           .title = "Muster refuses alerts with the revoked token " + token,
           .advice =
-              "Give the sender a token from `muster admins grant NAME --role alerts`. If its "
-              "alerts are not wanted, close this alert, and it will not return.",
+              "Give the sender a token from `muster admins grant NAME --role alerts`, unless its "
+              "alerts are not wanted. Then close this alert, and it will not return.",
           .due = crdt::Instant::min(),
           .urgent_since = refused.revoked_at,
           .lasts_until = refused.at + kRevokedUseLastsFor};

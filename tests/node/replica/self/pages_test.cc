@@ -123,6 +123,18 @@ TEST(SelfSenders, ARevokedTokenIsUrgentOnAPeerThatBeganLater) {
   EXPECT_THAT(team.own(), ElementsAre(std::string("!") + kRevokedTitle));
 }
 
+TEST(SelfSenders, ReadingAnAlertIsNoDelivery) {
+  OperatedShop team;
+  for (const char* role : {"reader", "responder"}) {
+    const std::string token = team.grant(std::string("dash-") + role, role);
+    EXPECT_EQ(team.call("GET", "/alerts/0123456789ab", {}, {token}).status, 404);
+    team.write("POST", "//admins/revoke?wait=all", {{"name", std::string("dash-") + role}});
+    EXPECT_EQ(team.call("GET", "/alerts/0123456789ab", {}, {token}).status, 401);
+  }
+  team.wait(25s);
+  EXPECT_THAT(team.own(), IsEmpty());
+}
+
 void report_by_twilio(OperatedShop& team, const std::string& channel,
                       const std::map<std::string, std::string>& form) {
   const std::string callback = team.last(channel).fields["StatusCallback"];
