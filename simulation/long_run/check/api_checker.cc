@@ -95,7 +95,7 @@ void check_listed_alerts(const Ledger& ledger, Peer& peer, Verdict& verdict) {
     check_reason(listed, ledger, peer.now(), verdict);
     if (listed.attention != "unattended") continue;
     urgent += listed.is_urgent ? 1 : 0;
-    if (!listed.is_urgent) quiet = ledger.problems_in(listed.title);
+    if (!listed.is_urgent && quiet.empty()) quiet = ledger.problems_in(listed.title);
   }
   if (quiet.empty() || unattended_in_metrics(peer) <= urgent) return;
   verdict.add({Promise::kQuietAlertRaisesNoAlarm, peer.now(), quiet.front(),
