@@ -138,7 +138,15 @@ void PagingSenders::answered(std::size_t index, std::uint64_t generation,
   const bool is_void =
       attempt.accepted && is_alert_command(step.action) && answer.body.at("changed") == false;
   attempt.accepted &= !is_void;
-  if (answer.status / 100 == 4 || is_void) attempt.sent = Time::max();
+  // `unack` also counts against an earlier answer that its peer lacks.
+  const auto is_unseen_answer = [&](const PagingAttempt& other) {
+    return (other.step.action == PagingAction::kSnooze ||
+            other.step.action == PagingAction::kAnswer) &&
+           other.step.name == step.name && other.sent <= attempt.done && !attempt.follows(other);
+  };
+  const bool counts_later = step.action == PagingAction::kUnack &&
+                            std::ranges::any_of(ledger_.attempts, is_unseen_answer);
+  if (answer.status / 100 == 4 || (is_void && !counts_later)) attempt.sent = Time::max();
   if (!attempt.accepted) return;
   if (step.action == PagingAction::kAnswer) coverage_.reach(CoveragePoint::kPageAnswered);
   if (step.action == PagingAction::kStart) {
