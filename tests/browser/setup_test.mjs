@@ -143,7 +143,7 @@ test("the team's manager makes a rotation, a policy and a service", async () => 
   await save(bob, "It pages payments. Its team is Payments.");
 });
 
-test("a test alert is acknowledged, and doctor finds nothing", async () => {
+test("a test alert is acknowledged, and doctor only asks for a heartbeat", async () => {
   await bob.press("Send a test alert");
   const phone = await world.visit(await linkIn("ann@example.com", "Test alert"), PHONE);
   await phone.press("Acknowledge");
@@ -156,7 +156,7 @@ test("a test alert is acknowledged, and doctor finds nothing", async () => {
   await olga.go("/on-call/start");
   await olga.sees("9 of 11 done");
   const { findings } = JSON.parse(await muster("doctor", "--json", "--config", peer.config));
-  assert.deepEqual(findings, []);
+  assert.deepEqual(findings.map(({ name, wrong }) => [name, wrong]), [["no-heartbeat", false]]);
 });
 
 test("Alertmanager pages with the snippet shown, and a phone answers", async () => {
