@@ -182,6 +182,8 @@ SectionEdited share_section(AdminContext& context, const AdminRequest& request,
   if (state.section.mixes && !shared.empty()) {
     form = shared;
     for (const auto& item : state.in_file.items()) {
+      // All peers would begin to accept a secret that has been replaced.
+      if (keep == "cluster" && item.key() == "previous_signing_secret") continue;
       if (keep == "file" || std::ranges::count(differing, item.key()) == 0)
         form[item.key()] = item.value();
     }
