@@ -16,6 +16,7 @@
 #include "gossip/crypto/noise_keys.h"
 #include "node/cli/common/slack_request.h"
 #include "node/demo/harness/loopback_port.h"
+#include "node/demo/harness/poll_until.h"
 #include "node/demo/prompt/slack.h"
 #include "node/net/http_client.h"
 #include "node/os/clock.h"
@@ -405,6 +406,8 @@ TEST_F(Doctor, FindsAPeerThatDoesNotListThisOne) {
   EXPECT_EQ(found.code, 1);
   EXPECT_THAT(found.words("refused-link"),
               AllOf(HasSubstr("responds with the right key"), HasSubstr("b lists this peer")));
+  EXPECT_TRUE(node::cli::poll_until(
+      [&] { return examine(b).words("unknown-peer").find(to_hex(a.key)) != std::string::npos; }));
   EXPECT_THAT(examine(b).words("unknown-peer"),
               AllOf(HasSubstr(to_hex(a.key)), HasSubstr("peers.list")));
 }
