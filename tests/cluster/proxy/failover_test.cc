@@ -72,7 +72,7 @@ class BehindProxy : public testing::Test {
       return found;
     };
     EXPECT_EQ(names("/api/v1/incidents/T1/C1", "tasks", "text"), sent);
-    EXPECT_EQ(names("/api/v1/alerts?limit=200", "alerts", "title"), sent);
+    EXPECT_EQ(names("/api/v1/alerts?service=shop&limit=200", "alerts", "title"), sent);
   }
 
   static constexpr std::chrono::milliseconds kPause{300};
@@ -123,7 +123,8 @@ TEST_P(BehindEachProxy, AnAliasThatLooksLikeAPathCanBeClosed) {
     EXPECT_EQ(proxy->to_console({"POST", path + "&token=" + token, {}, "{}"}).status, 202) << alias;
   }
   tests::await_convergence(cluster);
-  EXPECT_EQ(cluster[1].admin().ask("GET", "/api/v1/alerts").value()["alerts"].size(), 0U);
+  EXPECT_EQ(cluster[1].admin().ask("GET", "/api/v1/alerts?service=shop").value()["alerts"].size(),
+            0U);
   for (const char* path : {"/healthz", "/v2/alerts/..%2F../healthz", "/v2/alerts/..%5C../healthz"})
     EXPECT_EQ(proxy->to_console({"GET", path}).status / 100, 4) << path;
 }

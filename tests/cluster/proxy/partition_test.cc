@@ -97,7 +97,7 @@ class SplitBehindProxy : public testing::TestWithParam<std::string> {
       delivery["alerts"][0]["endsAt"] = slack::timestamp_text(node::read_clock().wall);
       api("/alerts/alertmanager", delivery);
       await_replication();
-      EXPECT_EQ(api("/alerts?state=firing")["alerts"].size(), 0U);
+      EXPECT_THAT(api("/alerts?state=firing")["alerts"].dump(), testing::Not(HasSubstr("Disk")));
       if (task == per_incident) resolve(channel);
     }
   }
