@@ -335,7 +335,10 @@ TEST_F(ThreeReplicas, AFullDiskRefusesChangesServesListsClosesLinksAndRecovers) 
 
 class BadInput : public testing::Test {
  protected:
-  BadInput() : before(cluster.store(0).contents()) {}
+  BadInput() {
+    cluster.pass(1s);  // A new peer writes rows of its own in its first step.
+    before = cluster.store(0).contents();
+  }
 
   void expect_refused(HttpRequest request, int status) {
     const HttpReply reply = cluster.ask(0, std::move(request));
