@@ -47,7 +47,9 @@ std::optional<std::string> explain(const ProfileHistory& history, ProfileState& 
   for (auto entry = history.writes.rbegin(); entry != history.writes.rend(); ++entry) {
     const auto& [key, write] = *entry;
     if (write.half != half || !produces(history, write, value)) continue;
-    if (write.restores && was_read_before(history, sighting, write)) continue;
+    // Slack has returned this avatar id for the upload, so the times need not be compared.
+    const bool has_own_id = half == kPhoto && write.fingerprint.empty() && !value.empty();
+    if (write.restores && !has_own_id && was_read_before(history, sighting, write)) continue;
     // A write explains one change. Users return to their former names, so a restore also expires.
     const bool expired = write.restores && state.time > write.after + kWriteWindow;
     if (sighting.time > write.after && !expired && state.echoed.insert(key).second)
@@ -55,7 +57,7 @@ std::optional<std::string> explain(const ProfileHistory& history, ProfileState& 
     // The time of a read is approximate, so one change can appear twice, or before its write.
     const bool near = std::chrono::abs(sighting.time - write.after) <= kWriteWindow;
     const bool known_upload = half == kPhoto && write.fingerprint.empty();
-    if ((near || known_upload) && !write.restores && value != write.replaces)
+    if ((write.restores ? has_own_id : near || known_upload) && value != write.replaces)
       persona = write.content;
   }
   const std::string& expected = sighting.expected[half];

@@ -76,6 +76,28 @@ TEST(PersonaHistory, RestoringAChangeThatAReadHasFoundDoesNotHideIt) {
   EXPECT_EQ(history.state().halves[kName].own, "Own 1");
 }
 
+// One side of a partition takes the other's upload for the user's own photo, and restores it.
+TEST(PersonaHistory, AMistakenRestoreDoesNotMakeAPersonasPhotoTheUsersOwn) {
+  for (const bool has_event : {true, false}) {
+    ProfileHistory history;
+    const crdt::WallTime time(1'000h);
+    history.observe("", {.time = time}, true);
+    history.record("", {.half = kPhoto, .content = "persona", .confirmed = true, .value = "first"});
+    history.observe("", {.time = time + 5'500ms, .values = {"", "first"}}, true);
+    history.record("", {.half = kPhoto,
+                        .content = "copy",
+                        .restores = true,
+                        .replaces = "first",
+                        .confirmed = true,
+                        .value = "second"});
+    history.observe("", {.time = time + 5s, .values = {"", "second"}, .read_until = time + 7s},
+                    true);
+    if (has_event) history.observe("", {.time = time + 5'800ms, .values = {"", "second"}}, true);
+    EXPECT_EQ(history.state().halves[kPhoto].own, "") << has_event;
+    EXPECT_TRUE(shows_persona(history)) << has_event;
+  }
+}
+
 TEST(PersonaHistory, AnEventFromJustBeforeAReadIsNoChangeByHand) {
   NameStory story;
   story.profile.emoji = ":a:";
