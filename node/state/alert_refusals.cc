@@ -36,6 +36,24 @@ std::string_view refusal_cause(int status) {
   }
 }
 
+// An error can quote an address that has the token in the wrong place. It may be cut, and in lower
+// case.
+std::string without_token(std::string error, std::string_view token) {
+  constexpr std::size_t kRecognizedBytes = 8;
+  constexpr std::string_view kHiddenToken = "(hidden)";
+  const std::string secret = slack::to_lower(token.substr(token.rfind('.') + 1));
+  if (secret.size() < kRecognizedBytes) return error;
+  for (std::size_t at = 0; at < error.size(); ++at) {
+    const std::string rest = slack::to_lower(error.substr(at, secret.size()));
+    const auto length =
+        static_cast<std::size_t>(std::ranges::mismatch(rest, secret).in1 - rest.begin());
+    if (length < kRecognizedBytes) continue;
+    error.replace(at, length, kHiddenToken);
+    at += kHiddenToken.size() - 1;
+  }
+  return error;
+}
+
 }  // namespace
 
 void AlertRefusals::watch(const HttpRequest& http) {
@@ -80,7 +98,8 @@ void AlertRefusals::add(const DeliveryRefused& refused) {
   const std::string token = token_name(refused.authorization);
   Entry& entry = entries_[{token, refusal_cause(refused.status)}];
   entry = {entry.count + 1, now_.steady,
-           slack::to_valid_utf8(refused.error.substr(0, kRefusalErrorBytesMax))};
+           slack::to_valid_utf8(without_token(refused.error.substr(0, kRefusalErrorBytesMax),
+                                              bearer_token(refused.authorization)))};
   effects_.notices.push_back({Level::kWarning,
                               {},
                               "refused a delivery of alerts with the token " + token + " (HTTP " +

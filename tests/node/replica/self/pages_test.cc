@@ -279,6 +279,19 @@ TEST(SelfSenders, AnyOtherRefusalIsQuietAndEndsAfterAnHour) {
   EXPECT_THAT(team.own(), IsEmpty());
 }
 
+TEST(SelfSenders, ATokenInAMistypedAddressIsNotRepeated) {
+  for (const char* path : {"/alerts/generic&token=", "/alerts/heartbeats/nightly&token="}) {
+    OperatedShop team;
+    const std::string token = team.token.substr(team.token.find(' ') + 1);
+    EXPECT_EQ(team.call("POST", path + token, {{"title", "Disk"}}, {team.token}).status / 100, 4);
+    team.idle(30s);
+    ASSERT_THAT(team.told(), ElementsAre(HasSubstr("refuses alerts from monitor")));
+    const std::string shown = team.told().front() + team.read("/cluster").dump() +
+                              testing::PrintToString(team.cluster.notices(0));
+    EXPECT_THAT(shown, Not(HasSubstr(token.substr(token.rfind('.') + 1, 8)))) << path;
+  }
+}
+
 TEST(SelfSenders, AStrangerRaisesNothingEvenWithAKnownName) {
   OperatedShop team;
   for (const char* token : {"", "Bearer x", "Bearer monitor.guess", "Bearer operator.guess"})
