@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "crdt/repository/repository.h"
+#include "node/admin/settings/form.h"
 #include "node/admin/settings/own.h"
 #include "node/admin/settings/store.h"
 #include "node/config/member_secrets.h"
@@ -19,7 +20,7 @@ namespace {
 // Returns the part of the cluster's form that the file leaves in effect.
 nlohmann::json not_overridden(const ConfigSource& source, const SettingSection& section,
                               nlohmann::json form) {
-  const nlohmann::json& own = form_in(source.forms, section.name);
+  const nlohmann::json own = with_implied_keys(section, form_in(source.forms, section.name));
   if (section.name == kRetentionSection &&
       slack::number_at(form, "days") > slack::number_at(own, "days"))
     return form;

@@ -67,7 +67,9 @@ std::string member_secrets_text(const Config& config, bool cluster_has_slack) {
   const slack::AppSettings& app = config.replica.app;
   const SlackApiConfig& api = config.slack_api;
   nlohmann::json rest = nlohmann::json::object();
-  if (!app.has_slack) rest["slack"]["enabled"] = false;
+  const bool leaves_slack_to_cluster =
+      cluster_has_slack && !form_in(config.source->forms, kSlackSection).contains("enabled");
+  if (!app.has_slack && !leaves_slack_to_cluster) rest["slack"]["enabled"] = false;
   if (api.url != SlackApiConfig().url) rest["slack"]["api_url"] = api.url;
   if (api.proxy.address != config.network.proxy.address) rest["slack"]["proxy"] = api.proxy.address;
   if (config.network.proxy.is_set()) rest["sections"]["network"] = copy_proxy(config.network.proxy);

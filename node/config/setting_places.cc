@@ -65,7 +65,8 @@ SettingForms extract_forms(const nlohmann::json& file, const SecretValues& secre
       if (const auto secret = secrets.find(secret_path_of(section, place));
           secret != secrets.end()) {
         forms[section.name][key.name] = secret->second;
-      } else if (file.contains(FilePlace(place))) {
+      } else if (file.contains(FilePlace(place)) &&
+                 (key.name != "enabled" || file[FilePlace(place)] != kSlackIfConfigured)) {
         forms[section.name][key.name] = file[FilePlace(place)];
       }
     }

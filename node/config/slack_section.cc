@@ -1,3 +1,4 @@
+#include "node/admin/settings/sections.h"
 #include "node/config/base_url.h"
 #include "node/config/sections.h"
 #include "slack/base/ids/slack_id.h"
@@ -115,6 +116,13 @@ void load_workspaces(slack::ValueReader& section, slack::AppSettings& app) {
   }
 }
 
+bool load_slack_enabled(slack::ValueReader& section, bool has_credential) {
+  if (section["enabled"].json() != kSlackIfConfigured) return section.flag_or("enabled", true);
+  (void)section.has("enabled");
+  section.record("enabled", has_credential ? "true" : "false");
+  return has_credential;
+}
+
 }  // namespace
 
 crdt::Error missing_slack_secret() {
@@ -128,11 +136,12 @@ crdt::Error missing_slack_secret() {
 void load_slack_section(slack::ValueReader section, ConfigFiles& files, Config& config) {
   config.slack_listen = read_address(section, "listen");
   const bool socket_mode = load_app_token(section, files, config.slack_api.app_token);
-  const bool has_slack = config.replica.app.has_slack = section.flag_or("enabled", true);
   const bool verifies = load_signing_secret(section, files, config.replica.signing_secret);
-  config.lacks_slack_secret = has_slack && !socket_mode && !verifies;
   load_previous_signing_secret(section, files, config.replica);
   const SecretSource token = files.source(section, "bot_token");
+  const bool has_slack = config.replica.app.has_slack =
+      load_slack_enabled(section, socket_mode || verifies || token.is_set());
+  config.lacks_slack_secret = has_slack && !socket_mode && !verifies;
   if (!has_slack && (socket_mode || token.is_set()))
     section.fail("enabled",
                  "is false, but a token is set; set enabled to true, or remove the token");

@@ -140,11 +140,18 @@ crdt::Result<nlohmann::json> changed_form(const SettingSection& section, const n
   return {boost::system::in_place_value, std::move(changed)};
 }
 
+nlohmann::json with_implied_keys(const SettingSection& section, nlohmann::json in_file) {
+  for (const char* key : {"signing_secret", "app_token", "bot_token"}) {
+    if (section.name == kSlackSection && in_file.contains(key)) in_file.emplace("enabled", true);
+  }
+  return in_file;
+}
+
 std::vector<std::string> overridden_keys(const SettingSection& section,
                                          const nlohmann::json& in_file,
                                          const nlohmann::json& in_cluster) {
   if (in_file.empty() || in_cluster.empty()) return {};
-  const nlohmann::json own = comparable_form(section, in_file);
+  const nlohmann::json own = comparable_form(section, with_implied_keys(section, in_file));
   nlohmann::json shared = comparable_form(section, in_cluster);
   if (section.name == kSlackSection) shared.emplace("enabled", true);
   nlohmann::json both = own;

@@ -19,6 +19,10 @@ namespace node {
                                                         const nlohmann::json& form,
                                                         const nlohmann::json& changes);
 
+// A file with one of Slack's credentials also means `enabled: true`, unless it says otherwise.
+[[nodiscard]] nlohmann::json with_implied_keys(const SettingSection& section,
+                                               nlohmann::json in_file);
+
 // Returns the keys for which a peer's file replaces the cluster's value with another one.
 [[nodiscard]] std::vector<std::string> overridden_keys(const SettingSection& section,
                                                        const nlohmann::json& in_file,

@@ -28,6 +28,8 @@ inline constexpr std::array<std::string_view, 2> kSettingsDocuments{"paging/prov
                                                                     "cluster/settings"};
 
 inline constexpr const char* kSlackSection = "slack";
+// A value of slack.enabled in a file. It takes no precedence over the cluster's settings.
+inline constexpr const char* kSlackIfConfigured = "auto";
 inline constexpr const char* kRetentionSection = "retention";
 inline constexpr std::string_view kWebhookSectionPrefix = "webhooks.";
 inline constexpr std::int64_t kRetentionDays = 365;

@@ -4,6 +4,8 @@
 #include <optional>
 #include <utility>
 
+#include "node/admin/settings/sections.h"
+
 namespace node::cli {
 namespace {
 
@@ -103,7 +105,7 @@ MergedSettings merge_setting_sources(const SettingSources& sources) {
     }
   }
   if (!has_slack_credential(all) && !all.contains({"slack", std::nullopt}))
-    all.try_emplace({"slack", "enabled"}, false);
+    all.try_emplace({"slack", "enabled"}, kSlackIfConfigured);
 
   MergedSettings merged{nested_settings(all), {}};
   for (const auto& entry : kept) merged.kept.push_back(dotted_setting(entry.first));

@@ -201,7 +201,8 @@ crdt::Result<SetupDir> plan_setup(SetupRequest& request, SetupPlan& plan, std::o
     if (dir->has_slack())
       return crdt::Error(
           "this peer uses Slack; to end that, " +
-          how_to_change(*dir, "enabled", "set slack enabled=false bot_token= app_token="));
+          how_to_change(*dir, "enabled",
+                        "set slack enabled=false signing_secret= bot_token= app_token="));
     plan.has_slack = plan.socket_mode = false;
     return dir;
   }

@@ -117,11 +117,10 @@ TEST_F(BootstrapSettings, TheOptionFollowsTheSameRulesAndTheFileOverridesIt) {
 }
 
 TEST_F(BootstrapSettings, SlackIsRemovedOnlyOnRequestAndReturnsWithItsVariables) {
-  const json off{{"enabled", false}, {"listen", "0.0.0.0:8080"}};
-  for (const char* file : {"slack: {enabled: false}", "{}"}) {
-    start_with_file(file);
-    EXPECT_EQ(config()["slack"], off);
-  }
+  start_with_file("slack: {enabled: false}");
+  EXPECT_EQ(config()["slack"], (json{{"enabled", false}, {"listen", "0.0.0.0:8080"}}));
+  start_with_file("{}");
+  EXPECT_EQ(config()["slack"], (json{{"enabled", "auto"}, {"listen", "0.0.0.0:8080"}}));
   start(R"({"slack": {"app_token_env": "APP"}})");
   start();
   EXPECT_EQ(config()["slack"], (json{{"app_token_env", "APP"}, {"listen", "0.0.0.0:8080"}}));

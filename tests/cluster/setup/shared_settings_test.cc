@@ -181,6 +181,19 @@ TEST_F(SetOnce, AFileThatDiffersIsReportedAndMovesOnlyByChoice) {
               testing::IsEmpty());
 }
 
+TEST_F(SetOnce, AFileCanBringSlackBackToTheCluster) {
+  join_others();
+  run(1, {"settings", "move", "slack"});
+  set(1, {"slack", "enabled=false", "signing_secret=", "bot_token="});
+  tests::await(cluster, "the difference", [&] {
+    return doctor(2).find("settings for slack in enabled") != std::string::npos;
+  });
+  EXPECT_THAT(doctor(2), Not(HasSubstr("broken-settings")));
+  run(2, {"settings", "move", "slack", "--keep", "file"});
+  EXPECT_THAT(run(2, {"settings", "list"}),
+              testing::AllOf(HasSubstr("bot_token="), Not(HasSubstr("enabled=false"))));
+}
+
 TEST_F(SetOnce, AMoveLosesNoKeyShortensNoRetentionAndRestoresNothing) {
   join_others();
   run(1, {"settings", "move"});

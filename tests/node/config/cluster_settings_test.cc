@@ -98,6 +98,27 @@ TEST_F(ClusterSettings, TheFileComesFirstAndItsSecretsGoToNoOtherServer) {
   EXPECT_THAT(copied.not_copied, testing::IsEmpty());
 }
 
+TEST_F(ClusterSettings, AContainerWithoutSlacksCredentialsUsesThoseOfTheCluster) {
+  config_json["slack"].erase("signing_secret_file");
+  config_json["slack"]["enabled"] = "auto";
+  const node::Config bare = load().value();
+  EXPECT_FALSE(bare.replica.app.has_slack || bare.lacks_slack_secret);
+  const node::Config config = node::plan_update(bare, whole()).config;
+  EXPECT_TRUE(config.replica.app.has_slack);
+  EXPECT_EQ(config.replica.signing_secret, "shared");
+  EXPECT_FALSE(node::forms_in_file(config.replica).contains("slack"));
+  EXPECT_FALSE(
+      node::parse_member_secrets(config.member_secrets()).slack_settings.contains("enabled"));
+  EXPECT_FALSE(node::plan_update(config, bare).config.replica.app.has_slack);
+}
+
+TEST_F(ClusterSettings, AFileWithACredentialUsesSlackAlthoughTheClusterDoesNot) {
+  shared["slack"] = {{"enabled", false}};
+  const node::Config config = whole();
+  EXPECT_TRUE(config.replica.app.has_slack);
+  EXPECT_THAT(config.replica.app.of<node::OwnSettings>().unusable, testing::IsEmpty());
+}
+
 TEST_F(ClusterSettings, AnUnusableSectionIsLeftOutAndReported) {
   shared["oidc"].erase("client_id");
   config_json["s3"]["ca_file"] = "absent.pem";
