@@ -3490,6 +3490,7 @@ components:
           type: integer
         software: {type: string}
         disk_free_bytes: {type: integer}
+        retention_days: {type: integer}
         round_trip_us: {type: integer}
         sole_duties:
           description: The peer's work that no other reachable peer is known to do.

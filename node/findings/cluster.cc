@@ -80,6 +80,7 @@ nlohmann::json peer_health_json(const ClusterHealth& cluster, const PeerHealth& 
   if (!peer.report) return out;
   out["report"] = peer.is_reachable ? "current" : "old";
   out["report_age_seconds"] = reported_age(cluster, peer.report->made_at);
+  out["retention_days"] = peer.report->retention_days;
   if (peer.report->disk_free_bytes) out["disk_free_bytes"] = *peer.report->disk_free_bytes;
   return out;
 }

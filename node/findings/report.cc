@@ -92,7 +92,8 @@ bool free_space_differs(const PeerReport& one, const PeerReport& other, std::uin
 std::string encode_report(const PeerReport& report) {
   nlohmann::json out{{"name", report_text(report.name)},
                      {"software", report_text(report.software)},
-                     {"at", report_seconds(report.made_at)}};
+                     {"at", report_seconds(report.made_at)},
+                     {"days", report.retention_days}};
   if (report.disk_free_bytes) out["free"] = *report.disk_free_bytes;
   constexpr std::size_t kLaterKeysBytes = 64;
   std::size_t bytes = slack::json_text(out).size() + kLaterKeysBytes;
@@ -126,6 +127,7 @@ std::optional<PeerReport> decode_report(std::string_view text) {
   for (const nlohmann::json& one : fields::child(*in, "findings"))
     report.findings.push_back({fields::finding_in(one), report_time_at(one, "since")});
   report.omitted = fields::count_at(*in, "omitted");
+  report.retention_days = fields::count_at(*in, "days");
   return report;
 }
 
@@ -151,6 +153,7 @@ bool is_worth_sharing(const Finding& finding, bool links_with_all) {
 bool has_news(const PeerReport& report, const PeerReport& earlier) {
   const auto id = [](const DatedFinding& one) { return finding_id(one.finding); };
   return free_space_differs(report, earlier, 10) || report.duties != earlier.duties ||
+         report.retention_days != earlier.retention_days ||
          !std::ranges::equal(report.findings, earlier.findings, {}, id, id);
 }
 

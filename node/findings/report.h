@@ -32,6 +32,7 @@ struct PeerReport {
   std::set<std::string> duties{};  // See node/findings/duties.h.
   std::vector<DatedFinding> findings{};
   std::uint64_t omitted = 0;  // The findings that did not fit.
+  std::uint64_t retention_days = 0;
 
   bool operator==(const PeerReport&) const = default;
 };

@@ -145,7 +145,9 @@ PeerReport SelfCheck::own_report() const {
           cluster_time(),
           system_.disk_bytes == 0 ? std::nullopt : std::optional(system_.disk_free_bytes),
           own_duties(core_.config, system_),
-          found_};
+          found_,
+          0,
+          static_cast<std::uint64_t>(core_.config.retention.keep / std::chrono::hours(24))};
 }
 
 ClusterHealth SelfCheck::cluster_health() const { return reports_.cluster_health(own_report()); }

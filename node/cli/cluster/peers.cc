@@ -179,11 +179,13 @@ void warn_of_loss(const Json& peer) {
   std::cerr << ".\nTo keep them, run muster export on that peer, then muster import on another.\n";
 }
 
-// The longest period of any member applies, so a removal could otherwise start a purge.
-crdt::Result<void> keep_retention_of(const std::string& name, AdminClient& client, bool dry_run) {
+// The longest period of any member applies, so a removal could otherwise start a purge. `health`
+// has the period of a peer that has not been linked since the asked one started.
+crdt::Result<void> keep_retention_of(const std::string& name, const Json& health,
+                                     AdminClient& client, bool dry_run) {
   const auto status = client.ask("GET", "/status");
   if (!status) return status.error();
-  std::uint64_t leaving = 0;
+  std::uint64_t leaving = fields::count_at(health, "retention_days");
   std::uint64_t remaining = 0;
   const auto count = [&](const Json& peer, std::uint64_t days) {
     std::uint64_t& longest = fields::text_at(peer, "name") == name ? leaving : remaining;
@@ -213,9 +215,11 @@ crdt::Result<void> warn_of_sole_duties(const PeersOptions& options, AdminClient&
   const Json& health = health_in_roster(*roster, *peer);
   if (!health.contains("report_age_seconds")) {
     std::cerr << "There is no report from " << name
-              << ". Check its configuration for work that no other peer does, such as backups.\n";
+              << ". Check its configuration for work that no other peer does, such as backups, and "
+                 "for a longer retention_days.\n";
   }
-  if (const auto kept = keep_retention_of(fields::text_at(*peer, "name"), client, options.dry_run);
+  if (const auto kept =
+          keep_retention_of(fields::text_at(*peer, "name"), health, client, options.dry_run);
       !kept) {
     if (!options.force) return kept.error();
     std::cerr << "Warning: " << kept.error().message << ".\n";

@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include <mutex>
+#include <set>
 
 #include "tests/cluster/cluster.h"
 #include "tests/cluster/s3/minio.h"
@@ -120,6 +121,22 @@ TEST_F(SetOnce, TheLongestRetentionOutlivesTheOnlyFileThatHasIt) {
   const auto removed = run_as_operator(cluster, {"peers", "remove", "a"}, 2);
   EXPECT_EQ(removed.code, 0) << removed.output;
   await_days(2555);
+}
+
+TEST_F(SetOnce, ADeadPeersRetentionIsKnownAfterARestart) {
+  join_others();
+  for (const int peer : {2, 3}) cluster[peer].merge_settings({{"retention_days", 365}}).value();
+  tests::await(cluster, "the reports", [&] {
+    std::multiset<int> days;
+    const nlohmann::json view = cluster[2].admin().ask("GET", "/api/v1/cluster").value();
+    for (const nlohmann::json& peer : view["peers"]) days.insert(peer.value("retention_days", 0));
+    return days.count(365) > 0 && days.count(2555) == 1;
+  });
+  for (const int peer : {1, 3}) cluster[peer].kill();
+  cluster[2].restart().value();
+  const auto removed = run_as_operator(cluster, {"peers", "remove", "a", "--force"}, 2);
+  EXPECT_THAT(removed.output, HasSubstr("keeps records for 2555 days"));
+  tests::await(cluster, "the retention", [&] { return status(2)["retention"]["days"] == 2555; });
 }
 
 TEST_F(SetOnce, MovedWebhooksAndRetentionOutliveTheFirstPeer) {

@@ -16,6 +16,7 @@ TEST(PeerReportFormat, KeepsWhatFitsAndCountsTheRest) {
   crdt::Rng rng(crdt::Rng::Seed{});
   for (std::size_t count = 0; count < 60; count += 3) {
     PeerReport report{"b", "muster 1", {}, rng.below(1'000'000), {"posts to Slack"}};
+    report.retention_days = rng.below(36'500);
     while (report.findings.size() < count) {
       const std::string text(rng.below(1'000), static_cast<char>(' ' + rng.below(50)));
       report.findings.push_back({{"code", text, "Act", rng.below(2) == 0},
