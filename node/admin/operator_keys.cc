@@ -81,8 +81,10 @@ void serve_operator_rotation(AdminContext& context, const AdminRequest& request)
 OperatorKeyStatus operator_key_status(const gossip::Roster& roster, const gossip::Config& config) {
   const bool admits_nobody =
       !config.roster.empty() && roster.members().empty() && roster.unapproved().empty();
-  OperatorKeyStatus status{
-      {}, {}, roster.keys().is_split(), admits_nobody || roster.keys().has_foreign_start()};
+  // A removed peer gets only the short form of a rotation, which retires no key.
+  const bool is_split =
+      roster.keys().is_split() && !roster.removed(gossip::public_key_of(config.identity));
+  OperatorKeyStatus status{{}, {}, is_split, admits_nobody || roster.keys().has_foreign_start()};
   for (const auto& [key, node] : roster.unapproved()) status.unapproved.push_back(node.member.name);
   for (const auto& [key, node] : roster.members()) {
     if (std::ranges::count(node.flags, gossip::RosterFlag::kVoidRemoval) == 0) continue;

@@ -14,6 +14,7 @@
 #include "node/core/display_text.h"
 #include "node/os/entropy.h"
 #include "node/os/log.h"
+#include "slack/base/json/json_reader.h"
 
 namespace node::cli {
 namespace {
@@ -143,6 +144,12 @@ void print_operator_rotation(const RotateOperatorOptions& options, const KeyFile
     std::string line =
         crdt::concat(peer.value("name", ""), " (", peer.value("key", "").substr(0, 16), ") at ",
                      peer.value("address", ""));
+    if (const std::string link = slack::string_at(peer, "link");
+        !link.empty() && link != "linked" && link != "relayed") {
+      line +=
+          ". Warning: it is out of reach. Joins and removals that only it knows of have no effect; "
+          "run muster doctor when it is back";
+    }
     for (const nlohmann::json& flag : peer.value("flags", nlohmann::json::array())) {
       line.append(". Warning: ").append(flag.get<std::string>());
     }

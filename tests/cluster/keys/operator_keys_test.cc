@@ -57,7 +57,10 @@ class OperatorRotation : public testing::Test {
   // Rotates on peer 1 while peer 2 is down, and then leaves peer 2 running without peer 1.
   void rotate_unseen() {
     cluster[2].kill();
-    rotate();
+    await(cluster, "the end of the link", [&] {
+      return cluster[1].admin().ask("GET", "/status").value()["peers"][0]["state"] != "linked";
+    });
+    EXPECT_THAT(rotate(), HasSubstr("out of reach"));
     cluster[1].kill();
     cluster[2].start().value();
   }
