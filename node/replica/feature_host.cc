@@ -214,6 +214,7 @@ slack::PeerFacts FeatureHost::peer_facts(std::uint16_t version) const {
                             .is_reachable = peer.state == "linked" || peer.member == "alive",
                             .is_active = entry == nullptr || entry->member.state == kActive,
                             .is_older = theirs != peer.features.end() && theirs->second < version});
+    for (const auto& feature : peer.features) facts.others.back().features.insert(feature.first);
   }
   return facts;
 }

@@ -8,6 +8,7 @@
 #include <nlohmann/json.hpp>
 #include <string>
 #include <utility>
+#include <vector>
 #include "crdt/base/deadline.h"
 #include "slack/base/text/calendar.h"
 #include "slack/features/webhooks/alert_events.h"
@@ -50,16 +51,20 @@ nlohmann::json endpoint_json(const std::string& name, const work::DestinationSta
 }
 
 // The answer to GET /api/v1/webhooks.
-// Lists this peer's endpoints, and those that another peer has reported lately. `waiting` returns
-// the size of the outbox of one of this peer's.
+// Lists this peer's endpoints, and those that another peer has reported lately and may still have.
+// `waiting` returns the size of the outbox of one of this peer's.
 RouteResponse list_endpoints(FeatureContext& context,
                              const std::function<std::size_t(const std::string& name)>& waiting) {
   std::map<std::string, work::DestinationStatus> statuses;
+  const std::vector<OtherPeer> others = context.peer_facts(0).others;
   for (const std::string& key : context.document_keys(kLedgerKeyPrefix, "", kLedgersListedMax)) {
     const std::string name = key.substr(kLedgerKeyPrefix.size());
     work::DestinationStatus status = work::Ledger(context, key).status();
     const bool in_use = context.now().wall < status.written_at + 2 * work::kStatusRefresh;
-    if (in_use) statuses[name] = std::move(status);
+    const auto may_have_it = [&](const OtherPeer& peer) {
+      return peer.features.empty() || peer.features.contains("webhook:" + name);
+    };
+    if (in_use && std::ranges::any_of(others, may_have_it)) statuses[name] = std::move(status);
   }
   for (const WebhookEndpoint& endpoint : context.settings().of<WebhookEndpoints>()) {
     work::DestinationStatus& status = statuses[endpoint.name] =

@@ -3,6 +3,7 @@
 
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -13,8 +14,9 @@ namespace slack {
 struct OtherPeer {
   std::string name;
   bool is_reachable = false;
-  bool is_active = false;  // It is neither joining nor drained.
-  bool is_older = false;   // It runs an older version of the feature.
+  bool is_active = false;            // It is neither joining nor drained.
+  bool is_older = false;             // It runs an older version of the feature.
+  std::set<std::string> features{};  // Empty if they are unknown.
 };
 
 // The latest refused delivery of a sender whose credential is genuine.

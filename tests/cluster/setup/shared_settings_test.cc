@@ -149,6 +149,10 @@ TEST_F(SetOnce, MovedWebhooksAndRetentionOutliveTheFirstPeer) {
   tests::await_convergence(cluster);
   expect_all_outlives_the_first_peer();
   await_request("POST /second");
+  run(2, {"settings", "remove", "webhooks.second"});
+  tests::await(cluster, "the end of its listing", [&] {
+    return cluster[2].admin().ask("GET", "/api/v1/webhooks").value()["webhooks"].size() == 1;
+  });
   EXPECT_THAT(run(2, {"settings", "set", "retention", "days=30"}, 1), HasSubstr("--yes"));
   set(2, {"retention", "days=30", "--yes"});
   tests::await(cluster, "the retention", [&] {
