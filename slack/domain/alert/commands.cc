@@ -9,6 +9,7 @@
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/comma_list.h"
 #include "slack/domain/alert/history_events.h"
+#include "slack/domain/alert/self_alerts.h"
 #include "slack/domain/incident/change/answer_changes.h"
 #include "slack/domain/incident/change/answer_decisions.h"
 #include "slack/domain/incident/change/apply.h"
@@ -282,6 +283,8 @@ class AlertCommand {
     Decision decision = decision_of(mute);
     decision.text = kClosedTheAlert;
     note_decision(alerts, decision);
+    if (alerts.front()->record.current().actor == kSelfActor)
+      return {.text = "Closed. It stays closed while its cause lasts.", .changed = true};
     return {.text = "Closed. If its monitor reports it again, it pages in " +
                     duration_text(mute.duration) + " at the earliest.",
             .changed = true};

@@ -253,7 +253,7 @@ TEST(SelfSenders, ARevokedTokenRaisesOneAlertThatStaysClosed) {
   send_to_all_and_restart();
   EXPECT_THAT(team.own(), ElementsAre(crdt::concat("!", kRevokedTitle)));
   team.apply({{"safeguards", {{"keep_ended", "1m"}, {"mute_after_resolve", "1m"}}}});
-  team.say(kRevokedTitle, "resolve");
+  EXPECT_THAT(team.say(kRevokedTitle, "resolve").body.dump(), Not(HasSubstr("it pages in")));
   send_to_all_and_restart();
   EXPECT_EQ(team.listed(kRevokedTitle), nullptr);
   send_to_all_and_restart();
