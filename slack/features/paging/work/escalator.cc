@@ -1,4 +1,5 @@
 #include "slack/features/paging/work/escalator.h"
+#include "slack/domain/alert/self_alerts.h"
 
 #include <algorithm>
 
@@ -122,7 +123,13 @@ void Escalator::stop_after_closure(const Turn& turn, crdt::WallTime closed_at) {
 void Escalator::advance(const Turn& turn) {
   const Page& page = turn.page;
   const Policy policy = policy_of(page, turn.setup);
-  const crdt::WallTime nominal = next_step_due(page, policy, turn.setup);
+  // The policy that was chosen for self-alerts may depend on the provider that they are about.
+  const bool is_chosen_for_self_alert = turn.incident == Home::of_service(alerts::kSelfService) &&
+                                        !page.alerts.is_fallback &&
+                                        page.start.target != oncall::kOperatorsTarget;
+  const crdt::WallTime nominal =
+      next_step_due(page, policy, turn.setup,
+                    is_chosen_for_self_alert ? LastStep::kEndsOnFailure : LastStep::kWaits);
   // The wait ends by the monotonic clock too, in case the previous step was dated in the future.
   const std::chrono::seconds wait(page.steps.empty() ? 0 : page.steps.back().wait_seconds);
   crdt::Instant due = std::min(turns_.steady_time_of(nominal), turn.seen.at + wait);

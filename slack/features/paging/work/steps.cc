@@ -104,14 +104,15 @@ Policy policy_of(const Page& page, OnCallSetup& setup) {
   return setup.policy_for(page.start.target).value_or(page.policy.value_or(Policy()));
 }
 
-crdt::WallTime next_step_due(const Page& page, const Policy& policy, OnCallSetup& setup) {
+crdt::WallTime next_step_due(const Page& page, const Policy& policy, OnCallSetup& setup,
+                             LastStep last) {
   if (page.steps.empty()) return page.start.at;
   const crdt::WallTime due = page.steps.back().ends_at();
   if (page.steps.back().is_deserted([&](const std::string& user) { return setup.has_left(user); }))
     return std::min(due, setup.peer().now);
   const auto failed =
       people_failed_at(page, page.steps.back().responders(), page.steps.size(), setup);
-  if (!failed || (page.steps.size() >= policy.steps.size() &&
+  if (!failed || (last == LastStep::kWaits && page.steps.size() >= policy.steps.size() &&
                   untried_people(page, policy, setup, setup.peer().now).empty()))
     return due;
   return std::min(due, *failed);

@@ -17,9 +17,12 @@ namespace slack::paging {
 // Returns the policy that the page names, or else its copy. It has no steps if there is neither.
 [[nodiscard]] Policy policy_of(const Page& page, OnCallSetup& setup);
 
-// A step ends early if it can have woken nobody, unless it is a repetition.
+// What happens to a step that can have woken nobody, if the policy has nobody else to try.
+enum class LastStep : unsigned char { kWaits, kEndsOnFailure };
+
+// Any other step ends early if it can have woken nobody.
 [[nodiscard]] crdt::WallTime next_step_due(const Page& page, const Policy& policy,
-                                           OnCallSetup& setup);
+                                           OnCallSetup& setup, LastStep last = LastStep::kWaits);
 
 // Stores the next step as of `time`, or that there is none.
 void begin_next_step(PageStore& store, const Home& incident, const Page& page, const Policy& policy,
