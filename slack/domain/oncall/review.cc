@@ -248,7 +248,8 @@ class OnCallReview {
            "Correct paging.public_url. Until then, people acknowledge with the link"});
     }
     const auto status = ledger ? work::read_destination_status(*ledger) : work::DestinationStatus();
-    if (status.failed_at <= status.succeeded_at) return;
+    const bool is_unused = provider.section != nullptr && !used_.contains(provider.name);
+    if (status.failed_at <= status.succeeded_at || is_unused) return;
     add({"failing-provider",
          "The last attempt to page by " + name + ", at " + timestamp_text(status.failed_at) +
              ", failed: " + escape_control(status.error),

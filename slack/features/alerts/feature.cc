@@ -101,7 +101,7 @@ class AlertFeature final : public Feature {
           with_context(list_heartbeats), lenient()},
          {"GET", kSelfWarningsPath, Access::kReader, "What could hide Muster's own trouble",
           [this](const RouteRequest&) {
-            return serve_self_warnings(*setup_, self_->is_paging_blocked());
+            return serve_self_warnings(*setup_, self_->is_paging_blocked(), sender_->error());
           },
           lenient()},
          {"GET", kMailboxPath, Access::kViewer, "Show whether the mailbox is being read",

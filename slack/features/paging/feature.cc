@@ -54,9 +54,9 @@ struct PagingParts {
         addresses(context),
         turns(context),
         watch(context),
-        losses(context),
         alert_pager(store, watch, turns),
         dispatcher(store, watch, addresses),
+        losses(context, dispatcher.outboxes()),
         escalator(store, dispatcher, turns),
         handoffs(watch, dispatcher.outboxes()),
         alert_notices(watch, dispatcher.outboxes(), turns),
@@ -80,9 +80,9 @@ struct PagingParts {
   AddressBook addresses;
   Turns turns;
   AlertWatch watch;
-  LossWatch losses;
   AlertPager alert_pager;
   Dispatcher dispatcher;
+  LossWatch losses;
   Escalator escalator;
   Handoffs handoffs;
   AlertNotices alert_notices;

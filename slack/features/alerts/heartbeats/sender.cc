@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <nlohmann/json.hpp>
+#include <utility>
 
 #include "slack/base/json/value_reader.h"
 #include "slack/features/alerts/heartbeats/settings.h"
@@ -46,7 +47,7 @@ std::optional<crdt::Instant> HeartbeatSender::tick(bool is_paging_blocked) {
   if (settings.url.empty() || running_ || is_paging_blocked) return std::nullopt;
   const crdt::Instant now = context_.now().steady;
   const std::chrono::seconds pause =
-      failing_ ? std::min(settings.every, kFailedBeatPause) : settings.every;
+      error_.empty() ? settings.every : std::min(settings.every, kFailedBeatPause);
   if (sent_at_ && now < *sent_at_ + pause) return *sent_at_ + pause;
   if (!context_.takes_alerts()) return now + kWithheldBeatRecheck;
   sent_at_ = now;
@@ -60,13 +61,10 @@ std::optional<crdt::Instant> HeartbeatSender::tick(bool is_paging_blocked) {
 void HeartbeatSender::record(const HttpResult& result) {
   const bool failed = result.status / 100 != 2;
   context_.count(failed ? "heartbeats_failed" : "heartbeats_sent");
-  if (failed && !failing_) {
-    context_.warn("could not send the heartbeat: " +
-                  (result.status == 0 ? result.error : "HTTP " + std::to_string(result.status)));
-  } else if (failing_ && !failed) {
-    context_.log({}, "the heartbeat is being sent again");
-  }
-  failing_ = failed;
+  const bool was_failing = !std::exchange(error_, {}).empty();
+  if (failed) error_ = result.status == 0 ? result.error : "HTTP " + std::to_string(result.status);
+  if (failed && !was_failing) context_.warn("could not send the heartbeat: " + error_);
+  if (was_failing && !failed) context_.log({}, "the heartbeat is being sent again");
   running_ = false;
 }
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <optional>
+#include <string>
 
 #include "slack/runtime/feature/context.h"
 #include "slack/runtime/hooks/hooks.h"
@@ -17,6 +18,8 @@ class HeartbeatSender {
 
   // Sends nothing while this peer cannot take alerts, or no urgent page can be delivered.
   [[nodiscard]] std::optional<crdt::Instant> tick(bool is_paging_blocked);
+  // Why the latest beat has failed, or "".
+  [[nodiscard]] const std::string& error() const { return error_; }
 
  private:
   void record(const HttpResult& result);
@@ -24,7 +27,7 @@ class HeartbeatSender {
   FeatureContext& context_;
   std::optional<crdt::Instant> sent_at_;
   bool running_ = false;
-  bool failing_ = false;
+  std::string error_;
 };
 
 }  // namespace slack::alerts

@@ -46,7 +46,8 @@ Finding outage_finding(FeatureContext& context, const Downtime& outage) {
           !is_watched};
 }
 
-RouteResponse serve_self_warnings(IntakeSetup& setup, bool is_paging_blocked) {
+RouteResponse serve_self_warnings(IntakeSetup& setup, bool is_paging_blocked,
+                                  const std::string& heartbeat_error) {
   FeatureContext& context = setup.context();
   const auto config = setup.config();
   if (!config) return error_response(503, config.error().message);
@@ -57,6 +58,9 @@ RouteResponse serve_self_warnings(IntakeSetup& setup, bool is_paging_blocked) {
     add({"withheld-heartbeat",
          "This peer withholds its heartbeat, because no urgent page can be delivered",
          "Repair the provider or the contact. The heartbeat resumes once a page arrives", false});
+  } else if (!heartbeat_error.empty() && sends_own_heartbeat(context)) {
+    add({"failing-heartbeat", "This peer cannot send its heartbeat: " + heartbeat_error,
+         "Check heartbeat.url. A monitor that has never had a beat may not raise the alarm"});
   }
   const bool pages = (*config)->pages_for_any_alert();
   if (pages && context.cluster().peers == 1 && !sends_own_heartbeat(context)) {

@@ -11,6 +11,7 @@ namespace slack::alerts {
 inline constexpr const char* kSelfWarningsPath = "/api/v1/self-alerts/warnings";
 
 [[nodiscard]] Finding outage_finding(FeatureContext& context, const Downtime& outage);
-[[nodiscard]] RouteResponse serve_self_warnings(IntakeSetup& setup, bool is_paging_blocked);
+[[nodiscard]] RouteResponse serve_self_warnings(IntakeSetup& setup, bool is_paging_blocked,
+                                                const std::string& heartbeat_error);
 
 }  // namespace slack::alerts

@@ -7,6 +7,7 @@
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/domain/oncall/contact_status.h"
 #include "slack/domain/oncall/provider.h"
+#include "slack/features/paging/results/missed_notices.h"
 #include "slack/features/paging/work/step_people.h"
 #include "slack/runtime/work/ledger.h"
 
@@ -163,17 +164,41 @@ void LossWatch::surveyed(const Home& home, const std::vector<AssessedAlert>& fir
   update(unrouted_, home, std::move(all));
 }
 
-// Once the other pages have ended, that of the self-alert is all that still tries the providers.
-// An answer ends that too, but shows no provider to work.
+std::vector<Recipient> LossWatch::failed_contacts(const std::set<const Provider*>& failing) const {
+  std::vector<Recipient> recipients;
+  for (const auto& [route, failed] : failed_routes_) {
+    if (failing.contains(failed.recipient.contact.provider)) recipients.push_back(failed.recipient);
+  }
+  return recipients;
+}
+
+// What failed on a cut-off peer says nothing about the providers once it is back.
+std::set<const Provider*> LossWatch::take_earlier_failures() {
+  const crdt::Instant now = context_.now().steady;
+  const Isolation isolation = context_.isolation();
+  const bool was_cut_off = std::exchange(is_cut_off_, isolation.is_cut_off);
+  if (isolation.is_returning || (was_cut_off && !is_cut_off_)) settled_at_ = now + kPageLostAfter;
+  if (now < settled_at_) blocked_by_.clear();
+  return std::exchange(blocked_by_, {});
+}
+
+// Once the other pages have ended, that of the self-alert still tries the providers. If it was
+// answered or has nobody to page, a notice does.
 bool LossWatch::is_blocked(const Loss& of_others) {
   Loss all = of_others;
-  const std::set<const Provider*> earlier = std::exchange(blocked_by_, {});
+  const std::set<const Provider*> earlier = take_earlier_failures();
+  const std::vector<Recipient> failed = failed_contacts(earlier);
   const auto fails = [&](const Provider* one) {
     return error_of_provider(context_, *one).has_value();
   };
-  if (const auto own = undelivered_.find(self_home()); own != undelivered_.end()) {
+  const auto own = undelivered_.find(self_home());
+  if (own != undelivered_.end()) {
     all.add(own->second);
-  } else if (alerted_since_ && !earlier.empty() && std::ranges::all_of(earlier, fails)) {
+  } else if (alerted_since_ && !failed.empty() && std::ranges::all_of(earlier, fails)) {
+    if (of_others.subjects.empty()) {
+      for (const Recipient& one : failed)
+        send_recovery_notice(context_, outboxes_, one, *alerted_since_);
+    }
     all.retried.insert(earlier.begin(), earlier.end());
   } else if (all.subjects.empty() || context_.now().steady < all.seen_at + kPageLostAfter) {
     return false;
@@ -182,7 +207,11 @@ bool LossWatch::is_blocked(const Loss& of_others) {
   const auto works = [&](const Provider& provider) {
     const work::DestinationStatus status = work::Ledger(context_, provider.outbox_key()).status();
     const bool is_failing = status.failed_at > status.succeeded_at;
-    if (delivered_at_[&provider] >= since) return !(is_failing && all.retried.contains(&provider));
+    const bool has_failed_since = own != undelivered_.end() &&
+                                  own->second.providers.contains(&provider) &&
+                                  delivered_at_[&provider] < own->second.latest;
+    if (delivered_at_[&provider] >= since && !has_failed_since)
+      return !(is_failing && all.retried.contains(&provider));
     // A refused address is tried only once a round, so a test page counts too.
     return of_others.subjects.empty() && all.providers.contains(&provider) && !is_failing &&
            !all.retried.contains(&provider) && status.succeeded_at > all.latest + kPageLostAfter;

@@ -11,13 +11,14 @@
 
 #include "slack/domain/alert/self_alerts.h"
 #include "slack/features/paging/work/alert_watch.h"
+#include "slack/features/paging/work/outboxes.h"
 #include "slack/features/paging/work/page_store.h"
 
 namespace slack::paging {
 
 class LossWatch {
  public:
-  explicit LossWatch(FeatureContext& context) : context_(context) {}
+  LossWatch(FeatureContext& context, Outboxes& outboxes) : context_(context), outboxes_(outboxes) {}
 
   // For Escalator::on_pages and AlertPager::on_survey.
   void examined(const Home& home, const std::vector<Page>& pages, OnCallSetup& setup);
@@ -49,10 +50,15 @@ class LossWatch {
   void note_failures(const Page& page, OnCallSetup& setup);
   // Returns no provider unless the page's latest messages have all failed.
   [[nodiscard]] Loss loss_of(const Page& page, OnCallSetup& setup);
+  // Returns the contacts at those providers whose pages have failed, and that people still have.
+  [[nodiscard]] std::vector<Recipient> failed_contacts(
+      const std::set<const Provider*>& failing) const;
+  [[nodiscard]] std::set<const Provider*> take_earlier_failures();
   [[nodiscard]] bool is_blocked(const Loss& of_others);
   void add_failed_routes(alerts::Troubles& troubles, bool are_due);
 
   FeatureContext& context_;
+  Outboxes& outboxes_;
   Losses undelivered_;
   Losses unrouted_;
   std::set<const Provider*> blocked_by_;  // The failing providers, while paging is blocked.
@@ -60,6 +66,8 @@ class LossWatch {
   std::map<const Provider*, crdt::WallTime> delivered_at_;  // Of the latest urgent page.
   std::optional<crdt::WallTime> alerted_since_;  // The start of the oldest urgent self-alert.
   bool has_read_own_pages_ = false;
+  bool is_cut_off_ = false;
+  crdt::Instant settled_at_ = crdt::Instant::min();  // After the return from being cut off.
 };
 
 }  // namespace slack::paging

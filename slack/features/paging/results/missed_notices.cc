@@ -102,4 +102,27 @@ void resume_missed_notices(FeatureContext& context, Outboxes& outboxes) {
     queue_missed(context, outboxes, notice);
 }
 
+void send_recovery_notice(FeatureContext& context, Outboxes& outboxes, const Recipient& recipient,
+                          crdt::WallTime since) {
+  // An outbox gives up a message after a day, so each period has its own.
+  using Period = std::chrono::duration<std::int64_t, std::ratio<43'200>>;
+  const crdt::WallTime at =
+      since + std::chrono::floor<Period>(std::max(context.cluster_time(), since) - since);
+  const Provider* provider = recipient.contact.provider;
+  const auto compose = [&context, provider](const WasTold&) -> std::optional<NoticeContent> {
+    const auto status = work::Ledger(context, provider->outbox_key()).status();
+    if (status.failed_at <= status.succeeded_at) return std::nullopt;
+    return NoticeContent{{"Pages reach you again", "An earlier page could not be delivered here."},
+                         "/alerts/past?person=me"};
+  };
+  queue_notice(context, outboxes,
+               {.kind = "recovery",
+                .to = recipient.user,
+                .via = Notice::Via::kAllContacts,
+                .occasion = {at, crdt::request_id_of({"recovery", pack(at), recipient.user})},
+                .expires = at + Period(1),
+                .compose = compose,
+                .only_by = provider});
+}
+
 }  // namespace slack::paging

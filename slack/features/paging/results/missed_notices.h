@@ -1,6 +1,7 @@
-// Tells people of urgent alerts that ended before any page could be delivered.
+// Tells people of pages that could not be delivered.
 //
-// The provider is probably still down, so each notice is kept in a local row until it expires.
+// The provider is probably still down, so the notice of an alert that has ended is kept in a local
+// row until it expires.
 #pragma once
 
 #include <set>
@@ -27,5 +28,10 @@ struct MissedNotice {
 void send_missed_notice(FeatureContext& context, Outboxes& outboxes, const MissedNotice& notice);
 // Call it once after a start.
 void resume_missed_notices(FeatureContext& context, Outboxes& outboxes);
+
+// Keeps trying a contact whose provider fails, so that Muster notices the repair. `since`
+// identifies the failure on all peers. Call it regularly.
+void send_recovery_notice(FeatureContext& context, Outboxes& outboxes, const Recipient& recipient,
+                          crdt::WallTime since);
 
 }  // namespace slack::paging

@@ -23,6 +23,7 @@ std::vector<Contact> contacts_for_notice(OnCallSetup& setup, const Notice& notic
   if (notice.via == Notice::Via::kChannel) return {Contact{direct}};
   std::vector<Contact> contacts = setup.contacts(notice.to);
   std::erase_if(contacts, [&](const Contact& contact) {
+    if (notice.only_by != nullptr && contact.provider != notice.only_by) return true;
     if (notice.via == Notice::Via::kDirectMessage) return contact.provider != direct;
     if (notice.via == Notice::Via::kOutsideSlack &&
         (contact.provider == direct || contact.provider->is_read_by_program))

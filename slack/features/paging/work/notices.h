@@ -50,6 +50,7 @@ struct Notice {
   // Runs for each contact before queueing and before each attempt. Returns nothing if there is no
   // news.
   std::function<std::optional<NoticeContent>(const WasTold&)> compose;
+  const Provider* only_by = nullptr;  // If set, it goes only to that provider's contacts.
 };
 
 // Queues the notice for each contact that has not had it. Returns whether `compose` had news for

@@ -83,10 +83,79 @@ TEST(SelfLostPages, AnAnswerDoesNotRestartTheHeartbeat) {
   EXPECT_THAT(team.own(), IsEmpty());
 }
 
+TEST(SelfLostPages, ANoticeTriesTheProviderIfNobodyIsLeftToPage) {
+  OperatedShop team(R"({"people": {"olga": null}})");
+  team.fail("ntfy", 503);
+  team.trigger("Disk", "critical");
+  team.idle(70s);
+  team.say("Disk", "ack");
+  team.idle(1min);
+  EXPECT_FALSE(team.beats());
+  team.fault = {};
+  team.idle(1min);
+  EXPECT_THAT(team.told(""), Contains(HasSubstr("Pages reach you again")).Times(1));
+  EXPECT_TRUE(team.beats());
+  EXPECT_THAT(team.own(), IsEmpty());
+}
+
+TEST(SelfLostPages, EndWhenTheFailingContactsAreReplaced) {
+  OperatedShop team(kOlgaUsesNtfy);
+  team.fail("ntfy", 401);
+  team.trigger("Disk", "critical");
+  team.idle(1min);
+  for (const char* title : {"Disk", "Pages could not be delivered"}) team.say(title, "ack");
+  team.idle(30s);
+  EXPECT_FALSE(team.beats());
+  json people;
+  for (const std::string user : {"U1", "U2", "U3", "olga"})
+    people[user]["contacts"] = json::array({{{"email", user + "@shop.test"}}});
+  team.apply({{"people", people}});
+  team.idle(1min);
+  EXPECT_TRUE(team.beats());
+  EXPECT_THAT(team.own(), IsEmpty());
+  EXPECT_EQ(team.doctor("failing-provider"), "");
+}
+
+TEST(SelfLostPages, StopTheHeartbeatWhenTheLastWorkingContactIsRefused) {
+  OperatedShop team;
+  team.fail("ntfy", 401);
+  team.trigger("Disk", "critical");
+  team.idle(1min);
+  team.say("Pages could not be delivered", "ack");
+  EXPECT_TRUE(team.beats());
+  team.fault = [](const Request& request) -> std::optional<slack::HttpResult> {
+    if (request.channel == "heartbeat") return std::nullopt;
+    return slack::HttpResult{request.channel == "email" ? 550 : 401};
+  };
+  team.trigger("Power", "critical");
+  team.idle(90s);
+  EXPECT_FALSE(team.beats());
+}
+
+TEST(SelfLostPages, ReachTheOperatorsAtOnceIfTheChosenPolicyFailsToo) {
+  OperatedShop team(
+      R"({"alerts": {"rules": [{"match": {"integration": "muster"}, "page": "managers"}]}})");
+  team.fail("ntfy", 401);
+  team.trigger("Disk", "critical");
+  team.idle(100s);
+  EXPECT_THAT(team.told(), ElementsAre(HasSubstr("could not be delivered")));
+}
+
+TEST(SelfHeartbeat, OneThatIsRefusedIsReported) {
+  OperatedShop team;
+  team.fail("heartbeat", 404);
+  team.idle(30s);
+  EXPECT_THAT(team.doctor("failing-heartbeat"), HasSubstr("HTTP 404"));
+  team.fault = {};
+  team.idle(30s);
+  EXPECT_EQ(team.doctor("failing-heartbeat"), "");
+}
+
 TEST(SelfLostPages, AreNotThoseThatAnotherPeerDelivers) {
   OperatedShop team;
   team.fault = [](const Request& request) {
-    return request.peer == 2 ? std::nullopt : std::optional(slack::HttpResult{503});
+    const bool works = request.peer == 2 || request.channel == "heartbeat";
+    return works ? std::nullopt : std::optional(slack::HttpResult{503});
   };
   team.trigger("Disk");
   team.idle(7min);
