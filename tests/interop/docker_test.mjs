@@ -66,7 +66,7 @@ test("one command builds the image, starts three peers and prints a sign-in link
     assert.match(await response.text(), /"operator"/);
   }
   assert.equal((await sh("docker compose ps")).match(/\(healthy\)/g).length, 3);
-  assert.match(await sh("docker compose exec -T muster-1 cat config.json"), /"enabled": false/);
+  assert.match(await sh("docker compose exec -T muster-1 cat config.json"), /"enabled": "auto"/);
   await sh(GUIDE.match(/docker compose cp .*/g).join("\n"));
   assert.match(await sh("ls bootstrap.json muster-operator"), /operator\.key/);
 });

@@ -54,8 +54,8 @@ has() { grep -qF "$1" "$work/peer/config.json"; }
 # Each mode replaces the one before it, and the user's settings are merged into it.
 "$muster" bootstrap init --cluster test --file "$work/keys" --operator-dir "$work/operator"
 off='"enabled": false' former=app-token
-for expected in "auto:$off" http:signing-secret "none:$off" socket:app-token http:signing-secret \
-  socket:app-token; do
+for expected in 'auto:"enabled": "auto"' http:signing-secret "none:$off" socket:app-token \
+  http:signing-secret socket:app-token; do
   mode=${expected%%:*}
   prepare "slack.mode=$mode,settings.slack.listen=0.0.0.0:99"
   for text in "${expected#*:}" 0.0.0.0:99; do
