@@ -10,6 +10,13 @@ namespace slack::chat {
 namespace {
 
 constexpr std::chrono::milliseconds kSweepSkipPause{20};  // After an incident that needs no call.
+constexpr int kChecksPerAge = 4;
+
+crdt::Instant::duration pause_for_closed(crdt::WallClock::duration age) {
+  return std::clamp<crdt::Instant::duration>(
+      std::min<crdt::WallClock::duration>(age / kChecksPerAge, ChannelSweep::kClosedEveryMax),
+      ChannelSweep::kAllEvery, ChannelSweep::kClosedEveryMax);
+}
 
 }  // namespace
 
@@ -20,70 +27,134 @@ ChannelSweep::ChannelSweep(FeatureContext& context, Shared& shared)
   all_.next_start = next_step_ + kOpenEvery;
 }
 
-std::optional<crdt::Instant> ChannelSweep::tick() {
+void ChannelSweep::changed(const ChannelId& id) {
+  if (!planned_.contains(id)) plan_check(id, context_.now().steady + kAllEvery);
+}
+
+crdt::Instant ChannelSweep::tick() {
   const crdt::Instant now = context_.now().steady;
   if (now < next_step_) return next_step_;
   next_step_ = now + kSweepSkipPause;
   open_turn_ = !open_turn_;
-  if (const auto id = advance(open_turn_ ? open_ : all_, open_turn_)) check(*id);
+  std::optional<ChannelId> id = open_turn_ ? next_open() : std::nullopt;
+  if (!id) id = next_of_all();
+  if (!id && !all_.last_key) id = next_closed();
+  if (!id && !open_turn_) id = next_open();
+  if (id) check(*id);
   if (!open_.last_key && !all_.last_key) {
-    next_step_ = std::max(next_step_, std::min(open_.next_start, all_.next_start));
+    next_step_ =
+        std::max(next_step_, std::min({open_.next_start, all_.next_start, closed_due_at()}));
   }
   return next_step_;
 }
 
-std::optional<ChannelId> ChannelSweep::advance(Round& round, bool only_open) {
-  const crdt::Instant now = context_.now().steady;
-  if (!round.last_key) {
-    if (now < round.next_start) return std::nullopt;
-    round = {now + (only_open ? kOpenEvery : std::chrono::seconds(kAllEvery)), ""};
+std::optional<ChannelId> ChannelSweep::next_open() {
+  if (!open_.last_key) {
+    if (context_.now().steady < open_.next_start) return std::nullopt;
+    open_ = {context_.now().steady + kOpenEvery, ""};
+    for (const auto& [installation, was_owner] : was_owner_) is_owner(installation);
   }
-  std::optional<std::string> key;
-  if (only_open) {
-    const auto& entries = shared_.directory.entries();
-    const auto last = ChannelId::from_key(*round.last_key);
-    const auto next = std::find_if(last ? entries.upper_bound(*last) : entries.begin(),
-                                   entries.end(), [](const auto& one) { return one.second.open; });
-    if (next != entries.end()) key = next->first.incident_key();
-  } else {
-    const auto keys = context_.document_keys(kChannelKeyPrefix, *round.last_key, 1);
-    if (!keys.empty()) key = keys.front();
+  const auto& entries = shared_.directory.entries();
+  const auto last = ChannelId::from_key(open_.last_key.value());
+  const auto next = std::find_if(last ? entries.upper_bound(*last) : entries.begin(), entries.end(),
+                                 [](const auto& one) { return one.second.open; });
+  open_.last_key.reset();
+  if (next == entries.end()) return std::nullopt;
+  open_.last_key = next->first.incident_key();
+  return next->first;
+}
+
+std::optional<ChannelId> ChannelSweep::next_of_all() {
+  if (!all_.last_key) {
+    if (context_.now().steady < all_.next_start) return std::nullopt;
+    all_ = {crdt::Instant::max(), ""};
+    all_rests_until_ = context_.now().steady + kAllEvery;
   }
-  round.last_key = key;
-  return key ? ChannelId::from_key(*key) : std::nullopt;
+  const auto keys = context_.document_keys(kChannelKeyPrefix, all_.last_key.value(), 1);
+  all_.last_key.reset();
+  if (keys.empty()) return std::nullopt;
+  all_.last_key = keys.front();
+  return ChannelId::from_key(keys.front());
+}
+
+crdt::Instant ChannelSweep::closed_due_at() const {
+  return due_.empty() ? crdt::Instant::max() : std::max(due_.begin()->first, closed_rests_until_);
+}
+
+std::optional<ChannelId> ChannelSweep::next_closed() {
+  if (context_.now().steady < closed_due_at()) return std::nullopt;
+  ChannelId id = due_.extract(due_.begin()).value().second;
+  planned_.erase(id);
+  return id;
+}
+
+void ChannelSweep::plan_check(const ChannelId& id, crdt::Instant time) {
+  const auto [planned, added] = planned_.try_emplace(id, time);
+  if (!added) due_.erase({std::exchange(planned->second, time), id});
+  due_.emplace(time, id);
+}
+
+void ChannelSweep::plan_round_of_all() {
+  all_.next_start = std::min(all_.next_start, std::max(context_.now().steady, all_rests_until_));
+}
+
+// The work moves when a peer fails, is cut off or cannot reach Slack. Events can be lost then.
+bool ChannelSweep::is_owner(const std::string& installation) {
+  const bool owns = context_.owns(std::string(kBoardKeyPrefix) + installation);
+  bool& owned = was_owner_.try_emplace(installation, owns).first->second;
+  if (!std::exchange(owned, owns) && owns) plan_round_of_all();
+  return owns;
 }
 
 void ChannelSweep::check(const ChannelId& id) {
+  const crdt::Instant now = context_.now().steady;
   const auto document = context_.copy_of(id.incident_key());
-  if (!document) return;
+  if (!document) return plan_check(id, now + kAllEvery);
   const Incident incident = read_incident(*document, id);
   if (!incident.declared || !incident.channel || !has_facts(incident)) return;
+  if (!incident.open())
+    plan_check(id, now + pause_for_closed(context_.slack_time() - incident.phase.time()));
   const ChannelId address = *incident.channel;
-  if (!context_.owns(std::string(kBoardKeyPrefix) + address.installation)) return;
-  next_step_ = context_.now().steady + kCallEvery;
+  if (!is_owner(address.installation)) return;
+  next_step_ = now + kCallEvery;
   const LookupCause cause = incident.open() ? LookupCause::kSweep : LookupCause::kSweepOfClosed;
-  const auto on_info = [this, id, address, cause,
-                        start = context_of(context_, id.notice_key())](const ApiOutcome& outcome) {
-    shared_.visibility.learn(address, context_.now().steady, outcome);
-    record_channel_lookup(context_, id, outcome, cause);
-    const nlohmann::json answer = outcome.json();
-    const nlohmann::json& is_private = child(child(answer, "channel"), "is_private");
-    if (is_private == false) record_public(context_, id, start);
-    if (is_private != true) return;
-    list_members(address.installation,
-                 std::make_shared<MemberListing>(context_, id, address.channel));
-  };
-  context_.slack().call_soon({address.installation, kChannelInfo},
-                             json_text({{"channel", address.channel}}), on_info);
+  count_call(cause);
+  context_.slack().call_soon(
+      {address.installation, kChannelInfo}, json_text({{"channel", address.channel}}),
+      [this, id, address, cause, start = context_of(context_, id.notice_key())](
+          const ApiOutcome& outcome) { take_info(id, address, cause, start, outcome); });
+}
+
+void ChannelSweep::take_info(const ChannelId& id, const ChannelId& address, LookupCause cause,
+                             const crdt::VersionVector& start, const ApiOutcome& outcome) {
+  const bool is_closed = cause == LookupCause::kSweepOfClosed;
+  if (is_closed && outcome.transient()) plan_check(id, context_.now().steady + kAllEvery);
+  shared_.visibility.learn(address, context_.now().steady, outcome);
+  const std::uint64_t log_head = context_.log_head();
+  record_channel_lookup(context_, id, outcome, cause);
+  const nlohmann::json answer = outcome.json();
+  const nlohmann::json& is_private = child(child(answer, "channel"), "is_private");
+  if (is_private == false) record_public(context_, id, start);
+  // One missed event suggests that there are more. A round that is under way will find them.
+  if (context_.log_head() != log_head && !all_.last_key) plan_round_of_all();
+  if (is_private != true) return;
+  list_members(address.installation, std::make_shared<MemberListing>(context_, id, address.channel),
+               cause);
 }
 
 void ChannelSweep::list_members(const std::string& installation,
-                                const std::shared_ptr<MemberListing>& listing) {
+                                const std::shared_ptr<MemberListing>& listing, LookupCause cause) {
+  count_call(cause);
   context_.slack().call_soon({installation, kChannelMembers}, listing->arguments(),
-                             [this, installation, listing](const ApiOutcome& outcome) {
+                             [this, installation, listing, cause](const ApiOutcome& outcome) {
                                if (listing->take(context_, outcome))
-                                 list_members(installation, listing);
+                                 list_members(installation, listing, cause);
                              });
+}
+
+void ChannelSweep::count_call(LookupCause cause) {
+  if (cause == LookupCause::kSweepOfClosed && !all_.last_key)
+    closed_rests_until_ = std::max(closed_rests_until_, context_.now().steady) + kClosedCallEvery;
 }
 
 }  // namespace slack::chat

@@ -1,13 +1,17 @@
 // Asks Slack about one incident's channel after another, to make up for events that never arrived.
 //
-// Open incidents take turns with the rest, so they are checked often however long the history is.
-// Only a workspace's owner calls Slack, and nothing is written unless a fact has changed.
+// Open incidents are checked in frequent rounds. A closed one is checked less often as it ages, and
+// in a round through all incidents whenever events may have been missed. Only a workspace's owner
+// calls Slack, and nothing is written unless a fact has changed. See docs/design/security.md.
 #pragma once
 
 #include <chrono>
+#include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
+#include <utility>
 
 #include "slack/workspace/chat/notify/channel_facts.h"
 #include "slack/workspace/chat/notify/shared.h"
@@ -21,11 +25,16 @@ class ChannelSweep {
   static constexpr std::chrono::minutes kAllEvery{10};
   // Leaves more than half of the rate limit to urgent lookups.
   static constexpr std::chrono::seconds kCallEvery{3};
+  // Outside a round: for the calls about all closed incidents, and for each of them at the most.
+  static constexpr std::chrono::minutes kClosedCallEvery{1};
+  static constexpr std::chrono::hours kClosedEveryMax{24};
 
   ChannelSweep(FeatureContext& context, Shared& shared);
 
+  // For a change to the incident's document.
+  void changed(const ChannelId& id);
   // Returns when to call it again.
-  [[nodiscard]] std::optional<crdt::Instant> tick();
+  [[nodiscard]] crdt::Instant tick();
 
  private:
   struct Round {
@@ -33,15 +42,33 @@ class ChannelSweep {
     std::optional<std::string> last_key{};  // Set while the round is under way.
   };
 
-  // Returns the next incident of the round, or nothing while the round rests.
-  [[nodiscard]] std::optional<ChannelId> advance(Round& round, bool only_open);
+  // These return the next incident to check, or nothing if none is due.
+  [[nodiscard]] std::optional<ChannelId> next_open();
+  [[nodiscard]] std::optional<ChannelId> next_of_all();
+  [[nodiscard]] std::optional<ChannelId> next_closed();
+  [[nodiscard]] crdt::Instant closed_due_at() const;
+
+  void plan_check(const ChannelId& id, crdt::Instant time);
+  void plan_round_of_all();
+  // Whether this peer calls Slack for the workspace.
+  bool is_owner(const std::string& installation);
   void check(const ChannelId& id);
-  void list_members(const std::string& installation, const std::shared_ptr<MemberListing>& listing);
+  void take_info(const ChannelId& id, const ChannelId& address, LookupCause cause,
+                 const crdt::VersionVector& start, const ApiOutcome& outcome);
+  void list_members(const std::string& installation, const std::shared_ptr<MemberListing>& listing,
+                    LookupCause cause);
+  void count_call(LookupCause cause);
 
   FeatureContext& context_;
   Shared& shared_;
   Round open_;
   Round all_;
+  crdt::Instant all_rests_until_ = crdt::Instant::min();
+  // The next check of each closed incident, by incident and by time.
+  std::map<ChannelId, crdt::Instant> planned_;
+  std::set<std::pair<crdt::Instant, ChannelId>> due_;
+  crdt::Instant closed_rests_until_ = crdt::Instant::min();
+  std::map<std::string, bool> was_owner_;  // By installation.
   bool open_turn_ = false;
   crdt::Instant next_step_;
 };
