@@ -16,6 +16,7 @@
 #include "node/state/keyring.h"
 #include "node/state/status.h"
 #include "node/state/vitals.h"
+#include "slack/runtime/feature/decoded_values.h"
 #include "slack/runtime/feature/peer_facts.h"
 
 namespace node {
@@ -69,7 +70,8 @@ struct ReplicaCore {
   gossip::Keyring keyring{config.gossip};
   slack::Vault vault{""};  // Follows `keyring`.
   crdt::Repository repository;
-  std::optional<gossip::Peer> peer;  // Absent while read-only.
+  slack::DecodedValues decoded_values;  // From `repository`.
+  std::optional<gossip::Peer> peer;     // Absent while read-only.
   slack::RefusedSenders refused_senders;
   LongRequests long_requests;
   IsolationWatch isolation_watch;

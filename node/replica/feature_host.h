@@ -54,6 +54,7 @@ class FeatureHost final : private slack::FeatureContext {
   std::vector<std::string> document_keys(std::string_view prefix, std::string_view after,
                                          std::size_t count) override;
   crdt::Result<std::uint64_t> version(const std::string& key) override;
+  slack::DecodedValues& decoded_values() override { return core_.decoded_values; }
   crdt::Result<std::optional<crdt::Bytes>> record(crdt::BytesView key) override;
   crdt::Result<void> scan_records(crdt::BytesView prefix, crdt::BytesView first,
                                   const slack::RecordVisitor& visit) override {

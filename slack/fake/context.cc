@@ -23,8 +23,10 @@ std::vector<std::string> Context::document_keys(std::string_view prefix, std::st
   return keys;
 }
 
+// A caller can replace a document with another one of the same version.
 crdt::Result<std::uint64_t> Context::version(const std::string& key) {
-  return crdt::version_hash(document(key).value()->version());
+  const crdt::DocumentHandle stored = document(key).value();
+  return crdt::version_hash(stored->version()) + stored->leaf_sum();
 }
 
 crdt::Result<std::optional<crdt::Bytes>> Context::record(crdt::BytesView key) {

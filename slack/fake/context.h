@@ -2,10 +2,12 @@
 #pragma once
 
 #include <map>
+#include <memory>
 #include <string>
 #include <utility>
 #include <vector>
 
+#include "slack/runtime/feature/decoded_values.h"
 #include "slack/workspace/feature/slack_services.h"
 
 namespace slack::fake {
@@ -37,6 +39,7 @@ class Context : public FeatureContext, public SlackServices {
   std::vector<std::string> document_keys(std::string_view prefix, std::string_view after,
                                          std::size_t count) override;
   crdt::Result<std::uint64_t> version(const std::string& key) override;
+  DecodedValues& decoded_values() override { return *decoded_; }
   crdt::Result<std::optional<crdt::Bytes>> record(crdt::BytesView key) override;
   crdt::Result<void> scan_records(crdt::BytesView prefix, crdt::BytesView first,
                                   const RecordVisitor& visit) override;
@@ -80,6 +83,7 @@ class Context : public FeatureContext, public SlackServices {
   Vault vault_{"fake"};
   crdt::RetentionCutoff cutoff_;
   crdt::Document empty_;
+  std::shared_ptr<DecodedValues> decoded_ = std::make_shared<DecodedValues>();
   std::uint64_t ids_drawn_ = 0;
 };
 

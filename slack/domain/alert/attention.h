@@ -37,7 +37,6 @@ enum class Attention {
 struct Reach {
   std::optional<oncall::Policy> policy{};       // Absent if there is no such policy.
   std::vector<std::set<std::string>> people{};  // For each step, its candidates.
-  std::optional<crdt::WallTime> next_handoff{};
 
   [[nodiscard]] bool has_anyone() const;
 };
@@ -131,7 +130,8 @@ struct Assessment {
   std::vector<KeptPage> kept{};
   std::vector<PageNeed> needs{};
   std::optional<Answer> answer{};  // An acknowledgement or a mute that makes its pages needless.
-  std::optional<crdt::WallTime> changes_at{};  // The result is valid until then.
+  // The result is valid until then, or until a handoff changes a Reach that it has read.
+  std::optional<crdt::WallTime> changes_at{};
 };
 
 [[nodiscard]] Routing routing_of(const AlertDetails& details, const AlertConfig& config,

@@ -333,7 +333,6 @@ bool Escalation::is_due_again(const PageEntry& last, PageNeed& need, bool repeat
       (!page.is_waiting && last.version.reported < pattern.relisted))
     return true;
   const Reach& reach = around_.reach(need.target);
-  if (reach.next_handoff) alert_.changes_at(*reach.next_handoff);
   // An upgrade must not wake those who came on call before it.
   return (pattern.is_from_start || page.has_empty_step || page.people.empty() ||
           std::ranges::any_of(page.people, around_.has_left)) &&

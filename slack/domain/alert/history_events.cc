@@ -173,7 +173,7 @@ void note_move(FeatureContext& context, const AlertRecord& before, const Listing
 }
 
 void note_end(FeatureContext& context, const std::string& key) {
-  const auto record = load_record(context, key);
+  const auto record = view_record(context, key);
   if (record && record->details && !record->firing() && !is_forgotten(context, record->current()))
     append_history(context, alert_id(key), {end_event(*record)});
 }

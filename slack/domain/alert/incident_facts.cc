@@ -23,45 +23,56 @@ std::optional<IncidentClosure> closure_of(const crdt::Document& document,
                          field.shown->dot};
 }
 
-IncidentFacts with_pages_of(const crdt::Document& document, IncidentFacts facts) {
+template <bool kWithPages>
+IncidentFacts read_incident_facts(const std::string& key, const crdt::Document& document) {
+  IncidentFacts facts{.id = Home::from_key(key).value_or(Home()), .is_readable = true};
+  if (!facts.id.is_service()) {
+    const Incident incident = read_incident(document, facts.id.as_incident());
+    facts.closure = closure_of(document, incident);
+    facts.is_readable = incident.declared || facts.closure;
+    if (facts.closure) facts.seen_flags = read_seen_flags(document);
+    facts.is_summary = is_storm_summary(document);
+    facts.is_merged = incident.merged_into.has_value();
+    facts.version = document.version();
+  }
+  if (!kWithPages && !(facts.closure && facts.is_summary)) return facts;
   for (Page& page : read_pages_and_fragments(document))
     (page.start.target.empty() ? facts.fragments : facts.pages).push_back(std::move(page));
   return facts;
 }
 
-IncidentFacts read_incident_facts(FeatureContext& context, const Home& home, bool with_pages) {
-  if (home.is_service() && !with_pages) return {.id = home, .is_readable = true};
-  if (home.is_service()) {
-    auto facts = context.inspect(home.pages_key(), [&](const crdt::Document& document) {
-      return with_pages_of(document, {.id = home, .is_readable = true});
-    });
-    return facts ? *std::move(facts) : IncidentFacts{home};
+using SharedFacts = std::shared_ptr<const IncidentFacts>;
+
+template <bool kWithPages>
+SharedFacts facts_after_merges(FeatureContext& context, Home home) {
+  if (home.is_service() && !kWithPages)
+    return std::make_shared<const IncidentFacts>(IncidentFacts{.id = home, .is_readable = true});
+  auto facts = decoded<&read_incident_facts<kWithPages>>(context, home.pages_key());
+  if (!home.is_service() && (!facts || facts->is_merged)) {
+    home = after_merges(context, home.as_incident());
+    facts = decoded<&read_incident_facts<kWithPages>>(context, home.pages_key());
   }
-  const auto found = follow_merged(context, home.as_incident());
-  if (!found) return {after_merges(context, home.as_incident())};
-  const auto& [id, document] = *found;
-  const Incident incident = read_incident(document, id);
-  IncidentFacts facts{.id = id, .closure = closure_of(document, incident)};
-  const auto purge = context.cutoff().documents().find(id.incident_key());
-  facts.is_purged =
-      !incident.declared && !facts.closure && purge != context.cutoff().documents().end();
-  if (facts.is_purged) facts.closure = {purge->second, ""};
-  facts.is_readable = incident.declared || facts.closure;
-  if (facts.closure) facts.seen_flags = read_seen_flags(document);
-  facts.is_summary = is_storm_summary(document);
-  facts.version = document.version();
-  if (with_pages || (facts.closure && facts.is_summary))
-    return with_pages_of(document, std::move(facts));
-  return facts;
+  if (!facts) return std::make_shared<const IncidentFacts>(IncidentFacts{home});
+  if (facts->is_readable) return facts.shared();
+  const auto purge = context.cutoff().documents().find(home.pages_key());
+  if (purge == context.cutoff().documents().end()) return facts.shared();
+  IncidentFacts purged = *facts;
+  purged.is_readable = purged.is_purged = true;
+  purged.closure = {purge->second, ""};
+  purged.progresses.clear();
+  return std::make_shared<const IncidentFacts>(std::move(purged));
 }
 
-IncidentLookup lookup_in(FeatureContext& context, bool with_pages) {
-  return [&context, with_pages, read = std::make_shared<std::map<std::string, IncidentFacts>>()](
+template <bool kWithPages>
+IncidentLookup lookup_in(FeatureContext& context) {
+  return [&context, read = std::make_shared<std::map<std::string, SharedFacts>>()](
              const std::string& name) -> const IncidentFacts& {
-    const auto [found, added] = read->try_emplace(name);
-    if (const auto id = added ? Home::from_name(name) : std::nullopt)
-      found->second = read_incident_facts(context, *id, with_pages);
-    return found->second;
+    SharedFacts& facts = (*read)[name];
+    if (facts) return *facts;
+    const auto home = Home::from_name(name);
+    facts = home ? facts_after_merges<kWithPages>(context, *home)
+                 : std::make_shared<const IncidentFacts>();
+    return *facts;
   };
 }
 
@@ -93,9 +104,13 @@ const Page* IncidentFacts::find_page(const std::string& page) const {
   return found == pages.end() ? nullptr : &*found;
 }
 
-IncidentLookup incidents_of(FeatureContext& context) { return lookup_in(context, true); }
+Decoded<IncidentFacts> own_facts_of(FeatureContext& context, const Home& home) {
+  return decoded<&read_incident_facts<true>>(context, home.pages_key());
+}
 
-IncidentLookup closures_of(FeatureContext& context) { return lookup_in(context, false); }
+IncidentLookup incidents_of(FeatureContext& context) { return lookup_in<true>(context); }
+
+IncidentLookup closures_of(FeatureContext& context) { return lookup_in<false>(context); }
 
 bool is_work(const Activity& activity) {
   return activity.actor != kPagerActor && !is_alert_source(activity.actor) &&

@@ -34,13 +34,18 @@ struct IncidentFacts {
   std::vector<Page> pages{};
   std::vector<Page> fragments{};  // See read_pages_and_fragments().
   bool is_summary = false;
-  crdt::VersionVector version{};                                                // Of the document.
+  bool is_merged = false;         // Into another incident.
+  crdt::VersionVector version{};  // Of the document.
   mutable std::map<const Page*, std::shared_ptr<const Progress>> progresses{};  // A cache.
 
   // Whether whoever closed the incident had the alert's current firing before them.
   [[nodiscard]] bool has_closed(const AlertRecord& record) const;
   [[nodiscard]] const Page* find_page(const std::string& page) const;
 };
+
+// Returns the home's own facts, even after a merge, and without those of a purge. Fails while its
+// document is corrupt.
+[[nodiscard]] Decoded<IncidentFacts> own_facts_of(FeatureContext& context, const Home& home);
 
 // Takes an incident's name. The result stays valid for as long as the function does.
 using IncidentLookup = std::function<const IncidentFacts&(const std::string&)>;

@@ -8,11 +8,6 @@
 #include "slack/domain/oncall/provider.h"
 
 namespace slack::alerts {
-namespace {
-
-constexpr std::chrono::minutes kHandoffLookAhead{2};  // An unattended alert is assessed more often.
-
-}  // namespace
 
 Moment::Moment(FeatureContext& context, const AlertConfig& config, FutureTimes& future_times)
     : context_(context),
@@ -123,17 +118,8 @@ const Reach& Moment::reach_of(const std::string& target) {
   Reach& reach = found->second;
   if (added) reach.policy = policy_of(target);
   if (!added || !reach.policy) return reach;
-  const crdt::WallTime now = around_.now;
-  for (const oncall::PolicyStep& step : reach.policy->steps) {
-    if (!reach.people.emplace_back(setup_.candidates_of(step, now)).empty()) continue;
-    for (const std::string& name : step.schedules) {
-      const auto schedule = setup_.schedule(name);
-      if (!schedule) continue;
-      const crdt::WallTime end =
-          shifts_between(*schedule, setup_.peer().utc_offset, now, now + kHandoffLookAhead)[0].end;
-      reach.next_handoff = std::min(reach.next_handoff.value_or(end), end);
-    }
-  }
+  for (const oncall::PolicyStep& step : reach.policy->steps)
+    reach.people.push_back(setup_.candidates_of(step, around_.now));
   return reach;
 }
 

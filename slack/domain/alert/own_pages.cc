@@ -21,7 +21,7 @@ constexpr std::chrono::milliseconds kOneAnswerSpans{100};  // It is dated apart 
 bool has_firing_alert(FeatureContext& context, const Page& page) {
   return page.alerts.count > page.alerts.first.size() ||
          std::ranges::any_of(page.alerts.first, [&](const PagedAlert& alert) {
-           const auto record = load_record(context, record_key(alert.id));
+           const auto record = view_record(context, record_key(alert.id));
            return !record ||
                   (record->firing() && (record->end.at < alert.reported ||
                                         record->pattern().outlasts_flaps(alert.reported)));

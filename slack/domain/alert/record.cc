@@ -183,8 +183,14 @@ bool AlertRecord::is_heartbeat() const {
 
 bool AlertRecord::is_from_muster() const { return is_heartbeat() || current().actor == kSelfActor; }
 
+Decoded<AlertRecord> view_record(FeatureContext& context, const std::string& key) {
+  return decoded<&read_record>(context, key);
+}
+
 crdt::Result<AlertRecord> load_record(FeatureContext& context, const std::string& key) {
-  return context.inspect(key, [&](const crdt::Document& one) { return read_record(key, one); });
+  const auto record = view_record(context, key);
+  if (!record) return record.error();
+  return *record;
 }
 
 AlertRecord read_record(const std::string& key, const crdt::Document& document) {

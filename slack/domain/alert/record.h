@@ -34,7 +34,7 @@
 #include "slack/domain/alert/scope.h"
 #include "slack/domain/incident/model/pages.h"
 #include "slack/domain/incident/vocabulary/home.h"
-#include "slack/runtime/feature/context.h"
+#include "slack/runtime/feature/decoded.h"
 
 namespace slack::alerts {
 
@@ -324,7 +324,8 @@ struct AlertRecord {
 };
 
 [[nodiscard]] AlertRecord read_record(const std::string& key, const crdt::Document& document);
-// Fails while the document is corrupt.
+// Both fail while the document is corrupt. The second returns a copy to change.
+[[nodiscard]] Decoded<AlertRecord> view_record(FeatureContext& context, const std::string& key);
 [[nodiscard]] crdt::Result<AlertRecord> load_record(FeatureContext& context,
                                                     const std::string& key);
 

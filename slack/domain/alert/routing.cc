@@ -1,6 +1,7 @@
 #include "slack/domain/alert/routing.h"
 
 #include <algorithm>
+#include <tuple>
 #include <utility>
 
 #include "crdt/base/injected_bugs.h"
@@ -222,6 +223,10 @@ crdt::Result<AlertConfig> load_alert_config(FeatureContext& context, Settings se
     if (auto service = setup.service(name)) config.services.emplace(name, *std::move(service));
   }
   use_present_names(config, setup.reader());
+  // The settings and the playbooks are read in ways that do not tell.
+  std::ignore = setup.reader().has(kSettingsKey, "");
+  std::ignore = setup.names(kPlaybookKeyPrefix);
+  config.is_incomplete = setup.incomplete();
   return config;
 }
 

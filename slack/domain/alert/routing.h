@@ -50,6 +50,7 @@ struct AlertConfig {
   std::vector<oncall::DeclaredWindow> maintenance{};
   oncall::Renames renames{};
   ZoneLookup zones{};
+  bool is_incomplete = false;  // One of its documents was corrupt.
 
   // The policies are those of the service, the rule and the severity, and of the playbooks that
   // run. The service of the sender's token comes before that of a rule. `began` selects among the

@@ -55,7 +55,7 @@ std::vector<std::string> affected_alert_names(FeatureContext& context, const Lab
   for (const std::string_view id : label_values(labels, kAffectedAlertLabel)) {
     const std::string key = record_key(id);
     if (key.empty()) continue;
-    const auto record = load_record(context, key);
+    const auto record = view_record(context, key);
     if (record && record->details && !record->details->is_private &&
         is_public_home(context, record->current().home()))
       names.push_back(alert_name(record->details->alert));

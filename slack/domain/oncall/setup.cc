@@ -17,6 +17,7 @@
 #include "slack/domain/oncall/references.h"
 #include "slack/domain/oncall/room.h"
 #include "slack/domain/oncall/teams.h"
+#include "slack/domain/people/decoded_entries.h"
 #include "slack/domain/people/people.h"
 #include "slack/domain/people/removed_contacts.h"
 #include "slack/runtime/feature/packed.h"
@@ -121,7 +122,22 @@ std::string entry_key_of(users::PeopleList& people, const std::string& user) {
   return config_key_of(kPeopleKeys, people.entry_of(user));
 }
 
+crdt::Document whole_document(const crdt::Document& document) { return document; }
+
+users::Person read_slack_account(const crdt::Document& directory) {
+  return users::account_in(users::read_person_entries(directory));
+}
+
 }  // namespace
+
+crdt::DocumentHandle OnCallSetup::read(const std::string& key) {
+  return users::decoded_document<&whole_document>(reader(), key);
+}
+
+template <auto kRead>
+auto OnCallSetup::entry(std::string_view family, const std::string& name) {
+  return users::stored_entry<kRead>(reader(), family, present_name(reader(), family, name));
+}
 
 std::string OnCallSetup::label(const std::string& user) {
   const std::string name = people_.name_of(user);
@@ -138,7 +154,7 @@ std::set<std::string> OnCallSetup::named_people() {
 
 std::optional<Schedule> OnCallSetup::schedule(const std::string& name) {
   const std::string own = without_next(name);
-  auto schedule = parse_stored(value(kScheduleKeys, own), read_schedule);
+  auto schedule = entry<&read_schedule>(kScheduleKeys, own);
   if (!schedule) return std::nullopt;
   schedule->is_of_next = own != name;
   return complete(*std::move(schedule), own);
@@ -146,7 +162,7 @@ std::optional<Schedule> OnCallSetup::schedule(const std::string& name) {
 
 Schedule OnCallSetup::complete(Schedule schedule, const std::string& name) {
   if (is_setting_name(name)) {
-    std::ranges::move(stored_overrides(read(schedule_key(reader(), name))),
+    std::ranges::move(stored_overrides(*read(schedule_key(reader(), name))),
                       std::back_inserter(schedule.overrides));
   }
   schedule.rename_people([&](const std::string& user) { return people_.id_of(user); });
@@ -176,7 +192,7 @@ crdt::WallClock::duration OnCallSetup::valid_for() const {
 }
 
 std::optional<Policy> OnCallSetup::policy(const std::string& name) {
-  auto policy = parse_stored(value(kPolicyKeys, name), read_policy);
+  auto policy = entry<&read_policy>(kPolicyKeys, name);
   return policy ? std::optional(complete(*std::move(policy), name)) : std::nullopt;
 }
 
@@ -184,7 +200,7 @@ Policy OnCallSetup::complete(Policy policy, const std::string& name) {
   for (PolicyStep& step : policy.steps) {
     step.policy = name;
     for (const std::string& team : step.teams) {
-      if (const auto found = parse_stored(value(kTeamKeys, team), read_team))
+      if (const auto found = entry<&read_team>(kTeamKeys, team))
         step.people.insert(step.people.end(), found->members.begin(), found->members.end());
     }
     for (std::string& user : step.people) user = people_.id_of(user);
@@ -193,13 +209,12 @@ Policy OnCallSetup::complete(Policy policy, const std::string& name) {
 }
 
 std::optional<Service> OnCallSetup::service(const std::string& name) {
-  auto service = parse_stored(value(kServiceKeys, name), read_service);
-  return service ? std::optional(*std::move(service)) : std::nullopt;
+  return entry<&read_service>(kServiceKeys, name);
 }
 
 Safeguards OnCallSetup::safeguards() {
   const auto safeguards =
-      parse_stored(config_value(read(config_key_of(kSafeguardsKey, ""))), read_safeguards);
+      parse_stored(config_value(*read(config_key_of(kSafeguardsKey, ""))), read_safeguards);
   return safeguards ? *safeguards : Safeguards();
 }
 
@@ -258,7 +273,7 @@ std::set<std::string> OnCallSetup::people_to_notify(const PolicyStep& step, crdt
 
 std::string OnCallSetup::next_in_turn(const People& people, const std::string& policy) {
   const crdt::Document turns =
-      is_setting_name(policy) ? read(turns_key(reader(), policy)) : crdt::Document();
+      is_setting_name(policy) ? *read(turns_key(reader(), policy)) : crdt::Document();
   const auto next = std::ranges::min_element(people, {}, [&](const std::string& one) {
     return PersonId(one).is_person() ? latest_turn(turns, one) : UINT64_MAX;
   });
@@ -284,11 +299,10 @@ std::optional<crdt::WallTime> OnCallSetup::left_slack_at(const std::string& user
   if (PersonId(user).is_local()) return std::nullopt;
   const std::string key = std::string(users::kPersonKeyPrefix) + user;
   reader().note_read(key);
-  const auto directory = peer().document(key);
-  if (!directory) return std::nullopt;
-  const users::Person account = users::account_in(users::read_person_entries(*directory));
-  if (account.account_status != users::AccountStatus::kDeactivated) return std::nullopt;
-  return std::chrono::floor<std::chrono::seconds>(account.asked);
+  users::SharedReader directory(peer());  // A corrupt entry there leaves the setup complete.
+  const auto account = users::decoded_document<&read_slack_account>(directory, key);
+  if (account->account_status != users::AccountStatus::kDeactivated) return std::nullopt;
+  return std::chrono::floor<std::chrono::seconds>(account->asked);
 }
 
 Pageable OnCallSetup::person(const std::string& user) {
@@ -296,9 +310,10 @@ Pageable OnCallSetup::person(const std::string& user) {
   const std::string id = people_.id_of(user);
   const std::string entry = people_.entry_of(id);
   const std::string listed = reader().value(kPeopleKeys, entry);
-  const auto parsed = parse_stored(listed, read_pageable);
-  Pageable person = parsed ? *parsed : Pageable();
-  const crdt::Document own = read(person_key(id));
+  Pageable person =
+      users::stored_entry<&read_pageable>(reader(), kPeopleKeys, entry).value_or(Pageable());
+  const crdt::DocumentHandle stored = read(person_key(id));
+  const crdt::Document& own = *stored;
   if (const crdt::Leaf* departure = own.winner(kDeparturePath);
       departure != nullptr && listed == "null")
     person.deactivated = unpack<crdt::WallTime>(departure->value);
@@ -310,10 +325,10 @@ Pageable OnCallSetup::person(const std::string& user) {
   if (PersonId(id).is_local() && listed == "null" && !incomplete()) return {{}, crdt::WallTime()};
   // They may have chosen their contacts before they had a Slack account.
   const bool is_linked = PersonId(id).is_slack_user() && is_handle(entry);
-  const auto local = is_linked ? read(person_key(PersonId::of_handle(entry))) : crdt::Document();
+  const auto local = is_linked ? *read(person_key(PersonId::of_handle(entry))) : crdt::Document();
   const crdt::Document& chosen = own_contacts_in(own) == nullptr ? local : own;
   const auto lists = own_lists_in(chosen);
-  const auto config = lists.empty() ? crdt::Document() : read(entry_key_of(people_, id));
+  const auto config = lists.empty() ? crdt::Document() : *read(entry_key_of(people_, id));
   const bool is_chosen = !lists.empty() && !is_replaced(*lists.front(), config, listed);
   if (is_chosen) {
     // An operator may have added contacts concurrently, in place of those that they removed.
@@ -336,8 +351,8 @@ Pageable OnCallSetup::person(const std::string& user) {
 }
 
 std::vector<std::string> OnCallSetup::skipped_in_own_contacts(const std::string& user) {
-  const crdt::Document own = read(person_key(user));
-  const crdt::Leaf* edited = own_contacts_in(own);
+  const crdt::DocumentHandle own = read(person_key(user));
+  const crdt::Leaf* edited = own_contacts_in(*own);
   if (edited == nullptr) return {};
   return skipped_parts(unpack<OwnContacts>(edited->value).json, read_pageable);
 }
@@ -346,7 +361,7 @@ std::vector<Contact> OnCallSetup::contacts(const std::string& user) {
   if (const PersonId id(user); id.is_pagerduty_service())
     return {{find_provider(kPagerDuty), std::string(id.name())}};
   if (const PersonId id(user); id.is_room()) {
-    const auto room = parse_stored(value(kRoomKeys, std::string(id.name())), read_room);
+    const auto room = entry<&read_room>(kRoomKeys, std::string(id.name()));
     return room && room->provider != nullptr ? std::vector{*room} : std::vector<Contact>();
   }
   const auto [known, added] = contacts_.try_emplace(user);

@@ -135,9 +135,10 @@ class OnCallSetup {
   [[nodiscard]] bool admits(const std::string& user);
 
  private:
-  [[nodiscard]] crdt::Document read(const std::string& key) {
-    return people_.reader().document(key);
-  }
+  // Never returns null.
+  [[nodiscard]] crdt::DocumentHandle read(const std::string& key);
+  template <auto kRead>
+  [[nodiscard]] auto entry(std::string_view family, const std::string& name);
   [[nodiscard]] std::optional<Policy> policy_or_schedule(const std::string& name);
   [[nodiscard]] std::string value(std::string_view family, const std::string& name) {
     return reader().value(family, present_name(reader(), family, name));

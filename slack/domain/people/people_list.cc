@@ -11,6 +11,7 @@
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/typed_text.h"
 #include "slack/base/text/unicode.h"
+#include "slack/domain/people/decoded_entries.h"
 #include "slack/domain/people/people.h"
 #include "slack/runtime/feature/shared_config.h"
 
@@ -27,6 +28,21 @@ bool is_surely_slack_id(std::string_view text) {
   constexpr std::size_t kSlackIdCharsMin = 9;
   return has_shape_of_slack_id(text) &&
          (text.size() >= kSlackIdCharsMin || std::ranges::any_of(text, is_digit));
+}
+
+Profile parse_profile(const std::string& text) {
+  if (text == "null") return {};
+  const nlohmann::json stored = parse_json(text).value_or(nullptr);
+  const auto field = [&](const char* key) { return std::string(trim(string_at(stored, key))); };
+  Profile profile{true,          field("name"),  field("email"),
+                  field("zone"), field("slack"), true_at(stored, "operator")};
+  if (!PersonId(profile.slack).is_slack_user()) profile.slack.clear();
+  return profile;
+}
+
+std::string read_account_link(const crdt::Document& links) {
+  const crdt::Leaf* link = links.winner(kAccountLinkPath);
+  return link == nullptr ? "" : link->value;
 }
 
 // Rewrites the people that the members with certain keys name.
@@ -88,7 +104,8 @@ PeerView view_of(FeatureContext& context) {
       [&context](const std::string& key) { return context.copy_of(key); },
       [&context](std::string_view prefix) { return context.document_keys(prefix, {}, SIZE_MAX); },
       {},
-      [&context] { return context.peer_names(); }};
+      [&context] { return context.peer_names(); },
+      &context};
 }
 
 std::string config_key_of(std::string_view family, std::string_view name) {
@@ -107,7 +124,7 @@ crdt::Document SharedReader::document(const std::string& key) {
 std::string SharedReader::value(std::string_view family, const std::string& name) {
   if (preview_ != nullptr) return std::string(preview_->value(std::string(family) + name));
   if (family.ends_with('/') && !is_slack_id(name)) return "null";
-  return config_value(document(config_key_of(family, name)));
+  return *decoded_document<&config_value>(*this, config_key_of(family, name));
 }
 
 nlohmann::json SharedReader::json(std::string_view family, const std::string& name) {
@@ -163,21 +180,11 @@ void SharedReader::visit_concerned(work::Steps& steps, std::string_view family,
 const Profile& PeopleList::entry(const std::string& name) {
   const auto [known, added] = entries_.try_emplace(name);
   if (!added) return known->second;
-  const std::string text = reader_.value(kPeopleKeys, name);
-  if (text == "null") return known->second;
-  const nlohmann::json stored = parse_json(text).value_or(nullptr);
-  const auto field = [&](const char* key) { return std::string(trim(string_at(stored, key))); };
-  Profile& profile = known->second;
-  profile = {true,          field("name"),  field("email"),
-             field("zone"), field("slack"), true_at(stored, "operator")};
-  if (!PersonId(profile.slack).is_slack_user()) profile.slack.clear();
-  return profile;
+  return known->second = *parsed_value<&parse_profile>(reader_, kPeopleKeys, name);
 }
 
 std::string PeopleList::link_of(const std::string& id) {
-  const crdt::Document links = reader_.document(std::string(kAccountDocuments) + id);
-  const crdt::Leaf* link = links.winner(kAccountLinkPath);
-  return link == nullptr ? "" : link->value;
+  return *decoded_document<&read_account_link>(reader_, std::string(kAccountDocuments) + id);
 }
 
 std::string PeopleList::id_of(const std::string& name) {

@@ -110,12 +110,11 @@ void record_on_timeline(FeatureContext& context, const PublicIncident& shown,
   const bool visits =
       !publisher.is_in_channel &&
       !(notices && incident::members_of(source->second, *notices).contains(publisher.actor));
-  incident::SettingsCache settings;
   const RequestOrigin origin{request, publisher.actor,
                              std::chrono::floor<std::chrono::seconds>(context.slack_time())};
   std::ignore = incident::commit_draft(
-      context, incident::situation_of(context, source->first, settings.get(context)), origin,
-      [&](incident::Draft& draft) {
+      context, incident::situation_of(context, source->first, incident::settings_of(context)),
+      origin, [&](incident::Draft& draft) {
         draft.record(event);
         if (visits) draft.edit().write(incident::visitor_path(publisher.actor), "");
       });

@@ -184,7 +184,7 @@ class AlertFeature final : public Feature {
 
   // Returns whether the record may need a repair.
   bool index_record(const std::string& key) {
-    const auto record = load_record(*context_, key);
+    const auto record = view_record(*context_, key);
     if (!record) return true;
     if (record->details && !record->current().home().is_service())
       index_->add({record->current().incident, key});
@@ -230,7 +230,7 @@ class AlertFeature final : public Feature {
 
   // The alert may be the last of its incident to end, and too many to be on the timeline.
   bool recover_with(const std::string& key) {
-    const auto record = load_record(*context_, key);
+    const auto record = view_record(*context_, key);
     if (!record || record->firing() || !record->details) return true;
     const std::string& group = record->current().group;
     return group.empty() || resolve_after_recovery(*context_, setup_->settings(), *index_, group);

@@ -1,6 +1,7 @@
 #include "slack/features/api/feature.h"
 
 #include "crdt/base/deadline.h"
+#include "slack/domain/incident/settings/store.h"
 #include "slack/features/api/change_waiters.h"
 #include "slack/features/api/corrections.h"
 #include "slack/features/api/lists.h"
@@ -21,7 +22,7 @@ class ApiFeature final : public Feature {
 
   void start(FeatureContext& context) override {
     context_ = &context;
-    lists_ = std::make_unique<LiveIndex>(context, settings_);
+    lists_ = std::make_unique<LiveIndex>(context);
     waiters_ = std::make_unique<ChangeWaiters>(context);
   }
 
@@ -83,7 +84,7 @@ class ApiFeature final : public Feature {
  private:
   RouteHandler with_call(const HandlerOf<const ApiRequest&>& serve) {
     return [this, serve](const RouteRequest& request, const Respond& respond) {
-      serve({*context_, request, settings_.get(*context_)}, respond);
+      serve({*context_, request, settings_of(*context_)}, respond);
     };
   }
 
@@ -100,7 +101,6 @@ class ApiFeature final : public Feature {
   }
 
   FeatureContext* context_ = nullptr;
-  SettingsCache settings_;
   std::unique_ptr<LiveIndex> lists_;
   std::unique_ptr<ChangeWaiters> waiters_;
 };

@@ -122,8 +122,8 @@ class Insights {
     }
     if (!mark.empty()) return;
     const auto week = static_cast<std::size_t>((summary.started - since_) / std::chrono::weeks(1));
-    ++weeks_[std::min(week, weeks_.size() - 1)][settings_.get(context_).most_severe(
-        split_names(summary.severities), summary.severity)];
+    ++weeks_[std::min(week, weeks_.size() - 1)]
+            [settings_of(context_).most_severe(split_names(summary.severities), summary.severity)];
     if (!resolved) return;
     to_resolve_.push_back(
         std::max<std::int64_t>(0, unix_seconds(summary.resolved) - unix_seconds(summary.started)));
@@ -137,7 +137,6 @@ class Insights {
   users::LocalClocks clocks_{context_};
   std::string position_;  // The key of the last entry read.
 
-  SettingsCache settings_;
   std::vector<std::map<std::string, std::size_t>> weeks_;  // Incidents by highest severity.
   std::vector<std::int64_t> to_acknowledge_;               // In seconds.
   std::vector<std::int64_t> to_resolve_;

@@ -5,6 +5,7 @@
 #include <nlohmann/json.hpp>
 #include <optional>
 
+#include "slack/domain/incident/settings/store.h"
 #include "slack/features/api/call.h"
 #include "slack/features/api/index/index.h"
 #include "slack/runtime/feature/long_work.h"
@@ -15,9 +16,7 @@ inline constexpr LongKind kIncidentLists{"too many lists are being read; try aga
 
 class LiveIndex {
  public:
-  // The arguments must outlive this object.
-  LiveIndex(FeatureContext& context, SettingsCache& settings)
-      : context_(context), settings_(settings) {}
+  explicit LiveIndex(FeatureContext& context) : context_(context) {}
 
   // Waits briefly for the index. Then calls `scan->read()` until that returns true, and responds
   // with `scan->answer()`.
@@ -30,7 +29,7 @@ class LiveIndex {
       partial = partial || !index_.covers(row);
       if (!complete) return std::nullopt;
       budget.spend(Budget::kTurn / 4);  // For rendering a page.
-      nlohmann::json body = scan->answer(settings_.get(context_));
+      nlohmann::json body = scan->answer(settings_of(context_));
       body["partial"] = partial;
       return json_response(body);
     };
@@ -46,7 +45,6 @@ class LiveIndex {
   [[nodiscard]] bool must_wait(std::uint64_t row, crdt::Instant asked_at, Budget& budget);
 
   FeatureContext& context_;
-  SettingsCache& settings_;
   IncidentIndex index_{context_};
   std::optional<crdt::Instant> next_slice_;  // Set while the index is behind the log.
   std::optional<std::uint64_t> round_end_;   // The end of the log when the current round began.

@@ -105,7 +105,7 @@ class PurgedCopies {
     if (time >= latest_ && alerts::own_cutoff(alert, cutoff_) == crdt::WallTime()) return false;
     const std::string key = alerts::record_key(alert);
     if (key.empty()) return false;
-    const auto record = alerts::load_record(context_, key);
+    const auto record = alerts::view_record(context_, key);
     if (!record) return false;
     if (!record->details && time < record->reported() + alerts::kTick) return true;
     if (stays_while_firing && record->state() == alerts::AlertState::kFiring &&
@@ -139,7 +139,7 @@ bool AlertPurger::purge_record(const alerts::AlertHistory& history) {
   if (!record.listings.empty() && (!record.details || history.has_purged_details))
     needs_all_ = true;
   if (history.has_purged_details) {
-    const alerts::AlertConfig* config = config_.latest();
+    const alerts::AlertConfig* config = alerts::latest_config(context_);
     return config != nullptr &&
            context_.update(record.key, context_.cluster_time(), [&](crdt::Edit& edit) {
              purge_details(edit, stand_in_for(record, *config));

@@ -7,14 +7,14 @@
 #include <string>
 #include <string_view>
 
-#include "slack/domain/alert/config_cache.h"
 #include "slack/domain/alert/firings.h"
+#include "slack/domain/alert/present_config.h"
 
 namespace slack::history {
 
 class AlertPurger {
  public:
-  explicit AlertPurger(FeatureContext& context) : context_(context), config_(context) {}
+  explicit AlertPurger(FeatureContext& context) : context_(context) {}
 
   // Takes each alert that has changed or may be purged. Returns false if it could not be stored.
   [[nodiscard]] bool purge_record(const alerts::AlertHistory& history);
@@ -28,7 +28,6 @@ class AlertPurger {
 
  private:
   FeatureContext& context_;
-  alerts::AlertConfigCache config_;
   std::set<std::string> due_;      // Document keys.
   std::set<std::string> changed_;  // They become due at `changed_due_at_`.
   crdt::Instant changed_due_at_ = crdt::Instant::max();

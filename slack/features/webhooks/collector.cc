@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "slack/domain/incident/model/incident.h"
+#include "slack/domain/incident/settings/store.h"
 #include "slack/features/webhooks/follow_ups.h"
 #include "slack/features/webhooks/sender.h"
 #include "slack/runtime/feature/timeline_key.h"
@@ -87,7 +88,7 @@ bool Collector::review(const ChannelId& id) {
   const auto created = pipeline_.subscription.find(kFollowUpCreated);
   const bool selected = created != pipeline_.subscription.end();
   const crdt::WallTime since = selected ? std::min(created->second, trigger) : crdt::WallTime{};
-  const StatusSet& statuses = pipeline_.settings.get(pipeline_.context).statuses;
+  const StatusSet& statuses = settings_of(pipeline_.context).statuses;
   queue(follow_up_messages(id, *history, statuses, since), row, trigger);
   return true;
 }

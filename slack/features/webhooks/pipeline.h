@@ -3,7 +3,6 @@
 
 #include <utility>
 
-#include "slack/domain/incident/settings/store.h"
 #include "slack/features/webhooks/ledger.h"
 #include "slack/features/webhooks/message.h"
 #include "slack/features/webhooks/settings.h"
@@ -23,7 +22,6 @@ struct Pipeline {
   work::OutboxPolicy policy;
   work::Outbox outbox;
   WebhookEndpoint endpoint{};
-  SettingsCache settings{};
   Subscription subscription{};
   SubscriptionStart start{};
 

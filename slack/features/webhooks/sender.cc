@@ -4,6 +4,7 @@
 #include "slack/domain/incident/model/audience.h"
 #include "slack/domain/incident/model/incident.h"
 #include "slack/domain/incident/model/notice_record.h"
+#include "slack/domain/incident/settings/store.h"
 #include "slack/features/webhooks/payload.h"
 #include "slack/features/webhooks/pipeline.h"
 
@@ -86,8 +87,8 @@ class SignedPost final : public work::Message {
       return {Kind::kStuck, "events wait until Slack says whether their channel is private"};
     }
     FeatureContext& context = pipeline_.context;
-    const Snapshot snapshot{clearance.incident, *clearance.document,
-                            pipeline_.settings.get(context), context.settings().console_url};
+    const Snapshot snapshot{clearance.incident, *clearance.document, settings_of(context),
+                            context.settings().console_url};
     context.request(request_for(pipeline_.endpoint, message_, snapshot, context.cluster_time()),
                     [on_answer = std::move(on_answer)](const HttpResult& result) {
                       on_answer(work::answer_of(result));

@@ -29,6 +29,7 @@
 namespace slack {
 
 class Budget;
+class DecodedValues;
 class SlackServices;
 struct AuditEvent;
 struct Finding;
@@ -96,6 +97,8 @@ class FeatureContext {
                                                                std::size_t count) = 0;
   // Returns a hash that changes with every change to the document. Cheaper than reading it.
   [[nodiscard]] virtual crdt::Result<std::uint64_t> version(const std::string& key) = 0;
+  // Use it through decoded.h.
+  [[nodiscard]] virtual DecodedValues& decoded_values() = 0;
   // Whether this peer has the document, even as a corrupt copy.
   [[nodiscard]] bool is_stored(const std::string& key);
   [[nodiscard]] virtual crdt::Result<std::optional<crdt::Bytes>> record(crdt::BytesView key) = 0;

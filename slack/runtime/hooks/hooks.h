@@ -29,6 +29,8 @@ class ReadView;
 
 namespace slack {
 
+class FeatureContext;
+
 struct AppSettings;
 
 // Returns the offset from UTC of an IANA time zone, or nothing for an unknown name.
@@ -48,6 +50,7 @@ struct PeerView {
   std::function<bool(std::string_view feature, std::uint16_t version)> has_older_peer{};
   // Returns the names of the cluster's members, this peer's first. May be unset.
   std::function<std::vector<std::string>()> peer_names{};
+  FeatureContext* context = nullptr;  // If set, it has the same documents, and decodes them once.
 };
 
 // The shared keys as `muster apply` would leave them.

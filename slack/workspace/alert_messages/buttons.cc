@@ -5,8 +5,10 @@
 
 #include "slack/base/markup/mrkdwn.h"
 #include "slack/domain/alert/commands.h"
+#include "slack/domain/alert/present_config.h"
 #include "slack/domain/incident/model/audience.h"
 #include "slack/domain/incident/render/phrases.h"
+#include "slack/domain/incident/settings/store.h"
 #include "slack/domain/oncall/admission.h"
 #include "slack/workspace/alert_messages/view.h"
 #include "slack/workspace/feature/pending.h"
@@ -80,10 +82,6 @@ class AlertButtonFeature final : public SlackFeature {
     return {.action_prefixes = {kAlertActionPrefix}, .bot_scopes = {"users:read"}};
   }
 
-  void start(FeatureContext& context) override {
-    config_ = std::make_unique<alerts::AlertConfigCache>(context);
-  }
-
   [[nodiscard]] std::string document_key(const Request& request) const override {
     const auto* press = std::get_if<ButtonPress>(&request);
     const bool fits = press != nullptr && !press->command.channel_id.empty();
@@ -97,7 +95,7 @@ class AlertButtonFeature final : public SlackFeature {
     if (!press) return {};
     const auto caller = identify(context, sender);
     if (!caller) return defer_reply();
-    const alerts::AlertConfig* config = config_->latest();
+    const alerts::AlertConfig* config = alerts::latest_config(context);
     if (config == nullptr) return reply_with(std::string(alerts::kAlertNotStored));
     alerts::Moment moment(context, *config, future_times_);
     if (caller->guest || !moment.setup().admits(sender.user_id))
@@ -115,7 +113,7 @@ class AlertButtonFeature final : public SlackFeature {
                  ? id
                  : std::nullopt;
     };
-    const alerts::AlertRequest asked{context, settings_.get(context), sender.user_id, sender.id,
+    const alerts::AlertRequest asked{context, settings_of(context), sender.user_id, sender.id,
                                      sender.tenant()};
     std::string text = run_alert_command(asked, moment, records, press->command, find).text;
     if (const std::size_t left = press->stamps.size() / kStampBytes - records.size(); left > 0)
@@ -168,8 +166,6 @@ class AlertButtonFeature final : public SlackFeature {
   }
 
   ListIncidents open_incidents_;
-  std::unique_ptr<alerts::AlertConfigCache> config_;
-  SettingsCache settings_;
   alerts::FutureTimes future_times_;
   Pending<users::Answer> senders_;
 };

@@ -10,7 +10,7 @@
 #include <string>
 #include <utility>
 
-#include "slack/domain/alert/config_cache.h"
+#include "slack/domain/alert/present_config.h"
 #include "slack/runtime/work/key_scan.h"
 #include "slack/workspace/alert_messages/ledger.h"
 
@@ -32,10 +32,10 @@ class Roster {
  public:
   using Alerts = std::map<std::string, PublicAlert>;  // By key.
 
-  explicit Roster(FeatureContext& context) : context_(context), config_(context) {}
+  explicit Roster(FeatureContext& context) : context_(context) {}
 
   // Returns nullptr while the rules are corrupt, unless they have been read before.
-  [[nodiscard]] const alerts::AlertConfig* config() { return config_.latest(); }
+  [[nodiscard]] const alerts::AlertConfig* config() { return alerts::latest_config(context_); }
 
   void config_changed() { is_configured_ = false; }
   // Returns false if the record is corrupt.
@@ -53,7 +53,6 @@ class Roster {
   void configure();
 
   FeatureContext& context_;
-  alerts::AlertConfigCache config_;
   bool is_configured_ = false;
   std::string routes_;  // Each service that has a channel, with that channel.
   std::optional<work::KeyScan> scan_;

@@ -86,7 +86,7 @@ class Archiver final : public SlackFeature {
 
   void step(FeatureContext& context) {
     const crdt::Instant now = context.now().steady;
-    const std::chrono::days delay = settings_.get(context).archive_after;
+    const std::chrono::days delay = settings_of(context).archive_after;
     if (passed_key_.empty()) backlog_ = {};
     next_step_ = now + kArchiveWait;
     if (delay.count() == 0) return next_step_.reset();
@@ -148,7 +148,6 @@ class Archiver final : public SlackFeature {
     passed_key_ = id.incident_key();
   }
 
-  SettingsCache settings_;
   bool is_started_ = false;
   bool is_calling_ = false;
   std::optional<crdt::Instant> next_step_;  // Absent while archiving is off.

@@ -1,24 +1,37 @@
 #include "slack/domain/incident/settings/store.h"
 
+#include <cstdint>
+#include <optional>
 #include <utility>
 
-namespace slack::incident {
+#include "slack/runtime/feature/decoded_values.h"
 
-const Settings& SettingsCache::get(FeatureContext& context) {
+namespace slack::incident {
+namespace {
+
+struct SettingsInForce {
+  std::optional<std::uint64_t> version;
+  Settings settings;
+};
+
+}  // namespace
+
+const Settings& settings_of(FeatureContext& context) {
   static const std::string kKey(kSettingsDocument);
+  auto& known = context.decoded_values().lasting<SettingsInForce>();
   const auto version = context.version(kKey);
-  if (!version || *version == version_) return settings_;
+  if (!version || *version == known.version) return known.settings;
   const auto document = context.copy_of(kKey);
-  if (!document) return settings_;
-  version_ = *version;
+  if (!document) return known.settings;
+  known.version = *version;
   auto parsed = parse_stored(config_value(*document), read_settings);
   if (parsed) {
-    settings_ = *std::move(parsed);
+    known.settings = *std::move(parsed);
   } else {
     context.warn("ignored the invalid config key " + std::string(kSettingsKey) + ": " +
                  parsed.error().message);
   }
-  return settings_;
+  return known.settings;
 }
 
 std::vector<Playbook> read_playbooks(FeatureContext& context) {

@@ -7,13 +7,13 @@
 namespace slack::alerts {
 
 const Settings& IntakeSetup::settings() {
-  const AlertConfig* config = config_.latest();
+  const AlertConfig* config = latest_config(context_);
   return config == nullptr ? Settings::standard() : config->settings;
 }
 
 const Sources& IntakeSetup::sources() {
-  if (std::exchange(sources_generation_, config_.generation()) == config_.generation() &&
-      sources_.corrupt.empty())
+  const std::uint64_t generation = config_generation(context_);
+  if (std::exchange(sources_generation_, generation) == generation && sources_.corrupt.empty())
     return sources_;
   sources_ = {};
   const std::string prefix = std::string(kSharedKeyPrefix).append(kSourceKeys);

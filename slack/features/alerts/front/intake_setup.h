@@ -5,7 +5,7 @@
 #include <set>
 #include <string>
 
-#include "slack/domain/alert/config_cache.h"
+#include "slack/domain/alert/present_config.h"
 #include "slack/features/alerts/formats/sources.h"
 #include "slack/features/alerts/show/placement.h"
 
@@ -13,11 +13,11 @@ namespace slack::alerts {
 
 class IntakeSetup {
  public:
-  explicit IntakeSetup(FeatureContext& context) : context_(context), config_(context) {}
+  explicit IntakeSetup(FeatureContext& context) : context_(context) {}
 
   [[nodiscard]] FeatureContext& context() const { return context_; }
-  // See AlertConfigCache::current().
-  [[nodiscard]] crdt::Result<const AlertConfig*> config() { return config_.current(); }
+  // See present_config().
+  [[nodiscard]] crdt::Result<const AlertConfig*> config() { return present_config(context_); }
   // Returns the standard ones until a configuration could be read.
   [[nodiscard]] const Settings& settings();
 
@@ -40,7 +40,6 @@ class IntakeSetup {
   };
 
   FeatureContext& context_;
-  AlertConfigCache config_;
   GroupTurns turns_;
   std::multiset<std::string> unfinished_keys_;
   Sources sources_;

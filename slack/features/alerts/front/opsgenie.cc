@@ -35,7 +35,7 @@ crdt::Result<Receipt> receive_opsgenie_priority(Intake& intake, const AlertEvent
   const auto sender = sender_for(intake, change);
   if (!sender) return sender.error();
   intake.token = *sender;
-  const auto record = load_record(intake.recording.context,
+  const auto record = view_record(intake.recording.context,
                                   key_state_key(intake.recording.actor, intake.token, change.key));
   if (!record) return record.error();
   const std::optional<AlertDetails>& details = record->details;

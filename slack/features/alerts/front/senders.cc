@@ -22,7 +22,7 @@ crdt::Result<std::string> choose_sender(const Intake& intake, const RecordKeysOf
   names.insert(names.begin(), intake.token);
   for (const std::string& name : names) {
     for (const std::string& key : keys_of(name)) {
-      const auto record = load_record(context, key);
+      const auto record = view_record(context, key);
       if (!record) return record.error();
       if (keeps_its_name(intake, *record)) return name;
     }

@@ -155,7 +155,7 @@ void HeartbeatMonitor::examine(const std::string& name) {
   const auto state = load_heartbeat(context_, name);
   if (state && !state->was_declared) return;
   if (!state || state->heartbeat) queue_.wait_until(name, now + kHeartbeatRecheckEvery);
-  const auto alert = load_record(context_, heartbeat_record_key(name));
+  const auto alert = view_record(context_, heartbeat_record_key(name));
   if (!state || !alert) return;
   const bool missing = is_missing(name, *state);
   const std::string service = state->heartbeat ? state->heartbeat->service : "";

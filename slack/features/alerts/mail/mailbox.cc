@@ -41,7 +41,7 @@ crdt::Result<void> receive_recoveries(Intake intake, const SentBody& sent) {
     const SentItem item = item_for_service(one, intake);
     for (const std::string& key : {item.event.key, item.event.former_key}) {
       const auto record =
-          load_record(intake.recording.context, key_state_key(actor_of(item), intake.token, key));
+          view_record(intake.recording.context, key_state_key(actor_of(item), intake.token, key));
       if (!record) return record.error();
       if (!record->firing()) continue;
       if (const auto done = receive_item(intake, item); !done) return done.error();
@@ -198,7 +198,7 @@ void Mailbox::report_outage(const std::string& error) {
                                         " wait there, and page nobody. The error is: " + error,
                          .labels = {{"alertname", "MailboxUnreachable"}}};
   const auto config = setup_.config();
-  const auto record = load_record(context_, key_state_key(actor, "", event.key));
+  const auto record = view_record(context_, key_state_key(actor, "", event.key));
   if (!config || !record || (error.empty() && !record->firing())) return;
   const auto done = receive_event(
       {{context_, (*config)->settings, actor}, **config, "", settings.at("service")}, event);

@@ -119,16 +119,6 @@ std::map<std::string, Trouble> SelfMonitor::find_troubles() {
   return troubles;
 }
 
-const AlertRecord* SelfMonitor::record_of(const std::string& key) {
-  Memory& memory = memories_[key];
-  const auto version = context_.version(self_record_key(key));
-  if (version && *version == memory.version) return &memory.record;
-  auto record = load_record(context_, self_record_key(key));
-  if (!record) return nullptr;
-  memory.version = version ? std::optional(*version) : std::nullopt;
-  return &(memory.record = *std::move(record));
-}
-
 void SelfMonitor::review() {
   review_at_ = context_.now().steady + kSelfReviewEvery;
   due_at_ = crdt::Instant::max();
@@ -139,19 +129,21 @@ void SelfMonitor::review() {
       facts_.others, [](const OtherPeer& peer) { return peer.is_reachable && peer.is_older; });
   uptime_.note_running(has_older_peer);
   const std::map<std::string, Trouble> troubles = find_troubles();
-  auto episodes = context_.inspect(kTroubleKey, read_trouble_episodes);
-  if (!episodes) return;
-  for (const auto& [key, trouble] : troubles) episodes->try_emplace(key);
-  for (const auto& [key, memory] : memories_) episodes->try_emplace(key);
-  for (const auto& [key, before] : *episodes) {
+  const auto stored = decoded<&read_trouble_episodes>(context_, kTroubleKey);
+  if (!stored) return;
+  std::map<std::string, TroubleEpisode> episodes = *stored;
+  for (const auto& [key, trouble] : troubles) episodes.try_emplace(key);
+  for (const auto& [key, memory] : memories_) episodes.try_emplace(key);
+  for (const auto& [key, before] : episodes) {
     if (before.is_closed && key.starts_with(kRevokedTokenCode)) {
       memories_.erase(key);
       continue;
     }
-    const AlertRecord* record = record_of(key);
-    if (record == nullptr) continue;
+    Memory& memory = memories_[key];
+    const auto record = view_record(context_, self_record_key(key));
+    if (!record) continue;
     TroubleEpisode episode = before;
-    const Case one{key, *record, episode, memories_[key]};
+    const Case one{key, *record, episode, memory};
     const auto trouble = troubles.find(key);
     if (!before.members.empty() && !before.is_closed && is_closed_by_hand(*record)) {
       episode.is_closed = true;

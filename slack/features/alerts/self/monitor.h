@@ -35,8 +35,6 @@ class SelfMonitor {
     bool has_seen_cause = false;  // Since this peer started.
     std::optional<crdt::Instant> unwitnessed_since{};
     std::string reported{};  // What this peer last reported, apart from the wording.
-    AlertRecord record{};
-    std::optional<std::uint64_t> version{};  // Of `record`.
   };
 
   // One examination of one alert.
@@ -48,8 +46,6 @@ class SelfMonitor {
   };
 
   void review();
-  // Returns nullptr while the record is corrupt.
-  [[nodiscard]] const AlertRecord* record_of(const std::string& key);
   [[nodiscard]] std::map<std::string, Trouble> find_troubles();
   void share_page(const std::string& key, Trouble& trouble);
   void uphold(const Case& one, const Trouble& trouble);

@@ -18,7 +18,7 @@ bool has_recovered(FeatureContext& context, const AlertIndex& index, const Episo
   if (episode.firings.empty() || !std::ranges::all_of(episode.firings, has_ended)) return false;
   const bool fires =
       std::ranges::any_of(index.rows_of(episode.incident), [&](const AlertIndex::Row& row) {
-        const auto record = load_record(context, row.key);
+        const auto record = view_record(context, row.key);
         return !record || (record->firing() && record->current().incident == row.incident);
       });
   const auto document = context.copy_of(episode.incident.incident_key());

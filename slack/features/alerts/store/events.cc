@@ -268,7 +268,7 @@ crdt::Result<std::string> stored_key_of(const Intake& intake, const AlertEvent& 
   FeatureContext& context = intake.recording.context;
   for (const std::string& key : {event.key, event.former_key}) {
     const auto record =
-        load_record(context, key_state_key(intake.recording.actor, intake.token, key));
+        view_record(context, key_state_key(intake.recording.actor, intake.token, key));
     if (!record) return record.error();
     if (keeps_its_name(intake, *record)) return key;
   }

@@ -99,7 +99,7 @@ crdt::Result<std::optional<crdt::WallTime>> repair_alert(FeatureContext& context
 }
 
 void copy_noted_resolution(FeatureContext& context, const std::string& key) {
-  const auto record = load_record(context, key);
+  const auto record = view_record(context, key);
   if (!record || !record->firing() || !key.starts_with(kGroupedRecordPrefix)) return;
   const Listing& listing = record->current();
   if (listing.group.empty()) return;

@@ -37,7 +37,7 @@ AlertDetails inherited_details(const Page& page, const Labels& labels, std::stri
 void inherit_alert(FeatureContext& context, const Group& group, const Episode& episode,
                    const Page& page, const std::string& name) {
   const std::string key = inherited_record_key(episode.incident.name(), name);
-  const auto record = load_record(context, key);
+  const auto record = view_record(context, key);
   const bool is_new = record && record->pages.empty();
   if (!record || (!is_new && !record->details)) return;
   if (std::ranges::count(record->pages, page.id, &PageEntry::page) > 0) return;
@@ -116,7 +116,7 @@ std::optional<std::vector<PageEntry>> take_inherited_pages(FeatureContext& conte
   for (const std::string& name : {placement.shown_as.text(), std::string(kUnlistedFirings)}) {
     const std::string key = inherited_record_key(placement.incident.name(), name);
     if (!context.is_stored(key)) continue;
-    const auto record = load_record(context, key);
+    const auto record = view_record(context, key);
     if (!record || record->pages.empty()) continue;
     if (name == kUnlistedFirings && placement.id.start > record->pages.back().version.reported)
       break;

@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "crdt/base/hash64.h"
+#include "slack/domain/incident/settings/store.h"
 #include "slack/runtime/feature/packed.h"
 #include "slack/runtime/feature/timeline_key.h"
 
@@ -80,13 +81,13 @@ IncidentIndex::State& IncidentIndex::state() {
   State& loaded = state_.emplace(unpack<State>(stored ? stored->value_or("") : ""));
   // An earlier release may have written the rows, and an idle peer never calls advance().
   if (!stored ||
-      (loaded.log_row > 0 && loaded.basis != index_basis(settings_.get(context_).statuses)))
+      (loaded.log_row > 0 && loaded.basis != index_basis(settings_of(context_).statuses)))
     loaded = {.clearing = true};
   return loaded;
 }
 
 crdt::Result<void> IncidentIndex::advance(std::size_t count) {
-  const StatusSet& statuses = settings_.get(context_).statuses;
+  const StatusSet& statuses = settings_of(context_).statuses;
   const std::uint64_t basis = index_basis(statuses);
   if (state().basis != basis && state().log_row > 0) start_over();
   state().basis = basis;

@@ -17,7 +17,6 @@
 #include <string_view>
 #include <vector>
 
-#include "slack/domain/incident/settings/store.h"
 #include "slack/features/api/index/entry.h"
 
 namespace slack::api {
@@ -97,7 +96,6 @@ class IncidentIndex {
                                            const StatusSet& statuses);
 
   FeatureContext& context_;
-  SettingsCache settings_;
   std::optional<State> state_;
   std::optional<std::string> expiring_after_;  // The last "k" row that expire_some() has checked.
   std::uint64_t expiring_to_ = 0;              // The version of the cutoffs that it applies.

@@ -11,6 +11,7 @@
 #include "slack/domain/incident/change/apply.h"
 #include "slack/domain/incident/model/audience.h"
 #include "slack/domain/incident/render/phrases.h"
+#include "slack/domain/incident/settings/store.h"
 #include "slack/features/paging/crossings/repeated_acknowledgement.h"
 #include "slack/runtime/feature/packed.h"
 
@@ -144,8 +145,7 @@ class CrossedAnswers {
 
   void answer_again(const Page& page, const Answer& answer, const Decision& undone) {
     if (page.latest_answer().value_or(Answer()).at >= answer.at) return;
-    SettingsCache settings;
-    Situation situation = situation_of(context_, home_.as_incident(), settings.get(context_));
+    Situation situation = situation_of(context_, home_.as_incident(), settings_of(context_));
     situation.now = {answer.at};
     const RequestOrigin origin{crdt::request_id_of({"crossed", page.id, pack(answer)}), answer.by,
                                answer.at};
@@ -166,7 +166,7 @@ class CrossedAnswers {
 
   // The answer covers the alert as it was when the page began.
   void answer_alert_again(const std::string& alert, const Page& page, const Answer& answer) {
-    const auto record = alerts::load_record(context_, alerts::record_key(alert));
+    const auto record = alerts::view_record(context_, alerts::record_key(alert));
     if (!record || !record->firing()) return;
     const auto entry = std::ranges::find(record->pages, page.id, &alerts::PageEntry::page);
     if (entry == record->pages.end()) return;
@@ -204,7 +204,7 @@ class CrossedAnswers {
     for (const std::string& target : targets) text += outcome_for(target);
     const alerts::Moment moment = watch_.moment();
     for (std::size_t named = 0; const auto& [alert, name] : names) {
-      const auto record = alerts::load_record(context_, alerts::record_key(alert));
+      const auto record = alerts::view_record(context_, alerts::record_key(alert));
       if (!record || !record->details || record->state() == alerts::AlertState::kResolved) continue;
       text += crdt::concat(name, " ", assessed_state_text(moment.assess(*record)), ". ");
       if (++named == kCrossedAlertsNamedMax) break;

@@ -8,6 +8,7 @@
 #include "slack/domain/incident/model/audience.h"
 #include "slack/domain/incident/render/merge_report.h"
 #include "slack/domain/incident/render/phrases.h"
+#include "slack/domain/incident/settings/store.h"
 #include "slack/features/paging/crossings/discovery.h"
 #include "slack/features/paging/work/notices.h"
 
@@ -36,14 +37,14 @@ void MergeWatch::changed(const ChannelId& id, std::uint64_t row) {
 std::optional<crdt::Instant> MergeWatch::tick() {
   auto deadline = writes_.run([this](const ChannelId& id) {
     if (context_.live_rank(id.incident_key()).index == 0)
-      apply_missed_writes(context_, id, settings_.get(context_));
+      apply_missed_writes(context_, id, settings_of(context_));
   });
   keep_earliest(deadline, reports_.run([this](const ChannelId& id) { report(id); }));
   return deadline;
 }
 
 void MergeWatch::report(const ChannelId& id) {
-  const auto& settings = settings_.get(context_);
+  const auto& settings = settings_of(context_);
   apply_missed_writes(context_, id, settings);
   const auto document = context_.document(id.incident_key());
   if (!document) return;

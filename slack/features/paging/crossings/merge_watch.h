@@ -4,7 +4,6 @@
 
 #include <optional>
 
-#include "slack/domain/incident/settings/store.h"
 #include "slack/domain/incident/vocabulary/channel_key.h"
 #include "slack/features/paging/work/outboxes.h"
 #include "slack/runtime/work/queue.h"
@@ -24,7 +23,6 @@ class MergeWatch {
 
   FeatureContext& context_;
   Outboxes& outboxes_;
-  incident::SettingsCache settings_;
   work::Queue<ChannelId> writes_;
   work::Queue<ChannelId> reports_;
 };

@@ -37,7 +37,7 @@ void date_back(AlertWatch& watch, const Home& home, const Page& page, const Deci
   if (page.other_answer && page.other_answer->at >= first) return;
   std::multimap<std::string, alerts::RecordedAnswer> copies;  // By the key of their record.
   for (const WatchedAlert* alert : watch.alerts_in(home).shown) {
-    const auto record = alerts::load_record(context, alert->record.key);
+    const auto record = alerts::view_record(context, alert->record.key);
     if (!record || !share_subject(repeat, {.parts = {alerts::alert_id(record->key)}})) continue;
     const auto entry = std::ranges::find(record->pages, page.id, &alerts::PageEntry::page);
     if (entry == record->pages.end()) continue;

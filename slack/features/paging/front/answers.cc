@@ -11,6 +11,7 @@
 #include "slack/domain/alert/own_pages.h"
 #include "slack/domain/incident/change/answer_changes.h"
 #include "slack/domain/incident/render/phrases.h"
+#include "slack/domain/incident/settings/store.h"
 #include "slack/domain/oncall/notification.h"
 #include "slack/domain/people/people.h"
 #include "slack/features/paging/front/page_facts.h"
@@ -48,7 +49,7 @@ bool is_renewable_by(FeatureContext& context, const Page& page, const std::strin
   if (policy_of(page, setup).ack_timeout) return false;
   // A page for a later firing or a higher severity needs an answer of its own.
   const auto is_held = [&](const PagedAlert& alert) {
-    const auto record = alerts::load_record(context, alerts::record_key(alert.id));
+    const auto record = alerts::view_record(context, alerts::record_key(alert.id));
     if (!record || !record->firing()) return false;
     const auto entry = std::ranges::find(record->pages, page.id, &alerts::PageEntry::page);
     if (entry == record->pages.end()) return false;
@@ -117,8 +118,7 @@ std::optional<std::string> answer_ticket(PageStore& store, const Ticket& ticket)
 // Runs a command such as `snooze 30m` on the ticket's pages. Returns the reply in markup.
 std::string steer_ticket(FeatureContext& context, const Ticket& ticket, std::string_view text,
                          const crdt::RequestId& id) {
-  SettingsCache settings;
-  const alerts::AlertRequest request{context, settings.get(context), ticket.user, id};
+  const alerts::AlertRequest request{context, settings_of(context), ticket.user, id};
   const Command command = alerts::parse_answer(request, text);
   std::set<Home> homes;
   for (const PageRef& ref : ticket.pages)

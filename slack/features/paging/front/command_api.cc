@@ -4,6 +4,7 @@
 
 #include "slack/base/markup/markup.h"
 #include "slack/domain/incident/change/answer_changes.h"
+#include "slack/domain/incident/settings/store.h"
 #include "slack/domain/people/people.h"
 #include "slack/features/paging/front/contact_api.h"
 
@@ -17,7 +18,7 @@ crdt::Result<std::string> command_text_in(const RouteRequest& request) {
 }
 
 Settings settings_for(FeatureContext& context, const Caller& caller) {
-  Settings settings = SettingsCache().get(context);
+  Settings settings = settings_of(context);
   if (caller.role == Role::kOperator) settings.declare = settings.resolve = Permission();
   return settings;
 }

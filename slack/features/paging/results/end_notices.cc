@@ -73,7 +73,7 @@ void EndNotices::tell(crdt::WallTime period, const std::string& user, const Bund
   // Behind the new page of an alert that has returned, the notice would be a false all-clear.
   const auto has_returned = [&context = context_, named = bundle.named] {
     return std::ranges::any_of(named, [&](const EndedAlert& one) {
-      const auto record = alerts::load_record(context, alerts::record_key(one.id));
+      const auto record = alerts::view_record(context, alerts::record_key(one.id));
       return record && record->state() == alerts::AlertState::kFiring;
     });
   };

@@ -256,8 +256,8 @@ alerts::PagingHealth LossWatch::health() {
   // After a restart, an answered page may be all that shows that a provider works.
   if (!std::exchange(has_read_own_pages_, true)) {
     OnCallSetup setup(context_);
-    if (const auto own = context_.copy_of(self_home().pages_key()))
-      examined(self_home(), read_pages(*own), setup);
+    if (const auto own = alerts::own_facts_of(context_, self_home()))
+      examined(self_home(), own->pages, setup);
   }
   Loss lost;
   for (const auto& [home, loss] : undelivered_) {

@@ -186,7 +186,9 @@ void AlertPager::plan_recheck(const Home& id, const Survey& survey, OnCallSetup&
   if (survey.has_unattended || std::ranges::any_of(survey.assessed, is_stale_alert))
     memory.keys_read = {};
   queue_.wait_until(id, now + setup.valid_for());
-  if (survey.has_unattended || survey.has_moved || setup.incomplete() ||
+  // No log row announces that a proxy or a sender reaches this peer again.
+  const bool is_slowed = survey.has_unattended && context_.isolation().deserted_since;
+  if (is_slowed || survey.has_moved || setup.incomplete() ||
       now < memory.scheduled_at + kPageRecheckEvery)
     queue_.wait_until(id, now + kPageRecheckEvery);
 }

@@ -55,8 +55,9 @@ alerts::Assessment WatchedAlert::assess(const alerts::Moment& moment) {
 }
 
 const alerts::AlertConfig* AlertWatch::config() {
-  latest_config_ = config_.latest();
-  if (std::exchange(routed_generation_, config_.generation()) != config_.generation()) {
+  latest_config_ = alerts::latest_config(context_);
+  const std::uint64_t generation = alerts::config_generation(context_);
+  if (std::exchange(routed_generation_, generation) != generation) {
     for (auto& [key, alert] : alerts_) alert.routing.reset();
     policies_.clear();
   }
@@ -64,7 +65,7 @@ const alerts::AlertConfig* AlertWatch::config() {
 }
 
 std::set<Home> AlertWatch::changed(const std::string& key) {
-  const auto record = alerts::load_record(context_, key);
+  const auto record = alerts::view_record(context_, key);
   if (!record) return {};
   std::set<std::string> names;
   for (const alerts::PageEntry& entry : record->pages) names.insert(entry.incident);
@@ -240,7 +241,7 @@ bool AlertWatch::describe(FoundPage& found) {
     name_affected_alerts(context_, *firing.front(), found);
   // A page can arrive before its entry in the record, and after a window that holds it.
   const auto is_held = [&](const PagedAlert& alert) {
-    const auto record = alerts::load_record(context_, alerts::record_key(alert.id));
+    const auto record = alerts::view_record(context_, alerts::record_key(alert.id));
     return record && record->details && page.alerts.count == page.alerts.first.size() &&
            now.around().maintenance.covering(
                record->details->window_labels(),
@@ -262,7 +263,7 @@ std::string text_of_alerts(FeatureContext& context, const std::vector<WatchedAle
     names.push_back(is_public ? public_name_of(*alert) : alert->name);
   }
   std::string text = names.front();
-  const auto first = alerts::load_record(context, alerts.front()->record.key);
+  const auto first = alerts::view_record(context, alerts.front()->record.key);
   if (first && first->details && !(is_public && first->is_hidden()))
     text = alerts::page_text_of(first->details->alert);
   if (std::max(alerts.size(), total) == 1) return text;

@@ -7,9 +7,9 @@
 #include <string>
 #include <vector>
 
-#include "slack/domain/alert/config_cache.h"
 #include "slack/domain/alert/index.h"
 #include "slack/domain/alert/moment.h"
+#include "slack/domain/alert/present_config.h"
 #include "slack/features/paging/work/page_store.h"
 
 namespace slack::paging {
@@ -41,8 +41,7 @@ struct IncidentAlerts {
 
 class AlertWatch {
  public:
-  explicit AlertWatch(FeatureContext& context)
-      : context_(context), index_(context), config_(context) {}
+  explicit AlertWatch(FeatureContext& context) : context_(context), index_(context) {}
 
   [[nodiscard]] FeatureContext& context() const { return context_; }
   [[nodiscard]] alerts::AlertIndex& index() { return index_; }
@@ -79,7 +78,6 @@ class AlertWatch {
 
   FeatureContext& context_;
   alerts::AlertIndex index_;
-  alerts::AlertConfigCache config_;
   const alerts::AlertConfig* latest_config_ = nullptr;
   std::uint64_t routed_generation_ = 0;
   std::map<std::string, WatchedAlert> alerts_;  // By key.

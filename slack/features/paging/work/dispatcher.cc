@@ -87,16 +87,16 @@ bool Dispatcher::add_to(Bundle& bundle, FoundPage found, const Recipient& recipi
 // Whoever answers the newest message about an incident expects that to answer the earlier ones.
 void Dispatcher::add_unanswered(MessageContent& content, const std::string& user) {
   const FoundPage first = content.pages.front();
-  const auto document = context_.copy_of(first.incident.pages_key());
-  if (!document || !first.page || !first.page->has_alerts) return;
-  for (Page& page : read_pages(*document)) {
+  const auto home = alerts::own_facts_of(context_, first.incident);
+  if (!home || !first.page || !first.page->has_alerts) return;
+  for (const Page& page : home->pages) {
     if (content.pages.size() + content.unanswered.size() >= kBundledPagesMax) return;
     if (!page.has_alerts || !page.waiting() || page.start.target != first.page->start.target ||
         page.alerts.is_quiet != first.page->alerts.is_quiet ||
         content.has({first.incident, page.id}) || std::ranges::count(page.people(), user) == 0) {
       continue;
     }
-    FoundPage found{first.incident, std::move(page)};
+    FoundPage found{first.incident, page};
     if (watch_.describe(found) && !found.alerts.empty())
       content.unanswered.push_back(std::move(found));
   }

@@ -1,9 +1,10 @@
 #include "slack/features/paging/work/escalator.h"
-#include "slack/domain/alert/self_alerts.h"
 
 #include <algorithm>
 
 #include "crdt/base/deadline.h"
+#include "slack/domain/alert/incident_facts.h"
+#include "slack/domain/alert/self_alerts.h"
 #include "slack/domain/incident/change/page_changes.h"
 #include "slack/features/paging/work/steps.h"
 
@@ -54,14 +55,15 @@ std::vector<Home> Escalator::incidents() const {
 void Escalator::examine(const Home& id) {
   const crdt::Instant now = context_.now().steady;
   const auto document = context_.document(id.pages_key());
-  if (!document) return queue_.wait_until(id, now + work::kRepairWait);
+  const auto facts = alerts::own_facts_of(context_, id);
+  if (!document || !facts) return queue_.wait_until(id, now + work::kRepairWait);
   const Incident incident = read_incident(**document, id.as_incident());
   OnCallSetup setup(context_);
   if (incident.merged_into) return on_pages(id, {}, setup);
   const crdt::WallTime closed_at = incident.phase.time();
   const crdt::WallTime withdrawn_at =
       read_field(**document, FieldId{FieldKind::kDeclared}.path()).time();
-  const std::vector<Page> pages = read_pages(**document);
+  const std::vector<Page>& pages = facts->pages;
   on_pages(id, pages, setup);
   Sightings before = std::exchange(queue_.at(id).sightings, {});
   for (auto page = pages.begin(); page != pages.end(); ++page) {

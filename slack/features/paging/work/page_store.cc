@@ -4,13 +4,14 @@
 
 #include "crdt/base/injected_bugs.h"
 #include "slack/base/markup/mrkdwn.h"
-#include "slack/domain/alert/record.h"
+#include "slack/domain/alert/incident_facts.h"
 #include "slack/domain/incident/change/answer_changes.h"
 #include "slack/domain/incident/change/answer_decisions.h"
 #include "slack/domain/incident/change/apply.h"
 #include "slack/domain/incident/links/merge.h"
 #include "slack/domain/incident/model/audience.h"
 #include "slack/domain/incident/render/phrases.h"
+#include "slack/domain/incident/settings/store.h"
 #include "slack/domain/oncall/provider.h"
 #include "slack/runtime/feature/packed.h"
 
@@ -64,7 +65,7 @@ std::vector<PagedAlert> unknown_alerts(FeatureContext& context, const Home& inci
                                        const Page& page) {
   std::vector<PagedAlert> unknown = page.alerts.first;
   std::erase_if(unknown, [&](const PagedAlert& alert) {
-    const auto record = alerts::load_record(context, alerts::record_key(alert.id));
+    const auto record = alerts::view_record(context, alerts::record_key(alert.id));
     return record && (record->end.at >= alert.reported ||
                       std::ranges::count(record->pages, page.id, &alerts::PageEntry::page) > 0);
   });
@@ -140,15 +141,15 @@ crdt::Result<FoundPage> PageStore::find(const PageRef& ref) {
   if (!document) return document.error();
   const Incident incident = read_incident(**document, id.as_incident());
   FoundPage found{id, std::nullopt, !id.is_service() && (!incident.declared || incident.resolved()),
-                  page_title(incident, settings_.get(context_)), incident.channel};
+                  page_title(incident, settings_of(context_)), incident.channel};
   found.call = incident.call;
   if (id.is_service()) found.channel.reset();
-  for (Page& page : read_pages(**document)) {
-    if (page.id != ref.page) continue;
-    found.text = page.start.text;
-    found.began = page.start.at;
+  const auto facts = alerts::own_facts_of(context_, id);
+  if (const Page* page = facts ? facts->find_page(ref.page) : nullptr) {
+    found.text = page->start.text;
+    found.began = page->start.at;
     if (id.is_service()) found.title = found.text.substr(0, found.text.find('\n'));
-    found.page = std::move(page);
+    found.page = *page;
   }
   return found;
 }
@@ -162,7 +163,7 @@ bool PageStore::change(const Home& incident, const std::string& cause, std::stri
   const RequestOrigin origin{request_of(incident, cause), actor,
                              std::chrono::floor<std::chrono::seconds>(context_.slack_time())};
   return commit_writes(context_,
-                       situation_of(context_, incident.as_incident(), settings_.get(context_)),
+                       situation_of(context_, incident.as_incident(), settings_of(context_)),
                        origin, write);
 }
 
@@ -249,7 +250,7 @@ bool PageStore::acknowledge(const PageRef& ref, const std::string& user) {
       page_path(ref.page, "ack", user) + (latest ? pack(context_.cluster_time()) : "");
   crdt::WallTime replaces;
   for (const PagedAlert& alert : page.alerts.first) {
-    if (const auto record = alerts::load_record(context_, alerts::record_key(alert.id)))
+    if (const auto record = alerts::view_record(context_, alerts::record_key(alert.id)))
       replaces = std::max(replaces, record->last_answered_at());
   }
   return change(found->incident, cause, user, [&](Draft& draft) {

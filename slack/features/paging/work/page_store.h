@@ -9,7 +9,6 @@
 
 #include "slack/domain/incident/change/draft.h"
 #include "slack/domain/incident/model/pages.h"
-#include "slack/domain/incident/settings/store.h"
 #include "slack/domain/incident/vocabulary/home.h"
 #include "slack/domain/oncall/contact.h"
 #include "slack/features/paging/scope.h"
@@ -126,7 +125,6 @@ class PageStore {
                        std::optional<EventType> event, const std::string& error = {});
 
   FeatureContext& context_;
-  SettingsCache settings_;
 };
 
 }  // namespace slack::paging

@@ -155,7 +155,7 @@ class Reviser::Revision final : public work::Message {
     const alerts::Moment moment = reviser_.watch_.moment();
     std::string ending;
     for (const PagedAlert& alert : page.alerts.first) {
-      const auto record = alerts::load_record(context_, alerts::record_key(alert.id));
+      const auto record = alerts::view_record(context_, alerts::record_key(alert.id));
       if (!record) return "";
       if (!record->details) continue;
       const alerts::Assessment now = moment.assess(*record);

@@ -128,7 +128,7 @@ std::string attempts_text(const std::vector<PageOutcome>& attempts) {
 // proxy prefers, so it also gets the link.
 void say_cut_off(FeatureContext& context, Notification& notification) {
   const auto is_heartbeat = [&](const Notification::Alert& alert) {
-    const auto record = alerts::load_record(context, alerts::record_key(alert.id));
+    const auto record = alerts::view_record(context, alerts::record_key(alert.id));
     return record && record->details && record->is_heartbeat();
   };
   const bool is_about_beats =

@@ -8,6 +8,7 @@
 #include "slack/base/json/json_reader.h"
 #include "slack/domain/incident/model/incident.h"
 #include "slack/domain/incident/model/notice_record.h"
+#include "slack/domain/incident/settings/store.h"
 #include "slack/runtime/feature/clock_error.h"
 #include "slack/workspace/inbound/signature.h"
 #include "slack/workspace/view/board.h"
@@ -122,7 +123,7 @@ std::optional<std::string> ChannelBoard::prepare_drawing(FeatureContext& context
   const ClusterView cluster = context.cluster();
   const crdt::WallTime now = context.slack_time();
   const DrawnBoard drawn =
-      draw_board(**tasks, id_, settings_.get(context), {cluster.peers, cluster.reachable, now});
+      draw_board(**tasks, id_, settings_of(context), {cluster.peers, cluster.reachable, now});
   call.shown = {call.shown.version, drawn.hash, cluster.partitioned(), call.step.what};
   call.id = to_string(context.unique_id());
   const std::string key = id_.board_key();

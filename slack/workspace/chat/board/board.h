@@ -5,7 +5,6 @@
 #include <string>
 #include <utility>
 
-#include "slack/domain/incident/settings/store.h"
 #include "slack/domain/incident/vocabulary/channel_key.h"
 #include "slack/workspace/chat/board/steps.h"
 #include "slack/workspace/chat/scope.h"
@@ -21,8 +20,7 @@ struct BoardState {
 
 class ChannelBoard {
  public:
-  ChannelBoard(const ChannelId& id, SettingsCache& settings)
-      : id_(id), address_(id), settings_(settings) {}
+  explicit ChannelBoard(const ChannelId& id) : id_(id), address_(id) {}
 
   // Returns nothing while one of the channel's documents is corrupt.
   [[nodiscard]] std::optional<BoardState> read(FeatureContext& context);
@@ -67,7 +65,6 @@ class ChannelBoard {
 
   ChannelId id_;
   ChannelId address_;
-  SettingsCache& settings_;
   std::optional<Call> call_;
   std::string searched_intent_;
   std::string history_cursor_;  // The next page of the search for searched_intent_.

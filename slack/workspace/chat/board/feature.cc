@@ -25,8 +25,7 @@ constexpr std::chrono::minutes kRetryPenalty{10};
 constexpr std::size_t kRefusalsShownMax = 16;
 
 struct PendingChannel {
-  PendingChannel(const ChannelId& id, SettingsCache& settings, Instant now)
-      : board(id, settings), queued_at(now) {}
+  PendingChannel(const ChannelId& id, Instant now) : board(id), queued_at(now) {}
 
   ChannelBoard board;
   StepTimers timers;
@@ -85,7 +84,7 @@ class BoardFeature final : public SlackFeature {
     if (!id) return true;
     if (!channels_->admits(*id)) return false;
     const Instant now = context.now().steady;
-    PendingChannel& channel = channels_->add(*id, *id, settings_, now);
+    PendingChannel& channel = channels_->add(*id, *id, now);
     channels_->set_row(*id, row);
     if (key.starts_with(kChannelKeyPrefix)) {
       channel.timers.tasks_changed();
@@ -199,7 +198,6 @@ class BoardFeature final : public SlackFeature {
   }
 
   std::size_t channels_max_;
-  SettingsCache settings_;
   std::optional<work::Queue<ChannelId, PendingChannel>> channels_;
 };
 

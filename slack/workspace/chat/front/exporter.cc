@@ -6,6 +6,7 @@
 #include "slack/base/json/json_reader.h"
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/domain/incident/render/postmortem.h"
+#include "slack/domain/incident/settings/store.h"
 #include "slack/workspace/feature/slack_services.h"
 #include "slack/workspace/users/lookup.h"
 
@@ -44,7 +45,7 @@ crdt::Result<std::string> Exporter::render(Job& job) {
     return std::string();
   };
   const PostmortemSource source{{*document, incident, *history, job.workspace_url},
-                                shared_.settings.get(context_),
+                                settings_of(context_),
                                 context_.slack_time(),
                                 name_of};
   return job.request.format == ExportFormat::kJson ? postmortem_json(source)

@@ -6,6 +6,7 @@
 #include "slack/domain/incident/links/links.h"
 #include "slack/domain/incident/model/notice_record.h"
 #include "slack/domain/incident/render/phrases.h"
+#include "slack/domain/incident/settings/store.h"
 #include "slack/workspace/feature/slack_services.h"
 #include "slack/workspace/outbound/block_kit.h"
 #include "slack/workspace/users/lookup.h"
@@ -126,7 +127,7 @@ void HomePublisher::draw(const Job& job) {
   }
   for (const ChannelId& id : job.visible) add(id, false);
   if (job.direct) add(*job.direct, true);
-  const Settings& settings = shared_.settings.get(context_);
+  const Settings& settings = settings_of(context_);
   if (job.direct) return send(job, draw_own_tasks(job.user, entries, settings));
   send(job,
        job.reply ? draw_open_incidents(entries, settings) : draw_home(job.user, entries, settings));

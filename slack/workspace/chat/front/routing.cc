@@ -8,6 +8,7 @@
 #include "slack/domain/incident/change/undo.h"
 #include "slack/domain/incident/links/series.h"
 #include "slack/domain/incident/model/messages.h"
+#include "slack/domain/incident/settings/store.h"
 #include "slack/runtime/hooks/release.h"
 #include "slack/workspace/chat/notify/message_fetcher.h"
 #include "slack/workspace/view/respond.h"
@@ -111,8 +112,7 @@ ChannelId IncidentRouter::for_text(std::string_view text, Source source) const {
   const bool followable = can_be_followed(position);
   if (!followable && position == 0) return recipient_at(0);
   const crdt::Document empty;
-  Vocabulary vocabulary =
-      vocabulary_of(sender_.command, services_.shared.settings.get(services_.context), empty);
+  Vocabulary vocabulary = vocabulary_of(sender_.command, settings_of(services_.context), empty);
   vocabulary.source = source;
   const Command command = parse(text, vocabulary).front();
   if (std::holds_alternative<Undo>(command))

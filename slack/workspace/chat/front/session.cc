@@ -6,6 +6,7 @@
 #include "slack/domain/incident/links/original.h"
 #include "slack/domain/incident/links/series.h"
 #include "slack/domain/incident/model/audience.h"
+#include "slack/domain/incident/settings/store.h"
 #include "slack/domain/people/local_time.h"
 #include "slack/workspace/chat/front/routing.h"
 #include "slack/workspace/feature/slack_services.h"
@@ -35,8 +36,8 @@ Session::Session(Services& services, SlashCommand sender, const std::string& key
     : services_(services),
       sender_(std::move(sender)),
       key_(key),
-      situation_(situation_of(context(), ChannelId::from_key(key).value(),
-                              services.shared.settings.get(context()))) {
+      situation_(
+          situation_of(context(), ChannelId::from_key(key).value(), settings_of(context()))) {
   situation_.user_name = sender_.user_name;
   if (!sender_.channel_id.empty())
     situation_.channel = {sender_.installation(), sender_.channel_id};

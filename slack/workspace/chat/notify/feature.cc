@@ -3,6 +3,7 @@
 #include <optional>
 
 #include "slack/domain/incident/links/links.h"
+#include "slack/domain/incident/settings/store.h"
 #include "slack/runtime/feature/timeline_key.h"
 #include "slack/workspace/chat/notify/channel_sweep.h"
 #include "slack/workspace/chat/notify/notices.h"
@@ -72,6 +73,7 @@ class NoticeFeature final : public SlackFeature {
     }
     const auto id = ChannelId::from_key(key);
     if (!id) return true;
+    if (sweep_ && key.starts_with(kChannelKeyPrefix)) sweep_->changed(*id);
     WatchedIncident* incident = watch(*id);
     if (incident != nullptr) incident->changed(row, key.starts_with(kChannelKeyPrefix));
     return incident != nullptr;
@@ -158,7 +160,7 @@ class NoticeFeature final : public SlackFeature {
       const auto document = context_->copy_of(key);
       if (!id || !document) continue;
       const Incident incident = read_incident(*document, *id);
-      shared_->directory.update(*id, *document, incident, shared_->settings.get(*context_).statuses,
+      shared_->directory.update(*id, *document, incident, settings_of(*context_).statuses,
                                 context_->slack_time());
       if (incident.open() || !open_public_incidents(*context_, *id, *document).empty()) watch(*id);
     }

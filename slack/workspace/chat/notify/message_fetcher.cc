@@ -8,6 +8,7 @@
 #include "slack/domain/incident/change/task_commands.h"
 #include "slack/domain/incident/model/messages.h"
 #include "slack/domain/incident/render/moments.h"
+#include "slack/domain/incident/settings/store.h"
 #include "slack/workspace/feature/slack_services.h"
 #include "slack/workspace/inbound/events.h"
 #include "slack/workspace/view/message_content.h"
@@ -20,8 +21,7 @@ void use_message(const Handle& handle, const ChannelId& channel, const TrackedMe
                  const UserMessage& message, bool deleted) {
   FeatureContext& context = handle.context;
   if (!tracked.task_for.empty() && !deleted) {
-    const Situation situation =
-        situation_of(context, handle.id, handle.shared.settings.get(context));
+    const Situation situation = situation_of(context, handle.id, settings_of(context));
     const RequestOrigin origin{crdt::request_id_of({"reaction", channel.channel, message.ts}),
                                tracked.task_for, context.slack_time()};
     const auto refusal = commit_draft(context, situation, origin, [&](Draft& draft) {

@@ -10,6 +10,7 @@
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/domain/incident/render/postmortem.h"
 #include "slack/domain/incident/render/task_lines.h"
+#include "slack/domain/incident/settings/store.h"
 #include "slack/domain/people/people.h"
 #include "slack/runtime/feature/packed.h"
 #include "slack/workspace/chat/notify/courier.h"
@@ -106,7 +107,7 @@ void ReviewReminders::read(Round& round, const ChannelId& id) {
   if (!document || !notices) return;
   const Incident incident = read_incident(*document, id);
   const crdt::WallTime now = context_.slack_time();
-  const Settings& settings = shared_.settings.get(context_);
+  const Settings& settings = settings_of(context_);
   // An incident that is too old for a reminder leaves the directory without a change.
   shared_.directory.update(id, *document, incident, settings.statuses, now);
   if (!incident.resolved() || !incident.channel) return;

@@ -13,7 +13,6 @@
 #include "slack/domain/incident/fold/stats_source.h"
 #include "slack/domain/incident/links/links.h"
 #include "slack/domain/incident/model/incident.h"
-#include "slack/domain/incident/settings/store.h"
 #include "slack/runtime/work/queue.h"
 #include "slack/workspace/chat/notify/channel_backlog.h"
 #include "slack/workspace/chat/scope.h"
@@ -73,7 +72,6 @@ class Visibility : public RecentAnswers<ChannelId> {
 
 struct Shared {
   bool calls_slack = false;  // Whether this peer runs the notice feature.
-  SettingsCache settings;
   Directory directory;
   Visibility visibility;
   // Whether a user is a guest or from another organization, by installation and user.

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "slack/domain/incident/settings/store.h"
 #include "slack/runtime/work/backoff.h"
 #include "slack/workspace/chat/notify/announcer.h"
 #include "slack/workspace/chat/notify/channel_maker.h"
@@ -55,13 +56,8 @@ WatchedIncident::Waits WatchedIncident::examine(const work::LaneGate& opens_at,
   if (!stored || !document) return {context.now().steady + work::kRepairWait};
   const NoticeRecord record = read_notice_record(*stored);
   const Incident incident = read_incident(**document, handle_.id);
-  Turn turn{handle_,
-            **document,
-            incident,
-            *stored,
-            record,
-            handle_.shared.settings.get(context),
-            context.slack_time()};
+  Turn turn{
+      handle_, **document, incident, *stored, record, settings_of(context), context.slack_time()};
   react_to(turn);
 
   plan_access_lookups(turn);
