@@ -15,7 +15,7 @@
 #include "slack/features/paging/front/calendar_feed.h"
 #include "slack/features/paging/providers/email.h"
 #include "slack/features/paging/providers/rooms.h"
-#include "slack/features/paging/work/transmit.h"
+#include "slack/features/paging/send/transmit.h"
 #include "tests/support/fuzz_target.h"
 
 FUZZ_TARGET(oncall) {

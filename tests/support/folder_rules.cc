@@ -32,7 +32,8 @@ const std::vector<std::string_view> kFolderOrder = {
     "slack/domain/incident", "slack/domain/alert", "slack/domain/changes",
 
     "slack/features/api/index", "slack/features/status/site",
-    "slack/features/paging/providers", "slack/features/paging/work",
+    "slack/features/paging/providers", "slack/features/paging/pages", "slack/features/paging/send",
+    "slack/features/paging/escalate", "slack/features/paging/notices",
     "slack/features/paging/results",
     "slack/features/paging/crossings", "slack/features/paging/front",
     kAnyFeature,

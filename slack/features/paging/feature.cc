@@ -29,13 +29,13 @@
 #include "slack/features/paging/front/sign_in_links.h"
 #include "slack/features/paging/front/swap_api.h"
 #include "slack/features/paging/hooks.h"
+#include "slack/features/paging/notices/alert_notices.h"
+#include "slack/features/paging/notices/appointments.h"
+#include "slack/features/paging/notices/handoffs.h"
 #include "slack/features/paging/results/end_notices.h"
 #include "slack/features/paging/results/loss_watch.h"
-#include "slack/features/paging/work/alert_notices.h"
-#include "slack/features/paging/work/appointments.h"
-#include "slack/features/paging/work/handoffs.h"
-#include "slack/features/paging/work/provider_setup.h"
-#include "slack/features/paging/work/tickets.h"
+#include "slack/features/paging/send/provider_setup.h"
+#include "slack/features/paging/send/tickets.h"
 #include "slack/runtime/hooks/release.h"
 
 namespace slack::paging {

@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "slack/features/paging/crossings/crossing.h"
-#include "slack/features/paging/work/alert_watch.h"
+#include "slack/features/paging/pages/alert_watch.h"
 
 namespace slack::paging {
 

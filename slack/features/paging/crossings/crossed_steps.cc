@@ -4,8 +4,8 @@
 #include "slack/domain/incident/model/audience.h"
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/domain/oncall/overrides.h"
-#include "slack/features/paging/work/step_people.h"
-#include "slack/features/paging/work/steps.h"
+#include "slack/features/paging/pages/step_people.h"
+#include "slack/features/paging/pages/steps.h"
 #include "slack/runtime/feature/packed.h"
 
 namespace slack::paging {

@@ -5,7 +5,7 @@
 #include <set>
 #include <string>
 
-#include "slack/features/paging/work/notices.h"
+#include "slack/features/paging/send/notices.h"
 #include "slack/runtime/feature/decisions.h"
 
 namespace slack::paging {

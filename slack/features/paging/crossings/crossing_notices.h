@@ -7,7 +7,7 @@
 #include <string_view>
 
 #include "slack/features/paging/crossings/crossing.h"
-#include "slack/features/paging/work/alert_watch.h"
+#include "slack/features/paging/pages/alert_watch.h"
 #include "slack/runtime/work/queue.h"
 
 namespace slack::paging {

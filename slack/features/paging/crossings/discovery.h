@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "slack/features/paging/work/notices.h"
+#include "slack/features/paging/send/notices.h"
 
 namespace slack::paging {
 

@@ -10,7 +10,7 @@
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/domain/incident/settings/store.h"
 #include "slack/features/paging/crossings/discovery.h"
-#include "slack/features/paging/work/notices.h"
+#include "slack/features/paging/send/notices.h"
 
 namespace slack::paging {
 namespace {

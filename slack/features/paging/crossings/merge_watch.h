@@ -5,7 +5,7 @@
 #include <optional>
 
 #include "slack/domain/incident/vocabulary/channel_key.h"
-#include "slack/features/paging/work/outboxes.h"
+#include "slack/features/paging/send/outboxes.h"
 #include "slack/runtime/work/queue.h"
 
 namespace slack::paging {

@@ -1,7 +1,7 @@
 // Keeps an acknowledgement that a person gave on both sides of a partition from lasting longer.
 #pragma once
 
-#include "slack/features/paging/work/alert_watch.h"
+#include "slack/features/paging/pages/alert_watch.h"
 #include "slack/runtime/feature/decisions.h"
 
 namespace slack::paging {

@@ -19,7 +19,7 @@
 #include "slack/domain/incident/model/audience.h"
 #include "slack/domain/people/person_json.h"
 #include "slack/features/paging/front/command_api.h"
-#include "slack/features/paging/work/steps.h"
+#include "slack/features/paging/pages/steps.h"
 #include "slack/runtime/feature/long_work.h"
 
 namespace slack::paging {

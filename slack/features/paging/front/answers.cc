@@ -15,8 +15,8 @@
 #include "slack/domain/oncall/notification.h"
 #include "slack/domain/people/people.h"
 #include "slack/features/paging/front/page_facts.h"
-#include "slack/features/paging/work/steps.h"
-#include "slack/features/paging/work/tickets.h"
+#include "slack/features/paging/pages/steps.h"
+#include "slack/features/paging/send/tickets.h"
 #include "slack/runtime/feature/web_page.h"
 
 namespace slack::paging {

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "slack/domain/oncall/page_answers.h"
-#include "slack/features/paging/work/escalator.h"
+#include "slack/features/paging/escalate/escalator.h"
 #include "slack/runtime/feature/route.h"
 
 namespace slack::paging {

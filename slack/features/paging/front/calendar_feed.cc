@@ -12,7 +12,7 @@
 #include "slack/domain/oncall/lifetimes.h"
 #include "slack/domain/people/people.h"
 #include "slack/features/paging/front/contact_api.h"
-#include "slack/features/paging/work/tickets.h"
+#include "slack/features/paging/send/tickets.h"
 
 namespace slack::paging {
 namespace {

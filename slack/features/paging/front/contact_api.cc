@@ -11,8 +11,8 @@
 #include "slack/base/text/comma_list.h"
 #include "slack/domain/oncall/values.h"
 #include "slack/domain/people/notice_choices.h"
-#include "slack/features/paging/work/allowance.h"
-#include "slack/features/paging/work/transmit.h"
+#include "slack/features/paging/send/allowance.h"
+#include "slack/features/paging/send/transmit.h"
 #include "slack/runtime/hooks/release.h"
 
 namespace slack::paging {

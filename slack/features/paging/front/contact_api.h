@@ -5,8 +5,8 @@
 #include <string>
 
 #include "slack/features/paging/front/request.h"
-#include "slack/features/paging/work/outboxes.h"
-#include "slack/features/paging/work/outcomes.h"
+#include "slack/features/paging/send/outboxes.h"
+#include "slack/features/paging/send/outcomes.h"
 
 namespace slack::paging {
 

@@ -14,8 +14,8 @@
 #include "slack/domain/incident/model/audience.h"
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/domain/people/local_time.h"
-#include "slack/features/paging/work/page_history.h"
-#include "slack/features/paging/work/steps.h"
+#include "slack/features/paging/pages/page_history.h"
+#include "slack/features/paging/pages/steps.h"
 
 namespace slack::paging {
 namespace {

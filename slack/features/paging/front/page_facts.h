@@ -4,8 +4,8 @@
 #include <string>
 #include <vector>
 
-#include "slack/features/paging/work/alert_watch.h"
-#include "slack/features/paging/work/page_store.h"
+#include "slack/features/paging/pages/alert_watch.h"
+#include "slack/features/paging/pages/page_store.h"
 #include "slack/runtime/feature/web_page.h"
 
 namespace slack::paging {

@@ -5,9 +5,9 @@
 
 #include "slack/domain/alert/own_pages.h"
 #include "slack/domain/oncall/setup.h"
+#include "slack/features/paging/escalate/alert_pager.h"
+#include "slack/features/paging/notices/alert_notices.h"
 #include "slack/features/paging/scope.h"
-#include "slack/features/paging/work/alert_notices.h"
-#include "slack/features/paging/work/alert_pager.h"
 #include "slack/runtime/feature/route.h"
 
 namespace slack::paging {

@@ -8,9 +8,9 @@
 #include "slack/domain/oncall/admission.h"
 #include "slack/domain/oncall/setup.h"
 #include "slack/domain/oncall/teams.h"
-#include "slack/features/paging/work/allowance.h"
-#include "slack/features/paging/work/tickets.h"
-#include "slack/features/paging/work/transmit.h"
+#include "slack/features/paging/send/allowance.h"
+#include "slack/features/paging/send/tickets.h"
+#include "slack/features/paging/send/transmit.h"
 #include "slack/runtime/feature/web_page.h"
 
 namespace slack::paging {

@@ -9,7 +9,7 @@
 
 #include "slack/domain/oncall/address_book.h"
 #include "slack/features/paging/front/request.h"
-#include "slack/features/paging/work/page_store.h"
+#include "slack/features/paging/pages/page_store.h"
 #include "slack/runtime/feature/route.h"
 
 namespace slack::paging {

@@ -7,9 +7,9 @@
 #include <string>
 #include <vector>
 
+#include "slack/features/paging/pages/alert_watch.h"
 #include "slack/features/paging/results/missed_notices.h"
-#include "slack/features/paging/work/alert_watch.h"
-#include "slack/features/paging/work/outboxes.h"
+#include "slack/features/paging/send/outboxes.h"
 #include "slack/runtime/work/queue.h"
 
 namespace slack::paging {

@@ -7,8 +7,8 @@
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/domain/oncall/contact_status.h"
 #include "slack/domain/oncall/provider.h"
+#include "slack/features/paging/pages/step_people.h"
 #include "slack/features/paging/results/missed_notices.h"
-#include "slack/features/paging/work/step_people.h"
 #include "slack/runtime/work/ledger.h"
 
 namespace slack::paging {

@@ -10,9 +10,9 @@
 #include <vector>
 
 #include "slack/domain/alert/self_alerts.h"
-#include "slack/features/paging/work/alert_watch.h"
-#include "slack/features/paging/work/outboxes.h"
-#include "slack/features/paging/work/page_store.h"
+#include "slack/features/paging/pages/alert_watch.h"
+#include "slack/features/paging/pages/page_store.h"
+#include "slack/features/paging/send/outboxes.h"
 
 namespace slack::paging {
 

@@ -8,7 +8,7 @@
 #include <string>
 
 #include "slack/domain/alert/history.h"
-#include "slack/features/paging/work/notices.h"
+#include "slack/features/paging/send/notices.h"
 
 namespace slack::paging {
 

@@ -1,0 +1,209 @@
+#include "slack/features/paging/escalate/escalator.h"
+
+#include <algorithm>
+
+#include "crdt/base/deadline.h"
+#include "slack/domain/alert/incident_facts.h"
+#include "slack/domain/alert/self_alerts.h"
+#include "slack/domain/incident/change/page_changes.h"
+#include "slack/features/paging/pages/steps.h"
+
+namespace slack::paging {
+namespace {
+
+// For a policy or a provider that another peer may have.
+constexpr std::chrono::seconds kOtherPeersWait{10};
+// After a longer stop, the missed steps are not made up for: the next one begins with its wait.
+constexpr std::chrono::hours kCatchUpMax{1};
+constexpr std::chrono::seconds kClockLeadMax{5};  // Of this peer, over the one that began a step.
+// Reopening an incident within this time continues the pages that people have started.
+constexpr std::chrono::minutes kReopenWithin{30};
+
+}  // namespace
+
+Escalator::Escalator(PageStore& store, Dispatcher& dispatcher, const Turns& turns)
+    : store_(store),
+      context_(store.context()),
+      dispatcher_(dispatcher),
+      turns_(turns),
+      pushes_(store, dispatcher.outboxes()),
+      queue_(context_, {.items_per_pass = kPagedIncidentsPerPass, .rests = true}) {}
+
+void Escalator::changed(const Home& incident, std::uint64_t row) {
+  const auto document = context_.document(incident.pages_key());
+  if (document && !incident.is_service() && !has_pages(**document) &&
+      !queue_.items().contains(incident))
+    return;
+  queue_.set_row(incident, row);
+  queue_.wait_until(incident, context_.now().steady);
+}
+
+std::optional<crdt::Instant> Escalator::tick() {
+  auto deadline = rechecks_.run(
+      queue_, [this](const Home& id) { queue_.wait_until(id, context_.now().steady); });
+  keep_earliest(deadline, queue_.run([this](const Home& id) { examine(id); }));
+  keep_earliest(deadline, pushes_.tick());
+  return deadline;
+}
+
+std::vector<Home> Escalator::incidents() const {
+  std::vector<Home> ids;
+  for (const auto& [id, item] : queue_.items()) ids.push_back(id);
+  return ids;
+}
+
+void Escalator::examine(const Home& id) {
+  const crdt::Instant now = context_.now().steady;
+  const auto document = context_.document(id.pages_key());
+  const auto facts = alerts::own_facts_of(context_, id);
+  if (!document || !facts) return queue_.wait_until(id, now + work::kRepairWait);
+  const Incident incident = read_incident(**document, id.as_incident());
+  OnCallSetup setup(context_);
+  if (incident.merged_into) return on_pages(id, {}, setup);
+  const crdt::WallTime closed_at = incident.phase.time();
+  const crdt::WallTime withdrawn_at =
+      read_field(**document, FieldId{FieldKind::kDeclared}.path()).time();
+  const std::vector<Page>& pages = facts->pages;
+  on_pages(id, pages, setup);
+  Sightings before = std::exchange(queue_.at(id).sightings, {});
+  for (auto page = pages.begin(); page != pages.end(); ++page) {
+    const auto earlier = before.find(page->id);
+    const bool same = earlier != before.end() && earlier->second.steps == page->steps.size();
+    Sighting& seen = queue_.at(id).sightings[page->id] =
+        same ? earlier->second : Sighting{page->steps.size(), now};
+    const Turn turn{id, *page, setup, seen};
+    dispatcher_.queue_revisions(id, *page);
+    pushes_.follow(id, *page, setup);
+    if (page->waiting() && !page->hold) {
+      const crdt::WallTime as_of =
+          page->steps.empty() ? page->start.at : page->steps.back().ends_at();
+      if (!queue_.reached(id, turns_.trusts_at(as_of))) continue;
+      queue_messages(turn);
+      if (page->escalating()) advance(turn);
+      continue;
+    }
+    if (page->has_alerts) continue;  // The AlertPager decides what follows.
+    const bool latest = std::none_of(page + 1, pages.end(), [&](const Page& later) {
+      return !later.has_alerts && later.start.target == page->start.target;
+    });
+    if (page->stopped && (!page->other_answer || !incident.declared || incident.resolved())) {
+      // The other side of a partition has gone on with the page, and may bring the incident back.
+      const crdt::WallTime ran_at = page->steps.empty() ? page->start.at : page->steps.back().at;
+      const bool has_run_on =
+          !page->other_answer && ran_at >= (incident.declared ? closed_at : withdrawn_at);
+      stop_after_closure(turn, has_run_on ? ran_at : closed_at);
+    } else if (latest) {
+      time_out_answer(turn);
+    }
+  }
+  queue_.at(id).keys_read = KeysRead(setup);
+  if (setup.incomplete()) queue_.wait_until(id, now + work::kRepairWait);
+}
+
+bool Escalator::is_time_to_change(const Turn& turn, crdt::Instant due) {
+  const crdt::Instant now = context_.now().steady;
+  if (due > now) {
+    queue_.wait_until(turn.incident, std::min<crdt::Instant>(due, now + turn.setup.valid_for()));
+    return false;
+  }
+  const crdt::Instant since = turn.seen.due_since.value_or(now);
+  turn.seen.due_since = since;
+  if (!queue_.reached(turn.incident, since + turns_.wait())) return false;
+  // If the change is stored, the log reports the document before then.
+  queue_.wait_until(turn.incident, now + work::kPollEvery);
+  return true;
+}
+
+void Escalator::stop_after_closure(const Turn& turn, crdt::WallTime closed_at) {
+  const Page& page = turn.page;
+  if (page.stopped_at || !page.acknowledgements.empty()) return;
+  if (!is_time_to_change(turn, turns_.steady_time_of(closed_at + kReopenWithin))) return;
+  store_.change(turn.incident, page_path(page.id, "stopped"), kPagerActor,
+                [&](Draft& draft) { stop_page(draft, page); });
+}
+
+void Escalator::advance(const Turn& turn) {
+  const Page& page = turn.page;
+  const Policy policy = policy_of(page, turn.setup);
+  // The policy that was chosen for self-alerts may depend on the provider that they are about.
+  const bool is_chosen_for_self_alert = turn.incident == Home::of_service(alerts::kSelfService) &&
+                                        !page.alerts.is_fallback &&
+                                        page.start.target != oncall::kOperatorsTarget;
+  const crdt::WallTime nominal =
+      next_step_due(page, policy, turn.setup,
+                    is_chosen_for_self_alert ? LastStep::kEndsOnFailure : LastStep::kWaits);
+  // The wait ends by the monotonic clock too, in case the previous step was dated in the future.
+  const std::chrono::seconds wait(page.steps.empty() ? 0 : page.steps.back().wait_seconds);
+  crdt::Instant due = std::min(turns_.steady_time_of(nominal), turn.seen.at + wait);
+  if (policy.steps.empty()) {
+    if (turn.setup.incomplete()) return;
+    due = std::max(due, turn.seen.at + kOtherPeersWait);
+  }
+  const crdt::WallTime now = context_.cluster_time();
+  const crdt::WallTime time = nominal + kCatchUpMax < now ? now : std::min(nominal, now);
+  if (is_time_to_change(turn, due))
+    begin_next_step(store_, turn.incident, page, policy, turn.setup, time);
+}
+
+void Escalator::queue_messages(const Turn& turn) {
+  const Page& page = turn.page;
+  // Delays run by the monotonic clock from when this peer saw the step. A step that was dated in
+  // the future then holds back no message, and a standby with a fast clock does not take over one
+  // that is not yet due on the owner. The wall clock counts if the step arrived late.
+  crdt::WallTime now = context_.cluster_time() - kClockLeadMax;
+  const auto elapsed = context_.now().steady - turn.seen.at;
+  for (const PageStep& step : page.steps) {
+    now = std::max(now, step.at + std::chrono::floor<crdt::WallClock::duration>(elapsed));
+  }
+  const crdt::WallTime time = context_.cluster_time();
+  // After a long stop, the missed steps come first, so that one message covers them all.
+  const crdt::Instant caught_up = turn.seen.at + std::chrono::seconds(1);
+  const bool behind = page.escalating() && !page.steps.empty() &&
+                      page.steps.back().ends_at() + kOtherPeersWait < time;
+  if (behind && !queue_.reached(turn.incident, caught_up)) return;
+  for (const Recipient& recipient : recipients_of(page, turn.setup)) {
+    for (std::size_t step = 0; step < page.steps.size(); ++step) {
+      if (const auto due = message_due(page, recipient, step); due && *due > now)
+        queue_.wait_until(turn.incident, context_.now().steady + (*due - now));
+    }
+    const std::uint32_t steps = steps_owed(page, recipient, time, now);
+    if (steps == 0) continue;
+    // This peer's providers can change without a write.
+    queue_.wait_until(turn.incident, context_.now().steady + kPageRecheckEvery);
+    if (can_send(context_, recipient.contact)) {
+      dispatcher_.queue(turn.incident, page, recipient, steps);
+    } else {
+      report_missing_provider(turn, recipient, steps);
+    }
+  }
+  // The item keeps its log row, which brings back unsent messages after a restart.
+  if (!page.steps.empty() && time < page.steps.back().at + kMessageLifetime) {
+    queue_.wait_until(turn.incident, context_.now().steady + turn.setup.valid_for());
+  }
+}
+
+void Escalator::report_missing_provider(const Turn& turn, const Recipient& recipient,
+                                        std::uint32_t steps) {
+  const crdt::WallTime due = message_due(turn.page, recipient, steps - 1).value();
+  if (!queue_.reached(
+          turn.incident,
+          turns_.steady_time_of(due + kOtherPeersWait +
+                                std::chrono::floor<std::chrono::milliseconds>(turns_.wait()))))
+    return;
+  store_.record_failure({turn.incident, turn.page.id}, recipient.route(),
+                        {.steps = steps, .at = context_.cluster_time()}, "it is not configured");
+}
+
+void Escalator::time_out_answer(const Turn& turn) {
+  const Page& page = turn.page;
+  const Answer answer = page.latest_answer().value_or(Answer{Answer::Kind::kCancel});
+  std::optional<std::chrono::seconds> timeout;
+  if (answer.kind == Answer::Kind::kAcknowledge) timeout = policy_of(page, turn.setup).ack_timeout;
+  if (answer.kind == Answer::Kind::kSnooze) timeout = answer.duration;
+  if (!timeout || !is_time_to_change(turn, turns_.steady_time_of(answer.at + *timeout))) return;
+  store_.change(turn.incident, page_path(page.id, "again"), kPagerActor, [&](Draft& draft) {
+    start_page(draft, {page.start.target, page.start.text});
+  });
+}
+
+}  // namespace slack::paging

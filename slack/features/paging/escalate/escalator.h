@@ -1,0 +1,78 @@
+// Runs the pages of all incidents: begins their steps, and queues the messages that they owe.
+//
+// Every peer does this for every page, and all that it needs is in the incident's document. A step
+// that two peers begin is the same step, so the peers only take turns to avoid needless writes.
+#pragma once
+
+#include <functional>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "slack/domain/oncall/setup.h"
+#include "slack/features/paging/escalate/rechecks.h"
+#include "slack/features/paging/escalate/turns.h"
+#include "slack/features/paging/send/dispatcher.h"
+#include "slack/features/paging/send/pushes.h"
+#include "slack/runtime/work/queue.h"
+
+namespace slack::paging {
+
+class Escalator {
+ public:
+  Escalator(PageStore& store, Dispatcher& dispatcher, const Turns& turns);
+
+  // For a change to an incident's document.
+  void changed(const Home& incident, std::uint64_t row);
+  [[nodiscard]] Rechecks& rechecks() { return rechecks_; }
+  [[nodiscard]] std::optional<std::uint64_t> oldest_row() const { return queue_.oldest_row(); }
+  [[nodiscard]] std::optional<crdt::Instant> tick();
+
+  // Those that may have a page that is waiting.
+  [[nodiscard]] std::vector<Home> incidents() const;
+
+  // Called in each examination of an incident or a service.
+  std::function<void(const Home&, const std::vector<Page>&, OnCallSetup&)> on_pages;
+
+ private:
+  // When this peer first saw a page at its present step.
+  struct Sighting {
+    std::size_t steps = 0;
+    crdt::Instant at;
+    std::optional<crdt::Instant> due_since{};
+  };
+  using Sightings = std::map<std::string, Sighting>;  // By page.
+
+  struct Memory {
+    Sightings sightings;
+    KeysRead keys_read;
+  };
+
+  // One examination of one page.
+  struct Turn {
+    const Home& incident;
+    const Page& page;
+    OnCallSetup& setup;
+    Sighting& seen;
+  };
+
+  void examine(const Home& id);
+  void stop_after_closure(const Turn& turn, crdt::WallTime closed_at);
+  void advance(const Turn& turn);
+  void queue_messages(const Turn& turn);
+  void report_missing_provider(const Turn& turn, const Recipient& recipient, std::uint32_t steps);
+  void time_out_answer(const Turn& turn);
+  // Whether `due` and this peer's turn have come. The caller must then make the change.
+  [[nodiscard]] bool is_time_to_change(const Turn& turn, crdt::Instant due);
+
+  PageStore& store_;
+  FeatureContext& context_;
+  Dispatcher& dispatcher_;
+  const Turns& turns_;
+  Pushes pushes_;
+  work::Queue<Home, Memory> queue_;
+  Rechecks rechecks_{context_};
+};
+
+}  // namespace slack::paging

@@ -1,0 +1,98 @@
+// Examines an incident or a service again when a document that its last examination read has
+// changed.
+//
+// It feeds the queue a few at a time, so that a new alert does not wait behind all the others.
+#pragma once
+
+#include <algorithm>
+#include <cstdint>
+#include <optional>
+#include <set>
+#include <utility>
+#include <vector>
+
+#include "crdt/base/hash64.h"
+#include "slack/domain/incident/vocabulary/home.h"
+#include "slack/domain/oncall/setup.h"
+#include "slack/features/paging/escalate/turns.h"
+#include "slack/runtime/work/queue.h"
+
+namespace slack::paging {
+
+// What one examination has read. By default, that is everything.
+class KeysRead {
+ public:
+  KeysRead() = default;
+  explicit KeysRead(oncall::OnCallSetup& setup) : is_known_(!setup.incomplete()) {
+    const auto& all = setup.reader().keys_read();
+    const std::set<std::uint64_t> distinct(all.begin(), all.end());
+    hashes_.assign(distinct.begin(), distinct.end());
+  }
+
+  [[nodiscard]] bool has_any(const std::vector<std::uint64_t>& hashes) const {
+    return !is_known_ || std::ranges::any_of(hashes, [&](std::uint64_t one) {
+      return std::ranges::binary_search(hashes_, one);
+    });
+  }
+
+ private:
+  bool is_known_ = false;
+  std::vector<std::uint64_t> hashes_;  // Sorted.
+};
+
+class Rechecks {
+ public:
+  explicit Rechecks(FeatureContext& context) : context_(context) {}
+
+  void changed(std::string_view key) { changed_.push_back(crdt::hash64(key)); }
+  void all_changed() { has_all_changed_ = true; }
+
+  // Calls `recheck` for some items. `State` has a member `keys_read`.
+  template <class State, class Recheck>
+  [[nodiscard]] std::optional<crdt::Instant> run(const work::Queue<incident::Home, State>& queue,
+                                                 const Recheck& recheck) {
+    const bool takes_all =
+        has_clock_jumped() || has_all_changed_ || changed_.size() > kComparedKeysMax;
+    if (takes_all || !changed_.empty()) {
+      for (const auto& [id, item] : queue.items()) {
+        if (takes_all || item.state.keys_read.has_any(changed_)) due_.insert(id);
+      }
+    }
+    changed_.clear();
+    has_all_changed_ = false;
+    const crdt::Instant now = context_.now().steady;
+    if (!due_.empty() && now >= next_at_) {
+      // It continues where it was, so that frequent changes starve no item.
+      for (int i = 0; i < kItemsPerPass && !due_.empty(); ++i) {
+        const auto next = due_.upper_bound(last_);
+        last_ = due_.extract(next == due_.end() ? due_.begin() : next).value();
+        recheck(last_);
+      }
+      next_at_ = now + work::kSlicePause;
+    }
+    if (!due_.empty()) return next_at_;
+    return queue.size() == 0 ? std::nullopt : std::optional(now + kPageRecheckEvery);
+  }
+
+ private:
+  static constexpr std::size_t kComparedKeysMax = 64;
+  static constexpr int kItemsPerPass = kPagedIncidentsPerPass / 2;
+  static constexpr std::chrono::seconds kClockJumpMin{1};
+
+  // Steps, answers and mutes end at times of day, and a queue waits by the monotonic clock.
+  [[nodiscard]] bool has_clock_jumped() {
+    const auto offset =
+        context_.cluster_time().time_since_epoch() - context_.now().steady.time_since_epoch();
+    return std::chrono::abs(offset - std::exchange(clock_offset_, offset)) > kClockJumpMin;
+  }
+
+  FeatureContext& context_;
+  std::vector<std::uint64_t> changed_;
+  bool has_all_changed_ = false;
+  std::set<incident::Home> due_;
+  incident::Home last_;
+  crdt::Instant next_at_ = crdt::Instant::min();
+  crdt::Instant::duration clock_offset_{0};
+};
+
+}  // namespace slack::paging

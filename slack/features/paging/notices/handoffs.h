@@ -1,0 +1,58 @@
+// Tells people when their shift begins and ends, and when someone with turns in their schedule has
+// left.
+#pragma once
+
+#include <functional>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <utility>
+
+#include "slack/domain/oncall/setup.h"
+#include "slack/features/paging/pages/alert_watch.h"
+#include "slack/features/paging/send/outboxes.h"
+#include "slack/runtime/work/queue.h"
+
+namespace slack::paging {
+
+// The latest change of the people on call that a peer has noticed.
+struct Handoff {
+  std::uint64_t number = 0;  // The first is only the start of the record, and is not announced.
+  crdt::WallTime at{};
+  std::string from{};  // Both are results of join_names().
+  std::string to{};
+
+  static auto fields(auto& self) { return std::tie(self.number, self.at, self.from, self.to); }
+};
+
+class Handoffs {
+ public:
+  Handoffs(AlertWatch& watch, Outboxes& outboxes);
+
+  // For a change to the schedule or its overrides.
+  void changed(const std::string& schedule) { queue_.wait_until(schedule, context_.now().steady); }
+  // For a change that may have deactivated or reactivated the user.
+  void person_changed(const std::string& user);
+  [[nodiscard]] std::optional<crdt::Instant> tick();
+
+ private:
+  void examine(const std::string& name);
+  void announce_handoff(OnCallSetup& setup, const std::string& name, const Schedule& schedule,
+                        const Handoff& handoff);
+
+  // `stored` is the document at schedule_key().
+  void announce_leavers(OnCallSetup& setup, const std::string& name, const Schedule& schedule,
+                        const crdt::Document& stored);
+
+  FeatureContext& context_;
+  AlertWatch& watch_;
+  Outboxes& outboxes_;
+  work::KeyScan scan_;
+  work::Queue<std::string> queue_;
+  std::map<std::string, std::set<std::string>> schedules_;  // That name or have named each user.
+  // The number of the latest handoff, by schedule and user. It replaces their unsent messages.
+  std::map<std::pair<std::string, std::string>, std::uint64_t> announced_;
+};
+
+}  // namespace slack::paging

@@ -1,0 +1,282 @@
+#include "slack/features/paging/pages/alert_watch.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "slack/base/markup/mrkdwn.h"
+#include "slack/domain/alert/self_alerts.h"
+#include "slack/domain/alert/wording.h"
+#include "slack/domain/incident/model/audience.h"
+#include "slack/domain/incident/render/phrases.h"
+
+namespace slack::paging {
+namespace {
+
+constexpr std::string_view kActiveRowPrefix = "a ";
+constexpr std::size_t kNamedAlertsMax = 5;  // The text of the first must still fit into a push.
+
+bool is_member_of(const WatchedAlert& alert, const std::string& page) {
+  return std::ranges::count(alert.record.pages, page, &alerts::PageEntry::page) > 0;
+}
+
+bool keeps_sending(const alerts::Assessment& assessment, const std::string& page) {
+  return std::ranges::any_of(
+      assessment.kept, [&](const alerts::KeptPage& kept) { return kept.id == page && !kept.hold; });
+}
+
+void name_affected_alerts(FeatureContext& context, const WatchedAlert& alert, FoundPage& found) {
+  const auto names =
+      alerts::affected_alert_names(context, alert.record.details.value().alert.labels);
+  if (names.empty()) return;
+  const std::string text = ": " + listed(names);
+  found.title += text;
+  found.text.insert(std::min(found.text.find('\n'), found.text.size()), text);
+}
+
+}  // namespace
+
+std::set<std::string> former_incidents(const alerts::AlertRecord& record) {
+  std::set<std::string> names;
+  for (const alerts::PageEntry& entry : record.pages) {
+    if (entry.version.reported > record.end.at && entry.incident != record.current().incident)
+      names.insert(entry.incident);
+  }
+  return names;
+}
+
+const alerts::Routing& WatchedAlert::route(const alerts::AlertConfig& config) {
+  if (!routing) routing = alerts::routing_of(record, config);
+  return *routing;
+}
+
+alerts::Assessment WatchedAlert::assess(const alerts::Moment& moment) {
+  is_unsaved |= !moment.collect(record).empty();
+  return moment.assess_collected(record, route(moment.around().config));
+}
+
+const alerts::AlertConfig* AlertWatch::config() {
+  latest_config_ = alerts::latest_config(context_);
+  const std::uint64_t generation = alerts::config_generation(context_);
+  if (std::exchange(routed_generation_, generation) != generation) {
+    for (auto& [key, alert] : alerts_) alert.routing.reset();
+    policies_.clear();
+  }
+  return latest_config_;
+}
+
+std::set<Home> AlertWatch::changed(const std::string& key) {
+  const auto record = alerts::view_record(context_, key);
+  if (!record) return {};
+  std::set<std::string> names;
+  for (const alerts::PageEntry& entry : record->pages) names.insert(entry.incident);
+  if (const auto known = alerts_.extract(key)) {
+    names.insert(known.mapped().record.current().incident);
+    names.merge(former_incidents(known.mapped().record));
+  }
+  firing_keys_.erase(key);
+  if (record->details) {
+    const std::string& incident = record->current().incident;
+    names.insert(incident);
+    if (record->firing()) {
+      firing_keys_.insert(key);
+      index_.add({incident, key});
+      for (const std::string& former : former_incidents(*record)) index_.add({former, key});
+      context_.local_rows().put(std::string(kActiveRowPrefix) + incident, "");
+    }
+  }
+  std::set<Home> incidents;
+  for (const std::string& name : names) {
+    if (const auto id = Home::from_name(name)) incidents.insert(*id);
+  }
+  for (const Home& home : incidents) policies_.erase(home);
+  return incidents;
+}
+
+IncidentAlerts AlertWatch::alerts_in(const Home& incident) {
+  policies_.erase(incident);
+  IncidentAlerts found;
+  std::map<std::string, WatchedAlert*> moved;  // After a merge, an alert can have several rows.
+  for (const alerts::AlertIndex::Row& row : index_.rows_of(incident)) {
+    auto known = alerts_.find(row.key);
+    if (known == alerts_.end()) {
+      auto record = alerts::load_record(context_, row.key);
+      found.is_complete &= record.has_value();
+      if (!record) continue;
+      if (record->details && record->firing()) {
+        firing_keys_.insert(row.key);
+        alerts::Alert& alert = record->details->alert;
+        std::string name = alerts::alert_name(alert);
+        alert = {.id = alert.id, .labels = std::move(alert.labels), .since = alert.since};
+        known = alerts_.emplace(row.key, WatchedAlert{*std::move(record), std::move(name)}).first;
+      }
+    }
+    if (known != alerts_.end() && known->second.record.current().incident == row.incident) {
+      found.shown.push_back(&known->second);
+    } else if (known != alerts_.end() &&
+               former_incidents(known->second.record).contains(row.incident)) {
+      moved.emplace(row.key, &known->second);
+    } else {
+      index_.remove(row);
+    }
+  }
+  for (const WatchedAlert* alert : found.shown) moved.erase(alert->record.key);
+  for (const auto& [key, alert] : moved) found.moved.push_back(alert);
+  std::ranges::stable_sort(found.shown, {}, [](const WatchedAlert* alert) {
+    return alert->record.details.value().rank;
+  });
+  return found;
+}
+
+void AlertWatch::set_active(const Home& incident, bool is_active) {
+  const std::string row = std::string(kActiveRowPrefix) + incident.name();
+  if (is_active) return context_.local_rows().put(row, "");
+  context_.local_rows().erase(row);
+  for (const alerts::AlertIndex::Row& one : index_.rows_of(incident)) {
+    // An alert that has moved may be waiting for a page in its new incident.
+    const auto known = alerts_.find(one.key);
+    if (known == alerts_.end() || known->second.needs_page_since) continue;
+    if (known->second.record.state() != alerts::AlertState::kFiring) firing_keys_.erase(one.key);
+    alerts_.erase(known);
+  }
+}
+
+std::vector<Home> AlertWatch::active_incidents() const {
+  std::vector<Home> incidents;
+  context_.local_rows().scan(kActiveRowPrefix, {}, [&](crdt::BytesView row, const auto&) {
+    if (const auto id = Home::from_name(row.substr(kActiveRowPrefix.size())))
+      incidents.push_back(*id);
+    return true;
+  });
+  return incidents;
+}
+
+const std::set<std::string>& AlertWatch::firing_keys() {
+  if (std::exchange(has_all_keys_, true)) return firing_keys_;
+  for (const Home& id : active_incidents()) {
+    for (alerts::AlertIndex::Row& row : index_.rows_of(id)) firing_keys_.insert(std::move(row.key));
+  }
+  return firing_keys_;
+}
+
+bool AlertWatch::has_unrouted_alert() {
+  if (config() == nullptr) return false;
+  const auto is_unrouted = [&](WatchedAlert* alert) {
+    return alert->route(*latest_config_).lacks_route();
+  };
+  return std::ranges::any_of(active_incidents(), [&](const Home& incident) {
+    return !incident.is_service() && std::ranges::any_of(alerts_in(incident).shown, is_unrouted);
+  });
+}
+
+const std::set<std::string>& AlertWatch::policies_in(const Home& home) {
+  if (const auto known = policies_.find(home); known != policies_.end()) return known->second;
+  std::set<std::string> all;
+  for (WatchedAlert* alert : alerts_in(home).shown)
+    all.merge(std::set(alert->route(*latest_config_).policies));
+  return policies_[home] = std::move(all);
+}
+
+std::vector<std::string> AlertWatch::firing_for(const std::string& schedule) {
+  if (config() == nullptr) return {};
+  alerts::Moment now = moment();
+  std::map<std::string, bool> known;  // By target.
+  const auto pages_schedule = [&](const std::string& name) {
+    const auto [found, added] = known.try_emplace(name);
+    if (added) found->second = now.setup().has_step_for(name, schedule);
+    return found->second;
+  };
+  std::vector<std::string> names;
+  for (const Home& home : active_incidents()) {
+    if (std::ranges::none_of(policies_in(home), pages_schedule)) continue;
+    std::vector<WatchedAlert*> paging = alerts_in(home).shown;
+    std::erase_if(paging, [&](WatchedAlert* alert) {
+      return std::ranges::none_of(alert->route(*latest_config_).policies, pages_schedule);
+    });
+    if (paging.empty()) continue;
+    const bool is_public = is_public_home(context_, home);
+    for (WatchedAlert* alert : paging) {
+      const alerts::Assessment assessment = alert->assess(now);
+      if (assessment.attention == alerts::Attention::kNone) continue;
+      names.push_back((is_public ? public_name_of(*alert) : "A private alert") + " (" +
+                      std::string(name_of(assessment.attention)) + ')');
+    }
+  }
+  return names;
+}
+
+bool AlertWatch::describe(FoundPage& found) {
+  if (!found.page || !found.page->has_alerts || config() == nullptr) return true;
+  const Page& page = *found.page;
+  bool is_needed = false;
+  const alerts::Moment now = moment();
+  std::vector<WatchedAlert*> firing;
+  IncidentAlerts members = alerts_in(found.incident);
+  for (WatchedAlert* alert : members.moved) {
+    if (is_member_of(*alert, page.id) && keeps_sending(alert->assess(now), page.id))
+      members.shown.push_back(alert);
+  }
+  for (WatchedAlert* alert : members.shown) {
+    if (!is_member_of(*alert, page.id)) continue;
+    const alerts::Assessment assessment = alert->assess(now);
+    if (assessment.state != alerts::AlertState::kFiring) continue;
+    is_needed |= keeps_sending(assessment, page.id);
+    firing.push_back(alert);
+    found.alerts.push_back({alerts::alert_id(alert->record.key), alert->name});
+    found.began = std::min(found.began, alert->record.current().first_report());
+    if (!alert->record.is_from_muster())
+      found.reported =
+          std::max({found.reported, alert->record.reported(), alert->record.pattern().arrived});
+  }
+  const std::vector<PagedAlert> unknown = unknown_alerts(context_, found.incident, page);
+  found.alerts.insert(found.alerts.end(), unknown.begin(), unknown.end());
+  if (!firing.empty() && unknown.empty())
+    found.text = text_of_alerts(context_, firing, page.alerts.count, false);
+  // The title leads with what is wrong and where, which the incident's may not say.
+  const std::string severity = firing.empty() ? "" : firing.front()->routing.value().severity;
+  found.title =
+      (severity.empty() ? ""
+                        : escape(now.around().config.settings.severity_label(severity)) + ": ") +
+      found.text.substr(0, found.text.find('\n'));
+  if (!firing.empty() && is_self_alert(firing.front()->routing.value()))
+    name_affected_alerts(context_, *firing.front(), found);
+  // A page can arrive before its entry in the record, and after a window that holds it.
+  const auto is_held = [&](const PagedAlert& alert) {
+    const auto record = alerts::view_record(context_, alerts::record_key(alert.id));
+    return record && record->details && page.alerts.count == page.alerts.first.size() &&
+           now.around().maintenance.covering(
+               record->details->window_labels(),
+               latest_config_->renames.present_service(record->details->last_service),
+               std::max(now.around().now, page.start.at), page.ended_windows) != nullptr;
+  };
+  return is_needed || !members.is_complete || !std::ranges::all_of(unknown, is_held);
+}
+
+bool is_stale_alert(const AssessedAlert& one) {
+  const std::optional<alerts::Silence>& silence = one.assessment.silence;
+  return silence && silence->reason == alerts::Silence::Reason::kStale;
+}
+
+std::string public_name_of(const WatchedAlert& alert) {
+  return alert.record.is_hidden() ? "A private alert" : alert.name;
+}
+
+std::string text_of_alerts(FeatureContext& context, const std::vector<WatchedAlert*>& alerts,
+                           std::size_t total, bool is_public) {
+  std::vector<std::string> names;
+  for (const WatchedAlert* alert : alerts) {
+    if (names.size() == kNamedAlertsMax) break;
+    names.push_back(is_public ? public_name_of(*alert) : alert->name);
+  }
+  std::string text = names.front();
+  const auto first = alerts::view_record(context, alerts.front()->record.key);
+  if (first && first->details && !(is_public && first->is_hidden()))
+    text = alerts::page_text_of(first->details->alert);
+  if (std::max(alerts.size(), total) == 1) return text;
+  // The others have ended, unless this peer lacks them. An answer covers them, so they are counted.
+  const std::string count = total > alerts.size()
+                                ? std::to_string(alerts.size()) + " of " + count_of(total, "alert")
+                                : count_of(alerts.size(), "alert");
+  return count + ": " + listed_some(names, alerts.size()) + '\n' + text;
+}
+
+}  // namespace slack::paging

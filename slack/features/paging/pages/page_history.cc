@@ -1,0 +1,176 @@
+#include "slack/features/paging/pages/page_history.h"
+
+#include <algorithm>
+
+#include "slack/base/markup/mrkdwn.h"
+#include "slack/domain/alert/history_text.h"
+#include "slack/domain/incident/model/audience.h"
+#include "slack/domain/incident/render/phrases.h"
+#include "slack/domain/oncall/teams.h"
+#include "slack/features/paging/pages/step_people.h"
+#include "slack/runtime/feature/packed.h"
+
+namespace slack::paging {
+namespace {
+
+constexpr std::size_t kPeopleInReasonMax = 3;
+
+std::string why_after_answer(const Answer& answer) {
+  const std::string by = alerts::party_text(answer.by);
+  if (answer.mutes()) return "The silence that " + by + " chose has ended.";
+  if (answer.kind == Answer::Kind::kAcknowledge)
+    return "The acknowledgement by " + by + " has ended.";
+  if (answer.kind == Answer::Kind::kUnacknowledge)
+    return capitalized(by) + " took the answer back.";
+  return capitalized(by) + " passed it on.";
+}
+
+// Returns "" for the first page of a firing, whose route says why.
+std::string why_page_begins(const alerts::AlertRecord& record, const alerts::PageNeed& need) {
+  if (need.is_fallback) {
+    return need.policy.empty()
+               ? "The alert has no policy, so this is the fallback."
+               : "Nobody answered for " + page_target(need.policy) + ", so this is the fallback.";
+  }
+  const alerts::PageEntry& entry = record.pages.back();
+  const auto last = std::find_if(
+      record.pages.rbegin() + 1, record.pages.rend(), [&](const alerts::PageEntry& one) {
+        return one.policy == need.policy && !one.is_fallback && record.is_this_firing(one.version);
+      });
+  if (entry.continues_move) return "The alert has moved, and its escalation goes on.";
+  if (last != record.pages.rend() && last->progress() != nullptr && last->progress()->hold)
+    return "Maintenance has ended.";
+  for (const alerts::RecordedAnswer& answer : record.answers) {
+    if (need.begins_again && answer.given.at == entry.follows)
+      return why_after_answer(answer.given);
+  }
+  if (need.begins_again) return "The alert was reported again after it was closed.";
+  if (last == record.pages.rend())
+    return need.step > 0 ? "The alert came back, and its escalation goes on." : "";
+  if (last->version.severity != entry.version.severity) return "Its severity has changed.";
+  return need.is_quiet ? "The alert still fires." : "Nobody answered the earlier page.";
+}
+
+std::string why_step_begins(const Page& page, OnCallSetup& setup, crdt::WallTime time) {
+  const auto last = std::find_if(page.steps.rbegin(), page.steps.rend(),
+                                 [](const PageStep& one) { return !one.people.empty(); });
+  if (last == page.steps.rend())
+    return page.steps.size() > page.start.first_step ? "The step before had nobody to notify." : "";
+  const std::set<std::string> people = last->responders();
+  std::vector<std::string> names;
+  for (const std::string& user : people) {
+    if (names.size() < kPeopleInReasonMax) names.push_back(alerts::party_text(user));
+  }
+  const std::string who = capitalized(listed_some(names, people.size()));
+  const bool has_failed =
+      people_failed_at(page, people, static_cast<std::size_t>(page.steps.rend() - last), setup) ||
+      last->is_deserted([&](const std::string& user) { return setup.has_left(user); });
+  return has_failed
+             ? who + " could not be reached."
+             : who + " did not answer for " +
+                   duration_text(std::chrono::round<std::chrono::seconds>(time - last->at)) + '.';
+}
+
+// Says for each person whom the step can notify why it does, such as "on call for primary".
+std::map<std::string, std::string> roles_in(const PolicyStep& step, OnCallSetup& setup,
+                                            crdt::WallTime time) {
+  std::map<std::string, std::string> roles;
+  for (const std::string& name : step.schedules) {
+    const Schedule schedule = setup.schedule(name).value_or(Schedule());
+    for (const std::string& user : setup.on_call(name, time)) {
+      const auto cover = std::ranges::find_if(schedule.overrides, [&](const Override& one) {
+        return one.person == user && one.start <= time && time < one.end;
+      });
+      std::string role = (schedule.is_of_next ? "next in the rotation of " : "on call for ") +
+                         escape(display_name(setup.reader(), kScheduleKeys, without_next(name)));
+      if (cover != schedule.overrides.end()) {
+        role += cover->replaces.empty() ? " through an override"
+                                        : " in place of " + mention(cover->replaces);
+        if (!cover->by.empty() && cover->by != user)
+          role += ", set by " + alerts::party_text(cover->by);
+      }
+      roles.try_emplace(user, std::move(role));
+    }
+  }
+  for (const std::string& name : step.teams) {
+    const Team team = Teams(setup).find(name).value_or(Team());
+    for (const std::string& user : team.members)
+      roles.try_emplace(user, "a member of the team " + name);
+  }
+  for (const std::string& user : step.people) roles.try_emplace(user, "named in the policy");
+  return roles;
+}
+
+}  // namespace
+
+void note_for_page(FeatureContext& context, const Page& page, alerts::HistoryEvent event) {
+  if (page.alerts.first.empty()) return;
+  event.page = page.id;
+  event.is_quiet = page.alerts.is_quiet;
+  event.id = alerts::history_id({page.id, name_of(event.type), event.subject, pack(event.id)});
+  alerts::append_history(context, page.alerts.first.front().id, {std::move(event)});
+}
+
+void note_step(FeatureContext& context, const Page& page, const Policy& policy,
+               const std::set<std::string>& people, OnCallSetup& setup, crdt::WallTime time) {
+  if (page.alerts.first.empty()) return;
+  const std::size_t index = page.steps.size();
+  alerts::HistoryEvent event{.type = HistoryType::kStepSkipped,
+                             .id = index,
+                             .at = context.cluster_time(),
+                             .value = page.start.target,
+                             .number = index % std::max<std::size_t>(policy.steps.size(), 1) + 1};
+  if (people.empty()) {
+    event.text = why_step_is_empty(policy, index);
+    return note_for_page(context, page, event);
+  }
+  event.type = HistoryType::kStep;
+  event.reason = why_step_begins(page, setup, time);
+  const auto roles = roles_in(policy.step(index), setup, time);
+  for (const std::string& user : people) {
+    event.subject = user;
+    if (const auto role = roles.find(user); role != roles.end()) {
+      event.text = role->second + (policy.step(index).takes_turns ? ", and next in turn" : "");
+    } else {
+      event.text =
+          PersonId(user).is_room() ? "named by the service" : "responsible in an earlier step";
+    }
+    note_for_page(context, page, event);
+  }
+}
+
+void note_page_start(FeatureContext& context, const alerts::AlertRecord& record,
+                     const alerts::PageNeed& need, const PageAlerts& named) {
+  if (need.hold) return;  // The history has the silence.
+  const std::string alert = alerts::alert_id(record.key);
+  const std::string& page = record.pages.back().page;
+  const std::string& first = named.first.at(0).id;
+  alerts::append_history(context, alert,
+                         {{.type = HistoryType::kPageStarted,
+                           .id = alerts::history_id({page}),
+                           .at = context.cluster_time(),
+                           .subject = need.target,
+                           .value = first == alert ? "" : first,
+                           .number = named.count,
+                           .page = page,
+                           .is_quiet = need.is_quiet,
+                           .reason = why_page_begins(record, need)}});
+}
+
+std::string why_paged(FeatureContext& context, const Page& page, const std::string& reader,
+                      std::string_view verb) {
+  const std::string through =
+      PersonId(page.start.target).is_person() ? "" : " through " + page_target(page.start.target);
+  if (page.alerts.first.empty())
+    return "Paged by " + alerts::party_text(page.start.by) + through + '.';
+  const auto document = context.copy_of(alerts::history_key(page.alerts.first.front().id));
+  alerts::HistoryEvents events =
+      document ? alerts::read_history(*document) : alerts::HistoryEvents();
+  std::erase_if(events, [&](const alerts::HistoryEvent& one) { return one.page != page.id; });
+  const auto step = latest_step_for(events, {reader});
+  return step && PersonId(reader).is_person()
+             ? why_chosen(*step, verb)
+             : "This page is for " + page_target(page.start.target) + '.';
+}
+
+}  // namespace slack::paging

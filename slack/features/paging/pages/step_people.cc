@@ -1,0 +1,97 @@
+#include "slack/features/paging/pages/step_people.h"
+
+#include <algorithm>
+
+#include "crdt/base/injected_bugs.h"
+#include "slack/base/ids/person_id.h"
+#include "slack/domain/incident/model/audience.h"
+#include "slack/domain/incident/render/phrases.h"
+#include "slack/domain/oncall/provider.h"
+
+namespace slack::paging {
+namespace {
+
+// A step's people must fit into one value. Any others join the step after it.
+constexpr std::size_t kUntriedPeopleMax = 50;
+
+std::set<std::string> choose_among(PolicyStep step, const std::set<std::string>& people,
+                                   OnCallSetup& setup, crdt::WallTime time) {
+  step.schedules.clear();
+  step.people = {people.begin(), people.end()};
+  return setup.people_to_notify(step, time);
+}
+
+}  // namespace
+
+std::vector<Recipient> waking_contacts(const Page& page, const std::string& user,
+                                       OnCallSetup& setup) {
+  std::vector<Recipient> waking;
+  const std::vector<Contact> contacts = setup.contacts_for_page(user, page.alerts.is_quiet);
+  for (const Contact& contact : contacts) {
+    if (contact.provider->name != kDirectMessages || contacts.size() == 1)
+      waking.push_back({user, contact});
+  }
+  return waking;
+}
+
+std::optional<crdt::WallTime> people_failed_at(const Page& page,
+                                               const std::set<std::string>& people,
+                                               std::size_t steps, OnCallSetup& setup) {
+  if (page.failed.empty()) return std::nullopt;
+  std::vector<std::string> routes;
+  for (const std::string& user : people) {
+    for (const Recipient& one : waking_contacts(page, user, setup)) routes.push_back(one.route());
+  }
+  return routes_failed_at(page, routes, steps);
+}
+
+std::set<std::string> untried_people(const Page& page, const Policy& policy, OnCallSetup& setup,
+                                     crdt::WallTime time) {
+  if (!page.has_alerts || crdt::injected(crdt::Bug::kEscalationForgetsPeople)) return {};
+  const std::vector<Tried> tried = page.tried();
+  const auto is_tried = [&](const std::string& user) { return has_tried(tried, user); };
+  const auto has_turn = [&](const std::string& user) {
+    return PersonId(user).is_person() && is_tried(user) &&
+           !people_failed_at(page, {user}, 0, setup);
+  };
+  std::set<std::string> untried;
+  for (std::size_t i = page.earlier ? 0 : page.start.first_step;
+       i < std::min(page.steps.size(), policy.steps.size()); ++i) {
+    const PolicyStep& step = policy.steps[i];
+    std::set<std::string> people = setup.candidates_of(step, time);
+    if (step.takes_turns && std::ranges::any_of(people, has_turn)) continue;
+    std::erase_if(people, is_tried);
+    untried.merge(step.takes_turns ? choose_among(step, people, setup, time) : people);
+  }
+  while (untried.size() > kUntriedPeopleMax) untried.erase(untried.begin());
+  return untried;
+}
+
+std::set<std::string> people_of_next_step(const Page& page, const Policy& policy,
+                                          OnCallSetup& setup, crdt::WallTime time) {
+  const PolicyStep& step = policy.step(page.steps.size());
+  std::set<std::string> people;
+  if (page.earlier && page.steps.size() == page.start.first_step) {
+    const std::string& before = page.earlier->step_people;
+    if (page.earlier->sends_step) return split_names(before);
+    // A step that is resumed stays with the person whose turn it was. One that is repeated for
+    // newcomers owes no earlier messages, and does not ring the others again.
+    if (step.takes_turns || page.earlier->until == crdt::WallTime())
+      people = setup.candidates_of(step, time);
+    std::erase_if(people, [&](const std::string& user) {
+      return !has_name(before, user) || PersonId(user).is_room();
+    });
+  }
+  if (people.empty()) people = setup.people_to_notify(step, time);
+  people.merge(untried_people(page, policy, setup, time));
+  return people;
+}
+
+std::string why_step_is_empty(const Policy& policy, std::size_t index) {
+  if (policy.steps.empty()) return "there is no such policy";
+  const std::vector<std::string>& schedules = policy.step(index).schedules;
+  return schedules.empty() ? "it has nobody who can be notified"
+                           : "nobody is on call for " + listed(schedules);
+}
+
+}  // namespace slack::paging

@@ -1,0 +1,49 @@
+// Decides when a page's next step is due and whom it notifies, and stores each change of a page.
+#pragma once
+
+#include <optional>
+#include <set>
+#include <string>
+
+#include "slack/domain/alert/attention.h"
+#include "slack/domain/oncall/setup.h"
+#include "slack/features/paging/pages/page_store.h"
+
+namespace slack::paging {
+
+// Returns the contacts of the people whom the page, or one that it continues, has named.
+[[nodiscard]] std::vector<Recipient> recipients_of(const Page& page, OnCallSetup& setup);
+
+// Returns the policy that the page names, or else its copy. It has no steps if there is neither.
+[[nodiscard]] Policy policy_of(const Page& page, OnCallSetup& setup);
+
+// What happens to a step that can have woken nobody, if the policy has nobody else to try.
+enum class LastStep : unsigned char { kWaits, kEndsOnFailure };
+
+// Any other step ends early if it can have woken nobody.
+[[nodiscard]] crdt::WallTime next_step_due(const Page& page, const Policy& policy,
+                                           OnCallSetup& setup, LastStep last = LastStep::kWaits);
+
+// Stores the next step as of `time`, or that there is none.
+void begin_next_step(PageStore& store, const Home& incident, const Page& page, const Policy& policy,
+                     OnCallSetup& setup, crdt::WallTime time);
+
+// Completes a page that the draft has started for alerts. A peer of release 0.3.0 matches its
+// maintenance windows against `labels`.
+void prepare_alert_page(Draft& draft, const std::string& page, const PageAlerts& alerts,
+                        const Labels& labels, const alerts::PageNeed& need);
+// Holds a page that this peer has just started, or else begins its steps up to one with people.
+void begin_page(PageStore& store, const PageRef& ref, const std::optional<PageHold>& hold,
+                OnCallSetup& setup);
+
+void hold_page(Draft& draft, const Page& page, const PageHold& hold);
+
+struct NextTurn {
+  std::set<std::string> people;
+  crdt::WallTime at;
+};
+
+// Returns who is paged next if nobody answers: in a later step, or through the fallback.
+[[nodiscard]] std::optional<NextTurn> next_turn(const Page& page, OnCallSetup& setup);
+
+}  // namespace slack::paging

@@ -1,0 +1,53 @@
+// One outbox for each provider. docs/design/paging.md explains how peers take over from each other.
+#pragma once
+
+#include <map>
+#include <memory>
+#include <optional>
+#include <string>
+
+#include "slack/domain/oncall/provider.h"
+#include "slack/features/paging/scope.h"
+#include "slack/features/paging/send/throttle.h"
+#include "slack/runtime/feature/manifest.h"
+#include "slack/runtime/work/outbox.h"
+
+namespace slack::paging {
+
+// One key for all of paging, so that the peer that begins a step usually sends its messages too.
+inline constexpr std::string_view kPagingOwnerKey = "paging";
+
+inline constexpr CounterInfo kPageMessagesSent{"page_messages_sent",
+                                               "Messages about pages that a provider accepted."};
+inline constexpr CounterInfo kPageAttemptsFailed{"page_attempts_failed",
+                                                 "Attempts to send a page that failed."};
+
+// Any failure may be particular to this peer, so the next one tries.
+[[nodiscard]] work::Answer answer_of(const SendResult& result);
+
+class Outboxes {
+ public:
+  explicit Outboxes(FeatureContext& context) : context_(context) {}
+
+  [[nodiscard]] Throttle& throttle() { return throttle_; }
+
+  // All peers must give a message the same `time` and `id`. Messages of one `lane` are sent one at
+  // a time. Ignores a message that is waiting or has been sent.
+  void add(const Provider& provider, const std::string& lane, crdt::WallTime time,
+           const crdt::RequestId& id, std::unique_ptr<work::Message> message);
+  // For each record below kOutboxKeyPrefix that the log reports.
+  void receipt_stored(std::string_view key);
+  // Shows the result of a test page in the provider's status.
+  void record_test(const Provider& provider, const SendResult& result);
+  // Ends all delays.
+  void settings_changed();
+
+  [[nodiscard]] std::optional<crdt::Instant> tick();
+
+ private:
+  FeatureContext& context_;
+  Throttle throttle_{context_};
+  std::map<const Provider*, work::Outbox> outboxes_;
+};
+
+}  // namespace slack::paging

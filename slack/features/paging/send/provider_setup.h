@@ -1,0 +1,43 @@
+// Acts on the providers' settings when this peer starts, and whenever they change.
+#pragma once
+
+#include <map>
+#include <optional>
+#include <string>
+
+#include "slack/domain/people/oidc_settings.h"
+#include "slack/features/paging/send/outboxes.h"
+#include "slack/runtime/work/backoff.h"
+
+namespace slack::paging {
+
+class ProviderSetup {
+ public:
+  ProviderSetup(FeatureContext& context, Outboxes& outboxes)
+      : context_(context), outboxes_(outboxes) {}
+
+  // A peer without providers says so once another has published its own.
+  void marks_changed() { marks_due_at_ = marks_due_at_.value_or(context_.now().steady); }
+  [[nodiscard]] std::optional<crdt::Instant> tick();
+
+ private:
+  // See Provider::registration.
+  struct Registration {
+    std::optional<HttpCall> wanted;  // Absent once it has been made.
+    work::Attempts attempts;
+  };
+
+  [[nodiscard]] bool adopt_settings();
+  [[nodiscard]] std::optional<crdt::Instant> keep_registered(const Provider& provider,
+                                                             Registration& registration);
+
+  FeatureContext& context_;
+  Outboxes& outboxes_;
+  std::optional<PagingSettings> paging_;
+  std::string base_url_;
+  std::string oidc_secret_;
+  std::optional<crdt::Instant> marks_due_at_;
+  std::map<const Provider*, Registration> registrations_;
+};
+
+}  // namespace slack::paging
