@@ -4,7 +4,7 @@
 #include <nlohmann/json.hpp>
 
 #include "slack/base/json/json_reader.h"
-#include "slack/domain/oncall/provider.h"
+#include "slack/domain/oncall/contacts/provider.h"
 #include "slack/domain/people/oidc_settings.h"
 #include "slack/features/alerts/feature.h"
 #include "slack/features/alerts/heartbeats/settings.h"

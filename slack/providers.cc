@@ -1,6 +1,6 @@
 // The paging providers of this release. To add one, include its header and list it here.
 #include <algorithm>
-#include "slack/domain/oncall/provider.h"
+#include "slack/domain/oncall/contacts/provider.h"
 #include "slack/features/alerts/mail/settings.h"
 #include "slack/features/paging/providers/email.h"
 #include "slack/features/paging/providers/ntfy.h"

@@ -12,7 +12,7 @@
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/comma_list.h"
 #include "slack/base/text/typed_text.h"
-#include "slack/domain/oncall/provider.h"
+#include "slack/domain/oncall/contacts/provider.h"
 #include "slack/runtime/hooks/release.h"
 #include "slack/workspace/feature/sealed_values.h"
 

@@ -3,7 +3,7 @@
 #include <string_view>
 
 #include "node/core/socket_state.h"
-#include "slack/domain/oncall/provider_settings.h"
+#include "slack/domain/oncall/contacts/provider_settings.h"
 #include "slack/domain/people/oidc_settings.h"
 #include "slack/features.h"
 

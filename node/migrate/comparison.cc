@@ -6,7 +6,7 @@
 
 #include "node/os/time_zone.h"
 #include "slack/base/ids/person_id.h"
-#include "slack/domain/oncall/shifts.h"
+#include "slack/domain/oncall/entries/shifts.h"
 
 namespace node::migrate {
 namespace {

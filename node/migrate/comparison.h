@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "slack/domain/oncall/schedule.h"
+#include "slack/domain/oncall/entries/schedule.h"
 
 namespace node::migrate {
 

@@ -6,8 +6,8 @@
 #include "crdt/base/duration.h"
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/calendar.h"
-#include "slack/domain/oncall/schedule.h"
-#include "slack/domain/oncall/values.h"
+#include "slack/domain/oncall/entries/schedule.h"
+#include "slack/domain/oncall/entries/values.h"
 
 namespace node::migrate {
 namespace {

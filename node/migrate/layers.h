@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "crdt/base/result.h"
-#include "slack/domain/oncall/schedule.h"
+#include "slack/domain/oncall/entries/schedule.h"
 
 namespace node::migrate {
 

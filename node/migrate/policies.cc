@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "crdt/base/duration.h"
-#include "slack/domain/oncall/policy.h"
+#include "slack/domain/oncall/entries/policy.h"
 
 namespace node::migrate {
 

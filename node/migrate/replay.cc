@@ -8,7 +8,7 @@
 #include "slack/base/text/calendar.h"
 #include "slack/base/text/comma_list.h"
 #include "slack/base/text/typed_text.h"
-#include "slack/domain/alert/routing.h"
+#include "slack/domain/alert/model/routing.h"
 #include "slack/domain/oncall/setup.h"
 #include "slack/features/alerts/formats/sources.h"
 #include "slack/runtime/feature/settings.h"

@@ -9,8 +9,8 @@
 #include "slack/base/text/calendar.h"
 #include "slack/base/text/typed_text.h"
 #include "slack/base/text/utf8.h"
-#include "slack/domain/oncall/schedule.h"
-#include "slack/domain/oncall/values.h"
+#include "slack/domain/oncall/entries/schedule.h"
+#include "slack/domain/oncall/entries/values.h"
 
 namespace node::migrate {
 namespace {

@@ -4,7 +4,7 @@
 #include <utility>
 #include <vector>
 
-#include "slack/domain/oncall/provider.h"
+#include "slack/domain/oncall/contacts/provider.h"
 #include "slack/runtime/work/outage.h"
 
 namespace node {

@@ -6,8 +6,8 @@
 #include "gossip/roster/entry.h"
 #include "simulation/core/random_stream.h"
 #include "simulation/plan/webhooks.h"
-#include "slack/domain/alert/record.h"
-#include "slack/domain/oncall/provider_settings.h"
+#include "slack/domain/alert/model/record.h"
+#include "slack/domain/oncall/contacts/provider_settings.h"
 #include "slack/features/webhooks/settings.h"
 #include "slack/workspace/persona/model/settings.h"
 

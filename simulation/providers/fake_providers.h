@@ -7,7 +7,7 @@
 #include <string>
 
 #include "crdt/base/instant.h"
-#include "slack/domain/oncall/provider_settings.h"
+#include "slack/domain/oncall/contacts/provider_settings.h"
 #include "slack/runtime/feature/http_call.h"
 
 namespace simulation {

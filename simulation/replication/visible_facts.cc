@@ -3,8 +3,8 @@
 #include <utility>
 #include <vector>
 
-#include "slack/domain/alert/record.h"
-#include "slack/domain/alert/wording.h"
+#include "slack/domain/alert/model/record.h"
+#include "slack/domain/alert/model/wording.h"
 #include "slack/domain/incident/model/incident.h"
 #include "slack/domain/incident/model/pages.h"
 #include "slack/domain/incident/model/tasks.h"

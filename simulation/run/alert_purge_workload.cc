@@ -5,7 +5,7 @@
 
 #include "crdt/repository/retention_cutoff.h"
 #include "slack/base/json/json_reader.h"
-#include "slack/domain/alert/record.h"
+#include "slack/domain/alert/model/record.h"
 
 namespace simulation {
 namespace {

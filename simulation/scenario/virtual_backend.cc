@@ -10,7 +10,7 @@
 #include "simulation/cluster/proxy_check.h"
 #include "simulation/disk/journaled_disk.h"
 #include "simulation/operators/roster_requests.h"
-#include "slack/domain/oncall/provider_settings.h"
+#include "slack/domain/oncall/contacts/provider_settings.h"
 #include "slack/fake/picture.h"
 #include "slack/fake/workspace.h"
 

@@ -11,7 +11,7 @@
 #include "node/disk/lmdb_store.h"
 #include "node/engine/virtual_peer.h"
 #include "node/os/system_facts.h"
-#include "slack/domain/oncall/provider.h"
+#include "slack/domain/oncall/contacts/provider.h"
 #include "tests/bench/arguments.h"
 #include "tests/support/process.h"
 

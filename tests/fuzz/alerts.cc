@@ -1,7 +1,7 @@
 // Bodies and credentials of senders, and rules, safeguards, mappings, heartbeats and windows.
 #include "node/core/sender_token.h"
-#include "slack/domain/alert/rules.h"
-#include "slack/domain/oncall/safeguards.h"
+#include "slack/domain/alert/model/rules.h"
+#include "slack/domain/oncall/entries/safeguards.h"
 #include "slack/runtime/feature/packed.h"
 #include "tests/slack/features/alerts/event_laws.h"
 #include "tests/support/fuzz_target.h"

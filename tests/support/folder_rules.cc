@@ -24,12 +24,14 @@ const std::vector<std::string_view> kFolderOrder = {
 
     "slack/base/text", "slack/base/json", "slack/base/ids", "slack/base/markup",
     "slack/runtime/hooks", "slack/runtime/feature", "slack/runtime/work",
-    "slack/domain/people", "slack/domain/oncall",
+    "slack/domain/people", "slack/domain/oncall/entries", "slack/domain/oncall/contacts",
+    "slack/domain/oncall",
     "slack/domain/incident/vocabulary", "slack/domain/incident/english",
     "slack/domain/incident/grammar", "slack/domain/incident/settings",
     "slack/domain/incident/model", "slack/domain/incident/links", "slack/domain/incident/change",
     "slack/domain/incident/fold", "slack/domain/incident/render", "slack/domain/status",
-    "slack/domain/incident", "slack/domain/alert", "slack/domain/changes",
+    "slack/domain/incident", "slack/domain/alert/model", "slack/domain/alert/decide",
+    "slack/domain/alert", "slack/domain/changes",
 
     "slack/features/api/index", "slack/features/status/site",
     "slack/features/paging/providers", "slack/features/paging/pages", "slack/features/paging/send",

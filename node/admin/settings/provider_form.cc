@@ -4,7 +4,7 @@
 
 #include "crdt/base/bytes.h"
 #include "slack/base/json/json_reader.h"
-#include "slack/domain/oncall/values.h"
+#include "slack/domain/oncall/entries/values.h"
 
 namespace node {
 namespace {

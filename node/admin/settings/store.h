@@ -16,7 +16,7 @@
 #include "crdt/repository/read_view.h"
 #include "gossip/protocol/config.h"
 #include "node/admin/settings/sections.h"
-#include "slack/domain/oncall/provider_settings.h"
+#include "slack/domain/oncall/contacts/provider_settings.h"
 #include "slack/workspace/feature/vault.h"
 
 namespace node {

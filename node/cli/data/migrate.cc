@@ -18,7 +18,7 @@
 #include "node/os/text_file.h"
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/calendar.h"
-#include "slack/domain/oncall/values.h"
+#include "slack/domain/oncall/entries/values.h"
 
 namespace node::cli {
 namespace {

@@ -17,7 +17,7 @@
 #include "slack/base/json/json_reader.h"
 #include "slack/base/json/read_value.h"
 #include "slack/base/text/ascii.h"
-#include "slack/domain/oncall/provider.h"
+#include "slack/domain/oncall/contacts/provider.h"
 
 namespace node::cli {
 namespace {

@@ -15,7 +15,7 @@
 #include "node/state/export.h"
 #include "node/state/records.h"
 #include "slack/base/json/json_reader.h"
-#include "slack/domain/oncall/provider.h"
+#include "slack/domain/oncall/contacts/provider.h"
 
 namespace node::cli {
 namespace {

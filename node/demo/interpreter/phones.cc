@@ -9,7 +9,7 @@
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/calendar.h"
 #include "slack/base/text/html.h"
-#include "slack/domain/oncall/notification.h"
+#include "slack/domain/oncall/contacts/notification.h"
 
 namespace node::cli {
 namespace {

@@ -8,7 +8,7 @@
 #include "node/os/named_file.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/ascii.h"
-#include "slack/domain/oncall/provider.h"
+#include "slack/domain/oncall/contacts/provider.h"
 
 namespace node::cli {
 namespace {

@@ -9,7 +9,7 @@
 #include "slack/base/text/form.h"
 #include "slack/base/text/labels.h"
 #include "slack/base/text/typed_text.h"
-#include "slack/domain/alert/rules.h"
+#include "slack/domain/alert/model/rules.h"
 
 namespace node::migrate::opsgenie {
 namespace {

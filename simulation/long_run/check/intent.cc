@@ -7,7 +7,7 @@
 #include "simulation/long_run/story/calendar.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/ascii.h"
-#include "slack/domain/oncall/spelling.h"
+#include "slack/domain/oncall/entries/spelling.h"
 
 namespace simulation::long_run {
 namespace {

@@ -10,8 +10,8 @@
 #include <vector>
 
 #include "simulation/core/virtual_time.h"
-#include "slack/domain/oncall/hours.h"
-#include "slack/domain/oncall/matcher.h"
+#include "slack/domain/oncall/entries/hours.h"
+#include "slack/domain/oncall/entries/matcher.h"
 
 namespace simulation::long_run {
 

@@ -4,7 +4,7 @@
 
 #include "slack/domain/alert/history_events.h"
 #include "slack/domain/alert/incident_facts.h"
-#include "slack/domain/alert/wording.h"
+#include "slack/domain/alert/model/wording.h"
 #include "slack/domain/incident/change/apply.h"
 #include "slack/domain/incident/change/channel_request.h"
 #include "slack/domain/incident/change/lifecycle.h"

@@ -5,7 +5,7 @@
 #include <string_view>
 
 #include "slack/base/ids/slack_id.h"
-#include "slack/domain/alert/attention.h"
+#include "slack/domain/alert/decide/attention.h"
 #include "slack/domain/incident/change/draft.h"
 
 namespace slack::alerts {

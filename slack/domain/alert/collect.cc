@@ -5,8 +5,8 @@
 #include <utility>
 
 #include "crdt/base/injected_bugs.h"
-#include "slack/domain/alert/answer_rules.h"
-#include "slack/domain/alert/attention.h"
+#include "slack/domain/alert/decide/answer_rules.h"
+#include "slack/domain/alert/decide/attention.h"
 
 namespace slack::alerts {
 namespace {

@@ -10,7 +10,7 @@
 #include <string>
 
 #include "slack/domain/alert/incident_facts.h"
-#include "slack/domain/alert/routing.h"
+#include "slack/domain/alert/model/routing.h"
 
 namespace slack::alerts {
 

@@ -9,7 +9,7 @@
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/comma_list.h"
 #include "slack/domain/alert/history_events.h"
-#include "slack/domain/alert/self_alerts.h"
+#include "slack/domain/alert/model/self_alerts.h"
 #include "slack/domain/incident/change/answer_changes.h"
 #include "slack/domain/incident/change/answer_decisions.h"
 #include "slack/domain/incident/change/apply.h"

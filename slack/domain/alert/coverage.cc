@@ -10,8 +10,8 @@
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/comma_list.h"
 #include "slack/base/text/typed_text.h"
-#include "slack/domain/alert/heartbeat_keys.h"
-#include "slack/domain/alert/self_alerts.h"
+#include "slack/domain/alert/model/heartbeat_keys.h"
+#include "slack/domain/alert/model/self_alerts.h"
 #include "slack/domain/oncall/references.h"
 #include "slack/runtime/feature/token_service.h"
 

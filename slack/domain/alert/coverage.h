@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "slack/domain/alert/routing.h"
+#include "slack/domain/alert/model/routing.h"
 #include "slack/domain/oncall/setup.h"
 
 namespace slack::alerts {

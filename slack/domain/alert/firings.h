@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "slack/domain/alert/history.h"
-#include "slack/domain/alert/record.h"
+#include "slack/domain/alert/model/record.h"
 #include "slack/domain/incident/model/audience.h"
 
 namespace slack::alerts {

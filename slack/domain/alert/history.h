@@ -16,7 +16,7 @@
 #include <tuple>
 #include <vector>
 
-#include "slack/domain/alert/scope.h"
+#include "slack/domain/alert/model/scope.h"
 #include "slack/domain/incident/vocabulary/history_type.h"
 #include "slack/runtime/feature/context.h"
 

@@ -4,10 +4,10 @@
 
 #include "slack/base/markup/mrkdwn.h"
 #include "slack/base/text/comma_list.h"
-#include "slack/domain/alert/attention.h"
+#include "slack/domain/alert/decide/attention.h"
 #include "slack/domain/alert/incident_facts.h"
-#include "slack/domain/alert/self_alerts.h"
-#include "slack/domain/alert/wording.h"
+#include "slack/domain/alert/model/self_alerts.h"
+#include "slack/domain/alert/model/wording.h"
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/runtime/feature/packed.h"
 

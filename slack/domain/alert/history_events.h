@@ -2,8 +2,8 @@
 #pragma once
 
 #include "slack/domain/alert/history.h"
-#include "slack/domain/alert/record.h"
-#include "slack/domain/alert/routing.h"
+#include "slack/domain/alert/model/record.h"
+#include "slack/domain/alert/model/routing.h"
 
 namespace slack::alerts {
 

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include <memory>
-#include "slack/domain/alert/record.h"
+#include "slack/domain/alert/model/record.h"
 #include "slack/domain/incident/model/events.h"
 #include "slack/domain/incident/model/pages.h"
 #include "slack/domain/incident/model/seen_flags.h"

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include <cstdint>
-#include "slack/domain/alert/scope.h"
+#include "slack/domain/alert/model/scope.h"
 #include "slack/domain/incident/vocabulary/home.h"
 #include "slack/runtime/work/key_scan.h"
 

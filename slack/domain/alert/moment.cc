@@ -5,7 +5,7 @@
 #include "slack/base/ids/person_id.h"
 #include "slack/domain/incident/grammar/command.h"
 #include "slack/domain/incident/model/history.h"
-#include "slack/domain/oncall/provider.h"
+#include "slack/domain/oncall/contacts/provider.h"
 
 namespace slack::alerts {
 

@@ -6,8 +6,8 @@
 #include <utility>
 #include <vector>
 
-#include "slack/domain/alert/attention.h"
 #include "slack/domain/alert/collect.h"
+#include "slack/domain/alert/decide/attention.h"
 #include "slack/domain/oncall/setup.h"
 
 namespace slack::alerts {

@@ -5,12 +5,12 @@
 #include "slack/base/ids/person_id.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/ascii.h"
-#include "slack/domain/alert/attention.h"
 #include "slack/domain/alert/coverage.h"
-#include "slack/domain/alert/heartbeat_keys.h"
-#include "slack/domain/oncall/provider.h"
+#include "slack/domain/alert/decide/attention.h"
+#include "slack/domain/alert/model/heartbeat_keys.h"
+#include "slack/domain/oncall/contacts/provider.h"
+#include "slack/domain/oncall/entries/shifts.h"
 #include "slack/domain/oncall/service_keys.h"
-#include "slack/domain/oncall/shifts.h"
 #include "slack/runtime/feature/token_service.h"
 
 namespace slack::changes {

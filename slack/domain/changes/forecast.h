@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "slack/domain/alert/record.h"
-#include "slack/domain/alert/routing.h"
+#include "slack/domain/alert/model/record.h"
+#include "slack/domain/alert/model/routing.h"
 #include "slack/domain/oncall/maintenance.h"
 #include "slack/domain/oncall/setup.h"
 

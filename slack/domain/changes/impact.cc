@@ -7,8 +7,8 @@
 #include "crdt/base/injected_bugs.h"
 #include "slack/base/markup/mrkdwn.h"
 #include "slack/base/text/typed_text.h"
-#include "slack/domain/alert/attention.h"
-#include "slack/domain/alert/wording.h"
+#include "slack/domain/alert/decide/attention.h"
+#include "slack/domain/alert/model/wording.h"
 #include "slack/domain/incident/model/audience.h"
 #include "slack/domain/incident/render/phrases.h"
 

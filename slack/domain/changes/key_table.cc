@@ -6,8 +6,8 @@
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/typed_text.h"
+#include "slack/domain/oncall/entries/zone.h"
 #include "slack/domain/oncall/review.h"
-#include "slack/domain/oncall/zone.h"
 
 namespace slack::changes {
 namespace {

@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-#include "slack/domain/oncall/contact.h"
+#include "slack/domain/oncall/contacts/contact.h"
 #include "slack/runtime/feature/context.h"
 
 namespace slack::oncall {

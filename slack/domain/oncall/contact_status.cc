@@ -5,7 +5,7 @@
 #include <set>
 
 #include "crdt/document/path.h"
-#include "slack/domain/oncall/provider.h"
+#include "slack/domain/oncall/contacts/provider.h"
 #include "slack/runtime/feature/packed.h"
 
 namespace slack::oncall {

@@ -9,18 +9,11 @@
 #include <string_view>
 #include <tuple>
 
-#include "slack/domain/oncall/contact.h"
+#include "slack/domain/oncall/contacts/contact.h"
+#include "slack/domain/oncall/contacts/page_answers.h"
 #include "slack/domain/oncall/setup.h"
 
 namespace slack::oncall {
-
-// Stored as numbers. Of two reports about one message, the greater counts.
-enum class DeliveryState {
-  kAccepted,    // The provider has taken the message, and has said no more.
-  kUnanswered,  // The contact works, but nobody has taken the call.
-  kFailed,
-  kDelivered,
-};
 
 [[nodiscard]] std::string_view name_of(DeliveryState state);
 

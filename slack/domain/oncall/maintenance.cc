@@ -9,9 +9,9 @@
 #include "slack/base/json/read_value.h"
 #include "slack/base/text/comma_list.h"
 #include "slack/base/text/typed_text.h"
-#include "slack/domain/oncall/matcher.h"
+#include "slack/domain/oncall/entries/matcher.h"
+#include "slack/domain/oncall/entries/values.h"
 #include "slack/domain/oncall/names.h"
-#include "slack/domain/oncall/values.h"
 #include "slack/runtime/feature/decisions.h"
 #include "slack/runtime/feature/packed.h"
 

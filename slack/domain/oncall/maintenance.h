@@ -13,7 +13,7 @@
 
 #include "slack/base/json/value_reader.h"
 #include "slack/base/text/labels.h"
-#include "slack/domain/oncall/hours.h"
+#include "slack/domain/oncall/entries/hours.h"
 #include "slack/domain/oncall/names.h"
 #include "slack/domain/people/people_list.h"
 #include "slack/runtime/feature/context.h"

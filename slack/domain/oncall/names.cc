@@ -6,7 +6,7 @@
 #include "slack/base/json/json_reader.h"
 #include "slack/base/json/read_value.h"
 #include "slack/base/text/ascii.h"
-#include "slack/domain/oncall/values.h"
+#include "slack/domain/oncall/entries/values.h"
 
 namespace slack::oncall {
 namespace {

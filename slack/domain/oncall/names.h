@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "slack/base/json/value_reader.h"
-#include "slack/domain/oncall/room.h"
+#include "slack/domain/oncall/contacts/room.h"
 #include "slack/domain/oncall/service.h"
 #include "slack/domain/people/people_list.h"
 

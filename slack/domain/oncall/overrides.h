@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "slack/domain/oncall/schedule.h"
+#include "slack/domain/oncall/entries/schedule.h"
 #include "slack/runtime/feature/context.h"
 
 namespace slack::oncall {

@@ -8,8 +8,8 @@
 #include "slack/base/ids/person_id.h"
 #include "slack/base/ids/slack_id.h"
 #include "slack/base/text/ascii.h"
+#include "slack/domain/oncall/entries/values.h"
 #include "slack/domain/oncall/service_keys.h"
-#include "slack/domain/oncall/values.h"
 
 namespace slack::oncall {
 namespace {

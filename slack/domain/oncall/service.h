@@ -10,8 +10,8 @@
 #include <vector>
 
 #include "slack/base/json/read_value.h"
-#include "slack/domain/oncall/hours.h"
-#include "slack/domain/oncall/matcher.h"
+#include "slack/domain/oncall/entries/hours.h"
+#include "slack/domain/oncall/entries/matcher.h"
 
 namespace slack::oncall {
 

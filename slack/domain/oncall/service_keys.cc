@@ -6,9 +6,9 @@
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/sha256.h"
 #include "slack/base/text/typed_text.h"
+#include "slack/domain/oncall/entries/spelling.h"
+#include "slack/domain/oncall/entries/values.h"
 #include "slack/domain/oncall/setup.h"
-#include "slack/domain/oncall/spelling.h"
-#include "slack/domain/oncall/values.h"
 #include "slack/runtime/feature/token_service.h"
 
 namespace slack::oncall {

@@ -21,12 +21,12 @@
 #include <utility>
 #include <vector>
 
-#include "slack/domain/oncall/contact.h"
+#include "slack/domain/oncall/contacts/contact.h"
+#include "slack/domain/oncall/entries/policy.h"
+#include "slack/domain/oncall/entries/safeguards.h"
+#include "slack/domain/oncall/entries/shifts.h"
 #include "slack/domain/oncall/names.h"
-#include "slack/domain/oncall/policy.h"
-#include "slack/domain/oncall/safeguards.h"
 #include "slack/domain/oncall/service.h"
-#include "slack/domain/oncall/shifts.h"
 #include "slack/domain/people/people_list.h"
 #include "slack/runtime/feature/context.h"
 

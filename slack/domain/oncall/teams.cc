@@ -9,9 +9,9 @@
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/typed_text.h"
+#include "slack/domain/oncall/entries/values.h"
 #include "slack/domain/oncall/references.h"
 #include "slack/domain/oncall/review.h"
-#include "slack/domain/oncall/values.h"
 #include "slack/runtime/feature/shared_config.h"
 
 namespace slack::oncall {

@@ -8,7 +8,7 @@
 
 #include "slack/base/text/calendar.h"
 #include "slack/base/text/typed_text.h"
-#include "slack/domain/oncall/values.h"
+#include "slack/domain/oncall/entries/values.h"
 #include "slack/runtime/feature/shared_config.h"
 
 namespace slack::status_page {

@@ -3,7 +3,7 @@
 
 #include <memory>
 
-#include "slack/domain/alert/self_alerts.h"
+#include "slack/domain/alert/model/self_alerts.h"
 #include "slack/runtime/feature/feature.h"
 
 namespace slack::alerts {

@@ -5,8 +5,8 @@
 #include <optional>
 #include <string>
 
-#include "slack/domain/alert/record.h"
-#include "slack/domain/alert/routing.h"
+#include "slack/domain/alert/model/record.h"
+#include "slack/domain/alert/model/routing.h"
 
 namespace slack::alerts {
 

@@ -6,8 +6,8 @@
 #include <string>
 #include <string_view>
 
-#include "slack/domain/alert/record.h"
-#include "slack/domain/alert/routing.h"
+#include "slack/domain/alert/model/record.h"
+#include "slack/domain/alert/model/routing.h"
 #include "slack/features/alerts/grouping.h"
 #include "slack/runtime/feature/token_service.h"
 

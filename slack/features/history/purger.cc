@@ -5,7 +5,7 @@
 #include <optional>
 #include <utility>
 
-#include "slack/domain/alert/attention.h"
+#include "slack/domain/alert/decide/attention.h"
 #include "slack/domain/alert/service_status.h"
 #include "slack/runtime/feature/packed.h"
 

@@ -8,7 +8,7 @@
 #include <string_view>
 
 #include "slack/domain/alert/firings.h"
-#include "slack/domain/alert/present_config.h"
+#include "slack/domain/alert/model/present_config.h"
 
 namespace slack::history {
 

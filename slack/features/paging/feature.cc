@@ -7,9 +7,9 @@
 
 #include "crdt/base/deadline.h"
 #include "slack/domain/changes/late_changes.h"
+#include "slack/domain/oncall/contacts/provider.h"
+#include "slack/domain/oncall/contacts/secret_marks.h"
 #include "slack/domain/oncall/maintenance.h"
-#include "slack/domain/oncall/provider.h"
-#include "slack/domain/oncall/secret_marks.h"
 #include "slack/domain/oncall/team_news.h"
 #include "slack/domain/people/account_links.h"
 #include "slack/domain/people/people.h"

@@ -3,8 +3,8 @@
 
 #include <memory>
 
+#include "slack/domain/alert/model/self_alerts.h"
 #include "slack/domain/alert/own_pages.h"
-#include "slack/domain/alert/self_alerts.h"
 #include "slack/runtime/feature/feature.h"
 
 namespace slack::paging {

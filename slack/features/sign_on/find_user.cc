@@ -7,7 +7,7 @@
 #include "slack/base/text/typed_text.h"
 #include "slack/base/text/unicode.h"
 #include "slack/domain/oncall/address_book.h"
-#include "slack/domain/oncall/provider.h"
+#include "slack/domain/oncall/contacts/provider.h"
 #include "slack/domain/oncall/setup.h"
 #include "slack/domain/people/people.h"
 

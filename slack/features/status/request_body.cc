@@ -4,7 +4,7 @@
 
 #include "slack/base/json/json_file.h"
 #include "slack/base/text/comma_list.h"
-#include "slack/domain/oncall/values.h"
+#include "slack/domain/oncall/entries/values.h"
 
 namespace slack::status_page {
 namespace {

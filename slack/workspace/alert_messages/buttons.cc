@@ -5,7 +5,7 @@
 
 #include "slack/base/markup/mrkdwn.h"
 #include "slack/domain/alert/commands.h"
-#include "slack/domain/alert/present_config.h"
+#include "slack/domain/alert/model/present_config.h"
 #include "slack/domain/incident/model/audience.h"
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/domain/incident/settings/store.h"

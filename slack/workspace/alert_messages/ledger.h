@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "crdt/document/edit.h"
-#include "slack/domain/alert/record.h"
+#include "slack/domain/alert/model/record.h"
 #include "slack/workspace/alert_messages/scope.h"
 
 namespace slack::alert_messages {

@@ -2,8 +2,8 @@
 
 #include <vector>
 
-#include "slack/domain/alert/attention.h"
-#include "slack/domain/alert/wording.h"
+#include "slack/domain/alert/decide/attention.h"
+#include "slack/domain/alert/model/wording.h"
 
 namespace slack::alert_messages {
 namespace {

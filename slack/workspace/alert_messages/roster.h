@@ -10,7 +10,7 @@
 #include <string>
 #include <utility>
 
-#include "slack/domain/alert/present_config.h"
+#include "slack/domain/alert/model/present_config.h"
 #include "slack/runtime/work/key_scan.h"
 #include "slack/workspace/alert_messages/ledger.h"
 

@@ -7,7 +7,7 @@
 #include "slack/base/json/json_reader.h"
 #include "slack/base/markup/mrkdwn.h"
 #include "slack/base/text/base64.h"
-#include "slack/domain/alert/wording.h"
+#include "slack/domain/alert/model/wording.h"
 #include "slack/domain/incident/model/audience.h"
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/workspace/outbound/block_kit.h"

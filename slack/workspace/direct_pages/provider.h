@@ -3,7 +3,7 @@
 
 #include <string_view>
 
-#include "slack/domain/oncall/provider.h"
+#include "slack/domain/oncall/contacts/provider.h"
 
 namespace slack::direct_pages {
 

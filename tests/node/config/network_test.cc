@@ -2,7 +2,7 @@
 #include <gmock/gmock.h>
 
 #include "node/config/member_secrets.h"
-#include "slack/domain/oncall/provider_settings.h"
+#include "slack/domain/oncall/contacts/provider_settings.h"
 #include "tests/node/config/fixture.h"
 #include "tests/node/net/tls_server.h"
 

@@ -2,7 +2,7 @@
 #include <gmock/gmock.h>
 
 #include "node/config/keys.h"
-#include "slack/domain/oncall/provider_settings.h"
+#include "slack/domain/oncall/contacts/provider_settings.h"
 #include "slack/features/alerts/heartbeats/settings.h"
 #include "tests/node/config/fixture.h"
 

@@ -21,7 +21,7 @@
 #include "slack/domain/incident/model/restatements.h"
 #include "slack/domain/incident/model/tasks.h"
 #include "slack/domain/incident/settings/settings.h"
-#include "slack/domain/oncall/safeguards.h"
+#include "slack/domain/oncall/entries/safeguards.h"
 #include "slack/runtime/feature/field_write.h"
 
 namespace slack::incident {

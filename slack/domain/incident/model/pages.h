@@ -1,6 +1,6 @@
 // The pages of an incident or a service. A *page* is one run of an escalation policy, for a set of
 // alerts or at someone's request. Its end is not the end of its alerts: see
-// slack/domain/alert/attention.h.
+// slack/domain/alert/decide/attention.h.
 //
 // Each is stored below i/page/<id>/, so it is merged and purged with the incident. A service has
 // many pages, and stores each below page/<id>/, which gives it a row of its own.
@@ -44,7 +44,7 @@
 #include "crdt/base/instant.h"
 #include "crdt/document/document.h"
 #include "slack/base/text/labels.h"
-#include "slack/domain/oncall/policy.h"
+#include "slack/domain/oncall/entries/policy.h"
 
 namespace slack::incident {
 

@@ -9,7 +9,7 @@
 #include "slack/base/markup/markup.h"
 #include "slack/base/text/ascii.h"
 #include "slack/domain/incident/grammar/command.h"
-#include "slack/domain/oncall/values.h"
+#include "slack/domain/oncall/entries/values.h"
 
 namespace slack::incident {
 namespace {

@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-#include "slack/domain/oncall/matcher.h"
+#include "slack/domain/oncall/entries/matcher.h"
 
 namespace slack::alerts {
 

@@ -6,7 +6,7 @@
 
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/ascii.h"
-#include "slack/domain/alert/rules.h"
+#include "slack/domain/alert/model/rules.h"
 
 namespace slack::alerts {
 namespace {

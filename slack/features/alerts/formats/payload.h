@@ -9,7 +9,7 @@
 
 #include "crdt/base/instant.h"
 #include "crdt/base/result.h"
-#include "slack/domain/alert/alert.h"
+#include "slack/domain/alert/model/alert.h"
 
 namespace slack::alerts {
 

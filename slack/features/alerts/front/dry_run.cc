@@ -8,7 +8,7 @@
 #include "slack/base/markup/mrkdwn.h"
 #include "slack/base/text/comma_list.h"
 #include "slack/domain/alert/coverage.h"
-#include "slack/domain/alert/wording.h"
+#include "slack/domain/alert/model/wording.h"
 #include "slack/features/alerts/formats/body.h"
 #include "slack/features/alerts/formats/mapping.h"
 #include "slack/features/alerts/store/tested_labels.h"

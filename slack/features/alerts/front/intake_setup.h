@@ -5,7 +5,7 @@
 #include <set>
 #include <string>
 
-#include "slack/domain/alert/present_config.h"
+#include "slack/domain/alert/model/present_config.h"
 #include "slack/features/alerts/formats/sources.h"
 #include "slack/features/alerts/show/placement.h"
 

@@ -4,7 +4,7 @@
 #include <nlohmann/json.hpp>
 
 #include "slack/domain/incident/model/field.h"
-#include "slack/domain/oncall/values.h"
+#include "slack/domain/oncall/entries/values.h"
 #include "slack/runtime/feature/packed.h"
 #include "slack/runtime/feature/shared_config.h"
 

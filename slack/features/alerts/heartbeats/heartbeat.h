@@ -17,8 +17,8 @@
 #include <vector>
 
 #include "slack/base/json/read_value.h"
-#include "slack/domain/alert/heartbeat_keys.h"
-#include "slack/domain/oncall/zone.h"
+#include "slack/domain/alert/model/heartbeat_keys.h"
+#include "slack/domain/oncall/entries/zone.h"
 #include "slack/features/alerts/formats/event.h"
 #include "slack/runtime/feature/context.h"
 

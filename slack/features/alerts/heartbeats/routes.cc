@@ -10,8 +10,8 @@
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/calendar.h"
 #include "slack/base/text/typed_text.h"
+#include "slack/domain/oncall/entries/values.h"
 #include "slack/domain/oncall/setup.h"
-#include "slack/domain/oncall/values.h"
 #include "slack/features/alerts/formats/body.h"
 #include "slack/features/alerts/heartbeats/heartbeat.h"
 

@@ -11,7 +11,7 @@
 #include <string>
 #include <vector>
 
-#include "slack/domain/oncall/provider_settings.h"
+#include "slack/domain/oncall/contacts/provider_settings.h"
 #include "slack/features/alerts/mail/responses.h"
 #include "slack/runtime/feature/context.h"
 

@@ -10,7 +10,7 @@
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/form.h"
 #include "slack/base/text/typed_text.h"
-#include "slack/domain/oncall/values.h"
+#include "slack/domain/oncall/entries/values.h"
 
 namespace slack::alerts {
 namespace {

@@ -2,7 +2,7 @@
 // its secrets are sealed. See docs/guides/email.md.
 #pragma once
 
-#include "slack/domain/oncall/provider.h"
+#include "slack/domain/oncall/contacts/provider.h"
 
 namespace slack::alerts {
 

@@ -5,7 +5,7 @@
 #include <set>
 #include <string>
 
-#include "slack/domain/alert/self_alerts.h"
+#include "slack/domain/alert/model/self_alerts.h"
 #include "slack/runtime/feature/peer_facts.h"
 
 namespace slack::alerts {

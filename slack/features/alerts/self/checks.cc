@@ -2,7 +2,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "slack/domain/alert/self_alerts.h"
+#include "slack/domain/alert/model/self_alerts.h"
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/domain/oncall/setup.h"
 #include "slack/features/alerts/heartbeats/settings.h"

@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include "slack/domain/alert/scope.h"
+#include "slack/domain/alert/model/scope.h"
 #include "slack/domain/incident/settings/settings.h"
 #include "slack/domain/incident/vocabulary/channel_key.h"
 #include "slack/runtime/feature/context.h"

@@ -17,8 +17,8 @@
 #include <string>
 #include <vector>
 
-#include "slack/domain/alert/rules.h"
-#include "slack/domain/alert/scope.h"
+#include "slack/domain/alert/model/rules.h"
+#include "slack/domain/alert/model/scope.h"
 #include "slack/domain/incident/model/seen_flags.h"
 #include "slack/domain/incident/vocabulary/channel_key.h"
 #include "slack/features/alerts/formats/payload.h"

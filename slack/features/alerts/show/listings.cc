@@ -5,7 +5,7 @@
 
 #include "slack/domain/alert/attachment.h"
 #include "slack/domain/alert/incident_facts.h"
-#include "slack/domain/alert/self_alerts.h"
+#include "slack/domain/alert/model/self_alerts.h"
 
 namespace slack::alerts {
 

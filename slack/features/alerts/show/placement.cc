@@ -4,7 +4,7 @@
 #include <bit>
 
 #include "crdt/base/parse_integer.h"
-#include "slack/domain/alert/wording.h"
+#include "slack/domain/alert/model/wording.h"
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/domain/oncall/setup.h"
 #include "slack/features/alerts/show/auto_resolve.h"

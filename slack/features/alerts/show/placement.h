@@ -6,8 +6,8 @@
 #include <optional>
 #include <string>
 
-#include "slack/domain/alert/record.h"
-#include "slack/domain/alert/routing.h"
+#include "slack/domain/alert/model/record.h"
+#include "slack/domain/alert/model/routing.h"
 #include "slack/features/alerts/intake.h"
 #include "slack/features/alerts/show/timeline_writer.h"
 

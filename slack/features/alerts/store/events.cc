@@ -8,7 +8,7 @@
 #include "slack/base/markup/mrkdwn.h"
 #include "slack/base/text/printable.h"
 #include "slack/base/text/utf8.h"
-#include "slack/domain/alert/attention.h"
+#include "slack/domain/alert/decide/attention.h"
 #include "slack/domain/alert/history_events.h"
 #include "slack/domain/incident/vocabulary/alert_source.h"
 #include "slack/features/alerts/show/demands.h"

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "slack/domain/alert/attention.h"
+#include "slack/domain/alert/decide/attention.h"
 #include "slack/features/alerts/store/report_writer.h"
 
 namespace slack::alerts {

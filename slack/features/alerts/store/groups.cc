@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "crdt/base/injected_bugs.h"
-#include "slack/domain/alert/attention.h"
+#include "slack/domain/alert/decide/attention.h"
 #include "slack/domain/alert/history_events.h"
 #include "slack/domain/alert/index.h"
 #include "slack/runtime/hooks/release.h"

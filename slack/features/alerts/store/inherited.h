@@ -8,7 +8,7 @@
 #include <optional>
 #include <vector>
 
-#include "slack/domain/alert/record.h"
+#include "slack/domain/alert/model/record.h"
 #include "slack/features/alerts/show/placement.h"
 
 namespace slack::alerts {

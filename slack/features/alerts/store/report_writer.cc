@@ -5,9 +5,9 @@
 
 #include "crdt/base/injected_bugs.h"
 #include "slack/domain/alert/attachment.h"
-#include "slack/domain/alert/attention.h"
+#include "slack/domain/alert/decide/attention.h"
 #include "slack/domain/alert/history_events.h"
-#include "slack/domain/alert/self_alerts.h"
+#include "slack/domain/alert/model/self_alerts.h"
 #include "slack/domain/alert/trial.h"
 #include "slack/domain/oncall/setup.h"
 #include "slack/features/alerts/show/demands.h"

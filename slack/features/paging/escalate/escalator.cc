@@ -4,7 +4,7 @@
 
 #include "crdt/base/deadline.h"
 #include "slack/domain/alert/incident_facts.h"
-#include "slack/domain/alert/self_alerts.h"
+#include "slack/domain/alert/model/self_alerts.h"
 #include "slack/domain/incident/change/page_changes.h"
 #include "slack/features/paging/pages/steps.h"
 

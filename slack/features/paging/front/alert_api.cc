@@ -13,7 +13,7 @@
 #include "slack/base/text/typed_text.h"
 #include "slack/base/text/utf8.h"
 #include "slack/domain/alert/access.h"
-#include "slack/domain/alert/wording.h"
+#include "slack/domain/alert/model/wording.h"
 #include "slack/domain/incident/change/answer_changes.h"
 #include "slack/domain/incident/links/links.h"
 #include "slack/domain/incident/model/audience.h"

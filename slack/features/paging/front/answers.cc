@@ -12,7 +12,7 @@
 #include "slack/domain/incident/change/answer_changes.h"
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/domain/incident/settings/store.h"
-#include "slack/domain/oncall/notification.h"
+#include "slack/domain/oncall/contacts/notification.h"
 #include "slack/domain/people/people.h"
 #include "slack/features/paging/front/page_facts.h"
 #include "slack/features/paging/pages/steps.h"

@@ -1,7 +1,7 @@
 // Takes acknowledgements from links, Slack's buttons and providers.
 #pragma once
 
-#include "slack/domain/oncall/page_answers.h"
+#include "slack/domain/oncall/contacts/page_answers.h"
 #include "slack/features/paging/escalate/escalator.h"
 #include "slack/runtime/feature/route.h"
 

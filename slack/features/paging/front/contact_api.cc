@@ -9,7 +9,7 @@
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/calendar.h"
 #include "slack/base/text/comma_list.h"
-#include "slack/domain/oncall/values.h"
+#include "slack/domain/oncall/entries/values.h"
 #include "slack/domain/people/notice_choices.h"
 #include "slack/features/paging/send/allowance.h"
 #include "slack/features/paging/send/transmit.h"

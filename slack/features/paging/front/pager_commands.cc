@@ -6,7 +6,7 @@
 #include "slack/base/text/comma_list.h"
 #include "slack/domain/alert/access.h"
 #include "slack/domain/alert/history_text.h"
-#include "slack/domain/alert/wording.h"
+#include "slack/domain/alert/model/wording.h"
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/domain/people/people_list.h"
 #include "slack/domain/people/person_json.h"

@@ -4,7 +4,7 @@
 
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/calendar.h"
-#include "slack/domain/oncall/values.h"
+#include "slack/domain/oncall/entries/values.h"
 #include "slack/features/paging/front/schedule_api.h"
 
 namespace slack::paging {

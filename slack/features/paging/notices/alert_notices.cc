@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "slack/domain/oncall/zone.h"
+#include "slack/domain/oncall/entries/zone.h"
 #include "slack/domain/people/people.h"
 #include "slack/runtime/feature/packed.h"
 

@@ -8,7 +8,7 @@
 
 #include "crdt/base/injected_bugs.h"
 #include "slack/base/markup/mrkdwn.h"
-#include "slack/domain/alert/self_alerts.h"
+#include "slack/domain/alert/model/self_alerts.h"
 #include "slack/domain/incident/model/audience.h"
 #include "slack/runtime/feature/packed.h"
 

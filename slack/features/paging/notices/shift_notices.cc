@@ -4,7 +4,7 @@
 
 #include "slack/domain/alert/history_text.h"
 #include "slack/domain/incident/render/phrases.h"
-#include "slack/domain/oncall/shifts.h"
+#include "slack/domain/oncall/entries/shifts.h"
 #include "slack/domain/oncall/swaps.h"
 #include "slack/features/paging/send/notices.h"
 #include "slack/runtime/feature/packed.h"

@@ -4,8 +4,8 @@
 #include <utility>
 
 #include "slack/base/markup/mrkdwn.h"
-#include "slack/domain/alert/self_alerts.h"
-#include "slack/domain/alert/wording.h"
+#include "slack/domain/alert/model/self_alerts.h"
+#include "slack/domain/alert/model/wording.h"
 #include "slack/domain/incident/model/audience.h"
 #include "slack/domain/incident/render/phrases.h"
 

@@ -8,8 +8,8 @@
 #include <vector>
 
 #include "slack/domain/alert/index.h"
+#include "slack/domain/alert/model/present_config.h"
 #include "slack/domain/alert/moment.h"
-#include "slack/domain/alert/present_config.h"
 #include "slack/features/paging/pages/page_store.h"
 
 namespace slack::paging {

@@ -7,7 +7,7 @@
 #include <set>
 #include <string>
 
-#include "slack/domain/alert/attention.h"
+#include "slack/domain/alert/decide/attention.h"
 #include "slack/domain/alert/history.h"
 #include "slack/domain/oncall/setup.h"
 #include "slack/features/paging/scope.h"

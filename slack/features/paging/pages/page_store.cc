@@ -12,7 +12,7 @@
 #include "slack/domain/incident/model/audience.h"
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/domain/incident/settings/store.h"
-#include "slack/domain/oncall/provider.h"
+#include "slack/domain/oncall/contacts/provider.h"
 #include "slack/runtime/feature/packed.h"
 
 namespace slack::paging {

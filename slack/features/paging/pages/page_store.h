@@ -10,7 +10,7 @@
 #include "slack/domain/incident/change/draft.h"
 #include "slack/domain/incident/model/pages.h"
 #include "slack/domain/incident/vocabulary/home.h"
-#include "slack/domain/oncall/contact.h"
+#include "slack/domain/oncall/contacts/contact.h"
 #include "slack/features/paging/scope.h"
 
 namespace slack::paging {

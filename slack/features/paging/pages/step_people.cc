@@ -6,7 +6,7 @@
 #include "slack/base/ids/person_id.h"
 #include "slack/domain/incident/model/audience.h"
 #include "slack/domain/incident/render/phrases.h"
-#include "slack/domain/oncall/provider.h"
+#include "slack/domain/oncall/contacts/provider.h"
 
 namespace slack::paging {
 namespace {

@@ -5,7 +5,7 @@
 #include <set>
 #include <string>
 
-#include "slack/domain/alert/attention.h"
+#include "slack/domain/alert/decide/attention.h"
 #include "slack/domain/oncall/setup.h"
 #include "slack/features/paging/pages/page_store.h"
 

@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-#include "slack/domain/oncall/provider.h"
+#include "slack/domain/oncall/contacts/provider.h"
 #include "slack/features/paging/scope.h"
 
 namespace slack::paging {

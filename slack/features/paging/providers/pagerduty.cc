@@ -4,7 +4,7 @@
 
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/ascii.h"
-#include "slack/domain/oncall/values.h"
+#include "slack/domain/oncall/entries/values.h"
 #include "slack/features/paging/providers/readers.h"
 
 namespace slack::paging {

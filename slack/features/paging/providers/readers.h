@@ -5,7 +5,7 @@
 #include <string_view>
 
 #include "slack/base/json/value_reader.h"
-#include "slack/domain/oncall/provider.h"
+#include "slack/domain/oncall/contacts/provider.h"
 #include "slack/features/paging/scope.h"
 
 namespace slack::paging {

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "slack/base/text/form.h"
-#include "slack/domain/oncall/provider.h"
+#include "slack/domain/oncall/contacts/provider.h"
 #include "slack/features/paging/scope.h"
 
 namespace slack::paging {

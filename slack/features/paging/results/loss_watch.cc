@@ -6,7 +6,7 @@
 #include "slack/domain/alert/history_events.h"
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/domain/oncall/contact_status.h"
-#include "slack/domain/oncall/provider.h"
+#include "slack/domain/oncall/contacts/provider.h"
 #include "slack/features/paging/pages/step_people.h"
 #include "slack/features/paging/results/missed_notices.h"
 #include "slack/runtime/work/ledger.h"

@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "slack/domain/alert/self_alerts.h"
+#include "slack/domain/alert/model/self_alerts.h"
 #include "slack/features/paging/pages/alert_watch.h"
 #include "slack/features/paging/pages/page_store.h"
 #include "slack/features/paging/send/outboxes.h"

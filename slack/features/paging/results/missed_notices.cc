@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "slack/domain/alert/firings.h"
-#include "slack/domain/alert/self_alerts.h"
+#include "slack/domain/alert/model/self_alerts.h"
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/runtime/feature/packed.h"
 #include "slack/runtime/work/ledger.h"

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "crdt/document/path.h"
-#include "slack/domain/oncall/provider.h"
+#include "slack/domain/oncall/contacts/provider.h"
 #include "slack/domain/oncall/setup.h"
 #include "slack/runtime/feature/packed.h"
 

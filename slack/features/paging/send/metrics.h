@@ -4,7 +4,7 @@
 
 #include <chrono>
 
-#include "slack/domain/oncall/provider.h"
+#include "slack/domain/oncall/contacts/provider.h"
 #include "slack/features/paging/scope.h"
 #include "slack/runtime/feature/backlog.h"
 

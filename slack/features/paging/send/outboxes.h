@@ -6,7 +6,7 @@
 #include <optional>
 #include <string>
 
-#include "slack/domain/oncall/provider.h"
+#include "slack/domain/oncall/contacts/provider.h"
 #include "slack/features/paging/scope.h"
 #include "slack/features/paging/send/throttle.h"
 #include "slack/runtime/feature/manifest.h"

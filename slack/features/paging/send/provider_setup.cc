@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "crdt/base/deadline.h"
-#include "slack/domain/oncall/secret_marks.h"
+#include "slack/domain/oncall/contacts/secret_marks.h"
 #include "slack/features/paging/providers/http.h"
 
 namespace slack::paging {

@@ -10,7 +10,7 @@
 #include <optional>
 #include <string>
 
-#include "slack/domain/oncall/provider.h"
+#include "slack/domain/oncall/contacts/provider.h"
 #include "slack/features/paging/scope.h"
 
 namespace slack::paging {

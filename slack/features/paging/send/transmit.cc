@@ -9,7 +9,7 @@
 #include "slack/base/markup/markup.h"
 #include "slack/base/markup/mrkdwn.h"
 #include "slack/base/text/typed_text.h"
-#include "slack/domain/alert/record.h"
+#include "slack/domain/alert/model/record.h"
 #include "slack/domain/incident/grammar/verbs.h"
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/domain/people/local_time.h"

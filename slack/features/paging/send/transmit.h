@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "slack/domain/oncall/provider.h"
+#include "slack/domain/oncall/contacts/provider.h"
 #include "slack/features/paging/pages/page_store.h"
 #include "slack/features/paging/send/notices.h"
 

@@ -4,7 +4,7 @@
 #include <tuple>
 #include <utility>
 
-#include "slack/domain/oncall/hours.h"
+#include "slack/domain/oncall/entries/hours.h"
 
 namespace slack::status_page {
 namespace {

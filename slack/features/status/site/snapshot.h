@@ -11,7 +11,7 @@
 #include <string_view>
 #include <vector>
 
-#include "slack/domain/oncall/zone.h"
+#include "slack/domain/oncall/entries/zone.h"
 #include "slack/domain/status/component_starts.h"
 #include "slack/domain/status/public_incident.h"
 #include "slack/domain/status/settings.h"

@@ -6,7 +6,7 @@
 #include "crdt/base/bytes.h"
 #include "crdt/base/rng.h"
 #include "slack/base/json/json_file.h"
-#include "slack/domain/oncall/provider.h"
+#include "slack/domain/oncall/contacts/provider.h"
 #include "tests/support/case_count.h"
 
 namespace {

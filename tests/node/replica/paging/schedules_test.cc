@@ -3,7 +3,7 @@
 #include <regex>
 
 #include "slack/base/text/calendar.h"
-#include "slack/domain/oncall/provider_settings.h"
+#include "slack/domain/oncall/contacts/provider_settings.h"
 #include "tests/node/replica/paging/pager.h"
 #include "tests/support/places.h"
 

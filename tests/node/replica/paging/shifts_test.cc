@@ -1,5 +1,5 @@
 // Compares shifts_between() with an evaluator that steps through time minute by minute.
-#include "slack/domain/oncall/shifts.h"
+#include "slack/domain/oncall/entries/shifts.h"
 
 #include <absl/time/civil_time.h>
 #include <absl/time/time.h>

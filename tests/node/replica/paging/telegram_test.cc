@@ -1,5 +1,5 @@
 // Pages through a Telegram bot.
-#include "slack/domain/oncall/provider_settings.h"
+#include "slack/domain/oncall/contacts/provider_settings.h"
 #include "tests/node/replica/paging/pager.h"
 
 namespace tests::paging {

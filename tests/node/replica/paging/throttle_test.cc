@@ -1,5 +1,5 @@
 // Providers that refuse are left alone, and the page goes on without them.
-#include "slack/domain/oncall/provider_settings.h"
+#include "slack/domain/oncall/contacts/provider_settings.h"
 #include "tests/node/replica/paging/pager.h"
 
 namespace tests::paging {

@@ -1,7 +1,7 @@
 // Texts and calls: Twilio's reports, its errors and its kinds of accounts.
 #include <regex>
 
-#include "slack/domain/oncall/provider_settings.h"
+#include "slack/domain/oncall/contacts/provider_settings.h"
 #include "tests/node/replica/paging/pager.h"
 
 namespace tests::paging {

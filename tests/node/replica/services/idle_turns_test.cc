@@ -6,7 +6,7 @@
 #include <random>
 
 #include "node/os/time_zone.h"
-#include "slack/domain/oncall/shifts.h"
+#include "slack/domain/oncall/entries/shifts.h"
 
 namespace slack::oncall {
 namespace {

@@ -1,5 +1,5 @@
 // An alert keeps its answers and its place in the escalation, whatever becomes of its pages.
-#include "slack/domain/alert/record.h"
+#include "slack/domain/alert/model/record.h"
 #include "tests/node/replica/services/shop.h"
 
 namespace tests::paging {

@@ -1,6 +1,6 @@
 // Alerts keep working past the limits of stored documents. Reaching a limit takes hundreds of
 // alerts, which is too slow under the sanitizers.
-#include "slack/domain/alert/record.h"
+#include "slack/domain/alert/model/record.h"
 #include "tests/node/replica/alerts/events.h"
 #include "tests/node/replica/services/shop.h"
 

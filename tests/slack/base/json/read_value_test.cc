@@ -8,7 +8,7 @@
 
 #include "crdt/base/rng.h"
 #include "slack/domain/incident/settings/settings.h"
-#include "slack/domain/oncall/schedule.h"
+#include "slack/domain/oncall/entries/schedule.h"
 #include "tests/support/seed.h"
 
 namespace slack {

@@ -4,8 +4,8 @@
 #include <algorithm>
 #include <random>
 
-#include "slack/domain/alert/attention.h"
 #include "slack/domain/alert/collect.h"
+#include "slack/domain/alert/decide/attention.h"
 #include "slack/runtime/feature/packed.h"
 
 namespace slack::alerts {

@@ -5,7 +5,7 @@
 
 #include <chrono>
 
-#include "slack/domain/alert/record.h"
+#include "slack/domain/alert/model/record.h"
 
 namespace slack::alerts {
 namespace {

@@ -1,5 +1,5 @@
 // An escalation that continues in another page keeps its timing.
-#include "slack/domain/alert/position.h"
+#include "slack/domain/alert/decide/resume.h"
 
 #include <gtest/gtest.h>
 

@@ -1,5 +1,5 @@
 // What Muster concludes from the times of an alert's reports.
-#include "slack/domain/alert/report_pattern.h"
+#include "slack/domain/alert/model/report_pattern.h"
 
 #include <gtest/gtest.h>
 

@@ -12,7 +12,7 @@
 #include "slack/base/markup/markup.h"
 #include "slack/base/text/charset.h"
 #include "slack/base/text/utf8.h"
-#include "slack/domain/alert/wording.h"
+#include "slack/domain/alert/model/wording.h"
 #include "slack/domain/oncall/maintenance.h"
 #include "slack/features/alerts/formats/body.h"
 #include "slack/features/alerts/formats/delivery.h"

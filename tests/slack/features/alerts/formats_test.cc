@@ -8,8 +8,8 @@
 #include "slack/base/json/json_reader.h"
 #include "slack/base/markup/markup.h"
 #include "slack/base/text/utf8.h"
-#include "slack/domain/alert/rules.h"
-#include "slack/domain/alert/wording.h"
+#include "slack/domain/alert/model/rules.h"
+#include "slack/domain/alert/model/wording.h"
 #include "slack/domain/incident/render/narrate.h"
 #include "slack/features.h"
 

@@ -1,7 +1,7 @@
 // A move must change where an alert is shown, or its repair would repeat the move without end.
 #include <gtest/gtest.h>
 
-#include "slack/domain/alert/record.h"
+#include "slack/domain/alert/model/record.h"
 
 namespace slack::alerts {
 namespace {

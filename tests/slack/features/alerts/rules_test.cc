@@ -1,5 +1,5 @@
 // Which rule takes an alert that has repeated labels, or when a stored rule is partly understood.
-#include "slack/domain/alert/rules.h"
+#include "slack/domain/alert/model/rules.h"
 
 #include <gtest/gtest.h>
 

@@ -3,8 +3,8 @@
 
 #include <gtest/gtest.h>
 
-#include "slack/domain/oncall/provider.h"
-#include "slack/domain/oncall/provider_settings.h"
+#include "slack/domain/oncall/contacts/provider.h"
+#include "slack/domain/oncall/contacts/provider_settings.h"
 #include "slack/fake/context.h"
 #include "slack/features/alerts/front/reception.h"
 #include "slack/features/alerts/store/events.h"

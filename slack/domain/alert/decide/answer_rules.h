@@ -1,0 +1,20 @@
+// Which answer counts for an alert, and for how long it keeps the alert silent.
+#pragma once
+
+#include <string>
+
+#include "slack/domain/alert/decide/alert_case.h"
+
+namespace slack::alerts {
+
+// Returns the latest answer that covers the alert for this policy, or nullptr. It may have ended.
+// With `takes_former`, so do the answers to a policy that the alert no longer has.
+[[nodiscard]] const RecordedAnswer* answer_for(const AlertRecord& record, const Routing& routing,
+                                               const Settings& settings, const std::string& policy,
+                                               bool takes_former);
+
+// Silences the alert and returns true, unless the answer has ended or asks for a page.
+[[nodiscard]] bool silence_by_answer(AlertCase& alert, const RecordedAnswer& answer,
+                                     const std::string& policy);
+
+}  // namespace slack::alerts

@@ -1,0 +1,176 @@
+#include "slack/domain/alert/decide/attention.h"
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+#include "crdt/base/injected_bugs.h"
+#include "slack/domain/alert/decide/answer_rules.h"
+#include "slack/domain/alert/decide/escalation.h"
+#include "slack/domain/alert/model/self_alerts.h"
+#include "slack/domain/incident/model/audience.h"
+
+namespace slack::alerts {
+namespace {
+
+// A sender that sends no resolutions leaves an alert out for ever.
+constexpr std::chrono::hours kOmissionStaleAfter{24};
+
+bool silence_by_sender(AlertCase& alert) {
+  const std::optional<Omission>& omission = alert.record.omission;
+  if (!omission || (!alert.result.is_heard_of && omission->is_hasty())) return false;
+  alert.silence(alert.has_passed(omission->at + kOmissionStaleAfter)
+                    ? Silence{Silence::Reason::kStale}
+                    : Silence{Silence::Reason::kSender, alert.record.current().actor});
+  return true;
+}
+
+bool silence_by_closure(AlertCase& alert) {
+  const auto until = muted_by_closure(alert.record, alert.routing, alert.around.config);
+  const auto is_later = [&](const PageEntry& entry) { return alert.is_covered(entry.version); };
+  if (!until || std::ranges::any_of(alert.record.pages, is_later)) return false;
+  if (*until == crdt::WallTime::max()) {
+    alert.raise(Attention::kUnattended);
+    return true;
+  }
+  if (alert.has_passed(*until)) return false;
+  alert.silence({Silence::Reason::kClosed, alert.record.closure.value().by, "", until});
+  return true;
+}
+
+// The first reason for silence that applies counts. `policy` is "" if the alert has none.
+void attend(AlertCase& alert, const std::string& policy) {
+  Escalation escalation(alert, policy);
+  if (alert.routing.silence && !escalation.is_running()) return;
+  const RecordedAnswer* answer =
+      answer_for(alert.record, alert.routing, alert.around.config.settings, policy,
+                 !escalation.has_own_page());
+  if (answer != nullptr && !escalation.follows(*answer)) {
+    if (silence_by_answer(alert, *answer, policy)) return;
+    escalation.begin_after(*answer);
+  }
+  if (!escalation.is_requested() && (silence_by_sender(alert) || silence_by_closure(alert))) return;
+  escalation.run();
+}
+
+// A stale alert belongs to the first step with someone on call, or else to the fallback.
+void find_owners(AlertCase& alert, Silence& silence) {
+  std::set<std::string>& owners = alert.result.owners;
+  const auto add = [&](const std::string& policy) {
+    for (std::set<std::string> people : alert.around.reach(policy).people) {
+      if (!people.empty()) return owners.merge(people);
+    }
+  };
+  for (const std::string& policy : alert.routing.policies) add(policy);
+  if (owners.empty()) add(alert.safeguards().fallback);
+  if (owners.empty()) {
+    silence.entry = "safeguards";
+  } else {
+    silence.by = *owners.rbegin();  // People sort after rooms.
+  }
+}
+
+}  // namespace
+
+std::string_view name_of(Attention attention) {
+  constexpr std::array<std::string_view, 5> kNames{"", "acknowledged", "muted", "escalating",
+                                                   "unattended"};
+  return kNames.at(static_cast<std::size_t>(attention));
+}
+
+bool Reach::has_anyone() const {
+  return std::ranges::any_of(people, [](const auto& step) { return !step.empty(); });
+}
+
+Routing routing_of(const AlertDetails& details, const AlertConfig& config, crdt::WallTime began) {
+  if (details.token_service == kSelfService) return route_self_alert(config, details.alert.labels);
+  std::set<std::string> fixed;
+  for (const std::string& policy : details.fixed_policies)
+    fixed.insert(config.renames.present_target(policy));
+  if (!fixed.empty()) return {details.severity, std::move(fixed)};
+  Routing routing = config.route(details.alert.labels, details.token_service, began);
+  if (routing.policies.empty() && routing.service.empty() && !details.last_service.empty())
+    routing = config.route(details.alert.labels, details.last_service, began);
+  for (const Labels& labels : details.other_labels) {
+    Routing other = config.route(labels, details.token_service, began);
+    routing.is_urgent |= other.is_urgent && !other.policies.empty();
+    routing.policies.merge(other.policies);
+  }
+  if (!routing.policies.empty()) routing.silence.reset();
+  return routing;
+}
+
+// Up to release 0.4.0, an alert without a route paged only the fallback, at the first severity.
+Routing routing_of(const AlertRecord& record, const AlertConfig& config) {
+  Routing routing = routing_of(record.details.value(), config, record.current().routed_at());
+  const bool did_page = !routing.policies.empty() ||
+                        (routing.has_first_severity && !config.safeguards.fallback.empty());
+  if (!routing.silence && !did_page && !record.pattern().is_from_start)
+    routing.silence = {Silence::Reason::kStale};
+  return routing;
+}
+
+AlertVersion version_of(const AlertRecord& record, const Routing& routing) {
+  return {record.reported(), record.current().sent_start, routing.severity, !routing.is_urgent};
+}
+
+Assessment assess(const AlertRecord& record, const Routing& routing, const Surroundings& around) {
+  if (record.state() != AlertState::kFiring) return {record.state()};
+  AlertCase alert{record, routing, around};
+  Assessment& result = alert.result;
+  result.is_heard_of = is_heard_of(record, routing, around.config.settings);
+  for (const std::string& policy : routing.policies) attend(alert, policy);
+  if (routing.policies.empty() && !routing.is_ignored) attend(alert, "");
+  if (result.attention == Attention::kNone) result.silence = routing.silence;
+  if (result.silence && result.silence->reason == Silence::Reason::kStale)
+    find_owners(alert, *result.silence);
+  return std::move(result);
+}
+
+bool is_heard_of(const AlertRecord& record, const Routing& routing, const Settings& settings) {
+  const auto covers = [&](const AlertVersion& version) {
+    return record.is_this_firing(version) && covers_severity(version, routing, settings);
+  };
+  const auto has_reached = [&](const PageEntry& entry) {
+    return entry.progress() != nullptr && !entry.progress()->reached.empty() &&
+           covers(entry.version);
+  };
+  return std::ranges::any_of(record.pages, has_reached) ||
+         std::ranges::any_of(record.answers, covers, &RecordedAnswer::version);
+}
+
+// A severity that has since been renamed or removed counts as the same.
+bool covers_severity(const AlertVersion& earlier, const Routing& routing,
+                     const Settings& settings) {
+  if (earlier.is_quiet && routing.is_urgent) return false;
+  if (crdt::injected(crdt::Bug::kAnswerCoversHigherSeverity)) return true;
+  return urgency_rank(settings, earlier.severity) <= urgency_rank(settings, routing.severity) ||
+         (!earlier.severity.empty() &&
+          settings.severity_position(earlier.severity) == settings.severities.size());
+}
+
+std::optional<crdt::WallTime> muted_by_closure(const AlertRecord& record, const Routing& routing,
+                                               const AlertConfig& config) {
+  const Closure* closure = record.overruled_closure();
+  if (closure == nullptr || !record.is_this_firing(closure->version) ||
+      !covers_severity(closure->version, routing, config.settings)) {
+    return std::nullopt;
+  }
+  if ((closure->had_ended && record.pages.empty()) ||
+      crdt::injected(crdt::Bug::kResolvedAlertStaysClosed)) {
+    return crdt::WallTime::max();
+  }
+  // A fast clock may have dated the closure.
+  return std::min(closure->at, closure->version.reported) + config.safeguards.mute_after_resolve;
+}
+
+std::set<std::string> people_paged(const Assessment& assessment) {
+  std::set<std::string> people;
+  for (const KeptPage& kept : assessment.kept) {
+    if (!kept.hold && kept.progress)
+      people.insert(kept.progress->people.begin(), kept.progress->people.end());
+  }
+  return people;
+}
+
+}  // namespace slack::alerts

@@ -1,0 +1,18 @@
+// Carries an escalation's position from one page to the next: its step, and whom it has tried.
+#pragma once
+
+#include "slack/domain/alert/decide/attention.h"
+
+namespace slack::alerts {
+
+// The next page owes these people nothing, and does not go back to them.
+void remember_tried(const Progress& page, PageNeed& need);
+
+// Continues the step at which a flap, a closure or a move has interrupted the page. Does nothing
+// after a long pause.
+void resume_step(const Progress& page, const Reach& reach, crdt::WallTime now, PageNeed& need);
+
+// For a page that has run out. Returns false if it has tried everyone who is responsible now.
+[[nodiscard]] bool go_to_untried_step(const Progress& page, const Reach& reach, PageNeed& need);
+
+}  // namespace slack::alerts

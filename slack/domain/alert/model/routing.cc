@@ -1,0 +1,255 @@
+#include "slack/domain/alert/model/routing.h"
+
+#include <algorithm>
+#include <tuple>
+#include <utility>
+
+#include "crdt/base/injected_bugs.h"
+#include "slack/base/text/ascii.h"
+#include "slack/domain/alert/model/self_alerts.h"
+#include "slack/domain/incident/change/lifecycle.h"
+#include "slack/domain/incident/settings/store.h"
+#include "slack/domain/oncall/setup.h"
+#include "slack/runtime/feature/shared_config.h"
+
+namespace slack::alerts {
+namespace {
+
+constexpr std::size_t kUrgentByDefault = 2;  // Of the severities, from the first.
+constexpr std::size_t kOpeningByDefault = 1;
+
+bool is_among(const oncall::SeverityNames& names, std::size_t count_by_default,
+              const Severity& severity, const Settings& settings) {
+  if (!names) return settings.severity_position(severity.name) < count_by_default;
+  return std::ranges::any_of(*names, [&](const std::string& name) {
+    return severity_of_word(settings, name) == &severity;
+  });
+}
+
+// A label that names no service is the sender's business, and selects none.
+std::string service_name_for(const AlertConfig& config, const Rule& rule, const Labels& labels) {
+  if (rule.service_label.empty()) return rule.service;
+  for (const std::string_view value : label_values(labels, rule.service_label)) {
+    std::string name = to_lower(trim(value));
+    if (config.service(name) != nullptr) return name;
+  }
+  return "";
+}
+
+void silence_by(Routing& routing, Silence::Reason reason, std::string entry) {
+  routing.policies.clear();
+  routing.silence = {.reason = reason, .entry = std::move(entry)};
+}
+
+// The entry means the alert to be silent at any severity.
+void silence_on_purpose(Routing& routing, std::string entry) {
+  silence_by(routing, Silence::Reason::kConfigured, std::move(entry));
+  routing.has_first_severity = false;
+}
+
+// For an alert without a policy. `service` is "", or a name that does not exist.
+void route_by_default(Routing& routing, const AlertConfig& config, const Severity* severity,
+                      const std::string& service) {
+  routing.is_urgent = config.is_urgent({}, severity);
+  if (crdt::injected(crdt::Bug::kOnlyCriticalFallsBack))
+    routing.is_urgent = routing.has_first_severity;
+  if (!service.empty()) {
+    // Its page reaches nobody, which makes the alert unattended.
+    routing.policies.insert(config.renames.present_target(service));
+  } else if (!routing.is_urgent) {
+    silence_by(routing, Silence::Reason::kNotUrgent, "settings/severities");
+  } else if (!config.pages_for_any_alert()) {
+    silence_by(routing, Silence::Reason::kConfigured, "alerts");
+  }
+}
+
+// An Opsgenie alert without a priority and without a route pages whom P3 would page. It does not
+// become P3, which would make it quiet.
+Routing or_by_default_priority(Routing own, const AlertConfig& config, const Labels& labels,
+                               crdt::WallTime began) {
+  if (!own.policies.empty() || own.silence) return own;
+  const auto assumed = with_default_priority(labels);
+  if (!assumed) return own;
+  Routing other = config.route(*assumed, "", began);
+  if (other.policies.empty()) return own;
+  const oncall::Service* owner = config.service(other.service);
+  other.is_urgent = owner == nullptr || config.is_urgent(*owner, nullptr);
+  // A service with `urgent: []` wakes nobody, so the fallback keeps the alert.
+  if (!other.is_urgent && !config.safeguards.fallback.empty()) return own;
+  other.severity = own.severity;
+  other.has_first_severity = own.has_first_severity;
+  other.is_private = own.is_private;
+  other.opens_incident |= own.is_private;
+  return other;
+}
+
+// Whether the alert reached the route because of the time at which it began.
+bool depends_on_hours(const oncall::Service& service, const oncall::ServiceRoute& route) {
+  return std::any_of(service.routes.data(), &route + 1,
+                     [](const oncall::ServiceRoute& one) { return one.hours.has_value(); });
+}
+
+// A value that was set concurrently with a rename has the former name.
+void use_present_names(AlertConfig& config, users::SharedReader& reader) {
+  config.renames = oncall::read_renames(reader);
+  const auto update = [&](std::string& target) { target = config.renames.present_target(target); };
+  update(config.safeguards.fallback);
+  for (Rule& rule : config.rules.rules) update(rule.page);
+  for (Severity& severity : config.settings.severities) update(severity.page);
+  for (Playbook& playbook : config.playbooks) update(playbook.page);
+  for (auto& [name, service] : config.services) {
+    update(service.policy);
+    for (oncall::ServiceRoute& route : service.routes) update(route.policy);
+  }
+}
+
+}  // namespace
+
+// A name that is mistyped or out of date may have meant any severity.
+bool AlertConfig::is_urgent(const oncall::Service& owner, const Severity* severity) const {
+  if (owner.urgent && owner.urgent->empty()) return false;
+  if (severity == nullptr || is_among(owner.urgent, kUrgentByDefault, *severity, settings))
+    return true;
+  return owner.urgent && std::ranges::any_of(*owner.urgent, [&](const std::string& name) {
+           return severity_of_word(settings, name) == nullptr;
+         });
+}
+
+const oncall::Service* AlertConfig::service(std::string_view name) const {
+  const auto found = services.find(renames.present_service(name));
+  return found == services.end() ? nullptr : &found->second;
+}
+
+std::vector<const Playbook*> AlertConfig::playbooks_for(const Rule& rule,
+                                                        const Severity* severity) const {
+  std::vector<const Playbook*> found;
+  for (const Playbook& playbook : playbooks) {
+    if (playbook.name == rule.playbook ||
+        (severity != nullptr && runs_at(playbook, settings, severity->name))) {
+      found.push_back(&playbook);
+    }
+  }
+  return found;
+}
+
+std::set<std::string> AlertConfig::policies_for(const Rule& rule, const Severity* severity) const {
+  if (rule.ignore || !rule.notifies) return {};
+  std::set<std::string> policies{rule.page, severity == nullptr ? "" : severity->page};
+  for (const Playbook* playbook : playbooks_for(rule, severity)) policies.insert(playbook->page);
+  policies.erase("");
+  return policies;
+}
+
+Routing AlertConfig::route(const Labels& labels, const std::string& token_service,
+                           crdt::WallTime began) const {
+  if (token_service == kSelfService) return route_self_alert(*this, labels);
+  const Rule rule = rules.rule_for(labels);
+  const Severity* severity = severity_for(settings, rule, labels);
+  Routing routing{.severity = severity == nullptr ? "" : severity->name,
+                  .policies = policies_for(rule, severity),
+                  .is_ignored = rule.ignore,
+                  .has_first_severity = !rule.ignore && severity == &settings.severities.front(),
+                  .is_private = rule.is_private};
+  std::string name = renames.present_service(
+      token_service.empty() ? service_name_for(*this, rule, labels) : token_service);
+  const oncall::Service* owner = rule.ignore ? nullptr : service(name);
+  if (rule.ignore || !rule.notifies) silence_on_purpose(routing, "alerts/rules");
+  if (owner == nullptr && routing.policies.empty() && !routing.silence)
+    route_by_default(routing, *this, severity, name);
+  if (owner == nullptr) return or_by_default_priority(std::move(routing), *this, labels, began);
+  const bool is_minor = !is_urgent({}, severity);
+  const oncall::ServiceRoute* taken = owner->route_for(labels, zones, began, is_minor);
+  std::string on_trial = owner->is_trial ? name : "";
+  // An alert is passed on only once, so that services cannot form a loop. The other service cannot
+  // silence what the route itself may not.
+  const oncall::Service* other = taken == nullptr ? nullptr : service(taken->service);
+  if (other != nullptr && (!other->is_trial || taken->match.may_silence(labels))) {
+    const bool must_page = depends_on_hours(*owner, *taken);
+    routing.passed_on_by = std::exchange(name, renames.present_service(taken->service));
+    owner = other;
+    taken = owner->route_for(labels, zones, began, is_minor);
+    if (must_page && taken != nullptr && taken->policy.empty()) taken = nullptr;
+    if (owner->is_trial) on_trial = name;
+  }
+  if (taken != nullptr) routing.route = static_cast<std::size_t>(taken - owner->routes.data());
+  routing.close_after =
+      taken != nullptr && taken->close_after ? taken->close_after : owner->close_after;
+  const std::string& policy = taken == nullptr ? owner->policy : taken->policy;
+  if (!policy.empty() && rule.notifies) routing.policies.insert(policy);
+  routing.service = std::move(name);
+  routing.is_urgent = is_urgent(*owner, severity);
+  // Only an incident can limit who sees an alert.
+  routing.opens_incident =
+      rule.is_private ||
+      (severity != nullptr && is_among(owner->incident, kOpeningByDefault, *severity, settings));
+  if (!on_trial.empty()) routing.on_trial = std::exchange(routing.policies, {});
+  if (!routing.policies.empty()) return routing;
+  if (!routing.silence)
+    silence_on_purpose(routing, "services/" + (on_trial.empty() ? routing.service : on_trial));
+  routing.opens_incident = rule.is_private;
+  return routing;
+}
+
+bool AlertConfig::pages_for_any_alert() const {
+  const auto has_page = [&](const Rule& rule) {
+    return !is_for_self_alerts(rule) && !policies_for(rule, nullptr).empty();
+  };
+  return !safeguards.fallback.empty() ||
+         std::ranges::any_of(services, [](const auto& one) { return !one.second.is_trial; }) ||
+         std::ranges::any_of(rules.rules, has_page) ||
+         std::ranges::any_of(settings.severities,
+                             [&](const Severity& one) { return !policies_for({}, &one).empty(); });
+}
+
+std::size_t urgency_rank(const Settings& settings, const std::string& severity) {
+  return severity.empty() ? 2 * kUrgentByDefault - 1 : 2 * settings.severity_position(severity);
+}
+
+crdt::Result<AlertConfig> load_alert_config(FeatureContext& context, Settings settings) {
+  const auto rules_document = context.copy_of(std::string(kSharedKeyPrefix).append(kRulesKey));
+  if (!rules_document) return rules_document.error();
+  AlertConfig config{.settings = std::move(settings), .playbooks = read_playbooks(context)};
+  if (auto rules = parse_stored(config_value(*rules_document), read_rules)) {
+    config.rules = *std::move(rules);
+  } else {
+    context.warn("ignored the invalid config key " + std::string(kRulesKey) + ": " +
+                 rules.error().message);
+  }
+  oncall::OnCallSetup setup(context);
+  config.zones = setup.peer().utc_offset;
+  config.safeguards = setup.safeguards();
+  config.maintenance = oncall::declared_windows(setup.people().reader());
+  for (const std::string& name : setup.names(oncall::kServiceKeys)) {
+    if (auto service = setup.service(name)) config.services.emplace(name, *std::move(service));
+  }
+  use_present_names(config, setup.reader());
+  // The settings and the playbooks are read in ways that do not tell.
+  std::ignore = setup.reader().has(kSettingsKey, "");
+  std::ignore = setup.names(kPlaybookKeyPrefix);
+  config.is_incomplete = setup.incomplete();
+  return config;
+}
+
+AlertConfig alert_config_of(const ApplyPreview& preview) {
+  AlertConfig config{.zones = preview.peer->utc_offset};
+  if (auto read = parse_stored(preview.value(kSettingsKey), read_settings))
+    config.settings = *std::move(read);
+  if (auto read = parse_stored(preview.value(kRulesKey), read_rules))
+    config.rules = *std::move(read);
+  if (auto read = parse_stored(preview.value(oncall::kSafeguardsKey), oncall::read_safeguards))
+    config.safeguards = *std::move(read);
+  for (const auto& [key, value] : preview.values) {
+    if (key.starts_with(oncall::kServiceKeys)) {
+      if (auto read = parse_stored(value, oncall::read_service))
+        config.services.emplace(key.substr(oncall::kServiceKeys.size()), *std::move(read));
+    }
+    if (!key.starts_with(kPlaybookKeyPrefix)) continue;
+    if (auto read = parse_stored(value, read_playbook))
+      config.playbooks.emplace_back(*std::move(read)).name = key.substr(kPlaybookKeyPrefix.size());
+  }
+  users::SharedReader reader(preview);
+  use_present_names(config, reader);
+  return config;
+}
+
+}  // namespace slack::alerts

@@ -1,0 +1,66 @@
+#include "slack/domain/alert/model/self_alerts.h"
+
+#include <algorithm>
+
+#include "slack/base/text/ascii.h"
+#include "slack/domain/alert/model/record.h"
+#include "slack/domain/alert/model/wording.h"
+#include "slack/domain/incident/model/audience.h"
+#include "slack/domain/oncall/setup.h"
+
+namespace slack::alerts {
+
+bool is_for_self_alerts(const Rule& rule) {
+  return std::ranges::any_of(rule.match.patterns, [](const auto& condition) {
+    return equal_ignoring_case(condition.first, "integration") && condition.second.size() == 1 &&
+           equal_ignoring_case(condition.second.front(), kSelfService);
+  });
+}
+
+Routing route_self_alert(const AlertConfig& config, const Labels& labels) {
+  const Severity* severity = severity_for(config.settings, {}, labels);
+  Routing routing{.severity = severity == nullptr ? "" : severity->name,
+                  .policies = {oncall::kOperatorsTarget},
+                  .service = kSelfService,
+                  .is_urgent = label_value(labels, "severity") == kUrgentSelfSeverity,
+                  .opens_incident = false};
+  const auto rule = std::ranges::find_if(config.rules.rules, [&](const Rule& one) {
+    return is_for_self_alerts(one) && one.understood != Rule::Understood::kTooLittle &&
+           one.match.matches(labels);
+  });
+  if (rule == config.rules.rules.end()) return routing;
+  const oncall::Service* service = config.service(rule->service);
+  if (rule->ignore || !rule->notifies) {
+    routing.policies.clear();
+    routing.silence = {.reason = Silence::Reason::kConfigured, .entry = "alerts/rules"};
+  } else if (!rule->page.empty()) {
+    routing.policies = {rule->page};
+  } else if (service != nullptr && !service->policy.empty()) {
+    routing.policies = {service->policy};
+  }
+  return routing;
+}
+
+// The policy that a rule has chosen may be the very one that reaches nobody.
+std::string fallback_for(const AlertConfig& config, const Routing& routing) {
+  return is_self_alert(routing) && !routing.policies.contains(oncall::kOperatorsTarget) &&
+                 (config.safeguards.fallback.empty() ||
+                  routing.policies.contains(config.safeguards.fallback))
+             ? oncall::kOperatorsTarget
+             : config.safeguards.fallback;
+}
+
+std::vector<std::string> affected_alert_names(FeatureContext& context, const Labels& labels) {
+  std::vector<std::string> names;
+  for (const std::string_view id : label_values(labels, kAffectedAlertLabel)) {
+    const std::string key = record_key(id);
+    if (key.empty()) continue;
+    const auto record = view_record(context, key);
+    if (record && record->details && !record->details->is_private &&
+        is_public_home(context, record->current().home()))
+      names.push_back(alert_name(record->details->alert));
+  }
+  return names;
+}
+
+}  // namespace slack::alerts

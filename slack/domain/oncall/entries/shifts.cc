@@ -1,0 +1,395 @@
+#include "slack/domain/oncall/entries/shifts.h"
+
+#include <algorithm>
+#include <cstdint>
+#include <map>
+#include <numeric>
+#include <utility>
+
+namespace slack::oncall {
+namespace {
+
+using crdt::WallTime;
+
+// Who is on call over a range of time.
+class Coverage {
+ public:
+  Coverage(const Schedule& schedule, Interval range)
+      : schedule_(schedule), range_(range), people_{{range.first, {}}, {range.second, {}}} {}
+
+  void add(Interval interval, const std::string& person) {
+    change(while_active(interval, person), [&](People& people) {
+      if (!person.empty() && std::ranges::count(people, person) == 0) people.push_back(person);
+    });
+  }
+
+  // Applies the part of the override that lies within `interval`.
+  void apply(const Override& one, Interval interval) {
+    interval = {std::max(interval.first, one.start), std::min(interval.second, one.end)};
+    if (one.adds) return add(interval, one.person);
+    change(while_active(interval, one.person), [&](People& people) {
+      if (one.replaces.empty()) {
+        people.assign(one.person.empty() ? 0 : 1, one.person);
+      } else if (one.replaces != one.person) {
+        const bool is_new = !one.person.empty() && std::ranges::count(people, one.person) == 0;
+        if (is_new) std::ranges::replace(people, one.replaces, one.person);
+        std::erase(people, one.replaces);
+      }
+    });
+  }
+
+  void add_all(const Coverage& other) {
+    for (const Shift& shift : other.shifts()) {
+      for (const std::string& person : shift.people) add({shift.start, shift.end}, person);
+    }
+  }
+
+  // Where `other` has someone, they replace everyone here.
+  void cover_with(const Coverage& other) {
+    for (const Shift& shift : other.shifts()) {
+      if (!shift.people.empty())
+        change({shift.start, shift.end}, [&](People& people) { people = shift.people; });
+    }
+  }
+
+  void remove_all(const Coverage& other) {
+    for (const Shift& shift : other.shifts()) {
+      for (const std::string& person : shift.people)
+        change({shift.start, shift.end}, [&](People& people) { std::erase(people, person); });
+    }
+  }
+
+  void clear() { people_ = {{range_.first, {}}, {range_.second, {}}}; }
+
+  [[nodiscard]] std::vector<Shift> shifts() const {
+    std::vector<Shift> all;
+    for (const auto& [start, people] : people_) {
+      if (!all.empty()) all.back().end = start;
+      if (start == range_.second) break;
+      if (all.empty() || !std::ranges::is_permutation(all.back().people, people))
+        all.push_back({start, start, people});
+    }
+    return all;
+  }
+
+ private:
+  [[nodiscard]] Interval while_active(Interval interval, const std::string& person) const {
+    const auto gone = schedule_.deactivated.find(person);
+    if (gone != schedule_.deactivated.end())
+      interval.second = std::min(interval.second, gone->second);
+    return interval;
+  }
+
+  void change(Interval interval, const auto& edit) {
+    const WallTime start = std::max(interval.first, range_.first);
+    const WallTime end = std::min(interval.second, range_.second);
+    if (start >= end) return;
+    const auto last = split_at(end);
+    for (auto part = split_at(start); part != last; ++part) edit(part->second);
+  }
+
+  std::map<WallTime, People>::iterator split_at(WallTime time) {
+    return people_.try_emplace(time, std::prev(people_.upper_bound(time))->second).first;
+  }
+
+  const Schedule& schedule_;
+  Interval range_;
+  std::map<WallTime, People> people_;  // By the time from which they are on call.
+};
+
+// The handoffs of a layer. Turn 0 begins at its start.
+class Turns {
+ public:
+  Turns(const Layer& layer, Zone& zone) : layer_(layer), zone_(zone) {}
+
+  [[nodiscard]] WallTime start_of(std::int64_t turn) const {
+    return zone_.instant(local_start_of(turn));
+  }
+
+  [[nodiscard]] WallTime end_of(std::int64_t turn) const {
+    return zone_.instant(local_end_of(turn));
+  }
+
+  // REQUIRES time >= start_of(0).
+  [[nodiscard]] std::int64_t at(WallTime time) const {
+    const std::chrono::seconds period = layer_.period.hours + layer_.period.months;
+    std::int64_t turn = std::max<std::int64_t>((zone_.local_time(time) - layer_.start) / period, 0);
+    while (turn > 0 && start_of(turn) > time) --turn;
+    while (start_of(turn + 1) <= time) ++turn;
+    return turn;
+  }
+
+  [[nodiscard]] LocalTime local_end_of(std::int64_t turn) const {
+    const LocalTime next = local_start_of(turn + 1);
+    return layer_.lasts ? std::min(next, local_start_of(turn) + *layer_.lasts) : next;
+  }
+
+  [[nodiscard]] LocalTime local_start_of(std::int64_t turn) const {
+    using namespace std::chrono;
+    if (layer_.period.months.count() == 0) return layer_.start + layer_.period.hours * turn;
+    const local_days first = floor<days>(layer_.start);
+    const year_month_day date = year_month_day(first) + months(layer_.period.months.count() * turn);
+    const local_days day =
+        date.ok() ? local_days(date) : local_days(date.year() / date.month() / last);
+    return day + (layer_.start - first);
+  }
+
+ private:
+  const Layer& layer_;
+  Zone& zone_;
+};
+
+// Counts the turns that lie wholly outside a layer's restrictions, without visiting each. In clock
+// times they repeat with the week. Only a turn in which the clocks jump forward can differ.
+class IdleTurns {
+ public:
+  // REQUIRES restrictions.
+  IdleTurns(const Layer& layer, Zone& zone) : layer_(layer), zone_(zone), turns_(layer, zone) {
+    Zone clock("UTC", [](const std::string&, WallTime) { return std::chrono::seconds(0); });
+    open_ =
+        open_intervals(layer.restrictions, clock, {WallTime(), WallTime(std::chrono::weeks(2))});
+  }
+
+  // Excludes `end`.
+  [[nodiscard]] std::int64_t count(std::int64_t first, std::int64_t end) const {
+    constexpr std::int64_t kWeekHours = 168;
+    const std::int64_t hours = layer_.period.hours.count();
+    const std::int64_t cycle = hours == 0 ? end - first : kWeekHours / std::gcd(hours, kWeekHours);
+    std::int64_t idle = 0;
+    for (std::int64_t turn = first; turn < std::min(end, first + cycle); ++turn) {
+      if (!is_open(turns_.local_start_of(turn), turns_.local_end_of(turn)))
+        idle += (end - turn + cycle - 1) / cycle;
+    }
+    for (const auto& [from, to] :
+         zone_.skipped_times(turns_.local_start_of(first), turns_.local_start_of(end))) {
+      const std::int64_t near =
+          (from - layer_.start) / (layer_.period.hours + layer_.period.months);
+      for (auto turn = std::max(first, near - 1); turn < end && turns_.local_start_of(turn) < to;
+           ++turn)
+        idle += is_open_only_within(turn, from, to) ? 1 : 0;
+    }
+    return idle;
+  }
+
+ private:
+  [[nodiscard]] bool is_open(LocalTime from, LocalTime to) const {
+    const WallTime start(from - std::chrono::floor<std::chrono::weeks>(from));
+    const auto open = std::ranges::upper_bound(open_, start, {}, &Interval::second);
+    return open != open_.end() && std::max(open->first, start) < start + (to - from);
+  }
+
+  [[nodiscard]] bool is_open_only_within(std::int64_t turn, LocalTime from, LocalTime to) const {
+    const LocalTime start = turns_.local_start_of(turn);
+    const LocalTime end = turns_.local_end_of(turn);
+    return is_open(start, end) && !is_open(start, std::min(end, from)) &&
+           !is_open(std::max(start, to), end);
+  }
+
+  const Layer& layer_;
+  Zone& zone_;
+  Turns turns_;
+  std::vector<Interval> open_;  // In the first two weeks since the epoch.
+};
+
+// Follows one layer forward in time.
+class Rotation {
+ public:
+  // REQUIRES that `range` begins no earlier than the layer.
+  Rotation(const Layer& layer, Zone& zone, Interval range)
+      : layer_(layer),
+        turns_(layer, zone),
+        range_(range),
+        open_(open_intervals(layer.restrictions, zone, range)),
+        people_(&layer.participants) {
+    if (layer.skip_idle_turns && !layer.restrictions.empty()) idle_.emplace(layer, zone);
+  }
+
+  // `overrides` are those of this layer. Each turn goes to the participant `ahead` places later.
+  void cover(Coverage& coverage, const std::vector<const Override*>& overrides, std::size_t ahead) {
+    auto edit = layer_.edits.begin();
+    for (WallTime time = range_.first; time < range_.second;) {
+      for (; edit != layer_.edits.end() && edit->at <= time; ++edit) apply(*edit);
+      const std::int64_t turn = turns_.at(time);
+      WallTime end = std::min(turns_.start_of(turn + 1), range_.second);
+      if (edit != layer_.edits.end()) end = std::min(end, edit->at);
+      const People& people = people_->at((position_in(turn) + ahead) % people_->size());
+      const WallTime duty_end = std::min(end, turns_.end_of(turn));
+      for (auto open = first_open_after(time); open != open_.end() && open->first < duty_end;
+           ++open) {
+        const Interval slot{std::max(open->first, time), std::min(open->second, duty_end)};
+        for (const std::string& person : people) coverage.add(slot, person);
+        for (const Override* one : overrides) coverage.apply(*one, slot);
+      }
+      time = end;
+    }
+  }
+
+ private:
+  [[nodiscard]] std::vector<Interval>::const_iterator first_open_after(WallTime time) const {
+    return std::ranges::upper_bound(open_, time, {}, &Interval::second);
+  }
+
+  // Returns whose turn it is. REQUIRES turns in ascending order.
+  std::size_t position_in(std::int64_t turn) {
+    const auto used =
+        static_cast<std::size_t>(turn - turn_ - (idle_ ? idle_->count(turn_, turn) : 0));
+    turn_ = turn;
+    position_ = (position_ + used) % people_->size();
+    return position_;
+  }
+
+  // The turn goes to the first person who stays, starting from the one on duty.
+  void apply(const RotationEdit& edit) {
+    std::size_t position = 0;
+    if (edit.at >= turns_.start_of(0)) {
+      const std::size_t on_duty = position_in(turns_.at(edit.at));
+      for (std::size_t i = 0; i < people_->size(); ++i) {
+        const People& earlier = people_->at((on_duty + i) % people_->size());
+        const auto stays = std::ranges::find_if(edit.participants, [&](const People& turn) {
+          return turn == earlier || std::ranges::find_first_of(turn, earlier) != turn.end();
+        });
+        if (stays == edit.participants.end()) continue;
+        position = static_cast<std::size_t>(stays - edit.participants.begin());
+        break;
+      }
+    }
+    people_ = &edit.participants;
+    position_ = position;
+  }
+
+  const Layer& layer_;
+  Turns turns_;
+  Interval range_;
+  std::vector<Interval> open_;
+  std::optional<IdleTurns> idle_;
+  const std::vector<People>* people_;
+  std::int64_t turn_ = 0;
+  std::size_t position_ = 0;  // In `people_`, during `turn_`.
+};
+
+// Returns those that change the layer of this name, or with "", the whole schedule.
+std::vector<const Override*> overrides_for(const Schedule& schedule, const std::string& layer) {
+  std::vector<const Override*> found;
+  for (const Override& one : schedule.overrides) {
+    if (one.layer == layer) found.push_back(&one);
+  }
+  std::ranges::stable_sort(found, {}, &Override::rank);
+  return found;
+}
+
+Coverage coverage_of(const Layer& layer, const Schedule& schedule, Zone& zone, Interval range,
+                     std::size_t ahead) {
+  Coverage coverage(schedule, range);
+  const LocalTime begins = std::max(layer.start, layer.effective_from.value_or(layer.start));
+  range.first = std::max(range.first, zone.instant(begins));
+  if (layer.end) range.second = std::min(range.second, zone.instant(*layer.end));
+  if (range.first >= range.second) return coverage;
+  Rotation(layer, zone, range)
+      .cover(
+          coverage,
+          layer.name.empty() ? std::vector<const Override*>() : overrides_for(schedule, layer.name),
+          ahead);
+  return coverage;
+}
+
+Coverage coverage_of(const Schedule& schedule, const ZoneLookup& zones, Interval range,
+                     std::size_t ahead) {
+  std::map<std::string, Zone> known;
+  Coverage all(schedule, range);
+  Coverage level(schedule, range);  // Of the layers that are on call together.
+  for (const Layer& layer : schedule.layers) {
+    if (!layer.with_previous) {
+      all.cover_with(level);
+      level.clear();
+    }
+    const std::string& name = layer.zone.empty() ? schedule.zone : layer.zone;
+    Zone& zone = known.try_emplace(name, name, zones).first->second;
+    level.add_all(coverage_of(layer, schedule, zone, range, ahead));
+  }
+  all.cover_with(level);
+  for (const Override* one : overrides_for(schedule, "")) all.apply(*one, range);
+  return all;
+}
+
+// Takes the first of the following participants who is active and not on call already. An override
+// that replaces a named person also replaces them here, because they are away.
+std::vector<Shift> shifts_of_next(Schedule schedule, const ZoneLookup& zones, Interval range) {
+  const Coverage on_call = coverage_of(schedule, zones, range, 0);
+  std::erase_if(schedule.overrides, [](const Override& one) { return one.replaces.empty(); });
+  std::size_t longest = 0;
+  for (const Layer& layer : schedule.layers) {
+    longest = std::max(longest, layer.participants.size());
+    for (const RotationEdit& edit : layer.edits)
+      longest = std::max(longest, edit.participants.size());
+  }
+  Coverage next(schedule, range);
+  for (std::size_t ahead = 1; ahead <= longest; ++ahead) {
+    Coverage further = coverage_of(schedule, zones, range, ahead);
+    further.remove_all(on_call);
+    further.cover_with(next);
+    next.cover_with(further);
+    if (std::ranges::none_of(next.shifts(), &People::empty, &Shift::people)) break;
+  }
+  return next.shifts();
+}
+
+}  // namespace
+
+std::vector<Shift> shifts_between(const Schedule& schedule, const ZoneLookup& zones, WallTime from,
+                                  WallTime to) {
+  return schedule.is_of_next ? shifts_of_next(schedule, zones, {from, to})
+                             : coverage_of(schedule, zones, {from, to}, 0).shifts();
+}
+
+std::vector<Shift> shifts_by_person(const std::vector<Shift>& shifts) {
+  std::vector<Shift> all;
+  std::map<std::string, std::size_t> latest;  // Positions in `all`.
+  for (const Shift& shift : shifts) {
+    for (const std::string& person : shift.people) {
+      const auto earlier = latest.find(person);
+      if (earlier != latest.end() && all[earlier->second].end == shift.start) {
+        all[earlier->second].end = shift.end;
+      } else {
+        latest[person] = all.size();
+        all.push_back({shift.start, shift.end, {person}});
+      }
+    }
+  }
+  return all;
+}
+
+std::vector<Shift> shifts_of(const std::string& person, const Schedule& schedule,
+                             const ZoneLookup& zones, WallTime from, WallTime to) {
+  std::vector<Shift> shifts = shifts_by_person(shifts_between(schedule, zones, from, to));
+  std::erase_if(shifts, [&](const Shift& shift) { return shift.people.front() != person; });
+  return shifts;
+}
+
+std::vector<Shift> turns_left_by(const std::string& leaver, const Schedule& schedule,
+                                 const ZoneLookup& zones, WallTime from, WallTime to) {
+  Schedule stayed = schedule;
+  stayed.deactivated.erase(leaver);
+  const std::vector<Shift> planned = shifts_between(stayed, zones, from, to);
+  const std::vector<Shift> actual = shifts_between(schedule, zones, from, to);
+  std::vector<Shift> turns;
+  for (auto plan = planned.begin(), fact = actual.begin(); plan != planned.end();) {
+    const WallTime end = std::min(plan->end, fact->end);
+    if (!std::ranges::is_permutation(plan->people, fact->people)) {
+      turns.push_back({std::max(plan->start, fact->start), end, fact->people});
+    }
+    if (plan->end == end) ++plan;
+    if (fact->end == end) ++fact;
+  }
+  return turns;
+}
+
+Duty duty_at(const Schedule& schedule, const ZoneLookup& zones, WallTime time) {
+  // Short turns make a long range expensive, and do not need it.
+  std::vector<Shift> shifts = shifts_between(schedule, zones, time, time + std::chrono::days(4));
+  if (shifts.size() == 1)
+    shifts = shifts_between(schedule, zones, time, time + kLookAhead + std::chrono::seconds(1));
+  if (shifts.size() == 1) return {shifts.front().people, std::nullopt};
+  return {shifts[0].people, shifts[0].end, shifts[1].people};
+}
+
+}  // namespace slack::oncall
