@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "slack/runtime/work/key_scan.h"
-#include "slack/runtime/work/schedule.h"
+#include "slack/runtime/work/wait_list.h"
 
 namespace slack::api {
 namespace {

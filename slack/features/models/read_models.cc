@@ -6,7 +6,7 @@
 #include "slack/runtime/feature/long_work.h"
 #include "slack/runtime/feature/packed.h"
 #include "slack/runtime/work/key_scan.h"
-#include "slack/runtime/work/schedule.h"
+#include "slack/runtime/work/wait_list.h"
 
 namespace slack::models {
 namespace {

@@ -11,7 +11,7 @@
 #include "slack/features/status/admin_api.h"
 #include "slack/features/status/listener.h"
 #include "slack/runtime/feature/shared_config.h"
-#include "slack/runtime/work/schedule.h"
+#include "slack/runtime/work/wait_list.h"
 
 namespace slack::status_page {
 namespace {

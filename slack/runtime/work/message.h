@@ -12,7 +12,7 @@
 namespace slack::work {
 
 // The result of one attempt to deliver a message.
-struct Answer {
+struct AttemptResult {
   enum class Kind {
     kDelivered,
     kRefused,      // Other messages may succeed.
@@ -28,13 +28,14 @@ struct Answer {
 };
 
 // Classifies a result by its HTTP status alone.
-[[nodiscard]] inline Answer answer_of(const HttpResult& result) {
+[[nodiscard]] inline AttemptResult answer_of(const HttpResult& result) {
   const int status = result.status;
-  if (status == 0) return {Answer::Kind::kUnreachable, result.error};
+  if (status == 0) return {AttemptResult::Kind::kUnreachable, result.error};
   if (status / 100 == 2) return {};
-  Answer answer{Answer::Kind::kRefused, "HTTP " + std::to_string(status), result.retry_after};
-  if (status == 502 || status == 504) answer.kind = Answer::Kind::kUnavailable;
-  if (status == 429 || status == 503) answer.kind = Answer::Kind::kThrottled;
+  AttemptResult answer{AttemptResult::Kind::kRefused, "HTTP " + std::to_string(status),
+                       result.retry_after};
+  if (status == 502 || status == 504) answer.kind = AttemptResult::Kind::kUnavailable;
+  if (status == 429 || status == 503) answer.kind = AttemptResult::Kind::kThrottled;
   return answer;
 }
 
@@ -54,7 +55,7 @@ struct Attempt {
 
 class Message {
  public:
-  using OnAnswer = std::function<void(const Answer&)>;
+  using OnAnswer = std::function<void(const AttemptResult&)>;
 
   virtual ~Message() = default;
 

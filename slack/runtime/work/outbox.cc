@@ -5,7 +5,7 @@
 
 #include "slack/runtime/feature/timeline_key.h"
 #include "slack/runtime/work/backoff.h"
-#include "slack/runtime/work/schedule.h"
+#include "slack/runtime/work/wait_list.h"
 
 namespace slack::work {
 namespace {
@@ -158,8 +158,8 @@ void Outbox::attempt(const crdt::Bytes& receipt) {
   if (deliveries_.repeats(receipt)) return settle(receipt);
   Delivery& delivery = *deliveries_.find(receipt);
   const std::string& channel = delivery.channel;
-  const Attempt started =
-      delivery.message->send(delivery.queued_at, [this, receipt, channel](const Answer& answer) {
+  const Attempt started = delivery.message->send(
+      delivery.queued_at, [this, receipt, channel](const AttemptResult& answer) {
         in_flight_.erase(channel);
         on_answer(receipt, answer);
       });
@@ -184,11 +184,12 @@ void Outbox::attempt(const crdt::Bytes& receipt) {
   }
 }
 
-void Outbox::on_answer(const crdt::Bytes& receipt, const Answer& answer) {
+void Outbox::on_answer(const crdt::Bytes& receipt, const AttemptResult& answer) {
   pass_at_ = crdt::Instant::min();
   observe();
-  const bool delivered = answer.kind == Answer::Kind::kDelivered;
-  outage_failures_ = delivered || answer.kind == Answer::Kind::kRefused ? 0 : outage_failures_ + 1;
+  const bool delivered = answer.kind == AttemptResult::Kind::kDelivered;
+  outage_failures_ =
+      delivered || answer.kind == AttemptResult::Kind::kRefused ? 0 : outage_failures_ + 1;
   if (delivered) {
     role_.succeeded();
     on_success(receipt);
@@ -197,7 +198,7 @@ void Outbox::on_answer(const crdt::Bytes& receipt, const Answer& answer) {
     if (Delivery* delivery = deliveries_.find(receipt)) on_failure(*delivery, answer);
   }
   publish();
-  handing_over_ = answer.kind == Answer::Kind::kUnreachable && !role_.alone();
+  handing_over_ = answer.kind == AttemptResult::Kind::kUnreachable && !role_.alone();
   if (!handing_over_ || (!in_flight_.empty() && !policy_.takeover_after)) return;
   handing_over_ = false;
   role_.failed();
@@ -218,7 +219,7 @@ void Outbox::on_success(const crdt::Bytes& receipt) {
   status_.error.clear();
 }
 
-void Outbox::on_failure(Delivery& delivery, const Answer& answer) {
+void Outbox::on_failure(Delivery& delivery, const AttemptResult& answer) {
   const std::chrono::seconds asked = std::min(answer.retry_after, kRetryAfterMax);
   const milliseconds delay =
       backoff(++delivery.failures, answer.retry_max.value_or(policy_.retry_max));
@@ -229,7 +230,7 @@ void Outbox::on_failure(Delivery& delivery, const Answer& answer) {
     paused_until_ = now() + backoff(outage_failures_ - kFailuresOfAnOutage + 1,
                                     answer.retry_max.value_or(policy_.probe_max));
   }
-  if (answer.kind == Answer::Kind::kThrottled && asked.count() > 0) {
+  if (answer.kind == AttemptResult::Kind::kThrottled && asked.count() > 0) {
     status_.paused_until = context_.now().wall + asked;
   }
   record_failure(answer.error, delivery.failures);

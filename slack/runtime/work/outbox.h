@@ -75,9 +75,9 @@ class Outbox {
   void send_due();
   [[nodiscard]] std::vector<crdt::Bytes> choose_due();
   void attempt(const crdt::Bytes& receipt);
-  void on_answer(const crdt::Bytes& receipt, const Answer& answer);
+  void on_answer(const crdt::Bytes& receipt, const AttemptResult& answer);
   void on_success(const crdt::Bytes& receipt);
-  void on_failure(Delivery& delivery, const Answer& answer);
+  void on_failure(Delivery& delivery, const AttemptResult& answer);
   void record_failure(std::string error, int attempts);
   void settle(const crdt::Bytes& receipt);
   void publish();

@@ -22,7 +22,7 @@
 #include "slack/runtime/feature/context.h"
 #include "slack/runtime/work/backoff.h"
 #include "slack/runtime/work/key_scan.h"
-#include "slack/runtime/work/schedule.h"
+#include "slack/runtime/work/wait_list.h"
 
 namespace slack::work {
 
@@ -115,7 +115,7 @@ class Queue {
     return std::pair(found->first, found->second.added_at);
   }
 
-  // --- Waiting. See Schedule. ---
+  // --- Waiting. See WaitList. ---
 
   void wait_until(const Key& key, crdt::Instant time) {
     schedule_of(key).wait_until(key, time);
@@ -189,7 +189,7 @@ class Queue {
       return items_.at(key);
     }
   }
-  Schedule<Key>& schedule_of(const Key& key) { return schedules_[item(key).priority]; }
+  WaitList<Key>& schedule_of(const Key& key) { return schedules_[item(key).priority]; }
 
   [[nodiscard]] std::optional<Key> next(const LaneGate& gate) const {
     for (const auto& [priority, schedule] : schedules_) {
@@ -201,7 +201,7 @@ class Queue {
   FeatureContext& context_;
   QueuePolicy policy_;
   std::map<Key, Item> items_;
-  std::map<Priority, Schedule<Key>> schedules_;
+  std::map<Priority, WaitList<Key>> schedules_;
   std::optional<crdt::Instant> pass_at_;  // Absent while no item waits for a time or a lane.
 };
 

@@ -167,7 +167,7 @@ class AlertButtonFeature final : public SlackFeature {
 
   ListIncidents open_incidents_;
   alerts::FutureTimes future_times_;
-  Pending<users::Answer> senders_;
+  Pending<users::LookupResult> senders_;
 };
 
 }  // namespace

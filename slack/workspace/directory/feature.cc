@@ -100,7 +100,7 @@ class DirectoryFeature final : public SlackFeature {
     }
     const auto look_up = [this, user, revoke, unconfirmed](const std::string& installation) {
       if (installation.empty()) return retry_lookup(user);
-      users::lookup(*context_, {installation, user}, [=, this](const users::Answer& answer) {
+      users::lookup(*context_, {installation, user}, [=, this](const users::LookupResult& answer) {
         if (answer.outcome.transient()) return retry_lookup(user);
         if (unconfirmed && answer.membership && !answer.person.is_at_home()) revoke();
       });

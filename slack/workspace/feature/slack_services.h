@@ -6,7 +6,7 @@
 #include <string_view>
 
 #include "slack/runtime/feature/context.h"
-#include "slack/runtime/work/schedule.h"
+#include "slack/runtime/work/wait_list.h"
 #include "slack/workspace/feature/picture.h"
 #include "slack/workspace/feature/vault.h"
 #include "slack/workspace/inbound/request.h"

@@ -64,7 +64,8 @@ std::optional<Outcome> refuse_leaver(FeatureContext& context, const Request& req
   if (!actor->expects_reply) return Outcome();
   // The event about a reactivation in Slack may have been lost.
   if (context.slack().calls_slack())
-    users::lookup(context, {actor->at.installation, actor->at.user}, [](const users::Answer&) {});
+    users::lookup(context, {actor->at.installation, actor->at.user},
+                  [](const users::LookupResult&) {});
   Outcome outcome{.reply = plain_message(kLeaverRefusal)};
   if (command_in(request) == nullptr || actor->at.channel.empty()) outcome.reply_to = actor->at;
   return outcome;

@@ -105,7 +105,7 @@ void lookup(FeatureContext& context, const Query& query, OnAnswer on_answer) {
 
 std::string lookup_arguments(const Query& query) { return json_text({{"user", query.user}}); }
 
-Answer finish_lookup(FeatureContext& context, const Query& query, const ApiOutcome& outcome) {
+LookupResult finish_lookup(FeatureContext& context, const Query& query, const ApiOutcome& outcome) {
   if (outcome.verdict != ApiVerdict::kDone) {
     return {outcome, find_person(context, query.user, query.installation).value_or(Person{})};
   }

@@ -34,13 +34,13 @@ struct Membership {
   [[nodiscard]] bool administers(const std::string& installation) const;
 };
 
-struct Answer {
+struct LookupResult {
   ApiOutcome outcome;
   Person person{};  // From the directory unless Slack answered. Its fields may be empty.
   std::optional<Membership> membership{};  // Set only if Slack answered.
 };
 
-using OnAnswer = std::function<void(const Answer&)>;
+using OnAnswer = std::function<void(const LookupResult&)>;
 
 // Returns the installation through which to reach a user, as far as it is known.
 [[nodiscard]] std::string installation_for(FeatureContext& context, const std::string& user);
@@ -50,7 +50,7 @@ void lookup(FeatureContext& context, const Query& query, OnAnswer on_answer);
 
 // The two halves of lookup(), for a caller that schedules the kUserInfo call itself.
 [[nodiscard]] std::string lookup_arguments(const Query& query);
-Answer finish_lookup(FeatureContext& context, const Query& query, const ApiOutcome& outcome);
+LookupResult finish_lookup(FeatureContext& context, const Query& query, const ApiOutcome& outcome);
 
 // Stores a user object of Slack's in the directory. If the user has been deactivated or has become
 // a guest, it also ends their sign-ins. It tells paging of a deactivation or a reactivation.

@@ -71,15 +71,15 @@ void Escalator::examine(const Home& id) {
     const bool same = earlier != before.end() && earlier->second.steps == page->steps.size();
     Sighting& seen = queue_.at(id).sightings[page->id] =
         same ? earlier->second : Sighting{page->steps.size(), now};
-    const Turn turn{id, *page, setup, seen};
+    const ExaminedPage one{id, *page, setup, seen};
     dispatcher_.queue_revisions(id, *page);
     pushes_.follow(id, *page, setup);
     if (page->waiting() && !page->hold) {
       const crdt::WallTime as_of =
           page->steps.empty() ? page->start.at : page->steps.back().ends_at();
       if (!queue_.reached(id, turns_.trusts_at(as_of))) continue;
-      queue_messages(turn);
-      if (page->escalating()) advance(turn);
+      queue_messages(one);
+      if (page->escalating()) advance(one);
       continue;
     }
     if (page->has_alerts) continue;  // The AlertPager decides what follows.
@@ -91,117 +91,117 @@ void Escalator::examine(const Home& id) {
       const crdt::WallTime ran_at = page->steps.empty() ? page->start.at : page->steps.back().at;
       const bool has_run_on =
           !page->other_answer && ran_at >= (incident.declared ? closed_at : withdrawn_at);
-      stop_after_closure(turn, has_run_on ? ran_at : closed_at);
+      stop_after_closure(one, has_run_on ? ran_at : closed_at);
     } else if (latest) {
-      time_out_answer(turn);
+      time_out_answer(one);
     }
   }
   queue_.at(id).keys_read = KeysRead(setup);
   if (setup.incomplete()) queue_.wait_until(id, now + work::kRepairWait);
 }
 
-bool Escalator::is_time_to_change(const Turn& turn, crdt::Instant due) {
+bool Escalator::is_time_to_change(const ExaminedPage& one, crdt::Instant due) {
   const crdt::Instant now = context_.now().steady;
   if (due > now) {
-    queue_.wait_until(turn.incident, std::min<crdt::Instant>(due, now + turn.setup.valid_for()));
+    queue_.wait_until(one.incident, std::min<crdt::Instant>(due, now + one.setup.valid_for()));
     return false;
   }
-  const crdt::Instant since = turn.seen.due_since.value_or(now);
-  turn.seen.due_since = since;
-  if (!queue_.reached(turn.incident, since + turns_.wait())) return false;
+  const crdt::Instant since = one.seen.due_since.value_or(now);
+  one.seen.due_since = since;
+  if (!queue_.reached(one.incident, since + turns_.wait())) return false;
   // If the change is stored, the log reports the document before then.
-  queue_.wait_until(turn.incident, now + work::kPollEvery);
+  queue_.wait_until(one.incident, now + work::kPollEvery);
   return true;
 }
 
-void Escalator::stop_after_closure(const Turn& turn, crdt::WallTime closed_at) {
-  const Page& page = turn.page;
+void Escalator::stop_after_closure(const ExaminedPage& one, crdt::WallTime closed_at) {
+  const Page& page = one.page;
   if (page.stopped_at || !page.acknowledgements.empty()) return;
-  if (!is_time_to_change(turn, turns_.steady_time_of(closed_at + kReopenWithin))) return;
-  store_.change(turn.incident, page_path(page.id, "stopped"), kPagerActor,
+  if (!is_time_to_change(one, turns_.steady_time_of(closed_at + kReopenWithin))) return;
+  store_.change(one.incident, page_path(page.id, "stopped"), kPagerActor,
                 [&](Draft& draft) { stop_page(draft, page); });
 }
 
-void Escalator::advance(const Turn& turn) {
-  const Page& page = turn.page;
-  const Policy policy = policy_of(page, turn.setup);
+void Escalator::advance(const ExaminedPage& one) {
+  const Page& page = one.page;
+  const Policy policy = policy_of(page, one.setup);
   // The policy that was chosen for self-alerts may depend on the provider that they are about.
-  const bool is_chosen_for_self_alert = turn.incident == Home::of_service(alerts::kSelfService) &&
+  const bool is_chosen_for_self_alert = one.incident == Home::of_service(alerts::kSelfService) &&
                                         !page.alerts.is_fallback &&
                                         page.start.target != oncall::kOperatorsTarget;
   const crdt::WallTime nominal =
-      next_step_due(page, policy, turn.setup,
+      next_step_due(page, policy, one.setup,
                     is_chosen_for_self_alert ? LastStep::kEndsOnFailure : LastStep::kWaits);
   // The wait ends by the monotonic clock too, in case the previous step was dated in the future.
   const std::chrono::seconds wait(page.steps.empty() ? 0 : page.steps.back().wait_seconds);
-  crdt::Instant due = std::min(turns_.steady_time_of(nominal), turn.seen.at + wait);
+  crdt::Instant due = std::min(turns_.steady_time_of(nominal), one.seen.at + wait);
   if (policy.steps.empty()) {
-    if (turn.setup.incomplete()) return;
-    due = std::max(due, turn.seen.at + kOtherPeersWait);
+    if (one.setup.incomplete()) return;
+    due = std::max(due, one.seen.at + kOtherPeersWait);
   }
   const crdt::WallTime now = context_.cluster_time();
   const crdt::WallTime time = nominal + kCatchUpMax < now ? now : std::min(nominal, now);
-  if (is_time_to_change(turn, due))
-    begin_next_step(store_, turn.incident, page, policy, turn.setup, time);
+  if (is_time_to_change(one, due))
+    begin_next_step(store_, one.incident, page, policy, one.setup, time);
 }
 
-void Escalator::queue_messages(const Turn& turn) {
-  const Page& page = turn.page;
+void Escalator::queue_messages(const ExaminedPage& one) {
+  const Page& page = one.page;
   // Delays run by the monotonic clock from when this peer saw the step. A step that was dated in
   // the future then holds back no message, and a standby with a fast clock does not take over one
   // that is not yet due on the owner. The wall clock counts if the step arrived late.
   crdt::WallTime now = context_.cluster_time() - kClockLeadMax;
-  const auto elapsed = context_.now().steady - turn.seen.at;
+  const auto elapsed = context_.now().steady - one.seen.at;
   for (const PageStep& step : page.steps) {
     now = std::max(now, step.at + std::chrono::floor<crdt::WallClock::duration>(elapsed));
   }
   const crdt::WallTime time = context_.cluster_time();
   // After a long stop, the missed steps come first, so that one message covers them all.
-  const crdt::Instant caught_up = turn.seen.at + std::chrono::seconds(1);
+  const crdt::Instant caught_up = one.seen.at + std::chrono::seconds(1);
   const bool behind = page.escalating() && !page.steps.empty() &&
                       page.steps.back().ends_at() + kOtherPeersWait < time;
-  if (behind && !queue_.reached(turn.incident, caught_up)) return;
-  for (const Recipient& recipient : recipients_of(page, turn.setup)) {
+  if (behind && !queue_.reached(one.incident, caught_up)) return;
+  for (const Recipient& recipient : recipients_of(page, one.setup)) {
     for (std::size_t step = 0; step < page.steps.size(); ++step) {
       if (const auto due = message_due(page, recipient, step); due && *due > now)
-        queue_.wait_until(turn.incident, context_.now().steady + (*due - now));
+        queue_.wait_until(one.incident, context_.now().steady + (*due - now));
     }
     const std::uint32_t steps = steps_owed(page, recipient, time, now);
     if (steps == 0) continue;
     // This peer's providers can change without a write.
-    queue_.wait_until(turn.incident, context_.now().steady + kPageRecheckEvery);
+    queue_.wait_until(one.incident, context_.now().steady + kPageRecheckEvery);
     if (can_send(context_, recipient.contact)) {
-      dispatcher_.queue(turn.incident, page, recipient, steps);
+      dispatcher_.queue(one.incident, page, recipient, steps);
     } else {
-      report_missing_provider(turn, recipient, steps);
+      report_missing_provider(one, recipient, steps);
     }
   }
   // The item keeps its log row, which brings back unsent messages after a restart.
   if (!page.steps.empty() && time < page.steps.back().at + kMessageLifetime) {
-    queue_.wait_until(turn.incident, context_.now().steady + turn.setup.valid_for());
+    queue_.wait_until(one.incident, context_.now().steady + one.setup.valid_for());
   }
 }
 
-void Escalator::report_missing_provider(const Turn& turn, const Recipient& recipient,
+void Escalator::report_missing_provider(const ExaminedPage& one, const Recipient& recipient,
                                         std::uint32_t steps) {
-  const crdt::WallTime due = message_due(turn.page, recipient, steps - 1).value();
+  const crdt::WallTime due = message_due(one.page, recipient, steps - 1).value();
   if (!queue_.reached(
-          turn.incident,
+          one.incident,
           turns_.steady_time_of(due + kOtherPeersWait +
                                 std::chrono::floor<std::chrono::milliseconds>(turns_.wait()))))
     return;
-  store_.record_failure({turn.incident, turn.page.id}, recipient.route(),
+  store_.record_failure({one.incident, one.page.id}, recipient.route(),
                         {.steps = steps, .at = context_.cluster_time()}, "it is not configured");
 }
 
-void Escalator::time_out_answer(const Turn& turn) {
-  const Page& page = turn.page;
+void Escalator::time_out_answer(const ExaminedPage& one) {
+  const Page& page = one.page;
   const Answer answer = page.latest_answer().value_or(Answer{Answer::Kind::kCancel});
   std::optional<std::chrono::seconds> timeout;
-  if (answer.kind == Answer::Kind::kAcknowledge) timeout = policy_of(page, turn.setup).ack_timeout;
+  if (answer.kind == Answer::Kind::kAcknowledge) timeout = policy_of(page, one.setup).ack_timeout;
   if (answer.kind == Answer::Kind::kSnooze) timeout = answer.duration;
-  if (!timeout || !is_time_to_change(turn, turns_.steady_time_of(answer.at + *timeout))) return;
-  store_.change(turn.incident, page_path(page.id, "again"), kPagerActor, [&](Draft& draft) {
+  if (!timeout || !is_time_to_change(one, turns_.steady_time_of(answer.at + *timeout))) return;
+  store_.change(one.incident, page_path(page.id, "again"), kPagerActor, [&](Draft& draft) {
     start_page(draft, {page.start.target, page.start.text});
   });
 }

@@ -49,8 +49,7 @@ class Escalator {
     KeysRead keys_read;
   };
 
-  // One examination of one page.
-  struct Turn {
+  struct ExaminedPage {
     const Home& incident;
     const Page& page;
     OnCallSetup& setup;
@@ -58,13 +57,14 @@ class Escalator {
   };
 
   void examine(const Home& id);
-  void stop_after_closure(const Turn& turn, crdt::WallTime closed_at);
-  void advance(const Turn& turn);
-  void queue_messages(const Turn& turn);
-  void report_missing_provider(const Turn& turn, const Recipient& recipient, std::uint32_t steps);
-  void time_out_answer(const Turn& turn);
+  void stop_after_closure(const ExaminedPage& one, crdt::WallTime closed_at);
+  void advance(const ExaminedPage& one);
+  void queue_messages(const ExaminedPage& one);
+  void report_missing_provider(const ExaminedPage& one, const Recipient& recipient,
+                               std::uint32_t steps);
+  void time_out_answer(const ExaminedPage& one);
   // Whether `due` and this peer's turn have come. The caller must then make the change.
-  [[nodiscard]] bool is_time_to_change(const Turn& turn, crdt::Instant due);
+  [[nodiscard]] bool is_time_to_change(const ExaminedPage& one, crdt::Instant due);
 
   PageStore& store_;
   FeatureContext& context_;

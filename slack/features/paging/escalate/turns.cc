@@ -4,7 +4,7 @@
 
 #include "slack/features/paging/pages/page_store.h"
 #include "slack/features/paging/send/outboxes.h"
-#include "slack/runtime/work/schedule.h"
+#include "slack/runtime/work/wait_list.h"
 
 namespace slack::paging {
 namespace {

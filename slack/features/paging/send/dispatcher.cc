@@ -163,7 +163,7 @@ void Dispatcher::start(const QueuedPage& queued, Sending sending,
                count_toward_cap(context_, shared->recipient);
                pace_.count(lane, context_.now().steady);
              }
-             work::Answer answer = answer_of(result);
+             work::AttemptResult answer = answer_of(result);
              if (result.permanent) answer.error += " (for " + shared->recipient.user + ')';
              on_answer(answer);
            });

@@ -66,10 +66,10 @@ class NoticeReceipts {
 };
 
 // A refusal is not retried. One by Slack is about a single user or channel, and is only logged.
-work::Answer answer_to_notice(const Recipient& recipient, const SendResult& result) {
+work::AttemptResult answer_to_notice(const Recipient& recipient, const SendResult& result) {
   if (!result.permanent) return answer_of(result);
   if (recipient.contact.provider->name == kDirectMessages) return {};
-  return {work::Answer::Kind::kRefused, result.error + " (for " + recipient.user + ')'};
+  return {work::AttemptResult::Kind::kRefused, result.error + " (for " + recipient.user + ')'};
 }
 
 class NoticeMessage final : public work::Message {

@@ -19,9 +19,10 @@ constexpr std::chrono::seconds kOutageRetryEvery{2};
 
 }  // namespace
 
-work::Answer answer_of(const SendResult& result) {
+work::AttemptResult answer_of(const SendResult& result) {
   if (result.error.empty()) return {};
-  work::Answer answer{work::Answer::Kind::kUnreachable, result.error, result.retry_in};
+  work::AttemptResult answer{work::AttemptResult::Kind::kUnreachable, result.error,
+                             result.retry_in};
   if (result.is_outage) answer.retry_max = kOutageRetryEvery;
   return answer;
 }

@@ -23,7 +23,7 @@ inline constexpr CounterInfo kPageAttemptsFailed{"page_attempts_failed",
                                                  "Attempts to send a page that failed."};
 
 // Any failure may be particular to this peer, so the next one tries.
-[[nodiscard]] work::Answer answer_of(const SendResult& result);
+[[nodiscard]] work::AttemptResult answer_of(const SendResult& result);
 
 class Outboxes {
  public:

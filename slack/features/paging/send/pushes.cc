@@ -7,7 +7,7 @@
 #include "slack/features/paging/pages/steps.h"
 #include "slack/features/paging/providers/http.h"
 #include "slack/runtime/feature/packed.h"
-#include "slack/runtime/work/schedule.h"
+#include "slack/runtime/work/wait_list.h"
 
 namespace slack::paging {
 namespace {
@@ -38,7 +38,7 @@ class Withdrawal final : public work::Message {
                       on_answer = std::move(on_answer)](const HttpResult& result) {
                        throttle.end({&provider}, result);
                        const bool busy = result.status == 429 || result.status >= 500;
-                       work::Answer answer;
+                       work::AttemptResult answer;
                        if (result.status == 0 || (busy && retries))
                          answer = work::answer_of(result);
                        answer.retry_after = {};  // The throttle keeps it.

@@ -90,7 +90,7 @@ class Reviser::Revision final : public work::Message {
     const auto on_result = [&shown_by_id = reviser_.shown_, id = sent_.id, shown,
                             on_answer = std::move(on_answer)](const SendResult& result) {
       if (!result.error.empty() && !result.permanent)
-        return on_answer({work::Answer::Kind::kRefused, result.error});
+        return on_answer({work::AttemptResult::Kind::kRefused, result.error});
       if (shown_by_id.size() >= kShownRevisionsMax) shown_by_id.clear();
       shown_by_id[id] = shown;
       on_answer({});

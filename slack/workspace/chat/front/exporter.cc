@@ -67,7 +67,7 @@ void Exporter::find_next_name(const JobPtr& job) {
     find_next_name(job);
   };
   if (id != job->channel) {
-    return users::lookup(context_, {installation, id}, [named](const users::Answer& user) {
+    return users::lookup(context_, {installation, id}, [named](const users::LookupResult& user) {
       named(user.person.name, user.outcome);
     });
   }

@@ -40,10 +40,11 @@ void HomePublisher::list_tasks(const Tenant& tenant, const std::string& user,
 void HomePublisher::start(const JobPtr& job) {
   if (!job->tenant.organization_wide || !job->tenant.team.empty()) return list_channels(job, "");
   // An organization-wide token needs to be told the workspace.
-  users::lookup(context_, {job->installation, job->user}, [this, job](const users::Answer& answer) {
-    if (answer.membership) job->tenant.team = answer.membership->workspace;
-    list_channels(job, "");
-  });
+  users::lookup(context_, {job->installation, job->user},
+                [this, job](const users::LookupResult& answer) {
+                  if (answer.membership) job->tenant.team = answer.membership->workspace;
+                  list_channels(job, "");
+                });
 }
 
 void HomePublisher::list_channels(const JobPtr& job, const std::string& cursor) {
@@ -86,10 +87,12 @@ void HomePublisher::check_guest(const JobPtr& job) {
     }
   }
   if (job->outside.empty()) return draw(*job);
-  users::lookup(context_, {job->installation, job->user}, [this, job](const users::Answer& answer) {
-    if (!answer.membership || answer.membership->is_outsider(job->tenant)) job->outside.clear();
-    check_next_channel(job);
-  });
+  users::lookup(context_, {job->installation, job->user},
+                [this, job](const users::LookupResult& answer) {
+                  if (!answer.membership || answer.membership->is_outsider(job->tenant))
+                    job->outside.clear();
+                  check_next_channel(job);
+                });
 }
 
 void HomePublisher::check_next_channel(const JobPtr& job) {

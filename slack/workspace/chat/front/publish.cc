@@ -48,7 +48,7 @@ struct PublicDesk {
 };
 
 // Without an answer from Slack, a member is whoever the directory or an operator knows as one.
-bool is_guest_sender(Session& session, const users::Answer& sender) {
+bool is_guest_sender(Session& session, const users::LookupResult& sender) {
   if (sender.membership) return sender.membership->is_outsider(session.sender().tenant());
   const bool is_known_member =
       sender.person.account_status == users::AccountStatus::kMember && sender.person.is_at_home();
@@ -56,7 +56,7 @@ bool is_guest_sender(Session& session, const users::Answer& sender) {
          !users::PeopleList(session.context()).profile(session.sender().user_id).is_listed;
 }
 
-crdt::Result<PublicDesk> open_desk(Session& session, const users::Answer& sender) {
+crdt::Result<PublicDesk> open_desk(Session& session, const users::LookupResult& sender) {
   FeatureContext& context = session.context();
   const crdt::Error unreadable("this peer is repairing the status page; please try again");
   auto settings = page::load_page_settings(context);

@@ -63,7 +63,7 @@ Outcome Session::change(std::string_view verb, const std::function<void(Draft&)>
   return change_outcome(sender_, situation_, edit(), verb, write);
 }
 
-std::optional<users::Answer> Session::look_up_sender() {
+std::optional<users::LookupResult> Session::look_up_sender() {
   const users::Query query{sender_.installation(), sender_.user_id};
   const auto unanswered = [&](const char* cause) {
     return users::finish_lookup(context(), query, {ApiVerdict::kUnsent, cause});

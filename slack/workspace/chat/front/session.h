@@ -26,7 +26,7 @@ struct Services {
   Shared& shared;
   Exporter exporter{context, shared};
   HomePublisher home{context, shared};
-  Pending<users::Answer> senders;
+  Pending<users::LookupResult> senders;
   Pending<StatsAnswer> stats;
 };
 
@@ -50,7 +50,7 @@ class Session {
   [[nodiscard]] Outcome change(std::string_view verb, const std::function<void(Draft&)>& write);
 
   // Asks Slack about the sender. Return defer_reply() while the result is empty.
-  [[nodiscard]] std::optional<users::Answer> look_up_sender();
+  [[nodiscard]] std::optional<users::LookupResult> look_up_sender();
 
   // Sets Situation::sender_offset if the zone is known. Returns false while Slack is being asked.
   [[nodiscard]] bool look_up_time_zone();

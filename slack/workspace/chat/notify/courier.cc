@@ -23,7 +23,7 @@ constexpr std::chrono::seconds kLateAfter{30};       // A digest says so if it i
 constexpr std::string_view kReminderKind = "reminder";
 constexpr std::string_view kElsewhereKind = "link";  // For a channel other than the incident's.
 
-using Batch = std::vector<const Notice*>;
+using Batch = std::vector<const ChatNotice*>;
 
 // Whether another attempt could not succeed either.
 bool is_undeliverable(std::string_view kind, const Delivery& delivery, const ApiOutcome& outcome) {
@@ -34,13 +34,13 @@ bool is_undeliverable(std::string_view kind, const Delivery& delivery, const Api
 
 Delivery delivery_of(const Turn& turn, const std::string& to, const Batch& batch) {
   Delivery delivery{.to = to, .time = turn.now, .thread = batch.front()->thread};
-  for (const Notice* notice : batch) delivery.notices += crdt::big_endian(notice->id);
+  for (const ChatNotice* notice : batch) delivery.notices += crdt::big_endian(notice->id);
   return delivery;
 }
 
 MessageText compose(const Turn& turn, const Batch& batch) {
   ReplyBuilder out;
-  const Notice& first = *batch.front();
+  const ChatNotice& first = *batch.front();
   if (first.to.empty() && is_superseded(turn.handle.context, turn.handle.id))
     out.line(earlier_incident_heading(turn.incident));
   if (first.is_merge_report)
@@ -98,7 +98,7 @@ bool may_remind(Turn& turn, const Batch& batch) {
   if (2 * cluster.reachable <= cluster.peers && !turn.reached(due + turn_taken)) return false;
   if (turn.steady() < turn.handle.memory.reminders_checked_until) return true;
   std::vector<std::pair<crdt::WallTime, NoticeId>> notices;
-  for (const Notice* notice : batch) notices.emplace_back(notice->time, notice->id);
+  for (const ChatNotice* notice : batch) notices.emplace_back(notice->time, notice->id);
   const auto on_page = [handle = turn.handle, notices,
                         to = turn.address().channel](const HistoryPage& page) {
     const auto newest = std::ranges::find_if(
@@ -177,16 +177,16 @@ bool propose_join(Turn& turn, const std::string& channel) {
   return true;
 }
 
-void plan_notices(Turn& turn, const std::vector<Notice>& notices) {
+void plan_notices(Turn& turn, const std::vector<ChatNotice>& notices) {
   std::map<std::tuple<std::string, bool, bool, std::string>, Batch> batches;
   std::set<NoticeId> queued;
-  for (const Notice& notice : notices) {
+  for (const ChatNotice& notice : notices) {
     if (turn.record.covered.contains(notice.id) || !queued.insert(notice.id).second) continue;
     Batch& batch = batches[{notice.to, notice.reminder, notice.is_merge_report, notice.thread}];
     if (batch.size() < kNoticesPerMessageMax) batch.push_back(&notice);
   }
   for (auto& [audience, batch] : batches) {
-    const Notice& first = *batch.front();
+    const ChatNotice& first = *batch.front();
     const std::string to = first.to.empty() ? turn.address().channel : first.to;
     const bool elsewhere = !first.to.empty() && !PersonId(to).is_slack_user();
     const std::string_view kind = first.reminder          ? kReminderKind
@@ -197,18 +197,18 @@ void plan_notices(Turn& turn, const std::vector<Notice>& notices) {
     const auto is_to = [&](const auto& intent) { return intent.second.to == to; };
     if (std::ranges::any_of(turn.record.intents, is_to) || (elsewhere && propose_join(turn, to)))
       continue;
-    std::ranges::stable_sort(batch, {}, &Notice::time);
+    std::ranges::stable_sort(batch, {}, &ChatNotice::time);
     if (first.reminder && !may_remind(turn, batch)) continue;
     const auto prepare = [&turn, &notices, to, kind, batch = batch] {
       const MessageText text = compose(turn, batch);
       const Delivery delivery = delivery_of(turn, to, batch);
       std::set<NoticeId> needed;
-      for (const Notice& notice : notices) needed.insert(notice.id);
+      for (const ChatNotice& notice : notices) needed.insert(notice.id);
       turn.handle.update_record([&](crdt::Edit& edit) {
         prune_deliveries(edit, turn.now - 2 * kNoticeLifetime, needed);
       });
       return prepare_post(turn.handle, kind, delivery, text,
-                          std::ranges::any_of(batch, &Notice::is_broadcast));
+                          std::ranges::any_of(batch, &ChatNotice::is_broadcast));
     };
     turn.steps.push_back({"post " + to, {turn.address().installation, kPostMessage, to}, prepare});
   }

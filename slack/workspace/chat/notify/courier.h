@@ -17,7 +17,7 @@ namespace slack::chat {
 
 // Proposes one message for each audience of the notices that have not been delivered. A backlog
 // therefore becomes one digest. `notices` must outlive the turn.
-void plan_notices(Turn& turn, const std::vector<Notice>& notices);
+void plan_notices(Turn& turn, const std::vector<ChatNotice>& notices);
 
 // Proposes the searches for posts whose result is unknown.
 void plan_searches(Turn& turn);

@@ -13,13 +13,13 @@ namespace {
 // The other side's changes arrive in several documents, and should become one message.
 constexpr std::chrono::seconds kMergeSettlesWithin{5};
 
-Notice merge_notice(const Turn& turn, MergeItem item, const std::string& to) {
+ChatNotice merge_notice(const Turn& turn, MergeItem item, const std::string& to) {
   if (!to.empty()) {
     for (Offer& offer : item.offers) offer.press.channel = turn.address().channel;
     if (!turn.incident.direct)
       item.text.insert(0, crdt::concat("In ", channel_mention(turn.address().channel), ": "));
   }
-  Notice notice{.id = notice_id({to_string(item.id), to}), .to = to, .time = turn.now};
+  ChatNotice notice{.id = notice_id({to_string(item.id), to}), .to = to, .time = turn.now};
   notice.is_merge_report = true;
   notice.write = [item = std::move(item)](ReplyBuilder& out) {
     if (!out.line((item.kind == MergeItem::Kind::kMerged ? "" : "⚠️ ") + item.text))
@@ -32,10 +32,10 @@ Notice merge_notice(const Turn& turn, MergeItem item, const std::string& to) {
 
 }  // namespace
 
-void collect_merge_report(Turn& turn, std::vector<Notice>& notices) {
+void collect_merge_report(Turn& turn, std::vector<ChatNotice>& notices) {
   const Incident& incident = turn.incident;
   if (!incident.channel) return;
-  std::vector<Notice> found;
+  std::vector<ChatNotice> found;
   for (const MergeItem& item :
        merge_report(turn.handle.context, turn.handle.id, turn.document, turn.settings)) {
     if (!incident.direct && !incident.deleted) found.push_back(merge_notice(turn, item, ""));
@@ -47,7 +47,7 @@ void collect_merge_report(Turn& turn, std::vector<Notice>& notices) {
       }
     }
   }
-  const auto is_new = [&](const Notice& one) { return !turn.record.covered.contains(one.id); };
+  const auto is_new = [&](const ChatNotice& one) { return !turn.record.covered.contains(one.id); };
   auto& due = turn.handle.memory.merge_report_at;
   if (std::ranges::none_of(found, is_new)) {
     due.reset();

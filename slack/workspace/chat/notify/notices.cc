@@ -219,7 +219,7 @@ bool is_unwanted(const Turn& turn, const crdt::Bytes& key, const std::string& us
 }
 
 // Completes the notice about the activity at `key`. Returns false if it has to wait.
-bool prepare_notice(Turn& turn, const crdt::Bytes& key, Notice& notice) {
+bool prepare_notice(Turn& turn, const crdt::Bytes& key, ChatNotice& notice) {
   std::optional<bool> shown = true;
   if (notice.to == kSummaryThread) {
     const PostedSummary* summary = current_summary(turn);
@@ -260,7 +260,7 @@ std::set<NoticeId> delivered_notices(const NoticeRecord& record) {
 }
 
 // The user who wrote last is asked to combine the versions. A token has no DM.
-void collect_section_conflicts(Turn& turn, std::vector<Notice>& notices) {
+void collect_section_conflicts(Turn& turn, std::vector<ChatNotice>& notices) {
   for (const std::string_view section : sections_in_conflict(turn.document)) {
     std::vector<const crdt::Leaf*> versions = section_versions(turn.document, section);
     std::erase_if(versions, [](const crdt::Leaf* one) {
@@ -297,14 +297,14 @@ std::set<std::string> audiences_of(const Activity& activity) {
   return audiences;
 }
 
-void collect_activities(Turn& turn, std::vector<Notice>& notices) {
+void collect_activities(Turn& turn, std::vector<ChatNotice>& notices) {
   auto& activities = turn.handle.memory.activities;
   if (activities.empty()) return;
   const std::set<NoticeId> delivered = delivered_notices(turn.record);
   // They wait for each other, so that a backlog becomes one message.
   const bool ready = std::ranges::all_of(
       activities, [&](const auto& entry) { return turn.reached(entry.second.ready_at); });
-  std::vector<std::pair<CausalOrder, Notice>> ordered;
+  std::vector<std::pair<CausalOrder, ChatNotice>> ordered;
   for (auto entry = activities.begin(); entry != activities.end();) {
     PendingActivity& pending = entry->second;
     const auto id_for = [&](const std::string& to) {
@@ -327,7 +327,7 @@ void collect_activities(Turn& turn, std::vector<Notice>& notices) {
     for (const std::string& to : pending.audiences) {
       if (turn.record.covered.contains(id_for(to))) continue;
       const crdt::WallTime time(std::chrono::seconds(pending.order.second));
-      Notice notice{id_for(to), to, time};
+      ChatNotice notice{id_for(to), to, time};
       if (prepare_notice(turn, key, notice)) ordered.emplace_back(pending.order, std::move(notice));
     }
   }
@@ -335,7 +335,7 @@ void collect_activities(Turn& turn, std::vector<Notice>& notices) {
   for (auto& [order, notice] : ordered) notices.push_back(std::move(notice));
 }
 
-void collect_conflicts(Turn& turn, std::vector<Notice>& notices) {
+void collect_conflicts(Turn& turn, std::vector<ChatNotice>& notices) {
   collect_section_conflicts(turn, notices);
   for (const Conflict& conflict : find_conflicts(turn.document)) {
     const crdt::Leaf& shown = *conflict.field.shown;
@@ -358,7 +358,7 @@ void collect_conflicts(Turn& turn, std::vector<Notice>& notices) {
   }
 }
 
-void collect_obstacles(Turn& turn, std::vector<Notice>& notices) {
+void collect_obstacles(Turn& turn, std::vector<ChatNotice>& notices) {
   const NoticeRecord& record = turn.record;
   const auto tell = [&](std::string_view what, std::string_view user, crdt::WallTime since,
                         std::string text) {

@@ -99,8 +99,8 @@ void propose_invitation_of(Turn& turn, const std::string& user, crdt::WallTime a
 }
 
 // Tells whoever made the appointment, or else the channel.
-Notice failure_notice(const Turn& turn, const std::string& user, const crdt::Leaf& appointment,
-                      const Invitation& invitation) {
+ChatNotice failure_notice(const Turn& turn, const std::string& user, const crdt::Leaf& appointment,
+                          const Invitation& invitation) {
   const std::string& author = appointment.origin.author;
   const std::string text = "I couldn't invite " + mention(user) + " to " +
                            channel_mention(turn.address().channel) + " (`" +
@@ -111,7 +111,7 @@ Notice failure_notice(const Turn& turn, const std::string& user, const crdt::Lea
 }
 
 // Someone who has left the channel stays out until their next appointment.
-void plan_invitations(Turn& turn, std::vector<Notice>& notices) {
+void plan_invitations(Turn& turn, std::vector<ChatNotice>& notices) {
   for (const auto& [user, appointment] : appointees_to_invite(turn)) {
     const crdt::WallTime time = time_of(appointment->timestamp);
     const crdt::Leaf* stored = turn.notices.winner("invited/" + user);
@@ -141,14 +141,14 @@ void propose_topic(Turn& turn) {
 }
 
 // The link leaves out the title, because guests may read it.
-void collect_links(Turn& turn, std::vector<Notice>& notices) {
+void collect_links(Turn& turn, std::vector<ChatNotice>& notices) {
   const Field field = read_field(turn.document, kOriginPath);
   if (field.shown == nullptr || field.time() < turn.now - kNoticeLifetime) return;
   const auto origin = unpack<Origin>(field.value());
-  const auto tell = [&](const std::string& to, std::string text) -> Notice& {
+  const auto tell = [&](const std::string& to, std::string text) -> ChatNotice& {
     return notices.emplace_back(
-        Notice{notice_id({"origin", to}), to, field.time(), false,
-               [text = std::move(text)](ReplyBuilder& out) { return out.line(text); }});
+        ChatNotice{notice_id({"origin", to}), to, field.time(), false,
+                   [text = std::move(text)](ReplyBuilder& out) { return out.line(text); }});
   };
   const std::string url = escape(permalink(kSlackUrl, origin.channel, origin.thread, {}));
   tell("", "The incident was declared in " +
@@ -185,7 +185,7 @@ void record_invitation(const Handle& handle, const std::string& user, crdt::Wall
   });
 }
 
-void plan_onboarding(Turn& turn, std::vector<Notice>& notices) {
+void plan_onboarding(Turn& turn, std::vector<ChatNotice>& notices) {
   plan_invitations(turn, notices);
   if (!needs_onboarding(turn)) return;
   collect_links(turn, notices);

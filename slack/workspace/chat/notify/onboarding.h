@@ -18,6 +18,6 @@ void record_invitation(const Handle& handle, const std::string& user, crdt::Wall
 
 // Sets the topic and invites whoever is paged, or has the lead, a role or a task. Appends the links
 // to and from the place of the declaration, and the notices about invitations that failed.
-void plan_onboarding(Turn& turn, std::vector<Notice>& notices);
+void plan_onboarding(Turn& turn, std::vector<ChatNotice>& notices);
 
 }  // namespace slack::chat

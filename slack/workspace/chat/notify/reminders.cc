@@ -24,7 +24,7 @@ struct Condition {
 };
 
 // Appends the latest round that is due. Its id has its time, so it is the same on every peer.
-void remind(Turn& turn, std::vector<Notice>& notices, const Condition& condition,
+void remind(Turn& turn, std::vector<ChatNotice>& notices, const Condition& condition,
             std::function<bool(ReplyBuilder&)> write) {
   if (condition.delay.count() == 0) return;
   const crdt::WallTime since = std::max(condition.since, turn.incident.declared_at);
@@ -40,7 +40,7 @@ void remind(Turn& turn, std::vector<Notice>& notices, const Condition& condition
                      condition.to, *due, condition.to.empty(), std::move(write)});
 }
 
-void remind_of_lead(Turn& turn, std::vector<Notice>& notices) {
+void remind_of_lead(Turn& turn, std::vector<ChatNotice>& notices) {
   const Field& lead = turn.incident.lead;
   if (!lead.value().empty()) return;
   const auto write = [&turn](ReplyBuilder& out) {
@@ -55,7 +55,7 @@ void remind_of_lead(Turn& turn, std::vector<Notice>& notices) {
   remind(turn, notices, {"lead", lead.time(), turn.settings.reminders.no_lead}, write);
 }
 
-void remind_of_update(Turn& turn, std::vector<Notice>& notices) {
+void remind_of_update(Turn& turn, std::vector<ChatNotice>& notices) {
   const Incident& incident = turn.incident;
   const crdt::WallTime since =
       std::max({incident.declared_at, incident.update.time(), incident.phase.time()});
@@ -72,7 +72,7 @@ void remind_of_update(Turn& turn, std::vector<Notice>& notices) {
   remind(turn, notices, {"update", since, turn.settings.reminders.overdue_update}, write);
 }
 
-void remind_of_tasks(Turn& turn, std::vector<Notice>& notices) {
+void remind_of_tasks(Turn& turn, std::vector<ChatNotice>& notices) {
   if (turn.settings.reminders.stale_task.count() == 0) return;
   const TaskList list = read_tasks(turn.document);
   for (const Task& task : list.tasks) {
@@ -89,7 +89,7 @@ void remind_of_tasks(Turn& turn, std::vector<Notice>& notices) {
 }
 
 // Once the channel is archived, the lead gets a DM.
-void remind_of_public_page(Turn& turn, std::vector<Notice>& notices,
+void remind_of_public_page(Turn& turn, std::vector<ChatNotice>& notices,
                            const status_page::PageSettings& page,
                            const status_page::PublicIncident& shown) {
   constexpr std::chrono::seconds kResolvedPageGrace = std::chrono::minutes(10);
@@ -131,7 +131,7 @@ std::vector<status_page::PublicIncident> open_public_incidents(FeatureContext& c
   return *std::move(found);
 }
 
-void collect_reminders(Turn& turn, std::vector<Notice>& notices) {
+void collect_reminders(Turn& turn, std::vector<ChatNotice>& notices) {
   if (!turn.incident.channel) return;
   for (const auto& shown :
        open_public_incidents(turn.handle.context, turn.handle.id, turn.document)) {

@@ -117,7 +117,7 @@ struct Turn {
 };
 
 // Something to tell a channel or a user once.
-struct Notice {
+struct ChatNotice {
   NoticeId id = 0;
   std::string to;  // A user, another channel, or "" for the incident's channel.
   crdt::WallTime time;

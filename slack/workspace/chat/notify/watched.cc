@@ -62,7 +62,7 @@ WatchedIncident::Waits WatchedIncident::examine(const work::LaneGate& opens_at,
 
   plan_access_lookups(turn);
   plan_channel(turn);
-  std::vector<Notice> notices;
+  std::vector<ChatNotice> notices;
   collect_activities(turn, notices);
   if (!incident.merged_into) {
     plan_onboarding(turn, notices);

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "slack/runtime/feature/backlog.h"
-#include "slack/runtime/work/schedule.h"
+#include "slack/runtime/work/wait_list.h"
 #include "slack/workspace/chat/notify/turn.h"
 
 namespace slack::chat {

@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "slack/runtime/work/schedule.h"
+#include "slack/runtime/work/wait_list.h"
 #include "slack/workspace/feature/token_store.h"
 #include "slack/workspace/persona/follow/report.h"
 

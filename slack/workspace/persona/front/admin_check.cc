@@ -85,7 +85,7 @@ void AdminCheck::check_workspace(const Tenant& tenant, const std::string& user,
 
 void AdminCheck::check_role(const std::string& installation, const std::string& user,
                             const Respond& refuse, const OnAdmin& accept) {
-  const auto described = [=](const users::Answer& answer) {
+  const auto described = [=](const users::LookupResult& answer) {
     if (!answer.membership && answer.outcome.error != "user_not_found")
       return refuse(unverified(answer.outcome.error));
     // In an organization-wide installation, the pairs of all workspaces are stored together.

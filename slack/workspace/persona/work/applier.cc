@@ -69,7 +69,7 @@ Applier::Progress& Applier::progress_of(const Account& account) {
   return entry->second;
 }
 
-void Applier::advance(const Turn& turn) {
+void Applier::advance(const PersonaTurn& turn) {
   if (calling(turn.account)) return;
   Progress& progress = progress_of(turn.account);
   if (!progress.reserved.empty())
@@ -92,7 +92,7 @@ void Applier::advance(const Turn& turn) {
   watch(turn);
 }
 
-bool Applier::refresh(const Turn& turn) {
+bool Applier::refresh(const PersonaTurn& turn) {
   const auto age = bench_.context.slack_time() - turn.user.history.latest().time;
   if (std::chrono::abs(age) <= kFreshFor || bench_.now() <= progress_of(turn.account).fresh_until)
     return true;
@@ -100,7 +100,7 @@ bool Applier::refresh(const Turn& turn) {
   return false;
 }
 
-void Applier::read(const Turn& turn, std::string_view lane) {
+void Applier::read(const PersonaTurn& turn, std::string_view lane) {
   const Account& account = turn.account;
   Progress& progress = progress_of(account);
   if (!bench_.agenda.may_try(account, progress.read) ||
@@ -117,7 +117,7 @@ void Applier::read(const Turn& turn, std::string_view lane) {
   });
 }
 
-bool Applier::try_write(const Turn& turn, const ProfileWrite& write) {
+bool Applier::try_write(const PersonaTurn& turn, const ProfileWrite& write) {
   const Account& account = turn.account;
   Agenda& agenda = bench_.agenda;
   Progress& progress = progress_of(account);
@@ -154,7 +154,7 @@ bool Applier::try_write(const Turn& turn, const ProfileWrite& write) {
 }
 
 // Handles what no event announces: a missing echo, a status that expires, and missed events.
-void Applier::watch(const Turn& turn) {
+void Applier::watch(const PersonaTurn& turn) {
   Progress& progress = progress_of(turn.account);
   const auto until_expiry = turn.user.history.latest().expires - bench_.context.slack_time();
   if (until_expiry.count() > 0) bench_.agenda.wake_after(turn.account, until_expiry);

@@ -15,7 +15,7 @@ class Applier {
   explicit Applier(Workbench& bench) : bench_(bench), calls_(bench) {}
 
   // Starts the user's next call, or registers what it waits for.
-  void advance(const Turn& turn);
+  void advance(const PersonaTurn& turn);
   [[nodiscard]] bool calling(const Account& account) const;
   // Whether a call has failed so often that the user should stop occupying the queue.
   [[nodiscard]] bool stuck(const Account& account) const;
@@ -23,7 +23,7 @@ class Applier {
   [[nodiscard]] std::map<std::string, std::string> errors() const;
   // Returns whether the profile was seen within the last few seconds. If not, has it read.
   // REQUIRES a token and !calling().
-  [[nodiscard]] bool refresh(const Turn& turn);
+  [[nodiscard]] bool refresh(const PersonaTurn& turn);
 
  private:
   struct Progress {
@@ -39,10 +39,10 @@ class Applier {
   };
 
   [[nodiscard]] Progress& progress_of(const Account& account);
-  void read(const Turn& turn, std::string_view lane);
+  void read(const PersonaTurn& turn, std::string_view lane);
   // Returns whether the write was started or has reserved its lane.
-  bool try_write(const Turn& turn, const ProfileWrite& write);
-  void watch(const Turn& turn);
+  bool try_write(const PersonaTurn& turn, const ProfileWrite& write);
+  void watch(const PersonaTurn& turn);
 
   Workbench& bench_;
   ProfileCalls calls_;

@@ -12,7 +12,7 @@ constexpr std::chrono::hours kDisconnectWaitMax{1};
 constexpr std::chrono::seconds kLateCallMax{45};  // Slack may execute a call after its timeout.
 
 // Whether the profile may need another write although the plan lists none.
-bool is_unsettled(const Turn& turn, crdt::WallTime now) {
+bool is_unsettled(const PersonaTurn& turn, crdt::WallTime now) {
   const auto may_land = [&](const auto& entry) {
     return !entry.second.confirmed && !turn.plan.state.echoed.contains(entry.first) &&
            now < entry.second.after + kLateCallMax;
@@ -22,7 +22,7 @@ bool is_unsettled(const Turn& turn, crdt::WallTime now) {
 
 }  // namespace
 
-void Cleaner::advance(const Turn& turn, bool told) {
+void Cleaner::advance(const PersonaTurn& turn, bool told) {
   release_pictures(turn);
   const Mode mode = turn.user.mode;
   if (mode == Mode::kDisconnecting && !restored(turn, told)) return;
@@ -39,7 +39,7 @@ void Cleaner::advance(const Turn& turn, bool told) {
   if (mode == Mode::kDisconnecting) bench_.context.log({}, "disconnected " + turn.account.name());
 }
 
-bool Cleaner::restored(const Turn& turn, bool told) {
+bool Cleaner::restored(const PersonaTurn& turn, bool told) {
   if (!turn.user.disconnection.anyway && shows_persona(turn.user.history)) return false;
   if (!turn.token) return true;
   FeatureContext& context = bench_.context;
@@ -54,7 +54,7 @@ bool Cleaner::restored(const Turn& turn, bool told) {
   return turn.user.refusals.contains(kReadTopic) || applier_.refresh(turn);
 }
 
-void Cleaner::release_pictures(const Turn& turn) {
+void Cleaner::release_pictures(const PersonaTurn& turn) {
   const bool leaving = turn.user.mode == Mode::kAbsent || turn.user.mode == Mode::kDisconnecting;
   auto& known = release_at_[turn.account];
   std::map<std::string, crdt::Instant> waiting;

@@ -13,7 +13,7 @@ class Cleaner {
   Cleaner(Workbench& bench, Applier& applier) : bench_(bench), applier_(applier) {}
 
   // `told` is whether the user has received all messages.
-  void advance(const Turn& turn, bool told);
+  void advance(const PersonaTurn& turn, bool told);
 
  private:
   struct Departure {
@@ -21,9 +21,9 @@ class Cleaner {
     crdt::Instant limit;
   };
 
-  void release_pictures(const Turn& turn);
+  void release_pictures(const PersonaTurn& turn);
   // Returns whether a disconnecting user's token and saved profile have served their purpose.
-  [[nodiscard]] bool restored(const Turn& turn, bool told);
+  [[nodiscard]] bool restored(const PersonaTurn& turn, bool told);
 
   Workbench& bench_;
   Applier& applier_;

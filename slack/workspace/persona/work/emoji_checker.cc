@@ -4,7 +4,7 @@
 
 namespace slack::persona {
 
-void check_emoji(Workbench& bench, EmojiCatalog& catalog, const Turn& turn) {
+void check_emoji(Workbench& bench, EmojiCatalog& catalog, const PersonaTurn& turn) {
   const Account& account = turn.account;
   const auto& stored = turn.user.emoji_checks;
   // The user's status proves that its emoji exists.

@@ -8,6 +8,6 @@
 
 namespace slack::persona {
 
-void check_emoji(Workbench& bench, EmojiCatalog& catalog, const Turn& turn);
+void check_emoji(Workbench& bench, EmojiCatalog& catalog, const PersonaTurn& turn);
 
 }  // namespace slack::persona

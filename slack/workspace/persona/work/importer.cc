@@ -22,7 +22,7 @@ std::string Importer::Job::download_id() const {
   return to_string(crdt::request_id_of({source.request, source.url}));
 }
 
-void Importer::advance(const Turn& turn) {
+void Importer::advance(const PersonaTurn& turn) {
   const auto waiting = std::ranges::find_if(turn.user.pairs, [](const auto& entry) {
     return entry.second.incoming && entry.second.incoming->error.empty();
   });
@@ -61,7 +61,7 @@ void Importer::download(const Job& job, const std::string& url) {
 }
 
 void Importer::download_current_photo(const Job& job) {
-  const auto found = [this, job](const users::Answer& answer) {
+  const auto found = [this, job](const users::LookupResult& answer) {
     const ApiOutcome& outcome = answer.outcome;
     if (outcome.verdict != ApiVerdict::kDone) {
       return finish(

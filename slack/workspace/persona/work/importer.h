@@ -13,7 +13,7 @@ class Importer {
  public:
   explicit Importer(Workbench& bench) : bench_(bench) {}
 
-  void advance(const Turn& turn);
+  void advance(const PersonaTurn& turn);
 
  private:
   struct Job {

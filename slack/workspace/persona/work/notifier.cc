@@ -35,7 +35,7 @@ std::string message_arguments(const Account& account, const std::string& text,
 
 }  // namespace
 
-bool Notifier::advance(const Turn& turn) {
+bool Notifier::advance(const PersonaTurn& turn) {
   if (!bench_.context.settings().oauth()) return true;
   const User& user = turn.user;
   std::vector<Problem> problems = picture_problems(user);

@@ -17,7 +17,7 @@ class Notifier {
   explicit Notifier(Workbench& bench) : bench_(bench) {}
 
   // Returns whether the user has been told everything.
-  bool advance(const Turn& turn);
+  bool advance(const PersonaTurn& turn);
 
   // The installations whose bot cannot send messages.
   [[nodiscard]] const std::map<std::string, std::string>& errors() const { return errors_; }

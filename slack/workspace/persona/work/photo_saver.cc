@@ -9,7 +9,7 @@ constexpr int kDownloadAttemptsMax = 12;  // About seven minutes.
 
 }  // namespace
 
-void PhotoSaver::advance(const Turn& turn) {
+void PhotoSaver::advance(const PersonaTurn& turn) {
   if (!turn.plan.save_photo) return;
   const Account& account = turn.account;
   Attempts& attempts = attempts_[account];

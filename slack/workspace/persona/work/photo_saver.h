@@ -11,7 +11,7 @@ class PhotoSaver {
  public:
   explicit PhotoSaver(Workbench& bench) : bench_(bench) {}
 
-  void advance(const Turn& turn);
+  void advance(const PersonaTurn& turn);
 
  private:
   void downloaded(const Account& account, const ProfileState& state, const PictureOutcome& outcome);

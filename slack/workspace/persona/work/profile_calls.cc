@@ -42,7 +42,7 @@ std::string_view method_for(const ProfileWrite& write) {
   return write.content.empty() ? kDeletePhoto : kSetPhoto;
 }
 
-void ProfileCalls::read(const Turn& turn, bool sweep, Attempts& attempts, const Done& done) {
+void ProfileCalls::read(const PersonaTurn& turn, bool sweep, Attempts& attempts, const Done& done) {
   const auto record = [this, sweep, granted = turn.token->granted, sent = bench_.now(),
                        known = turn.user.history.latest().time](User& user,
                                                                 const ApiOutcome& outcome) {
@@ -70,7 +70,7 @@ void ProfileCalls::read(const Turn& turn, bool sweep, Attempts& attempts, const 
        attempts, done);
 }
 
-bool ProfileCalls::write(const Turn& turn, ProfileWrite write, Attempts& attempts,
+bool ProfileCalls::write(const PersonaTurn& turn, ProfileWrite write, Attempts& attempts,
                          const Done& done) {
   Call call{method_for(write), "{}", kHalfTopics[write.half], write.content, {}, write.restores};
   if (call.method == kSetProfile) {
@@ -94,7 +94,7 @@ bool ProfileCalls::write(const Turn& turn, ProfileWrite write, Attempts& attempt
   return true;
 }
 
-void ProfileCalls::send(const Turn& turn, Call call, Attempts& attempts, const Done& done) {
+void ProfileCalls::send(const PersonaTurn& turn, Call call, Attempts& attempts, const Done& done) {
   const Account account = turn.account;
   const CallTarget target{account.installation, call.method, {}, turn.token->access};
   const Refusal refusal{call.content, turn.plan.state.emoji_since, turn.token->granted,

@@ -21,9 +21,9 @@ class ProfileCalls {
   explicit ProfileCalls(Workbench& bench) : bench_(bench) {}
 
   // A sweep stores nothing unless the profile has changed.
-  void read(const Turn& turn, bool sweep, Attempts& attempts, const Done& done);
+  void read(const PersonaTurn& turn, bool sweep, Attempts& attempts, const Done& done);
   // Returns false, without calling, if the picture has not reached this peer.
-  bool write(const Turn& turn, ProfileWrite write, Attempts& attempts, const Done& done);
+  bool write(const PersonaTurn& turn, ProfileWrite write, Attempts& attempts, const Done& done);
 
  private:
   struct Call {
@@ -35,7 +35,7 @@ class ProfileCalls {
     bool restores = false;
   };
 
-  void send(const Turn& turn, Call call, Attempts& attempts, const Done& done);
+  void send(const PersonaTurn& turn, Call call, Attempts& attempts, const Done& done);
 
   Workbench& bench_;
 };

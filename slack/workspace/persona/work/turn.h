@@ -20,7 +20,7 @@ struct Workbench {
 };
 
 // One user's state at the start of an examination.
-struct Turn {
+struct PersonaTurn {
   Account account;
   User user;
   std::optional<OAuthToken> token;

@@ -50,7 +50,7 @@ void Worker::examine(const Account& account) {
     if (context.settings().oauth()) bench_.agenda.wake_after(account, work::kRepairWait);
     return;
   }
-  Turn turn{account, *std::move(user)};
+  PersonaTurn turn{account, *std::move(user)};
   const QueuedRequest& request = turn.user.request;
   turn.since = request.queue == Queue::kNone ? context.now().wall : request.since;
   if (turn.user.mode != Mode::kAbsent) turn.token = tokens->token;
@@ -66,7 +66,7 @@ void Worker::examine(const Account& account) {
 }
 
 // The calls for a stuck user continue, but must not keep the dead letters waiting.
-void Worker::finish_request(const Turn& turn) {
+void Worker::finish_request(const PersonaTurn& turn) {
   if (!turn.plan.done() && !applier_.stuck(turn.account)) return;
   if (!bench_.store.update(turn.account, [](User& user) { user.request = {}; })) return;
   if (!turn.plan.done())

@@ -26,7 +26,7 @@ class Worker {
 
  private:
   void examine(const Account& account);
-  void finish_request(const Turn& turn);
+  void finish_request(const PersonaTurn& turn);
   void refill_queues();
   void report_sizes();
 

@@ -78,7 +78,7 @@ struct Ring {
 
   fake::Context context;
   std::array<std::optional<Outbox>, 3> outboxes;
-  std::array<Answer, 3> replies{};                                    // By peer.
+  std::array<AttemptResult, 3> replies{};                             // By peer.
   std::array<std::chrono::milliseconds, 3> delays{20ms, 20ms, 20ms};  // Times the message's number.
   std::set<std::size_t> dead;                                         // But not yet suspected.
   bool ready = true;
@@ -87,7 +87,7 @@ struct Ring {
   std::vector<std::string> sent;
 };
 
-const Answer kNoRoute{Answer::Kind::kUnreachable, "no route"};
+const AttemptResult kNoRoute{AttemptResult::Kind::kUnreachable, "no route"};
 
 TEST(Outbox, OnlyTheOwnerSendsAndItsReceiptsEmptyTheOtherOutboxes) {
   for (const OutboxPolicy& policy : {OutboxPolicy{}, kPager}) {
@@ -105,7 +105,7 @@ TEST(Outbox, OnlyTheOwnerSendsAndItsReceiptsEmptyTheOtherOutboxes) {
 
 TEST(Outbox, PassesToTheFirstPeerThatReachesTheReceiverAndStaysThere) {
   Ring ring;
-  ring.replies = {kNoRoute, kNoRoute, Answer{}};
+  ring.replies = {kNoRoute, kNoRoute, AttemptResult{}};
   ring.add(1);
   ring.run(3s);
   ring.add(2);

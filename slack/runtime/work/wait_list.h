@@ -35,7 +35,7 @@ struct Lane {
 using LaneGate = std::function<crdt::Instant(const Lane&)>;
 
 template <class Item>
-class Schedule {
+class WaitList {
  public:
   // Keeps the item's earlier time if it has one.
   void wait_until(const Item& item, crdt::Instant time) {
