@@ -7,6 +7,7 @@
 #include "crdt/base/injected_bugs.h"
 #include "slack/domain/alert/decide/answer_rules.h"
 #include "slack/domain/alert/decide/attention.h"
+#include "slack/domain/alert/decide/older_releases.h"
 
 namespace slack::alerts {
 namespace {
@@ -23,7 +24,7 @@ class Collector {
     if (crdt::injected(crdt::Bug::kAnswerCoversLaterAlerts) && !record_.pages.empty()) {
       for (const Page& page : home_.pages) add_answers(record_.pages.back(), page);
     }
-    if (!record_.pattern().is_from_start) date_released_acknowledgements(now);
+    if (has_undated_acknowledgements(record_)) date_acknowledgements(now);
     add_closure(config);
     return std::move(collected_);
   }
@@ -89,7 +90,7 @@ class Collector {
   }
 
   // They had no end, so they count from the upgrade.
-  void date_released_acknowledgements(crdt::WallTime now) {
+  void date_acknowledgements(crdt::WallTime now) {
     for (RecordedAnswer answer : std::vector(record_.answers)) {
       if (!answer.acknowledges() || answer.renewed_at != crdt::WallTime()) continue;
       answer.renewed_at = now;

@@ -7,6 +7,7 @@
 #include "crdt/base/injected_bugs.h"
 #include "slack/domain/alert/decide/answer_rules.h"
 #include "slack/domain/alert/decide/escalation.h"
+#include "slack/domain/alert/decide/older_releases.h"
 #include "slack/domain/alert/model/self_alerts.h"
 #include "slack/domain/incident/model/audience.h"
 
@@ -40,17 +41,17 @@ bool silence_by_closure(AlertCase& alert) {
 
 // The first reason for silence that applies counts. `policy` is "" if the alert has none.
 void attend(AlertCase& alert, const std::string& policy) {
-  Escalation escalation(alert, policy);
-  if (alert.routing.silence && !escalation.is_running()) return;
-  const RecordedAnswer* answer =
-      answer_for(alert.record, alert.routing, alert.around.config.settings, policy,
-                 !escalation.has_own_page());
-  if (answer != nullptr && !escalation.follows(*answer)) {
+  Chain chain = chain_of(alert, policy);
+  if (alert.routing.silence && !chain.is_running()) return;
+  const RecordedAnswer* answer = answer_for(
+      alert.record, alert.routing, alert.around.config.settings, policy, !chain.has_own_page);
+  if (answer != nullptr && !has_followed(alert, chain, *answer)) {
     if (silence_by_answer(alert, *answer, policy)) return;
-    escalation.begin_after(*answer);
+    chain = chain_after(alert, std::move(chain), *answer);
   }
-  if (!escalation.is_requested() && (silence_by_sender(alert) || silence_by_closure(alert))) return;
-  escalation.run();
+  if (!is_requested(alert, chain) && (silence_by_sender(alert) || silence_by_closure(alert)))
+    return;
+  escalate(alert, chain);
 }
 
 // A stale alert belongs to the first step with someone on call, or else to the fallback.
@@ -100,13 +101,9 @@ Routing routing_of(const AlertDetails& details, const AlertConfig& config, crdt:
   return routing;
 }
 
-// Up to release 0.4.0, an alert without a route paged only the fallback, at the first severity.
 Routing routing_of(const AlertRecord& record, const AlertConfig& config) {
   Routing routing = routing_of(record.details.value(), config, record.current().routed_at());
-  const bool did_page = !routing.policies.empty() ||
-                        (routing.has_first_severity && !config.safeguards.fallback.empty());
-  if (!routing.silence && !did_page && !record.pattern().is_from_start)
-    routing.silence = {Silence::Reason::kStale};
+  if (was_left_unpaged(record, routing, config)) routing.silence = {Silence::Reason::kStale};
   return routing;
 }
 
@@ -156,8 +153,7 @@ std::optional<crdt::WallTime> muted_by_closure(const AlertRecord& record, const 
       !covers_severity(closure->version, routing, config.settings)) {
     return std::nullopt;
   }
-  if ((closure->had_ended && record.pages.empty()) ||
-      crdt::injected(crdt::Bug::kResolvedAlertStaysClosed)) {
+  if (is_closed_for_good(record) || crdt::injected(crdt::Bug::kResolvedAlertStaysClosed)) {
     return crdt::WallTime::max();
   }
   // A fast clock may have dated the closure.

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "crdt/base/injected_bugs.h"
+#include "slack/domain/alert/decide/position.h"
 #include "slack/domain/incident/model/audience.h"
 
 namespace slack::alerts {
@@ -47,6 +48,28 @@ void resume_step(const Progress& page, const Reach& reach, crdt::WallTime now, P
     some.since = is_owed ? some.since + uncounted : crdt::WallTime();
   }
   need.earlier = std::move(earlier);
+}
+
+void resume_earlier_firing(const AlertCase& alert, PageNeed& need) {
+  PageEntries earlier;
+  for (const PageEntry& entry : alert.record.pages) {
+    if (entry.policy == need.policy && !alert.is_covered(entry.version)) earlier.push_back(&entry);
+  }
+  const PageEntry* last = latest_page(earlier, need.is_fallback);
+  if (progress_in(last) == nullptr || alert.record.is_this_firing(last->version)) return;
+  Progress page = *last->progress();
+  // When a member recovers, an earlier answer for the others stops its page.
+  if (!alert.record.pattern().joined.empty() && alert.record.last_answered_at() < page.started_at)
+    page.is_answered = false;
+  if (page.is_answered || page.hold || !last->handed_to.empty() || last->version.is_quiet ||
+      need.is_quiet)
+    return;
+  page.is_waiting = false;
+  // Those who slept through something else are asked again.
+  if (!alert.is_severity_covered(last->version) ||
+      last->version.reported < alert.record.pattern().widened)
+    page.tried.clear();
+  resume_step(page, alert.around.reach(need.target), alert.around.now, need);
 }
 
 bool go_to_untried_step(const Progress& page, const Reach& reach, PageNeed& need) {

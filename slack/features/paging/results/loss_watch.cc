@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "slack/domain/alert/decide/older_releases.h"
 #include "slack/domain/alert/history_events.h"
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/domain/oncall/contact_status.h"
@@ -36,19 +37,10 @@ ContactStatus status_of_route(OnCallSetup& setup, const Recipient& recipient) {
       .value_or(ContactStatus());
 }
 
-// Such an alert is unattended, although someone has closed it or was paged for it.
-bool was_ended_by_release_03(const alerts::AlertRecord& record) {
-  const auto is_ended = [&](const auto& one) {
-    return one.had_ended && record.is_this_firing(one.version);
-  };
-  return (record.closure && is_ended(*record.closure)) ||
-         std::ranges::any_of(record.pages, is_ended);
-}
-
 bool has_nobody_to_page(const AssessedAlert& one) {
   const alerts::Assessment& now = one.assessment;
   return now.attention == alerts::Attention::kUnattended &&
-         !was_ended_by_release_03(one.alert->record) && !(now.is_heard_of && now.kept.empty()) &&
+         !alerts::was_abandoned(one.alert->record) && !(now.is_heard_of && now.kept.empty()) &&
          std::ranges::all_of(now.kept, [](const alerts::KeptPage& page) {
            return !page.progress || page.progress->tried.empty();
          });
