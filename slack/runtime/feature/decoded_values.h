@@ -8,9 +8,8 @@
 #include <memory>
 #include <string>
 #include <string_view>
+#include <tuple>
 #include <typeinfo>
-#include <unordered_map>
-#include <utility>
 
 namespace slack {
 
@@ -45,7 +44,8 @@ class DecodedValues {
   }
 
  private:
-  using Name = std::pair<const std::type_info*, std::string_view>;
+  // Keys share long prefixes, so the index compares their hashes first.
+  using Name = std::tuple<std::uint64_t, const std::type_info*, std::string_view>;
 
   struct Slot {
     const std::type_info* decoder;
@@ -53,18 +53,13 @@ class DecodedValues {
     Value value;
   };
 
-  struct HashOfName {
-    std::size_t operator()(const Name& name) const {
-      return std::hash<const void*>()(name.first) ^ std::hash<std::string_view>()(name.second);
-    }
-  };
-
+  [[nodiscard]] static Name name_of(const std::type_info& decoder, std::string_view key);
   void drop(std::list<Slot>::iterator slot);
 
   std::size_t bytes_max_;
   std::size_t bytes_ = 0;
   std::list<Slot> slots_;  // The one that was used last comes last.
-  std::unordered_map<Name, std::list<Slot>::iterator, HashOfName> index_;
+  std::map<Name, std::list<Slot>::iterator> index_;
   std::map<const std::type_info*, std::shared_ptr<void>> lasting_;
 };
 

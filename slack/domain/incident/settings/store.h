@@ -11,8 +11,8 @@ namespace slack::incident {
 inline constexpr std::string_view kSettingsDocument = "config/incident/settings";
 inline constexpr std::size_t kPlaybooksMax = 100;  // Further ones are ignored.
 
-// An invalid or corrupt value leaves the previous settings in force. The result lasts as long as the
-// replica, and changes in the first call after its document has changed.
+// An invalid or corrupt value leaves the previous settings in force. The result lasts as long as
+// the replica, and changes in the first call after its document has changed.
 [[nodiscard]] const Settings& settings_of(FeatureContext& context);
 
 // Ordered by name. Skips playbooks that are invalid or set to null.

@@ -1,4 +1,4 @@
-// What it costs to notice the changes to channels whose events never arrived, and how long it takes.
+// What it costs to notice a change to a channel whose event never arrived, and how long it takes.
 #include <algorithm>
 
 #include "tests/node/replica/api/client.h"
