@@ -31,8 +31,9 @@ void resume_step(const Progress& page, const Reach& reach, crdt::WallTime now, P
   const std::size_t step = std::min<std::size_t>(page.steps, reach.policy->total_steps()) - 1;
   const Duration wait = reach.policy->step(step).wait;
   const Duration uncounted = std::max<Duration>(now - stopped - wait / 2, {});
-  if (!page.ran_out_at) {
-    need.step = static_cast<std::uint32_t>(step);
+  if (!page.ran_out_at) need.step = static_cast<std::uint32_t>(step);
+  // A quiet page sends its step again, and needs the whole wait to learn whether that arrives.
+  if (!page.ran_out_at && !need.is_quiet) {
     const auto left = std::clamp<Duration>(page.last_step.ends_at() + uncounted - now, {}, wait);
     // A move must not shorten the wait. Rounding up at every flap could extend it for ever.
     need.wait_left = page.is_waiting ? std::chrono::ceil<std::chrono::seconds>(left)

@@ -21,5 +21,20 @@ TEST(ResumeStep, AMoveNeverShortensTheWaitAndAFlapNeverExtendsIt) {
   }
 }
 
+// With only the rest of the wait, it would go to the fallback before its own message has arrived.
+TEST(ResumeStep, AQuietPageThatMovesGetsTheWholeWait) {
+  using namespace std::chrono_literals;
+  const crdt::WallTime start(1000h);
+  Progress page;
+  page.steps = 2;
+  page.last_step = {start, 10, "U1 "};
+  page.is_waiting = true;
+  PageNeed need;
+  need.is_quiet = true;
+  resume_step(page, Reach{oncall::Policy{{{}, {.wait = 10s}}}}, start + 9s, need);
+  EXPECT_EQ(need.step, 1U);
+  EXPECT_EQ(need.wait_left, std::nullopt);
+}
+
 }  // namespace
 }  // namespace slack::alerts
