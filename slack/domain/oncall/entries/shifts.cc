@@ -312,7 +312,8 @@ Coverage coverage_of(const Schedule& schedule, const ZoneLookup& zones, Interval
 }
 
 // Takes the first of the following participants who is active and not on call already. An override
-// that replaces a named person also replaces them here, because they are away.
+// that replaces a named person also replaces them here, because they are away. Where a layer has
+// nobody else, it takes the layers below, beginning with the person whose turn it is there.
 std::vector<Shift> shifts_of_next(Schedule schedule, const ZoneLookup& zones, Interval range) {
   const Coverage on_call = coverage_of(schedule, zones, range, 0);
   std::erase_if(schedule.overrides, [](const Override& one) { return one.replaces.empty(); });
@@ -323,12 +324,24 @@ std::vector<Shift> shifts_of_next(Schedule schedule, const ZoneLookup& zones, In
       longest = std::max(longest, edit.participants.size());
   }
   Coverage next(schedule, range);
-  for (std::size_t ahead = 1; ahead <= longest; ++ahead) {
-    Coverage further = coverage_of(schedule, zones, range, ahead);
-    further.remove_all(on_call);
-    further.cover_with(next);
-    next.cover_with(further);
-    if (std::ranges::none_of(next.shifts(), &People::empty, &Shift::people)) break;
+  const auto has_gap = [&] {
+    return std::ranges::any_of(next.shifts(), &People::empty, &Shift::people);
+  };
+  const auto fill_gaps = [&](const Schedule& layers, std::size_t first, const Coverage& absent) {
+    for (std::size_t ahead = first; ahead <= longest && has_gap(); ++ahead) {
+      Coverage further = coverage_of(layers, zones, range, ahead);
+      further.remove_all(on_call);
+      further.remove_all(absent);
+      further.cover_with(next);
+      next.cover_with(further);
+    }
+  };
+  fill_gaps(schedule, 1, on_call);
+  if (schedule.layers.size() < 2 || !has_gap()) return next.shifts();
+  const Coverage usual = coverage_of(schedule, zones, range, 0);  // An override may stand in.
+  for (Schedule below = schedule; below.layers.size() > 1;) {
+    below.layers.pop_back();
+    fill_gaps(below, 0, usual);
   }
   return next.shifts();
 }
