@@ -146,6 +146,12 @@ enum class Bug {
   kReplacedKeyCounts,
   // Self-alerts.
   kRestartIsOutage,
+  // The kinds of source, and the chain of an escalation.
+  kEventStaysAnswered,
+  kSingleReportGoesStale,
+  kLastStepWaits,
+  kEditWakesMuted,
+  kRoundKeepsFirstRoute,
 };
 
 #ifdef MUSTER_PLANTED

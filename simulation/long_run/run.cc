@@ -161,6 +161,7 @@ class LongRun {
       }
       const std::vector<std::string> named = ledger_.problems_in(message.text);
       const std::string recipient = ledger_.staff.owner_of(message.contact());
+      for (const std::string& problem : named) ledger_.note_round(problem, message.at);
       rings_.check(message, named);
       for (const std::string& problem : ledger_.note_message(message, recipient, named)) {
         silence_.note(problem, message);

@@ -51,7 +51,7 @@ bool is_true(const std::string& shown, const AlertStory& story, const PagingMome
   if (shown == "unattended") return policies.any();
   // An alert that only the fallback can get must raise the alarm.
   if (shown == "escalating") return story.team() != "other" || story.was_passed_on(now);
-  if (shown == "acknowledged") return story.was_answered(now);
+  if (shown == "acknowledged" || shown == "next_report") return story.was_answered(now);
   if (shown == "snoozed") return story.was_told(PagingAction::kSnooze, now);
   if (shown == "closed") return story.was_closed(now);
   if (shown == "maintenance") return !story.alert().zone.empty();

@@ -191,9 +191,7 @@ void Answers::record(const Event& event, const Effect& effect) {
   if (verb == "resolve") answer.incident = effect.incident;
   for (const Target& target : effect.targets) {
     AlertFacts& alert = ledger_.known.alerts.at(target.problem);
-    for (Answer& earlier : alert.answers) {
-      if (earlier.who == event.who) earlier.worked_at = now;
-    }
+    for (Answer& earlier : alert.answers) earlier.worked_at = now;
     answer.version = target.version;
     answer.is_sure =
         target.is_sure && alert.is_firing && target.version.firing == alert.version.firing;

@@ -21,15 +21,18 @@ bool is_by_answer(const ListedAlert& listed, const AlertFacts& alert, const std:
   });
 }
 
-// An alert is stale once its acknowledgement has ended, or its sender's repeats have.
-bool may_be_stale(const AlertFacts& alert, const Sender& sender, const Ledger& ledger, Time now) {
-  const auto has_ended = [&](const Answer& one) {
+bool may_have_lapsed(const AlertFacts& alert, const Ledger& ledger, Time now) {
+  return std::ranges::any_of(alert.answers, [&](const Answer& one) {
     return one.kind == Answer::Kind::kAcknowledgement &&
            now >=
                std::min(one.at + ledger.extremes.ack_timeout_min, ledger.staff.leaves_at(one.who));
-  };
-  return std::ranges::any_of(alert.answers, has_ended) ||
-         (sender.repeat > 0s && now > alert.reported_at + sender.repeat);
+  });
+}
+
+// An event is stale once its acknowledgement has ended, and a repeated alert once its repeats have.
+bool may_be_stale(const AlertFacts& alert, const Sender& sender, const Ledger& ledger, Time now) {
+  if (alert.kind == Kind::kRepeats) return now > alert.reported_at + sender.repeat;
+  return alert.kind == Kind::kEvents && may_have_lapsed(alert, ledger, now);
 }
 
 // Whether the API's reason for the alert's silence has a cause in the ledger.
@@ -43,6 +46,8 @@ bool has_cause(const ListedAlert& listed, const std::string& problem, const Ledg
   if (reason == "stale") return may_be_stale(alert, ledger.story.sender_of(problem), ledger, now);
   if (reason == "sender") return alert.was_dropped;
   if (reason == "not_urgent" || reason == "configured") return !alert.route.rings();
+  if (reason == "next_report")
+    return alert.kind == Kind::kRepeats && (alert.was_muted || may_have_lapsed(alert, ledger, now));
   if (!listed.until) return false;
   if (reason == "hours") return !alert.route.is_urgent || alert.route.urgent_hours;
   const auto has_delay = [&](const std::string& name) {
@@ -92,7 +97,7 @@ void check_listed_alerts(const Ledger& ledger, Peer& peer, Verdict& verdict) {
   std::int64_t urgent = 0;
   std::vector<std::string> quiet;
   for (const ListedAlert& listed : alerts) {
-    check_reason(listed, ledger, peer.now(), verdict);
+    if (!listed.is_about_muster) check_reason(listed, ledger, peer.now(), verdict);
     if (listed.attention != "unattended") continue;
     urgent += listed.is_urgent ? 1 : 0;
     if (!listed.is_urgent && quiet.empty()) quiet = ledger.problems_in(listed.title);

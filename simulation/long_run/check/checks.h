@@ -28,6 +28,7 @@ enum class Promise {
   kEndedAlertIsSilent,
   kStaleAlertIsSilent,
   kQuietAlertDoesNotRing,
+  kEditWaitsForReport,
   kQuietAlertRaisesNoAlarm,
   kHeldAlertDoesNotRing,
   kAnswerHolds,

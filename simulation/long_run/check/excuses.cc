@@ -14,20 +14,25 @@ bool acknowledgement_covers(const Answer& answer, const AlertFacts& alert, const
                                alert.version.highest < seen.highest &&
                                alert.fell_at > alert.fired_at;
   if (seen.firing != alert.version.firing && !is_flapping && !has_fallen_back) return false;
-  if (alert.route.rank < seen.highest) return false;
+  if (alert.route.rank < seen.highest || answer.at < alert.recurred_at) return false;
   // The answered page can be that of any of its policies, or of the fallback.
   const auto timeout_of = [&](const std::string& name) {
     return ledger.staff.policy(name) == nullptr ? Duration()
                                                 : ledger.staff.policy(name)->ack_timeout;
   };
   const auto has_timeout = [&](const std::string& name) { return timeout_of(name) > 0s; };
+  std::set<std::string> policies = alert.policies;
+  policies.insert(alert.possible_policies.begin(), alert.possible_policies.end());
   const bool may_time_out =
-      std::ranges::any_of(alert.policies, has_timeout) || has_timeout(ledger.intent.fallback);
+      std::ranges::any_of(policies, has_timeout) || has_timeout(ledger.intent.fallback);
   if (may_time_out && now < answer.at + ledger.extremes.ack_timeout_max) return true;
-  if (!alert.route.policies.empty() && std::ranges::all_of(alert.policies, has_timeout))
+  const Time end =
+      std::min(answer.worked_at + ledger.intent.ack_timeout, ledger.staff.leaves_at(answer.who));
+  // A timeout that an edit adds wakes nobody for an alert that is already stale.
+  const bool may_be_stale = !answer.had_timeout && ledger.changed_at >= end;
+  if (!alert.route.policies.empty() && std::ranges::all_of(policies, has_timeout) && !may_be_stale)
     return false;
-  return alert.reported_at <
-         std::min(answer.worked_at + ledger.intent.ack_timeout, ledger.staff.leaves_at(answer.who));
+  return (alert.kind == Kind::kOnce ? now : alert.reported_at) < end;
 }
 
 bool is_delayed(const AlertFacts& alert, const Staff& staff, Time now) {
@@ -41,9 +46,11 @@ bool is_delayed(const AlertFacts& alert, const Staff& staff, Time now) {
 
 // Muster may end or put aside an alert that is no longer reported, once someone has heard of it.
 bool is_no_longer_reported(const AlertFacts& alert, const Sender& sender, Time now) {
-  const bool has_stopped = sender.repeat > 0s && now > alert.reported_at + sender.repeat + 1min;
-  return alert.was_dropped || alert.may_have_expired_unheard ||
-         (alert.first_told_at && (has_stopped || alert.may_have_expired));
+  const bool has_stopped =
+      alert.kind == Kind::kRepeats && now > alert.reported_at + sender.repeat + 1min;
+  return alert.was_dropped || alert.may_have_expired_unheard || alert.awaits_report() ||
+         (alert.first_told_at && alert.hearers.has_heard() &&
+          (has_stopped || alert.may_have_expired));
 }
 
 }  // namespace

@@ -53,6 +53,11 @@ json route_taken(const json& service, const slack::Labels& labels, Rank rank, Ti
   return nullptr;
 }
 
+bool has_route_with_hours(const json& service) {
+  return std::ranges::any_of(child(service, "routes"),
+                             [](const json& one) { return one.contains("hours"); });
+}
+
 void add_service(Route& route, const json& service, const slack::Labels& labels, Time began) {
   const json taken = route_taken(service, labels, route.rank, began);
   const std::string policy = child(taken, "notify") == false
@@ -69,9 +74,13 @@ void add_service(Route& route, const json& service, const slack::Labels& labels,
                                                 : route.rank < Rank::kUnknown);
   route.is_urgent &= child(service, "urgent") != json::array();
   route.close_after = duration_at(taken, "close_after", duration_at(service, "close_after"));
-  if (service.contains("group_by")) {
+  const json& group_by = child(service, "group_by");
+  const auto has_label = [&](const json& name) {
+    return !slack::label_value(labels, name.get<std::string>()).empty();
+  };
+  if (group_by == json::array() || std::ranges::any_of(group_by, has_label)) {
     route.group = route.service;
-    for (const json& name : service["group_by"])
+    for (const json& name : group_by)
       route.group.append(" ").append(slack::label_value(labels, name.get<std::string>()));
     route.group_interval = duration_at(service, "group_interval", 5min);
   }
@@ -149,6 +158,8 @@ Route Intent::route(const slack::Labels& labels, const std::string& bound_servic
         present(string_at(route_taken(*entry, labels, route.rank, began), "service"));
     route.service = file_["services"].contains(other) ? other : service;
     add_service(route, file_["services"][route.service], labels, began);
+    route.has_hours =
+        has_route_with_hours(*entry) || has_route_with_hours(file_["services"][route.service]);
     if (slack::true_at(*entry, "trial")) route.silenced_by = "trial";
   }
   if (child(rule, "notify") == false) route.silenced_by = "notify: false";

@@ -25,6 +25,7 @@ struct Route {
   std::set<std::string> policies{};  // If there is none, an urgent alert is for the fallback.
   std::string service{};             // Empty unless it exists.
   bool is_private = false;
+  bool has_hours = false;  // At another time, the alert may take another route.
 
   Duration close_after{0};
   std::optional<slack::oncall::Hours> urgent_hours{};

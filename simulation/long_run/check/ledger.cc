@@ -12,6 +12,8 @@ namespace simulation::long_run {
 namespace {
 
 constexpr std::size_t kAnswersKept = 20;
+constexpr std::chrono::hours kEventRecursAfter{6};
+constexpr std::chrono::minutes kMessageDelayMax{20};  // By a cap on texts and calls.
 
 const nlohmann::json& heartbeat_in(const nlohmann::json& file, const std::string& name) {
   return slack::child(slack::child(file, "heartbeats"), name);
@@ -36,6 +38,8 @@ Time expected_at(const nlohmann::json& heartbeat, Time beat) {
 
 }  // namespace
 
+bool Hearers::has_heard() const { return has_any || !std::ranges::includes(failed, in_slack); }
+
 Ledger::Ledger(const Story& told) : story(told) {
   for (const auto& [name, problem] : story.problems) {
     const Sender& sender = story.sender_of(name);
@@ -44,25 +48,70 @@ Ledger::Ledger(const Story& told) : story(told) {
              story.sender_of(other.first).service == sender.service;
     };
     AlertFacts& alert = known.alerts[name];
+    alert.kind = kind_of(sender.format);
     if (std::ranges::any_of(story.problems, shares_key))
       alert.first_suspect = Promise::kAlertKeepsItsIdentity;
   }
 }
 
+// A firing alert that the rules no longer give to anyone stays with its service.
+Route Ledger::route_at(const AlertFacts& alert, Time began) const {
+  Route route = intent.route(alert.labels, alert.bound_service, began);
+  const bool is_orphan = route.policies.empty() && route.service.empty();
+  return is_orphan && !alert.last_service.empty()
+             ? intent.route(alert.labels, alert.last_service, began)
+             : route;
+}
+
 void Ledger::route(AlertFacts& alert, Time at) const {
-  alert.route = intent.route(alert.labels, alert.bound_service, alert.fired_at);
-  alert.policies.insert(alert.route.policies.begin(), alert.route.policies.end());
+  alert.route = route_at(alert, alert.routed_at);
+  alert.route_now = alert.route.has_hours ? route_at(alert, at) : alert.route;
+  for (const std::string& policy : alert.route.policies) {
+    if (!alert.policies.insert(policy).second) continue;
+    for (Answer& answer : alert.answers)
+      answer.is_for_all_policies &= answer.kind == Answer::Kind::kClosure;
+  }
   alert.version.rank = alert.route.rank;
   alert.version.highest = std::min(alert.version.highest, alert.route.rank);
   alert.version.is_urgent = alert.route.rings();
   if (alert.route.rings()) alert.urgent_at = at;
 }
 
+// A gap of about that length allows both a ring and silence.
+void Ledger::note_gap(AlertFacts& alert, Time at) const {
+  const Duration gap = at - alert.reported_at;
+  if (alert.kind != Kind::kEvents || !alert.is_firing || gap < kEventRecursAfter - 1min) return;
+  if (gap > kEventRecursAfter + 1min) alert.recurred_at = at;
+  alert.touched_at = at;
+  for (Answer& answer : alert.answers)
+    answer.is_sure &= answer.kind != Answer::Kind::kAcknowledgement;
+}
+
+void Ledger::note_round(const std::string& problem, Time at) {
+  AlertFacts& alert = known.alerts.at(problem);
+  const Duration pause = extremes.wait_max + extremes.after_max + kMessageDelayMax;
+  const Time quiet_since = std::max(std::exchange(alert.last_tried_at, at), impaired_until);
+  if (!alert.is_firing || !alert.route.has_hours) return;
+  const Route now = route_at(alert, at);
+  const Route earlier = route_at(alert, at - pause);
+  if (at > quiet_since + pause && !alert.is_steered && now.policies == earlier.policies &&
+      now.rings() && alert.route.rings()) {
+    if (alert.policies == alert.route.policies) alert.policies.clear();
+    alert.possible_policies.clear();
+    alert.routed_at = at;
+    return route(alert, at);
+  }
+  for (const Route* other : {&now, &earlier}) {
+    if (other->policies != alert.route.policies)
+      alert.possible_policies.insert(other->policies.begin(), other->policies.end());
+  }
+}
+
 // The other alert can itself have waited for one interval.
 void Ledger::queue_behind_group(AlertFacts& alert, Time at) const {
   const Duration interval = alert.route.group_interval;
   for (const auto& [name, other] : known.alerts) {
-    if (&other != &alert && other.route.group == alert.route.group &&
+    if (&other != &alert && other.route.group == alert.route.group && other.fired_at < at &&
         at < other.fired_at + 2 * interval)
       alert.behind_group_until = at + interval;
   }
@@ -71,8 +120,9 @@ void Ledger::queue_behind_group(AlertFacts& alert, Time at) const {
 void Ledger::begin_firing(AlertFacts& alert, bool is_rise, Time at) {
   ++alert.version.firing;
   alert.first_told_at.reset();
+  alert.hearers = {};
   alert.repeats = 0;
-  alert.fired_at = at;
+  alert.fired_at = alert.routed_at = at;
   if (!alert.is_firing || !is_rise || !alert.route.rings()) alert.urgent_since = at;
   alert.pause = alert.is_firing ? Duration() : at - alert.ended_at;
   if (alert.pause <= kResumePauseMax) alert.touched_at = at;
@@ -86,7 +136,8 @@ void Ledger::begin_firing(AlertFacts& alert, bool is_rise, Time at) {
   alert.version.highest = Rank::kFourth;
   if (alert.pause <= kResumePauseMax) return;
   alert.policies.clear();
-  alert.is_steered = false;
+  alert.possible_policies.clear();
+  alert.is_steered = alert.was_ever_urgent = false;
 }
 
 // The sender reports the group's problems as one alert, which has one escalation.
@@ -111,7 +162,7 @@ void Ledger::report(const std::string& problem, const std::string& severity,
     for (const auto& label : slack::child(entry, "labels").items())
       labels.emplace(label.key(), slack::string_at(entry["labels"], label.key()));
   }
-  const Route next = intent.route(labels, bound_service, alert.is_firing ? alert.fired_at : at);
+  const Route next = intent.route(labels, bound_service, alert.is_firing ? alert.routed_at : at);
   if (next.silenced_by == "ignore") return;
   const bool is_on_time =
       std::chrono::abs(at - alert.reported_at - story.sender_of(problem).repeat) < 5s;
@@ -128,7 +179,8 @@ void Ledger::report(const std::string& problem, const std::string& severity,
   } else if (labels != alert.labels || alert.may_have_expired || alert.was_dropped) {
     alert.touched_at = at;
   }
-  if (alert.may_have_expired || alert.was_dropped) {
+  note_gap(alert, at);
+  if (alert.may_have_expired) {
     for (Answer& answer : alert.answers) answer.is_sure = false;
     for (auto& [responder, told] : alert.told) told.is_alone = false;
   }
@@ -140,7 +192,9 @@ void Ledger::report(const std::string& problem, const std::string& severity,
   });
   // Its delay begins again.
   if (alert.may_have_expired || was_closed)
-    alert.fired_at = alert.urgent_since = alert.touched_at = at;
+    alert.fired_at = alert.routed_at = alert.urgent_since = alert.touched_at = at;
+  if (alert.was_dropped) alert.routed_at = at;
+  if (!alert.is_firing || !next.service.empty()) alert.last_service = next.service;
   alert.is_firing = true;
   alert.may_have_expired = alert.may_have_expired_unheard = alert.was_dropped = false;
   alert.group_ended_at.reset();
@@ -148,6 +202,8 @@ void Ledger::report(const std::string& problem, const std::string& severity,
   alert.bound_service = bound_service;
   alert.reported_at = at;
   route(alert, at);
+  alert.was_muted = !alert.route.rings();
+  alert.was_ever_urgent |= alert.route.rings();
   if (alert.fired_at == at) queue_behind_group(alert, at);
 }
 
@@ -178,6 +234,7 @@ void Ledger::advance(Time now) {
     if (alert.beat_at >= 0s) report_if_missing(problem, now);
     if (!alert.is_firing) continue;
     if (alert.route.rings()) alert.urgent_at = now;
+    if (alert.route.has_hours) alert.route_now = route_at(alert, now);
     const Duration limit = alert.route.close_after;
     alert.may_have_expired |= limit > 0s && now >= alert.reported_at + limit;
     alert.may_have_expired_unheard |= alert.may_have_expired && !alert.route.rings();
@@ -192,9 +249,13 @@ std::vector<std::string> Ledger::note_message(const Message& message, const std:
     if (is_vague && alert.is_firing && std::ranges::count(named, problem) == 0)
       named.push_back(problem);
   }
-  if (message.result != Message::Result::kDelivered || recipient.empty()) return named;
+  if (recipient.empty()) return named;
   for (const std::string& problem : named) {
     AlertFacts& alert = known.alerts.at(problem);
+    if (message.result != Message::Result::kDelivered) {
+      alert.hearers.failed.insert(recipient);
+      continue;
+    }
     Told& told = alert.told[recipient];
     if (told.version.series != alert.version.series) told.links.clear();
     if (!message.link.empty() || told.version.firing != alert.version.firing)
@@ -205,6 +266,8 @@ std::vector<std::string> Ledger::note_message(const Message& message, const std:
     if (recipient.starts_with("room/") && message.link.empty()) continue;
     alert.first_told_at = alert.first_told_at.value_or(message.at);
     alert.last_told_at = message.at;
+    alert.hearers.has_any |= message.provider != "slack";
+    alert.hearers.in_slack.insert(recipient);
   }
   return named;
 }
@@ -222,6 +285,9 @@ void Ledger::add_answer(const std::string& problem, Answer answer) {
   }
   if (alert.answers.size() == kAnswersKept) alert.answers.erase(alert.answers.begin());
   alert.touched_at = answer.worked_at = answer.at;
+  answer.had_timeout = std::ranges::all_of(alert.policies, [&](const std::string& name) {
+    return staff.policy(name) != nullptr && staff.policy(name)->ack_timeout > 0s;
+  });
   alert.answers.push_back(std::move(answer));
 }
 
@@ -242,6 +308,7 @@ void Ledger::rename(const std::string& from, const std::string& to) {
   }
   for (auto& [problem, alert] : known.alerts) {
     if (alert.policies.erase(from) > 0) alert.policies.insert(to);
+    if (alert.possible_policies.erase(from) > 0) alert.possible_policies.insert(to);
   }
 }
 

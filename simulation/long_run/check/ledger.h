@@ -47,7 +47,8 @@ struct Answer {
   bool is_for_all_policies = false;
   bool was_promised = false;  // The reply said that nobody else will be paged.
   std::string incident{};     // Whose resolution it is.
-  Time worked_at{0};          // When its person last did something about the alert.
+  Time worked_at{0};          // When anyone last did something about the alert.
+  bool had_timeout = false;   // Each of the alert's policies had one then.
 };
 
 // The latest message about an alert to one responder.
@@ -58,17 +59,35 @@ struct Told {
   bool is_alone = false;  // The message names the alert and no other, and its page still counts.
 };
 
+// Whom the messages about one firing have reached.
+struct Hearers {
+  bool has_any = false;              // By a contact other than a direct message.
+  std::set<std::string> in_slack{};  // By a direct message.
+  std::set<std::string> failed{};    // A message to another of their contacts has failed.
+
+  [[nodiscard]] bool has_heard() const;
+};
+
 struct AlertFacts {
+  Kind kind = Kind::kEvents;
   bool is_firing = false;  // By the sender's last word.
   slack::Labels labels{};  // With the severity.
   std::string bound_service{};
-  Route route{};
+  std::string last_service{};  // That a report of this firing was routed to.
+  Route route{};               // Of its latest round.
+  Route route_now{};           // Of a round that begins now.
+  // Those of the routes that a round may have taken, where the messages do not show when it began.
+  std::set<std::string> possible_policies{};
   Version version{};
 
   Time fired_at = kLongAgo;
+  Time routed_at = kLongAgo;
   Time urgent_since = kLongAgo;        // Like `fired_at`, but a rise of an urgent alert keeps it.
   Time behind_group_until = kLongAgo;  // It began soon after another alert of its group.
   Time reported_at = kLongAgo;
+  Time recurred_at = kLongAgo;   // The latest event that followed a long time without one.
+  bool was_muted = false;        // Its route rang nobody when it was last reported.
+  bool was_ever_urgent = false;  // At some report of this failure.
   Time ended_at = kLongAgo;
   Time dated = kLongAgo;       // The start of the failure, by its latest report.
   Duration pause = -kLongAgo;  // Before this firing.
@@ -84,6 +103,8 @@ struct AlertFacts {
   std::set<std::string> policies{};     // All that it has had since it last began anew.
   std::optional<Time> first_told_at{};  // Of this firing.
   Time last_told_at = kLongAgo;
+  Time last_tried_at = kLongAgo;
+  Hearers hearers{};
   bool may_have_expired = false;          // `close_after` has passed since its last report.
   bool may_have_expired_unheard = false;  // It has, while the alert was not meant to ring.
   bool is_steered = false;                // Someone has chosen whom it pages.
@@ -95,6 +116,11 @@ struct AlertFacts {
   std::map<std::string, Told> told{};  // By responder.
   std::vector<Answer> answers{};       // The oldest first.
 
+  // An edit has unmuted it since, and its sender will say whether it still fires.
+  [[nodiscard]] bool awaits_report() const { return kind == Kind::kRepeats && was_muted; }
+  [[nodiscard]] bool has_sure_route() const {
+    return possible_policies.empty() && route_now.policies == route.policies;
+  }
   [[nodiscard]] bool covers_all_policies(const Answer& answer) const {
     return answer.is_for_all_policies || policies.size() <= 1;
   }
@@ -130,6 +156,8 @@ class Ledger {
 
   // --- People ---
 
+  // Routes the alert again if the message begins a round. Call it before checking the message.
+  void note_round(const std::string& problem, Time at);
   // `named` are the problems_in() its text. Returns all problems that it may be about.
   std::vector<std::string> note_message(const Message& message, const std::string& recipient,
                                         std::vector<std::string> named);
@@ -157,7 +185,9 @@ class Ledger {
   Time impaired_until = kLongAgo;  // While the peer or a provider is down.
 
  private:
+  [[nodiscard]] Route route_at(const AlertFacts& alert, Time began) const;
   void route(AlertFacts& alert, Time at) const;
+  void note_gap(AlertFacts& alert, Time at) const;
   void queue_behind_group(AlertFacts& alert, Time at) const;
   void begin_firing(AlertFacts& alert, bool is_rise, Time at);
   void join_group(const std::string& problem, Time at);

@@ -14,7 +14,8 @@ PreviewChecker::PreviewChecker(const Ledger& ledger, Peer& peer, Rota& rota, Ver
   const std::vector<ListedAlert> listed = list_alerts(peer);
   for (const auto& [problem, alert] : ledger_.known.alerts) {
     // Several problems under one key are one alert, whose labels are those of none of them.
-    if (alert.is_firing && find_alert(listed, ledger_.story.subject_of(problem)) != nullptr &&
+    if (alert.is_firing && alert.has_sure_route() &&
+        find_alert(listed, ledger_.story.subject_of(problem)) != nullptr &&
         ledger_.story.sender_of(problem).format != Format::kAlertmanagerToPagerDuty)
       before_[problem] = woken_by(problem);
   }
@@ -44,8 +45,10 @@ bool PreviewChecker::can_go_to(const std::string& problem, const Targets& target
         slack::Labels labels = alert.labels;
         labels.erase("severity");
         labels.emplace("severity", severity);
-        return std::ranges::includes(
-            ledger_.intent.route(labels, alert.bound_service, alert.fired_at).policies, targets);
+        std::set<std::string> possible =
+            ledger_.intent.route(labels, alert.bound_service, alert.routed_at).policies;
+        possible.insert(alert.possible_policies.begin(), alert.possible_policies.end());
+        return std::ranges::includes(possible, targets);
       });
 }
 

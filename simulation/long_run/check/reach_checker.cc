@@ -40,7 +40,8 @@ void ReachChecker::look(Time now) {
     const AlertFacts& alert = ledger_.known.alerts.at(problem);
     if (!alert.is_firing) continue;
     if (now <= ledger_.impaired_until + kTolerance || now <= ledger_.changed_at ||
-        alert.is_steered || !is_owed_a_ring(problem, alert, ledger_, now)) {
+        alert.is_steered || !alert.has_sure_route() ||
+        !is_owed_a_ring(problem, alert, ledger_, now)) {
       progress_of(problem).waiting.clear();
       progress_of(problem).refused.reset();
     } else if (looked_at_ >= alert.fired_at) {
@@ -90,7 +91,9 @@ void ReachChecker::check_refusal(const std::string& problem, const AlertFacts& a
     return;
   const Message refused = *std::exchange(progress.refused, std::nullopt);
   if (refused.at < alert.fired_at || alert.policies != alert.route.policies) return;
-  for (const std::string& name : alert.route.policies) {
+  std::set<std::string> chain = alert.route.policies;
+  chain.insert(ledger_.intent.fallback);
+  for (const std::string& name : chain) {
     for (const Duty& duty : rota_.duties(name, false)) {
       const bool works = std::ranges::any_of(duty.contacts, [&](const Contact& one) {
         return !providers_.fails(one.key(), refused.at) && !providers_.fails(one.key(), now) &&

@@ -79,7 +79,8 @@ RingChecker::Objected RingChecker::object_by_sender(const std::string& problem, 
              "its group was resolved without it " + ago(*alert.group_ended_at, at)}};
   }
   const Duration repeat = ledger_.story.sender_of(problem).repeat;
-  if (repeat == 0s || alert.repeats < kRepeatsToKnowARhythm || !alert.first_told_at)
+  if (alert.kind != Kind::kRepeats || alert.repeats < kRepeatsToKnowARhythm ||
+      !alert.first_told_at || !alert.hearers.has_heard())
     return std::nullopt;
   Time since = std::max({alert.reported_at + kRepeatsMissedMax * repeat, *alert.first_told_at,
                          alert.touched_at, ledger_.impaired_until});
@@ -98,7 +99,17 @@ RingChecker::Objected RingChecker::object_by_sender(const std::string& problem, 
 
 RingChecker::Objected RingChecker::object_by_configuration(const AlertFacts& alert, Time at) const {
   const Route& route = alert.route;
-  if (!route.rings() && at > std::max(alert.urgent_at, ledger_.impaired_until) + time_to_finish()) {
+  // An edit stops a page at once. After a fall in severity, it goes on to its end.
+  const bool is_by_edit = !route.silenced_by.empty() && ledger_.changed_at == alert.urgent_at;
+  const Time stops_at = is_by_edit
+                            ? alert.urgent_at + kTimeToStop
+                            : std::max(alert.urgent_at, ledger_.impaired_until) + time_to_finish();
+  if (route.rings() && alert.awaits_report() && !alert.was_ever_urgent &&
+      alert.touched_at <= alert.reported_at) {
+    return {{Promise::kEditWaitsForReport,
+             "it was muted when its sender last reported it, " + ago(alert.reported_at, at)}};
+  }
+  if (!route.rings() && at > stops_at) {
     return {{Promise::kQuietAlertDoesNotRing,
              route.is_urgent ? "the configuration says `" + route.silenced_by + '`'
                              : "it is not urgent"}};
@@ -113,7 +124,8 @@ RingChecker::Objected RingChecker::object_by_configuration(const AlertFacts& ale
     const Policy* policy = ledger_.staff.policy(name);
     return policy != nullptr && at + kTimeToStop < alert.fired_at + policy->delay;
   };
-  if (!route.policies.empty() && std::ranges::all_of(route.policies, is_delayed))
+  if (!route.policies.empty() && alert.has_sure_route() &&
+      std::ranges::all_of(route.policies, is_delayed))
     return {{Promise::kHeldAlertDoesNotRing, "its policy's delay has not passed"}};
   return std::nullopt;
 }
@@ -160,6 +172,8 @@ RingChecker::Objected RingChecker::object_to_recipient(const std::string& proble
     return std::nullopt;
   }
   std::set<std::string> policies = alert.policies;
+  policies.insert(alert.possible_policies.begin(), alert.possible_policies.end());
+  const bool has_several = policies.size() > 1;
   policies.insert(ledger_.intent.fallback);
   const auto naming = std::ranges::count_if(policies, [&](const std::string& policy) {
     return rota_.named_by(policy, from, at).contains(person);
@@ -169,7 +183,7 @@ RingChecker::Objected RingChecker::object_to_recipient(const std::string& proble
         {Promise::kRingGoesToTheResponsible, "neither its policies nor the fallback name them"}};
   // Two policies can name one person, a failure ends a step early, and a cap delays texts.
   const auto earlier = rung_at_.find({problem, message.contact()});
-  if (earlier == rung_at_.end() || alert.policies.size() > 1 || naming > 1 || failed_at_ >= from ||
+  if (earlier == rung_at_.end() || has_several || naming > 1 || failed_at_ >= from ||
       alert.touched_at >= from || ledger_.staff.contact(message.contact())->has_cap() ||
       earlier->second < alert.fired_at ||
       at + kTimeToStop > earlier->second + ledger_.extremes.wait_min) {

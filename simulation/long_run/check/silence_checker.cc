@@ -50,7 +50,9 @@ void SilenceChecker::look() {
 
 bool SilenceChecker::is_staffed(const AlertFacts& alert) {
   const auto has_duty = [&](const std::string& name) { return !rota_.duties(name, true).empty(); };
-  return std::ranges::any_of(alert.route.policies, has_duty) || has_duty(ledger_.intent.fallback);
+  return (std::ranges::any_of(alert.route.policies, has_duty) &&
+          std::ranges::any_of(alert.route_now.policies, has_duty)) ||
+         has_duty(ledger_.intent.fallback);
 }
 
 void SilenceChecker::look_at(const std::string& problem, const AlertFacts& alert, Watch& watch) {

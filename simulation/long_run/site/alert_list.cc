@@ -17,7 +17,8 @@ std::vector<ListedAlert> list_alerts(Peer& peer, const std::string& state) {
     alerts.push_back({string_at(one, "id"), string_at(one, "title"), string_at(one, "attention"),
                       string_at(slack::child(silence, "by"), "id"),
                       parse_instant(string_at(silence, "until")), string_at(one, "incident"),
-                      slack::true_at(one, "urgent"), string_at(silence, "reason")});
+                      slack::true_at(one, "urgent"), string_at(silence, "reason"),
+                      string_at(one, "service") == "Muster"});
   }
   return alerts;
 }
@@ -30,7 +31,8 @@ const ListedAlert* find_alert(const std::vector<ListedAlert>& alerts, const std:
   };
   const ListedAlert* found = nullptr;
   for (const ListedAlert& alert : alerts) {
-    if (alert.is_about(subject) && (found == nullptr || order(alert) < order(*found)))
+    if (alert.is_about(subject) && !alert.is_about_muster &&
+        (found == nullptr || order(alert) < order(*found)))
       found = &alert;
   }
   return found;

@@ -18,7 +18,8 @@ struct ListedAlert {
   std::optional<Time> until;
   std::string incident;
   bool is_urgent = false;
-  std::string reason;  // Of its silence, like `by` and `until`.
+  std::string reason;            // Of its silence, like `by` and `until`.
+  bool is_about_muster = false;  // Its title can name a problem all the same.
 
   [[nodiscard]] bool is_about(const std::string& subject) const {
     return title.find(subject) != std::string::npos;

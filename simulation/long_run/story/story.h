@@ -33,6 +33,15 @@ enum class Format {
   return format == Format::kAlertmanager || format == Format::kAlertmanagerToPagerDuty;
 }
 
+// The kind of source that the manual gives a format, whatever its sender really does.
+enum class Kind { kRepeats, kOnce, kEvents };
+
+[[nodiscard]] inline Kind kind_of(Format format) {
+  if (has_groups(format)) return Kind::kRepeats;
+  return format == Format::kUptimeKuma || format == Format::kHeartbeat ? Kind::kOnce
+                                                                       : Kind::kEvents;
+}
+
 struct Sender {
   Format format = Format::kGeneric;
   Duration repeat{0};     // Between two reports of a failure, or two beats. Zero for one report.

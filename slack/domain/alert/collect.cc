@@ -35,6 +35,8 @@ class Collector {
     for (PageEntry& entry : record_.pages) entry.policy = present(entry.policy);
     for (RecordedAnswer& answer : record_.answers) {
       if (answer.policy) answer.policy = present(*answer.policy);
+      if (!answer.policies) continue;
+      for (std::string& policy : *answer.policies) policy = present(policy);
     }
   }
 

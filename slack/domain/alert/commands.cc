@@ -5,9 +5,11 @@
 #include <utility>
 
 #include "crdt/base/injected_bugs.h"
+#include "slack/base/ids/person_id.h"
 #include "slack/base/markup/markup.h"
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/comma_list.h"
+#include "slack/domain/alert/decide/answer_rules.h"
 #include "slack/domain/alert/history_events.h"
 #include "slack/domain/alert/model/self_alerts.h"
 #include "slack/domain/incident/change/answer_changes.h"
@@ -48,8 +50,24 @@ std::string who_else_is_paged(const std::vector<Page>& answered) {
   return "This also pages " + comma_list(others) + ", which goes on until they answer.";
 }
 
-AlertReply add_alert_note(const AlertRequest& request, const std::vector<AlertRecord>& records,
-                          std::string_view text) {
+// Work on an alert renews its acknowledgements, as work on its incident does.
+bool renew_by_work(const AlertRequest& request, const Moment& moment, AlertRecord record) {
+  if (!record.details || !record.firing() || !PersonId(request.actor).is_person()) return true;
+  moment.collect(record);
+  std::erase_if(record.answers, [&](const RecordedAnswer& one) {
+    return !one.acknowledges() || one.version.reported <= record.end.at;
+  });
+  const crdt::WallTime now = moment.around().now;
+  return record.answers.empty() || request.context.update(record.key, now, [&](crdt::Edit& edit) {
+    for (RecordedAnswer& one : record.answers) {
+      one.renewed_at = std::max(one.renewed_at, now);
+      write_answer(edit, one);
+    }
+  });
+}
+
+AlertReply add_alert_note(const AlertRequest& request, const Moment& moment,
+                          const std::vector<AlertRecord>& records, std::string_view text) {
   if (text.empty()) return refuse_alert_command("Write the note's text after `note`.");
   const HistoryEvent note{.type = HistoryType::kNoted,
                           .id = request.id.high,
@@ -57,7 +75,8 @@ AlertReply add_alert_note(const AlertRequest& request, const std::vector<AlertRe
                           .actor = request.actor,
                           .text = std::string(text)};
   for (const AlertRecord& record : records) {
-    if (!append_history(request.context, alert_id(record.key), {note}))
+    if (!append_history(request.context, alert_id(record.key), {note}) ||
+        !renew_by_work(request, moment, record))
       return refuse_alert_command(kAlertNotStored);
   }
   return {.text = "Added the note to the alert's history.", .changed = true};
@@ -123,11 +142,41 @@ class AlertCommand {
     return crdt::Error(draft.refusal().value_or(Question()).message);
   }
 
+  [[nodiscard]] static bool is_second_acknowledgement(const FiringAlert& alert,
+                                                      const Answer& given) {
+    return given.kind == Answer::Kind::kAcknowledge &&
+           alert.assessment.attention == Attention::kAcknowledged;
+  }
+
+  [[nodiscard]] static bool takes_over(const FiringAlert& alert, const Answer& given) {
+    const Assessment& now = alert.assessment;
+    return is_second_acknowledgement(alert, given) && PersonId(given.by).is_person() &&
+           now.by != given.by && !now.renewable_by.contains(given.by);
+  }
+
+  // Whoever takes an alert over for their own policy leaves the answers to the others' pages alone.
+  [[nodiscard]] std::vector<std::string> policies_covered_by(const FiringAlert& alert,
+                                                             const Answer& given) const {
+    std::vector<std::string> policies = answered_policies(alert.routing);
+    const auto is_own = [&](const std::string& policy) {
+      return std::ranges::any_of(around_.reach(policy).people,
+                                 [&](const auto& step) { return step.contains(given.by); });
+    };
+    if (policies.size() == 1 || !takes_over(alert, given) || std::ranges::none_of(policies, is_own))
+      return policies;
+    std::erase_if(policies, [&](const std::string& policy) {
+      const RecordedAnswer* answer =
+          answer_for(alert.record, alert.routing, around_.config.settings, policy, false);
+      return answer != nullptr && answer->policy && !is_own(policy);
+    });
+    return policies;
+  }
+
   // Returns why the answer would change nothing, or "".
   [[nodiscard]] std::string why_needless(const FiringAlert& alert, const Answer& given) const {
     const Assessment& now = alert.assessment;
     if (now.attention == Attention::kNone) return "This alert pages nobody.";
-    if (given.kind == Answer::Kind::kAcknowledge && now.attention == Attention::kAcknowledged)
+    if (is_second_acknowledgement(alert, given) && !takes_over(alert, given))
       return mention(now.by) + " has already acknowledged it.";
     if (given.kind == Answer::Kind::kUnacknowledge && !now.answer)
       return "There is no answer to take back.";
@@ -192,7 +241,11 @@ class AlertCommand {
     if (!edit) return false;
     const crdt::Leaf* earlier = edit->document().winner(kAnswerPath);
     if (earlier != nullptr && earlier->origin.request == request_.id) return true;
-    write_answer(*edit, {version_of(record, alert.routing), record.next_number(), given});
+    RecordedAnswer answer{version_of(record, alert.routing), record.next_number(), given};
+    if (answer.acknowledges() || given.kind == Answer::Kind::kSnooze)
+      answer.policies = policies_covered_by(alert, given);
+    answer.had_timeout = has_policy_timeout(alert);
+    write_answer(*edit, answer);
     if (closes) write_end(*edit, record, request_.actor, around_.now);
     if (!context_.commit({{{record.key, edit->finish()}}, {}})) return false;
     if (closes) {
@@ -259,7 +312,10 @@ class AlertCommand {
       if (!store(alert, *given, false)) return refuse_alert_command(kAlertNotStored);
       note_on_timeline(alert, *given);
       decision.is_idle = false;
-      reply = {.text = confirmation_of(*given), .changed = true};
+      reply = {.text = takes_over(alert, *given)
+                           ? "Acknowledged. " + takeover_text(alert.assessment.by)
+                           : confirmation_of(*given),
+               .changed = true};
       const bool is_held =
           around_.maintenance.covering(alert.record.details.value().window_labels(),
                                        alert.routing.service, around_.now) != nullptr;
@@ -350,7 +406,7 @@ AlertReply run_alert_command(const AlertRequest& request, const Moment& moment,
   text = trim(text);
   const std::string_view verb = text.substr(0, text.find_first_of(" :\n"));
   if (equal_ignoring_case(verb, "note"))
-    return add_alert_note(request, records,
+    return add_alert_note(request, moment, records,
                           trim(text.substr(std::min(verb.size() + 1, text.size()))));
   return AlertCommand(request, moment, records).run(text, find);
 }

@@ -132,6 +132,7 @@ HistoryEvent event_of_silence(const Silence& silence) {
           .actor = silence.by,
           .subject = silence.entry,
           .value = std::string(name_of(silence.reason)),
+          .number = silence.follows_answer ? 1U : 0U,
           .time = silence.until};
 }
 

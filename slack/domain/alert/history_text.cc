@@ -30,8 +30,13 @@ std::string why_silent(const HistoryEvent& event) {
       {"delay", owner + " delays its first page"},
       {"hours", "it is outside the hours in " + owner},
       {"not_urgent", "it is not urgent by " + owner},
-      {"sender", owner + " has silenced or inhibited it"},
-      {"stale", "its monitor has stopped reporting it. It is left to " + owner}};
+      {"sender", owner + " no longer lists it. It may be silenced or inhibited there"},
+      {"next_report", (event.subject.empty() ? "the acknowledgement by " + owner + " has ended"
+                                             : "it was muted when it was last reported") +
+                          ", and it pages with its next report"},
+      {"stale", (event.number > 0 ? "its acknowledgement has ended, and no report has come since"
+                                  : "its monitor has stopped reporting it") +
+                    (". It is left to " + owner)}};
   const auto found = clauses.find(event.value);
   return found == clauses.end() ? owner + " says so" : found->second;
 }

@@ -104,7 +104,10 @@ crdt::WallTime Moment::worked_at(const std::string& incident, const std::string&
       if (is_work(one)) work.latest[one.actor] = std::max(work.latest[one.actor], one.time);
     }
   }
-  return std::max(since, work.latest[user]);
+  for (const auto& [actor, time] : work.latest) {
+    if (actor == user || PersonId(actor).is_person()) since = std::max(since, time);
+  }
+  return since;
 }
 
 const std::optional<oncall::Policy>& Moment::policy_of(const std::string& target) {

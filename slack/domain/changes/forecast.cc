@@ -141,8 +141,8 @@ Forecast Forecaster::operator()(const alerts::AlertRecord& record) const {
   const alerts::Routing routing =
       details.fixed_policies.empty()
           ? config_.route(labels, name.empty() ? details.token_service : sender->second.service,
-                          record.current().routed_at())
-          : routing_of(details, config_, record.current().routed_at());
+                          record.routed_at())
+          : routing_of(details, config_, record.routed_at());
   Forecast forecast{.service = routing.service,
                     .is_urgent = routing.is_urgent,
                     .is_private = routing.is_private,

@@ -23,7 +23,13 @@ std::string targets_text(const Forecast& forecast) {
          incident::listed({forecast.targets.begin(), forecast.targets.end()});
 }
 
-std::vector<Effect> effects_between(const Forecast& was, const Forecast& is) {
+// For an alert that the change makes ring.
+bool pages_at_once(const alerts::AlertRecord& record) {
+  return record.state() == alerts::AlertState::kFiring && !record.pattern().was_muted &&
+         !record.omission && record.latest_answer() == nullptr;
+}
+
+std::vector<Effect> effects_between(const Forecast& was, const Forecast& is, bool is_at_once) {
   using enum Effect::Kind;
   std::vector<Effect> effects;
   const auto add = [&](Effect::Kind kind, const std::string& result) {
@@ -37,7 +43,8 @@ std::vector<Effect> effects_between(const Forecast& was, const Forecast& is) {
   } else if (was.wakes() && !is.wakes()) {
     add(kQuieted, "no longer be urgent, and wake nobody");
   } else if (was.targets.empty() || is.wakes() != was.wakes()) {
-    add(kWoken, (is.is_urgent ? "now wake " : "now notify ") + targets_text(is));
+    add(kWoken, (is.is_urgent ? "now wake " : "now notify ") + targets_text(is) +
+                    (is.is_urgent && is_at_once && is.waits_for.empty() ? " at once" : ""));
   } else if (was.targets != is.targets) {
     add(kRerouted, (is.is_urgent ? "page " : "notify ") + targets_text(is) + " instead of " +
                        targets_text(was));
@@ -107,7 +114,7 @@ void ImpactScan::add(const std::string& record_key, const ReadDocument& read) {
   was.service = renames.present_service(was.service);
   for (const std::string& target : std::exchange(was.targets, {}))
     was.targets.insert(renames.present_target(target));
-  for (const Effect& effect : effects_between(was, is)) {
+  for (const Effect& effect : effects_between(was, is, pages_at_once(record))) {
     const auto may_be_named = [&] {
       return !was.is_private && !is.is_private && is_public(record, read);
     };

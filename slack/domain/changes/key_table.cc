@@ -81,6 +81,7 @@ constexpr KeyRow kKeyTable[] = {
     {"services", "routes/service", kRelease05, unless_null, "@.routes"},
     {"services", "", kRelease04, even_if_null, "$.services"},
     {"settings", "archive_after_days", kRelease04, even_if_null, "", true},
+    {"sources", "kind", kRelease06},
     {"status_page", "zone", kNamesZone},
 };
 

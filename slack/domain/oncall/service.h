@@ -23,7 +23,7 @@ struct ServiceRoute {
   std::string policy;  // Or a schedule. Empty if they page nobody.
   std::string
       service{};  // If set, it takes the alerts, and `policy` stands in while it is missing.
-  std::optional<Hours> hours{};  // The route takes only the alerts that begin within them.
+  std::optional<Hours> hours{};  // The route takes only the rounds that begin within them.
   std::optional<std::chrono::seconds> close_after{};  // Replaces that of the service.
   bool is_confirmed = true;                           // Otherwise it silences only minor alerts.
 };

@@ -17,6 +17,7 @@
 #include "slack/domain/oncall/overrides.h"
 #include "slack/domain/oncall/references.h"
 #include "slack/domain/oncall/teams.h"
+#include "slack/domain/oncall/turn_taking.h"
 #include "slack/domain/people/decoded_entries.h"
 #include "slack/domain/people/people.h"
 #include "slack/domain/people/removed_contacts.h"
@@ -35,17 +36,6 @@ constexpr std::string_view kDeparturePath = "departed";
 const crdt::Counter kContactErasures("erased");
 constexpr std::size_t kDirectPageRepeats = 2;
 constexpr std::size_t kNotifiedPeopleMax = 400;  // As in a team. Their ids fit into one value.
-
-std::string turns_key(users::SharedReader& reader, const std::string& policy) {
-  return "paging/turns/" + first_name(reader, kPolicyKeys, policy);
-}
-
-std::uint64_t latest_turn(const crdt::Document& turns, const std::string& user) {
-  std::uint64_t latest = 0;
-  for (const crdt::Leaf& leaf : turns.at(user))
-    latest = std::max(latest, unpack<std::uint64_t>(leaf.value));
-  return latest;
-}
 
 std::optional<crdt::WallTime> deactivation_in(const crdt::Document& person) {
   const crdt::Leaf* leaf = person.winner(kDeactivationPath);
@@ -263,21 +253,12 @@ std::set<std::string> OnCallSetup::people_to_notify(const PolicyStep& step, crdt
       !step.schedules.empty() || !step.teams.empty() || !std::ranges::all_of(step.people, is_room);
   if (names_people && std::ranges::all_of(people, is_room)) return {};
   if (step.takes_turns) {
-    const std::string next = next_in_turn(people, step.policy);
+    const std::string next = next_in_turn(reader(), people, step.policy);
     std::erase_if(people,
                   [&](const std::string& one) { return PersonId(one).is_person() && one != next; });
   }
   people.resize(std::min(people.size(), kNotifiedPeopleMax));
   return {people.begin(), people.end()};
-}
-
-std::string OnCallSetup::next_in_turn(const People& people, const std::string& policy) {
-  const crdt::Document turns =
-      is_setting_name(policy) ? *read(turns_key(reader(), policy)) : crdt::Document();
-  const auto next = std::ranges::min_element(people, {}, [&](const std::string& one) {
-    return PersonId(one).is_person() ? latest_turn(turns, one) : UINT64_MAX;
-  });
-  return next == people.end() ? "" : *next;
 }
 
 std::vector<std::pair<std::chrono::seconds, std::set<std::string>>> OnCallSetup::forecast(
@@ -466,20 +447,6 @@ bool store_contacts(FeatureContext& context, const std::string& user,
     edit.write(kOwnContactsPath, pack(OwnContacts{json_text({{"contacts", to_json(contacts)}}),
                                                   listed_contacts(config_value(*config)),
                                                   kContactErasures.total(edit.document()), true}));
-  });
-}
-
-void store_turn(FeatureContext& context, const PolicyStep& step,
-                const std::set<std::string>& people) {
-  if (!step.takes_turns || !is_setting_name(step.policy)) return;
-  users::SharedReader reader(view_of(context));
-  context.update(turns_key(reader, step.policy), context.cluster_time(), [&](crdt::Edit& edit) {
-    std::uint64_t highest = 0;
-    for (const crdt::Leaf& leaf : edit.document().leaves())
-      highest = std::max(highest, unpack<std::uint64_t>(leaf.value));
-    for (const std::string& user : people) {
-      if (PersonId(user).is_person()) edit.write(user, pack(highest + 1));
-    }
   });
 }
 

@@ -10,7 +10,6 @@
 //                           erased/     a counter. Each increment voids the earlier contacts.
 //                           shift/<s>   the persona of the schedule, while the user is on call
 //   paging/schedule/<name>  o/<id>      an Override. See overrides.h.
-//   paging/turns/<policy>   <user>      a number, which is highest for whoever had the latest turn
 #pragma once
 
 #include <map>
@@ -143,8 +142,6 @@ class OnCallSetup {
   [[nodiscard]] std::string value(std::string_view family, const std::string& name) {
     return reader().value(family, present_name(reader(), family, name));
   }
-  // Returns whose turn it is. The order of `people` decides among those who have had none.
-  [[nodiscard]] std::string next_in_turn(const People& people, const std::string& policy);
   // `own` is the document at person_key().
   [[nodiscard]] std::optional<crdt::WallTime> left_slack_at(const std::string& user,
                                                             const crdt::Document& own);
@@ -161,10 +158,6 @@ class OnCallSetup {
 // Concurrent lists are united, and count as chosen when the earliest was.
 [[nodiscard]] std::vector<Contact> chosen_contacts(const crdt::Document& person);
 [[nodiscard]] std::optional<crdt::WallTime> contacts_chosen_at(const crdt::Document& person);
-
-// Records that a step with `takes_turns` has notified these people.
-void store_turn(FeatureContext& context, const PolicyStep& step,
-                const std::set<std::string>& people);
 
 // Both edit the document at person_key(). The first also voids what is chosen concurrently.
 void erase_own_contacts(crdt::Edit& edit);

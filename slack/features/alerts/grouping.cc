@@ -1,5 +1,7 @@
 #include "slack/features/alerts/grouping.h"
 
+#include <algorithm>
+
 #include "crdt/base/injected_bugs.h"
 #include "crdt/base/request_id.h"
 #include "slack/base/text/comma_list.h"
@@ -21,6 +23,7 @@ std::optional<ServiceGroup> service_group_of(const AlertConfig& config, const Ro
     for (const std::string_view value : label_values(labels, name))
       group.labels.emplace(name, value);
   }
+  if (group.labels.empty() && !service->group_by->empty()) return std::nullopt;
   group.key = to_string(crdt::request_id_of(
       {config.renames.first_service(routing.service), pack(joined_labels(group.labels))}));
   return group;
@@ -32,10 +35,14 @@ void GroupTurns::remember(const GroupTurn& turn, const std::string& alert) {
   if (turn.at > latest.at) latest = {turn.at, alert};
 }
 
-// The next alert must not wait for one that has ended, and for which nobody may have been paged.
+// The next alert waits only after a real page, and not for one that has ended or is held.
 void GroupTurns::note(const AlertRecord& record) {
   if (!record.turn) return;
-  if (record.firing()) return remember(*record.turn, record.key);
+  const auto is_real = [&](const PageEntry& entry) {
+    return entry.version.reported > record.end.at && !(entry.outcome && entry.outcome->hold);
+  };
+  if (record.firing() && (record.turn->waits || std::ranges::any_of(record.pages, is_real)))
+    return remember(*record.turn, record.key);
   const auto found = latest_.find(record.turn->group);
   if (found != latest_.end() && found->second.alert == record.key) latest_.erase(found);
 }
@@ -60,7 +67,7 @@ std::optional<GroupTurn> GroupTurns::take(const AlertConfig& config, const Routi
     turn.at = latest > now ? latest : latest + interval;
     turn.waits = turn.at > now;
   }
-  remember(turn, record.key);
+  if (turn.waits) remember(turn, record.key);
   return turn;
 }
 

@@ -17,7 +17,7 @@ struct ServiceGroup {
   bool operator==(const ServiceGroup&) const = default;
 };
 
-// Returns nothing unless the service groups its alerts.
+// Returns nothing unless the service groups its alerts, and the alert has one of those labels.
 [[nodiscard]] std::optional<ServiceGroup> service_group_of(const AlertConfig& config,
                                                            const Routing& routing,
                                                            const Labels& labels);

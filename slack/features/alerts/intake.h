@@ -51,9 +51,9 @@ struct Intake {
   [[nodiscard]] Routing route(const Labels& labels) const {
     return config.route(labels, service, arrival());
   }
-  // A firing alert keeps its route when the hours of that route end.
+  // A firing alert keeps its route until its next round.
   [[nodiscard]] crdt::WallTime routed_at(const AlertRecord& record) const {
-    return record.firing() ? record.current().routed_at() : arrival();
+    return record.firing() ? record.routed_at() : arrival();
   }
   // The time of the delivery, in whole milliseconds.
   [[nodiscard]] crdt::WallTime arrival() const;

@@ -19,7 +19,7 @@ inline constexpr Release kRelease04{.alerts = 4, .incident = 3, .paging = 2};
 // Keeps the senders of a service's keys apart, has former_senders(), and stores a ReportPattern. An
 // older peer would restart each page that a pattern stops.
 inline constexpr Release kRelease05{.alerts = 5, .incident = 3, .paging = 2};
-// An alert's key can differ from AlertEvent::former_key.
+// An alert's key can differ from AlertEvent::former_key. A source states its kind.
 inline constexpr Release kRelease06{.alerts = 6, .incident = 3, .paging = 2};
 
 inline constexpr Release kThisRelease = kRelease06;

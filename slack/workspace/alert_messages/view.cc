@@ -69,7 +69,9 @@ std::string silence_text(const alerts::Silence& silence) {
     case kConfigured:
       return "Pages nobody until the configuration" + entry + " changes";
     case kSender:
-      return "Silenced or inhibited by its monitor, until that lists it again";
+      return "No longer listed by its monitor, where it may be silenced or inhibited";
+    case kNextReport:
+      return "Pages when its monitor reports it again";
     case kStale:
       break;
   }

@@ -90,7 +90,9 @@ function silenceOf({ reason, by, until: end }, { paged = [], reported_at, incide
     case "configured":
       return ["neutral", "dash", `Pages nobody until the configuration${owner} changes.`];
     case "sender":
-      return ["neutral", "dash", "Silenced or inhibited by its monitor, until that lists it again."];
+      return ["neutral", "dash", "No longer listed by its monitor. It may be silenced or inhibited."];
+    case "next_report":
+      return ["warning", "clock", "Pages when its monitor reports it again."];
     case "stale": {
       // The safeguards own it while nobody is on call.
       const who = by && by.id !== "safeguards" ? nameOf(by) : "someone";

@@ -35,10 +35,11 @@ struct AlertCase {
     result.changes_at = std::min(result.changes_at.value_or(time), time);
   }
 
-  // Whether a sender that is known to repeat has stopped. Nothing is put aside unheard.
+  // Whether a sender that repeats has stopped. Nothing is put aside unheard.
   bool has_sender_stopped() {
     const std::optional<crdt::WallTime> time = record.pattern().stops_at();
-    return time && result.is_heard_of && !record.is_from_muster() && has_passed(*time);
+    return time && result.is_heard_of && record.source_kind() != SourceKind::kOnce &&
+           has_passed(*time);
   }
 
   // Each policy gives the alert an attention, and the loudest prevails.

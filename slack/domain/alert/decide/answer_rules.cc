@@ -1,5 +1,6 @@
 #include "slack/domain/alert/decide/answer_rules.h"
 
+#include <algorithm>
 #include <tuple>
 
 #include "crdt/base/injected_bugs.h"
@@ -44,7 +45,7 @@ void remind(AlertCase& alert, const std::string& policy, Reminder reminder) {
   alert.result.reminders.push_back(std::move(reminder));
 }
 
-// Returns when the person last showed that they still have the alert in hand.
+// Returns when someone last showed that they have the alert in hand.
 crdt::WallTime last_sign_of(const AlertCase& alert, const RecordedAnswer& answer,
                             std::chrono::seconds timeout) {
   const Surroundings& around = alert.around;
@@ -53,14 +54,40 @@ crdt::WallTime last_sign_of(const AlertCase& alert, const RecordedAnswer& answer
   return around.past(around.worked_at(alert.record.current().incident, answer.given.by, since));
 }
 
-// A policy's timeout pages by itself. When an acknowledgement *lapses*, only a report does: many
-// senders never resolve, and their old alerts must not ring every night.
+// Whether an edit has added the policy's timeout after the acknowledgement had lapsed. One that had
+// been there would have ended it sooner.
+bool is_added_too_late(const AlertCase& alert, const RecordedAnswer& answer,
+                       std::chrono::seconds own_timeout) {
+  const std::optional<std::chrono::seconds>& timeout = alert.safeguards().ack_timeout;
+  return !answer.timeout && !answer.had_timeout && timeout && own_timeout < *timeout &&
+         last_sign_of(alert, answer, *timeout) + *timeout <= alert.around.now;
+}
+
+// Returns nothing if the alert pages again. Many senders never resolve, and their old alerts must
+// not ring every night, so only one that would have resolved the alert needs no further report.
+std::optional<Silence> silence_after_lapse(AlertCase& alert, const Answer& given,
+                                           crdt::WallTime lapsed) {
+  const AlertRecord& record = alert.record;
+  const SourceKind source = record.source_kind();
+  if (std::max(record.reported(), record.pattern().arrived) >= lapsed ||
+      (source == SourceKind::kOnce && !crdt::injected(crdt::Bug::kSingleReportGoesStale)))
+    return std::nullopt;
+  if (alert.has_sender_stopped()) return Silence{Silence::Reason::kStale};
+  if (source == SourceKind::kRepeats) return Silence{Silence::Reason::kNextReport, given.by};
+  return Silence{.reason = Silence::Reason::kStale, .follows_answer = true};
+}
+
+// A policy's timeout pages by itself. Without one, the acknowledgement *lapses*.
 std::optional<Silence> silence_of_acknowledgement(AlertCase& alert, const RecordedAnswer& answer,
                                                   const std::string& policy) {
   constexpr crdt::WallTime kNever = crdt::WallTime::max();
   const AlertRecord& record = alert.record;
   const Answer& given = answer.given;
-  const auto own_timeout = policy_timeout(alert.around, answer, policy);
+  if (record.source_kind() == SourceKind::kEvents &&
+      alert.around.past(given.at) < alert.around.past(record.pattern().recurred))
+    return std::nullopt;
+  auto own_timeout = policy_timeout(alert.around, answer, policy);
+  if (own_timeout && is_added_too_late(alert, answer, *own_timeout)) own_timeout.reset();
   const auto timeout = own_timeout ? std::nullopt : alert.safeguards().ack_timeout;
   const crdt::WallTime times_out =
       own_timeout ? alert.around.past(given.at) + *own_timeout : kNever;
@@ -75,14 +102,12 @@ std::optional<Silence> silence_of_acknowledgement(AlertCase& alert, const Record
   if (ends == kNever) return Silence{Silence::Reason::kAcknowledged, given.by};
   if (!alert.has_passed(ends)) {
     if (timeout) alert.result.renewable_by.insert(given.by);
-    if (timeout) remind(alert, policy, {given.by, half_time, ends});
+    if (timeout) remind(alert, policy, {given.by, half_time, ends, record.source_kind()});
     return Silence{Silence::Reason::kAcknowledged, given.by, "", ends};
   }
-  const bool is_reported =
-      record.is_from_muster() || std::max(record.reported(), record.pattern().arrived) >= lapses;
-  if (is_reported || (own_timeout && alert.has_passed(times_out) && !alert.has_sender_stopped()))
+  if (own_timeout && alert.has_passed(times_out) && !alert.has_sender_stopped())
     return std::nullopt;
-  return Silence{Silence::Reason::kStale};
+  return silence_after_lapse(alert, given, lapses);
 }
 
 std::optional<Silence> silence_of_mute(AlertCase& alert, const RecordedAnswer& answer) {
@@ -106,10 +131,15 @@ const RecordedAnswer* answer_for(const AlertRecord& record, const Routing& routi
     return std::tuple(record.is_this_firing(one.version), one.given.at, one.acknowledges(),
                       std::string_view(one.given.by), one.renewed_at, !one.policy);
   };
+  const auto stands_for_policy = [&](const std::string& answered) {
+    return answered == policy || (takes_former && !routing.policies.contains(answered));
+  };
   const RecordedAnswer* latest = nullptr;
   for (const RecordedAnswer& answer : record.answers) {
-    const std::string answered = answer.policy.value_or(policy);
-    if (answered != policy && (!takes_former || routing.policies.contains(answered))) continue;
+    if (answer.policy
+            ? !stands_for_policy(*answer.policy)
+            : answer.policies && std::ranges::none_of(*answer.policies, stands_for_policy))
+      continue;
     const bool is_covered =
         covers_severity(answer.version, routing, settings) ||
         (answer.given.mutes() && crdt::injected(crdt::Bug::kSnoozeCoversHigherSeverity));
@@ -119,6 +149,11 @@ const RecordedAnswer* answer_for(const AlertRecord& record, const Routing& routi
     }
   }
   return latest;
+}
+
+std::vector<std::string> answered_policies(const Routing& routing) {
+  if (routing.policies.empty()) return {""};
+  return {routing.policies.begin(), routing.policies.end()};
 }
 
 bool silence_by_answer(AlertCase& alert, const RecordedAnswer& answer, const std::string& policy) {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <string>
+#include <vector>
 
 #include "slack/domain/alert/decide/alert_case.h"
 
@@ -12,6 +13,9 @@ namespace slack::alerts {
 [[nodiscard]] const RecordedAnswer* answer_for(const AlertRecord& record, const Routing& routing,
                                                const Settings& settings, const std::string& policy,
                                                bool takes_former);
+
+// Returns RecordedAnswer::policies for an answer to all that the alert pages now.
+[[nodiscard]] std::vector<std::string> answered_policies(const Routing& routing);
 
 // Silences the alert and returns true, unless the answer has ended or asks for a page.
 [[nodiscard]] bool silence_by_answer(AlertCase& alert, const RecordedAnswer& answer,

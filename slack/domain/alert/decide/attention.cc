@@ -39,17 +39,38 @@ bool silence_by_closure(AlertCase& alert) {
   return true;
 }
 
+// An edit has unmuted the alert. Its sender will say whether it still fires.
+bool silence_until_report(AlertCase& alert, const Chain& chain) {
+  const ReportPattern& pattern = alert.record.pattern();
+  if (!pattern.was_muted || !alert.routing.rings() || chain.is_running() ||
+      alert.record.last_answered_at() >= pattern.arrived ||
+      crdt::injected(crdt::Bug::kEditWakesMuted))
+    return false;
+  const std::optional<crdt::WallTime> stops_at = pattern.stops_at();
+  const std::string& service = alert.routing.service;
+  alert.silence(stops_at && alert.has_passed(*stops_at)
+                    ? Silence{Silence::Reason::kStale}
+                    : Silence{Silence::Reason::kNextReport, "",
+                              service.empty() ? "alerts" : "services/" + service});
+  return true;
+}
+
 // The first reason for silence that applies counts. `policy` is "" if the alert has none.
 void attend(AlertCase& alert, const std::string& policy) {
   Chain chain = chain_of(alert, policy);
-  if (alert.routing.silence && !chain.is_running()) return;
-  const RecordedAnswer* answer = answer_for(
-      alert.record, alert.routing, alert.around.config.settings, policy, !chain.has_own_page);
+  // An entry that mutes the alert stops its page. After a fall in severity, the page goes on.
+  if (const std::optional<Silence>& silence = alert.routing.silence;
+      silence && (silence->reason == Silence::Reason::kConfigured || !chain.is_running()))
+    return;
+  const bool takes_former = !chain.has_own_page || alert.record.rerouted_at() != crdt::WallTime();
+  const RecordedAnswer* answer =
+      answer_for(alert.record, alert.routing, alert.around.config.settings, policy, takes_former);
   if (answer != nullptr && !has_followed(alert, chain, *answer)) {
     if (silence_by_answer(alert, *answer, policy)) return;
     chain = chain_after(alert, std::move(chain), *answer);
   }
-  if (!is_requested(alert, chain) && (silence_by_sender(alert) || silence_by_closure(alert)))
+  if (!is_requested(alert, chain) &&
+      (silence_by_sender(alert) || silence_by_closure(alert) || silence_until_report(alert, chain)))
     return;
   escalate(alert, chain);
 }
@@ -102,7 +123,7 @@ Routing routing_of(const AlertDetails& details, const AlertConfig& config, crdt:
 }
 
 Routing routing_of(const AlertRecord& record, const AlertConfig& config) {
-  Routing routing = routing_of(record.details.value(), config, record.current().routed_at());
+  Routing routing = routing_of(record.details.value(), config, record.routed_at());
   if (was_left_unpaged(record, routing, config)) routing.silence = {Silence::Reason::kStale};
   return routing;
 }

@@ -55,7 +55,7 @@ struct Surroundings {
   std::function<bool(const std::string& user)> has_left{};
   // Returns the time from which the user is deactivated.
   std::function<std::optional<crdt::WallTime>(const std::string& user)> leaves_at{};
-  // Returns when the user last worked on the incident, or `since` if that is later.
+  // Returns when the user or any person last worked on the incident, or `since` if that is later.
   std::function<crdt::WallTime(const std::string& incident, const std::string& user,
                                crdt::WallTime since)>
       worked_at{};
@@ -85,6 +85,7 @@ struct PageNeed {
   crdt::WallTime follows{};
   bool is_handover = false;
   std::uint32_t next_step = 0;
+  crdt::WallTime rerouted_at{};  // Set only if this page takes another route.
 };
 
 // A page that must not be stopped.
@@ -108,6 +109,7 @@ struct Reminder {
   std::string person;
   crdt::WallTime at;
   crdt::WallTime ends_at;
+  SourceKind source = SourceKind::kUnstated;  // It decides what happens then.
   // A page whose link renews it. Both are empty if the alert has had none.
   std::string incident{};
   std::string page{};

@@ -7,6 +7,7 @@
 
 #include "crdt/base/injected_bugs.h"
 #include "slack/domain/alert/decide/decision.h"
+#include "slack/domain/alert/decide/rerouting.h"
 #include "slack/domain/alert/decide/waits.h"
 #include "slack/domain/alert/model/self_alerts.h"
 
@@ -53,7 +54,7 @@ bool carry_out(AlertCase& alert, const Chain& chain, Ruling ruling) {
 }
 
 bool has_fallback(const AlertCase& alert, const Round& round) {
-  const std::string fallback = fallback_for(alert.around.config, alert.routing);
+  const std::string fallback = fallback_for(alert.safeguards(), alert.routing);
   return !fallback.empty() && fallback != round.next.policy &&
          !crdt::injected(crdt::Bug::kUnansweredPageIsFinal);
 }
@@ -93,14 +94,15 @@ void run_round(AlertCase& alert, const Chain& chain, const Round& round) {
        (may_fall_back && round.own_fallback() == nullptr && !has_told_anyone(*round.own)));
   if (only_falls_back) {
     keep_page(alert, chain, round.own);
-  } else if (has_policy && carry_out(alert, chain, decide(position, own, alert))) {
+  } else if (has_policy &&
+             carry_out(alert, chain, routed_now(decide(position, own, alert), position, alert))) {
     return;
   }
   alert.raise(Attention::kUnattended, repeat_time(alert, has_policy ? round.own : round.fallback));
   // The policy's page comes first, and records why it fails.
   if (!may_fall_back || (has_policy && round.own == nullptr)) return;
   ChainPart fallback{round.next, !has_policy, chain.has_own_page};
-  fallback.next.target = fallback_for(alert.around.config, alert.routing);
+  fallback.next.target = fallback_for(alert.safeguards(), alert.routing);
   fallback.next.is_fallback = true;
   fallback.next.is_handover = false;
   fallback.next.step = 0;

@@ -177,6 +177,14 @@ crdt::WallTime AlertRecord::last_answered_at() const {
   return latest;
 }
 
+crdt::WallTime AlertRecord::rerouted_at() const {
+  crdt::WallTime latest;
+  for (const PageEntry& entry : pages) {
+    if (entry.version.reported > end.at) latest = std::max(latest, entry.rerouted_at);
+  }
+  return latest;
+}
+
 bool AlertRecord::is_heartbeat() const {
   return current().actor == crdt::concat(kAlertActorPrefix, "heartbeat");
 }

@@ -7,7 +7,7 @@
 //   l/<name>      a Listing, for each of the latest firings
 //   end           the Resolution
 //   p/<page>      a PageEntry, for each of the latest pages that were started for the alert
-//   ack           a RecordedAnswer to the alert itself, and so to all of its policies
+//   ack           a RecordedAnswer to the alert itself, and so to the policies that it had then
 //   answer/<slot> a RecordedAnswer to a page. See RecordedAnswer::path().
 //   closed        a Closure. Release 0.4.0 has its first fields at `again`, once it is reported.
 //   omitted       an Omission
@@ -127,7 +127,7 @@ struct Listing {
   [[nodiscard]] crdt::WallTime first_report() const {
     return began == crdt::WallTime() ? start : began;
   }
-  // When it last began to page. That selects among the routes that have hours.
+  // When a report last made it begin to page.
   [[nodiscard]] crdt::WallTime routed_at() const {
     return std::max({first_report(), pattern.failed_anew, pattern.relisted});
   }
@@ -176,6 +176,7 @@ struct PageEntry {
   std::uint32_t next_step = 0;
   bool continues_move = false;        // The alert's previous page is in another incident.
   std::optional<Progress> outcome{};  // Once the page has no further step.
+  crdt::WallTime rerouted_at{};       // When a round last took another route, because of its hours.
 
   // collect() sets these, and they are not stored.
   std::shared_ptr<const Progress> live{};  // Null if this peer does not have the page.
@@ -184,7 +185,7 @@ struct PageEntry {
   static auto fields(auto& self) {
     return std::tie(self.incident, self.policy, self.version, self.number, self.is_fallback,
                     self.begins_again, self.had_ended, self.follows, self.handed_to, self.next_step,
-                    self.continues_move, self.outcome);
+                    self.continues_move, self.outcome, self.rerouted_at);
   }
 
   // Returns nullptr if the page must be replaced: this peer lacks it, and its job may not be done.
@@ -206,10 +207,14 @@ struct RecordedAnswer {
   std::optional<std::string> policy{};
   std::string target{};
   std::optional<std::chrono::seconds> timeout{};
+  // These are for an answer to the alert itself: the policies that it covers, unless it is for any,
+  // and whether one had an `ack_timeout`.
+  std::optional<std::vector<std::string>> policies{};
+  bool had_timeout = false;
 
   static auto fields(auto& self) {
     return std::tie(self.version, self.number, self.given, self.renewed_at, self.policy,
-                    self.target, self.timeout);
+                    self.target, self.timeout, self.policies, self.had_timeout);
   }
 
   [[nodiscard]] bool acknowledges() const { return given.kind == Answer::Kind::kAcknowledge; }
@@ -319,8 +324,17 @@ struct AlertRecord {
   // A new answer counts only if it is dated later than this, even on a peer with a slow clock.
   [[nodiscard]] crdt::WallTime last_answered_at() const;
   [[nodiscard]] bool is_heartbeat() const;
-  // Muster reports a missing heartbeat or a self-alert only once, and knows that it still fires.
+  // Whether it is a missing heartbeat or a self-alert.
   [[nodiscard]] bool is_from_muster() const;
+  [[nodiscard]] SourceKind source_kind() const {
+    return is_from_muster() ? SourceKind::kOnce : pattern().source;
+  }
+  // Returns the latest PageEntry::rerouted_at since the last resolution, or zero.
+  [[nodiscard]] crdt::WallTime rerouted_at() const;
+  // The time that selects among the routes that have hours. REQUIRES a listing.
+  [[nodiscard]] crdt::WallTime routed_at() const {
+    return std::max(current().routed_at(), rerouted_at());
+  }
 };
 
 [[nodiscard]] AlertRecord read_record(const std::string& key, const crdt::Document& document);

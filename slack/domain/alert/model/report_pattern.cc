@@ -16,10 +16,11 @@ constexpr std::chrono::minutes kFlapPauseMax{5};
 constexpr std::uint32_t kFlapsToBeFlapping = 3;
 constexpr int kRepeatsMissedMax = 3;
 constexpr Millis kRepeatGapMin{800};  // A shorter gap is a second copy of the same report.
-// A script's retries are regular too, but quick and few.
-constexpr std::chrono::seconds kRetryGapMax{30};
-constexpr std::uint32_t kRetriesMax = 4;
-constexpr std::uint32_t kGroupCopiesMax = 2;  // From the other replicas of Alertmanager.
+// The other replicas of Alertmanager send their copies at regular intervals too.
+constexpr std::chrono::seconds kCopyGapMax{30};
+constexpr std::uint32_t kCopiesMax = 2;
+constexpr std::chrono::hours kEventRecursAfter{6};
+constexpr std::chrono::hours kTextEndsAnswerEvery{1};
 constexpr std::chrono::hours kGroupIntervalByDefault{4};  // Of Alertmanager and of Grafana.
 constexpr std::chrono::days kLongSilence{2};  // Longer than between two runs of a daily job.
 constexpr std::chrono::minutes kFormerMembersKeptFor{30};
@@ -30,14 +31,23 @@ bool are_similar_gaps(std::int64_t one, std::int64_t other) {
   return 2 * std::max(one, other) <= 3 * std::min(one, other);
 }
 
-void learn_interval(ReportPattern& pattern, Millis gap, bool is_grouped) {
+void learn_interval(ReportPattern& pattern, Millis gap) {
   if (gap < kRepeatGapMin) return;
   pattern.is_repeated = true;
   const std::int64_t longer = std::max<std::int64_t>(pattern.gap_ms, gap.count());
   pattern.equal_gaps = are_similar_gaps(pattern.gap_ms, gap.count()) ? pattern.equal_gaps + 1 : 1;
   pattern.gap_ms = gap.count();
-  const std::uint32_t quick_max = is_grouped ? kGroupCopiesMax : kRetriesMax;
-  if (pattern.equal_gaps > (gap > kRetryGapMax ? 1 : quick_max)) pattern.interval_ms = longer;
+  if (pattern.equal_gaps > (gap > kCopyGapMax ? 1 : kCopiesMax)) pattern.interval_ms = longer;
+}
+
+// A text that comes too soon to count is not remembered, so that its repeat counts later.
+void note_event(ReportPattern& pattern, const ReportPattern& before, const ReportedChange& change) {
+  const bool may_end_answer = change.arrived >= before.text_ended_answer_at + kTextEndsAnswerEvery;
+  const bool is_new_text = change.text != before.text && may_end_answer;
+  if (is_new_text && change.is_acknowledged) pattern.text_ended_answer_at = change.arrived;
+  const bool recurs = is_new_text || change.arrived >= before.arrived + kEventRecursAfter;
+  if (recurs || !change.is_acknowledged) pattern.text = change.text;
+  if (recurs && !crdt::injected(crdt::Bug::kEventStaysAnswered)) pattern.recurred = change.arrived;
 }
 
 // Whether a key's report is about another failure, although no resolution has arrived.
@@ -72,6 +82,8 @@ void begin_failure(ReportPattern& pattern, const ReportedChange& change,
   pattern.fell_at = {};
   pattern.is_repeated = false;
   pattern.is_from_start = true;
+  pattern.source = change.source;
+  pattern.text = change.text;
 }
 
 void fail_anew(ReportPattern& pattern, const ReportedChange& change) {
@@ -106,7 +118,9 @@ void drop_joined(ReportPattern& pattern, const ReportedChange& change) {
 ReportPattern ReportPattern::after(const ReportedChange& change) const {
   ReportPattern next = *this;
   next.arrived = std::max(arrived, change.arrived);
-
+  if (source != SourceKind::kUnstated) next.source = change.source;
+  if (next.source == SourceKind::kEvents && change.kind != ChangeKind::kFirst)
+    note_event(next, *this, change);
   next.failing_since = std::max(failing_since, change.failing_since.value_or(failing_since));
   const bool widens = replace_members(next, change);
   drop_joined(next, change);
@@ -130,11 +144,12 @@ ReportPattern ReportPattern::after(const ReportedChange& change) const {
   } else if (change.kind == ChangeKind::kFall) {
     next.fell_at = change.reported;
   } else if (change.kind == ChangeKind::kRepeat && members == change.members &&
-             arrived != crdt::WallTime()) {
-    learn_interval(next, std::chrono::floor<Millis>(change.arrived - arrived), change.is_grouped);
+             change.source == SourceKind::kRepeats && arrived != crdt::WallTime()) {
+    learn_interval(next, std::chrono::floor<Millis>(change.arrived - arrived));
   }
   if (widens) next.widened = change.reported;
-  if (change.is_grouped && next.interval_ms == 0)
+  if (next.source == SourceKind::kEvents || next.source == SourceKind::kOnce) next.interval_ms = 0;
+  if ((change.is_grouped || next.source == SourceKind::kRepeats) && next.interval_ms == 0)
     next.interval_ms = Millis(kGroupIntervalByDefault).count();
   return next;
 }

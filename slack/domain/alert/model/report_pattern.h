@@ -11,6 +11,14 @@
 
 namespace slack::alerts {
 
+// What a source says about its habits. Stored as numbers. See docs/reference/alerts.md.
+enum class SourceKind {
+  kUnstated,  // The firing began while a release up to 0.5.0 ran.
+  kEvents,    // It reports each failure, and need not resolve it.
+  kOnce,      // It reports a failure once, and resolves it.
+  kRepeats,   // It repeats a failure until it resolves it.
+};
+
 // One report, compared with the alert's record.
 struct ReportedChange {
   enum class Kind {
@@ -28,6 +36,9 @@ struct ReportedChange {
   std::optional<crdt::WallTime> resolved_at{};  // By its sender, if the alert did not fire.
   std::optional<crdt::WallTime> failing_since{};
   std::vector<std::uint32_t> members{};  // Hashes, in order.
+  SourceKind source = SourceKind::kEvents;
+  std::uint64_t text = 0;        // See ReportPattern.
+  bool is_acknowledged = false;  // Needed only if that has changed.
 };
 
 // A member that has failed while the alert was firing.
@@ -61,6 +72,7 @@ struct ReportPattern {
   std::uint32_t flaps = 0;        // How often in a row it has returned after a short pause.
   crdt::WallTime flapped_from{};  // An acknowledgement from this report on outlasts flaps.
 
+  // These four are kept up only for a source that repeats.
   bool is_repeated = false;        // The present failure has been.
   std::int64_t gap_ms = 0;         // Before the latest repeat.
   std::uint32_t equal_gaps = 0;    // How many in a row have had about that length.
@@ -68,18 +80,25 @@ struct ReportPattern {
   std::uint64_t group_source = 0;  // Identifies the group and the server that lists all of it.
   std::uint64_t reports = 0;       // Of the present firing.
 
+  SourceKind source = SourceKind::kUnstated;
+  crdt::WallTime recurred{};  // When the latest event arrived that ends earlier acknowledgements.
+  std::uint64_t text = 0;     // A hash of what an event without a key says, or zero.
+  crdt::WallTime text_ended_answer_at{};
+  bool was_muted = false;  // The latest report of a source that repeats was not meant to ring.
+
   static auto fields(auto& self) {
     return std::tie(self.is_from_start, self.arrived, self.failed_anew, self.widened, self.relisted,
                     self.fell_at, self.failing_since, self.members, self.former_members,
                     self.member_left_at, self.is_repeated, self.flaps, self.flapped_from,
                     self.gap_ms, self.equal_gaps, self.interval_ms, self.group_source, self.joined,
-                    self.failed_before, self.reports);
+                    self.failed_before, self.reports, self.source, self.recurred, self.text,
+                    self.text_ended_answer_at, self.was_muted);
   }
 
   [[nodiscard]] ReportPattern after(const ReportedChange& change) const;
   // Whether an acknowledgement of that report still holds, because the alert is flapping.
   [[nodiscard]] bool outlasts_flaps(crdt::WallTime reported) const;
-  // Returns the time from which the sender counts as having stopped, if it is known to repeat.
+  // Returns the time from which the sender counts as having stopped, if it repeats.
   [[nodiscard]] std::optional<crdt::WallTime> stops_at() const;
 };
 

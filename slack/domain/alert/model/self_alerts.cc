@@ -42,12 +42,11 @@ Routing route_self_alert(const AlertConfig& config, const Labels& labels) {
 }
 
 // The policy that a rule has chosen may be the very one that reaches nobody.
-std::string fallback_for(const AlertConfig& config, const Routing& routing) {
+std::string fallback_for(const oncall::Safeguards& safeguards, const Routing& routing) {
   return is_self_alert(routing) && !routing.policies.contains(oncall::kOperatorsTarget) &&
-                 (config.safeguards.fallback.empty() ||
-                  routing.policies.contains(config.safeguards.fallback))
+                 (safeguards.fallback.empty() || routing.policies.contains(safeguards.fallback))
              ? oncall::kOperatorsTarget
-             : config.safeguards.fallback;
+             : safeguards.fallback;
 }
 
 std::vector<std::string> affected_alert_names(FeatureContext& context, const Labels& labels) {

@@ -21,7 +21,8 @@ inline constexpr const char* kQuietSelfSeverity = "warning";
 [[nodiscard]] bool is_for_self_alerts(const Rule& rule);
 [[nodiscard]] Routing route_self_alert(const AlertConfig& config, const Labels& labels);
 // Returns who is paged when the alert's own policies have failed, or "".
-[[nodiscard]] std::string fallback_for(const AlertConfig& config, const Routing& routing);
+[[nodiscard]] std::string fallback_for(const oncall::Safeguards& safeguards,
+                                       const Routing& routing);
 
 // Has the first few of Trouble::alerts.
 inline constexpr const char* kAffectedAlertLabel = "alert";

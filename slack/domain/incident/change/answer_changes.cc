@@ -106,7 +106,8 @@ void explain_nothing_to_answer(Draft& draft, const PageList& pages, AnswerKind k
     return draft.tell(is_closed_in(draft) ? "The incident is closed, so nobody is being paged."
                                           : "Nobody is being paged any more.");
   }
-  const std::string& by = earlier.front().by;
+  const Answer latest = pages.back()->latest_answer().value_or(Answer{AnswerKind::kCancel});
+  const std::string& by = latest.kind == AnswerKind::kAcknowledge ? latest.by : earlier.front().by;
   draft.tell((PersonId(by).is_person() ? PersonId(by).mention() : by) +
              " has already acknowledged the page.");
 }
@@ -141,10 +142,38 @@ void renew_acknowledgement(Draft& draft, const Page& page) {
     draft.edit().write(page_path(page.id, "renewed", draft.actor()), pack(now));
 }
 
+// A colleague's acknowledgement takes the alerts over, so that its reminder goes to them. Returns
+// the pages that it has answered.
+PageList take_over_pages(Draft& draft, const PageList& own) {
+  if (!PersonId(draft.actor()).is_person() || is_closed_in(draft) ||
+      read_firing_alerts(draft.document()).count == 0)
+    return {};
+  PageList taken;
+  std::set<std::string> targets;
+  std::string former;
+  for (const Page* page : own) {
+    const std::optional<Answer> latest = page->latest_answer();
+    if (!page->has_alerts || page->acknowledgements.empty() ||
+        (latest && latest->kind != AnswerKind::kAcknowledge))
+      continue;
+    const std::string& by = latest ? latest->by : page->acknowledgements.front().by;
+    if (by == draft.actor()) continue;
+    former = by;
+    taken.push_back(page);
+    draft.edit().write(page_path(page->id, "ack", draft.actor()),
+                       pack(time_of_answer(draft, *page)));
+    if (targets.insert(page->start.target).second)
+      draft.record(answer_event({}, page->start.target, page->id));
+  }
+  if (!taken.empty()) draft.tell(takeover_text(former));
+  return taken;
+}
+
 // Returns false if the page goes on.
 bool start_next_page(Draft& draft, const Page& page, const Answer& answer) {
   if (answer.mutes()) return true;
   PageStart next{answer.target.empty() ? page.start.target : answer.target, page.start.text};
+  next.is_by_command = answer.target.empty() && page.start.is_by_command;
   const bool escalates = answer.kind == AnswerKind::kEscalate;
   if (escalates && answer.target.empty())
     next.first_step = static_cast<std::uint32_t>(page.steps.size());
@@ -204,6 +233,11 @@ std::string_view caveat_of(const Answer& answer, bool is_quiet, bool is_held) {
     return "Maintenance holds that page until it ends. To reach someone now, use `page`.";
   return is_quiet ? "The alert is not urgent, so the page is quiet. To wake someone, use `page`."
                   : "";
+}
+
+std::string takeover_text(const std::string& former) {
+  const PersonId who(former);
+  return "You have taken it over" + (who.is_person() ? " from " + who.mention() : "") + '.';
 }
 
 bool has_further_step(const Page& page) {
@@ -296,13 +330,16 @@ bool concerns_pages(const Draft& draft, const Command& command) {
 
 void answer_pages(Draft& draft, const Command& command) {
   const std::vector<Page> pages = read_pages(draft.document());
-  const PageList chosen = pages_to_answer_in(draft, pages, command);
+  PageList chosen = pages_to_answer_in(draft, pages, command);
   if (const auto page = chosen.empty() ? page_in_place_of(command) : std::nullopt)
     return run_page_command(draft, *page);
   if (pages.empty()) return draft.tell("Nobody has been paged for this incident.");
   const std::optional<Answer> answer = answer_of(draft, command);
   if (!answer) return;
+  const PageList own = pages_for_actor(draft, pages, answer->kind);
   for (const Page* page : chosen) answer_page(draft, *page, *answer);
+  if (chosen.empty() && answer->kind == AnswerKind::kAcknowledge)
+    chosen = take_over_pages(draft, own);
   if (answer->kind == AnswerKind::kEscalate && !chosen.empty() && !draft.changed())
     return draft.refuse({std::string(kNoFurtherStep)});
   const std::string_view caveat =
@@ -316,7 +353,6 @@ void answer_pages(Draft& draft, const Command& command) {
     const std::string& target = page.start.target;
     others.insert(PersonId(target).is_person() ? PersonId(target).mention() : target);
   }
-  const PageList own = pages_for_actor(draft, pages, answer->kind);
   write_answer_decision(draft.edit(), chosen.empty() ? idle_decision_of(*answer, command, own)
                                                      : decision_of(*answer, chosen));
   if (!others.empty()) {

@@ -1,7 +1,8 @@
 // Stores what people say to pages: acknowledge, snooze, escalate, reassign, take back or cancel.
 //
-// A page with alerts only records the answer, from which slack/domain/alert/decide/attention.h derives
-// the next page. For a page that a person has started, the answer starts the next one itself.
+// A page with alerts only records the answer, from which slack/domain/alert/decide/attention.h
+// derives the next page. For a page that a person has started, the answer starts the next one
+// itself.
 #pragma once
 
 #include <functional>
@@ -30,6 +31,9 @@ inline constexpr std::string_view kNoFurtherStep =
 [[nodiscard]] std::optional<Answer> answer_of(Draft& draft, const Command& command);
 // The event for an answer to the page for `target`.
 [[nodiscard]] Event answer_event(const Answer& answer, std::string target, std::string page = {});
+
+// For the reply to an acknowledgement that replaces the one by `former`. Returns markup.
+[[nodiscard]] std::string takeover_text(const std::string& former);
 
 // Returns why passing a page on may not wake anyone, or "".
 [[nodiscard]] std::string_view caveat_of(const Answer& answer, bool is_quiet, bool is_held);

@@ -44,7 +44,7 @@ void page_by_name(Draft& draft, StartPage command) {
     return draft.refuse(std::move(question));
   }
   for (const std::string& target : targets) {
-    start_page(draft, {target, command.text});
+    start_page(draft, {.target = target, .text = command.text, .is_by_command = true});
     if (draft.situation().reaches_anyone(target)) continue;
     draft.tell(are_members ? PersonId(target).mention() + " cannot be reached."
                            : crdt::concat("Nobody is on call for ", name,

@@ -156,7 +156,7 @@ std::set<std::string> Page::reached() const {
   for (const auto& [route, accepted] : sent) {
     const std::string user = route.substr(0, route.find(' '));
     const auto is_its_own = [&](const PageStep& step) { return step.responders().contains(user); };
-    if (failure_of(route) == nullptr &&
+    if (failure_of(route) == nullptr && !accepted.is_beside_others &&
         (!PersonId(user).is_room() || std::ranges::any_of(steps, is_its_own))) {
       users.insert(user);
     }

@@ -66,10 +66,11 @@ struct PageStart {
   std::uint32_t first_step = 0;
   std::optional<std::chrono::seconds> first_wait{};
   bool answers_alone = false;  // False in the pages of release 0.3.0. See read_pages().
+  bool is_by_command = false;  // A person has asked for it with `page`.
 
   static auto fields(auto& self) {
     return std::tie(self.target, self.text, self.by, self.at, self.generation, self.first_step,
-                    self.first_wait, self.answers_alone);
+                    self.first_wait, self.answers_alone, self.is_by_command);
   }
 };
 
@@ -95,9 +96,13 @@ struct PageOutcome {
   std::string external_id{};
   // 1 for the second message about the same steps. A failure with that number asks for it.
   std::uint32_t repeats = 0;
+  bool is_outage = false;  // Of a failure: the provider would fail for anyone.
+  // Of a direct message about an urgent page: other contacts are meant to wake its person.
+  bool is_beside_others = false;
 
   static auto fields(auto& self) {
-    return std::tie(self.steps, self.at, self.final, self.bundled, self.external_id, self.repeats);
+    return std::tie(self.steps, self.at, self.final, self.bundled, self.external_id, self.repeats,
+                    self.is_outage, self.is_beside_others);
   }
 
   // Identifies the message among those of its route. Later ones are greater.
@@ -252,7 +257,8 @@ struct Page {
   [[nodiscard]] std::vector<std::string> people() const;
   // The same with their times, after those of the earlier pages.
   [[nodiscard]] std::vector<Tried> tried() const;
-  // The responders for whom a provider has accepted a message that has not failed since.
+  // The responders for whom a provider has accepted a message that has not failed since. A
+  // direct message that is beside other contacts does not count.
   [[nodiscard]] std::set<std::string> reached() const;
 };
 

@@ -5,6 +5,7 @@
 #include <tuple>
 #include <utility>
 
+#include "crdt/base/hash64.h"
 #include "crdt/base/parse_integer.h"
 #include "slack/base/json/json_file.h"
 #include "slack/base/json/json_reader.h"
@@ -58,6 +59,15 @@ void add_tag(LabelList& labels, const nlohmann::json& tag) {
 unsigned escaped_unit(std::string_view text, std::size_t at) {
   if (at + kUnitEscapeChars > text.size() || text.substr(at, 2) != "\\u") return 0;
   return crdt::parse_integer<unsigned>(text.substr(at + 2, 4), 16).value_or(0);
+}
+
+bool is_part_of_date(const std::string& word) {
+  constexpr std::string_view kWords =
+      " jan january feb february mar march apr april may jun june jul july aug august sep sept "
+      "september oct october nov november dec december mon monday tue tuesday wed wednesday thu "
+      "thursday fri friday sat saturday sun sunday am pm utc gmt bst cet cest est edt cst cdt mst "
+      "mdt pst pdt ";
+  return kWords.find(' ' + word + ' ') != kWords.npos;
 }
 
 }  // namespace
@@ -129,6 +139,21 @@ LabelList list_labels(const nlohmann::json& value) {
 
 void add_labels(Labels& labels, const nlohmann::json& value) {
   for (const auto& [name, text] : list_labels(value)) add_label(labels, name, text);
+}
+
+// A word with a digit counts as a number, because it is usually a size, a time or an id.
+std::uint64_t gist_of(const AlertEvent& event) {
+  std::string gist;
+  std::string word;
+  for (const char c : to_lower(event.title + ' ' + event.description + ' ')) {
+    if (is_lower(c) || is_digit(c) || static_cast<unsigned char>(c) > '~') {
+      word += c;
+    } else if (!word.empty()) {
+      if (std::ranges::none_of(word, is_digit) && !is_part_of_date(word)) gist += word + ' ';
+      word.clear();
+    }
+  }
+  return crdt::hash64(gist) | 1U;
 }
 
 Labels whole_labels_of(const AlertEvent& event, std::string_view source) {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <nlohmann/json_fwd.hpp>
 #include <optional>
 #include <string>
@@ -9,6 +10,7 @@
 #include <utility>
 #include <vector>
 
+#include "slack/domain/alert/model/report_pattern.h"
 #include "slack/features/alerts/formats/payload.h"
 
 namespace slack::alerts {
@@ -42,6 +44,9 @@ struct AlertEvent {
   std::string former_key{};
   // The true values that `labels` leaves out or redacts, because they may be credentials.
   Labels hidden_labels{};
+  SourceKind source = SourceKind::kEvents;
+  bool has_own_key = true;  // Otherwise Muster has made the key from the title.
+  bool has_unknown_status = false;
 };
 
 // Replaces each escape of half a surrogate pair, which the parser refuses, with U+FFFD. JavaScript
@@ -62,6 +67,10 @@ using LabelList = std::vector<std::pair<std::string, std::string>>;  // In the o
 [[nodiscard]] LabelList list_labels(const nlohmann::json& value);
 // Calls add_label() for each of list_labels().
 void add_labels(Labels& labels, const nlohmann::json& value);
+
+// Returns a hash of the title and the description without their numbers and dates. It is never
+// zero.
+[[nodiscard]] std::uint64_t gist_of(const AlertEvent& event);
 
 // Adds the labels "integration", "severity" and "alertname", for rules.
 [[nodiscard]] Labels whole_labels_of(const AlertEvent& event, std::string_view source);

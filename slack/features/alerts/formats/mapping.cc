@@ -1,6 +1,7 @@
 #include "slack/features/alerts/formats/mapping.h"
 
 #include <algorithm>
+#include <iterator>
 #include <nlohmann/json.hpp>
 
 #include "crdt/base/parse_integer.h"
@@ -27,7 +28,34 @@ constexpr std::pair<EventAction, std::string_view> kStatusWords[] = {
     {EventAction::kResolve,
      " resolved resolve up ok closed close recovery recovered clear cleared success succeeded "
      "passing online healthy alert_recovery alert_degraded_recovery "},
-    {EventAction::kIgnore, " ignore ack acknowledged acknowledgement "}};
+    {EventAction::kIgnore,
+     " ignore ack acknowledged acknowledgement downtimestart downtimeend downtimecancelled "
+     "downtimeremoved flappingstop flappingend flappingdisabled "}};
+
+std::optional<SourceKind> source_kind_named(std::string_view name) {
+  const std::string word = to_lower(trim(name));
+  if (word == "repeats") return SourceKind::kRepeats;
+  if (word == "once") return SourceKind::kOnce;
+  return word.empty() || word == "events" ? std::optional(SourceKind::kEvents) : std::nullopt;
+}
+
+MappedField read_source_kind(const ValueReader& value, oncall::RegexBudget& budget) {
+  const std::string constant = value.json().is_string() ? scalar_text(value.json()) : "";
+  if (!constant.empty() && source_kind_named(constant)) return {FieldRule{{constant}}};
+  MappedField field = read_mapped_field(value, budget);
+  for (const FieldRule& rule : field) {
+    std::vector<std::string> results;
+    for (const auto& [pattern, result] : rule.map) results.push_back(result);
+    if (rule.map.empty() && !rule.regex)
+      std::ranges::copy_if(rule.templates, std::back_inserter(results), is_constant_template);
+    if (rule.map.empty() && rule.regex && rule.rewrite.find('\\') == std::string::npos)
+      results.push_back(rule.rewrite);
+    if (!std::ranges::all_of(results,
+                             [](const auto& one) { return source_kind_named(one).has_value(); }))
+      value.fail("expected repeats, once, events or a placeholder such as ${type}");
+  }
+  return field;
+}
 
 // Also reads a time without a zone as UTC, and Unix time in seconds or milliseconds.
 std::optional<crdt::WallTime> parse_failure_time(const std::string& text) {
@@ -167,8 +195,8 @@ std::vector<oncall::Matcher> read_when(const ValueReader& value, oncall::RegexBu
 }
 
 Mapping read_mapping(const ValueReader& root) {
-  root.expect_keys({"description", "failing_since", "key", "labels", "labels_from", "runbook_url",
-                    "severity", "status", "time", "title", "url", "when"});
+  root.expect_keys({"description", "failing_since", "key", "kind", "labels", "labels_from",
+                    "runbook_url", "severity", "status", "time", "title", "url", "when"});
   if (!root["title"].present())
     root["title"].fail(R"(is missing; expected a text such as "${monitor.name} is down")");
   oncall::RegexBudget budget;
@@ -181,6 +209,7 @@ Mapping read_mapping(const ValueReader& root) {
                   .runbook_url = read_mapped_field(root["runbook_url"], budget),
                   .time = read_mapped_field(root["time"], budget),
                   .failing_since = read_mapped_field(root["failing_since"], budget),
+                  .kind = read_source_kind(root["kind"], budget),
                   .when = read_when(root["when"], budget)};
   for (const FieldRule& rule : mapping.status) {
     for (const std::string& text : rule.templates) {
@@ -206,14 +235,20 @@ crdt::Result<AlertEvent> apply_mapping(const Mapping& mapping, const nlohmann::j
   BodyReader reader(body);
   const std::string status = reader.read(mapping.status);
   const auto action = action_of_status(status);
-  if (!action)
-    return crdt::Error(R"(status: expected "firing" or "resolved", found )" + quote_typed(status));
-  AlertEvent event{*action,
+  AlertEvent event{action.value_or(EventAction::kTrigger),
                    reader.read(mapping.key),
                    reader.read(mapping.title),
                    reader.read(mapping.severity, kUncut),
                    reader.read(mapping.description),
                    reader.read(mapping.url)};
+  event.source = source_kind_named(reader.read(mapping.kind)).value_or(SourceKind::kEvents);
+  event.has_own_key = !event.key.empty();
+  event.has_unknown_status = !action;
+  if (!action) {
+    event.note = "The status " + quote_typed(status) +
+                 R"( is unknown, so the alert counts as firing. To end it, send "resolved".)";
+    if (event.title.empty()) event.title = event.key;
+  }
   event.runbook_url = reader.read(mapping.runbook_url);
   event.time = parse_alert_time(reader.read(mapping.time));
   BodyLabels labels = read_body_labels(mapping, reader, event.key.empty());

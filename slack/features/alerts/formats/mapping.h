@@ -26,6 +26,7 @@ struct Mapping {
   MappedField runbook_url{};
   MappedField time{};
   MappedField failing_since{};
+  MappedField kind{};
   std::multimap<std::string, MappedField> labels{};
   MappedField labels_from{};            // Each rule gives a value for add_labels().
   std::vector<oncall::Matcher> when{};  // It recognizes a body that matches any of these.

@@ -146,6 +146,9 @@ crdt::Result<AlertEvent> read_pagerduty_event(const nlohmann::json& body) {
   const nlohmann::json& details = child(payload, "custom_details");
   const std::vector<ListedAlert> alerts = read_alert_list(child(details, "firing"));
   if (!alerts.empty()) take_alertmanager_details(alerts, event);
+  const std::string client = to_lower(scalar_text(child(body, "client")));
+  if (!alerts.empty() || client == "alertmanager" || client == "grafana")
+    event.source = SourceKind::kRepeats;
   for (const char* name : {"source", "component", "group", "class"}) {
     add_label(event.labels, name, scalar_text(child(payload, name)));
   }
@@ -180,6 +183,8 @@ crdt::Result<AlertEvent> read_opsgenie_alert(const nlohmann::json& body) {
   add_label(event.labels, "source", source);
   const std::vector<ListedAlert> alerts = read_described_alerts(event.description);
   event.members = listed_members(alerts);
+  if (!alerts.empty() || source.find("/#/alerts?receiver=") != source.npos || source == "Grafana")
+    event.source = SourceKind::kRepeats;
   // The details have only the labels that all alerts of the group share.
   if (!alerts.empty() && event.severity.empty() && label_value(event.labels, "severity").empty()) {
     event.severity = highest_listed_severity(alerts);

@@ -57,6 +57,7 @@ crdt::Result<SentItem> read_sent_item(const Sources& sources, std::string_view n
                : source == "opsgenie" ? read_opsgenie_alert(body)
                                       : apply_mapping(*sources.find(source), body);
   if (!event) return event.error();
+  if (named == kMailSource && source == named) event->has_own_key = false;
   event->is_also_generic = named == kGenericSource && source != named && body.contains("title");
   return SentItem{std::string(source), *std::move(event)};
 }

@@ -73,7 +73,7 @@ bool HeartbeatMonitor::is_due_again(const AlertEvent& event, const std::string& 
   const auto loaded = setup_.config();
   if (!loaded || !alert.details) return false;
   const AlertConfig* config = *loaded;
-  const crdt::WallTime began = alert.current().routed_at();
+  const crdt::WallTime began = alert.routed_at();
   const Routing declared = config->route(alert_of(event, "heartbeat").labels, service, began);
   const Routing stored = routing_of(*alert.details, *config, began);
   // The second case is an alert that was silent before an upgrade.

@@ -4,6 +4,7 @@ mapping:
   when: {event.monitorID: "*", action: "*"}
   title: {from: "${event.title}", regex: "^(?:Triggered: )?(.+)"}
   key: ["${event.monitorID} ${event.groupValues}", "${event.monitorID}"]
+  kind: once
   status: {from: "${action}", map: {closed: resolved, "*": firing}}
   description: ["${event.body}", "${event.description}"]
 tests:

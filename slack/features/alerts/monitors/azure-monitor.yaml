@@ -6,6 +6,7 @@ mapping:
     - ${data.essentials.alertRule} on ${data.essentials.configurationItems.0}
     - ${data.essentials.alertRule}
   key: ${data.essentials.alertId}
+  kind: once
   status: {from: "${data.essentials.monitorCondition}", map: {resolved: resolved, "*": firing}}
   severity:
     from: ${data.essentials.severity}

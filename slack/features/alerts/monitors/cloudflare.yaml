@@ -6,6 +6,7 @@ mapping:
     - {text: "hello world*cloudflare*"}
   title: {from: "${text}", regex: '[^\n]+'}
   key: ["${alert_correlation_id}", "${policy_id} ${text}"]
+  kind: {from: "${alert_event}", map: {"*_start": once, "*": events}}
   status: {from: "${alert_event}", map: {"*_end": resolved, "*": firing}}
   severity: {from: "${policy_id}", map: {"": info, "*": ""}}
   description: ${text}

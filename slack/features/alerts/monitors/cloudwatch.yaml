@@ -1,5 +1,7 @@
 title: CloudWatch
-hint: Subscribe this to the alarms' SNS topic. The confirmation arrives as an alert.
+hint: >-
+  Subscribe this to the alarms' SNS topic, and give each alarm an OK action to that topic too. The
+  confirmation arrives as an alert.
 path: /api/v1/alerts/cloudwatch
 snippet: ${url_with_password}
 # SNS wraps the alarm in "Message" unless raw delivery is on, and may reorder notifications. A
@@ -27,6 +29,13 @@ mapping:
     - ${account} ${region} ${detail.alarmName}
     - ${MessageId}
     - ${id}
+  kind:
+    from:
+      - ${Message.NewStateValue}
+      - ${NewStateValue}
+      - ${Message.detail.state.value}
+      - ${detail.state.value}
+    map: {ALARM: once, "*": events}
   status:
     from:
       - ${Message.NewStateValue}

@@ -4,6 +4,7 @@ mapping:
   when: {type: [alert, recovery], monitor: "*", id: "*"}
   title: ${monitor} is failing
   key: ["${id} ${environment}", "${id}"]
+  kind: once
   status: {from: "${type}", map: {recovery: resolved, "*": firing}}
   description: ${description}
   labels: {environment: "${environment}"}

@@ -4,6 +4,7 @@ mapping:
   when: {type: alert.*, data.issue.id: "*"}
   title: ["${data.issue.summary}", "${data.issue.checkrules.0.name}"]
   key: ${data.issue.id}
+  kind: once
   status: {from: "${type}", map: {alert.resolved: resolved, alert.closed: resolved, "*": firing}}
   severity:
     from: ${data.issue.status}

@@ -13,6 +13,7 @@ mapping:
   key:
     - ${alert_id} ${alert_scope}
     - *name
+  kind: once
   status:
     from: ["[${alert_transition}]", "${title}"]
     regex: '^(?:\[P\d\] )?\[([a-z-]+)'

@@ -4,6 +4,7 @@ mapping:
   when: {type: snitch.*}
   title: ["${data.snitch.name} is ${data.snitch.status}", "${data.snitch.name} is missing"]
   key: ${data.snitch.token}
+  kind: once
   status: {from: "${type}", map: {snitch.reporting: resolved, snitch.paused: ignore, "*": firing}}
   description: ${data.snitch.notes}
   labels_from: ${data.snitch.tags}

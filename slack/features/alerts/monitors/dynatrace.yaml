@@ -4,6 +4,7 @@ mapping:
   when: {ProblemTitle: "*", State: "*"}
   title: ${ProblemTitle}
   key: ["${PID}", "${ProblemID}"]
+  kind: once
   status: {from: "${State}", map: {resolved: resolved, merged: ignore, "*": firing}}
   description: ["${ProblemDetailsText}", "${ImpactedEntity}"]
   url: ["${ProblemURL}", "${Problem URL}"]

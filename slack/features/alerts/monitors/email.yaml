@@ -18,6 +18,9 @@ mapping:
       regex: '^([^\n]*)\n(?:\[ext\w*\] )?\[?(?:firing(?::\d+)?|alert(?:ing)?|alarm|problem|triggered|down|failed|failure|critical|error|warning|resolved(?: in [^:]+)?|recovery|recovered|cleared|closed|ok|up)[\]:]:?\s*(.+?)(?: is (?:critical|warning|unknown|down|ok|up)!)?$'
       as: \1 \2
     - {from: *subject, regex: '^([^\n]*)\n(?:\[ext\w*\] )?(.+)$', as: \1 \2}
+  kind:
+    - {from: "${subject}", regex: '^(?:\[ext\w*\] )?\[firing:\d+', as: repeats}
+    - {from: "${subject}", regex: '^(?:\[ext\w*\] )?\*\* \w+ (?:host|service) alert: ', as: once}
   status:
     - from: ${subject}
       regex: '^(?:\[ext\w*\] )?(?:\*\* \w+ (?:host|service) alert: .+ is (?:ok|up) \*\*$|\*\* recovery \w+ alert:|\[?(?:resolved(?: in [^:]+)?|recovery|recovered|cleared|closed|ok|up)[\]:])'

@@ -4,6 +4,7 @@ mapping:
   when: {incident.incident_id: "*", incident.state: "*"}
   title: ["${incident.policy_name}", "${incident.summary}"]
   key: ${incident.incident_id}
+  kind: once
   status: {from: "${incident.state}", map: {closed: resolved, "*": firing}}
   severity: {from: "${incident.severity}", map: {no severity: ""}}
   description: ["${incident.summary} ${incident.documentation.content}", "${incident.summary}"]

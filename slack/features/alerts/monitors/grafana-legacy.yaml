@@ -4,6 +4,7 @@ mapping:
   when: {ruleName: "*", state: "*"}
   title: ${ruleName}
   key: ["${ruleId}", "${ruleName}"]
+  kind: once
   status: {from: "${state}", map: {ok: resolved, paused: ignore, pending: ignore, "*": firing}}
   description: ${message}
   url: ${ruleUrl}

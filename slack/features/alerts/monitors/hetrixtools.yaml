@@ -10,6 +10,7 @@ mapping:
     - ${monitor_name} is offline
     - ${monitor} is on a blocklist
   key: ["${monitor_id} ${resource_usage.resource_type}", "${monitor_id}", "${monitor}"]
+  kind: once
   status:
     from: ["${monitor_status}", "${blacklisted_now}"]
     map: {online: resolved, "0": resolved, "*": firing}

@@ -12,6 +12,7 @@ mapping:
     - fault-${fault.id}
     - site-${site.id}
     - check-in-${check_in.id}
+  kind: {from: "${event}", map: {down: once, check_in_missing: once, "*": events}}
   status:
     from: ${event}
     map:

@@ -4,6 +4,7 @@ mapping:
   when: {level: [ok, info, warn*, crit*], id: "*", message: "*", project_slug: ""}
   title: ${message}
   key: ${id}
+  kind: once
   status: {from: "${level}", map: {ok: resolved, "*": firing}}
   severity: ${level}
   labels_from: ${data.series.0.tags}

@@ -12,6 +12,7 @@ mapping:
     - {from: "${chart} ${alert}\n${message}", regex: '^([^\n]+)\n.* on (\S+)$', as: '\2 \1'}
     - ${chart} ${alert}
     - ${host}
+  kind: {from: "${token}", map: {"": once, "*": events}}
   status:
     from: ["${status.reachable}", "${severity}"]
     map: {"true": resolved, clear: resolved, "*": firing}

@@ -6,6 +6,7 @@ mapping:
     - {incident_id: "*", condition_name: "*", current_state: "*"}
   title: ["${title}", "${condition_name}"]
   key: ["${id}", "${incident_id}"]
+  kind: once
   status:
     from: ["${state}", "${current_state}"]
     map: {closed: resolved, acknowledged: ignore, "*": firing}

@@ -4,6 +4,7 @@ mapping:
   when: {check_id: "*", current_state: "*"}
   title: ${check_name} is down
   key: ${check_id}
+  kind: once
   status: {from: "${current_state}", map: {up: resolved, success: resolved, "*": firing}}
   severity: ${importance_level}
   description: ["${long_description}", "${description}"]

@@ -22,6 +22,7 @@ mapping:
     - issue-${data.event.issue_id}
     - issue-${data.issue.id}
     - issue-${id}
+  kind: {from: "${data.metric_alert.id}", map: {"": events, "*": once}}
   status:
     from: ${action}
     map:

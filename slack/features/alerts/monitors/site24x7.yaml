@@ -4,6 +4,7 @@ mapping:
   when: {MONITOR_ID: "*", MONITORNAME: "*", STATUS: "*"}
   title: "${MONITORNAME}: ${STATUS}"
   key: ${MONITOR_ID}
+  kind: once
   status: {from: "${STATUS}", map: {up: resolved, "*": firing}}
   severity: {from: "${STATUS}", map: {down: critical, critical: error, trouble: warning, "*": ""}}
   description: ${INCIDENT_REASON}

@@ -6,6 +6,7 @@ mapping:
     - {Status: [up, down], Name: "*", URL: "*"}
   title: ${Name} is down
   key: ["${TestID}", "${Name} ${URL}"]
+  kind: once
   status: {from: "${Status}", map: {up: resolved, "*": firing}}
   description: The status code is ${StatusCode}.
   labels_from: ${Tags}

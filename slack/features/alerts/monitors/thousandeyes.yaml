@@ -8,6 +8,7 @@ mapping:
     - "${alert.ruleName}: ${alert.agentName}"
     - ${alert.ruleName}
   key: ${alert.alertId}
+  kind: once
   status: {from: "${eventType}", map: {"*_clear": resolved, webhook_test: ignore, "*": firing}}
   severity: {from: "${alert.severity}", map: {info: ""}}
   description: ${alert.ruleExpression}

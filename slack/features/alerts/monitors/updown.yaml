@@ -14,6 +14,7 @@ mapping:
     - {from: *id, regex: "^check.ssl_(?:in)?valid (.+)", as: \1 validity}
     - {from: *id, regex: "^check.ssl_(?:expiration|renewed) (.+)", as: \1 expiry}
     - *id
+  kind: {from: "${event}", map: {check.down: once, check.ssl_invalid: once, "*": events}}
   status:
     from: ${event}
     map: {check.up: resolved, check.ssl_valid: resolved, check.ssl_renewed: resolved, "*": firing}

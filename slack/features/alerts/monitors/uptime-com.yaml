@@ -4,6 +4,7 @@ mapping:
   when: {event: "*", data.service.id: "*"}
   title: ${data.service.name} is failing
   key: ${data.service.id}
+  kind: once
   status: {from: "${event}", map: {alert_cleared: resolved, "*": firing}}
   severity: ${data.alert.state}
   description: ["${data.alert.short_output}", "${data.alert.output}"]

@@ -11,6 +11,7 @@ mapping:
     - {msg: ["* testing", "*certificate*expire*"]}
   title: ["${monitor.name} is down", "${msg}"]
   key: ${monitor.id}
+  kind: {from: "${heartbeat.status}", map: {"": events, "*": once}}
   status:
     from: ${heartbeat.status}
     map: {"0": firing, "1": resolved, "": firing, "*": ignore}

@@ -11,6 +11,7 @@ mapping:
       decode: html
     - {from: ["${monitorFriendlyName} is down", "Monitor ${monitorID} is down"], decode: html}
   key: [{from: "${alertType} ${monitorID}", regex: ^3 .+}, "${monitorID}"]
+  kind: {from: "${alertType}", map: {"1": once, "*": events}}
   status: {from: "${alertType}", map: {"2": resolved, "*": firing}}
   severity: {from: "${alertType}", map: {"3": warning, "*": ""}}
   description: {from: "${alertDetails}", decode: html}

@@ -11,6 +11,7 @@ mapping:
   when: {event_id: "*", event_value: "*"}
   title: ["${event_name}", "${Subject}"]
   key: ${event_id}
+  kind: once
   status:
     from: ["${event_value} ${event_update_status}", "${event_value}"]
     map: {"0": resolved, "0 *": resolved, "1 1": ignore, "*": firing}

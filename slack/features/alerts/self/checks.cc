@@ -23,7 +23,8 @@ bool quiet_self_alerts_arrive(FeatureContext& context, const AlertConfig& config
       route_self_alert(config, {{"integration", kSelfService}, {"severity", kQuietSelfSeverity}});
   if (routing.silence) return true;
   oncall::OnCallSetup setup(context);
-  for (const std::string& target : {fallback_for(config, routing), *routing.policies.begin()}) {
+  for (const std::string& target :
+       {fallback_for(config.safeguards, routing), *routing.policies.begin()}) {
     const oncall::Policy policy = setup.policy_for(target).value_or(oncall::Policy());
     for (const oncall::PolicyStep& step : policy.steps) {
       for (const std::string& user : setup.people_to_notify(step, setup.peer().now)) {

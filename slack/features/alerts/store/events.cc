@@ -8,6 +8,7 @@
 #include "slack/base/markup/mrkdwn.h"
 #include "slack/base/text/printable.h"
 #include "slack/base/text/utf8.h"
+#include "slack/domain/alert/decide/answer_rules.h"
 #include "slack/domain/alert/decide/attention.h"
 #include "slack/domain/alert/history_events.h"
 #include "slack/domain/incident/vocabulary/alert_source.h"
@@ -85,7 +86,9 @@ ReportFacts facts_of(const AlertEvent& event, crdt::WallTime time) {
   return {.time = time,
           .is_dated = event.time.has_value(),
           .failing_since = event.failing_since,
-          .members = {members.begin(), members.end()}};
+          .members = {members.begin(), members.end()},
+          .source = event.source,
+          .text = event.has_own_key ? 0 : gist_of(event)};
 }
 
 // Up to release 0.4.0, an Opsgenie alert without a priority was P3. Its repeats after the
@@ -99,6 +102,18 @@ void keep_released_priority(Alert& alert, const AlertEvent& event, const AlertRe
     if (known.empty() || std::ranges::includes(known, facts_of(event, {}).members))
       set_label(alert.labels, "severity", "P3");
   }
+}
+
+// A report with an unknown status is often a mistyped resolution, which has little besides the key.
+void keep_known_details(Alert& alert, const AlertEvent& event, const AlertRecord& record) {
+  if (!event.has_unknown_status || !record.firing() || !record.details) return;
+  const Alert& known = record.details->alert;
+  if (event.severity.empty()) alert.labels = known.labels;
+  if (event.title != event.key) return;
+  alert.title = known.title;
+  set_label(alert.labels, "alertname", std::string(label_value(known.labels, "alertname")));
+  alert.annotations = known.annotations;
+  set_label(alert.annotations, "note", printable_text(event.note));
 }
 
 // A peer that is cut off closes no silent alert, but it may be the sole survivor. An earlier answer
@@ -133,6 +148,7 @@ crdt::Result<Receipt> receive_trigger(const Intake& intake, const AlertEvent& ev
   Alert alert = alert_to_route(intake, event,
                                std::string_view(recording.actor).substr(kAlertActorPrefix.size()));
   keep_released_priority(alert, event, record);
+  keep_known_details(alert, event, record);
   const auto firing =
       firing_for_trigger(recording, record, time, intake.route(alert.labels).severity);
   if (!firing) return firing.error();
@@ -206,8 +222,10 @@ crdt::Result<Receipt> receive_answer(const Intake& intake, const AlertRecord& ow
   collect(*record, incidents_of(context), intake.config, intake.arrival());
   const Routing routing{listing.severity};
   const crdt::WallTime time = std::max(intake.arrival(), record->last_answered_at() + kTick);
-  const RecordedAnswer answer{
+  RecordedAnswer answer{
       version_of(*record, routing), record->next_number(), {.kind = kind, .at = time, .by = actor}};
+  if (answer.acknowledges() && record->details)
+    answer.policies = answered_policies(routing_of(*record, intake.config));
   const RecordedAnswer* earlier = record->latest_answer();
   // A sender takes back only its own answer, and not that of a person in Muster.
   if (kind == Answer::Kind::kUnacknowledge &&
@@ -216,7 +234,8 @@ crdt::Result<Receipt> receive_answer(const Intake& intake, const AlertRecord& ow
     return receipt;
   }
   if (earlier != nullptr && !earlier->policy && earlier->given.kind == kind &&
-      earlier->number + 1 == answer.number &&
+      earlier->number + 1 == answer.number && earlier->given.at >= record->pattern().recurred &&
+      (!earlier->policies || earlier->policies == answer.policies) &&
       covers_severity(earlier->version, routing, settings)) {
     return receipt;
   }

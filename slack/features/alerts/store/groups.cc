@@ -6,7 +6,6 @@
 #include <utility>
 
 #include "crdt/base/injected_bugs.h"
-#include "slack/domain/alert/decide/attention.h"
 #include "slack/domain/alert/history_events.h"
 #include "slack/domain/alert/index.h"
 #include "slack/runtime/hooks/release.h"
@@ -94,30 +93,20 @@ std::vector<AlertRecord> omitted_alerts(const Intake& intake, const Payload& pay
   return omitted;
 }
 
-// Alertmanager leaves out what is silenced or inhibited, and never resolves it. Such an alert ends
-// with its group, as one more resolution in `payload`. Returns false if the store failed.
-bool store_omissions(const Intake& intake, Payload& payload, ReportFacts& facts) {
+// Alertmanager leaves out what is silenced or inhibited, and lists it again if it still fires
+// afterwards. Returns false if the store failed.
+bool store_omissions(const Intake& intake, const Payload& payload, ReportFacts& facts) {
   crdt::WallTime group_end;
   for (const Alert& alert : payload.alerts)
     group_end = std::max(group_end, alert.end.value_or(crdt::WallTime::max()));
-  const IncidentLookup incidents = incidents_of(intake.recording.context);
-  for (AlertRecord& record : omitted_alerts(intake, payload, facts.group_source)) {
-    if (group_end != crdt::WallTime::max()) {
-      if (record.omission.value_or(Omission{record.reported(), facts.time}).is_hasty()) {
-        collect(record, incidents, intake.config, facts.time);
-        const Routing routing = routing_of(record, intake.config);
-        if (routing.rings() && !is_heard_of(record, routing, intake.config.settings)) continue;
-      }
-      // The delivery may be a late one, from before this alert began.
-      if (record.current().sent_start <= group_end)
-        payload.alerts.emplace_back(record.details.value().alert).end = group_end;
-    } else if (!record.omission) {
-      facts.has_group_changed = true;
-      const auto write = [&](crdt::Edit& edit) {
-        write_omission(edit, Omission{record.reported(), facts.time});
-      };
-      if (!intake.recording.context.update(record.key, facts.time, write)) return false;
-    }
+  for (const AlertRecord& record : omitted_alerts(intake, payload, facts.group_source)) {
+    // The delivery may be a late one, from before this alert began.
+    if (record.omission || record.current().sent_start > group_end) continue;
+    facts.has_group_changed = true;
+    const auto write = [&](crdt::Edit& edit) {
+      write_omission(edit, Omission{record.reported(), facts.time});
+    };
+    if (!intake.recording.context.update(record.key, facts.time, write)) return false;
   }
   return true;
 }

@@ -65,6 +65,13 @@ bool is_being_paged(AlertRecord record, const Intake& intake) {
          std::ranges::none_of(record.answers, covers_highest);
 }
 
+bool has_acknowledgement_to_end(AlertRecord record, const Intake& intake) {
+  collect(record, incidents_of(intake.recording.context), intake.config, intake.arrival());
+  const RecordedAnswer* answer = record.firing() ? record.latest_answer() : nullptr;
+  return answer != nullptr && answer->acknowledges() &&
+         answer->given.at >= record.pattern().recurred;
+}
+
 // Only the texts at the end may be cut. If the labels do not fit either, their route is stored.
 AlertDetails within_limit(AlertDetails details, const AlertConfig& config, crdt::WallTime began) {
   Labels annotations = std::exchange(details.alert.annotations, {});
@@ -194,7 +201,9 @@ bool ReportWriter::add_pattern(Listing& listing, const AlertRecord& record,
                         .arrived = intake_.arrival(),
                         .is_grouped = payload_.repeats,
                         .failing_since = facts.failing_since,
-                        .members = facts.members};
+                        .members = facts.members,
+                        .source = facts.source,
+                        .text = facts.text};
   if (change.kind == ReportedChange::Kind::kRepeat && facts.has_group_changed)
     change.kind = ReportedChange::Kind::kIncidental;
   if (!record.firing() && !record.listings.empty() && record.end.closed_by.empty())
@@ -204,6 +213,7 @@ bool ReportWriter::add_pattern(Listing& listing, const AlertRecord& record,
   // A severity that returns while its page is still running needs no second one.
   if (change.kind == ReportedChange::Kind::kRise && is_being_paged(record, intake_))
     before.fell_at = {};
+  change.is_acknowledged = facts.text != before.text && has_acknowledgement_to_end(record, intake_);
   ReportPattern& pattern = listing.pattern;
   pattern = before.after(change);
   pattern.group_source = facts.group_source;
@@ -219,6 +229,9 @@ bool ReportWriter::add_pattern(Listing& listing, const AlertRecord& record,
     pattern.failed_anew = change.reported;
   // The pages for earlier reports must not seem to be for this one.
   listing.triggered = std::max({listing.triggered, pattern.failed_anew, pattern.relisted});
+  const crdt::WallTime routed_at = std::max(listing.routed_at(), record.rerouted_at());
+  pattern.was_muted = pattern.source == SourceKind::kRepeats &&
+                      !routing_of(details, intake_.config, routed_at).rings();
   return record.firing() && pattern.failed_anew == change.reported;
 }
 
@@ -263,7 +276,10 @@ bool ReportWriter::store(AlertRecord record, const Alert& alert, const Placement
                      EventType::kAlertFired)) {
     return false;
   }
-  if (inherited) listing.pattern.is_from_start = false;
+  if (inherited) {
+    listing.pattern.is_from_start = false;
+    listing.pattern.source = SourceKind::kUnstated;
+  }
   if (closure) {
     listing.triggered = std::max(listing.triggered, record.reported() + kTick);
     closure->version = {listing.triggered, listing.sent_start, listing.severity};
@@ -271,7 +287,10 @@ bool ReportWriter::store(AlertRecord record, const Alert& alert, const Placement
     // A record that has expired is empty too, but its document stays.
     closure->had_ended = !context_.is_stored(record.key) && !inherited;
     // A key's report after a closure is a new firing.
-    listing.pattern.is_from_start |= !payload_.repeats && !has_older_peer_;
+    if (!payload_.repeats && !has_older_peer_) {
+      listing.pattern.is_from_start = true;
+      listing.pattern.source = facts.source;
+    }
   }
   const bool is_tried =
       !record.firing() || (record.trial && record.trial->severity != details.severity);

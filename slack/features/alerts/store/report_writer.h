@@ -18,6 +18,8 @@ struct ReportFacts {
   std::vector<std::uint32_t> members{};
   std::uint64_t group_source = 0;
   bool has_group_changed = false;
+  SourceKind source = SourceKind::kRepeats;
+  std::uint64_t text = 0;
 };
 
 // Writes the records of one delivery's firing alerts.

@@ -62,7 +62,7 @@ std::string batch_key(const alerts::PageNeed& need) {
              need.wait_left ? std::to_string(need.wait_left->count()) : ""}) +
          pack(std::vector<bool>{need.earlier.has_value(), earlier.sends_step, need.is_fallback,
                                 need.begins_again, need.is_doubtful, need.is_quiet,
-                                need.is_handover});
+                                need.is_handover, need.rerouted_at != crdt::WallTime()});
 }
 
 }  // namespace
@@ -379,13 +379,16 @@ bool AlertPager::name_page_in_records(const PageRef& ref, const Batch& batch) {
                                   .follows = batch.follows[i],
                                   .handed_to = need.is_handover ? need.target : "",
                                   .next_step = need.next_step,
-                                  .continues_move = need.earlier && need.earlier->sends_step};
+                                  .continues_move = need.earlier && need.earlier->sends_step,
+                                  .rerouted_at = std::max(need.rerouted_at, record.rerouted_at())};
     if (!context_.update(record.key, context_.cluster_time(), [&](crdt::Edit& edit) {
           write_page_entry(edit, record, entry, context_.settings().of<alerts::PageLimits>());
         })) {
       return false;
     }
     record.pages.push_back(entry);
+    if (need.rerouted_at != crdt::WallTime())
+      batch.alerts[i]->routing = routing_of(record, *watch_.config());
   }
   return true;
 }

@@ -4,7 +4,6 @@
 
 #include "crdt/base/deadline.h"
 #include "slack/domain/alert/incident_facts.h"
-#include "slack/domain/alert/model/self_alerts.h"
 #include "slack/domain/incident/change/page_changes.h"
 #include "slack/features/paging/pages/steps.h"
 
@@ -125,13 +124,7 @@ void Escalator::stop_after_closure(const ExaminedPage& one, crdt::WallTime close
 void Escalator::advance(const ExaminedPage& one) {
   const Page& page = one.page;
   const Policy policy = policy_of(page, one.setup);
-  // The policy that was chosen for self-alerts may depend on the provider that they are about.
-  const bool is_chosen_for_self_alert = one.incident == Home::of_service(alerts::kSelfService) &&
-                                        !page.alerts.is_fallback &&
-                                        page.start.target != oncall::kOperatorsTarget;
-  const crdt::WallTime nominal =
-      next_step_due(page, policy, one.setup,
-                    is_chosen_for_self_alert ? LastStep::kEndsOnFailure : LastStep::kWaits);
+  const crdt::WallTime nominal = next_step_due(one.incident, page, policy, one.setup);
   // The wait ends by the monotonic clock too, in case the previous step was dated in the future.
   const std::chrono::seconds wait(page.steps.empty() ? 0 : page.steps.back().wait_seconds);
   crdt::Instant due = std::min(turns_.steady_time_of(nominal), one.seen.at + wait);
@@ -191,7 +184,8 @@ void Escalator::report_missing_provider(const ExaminedPage& one, const Recipient
                                 std::chrono::floor<std::chrono::milliseconds>(turns_.wait()))))
     return;
   store_.record_failure({one.incident, one.page.id}, recipient.route(),
-                        {.steps = steps, .at = context_.cluster_time()}, "it is not configured");
+                        {.steps = steps, .at = context_.cluster_time(), .is_outage = true},
+                        "it is not configured");
 }
 
 void Escalator::time_out_answer(const ExaminedPage& one) {
@@ -202,7 +196,9 @@ void Escalator::time_out_answer(const ExaminedPage& one) {
   if (answer.kind == Answer::Kind::kSnooze) timeout = answer.duration;
   if (!timeout || !is_time_to_change(one, turns_.steady_time_of(answer.at + *timeout))) return;
   store_.change(one.incident, page_path(page.id, "again"), kPagerActor, [&](Draft& draft) {
-    start_page(draft, {page.start.target, page.start.text});
+    start_page(draft, {.target = page.start.target,
+                       .text = page.start.text,
+                       .is_by_command = page.start.is_by_command});
   });
 }
 

@@ -215,8 +215,9 @@ class AlertLister {
   nlohmann::json next_for(const alerts::AlertRecord& record, const alerts::Assessment& assessment) {
     for (const alerts::KeptPage& kept : assessment.kept) {
       const Page* page = moment_.incident(record.current().incident).find_page(kept.id);
-      const auto next =
-          page == nullptr || kept.hold ? std::nullopt : next_turn(*page, moment_.setup());
+      const auto next = page == nullptr || kept.hold
+                            ? std::nullopt
+                            : next_turn(moment_.incident(kept.incident).id, *page, moment_.setup());
       if (!next) continue;
       nlohmann::json out{{"at", timestamp_text(next->at)}};
       for (const std::string& user : next->people)

@@ -140,6 +140,40 @@ std::string steer_ticket(FeatureContext& context, const Ticket& ticket, std::str
   return "This page has ended, or has been answered.";
 }
 
+// Returns the alerts that page again only because their monitor has never resolved them. An alert
+// of an incident ends with that.
+std::vector<alerts::AlertRecord> closable_alerts(FeatureContext& context, const Ticket& ticket) {
+  std::vector<alerts::AlertRecord> records;
+  for (const PageRef& ref : ticket.pages) {
+    const auto found = PageStore(context).find(ref);
+    if (!found || !found->page || !found->waiting()) continue;
+    for (const PagedAlert& alert : found->page->alerts.first) {
+      const auto record = alerts::view_record(context, alerts::record_key(alert.id));
+      if (!record || !record->details || record->state() != alerts::AlertState::kFiring ||
+          !record->current().home().is_service() || record->is_from_muster() ||
+          record->source_kind() != alerts::SourceKind::kOnce)
+        continue;
+      const auto entry = std::ranges::find(record->pages, ref.page, &alerts::PageEntry::page);
+      if (entry != record->pages.end() && record->is_this_firing(entry->version) &&
+          entry->follows > record->current().first_report())
+        records.push_back(*record);
+    }
+  }
+  return records;
+}
+
+// Returns the reply in markup.
+std::string close_ticket_alerts(AlertWatch& watch, const Ticket& ticket) {
+  FeatureContext& context = watch.context();
+  const std::vector<alerts::AlertRecord> records = closable_alerts(context, ticket);
+  if (records.empty() || watch.config() == nullptr)
+    return "This page has ended, or has been answered.";
+  return alerts::run_alert_command(
+             {context, settings_of(context), ticket.user, context.unique_id()}, watch.moment(),
+             records, "close", {})
+      .text;
+}
+
 // Shows the ticket's pages as they are now. `query` begins with its token.
 WebPage page_for_ticket(PageStore& store, AlertWatch& watch, const Ticket& ticket,
                         const std::string& query) {
@@ -164,6 +198,8 @@ WebPage page_for_ticket(PageStore& store, AlertWatch& watch, const Ticket& ticke
     page.buttons.push_back({"Snooze 30 min", "ack" + query + "&do=snooze", true});
   if (can_steer && briefing.can_escalate)
     page.buttons.push_back({"Escalate", "ack" + query + "&do=escalate", true});
+  if (can_steer && !closable_alerts(store.context(), ticket).empty())
+    page.buttons.push_back({"Close", "ack" + query + "&do=close", true});
   if (!ticket.pages.empty()) {
     const bool has_incident = !ticket.pages.front().incident.is_service();
     // The console is on the preferred side, so this button names no peer.
@@ -187,6 +223,8 @@ RouteResponse serve_link(PageStore& store, AlertWatch& watch, const RouteRequest
   std::optional<std::string> reply;
   if (const std::string_view verb = request.query.at("do"); verb.empty()) {
     reply = answer_ticket(store, *ticket);
+  } else if (verb == "close" && PersonId(ticket->user).is_person()) {
+    reply = alerts::HistoryNarrator(context, "").plain(close_ticket_alerts(watch, *ticket));
   } else if (!ticket->pages.empty() && PersonId(ticket->user).is_person() &&
              (verb == "snooze" || verb == "escalate")) {
     reply = alerts::HistoryNarrator(context, "")

@@ -206,7 +206,7 @@ class Briefer {
   }
 
   void show_next_turn() {
-    const auto next = next_turn(page_, setup_);
+    const auto next = next_turn(found_.incident, page_, setup_);
     const auto label = [&](const std::string& user) { return setup_.label(user); };
     shown_.facts.push_back(
         {"Next", next ? comma_list(next->people, label) + ", in " + rough_duration(next->at - now_)

@@ -33,6 +33,20 @@ std::chrono::seconds period_of(DigestKind kind, const Digest& digest) {
   return std::clamp(half / kPeriodsBeforeTimeoutMin, kDigestGatherFor, kPersonalPeriod);
 }
 
+// A text or a call costs money, so a reminder uses one only if it is the last that someone without
+// another contact hears of an alert.
+Notice::Via route_of_digest(FeatureContext& context, const DigestTopic& topic,
+                            const Digest& digest) {
+  if (topic.kind == DigestKind::kAnnouncement) return Notice::Via::kChannel;
+  const bool may_end_unnoticed = std::ranges::any_of(digest, [](const auto& part) {
+    return std::ranges::count(part.second.entries, alerts::SourceKind::kEvents,
+                              &DigestEntry::source) > 0;
+  });
+  return may_end_unnoticed && OnCallSetup(context).contacts_for_page(topic.to, true).empty()
+             ? Notice::Via::kAllContacts
+             : Notice::Via::kContacts;
+}
+
 // Returns the zone of the person's entry, of their Slack account, or of a schedule that has them.
 std::string home_zone_of(FeatureContext& context, OnCallSetup& setup, const std::string& person) {
   std::string zone = setup.people().profile(person).zone;
@@ -105,8 +119,7 @@ void AlertNotices::examine(const DigestTopic& topic) {
   const Notice notice{
       .kind = kind,
       .to = topic.to,
-      .via =
-          topic.kind == DigestKind::kAnnouncement ? Notice::Via::kChannel : Notice::Via::kContacts,
+      .via = route_of_digest(context_, topic, digest->second),
       .occasion = {start, crdt::request_id_of({kind, topic.to, pack(start)})},
       .expires = start + 2 * period,
       .compose = [this, topic](const WasTold& was_told) { return compose(topic, was_told); }};

@@ -142,6 +142,7 @@ class DigestSorter {
     }
     if (one.reminder != nullptr) {
       entry.time = one.reminder->ends_at;
+      entry.source = one.reminder->source;
       entry.page = {Home::from_name(one.reminder->incident).value_or(home_), one.reminder->page};
     }
     return entry;

@@ -56,20 +56,24 @@ std::optional<NoticeContent> compose_reminder(const Digest& digest, const WasTol
   std::set<PageRef> pages;
   crdt::WallTime first_end = crdt::WallTime::max();
   bool has_all_pages = true;
+  bool needs_report = false;
   const DigestChoice choice(digest, [&](const DigestEntry& entry) {
     const bool fits = pages.size() < kRenewedPagesMax || pages.contains(entry.page);
     if (!fits || entry.time <= now || was_told(entry.occasion)) return false;
     has_all_pages &= !entry.page.page.empty();
     if (!entry.page.page.empty()) pages.insert(entry.page);
+    needs_report |= entry.source != alerts::SourceKind::kOnce;
     first_end = std::min(first_end, entry.time);
     return true;
   });
   if (choice.count == 0) return std::nullopt;
-  NoticeContent content = choice.bundle(
-      "Reminder: you acknowledged " + choice.subject(),
-      "Your acknowledgement ends in " + duration_text(first_end - now) +
-          ". After that, the next report pages again. If you are still working on this, renew it" +
-          (has_all_pages ? "." : " on the console's Alerts page."));
+  NoticeContent content =
+      choice.bundle("Reminder: you acknowledged " + choice.subject(),
+                    "Your acknowledgement ends in " + duration_text(first_end - now) +
+                        (needs_report ? ". After that, the next report pages again."
+                                      : ". After that, it pages again.") +
+                        " If you are still working on this, renew it" +
+                        (has_all_pages ? "." : " on the console's Alerts page."));
   if (has_all_pages) content.renews.assign(pages.begin(), pages.end());
   return content;
 }

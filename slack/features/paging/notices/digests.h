@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "slack/domain/alert/model/report_pattern.h"
 #include "slack/features/paging/send/notices.h"
 
 namespace slack::paging {
@@ -26,6 +27,7 @@ struct DigestEntry {
   Occasion occasion{};
   crdt::WallTime time{};  // The end of the acknowledgement in a reminder, or else the last report.
   PageRef page{};         // In a reminder, the page to acknowledge again, if there is one.
+  alerts::SourceKind source = alerts::SourceKind::kUnstated;  // In a reminder.
 };
 
 // The alerts of one incident or service.

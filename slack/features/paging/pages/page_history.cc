@@ -15,11 +15,20 @@ namespace {
 
 constexpr std::size_t kPeopleInReasonMax = 3;
 
-std::string why_after_answer(const Answer& answer) {
+std::string why_after_acknowledgement(const alerts::AlertRecord& record, const Answer& answer) {
+  const std::string subject = "acknowledgement by " + alerts::party_text(answer.by);
+  if (record.source_kind() == alerts::SourceKind::kEvents && answer.at < record.pattern().recurred)
+    return "It has happened again since the " + subject + '.';
+  const bool may_be_over =
+      record.source_kind() == alerts::SourceKind::kOnce && !record.is_from_muster();
+  return "The " + subject + " has ended." +
+         (may_be_over ? " Its monitor has not resolved it. If the problem is over, close it." : "");
+}
+
+std::string why_after_answer(const alerts::AlertRecord& record, const Answer& answer) {
   const std::string by = alerts::party_text(answer.by);
   if (answer.mutes()) return "The silence that " + by + " chose has ended.";
-  if (answer.kind == Answer::Kind::kAcknowledge)
-    return "The acknowledgement by " + by + " has ended.";
+  if (answer.kind == Answer::Kind::kAcknowledge) return why_after_acknowledgement(record, answer);
   if (answer.kind == Answer::Kind::kUnacknowledge)
     return capitalized(by) + " took the answer back.";
   return capitalized(by) + " passed it on.";
@@ -42,9 +51,10 @@ std::string why_page_begins(const alerts::AlertRecord& record, const alerts::Pag
     return "Maintenance has ended.";
   for (const alerts::RecordedAnswer& answer : record.answers) {
     if (need.begins_again && answer.given.at == entry.follows)
-      return why_after_answer(answer.given);
+      return why_after_answer(record, answer.given);
   }
   if (need.begins_again) return "The alert was reported again after it was closed.";
+  if (need.rerouted_at != crdt::WallTime()) return "The alert takes another route at this hour.";
   if (last == record.pages.rend())
     return need.step > 0 ? "The alert came back, and its escalation goes on." : "";
   if (last->version.severity != entry.version.severity) return "Its severity has changed.";

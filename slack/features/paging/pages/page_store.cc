@@ -37,9 +37,16 @@ std::optional<crdt::WallTime> earlier_routes_failed_at(const Page& page, const R
   return routes_failed_at(page, recipient.earlier_routes, step + 1);
 }
 
-std::string page_title(const Incident& incident, const Settings& settings) {
+// A text or a call has only the title, so that also says why a person has paged. `page` may be
+// null.
+std::string page_title(const Incident& incident, const Page* page, const Settings& settings) {
   const std::string_view severity = incident.severity.value();
-  const std::string title = excerpt(incident.title.value(), 200);
+  std::string title = excerpt(incident.title.value(), 200);
+  if (page != nullptr && !page->has_alerts && !page->start.text.empty() &&
+      (title.empty() || page->start.is_by_command)) {
+    const std::string& text = page->start.text;
+    title.append(title.empty() ? "" : ": ").append(excerpt(text.substr(0, text.find('\n')), 200));
+  }
   return (severity.empty() ? "" : escape(settings.severity_label(severity)) + ": ") +
          (title.empty() ? "Incident" : title);
 }
@@ -140,12 +147,13 @@ crdt::Result<FoundPage> PageStore::find(const PageRef& ref) {
   const auto document = context_.document(id.pages_key());
   if (!document) return document.error();
   const Incident incident = read_incident(**document, id.as_incident());
+  const auto facts = alerts::own_facts_of(context_, id);
+  const Page* page = facts ? facts->find_page(ref.page) : nullptr;
   FoundPage found{id, std::nullopt, !id.is_service() && (!incident.declared || incident.resolved()),
-                  page_title(incident, settings_of(context_)), incident.channel};
+                  page_title(incident, page, settings_of(context_)), incident.channel};
   found.call = incident.call;
   if (id.is_service()) found.channel.reset();
-  const auto facts = alerts::own_facts_of(context_, id);
-  if (const Page* page = facts ? facts->find_page(ref.page) : nullptr) {
+  if (page != nullptr) {
     found.text = page->start.text;
     found.began = page->start.at;
     if (id.is_service()) found.title = found.text.substr(0, found.text.find('\n'));

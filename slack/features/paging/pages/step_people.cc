@@ -21,6 +21,24 @@ std::set<std::string> choose_among(PolicyStep step, const std::set<std::string>&
   return setup.people_to_notify(step, time);
 }
 
+// Other pages use up turns too, so the turn alone could bring this page back to the same person.
+std::set<std::string> people_in_turn(const Page& page, const PolicyStep& step, OnCallSetup& setup,
+                                     crdt::WallTime time) {
+  const auto times_paged = [&](const std::string& user) {
+    return std::ranges::count_if(page.steps,
+                                 [&](const PageStep& one) { return has_name(one.people, user); });
+  };
+  std::set<std::string> people = setup.candidates_of(step, time);
+  auto fewest = static_cast<std::ptrdiff_t>(page.steps.size());
+  for (const std::string& user : people) {
+    if (PersonId(user).is_person()) fewest = std::min(fewest, times_paged(user));
+  }
+  const bool are_equal = std::erase_if(people, [&](const std::string& user) {
+                           return PersonId(user).is_person() && times_paged(user) > fewest;
+                         }) == 0;
+  return are_equal ? setup.people_to_notify(step, time) : choose_among(step, people, setup, time);
+}
+
 }  // namespace
 
 std::vector<Recipient> waking_contacts(const Page& page, const std::string& user,
@@ -82,7 +100,9 @@ std::set<std::string> people_of_next_step(const Page& page, const Policy& policy
       return !has_name(before, user) || PersonId(user).is_room();
     });
   }
-  if (people.empty()) people = setup.people_to_notify(step, time);
+  if (people.empty())
+    people = step.takes_turns ? people_in_turn(page, step, setup, time)
+                              : setup.people_to_notify(step, time);
   people.merge(untried_people(page, policy, setup, time));
   return people;
 }

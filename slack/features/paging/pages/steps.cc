@@ -7,6 +7,8 @@
 #include "slack/base/text/calendar.h"
 #include "slack/domain/incident/model/audience.h"
 #include "slack/domain/incident/render/phrases.h"
+#include "slack/domain/oncall/turn_taking.h"
+#include "slack/features/paging/pages/early_end.h"
 #include "slack/features/paging/pages/page_history.h"
 #include "slack/features/paging/pages/step_people.h"
 #include "slack/runtime/feature/packed.h"
@@ -35,9 +37,36 @@ void record_for_page(Draft& draft, const Page& page, EventType type, std::string
       {.type = type, .subject = page.start.target, .after = std::move(text), .page = page.id});
 }
 
+// A policy or a schedule comes before a service of the same name, unless it is that service's own.
+bool is_page_of_service(const Page& page, OnCallSetup& setup) {
+  const std::string& name = page.start.target;
+  const auto service = page.start.is_by_command ? setup.service(name) : std::nullopt;
+  return service && (service->policy == name || !(setup.policy(name) || setup.schedule(name)));
+}
+
+// One page has the whole chain, so that one answer ends it.
+Policy with_fallback_and_second_round(const Policy& own, const std::string& name,
+                                      OnCallSetup& setup) {
+  const Safeguards safeguards = setup.safeguards();
+  Policy chain{.steps = {}, .ack_timeout = own.ack_timeout};
+  const auto append = [&](const Policy& part) {
+    for (std::size_t step = 0; step < part.total_steps(); ++step)
+      chain.steps.push_back(part.step(step));
+  };
+  append(own);
+  if (safeguards.fallback != setup.service(name).value().policy && safeguards.fallback != name)
+    append(setup.policy_for(safeguards.fallback).value_or(Policy()));
+  if (!safeguards.repeat_after || chain.steps.empty()) return chain;
+  const Policy round = chain;
+  chain.steps.back().wait += *safeguards.repeat_after;
+  append(round);
+  return chain;
+}
+
 // Returns whom the step notifies.
-std::set<std::string> write_next_step(Draft& draft, const Page& page, const Policy& policy,
-                                      OnCallSetup& setup, crdt::WallTime time) {
+std::set<std::string> write_next_step(Draft& draft, const Home& home, const Page& page,
+                                      const Policy& policy, OnCallSetup& setup,
+                                      crdt::WallTime time) {
   const std::size_t number = page.steps.size();
   const bool has_told =
       page.has_told_someone([&](const std::string& user) { return setup.has_left(user); });
@@ -49,7 +78,9 @@ std::set<std::string> write_next_step(Draft& draft, const Page& page, const Poli
     record_for_page(draft, page, EventType::kPageStepSkipped, why_step_is_empty(policy, number));
   const bool runs_once = page.alerts.is_quiet || page.alerts.is_handover;
   const bool is_done = has_told && !crdt::injected(crdt::Bug::kQuietPageEscalates);
-  const bool is_past_end = number >= (runs_once ? policy.steps.size() : policy.total_steps());
+  const auto early_end = number == 0 ? std::nullopt : early_end_of(home, page, policy, setup);
+  const bool is_past_end = number >= (runs_once ? policy.steps.size() : policy.total_steps()) ||
+                           (early_end && early_end->ends_page);
   std::set<std::string> people;
   if (!is_past_end) people = people_of_next_step(page, policy, setup, time);
   if (is_past_end && has_time_left(page, setup)) people = untried_people(page, policy, setup, time);
@@ -101,36 +132,29 @@ std::vector<Recipient> recipients_of(const Page& page, OnCallSetup& setup) {
 }
 
 Policy policy_of(const Page& page, OnCallSetup& setup) {
-  return setup.policy_for(page.start.target).value_or(page.policy.value_or(Policy()));
+  const auto named = setup.policy_for(page.start.target);
+  if (!named) return page.policy.value_or(Policy());
+  return is_page_of_service(page, setup)
+             ? with_fallback_and_second_round(*named, page.start.target, setup)
+             : *named;
 }
 
-crdt::WallTime next_step_due(const Page& page, const Policy& policy, OnCallSetup& setup,
-                             LastStep last) {
+crdt::WallTime next_step_due(const Home& home, const Page& page, const Policy& policy,
+                             OnCallSetup& setup) {
   if (page.steps.empty()) return page.start.at;
   const crdt::WallTime due = page.steps.back().ends_at();
   if (page.steps.back().is_deserted([&](const std::string& user) { return setup.has_left(user); }))
     return std::min(due, setup.peer().now);
-  const auto failed =
-      people_failed_at(page, page.steps.back().responders(), page.steps.size(), setup);
-  if (!failed || (last == LastStep::kWaits && page.steps.size() >= policy.steps.size() &&
-                  untried_people(page, policy, setup, setup.peer().now).empty()))
-    return due;
-  return std::min(due, *failed);
+  const auto early_end = early_end_of(home, page, policy, setup);
+  return early_end ? std::min(due, early_end->at) : due;
 }
 
-std::optional<NextTurn> next_turn(const Page& page, OnCallSetup& setup) {
+std::optional<NextTurn> next_turn(const Home& home, const Page& page, OnCallSetup& setup) {
   if (!page.escalating() || page.alerts.is_quiet) return std::nullopt;
   const Policy policy = policy_of(page, setup);
-  const crdt::WallTime at = next_step_due(page, policy, setup);
-  std::vector<PolicyStep> rest;
-  const std::size_t total = page.alerts.is_handover ? policy.steps.size() : policy.total_steps();
-  for (std::size_t step = page.steps.size(); step < total && rest.size() < policy.steps.size();
-       ++step)
-    rest.push_back(policy.step(step));
-  if (page.has_alerts && !page.alerts.is_fallback && !page.alerts.is_handover) {
-    std::ranges::move(setup.policy_for(setup.safeguards().fallback).value_or(Policy()).steps,
-                      std::back_inserter(rest));
-  }
+  const crdt::WallTime at = next_step_due(home, page, policy, setup);
+  std::vector<PolicyStep> rest = remaining_steps(page, policy);
+  std::ranges::move(fallback_steps(home, page, setup), std::back_inserter(rest));
   for (const PolicyStep& step : rest) {
     if (auto people = setup.people_to_notify(step, at); !people.empty())
       return NextTurn{std::move(people), at};
@@ -145,7 +169,7 @@ void begin_next_step(PageStore& store, const Home& incident, const Page& page, c
   bool is_skipped = false;
   const bool is_stored = store.change(
       incident, page_path(page.id, "step", std::to_string(number)), kPagerActor, [&](Draft& draft) {
-        people = write_next_step(draft, page, policy, setup, time);
+        people = write_next_step(draft, incident, page, policy, setup, time);
         is_skipped = std::ranges::count(draft.activity().events, EventType::kPageStepSkipped,
                                         &Event::type) > 0;
       });

@@ -15,14 +15,12 @@ namespace slack::paging {
 [[nodiscard]] std::vector<Recipient> recipients_of(const Page& page, OnCallSetup& setup);
 
 // Returns the policy that the page names, or else its copy. It has no steps if there is neither.
+// For a person's page of a service, it has all steps of two rounds, each with the fallback's.
 [[nodiscard]] Policy policy_of(const Page& page, OnCallSetup& setup);
 
-// What happens to a step that can have woken nobody, if the policy has nobody else to try.
-enum class LastStep : unsigned char { kWaits, kEndsOnFailure };
-
-// Any other step ends early if it can have woken nobody.
-[[nodiscard]] crdt::WallTime next_step_due(const Page& page, const Policy& policy,
-                                           OnCallSetup& setup, LastStep last = LastStep::kWaits);
+// See early_end.h for a step whose people cannot be reached.
+[[nodiscard]] crdt::WallTime next_step_due(const Home& home, const Page& page, const Policy& policy,
+                                           OnCallSetup& setup);
 
 // Stores the next step as of `time`, or that there is none.
 void begin_next_step(PageStore& store, const Home& incident, const Page& page, const Policy& policy,
@@ -44,6 +42,7 @@ struct NextTurn {
 };
 
 // Returns who is paged next if nobody answers: in a later step, or through the fallback.
-[[nodiscard]] std::optional<NextTurn> next_turn(const Page& page, OnCallSetup& setup);
+[[nodiscard]] std::optional<NextTurn> next_turn(const Home& home, const Page& page,
+                                                OnCallSetup& setup);
 
 }  // namespace slack::paging

@@ -146,7 +146,7 @@ void LossWatch::surveyed(const Home& home, const std::vector<AssessedAlert>& fir
     const alerts::Routing& routing = one.alert->routing.value();
     if (!routing.rings()) continue;
     const alerts::AlertRecord& record = one.alert->record;
-    const crdt::WallTime began = std::max(start_of_firing(record), record.current().routed_at());
+    const crdt::WallTime began = std::max(start_of_firing(record), record.routed_at());
     if (is_self_alert(routing)) {
       alerted_since_ = std::min(alerted_since_.value_or(began), began);
     } else if (has_nobody_to_page(one)) {

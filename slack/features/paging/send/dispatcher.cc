@@ -128,14 +128,14 @@ work::Attempt Dispatcher::send(const QueuedPage& queued, work::Message::OnAnswer
   if (!add_to(bundle, *found, recipient))
     return {.kind = Kind::kPostpone, .until = now + work::kPollEvery};
   const Provider& provider = *recipient.contact.provider;
-  const auto postpone = [&](crdt::Instant until, const std::string& reason) {
-    outcomes_.record_delay({recipient, bundle.content, queued.due, {}}, reason);
+  const auto postpone = [&](crdt::Instant until, const std::string& reason, bool is_outage) {
+    outcomes_.record_delay({recipient, bundle.content, queued.due, {}}, reason, is_outage);
     return work::Attempt{.kind = Kind::kPostpone, .until = until};
   };
   if (const auto wait = wait_for_cap(context_, recipient))
-    return postpone(now + *wait, "the limit for 15 minutes has been reached");
+    return postpone(now + *wait, "the limit for 15 minutes has been reached", false);
   if (const auto pause = outboxes_.throttle().pause_of(recipient.contact))
-    return postpone(pause->ask_again_at, pause->reason);
+    return postpone(pause->ask_again_at, pause->reason, true);
   if (outboxes_.throttle().is_busy(provider)) return {Kind::kWait};
   for (const PageRef& other : queued_.at(queued.lane)) {
     if (!bundles || bundle.content.pages.size() == kBundledPagesMax) break;

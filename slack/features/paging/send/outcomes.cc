@@ -46,7 +46,8 @@ void Outcomes::record(const Sending& sending, const SendResult& result) {
   context_.count(kPageAttemptsFailed.name);
   const bool final = result.permanent && (refused_before || result.is_final);
   if (result.permanent && !final) refused_.insert(route);
-  record_failure(sending, result.error, final);
+  record_failure(sending, result.error, final,
+                 !result.permanent && result.retry_in == std::chrono::seconds());
   if (final)
     store_contact_status(context_, recipient.user, recipient.contact,
                          status_after(sending, result));
@@ -63,12 +64,15 @@ void Outcomes::record_acceptance(const Sending& sending, const SendResult& resul
       result.external_id.empty() ? "" : pack(SentMessage::of(result.external_id, content));
   std::optional<PageReceipt> receipt;
   if (contact.provider->poll != nullptr && !message.empty()) receipt = {route, now, message};
+  const bool has_other_contacts =
+      contact.provider->name == kDirectMessages && OnCallSetup(context_).contacts(user).size() > 1;
   alerts::HistoryEvent sent = event_of_attempt(HistoryType::kSent, route, {}, now);
   sent.time = sending.started;
   sent.id = sent.number = context_.unique_id().high;
   for (std::size_t i = 0; i < content.pages.size(); ++i) {
     PageOutcome outcome = content.attempts.at(i);
     outcome.at = now;
+    outcome.is_beside_others = has_other_contacts && !content.pages[i].page.value().alerts.is_quiet;
     outcome.bundled = content.pages.size() > 1;
     outcome.external_id = contact.provider->revise == nullptr ? result.external_id : message;
     store_.record_sent(ref_of(content.pages[i]), route, outcome);
@@ -90,17 +94,19 @@ void Outcomes::record_test(const Sending& sending, const SendResult& result) {
   store_contact_status(context_, user, contact, status_after(sending, result));
 }
 
-void Outcomes::record_delay(const Sending& sending, const std::string& reason) {
-  record_failure(sending, reason, false);
+void Outcomes::record_delay(const Sending& sending, const std::string& reason, bool is_outage) {
+  record_failure(sending, reason, false, is_outage);
 }
 
-void Outcomes::record_failure(const Sending& sending, const std::string& error, bool final) {
+void Outcomes::record_failure(const Sending& sending, const std::string& error, bool final,
+                              bool is_outage) {
   const Provider& provider = *sending.recipient.contact.provider;
   for (std::size_t i = 0; i < sending.content.pages.size(); ++i) {
     PageOutcome outcome = sending.content.attempts.at(i);
     outcome.at =
         context_.cluster_time() + (final ? std::chrono::seconds(0) : provider.failure_grace);
     outcome.final = final;
+    outcome.is_outage = is_outage;
     store_.record_failure(ref_of(sending.content.pages[i]), sending.recipient.route(), outcome,
                           error);
     note_for_page(context_, sending.content.pages[i].page.value(),

@@ -30,15 +30,15 @@ class Outcomes {
 
   void record(const Sending& sending, const SendResult& result);
   void record_test(const Sending& sending, const SendResult& result);
-  // For a message that cannot be sent now.
-  void record_delay(const Sending& sending, const std::string& reason);
+  // For a message that cannot be sent now. See PageOutcome for `is_outage`.
+  void record_delay(const Sending& sending, const std::string& reason, bool is_outage);
   // `route` and `attempts` are those of the message's Notification.
   void record_report(const Ticket& ticket, const std::string& route, std::string_view attempts,
                      DeliveryState state, const std::string& error);
 
  private:
   void record_acceptance(const Sending& sending, const SendResult& result);
-  void record_failure(const Sending& sending, const std::string& error, bool final);
+  void record_failure(const Sending& sending, const std::string& error, bool final, bool is_outage);
   // Returns false if the contact's status already says more about this message.
   bool report_to_contact(const Ticket& ticket, const std::string& route,
                          const ContactStatus& status);

@@ -90,7 +90,8 @@ PageWording wording_of(FeatureContext& context, const MessageContent& content,
   } else {
     // The title has the name of the alert.
     for (const std::string_view line : grammar::split(first.text, '\n')) {
-      if (line.empty() || !first.title.ends_with(line)) lines.emplace_back(line);
+      if (line.empty() || first.alerts.empty() || !first.title.ends_with(line))
+        lines.emplace_back(line);
     }
     if (!first.call.empty()) background.push_back("Call: <" + escape(first.call) + '>');
     const std::size_t leading =

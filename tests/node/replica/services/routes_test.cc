@@ -91,7 +91,12 @@ TEST(ServiceGroups, ALinkNamesTheAlertsOfEveryPageThatItAnswers) {
 TEST(ServiceGroups, ShareAnIncidentAndLaterAlertsShareAPage) {
   Shop team(R"({"services": {"shop": {"group_by": "site", "group_interval": "20s"}}})");
   std::size_t peer = 0;
-  for (const char* name : {"First", "Second", "Third"}) team.trigger(name, "critical", peer++);
+  for (const char* name : {"First", "Second", "Third"}) {
+    team.write("POST", "/alerts/generic",
+               {{"title", name}, {"key", name}, {"severity", "critical"}, {"labels", "site:a"}},
+               {team.token, peer++});
+    team.wait(1s);
+  }
   EXPECT_THAT(team.incidents(), SizeIs(1));
   EXPECT_THAT(team.news(), ElementsAre("ntfy ann"));
   EXPECT_EQ(team.listed("Third")["silence"]["reason"], "delay");

@@ -54,12 +54,14 @@ TEST_F(AnAcknowledgement, IsRenewedOnTheAlertOnlyByItsPerson) {
   EXPECT_EQ(reason_after_its_end(), "acknowledged U1");
 }
 
-TEST_F(AnAcknowledgement, IsRenewedByItsPersonsWorkOnTheIncident) {
+TEST_F(AnAcknowledgement, IsRenewedByAnyPersonsWorkOnTheIncident) {
   fire_and_answer("critical");
   team.ir("add check the logs", "U1", 0, team.only().channel);
   EXPECT_EQ(reason_after_its_end("critical"), "acknowledged U1");
   team.wait(15s);
   team.ir("add restart it", "U2", 0, team.only().channel);
+  EXPECT_EQ(reason_after_its_end("critical"), "acknowledged U1");
+  team.wait(15s);
   EXPECT_EQ(reason_after_its_end("critical"), "escalating");
 }
 
@@ -148,13 +150,13 @@ struct ACompleteGroup : testing::Test {
   std::string title = "HighErrorRate on a";
 };
 
-TEST_F(ACompleteGroup, SilencesWhatItLeavesOutUntilItIsListedOrTheGroupEnds) {
+TEST_F(ACompleteGroup, SilencesWhatItLeavesOutUntilItIsListedAndInventsNoResolution) {
   send({b});
   EXPECT_EQ(reason_for(team, title), "sender @alertmanager");
   send({a, b});
   EXPECT_EQ(reason_for(team, title), "escalating");
   send({team.ended(b)});
-  EXPECT_EQ(team.listed(title)["state"], "resolved");
+  EXPECT_EQ(reason_for(team, title), "sender @alertmanager");
 }
 
 TEST_F(ACompleteGroup, ThatIsSentOneByOneEndsNothingUnheard) {

@@ -4,7 +4,7 @@ setup:
   people: {ann: {contacts: [{ntfy: ann}]}, bob: {contacts: [{ntfy: bob}]}}
   policies: {web: {steps: [{notify: [{person: ann}]}, {notify: [{person: bob}]}]}}
   services: {shop: {policy: web}}
-senders: {mon: {format: generic, service: shop}}
+senders: {mon: {format: alertmanager-to-pagerduty, repeat: 4h, service: shop}}
 problems: {Disk: {sender: mon}}
 events:
   - {at: 1m, do: break, what: Disk, with: error}

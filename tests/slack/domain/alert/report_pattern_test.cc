@@ -9,14 +9,14 @@ namespace {
 using namespace std::chrono_literals;
 
 ReportPattern pattern_of_gaps(const std::vector<std::chrono::seconds>& gaps,
-                              bool is_grouped = false,
+                              SourceKind source = SourceKind::kRepeats,
                               ReportedChange::Kind kind = ReportedChange::Kind::kRepeat) {
   crdt::WallTime time{1000h};
   ReportPattern pattern =
-      ReportPattern().after({ReportedChange::Kind::kFirst, time, time, is_grouped});
+      ReportPattern().after({.reported = time, .arrived = time, .source = source});
   for (const std::chrono::seconds gap : gaps) {
     time += gap;
-    pattern = pattern.after({kind, time, time, is_grouped});
+    pattern = pattern.after({.kind = kind, .reported = time, .arrived = time, .source = source});
   }
   return pattern;
 }
@@ -26,15 +26,36 @@ TEST(ReportPatterns, ASenderThatRepeatsHasStoppedAfterThreeIntervals) {
   EXPECT_EQ(pattern.stops_at(), pattern.arrived + 45min);
 }
 
-TEST(ReportPatterns, RetriesAndIrregularReportsAreNoRepeats) {
-  EXPECT_FALSE(pattern_of_gaps({10s, 10s, 10s}).stops_at());
-  EXPECT_FALSE(pattern_of_gaps({5min, 1h, 10min}).stops_at());
+TEST(ReportPatterns, OnlyASourceThatSaysSoRepeats) {
+  for (const SourceKind source : {SourceKind::kEvents, SourceKind::kOnce})
+    EXPECT_FALSE(pattern_of_gaps({5min, 5min, 5min}, source).stops_at());
+}
+
+TEST(ReportPatterns, OnlyAnEventRecursAfterSixHours) {
+  EXPECT_EQ(pattern_of_gaps({5h, 5h}, SourceKind::kEvents).recurred, crdt::WallTime());
+  EXPECT_EQ(pattern_of_gaps({6h}, SourceKind::kOnce).recurred, crdt::WallTime());
+  const ReportPattern pattern = pattern_of_gaps({6h, 1h}, SourceKind::kEvents);
+  EXPECT_EQ(pattern.recurred, pattern.arrived - 1h);
+}
+
+TEST(ReportPatterns, AFiringFromAnEarlierReleaseKeepsItsRules) {
+  ReportPattern pattern{.is_from_start = true, .arrived = crdt::WallTime(1000h)};
+  const auto report = [&](ReportedChange::Kind kind) {
+    const crdt::WallTime time = pattern.arrived + 7h;
+    pattern = pattern.after({.kind = kind, .reported = time, .arrived = time, .text = 1});
+  };
+  report(ReportedChange::Kind::kRepeat);
+  EXPECT_EQ(pattern.source, SourceKind::kUnstated);
+  EXPECT_EQ(pattern.recurred, crdt::WallTime());
+  report(ReportedChange::Kind::kFirst);
+  EXPECT_EQ(pattern.source, SourceKind::kEvents);
 }
 
 TEST(ReportPatterns, ChangesOfAGroupAndCopiesFromReplicasDoNotShortenItsInterval) {
   for (const ReportPattern& pattern :
-       {pattern_of_gaps({5min, 5min, 5min}, true, ReportedChange::Kind::kIncidental),
-        pattern_of_gaps({15s, 15s}, true)})
+       {pattern_of_gaps({5min, 5min, 5min}, SourceKind::kRepeats,
+                        ReportedChange::Kind::kIncidental),
+        pattern_of_gaps({15s, 15s}), pattern_of_gaps({5min, 1h, 10min})})
     EXPECT_EQ(pattern.stops_at(), pattern.arrived + 12h);
 }
 
@@ -63,7 +84,9 @@ TEST(ReportPatterns, AMemberThatKeepsReturningFlapsAndOnlyANewOneEndsASnooze) {
 TEST(ReportPatterns, ANewFiringIsNotJudgedByTheRepeatsOfTheLast) {
   const ReportPattern earlier = pattern_of_gaps({1min, 1min});
   const crdt::WallTime time = earlier.arrived + 1h;
-  EXPECT_EQ(earlier.after({ReportedChange::Kind::kFirst, time, time}).stops_at(), time + 12h);
+  EXPECT_EQ(
+      earlier.after({.reported = time, .arrived = time, .source = SourceKind::kRepeats}).stops_at(),
+      time + 12h);
 }
 
 TEST(ReportPatterns, AReportAfterALongSilenceIsANewFailure) {

@@ -1,0 +1,84 @@
+#include "slack/features/paging/pages/early_end.h"
+
+#include <algorithm>
+#include <set>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include "crdt/base/injected_bugs.h"
+#include "slack/domain/alert/model/self_alerts.h"
+#include "slack/domain/incident/model/audience.h"
+#include "slack/features/paging/pages/step_people.h"
+
+namespace slack::paging {
+namespace {
+
+// Returns the responders of the first step that has any whose latest messages have not all failed.
+std::set<std::string> first_reachable(const Page& page, const std::vector<PolicyStep>& steps,
+                                      OnCallSetup& setup) {
+  for (const PolicyStep& step : steps) {
+    std::set<std::string> people =
+        PageStep{.at = {}, .people = join_names(setup.candidates_of(step, setup.peer().now))}
+            .responders();
+    std::erase_if(people, [&](const std::string& user) {
+      return people_failed_at(page, {user}, 0, setup).has_value();
+    });
+    if (!people.empty()) return people;
+  }
+  return {};
+}
+
+std::set<std::string_view> providers_in_outage(const Page& page) {
+  std::set<std::string_view> names;
+  for (const auto& [route, failure] : page.failed) {
+    if (failure.is_outage && page.failure_of(route) != nullptr)
+      names.insert(provider_name_in(route));
+  }
+  return names;
+}
+
+}  // namespace
+
+std::vector<PolicyStep> remaining_steps(const Page& page, const Policy& policy) {
+  const bool runs_once = page.alerts.is_quiet || page.alerts.is_handover;
+  const std::size_t total = runs_once ? policy.steps.size() : policy.total_steps();
+  std::vector<PolicyStep> rest;
+  for (std::size_t step = page.steps.size(); step < total && rest.size() < policy.steps.size();
+       ++step)
+    rest.push_back(policy.step(step));
+  return rest;
+}
+
+std::vector<PolicyStep> fallback_steps(const Home& home, const Page& page, OnCallSetup& setup) {
+  if (!page.has_alerts || page.alerts.is_fallback || page.alerts.is_handover) return {};
+  const std::string fallback = alerts::fallback_for(
+      setup.safeguards(), {.policies = {page.start.target}, .service = home.service()});
+  if (fallback.empty() || fallback == page.start.target) return {};
+  return setup.policy_for(fallback).value_or(Policy()).steps;
+}
+
+// If the next people depend on a provider that is down, they would all be rung together when it is
+// back.
+std::optional<EarlyEnd> early_end_of(const Home& home, const Page& page, const Policy& policy,
+                                     OnCallSetup& setup) {
+  const auto failed =
+      people_failed_at(page, page.steps.back().responders(), page.steps.size(), setup);
+  if (!failed) return std::nullopt;
+  std::set<std::string> next = untried_people(page, policy, setup, setup.peer().now);
+  next.merge(first_reachable(page, remaining_steps(page, policy), setup));
+  const EarlyEnd end{*failed, next.empty()};
+  if (end.ends_page && crdt::injected(crdt::Bug::kLastStepWaits)) return std::nullopt;
+  const std::set<std::string_view> down = providers_in_outage(page);
+  // The alert's own policy follows a page that was passed on.
+  if (end.ends_page && page.alerts.is_handover && down.empty()) return end;
+  if (end.ends_page) next = first_reachable(page, fallback_steps(home, page, setup), setup);
+  const auto has_other_provider = [&](const std::string& user) {
+    return std::ranges::any_of(waking_contacts(page, user, setup), [&](const Recipient& one) {
+      return !down.contains(one.contact.provider->name);
+    });
+  };
+  return std::ranges::any_of(next, has_other_provider) ? std::optional(end) : std::nullopt;
+}
+
+}  // namespace slack::paging

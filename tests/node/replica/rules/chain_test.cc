@@ -1,0 +1,160 @@
+// An escalation is one chain that ends in the fallback, and its rounds are routed when they begin.
+#include "slack/base/text/calendar.h"
+#include "tests/node/replica/services/shop.h"
+
+namespace tests::paging {
+namespace {
+
+struct OneChain : testing::Test {
+  void set_steps(const std::string& policy) {
+    team.apply({{"policies", {{"checkout", json::parse(policy)}}}});
+  }
+  void take_ntfy_down() {
+    team.fault = [](const Request& request) {
+      return request.channel == "ntfy" ? std::optional(slack::HttpResult{503}) : std::nullopt;
+    };
+  }
+
+  Shop team{R"({"safeguards": {"fallback": "managers", "repeat_after": "2m"}})"};
+};
+
+TEST_F(OneChain, TheFallbackDoesNotWaitForTheRoundsOfSomeoneWhoseTextsAreNotDelivered) {
+  team.apply(ann_has(R"([{"sms": "+15005550001"}])"));
+  set_steps(R"({"steps": [{"notify": [{"person": "U1"}], "wait": "10m"}], "repeat": 2})");
+  team.trigger("Disk");
+  EXPECT_THAT(team.news(), ElementsAre("sms +15005550001"));
+  team.from_twilio(first_match(team.last("sms").fields["StatusCallback"], "https://page.test(.+)"),
+                   {{"MessageStatus", "undelivered"}, {"ErrorCode", "30034"}});
+  team.wait(3s);
+  EXPECT_THAT(team.news(), ElementsAre("ntfy cy"));
+}
+
+TEST_F(OneChain, DoesNotRunAheadToPeopleWhoDependOnTheSameFailedProvider) {
+  set_steps(R"({"steps": [{"notify": [{"person": "U1"}], "wait": "15m"},
+                          {"notify": [{"person": "U2"}], "wait": "15m"}]})");
+  take_ntfy_down();
+  team.trigger("Disk");
+  team.wait(75s);
+  team.fault = {};
+  team.wait(40s);
+  EXPECT_THAT(team.news(), AllOf(Contains("ntfy ann"), Not(Contains("ntfy bob"))));
+}
+
+TEST_F(OneChain, RunsAheadToSomeoneWithAnotherProvider) {
+  team.apply({{"people", {{"U3", {{"contacts", {{{"sms", "+15005550003"}}}}}}}}});
+  set_steps(R"({"steps": [{"notify": [{"person": "U1"}], "wait": "15m"}]})");
+  take_ntfy_down();
+  team.trigger("Disk");
+  team.wait(35s);
+  EXPECT_THAT(team.news(), Contains("sms +15005550003"));
+}
+
+TEST_F(OneChain, APersonsPageOfAServiceHasTheFallbackAndTwoRoundsAndSaysWhy) {
+  team.ir("page shop: cannot pay");
+  team.wait(9min);
+  EXPECT_THAT(team.news(),
+              ElementsAre("ntfy ann", "ntfy bob", "ntfy cy", "ntfy ann", "ntfy bob", "ntfy cy"));
+  EXPECT_THAT(team.last("ntfy").fields.value("title", ""), HasSubstr("cannot pay"));
+  team.wait(3min);
+  EXPECT_THAT(team.news(), IsEmpty());
+}
+
+TEST_F(OneChain, APersonsPageOfAPolicyHasNoFallback) {
+  team.ir("page checkout: cannot pay");
+  team.wait(150s);
+  EXPECT_THAT(team.news(), ElementsAre("ntfy ann", "ntfy bob"));
+}
+
+TEST_F(OneChain, EachOfTwoAlertsTriesEveryoneWhoTakesTurns) {
+  set_steps(R"({"steps": [{"notify": [{"person": "U1"}, {"person": "U2"}], "take_turns": true,
+                           "wait": "20s"}], "repeat": 2})");
+  team.trigger("Disk");
+  team.wait(5s);
+  team.trigger("Queue");
+  team.wait(25s);
+  EXPECT_THAT(team.news(), ElementsAre("ntfy ann", "ntfy bob", "ntfy bob", "ntfy ann"));
+}
+
+TEST_F(OneChain, NextTakesTheLayerBelowALayerOfOne) {
+  team.apply(json::parse(R"({"schedules": {"rota": {"layers": [
+      {"start": "2026-01-05T09:00", "period": "520 weeks", "participants": ["U1", "U2"]},
+      {"start": "2026-01-05T09:00", "period": "1 week", "participants": ["U3"]}]}}})"));
+  EXPECT_EQ(team.read("/schedules/rota?next=true")["shifts"][0]["people"], json{"U1"});
+}
+
+// The office, which is Cy, has the alerts until the next full hour.
+struct OfficeHours : OneChain {
+  OfficeHours() {
+    const crdt::WallTime closes = std::chrono::ceil<std::chrono::hours>(team.now() + 1h);
+    const auto clock_of = [](crdt::WallTime time) {
+      return slack::timestamp_text(time).substr(11, 5);
+    };
+    const json hours{{"zone", "UTC"}, {"from", clock_of(closes - 8h)}, {"to", clock_of(closes)}};
+    const json office{{"hours", hours}, {"policy", "managers"}};
+    team.apply(
+        {{"safeguards", {{"repeat_after", "1m"}}},
+         {"services", {{"shop", {{"policy", "checkout"}, {"routes", json::array({office})}}}}}});
+    team.stop_until(closes - 45s);
+  }
+};
+
+TEST_F(OfficeHours, TheNextRoundGoesToWhoeverIsOnCallAndALateAnswerStillCounts) {
+  team.trigger("Disk");
+  const std::string link = team.last("ntfy").link();
+  team.wait(110s);
+  EXPECT_THAT(team.news(), ElementsAre("ntfy cy"));
+  team.wait(15s);
+  EXPECT_THAT(team.news(), ElementsAre("ntfy ann"));
+  team.open("POST", link, 1);
+  team.wait(70s);
+  EXPECT_THAT(team.news(), IsEmpty());
+}
+
+TEST_F(OfficeHours, AnAnswerHoldsWhenTheyEndAndItsEndPagesWhoeverIsOnCall) {
+  team.trigger("Disk");
+  team.say("Disk", "snooze 2m");
+  team.wait(110s);
+  EXPECT_THAT(team.news(), ElementsAre("ntfy cy"));
+  team.wait(15s);
+  EXPECT_THAT(team.news(), ElementsAre("ntfy ann"));
+}
+
+TEST_F(OneChain, AGroupWaitsOnlyAfterARealPageAndOnlyWithItsLabel) {
+  team.apply({{"services", {{"shop", {{"policy", "checkout"}, {"group_by", {"rack"}}}}}}});
+  std::vector<json> rack;
+  for (const char* host : {"a", "b", "c", "d", "e"})
+    rack.push_back(team.alert(host, {{"rack", "4"}, {"severity", "error"}}));
+  team.send_group(rack);
+  EXPECT_THAT(team.news(), SizeIs(1));
+  for (const char* title : {"Disk", "Queue"}) team.trigger(title);
+  for (const json& alert : team.read("/alerts").value("alerts", json()))
+    EXPECT_EQ(alert["attention"], "escalating");
+}
+
+TEST_F(OneChain, ThePreviewSaysWhichUnmutedAlertsPageAtOnce) {
+  team.apply({{"services", {{"shop", {{"policy", "checkout"}, {"trial", true}}}}}});
+  const json repeated = team.alert("db", {{"severity", "error"}});
+  team.send_group({repeated});
+  team.trigger("Disk");
+  EXPECT_THAT(team.apply({{"services", {{"shop", {{"policy", "checkout"}}}}}}).dump(),
+              AllOf(HasSubstr(R"(Disk\", would now wake checkout at once)"),
+                    HasSubstr(R"(db\", would now wake checkout")")));
+  team.wait(2s);
+  EXPECT_EQ(team.listed("Disk")["attention"], "escalating");
+  EXPECT_EQ(team.listed("HighErrorRate on db")["silence"]["reason"], "next_report");
+  team.send_group({repeated});
+  EXPECT_EQ(team.listed("HighErrorRate on db")["attention"], "escalating");
+}
+
+TEST_F(OneChain, ADirectMessageBesideAFailedContactLeavesAnAlertUnheardAndOpen) {
+  team.apply({{"services", {{"shop", {{"policy", "checkout"}, {"close_after", "1m"}}}}}});
+  take_ntfy_down();
+  team.trigger("Disk");
+  team.wait(3min);
+  EXPECT_THAT(team.read("/alerts/" + team.listed("Disk").value("id", "") + "/history").dump(),
+              HasSubstr("A message went to Ann by slack"));
+  EXPECT_EQ(team.listed("Disk")["state"], "firing");
+}
+
+}  // namespace
+}  // namespace tests::paging
