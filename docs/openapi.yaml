@@ -3071,7 +3071,7 @@ components:
           properties:
             reason:
               enum: [acknowledged, snoozed, closed, maintenance, delay, hours, not_urgent,
-                     configured, sender, stale]
+                     configured, sender, stale, next_report]
             by:
               description: A person, a sender, or an entry of the configuration such as `services/shop`.
               $ref: '#/components/schemas/Person'
