@@ -66,7 +66,13 @@ test("a responder answers alerts, and the one that needs someone comes first", a
   await press("DiskFull", "More");
   await choose("Reassign");
   await choosePerson("U012AB3CD");
-  await shows("DiskFull", /Paging .*U012AB3CD/);
+  // Slack does not know that person, so the policy begins again at once.
+  await until("the attempt in the alert's history", async () => {
+    const { alerts } = await demo.api(1, "GET", "/alerts?service=checkout");
+    const { id } = alerts.find(({ title }) => title.startsWith("DiskFull"));
+    return JSON.stringify(await demo.api(1, "GET", `/alerts/${id}/history`)).includes("U012AB3CD");
+  });
+  await shows("DiskFull", "Paging you.");
   await press("Slow", "More");
   await choose("Close alert");
   await ann.press("Close alert");

@@ -43,12 +43,23 @@ test("a responder renews their acknowledgement", async () => {
   });
 });
 
-test("a stale alert can be acknowledged or closed", async () => {
+test("after an acknowledgement, a repeated alert waits for its next report", async () => {
   await demo.admin(1, "POST", "/apply?wait=all", { safeguards: { ack_timeout: "1s" } });
-  await row().getByText("Stale: last reported at").waitFor();
+  await row().getByText("Pages when its monitor reports it again.").waitFor();
   await button("Acknowledge").waitFor();
   await checkPage();
-  await button("Close").click();
+});
+
+test("a stale event can be acknowledged or closed", async () => {
+  const event = { title: "Backup failed", severity: "error", labels: { service: "checkout" } };
+  await demo.api(1, "POST", "/alerts/generic", event);
+  const listed = ann.page.getByRole("listitem", { name: event.title });
+  const named = (name) => listed.getByRole("button", { name, exact: true });
+  await named("Acknowledge").click();
+  await listed.getByText("Stale: last reported at").waitFor();
+  await named("Acknowledge").waitFor();
+  await checkPage();
+  await named("Close").click();
   await ann.press("Close alert");
-  await row().waitFor({ state: "hidden" });
+  await listed.waitFor({ state: "hidden" });
 });
