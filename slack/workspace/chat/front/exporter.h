@@ -29,7 +29,7 @@ class Exporter {
   static constexpr std::size_t kRunningMax = 8;
   static constexpr std::size_t kNamesMax = 100;  // Further users appear by id.
 
-  Exporter(FeatureContext& context, Shared& shared) : context_(context), shared_(shared) {}
+  explicit Exporter(FeatureContext& context) : context_(context) {}
 
   // Returns false if too many exports are running.
   [[nodiscard]] bool start(ExportRequest request);
@@ -54,7 +54,6 @@ class Exporter {
   void fail(const Job& job, const std::string& reason);
 
   FeatureContext& context_;
-  Shared& shared_;
   std::size_t running_ = 0;
 };
 

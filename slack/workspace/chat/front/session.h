@@ -24,7 +24,7 @@ struct Services {
 
   FeatureContext& context;
   Shared& shared;
-  Exporter exporter{context, shared};
+  Exporter exporter{context};
   HomePublisher home{context, shared};
   Pending<users::LookupResult> senders;
   Pending<StatsAnswer> stats;
