@@ -74,7 +74,7 @@ TEST_F(AlertmanagerSilences, ASilencedAlertIsStaleUntilItIsReportedAgain) {
   EXPECT_TRUE(becomes("Slow", "loud"));
 }
 
-TEST_F(AlertmanagerSilences, AnInhibitedAlertIsSilentAndEndsWithItsGroup) {
+TEST_F(AlertmanagerSilences, AnInhibitedAlertStaysSilentWhenItsGroupIsResolved) {
   report("Slow");
   ASSERT_TRUE(becomes("Slow", "loud"));
   ASSERT_TRUE(awaits_deliveries(1));
@@ -87,7 +87,7 @@ TEST_F(AlertmanagerSilences, AnInhibitedAlertIsSilentAndEndsWithItsGroup) {
   EXPECT_EQ(silence_of("Slow"), "sender");
   report("Down", true);
   EXPECT_TRUE(becomes("Down", ""));
-  EXPECT_TRUE(becomes("Slow", ""));
+  EXPECT_EQ(silence_of("Slow"), "sender");
 }
 
 }  // namespace
