@@ -22,6 +22,10 @@ ProxiedTeam::ProxiedTeam(const std::string& file, int peers)
   cluster.start_all().value();
   cluster.settle(kClusterPatience).value();
   cluster[1].admin().ask("POST", "/apply", setup).value();
+  // A link needs the key that signs pages. A new cluster otherwise makes it in its first seconds,
+  // and a side that is cut off before then has one of its own.
+  const std::string invitation = "/api/v1/people/" + person(0) + "/invitation";
+  cluster[1].admin().ask("POST", invitation, {{"link", true}}).value();
   const nlohmann::json grant{{"name", "team"}, {"role", "operator"}};
   token_ = cluster[1].admin().ask("POST", "/api/v1/tokens", grant).value()["token"];
   std::vector<ProxiedPeer> addresses;
