@@ -1,6 +1,7 @@
 #include "slack/domain/alert/index.h"
 
 #include "slack/domain/incident/model/incident.h"
+#include "slack/runtime/feature/token_service.h"
 
 namespace slack::alerts {
 namespace {
@@ -12,6 +13,11 @@ std::string row_prefix(const std::string& incident) { return "i " + incident + '
 std::string group_row_prefix(std::uint64_t source) { return "g " + std::to_string(source) + ' '; }
 
 }  // namespace
+
+std::uint64_t identity_of(std::string_view actor, std::string_view token,
+                          std::uint64_t fingerprint) {
+  return crdt::request_id_of({"alert", actor, sender_of(token), std::to_string(fingerprint)}).high;
+}
 
 void AlertIndex::add(const Row& row) const {
   context_.local_rows().put(row_prefix(row.incident) + row.key, "");
@@ -43,6 +49,15 @@ std::vector<AlertIndex::Row> AlertIndex::rows_of(const Home& incident) const {
 void AlertIndex::set_in_group(std::uint64_t source, const std::string& key, bool is_member) const {
   const std::string row = group_row_prefix(source) + key;
   is_member ? context_.local_rows().put(row, "") : context_.local_rows().erase(row);
+}
+
+void AlertIndex::set_in_groups(const AlertRecord& record, bool is_member) const {
+  if (!record.details || !record.key.starts_with(kGroupedRecordPrefix)) return;
+  if (const std::uint64_t source = record.pattern().group_source; source != 0)
+    set_in_group(source, record.key, is_member);
+  const AlertDetails& details = *record.details;
+  set_in_group(identity_of(record.current().actor, details.token, details.alert.id.fingerprint),
+               record.key, is_member);
 }
 
 std::vector<std::string> AlertIndex::keys_in_group(std::uint64_t source) const {

@@ -5,11 +5,17 @@
 #include <vector>
 
 #include <cstdint>
+#include <string_view>
+#include "slack/domain/alert/model/record.h"
 #include "slack/domain/alert/model/scope.h"
 #include "slack/domain/incident/vocabulary/home.h"
 #include "slack/runtime/work/key_scan.h"
 
 namespace slack::alerts {
+
+// Stands for one of a sender's alerts, in whichever group it lists it.
+[[nodiscard]] std::uint64_t identity_of(std::string_view actor, std::string_view token,
+                                        std::uint64_t fingerprint);
 
 class AlertIndex {
  public:
@@ -25,8 +31,10 @@ class AlertIndex {
   // Includes the rows of the incidents that were merged into this one.
   [[nodiscard]] std::vector<Row> rows_of(const Home& incident) const;
 
-  // These keep the firing alerts by their ReportPattern::group_source.
+  // These keep the firing alerts of groups under two numbers: their ReportPattern::group_source,
+  // and their identity_of().
   void set_in_group(std::uint64_t source, const std::string& key, bool is_member) const;
+  void set_in_groups(const AlertRecord& record, bool is_member) const;
   [[nodiscard]] std::vector<std::string> keys_in_group(std::uint64_t source) const;
 
   // A store has no index after an upgrade or a restore. Until is_complete(), this returns the next

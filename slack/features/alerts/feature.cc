@@ -190,8 +190,7 @@ class AlertFeature final : public Feature {
       index_->add({record->current().incident, key});
     setup_->turns().note(*record);
     self_->record_changed(*record);
-    if (record->details && record->pattern().group_source != 0)
-      index_->set_in_group(record->pattern().group_source, key, record->firing());
+    index_->set_in_groups(*record, record->firing());
     return may_need_repair(*record, closures_of(*context_));
   }
 

@@ -6,6 +6,7 @@
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/domain/oncall/setup.h"
 #include "slack/features/alerts/heartbeats/settings.h"
+#include "slack/features/alerts/store/omissions.h"
 #include "slack/runtime/hooks/hooks.h"
 
 namespace slack::alerts {
@@ -55,6 +56,7 @@ RouteResponse serve_self_warnings(IntakeSetup& setup, bool is_paging_blocked,
   nlohmann::json warnings = nlohmann::json::array();
   const auto add = [&](const Finding& finding) { warnings.push_back(warning_of(finding)); };
   if (const auto outage = recent_outage(context)) add(outage_finding(context, *outage));
+  for (const Finding& finding : shared_token_findings(context)) add(finding);
   if (is_paging_blocked && sends_own_heartbeat(context)) {
     add({"withheld-heartbeat",
          "This peer withholds its heartbeat, because no urgent page can be delivered",

@@ -56,7 +56,7 @@ void AlertExpiry::examine(const std::string& key, const AlertConfig& config) {
   collect(*record, closures_of(context), config, context.cluster_time());
   const auto ended = ended_at(*record);
   if (!ended || *ended + config.safeguards.keep_ended >= context.cluster_time()) return;
-  if (record->details) index_.set_in_group(record->pattern().group_source, key, false);
+  index_.set_in_groups(*record, false);
   for (const Listing& listing : record->listings) index_.remove({listing.incident, key});
   context.update(key, context.cluster_time(), [](crdt::Edit& edit) {
     for (const auto& [name, leaves] : edit.document().groups()) {

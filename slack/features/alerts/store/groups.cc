@@ -2,12 +2,12 @@
 
 #include <algorithm>
 #include <map>
-#include <set>
 #include <utility>
 
 #include "crdt/base/injected_bugs.h"
 #include "slack/domain/alert/history_events.h"
 #include "slack/domain/alert/index.h"
+#include "slack/features/alerts/store/omissions.h"
 #include "slack/runtime/hooks/release.h"
 
 namespace slack::alerts {
@@ -59,56 +59,29 @@ bool store_resolution(const Intake& intake, const AlertRecord& record, const Ale
   return is_stored;
 }
 
-// Two servers can share a token and a group's key, and know nothing of each other's alerts.
-std::uint64_t group_source_of(const Intake& intake, const Payload& payload) {
-  if (!payload.complete_from || payload.alerts.empty() ||
-      crdt::injected(crdt::Bug::kSenderNeverStops))
-    return 0;
-  return crdt::request_id_of({intake.recording.actor, sender_of(intake.token), payload.group_key,
-                              *payload.complete_from})
-      .high;
+// Alertmanager groups by the alerts' own labels. With any others, a script tells its alerts apart.
+bool is_grouped_by_own_labels(const Labels& group_labels, const Labels& labels) {
+  return std::ranges::all_of(group_labels, [&](const auto& label) {
+    return label_value(labels, label.first) == label.second;
+  });
 }
 
-// Returns the group's firing alerts that a complete delivery does not list.
-std::vector<AlertRecord> omitted_alerts(const Intake& intake, const Payload& payload,
-                                        std::uint64_t source) {
+// Returns the record that another group of the sender has begun for this firing. That happens after
+// an edit of its routes. An older peer would not find it, and so would never resolve it.
+std::optional<AlertRecord> record_from_other_group(const Intake& intake, const Payload& payload,
+                                                   const Alert& alert) {
   FeatureContext& context = intake.recording.context;
-  if (source == 0 || intake.recording.dry_run || context.has_older_peer(kRelease05.alerts))
-    return {};
-  std::set<std::string> listed;
-  for (const Alert& alert : payload.alerts)
-    listed.insert(grouped_record_key(intake.recording.actor, intake.token, payload, alert));
-  const AlertIndex index(context);
-  std::vector<AlertRecord> omitted;
-  for (const std::string& key : index.keys_in_group(source)) {
-    if (listed.contains(key)) continue;
-    auto record = load_record(context, key);
-    if (!record) continue;
-    if (record->firing() && record->details && record->pattern().group_source == source) {
-      omitted.push_back(*std::move(record));
-    } else {
-      index.set_in_group(source, key, false);
-    }
+  if (context.has_older_peer(kRelease06.alerts) ||
+      !is_grouped_by_own_labels(payload.group_labels, alert.labels))
+    return std::nullopt;
+  for (const std::string& key : AlertIndex(context).keys_in_group(
+           identity_of(intake.recording.actor, intake.token, alert.id.fingerprint))) {
+    const auto record = view_record(context, key);
+    if (record && record->details && record->details->fixed_policies.empty() && record->firing() &&
+        repeated_listing(*record, alert.id.start) != nullptr)
+      return *record;
   }
-  return omitted;
-}
-
-// Alertmanager leaves out what is silenced or inhibited, and lists it again if it still fires
-// afterwards. Returns false if the store failed.
-bool store_omissions(const Intake& intake, const Payload& payload, ReportFacts& facts) {
-  crdt::WallTime group_end;
-  for (const Alert& alert : payload.alerts)
-    group_end = std::max(group_end, alert.end.value_or(crdt::WallTime::max()));
-  for (const AlertRecord& record : omitted_alerts(intake, payload, facts.group_source)) {
-    // The delivery may be a late one, from before this alert began.
-    if (record.omission || record.current().sent_start > group_end) continue;
-    facts.has_group_changed = true;
-    const auto write = [&](crdt::Edit& edit) {
-      write_omission(edit, Omission{record.reported(), facts.time});
-    };
-    if (!intake.recording.context.update(record.key, facts.time, write)) return false;
-  }
-  return true;
+  return std::nullopt;
 }
 
 }  // namespace
@@ -137,7 +110,24 @@ crdt::Result<std::optional<Receipt>> GroupReceiver::next_part(const Intake& inta
 crdt::Result<AlertRecord> GroupReceiver::take_record(const Intake& intake, const Alert& alert) {
   const std::string key = grouped_record_key(intake.recording.actor, intake.token, payload_, alert);
   if (const auto known = loaded_.extract(key)) return std::move(known.mapped());
-  return load_record(intake.recording.context, key);
+  auto own = load_record(intake.recording.context, key);
+  if (!own || own->firing()) return own;
+  auto other = record_from_other_group(intake, payload_, alert);
+  return other ? *std::move(other) : *std::move(own);
+}
+
+// The alert stays in the incident of the group that first listed it.
+crdt::Result<void> GroupReceiver::store_in_first_group(const Intake& intake, AlertRecord record,
+                                                       const Alert& alert, const Alert& shown) {
+  Payload first{record.details.value().group_key, record.details.value().group_labels, {shown}};
+  const auto placed = place_alerts(intake, first);
+  if (!placed) return placed.error();
+  if (placed->receipt.action > apart_.action) apart_ = placed->receipt;
+  if (placed->placements.empty()) return {};
+  if (!ReportWriter(intake, first)
+           .store(std::move(record), alert, placed->placements.at(0), facts_))
+    return alerts_not_stored();
+  return {};
 }
 
 // Only a delivery without news shows the interval at which the sender repeats.
@@ -184,8 +174,11 @@ crdt::Result<void> GroupReceiver::sort_alert(const Intake& intake, ReportWriter&
   if (!record) return record.error();
   if (!intake.admits(*record, alert.labels, alert.end.has_value())) return {};
   Alert shown = alert;
+  const bool is_from_other_group =
+      record->key != grouped_record_key(intake.recording.actor, intake.token, payload_, alert);
   if (alert.end) {
     if (!store_resolution(intake, *record, alert, apart_)) return alerts_not_stored();
+    if (is_from_other_group) return {};  // repair_alert() puts it on that group's timeline.
     if (!is_in_group(*record) && !intake.route(alert.labels).opens_incident) {
       apart_.action = std::max(apart_.action, IntakeAction::kUnmatched);
       return {};
@@ -198,6 +191,7 @@ crdt::Result<void> GroupReceiver::sort_alert(const Intake& intake, ReportWriter&
       if (receipt_of(*placement).action > apart_.action) apart_ = receipt_of(*placement);
       return {};
     }
+    if (is_from_other_group) return store_in_first_group(intake, *std::move(record), alert, shown);
     std::swap(loaded_[record->key], *record);
   }
   payload_.alerts.push_back(std::move(shown));

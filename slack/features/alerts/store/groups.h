@@ -1,4 +1,4 @@
-// Turns the deliveries of a group of alerts into firings, resolutions and omissions.
+// Turns the deliveries of a group of alerts into firings and resolutions.
 #pragma once
 
 #include "slack/features/alerts/show/placement.h"
@@ -6,7 +6,8 @@
 
 namespace slack::alerts {
 
-// Each source and each sender has groups of its own.
+// Each source and each sender has groups of its own. A firing that another of the sender's groups
+// takes over keeps the key from its first.
 [[nodiscard]] std::string grouped_record_key(std::string_view actor, std::string_view token,
                                              const Payload& payload, const Alert& alert);
 
@@ -31,6 +32,8 @@ class GroupReceiver {
   [[nodiscard]] crdt::Result<void> sort_alert(const Intake& intake, ReportWriter& writer,
                                               Alert alert);
   [[nodiscard]] crdt::Result<void> store(const Intake& intake, ReportWriter& writer);
+  [[nodiscard]] crdt::Result<void> store_in_first_group(const Intake& intake, AlertRecord record,
+                                                        const Alert& alert, const Alert& shown);
   [[nodiscard]] crdt::Result<AlertRecord> take_record(const Intake& intake, const Alert& alert);
 
   Stage stage_ = Stage::kCompare;

@@ -3,6 +3,7 @@
 
 #include <gtest/gtest.h>
 
+#include "node/engine/memory_store.h"
 #include "slack/domain/oncall/contacts/provider.h"
 #include "slack/domain/oncall/contacts/provider_settings.h"
 #include "slack/fake/context.h"
@@ -18,6 +19,9 @@ class KeySenders : public testing::Test {
   struct MixedContext : fake::Context {
     bool is_mixed = false;
     AppSettings app;
+    node::MemoryStore store;
+    crdt::Transaction& rows = store.begin();
+    crdt::LocalRows local_rows() override { return {rows, "alerts"}; }
     const AppSettings& settings() const override { return app; }
     bool has_older_peer(std::uint16_t) const override { return is_mixed; }
   };
