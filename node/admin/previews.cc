@@ -25,6 +25,7 @@ struct ScannedPreview {
         if (!budget.spend(slack::Budget::kDocument)) return false;
       }
     }
+    scan->finish();
     return true;
   }
 };

@@ -1,6 +1,7 @@
 #include "slack/domain/alert/coverage.h"
 
 #include <algorithm>
+#include <iterator>
 #include <map>
 #include <nlohmann/json.hpp>
 #include <optional>
@@ -12,6 +13,7 @@
 #include "slack/base/text/typed_text.h"
 #include "slack/domain/alert/model/heartbeat_keys.h"
 #include "slack/domain/alert/model/self_alerts.h"
+#include "slack/domain/alert/silent_routes.h"
 #include "slack/domain/oncall/references.h"
 #include "slack/runtime/feature/token_service.h"
 
@@ -98,9 +100,11 @@ class RouteReview {
     for (const auto& [name, service] : config_.services) {
       if (setup_.reader().is_concerned(oncall::kServiceKeys, name)) review_service(name, service);
     }
+    std::ranges::move(review_severity_words(config_, ""), std::back_inserter(findings_));
     review_trials();
     review_quiet_pages();
     const OtherAlerts others = review_senders();
+    review_silent_heartbeats();
     if (!routes_.empty() || !setup_.names(oncall::kPolicyKeys).empty()) {
       review_unrouted_heartbeats();
       const bool is_unexplained = has_unrouted_alert && unrouted_heartbeats_.empty();
@@ -139,13 +143,27 @@ class RouteReview {
     for (const std::string& name : heartbeats) {
       const auto value = parse_json(setup_.people().reader().value(kHeartbeatKeys, name));
       const std::string service = value ? to_lower(trim(string_at(*value, "service"))) : "";
-      if (value && service.empty() && is_unrouted(probe_.route(labels_of_heartbeat(name, *value))))
+      if (!value) continue;
+      const Labels labels = labels_of_heartbeat(name, *value);
+      if (service.empty() && is_unrouted(probe_.route(labels)))
         unrouted_heartbeats_.push_back(escape_control(name));
+      if (is_silent_for_lack_of_labels(config_, labels, service))
+        silent_heartbeats_.push_back(escape_control(name));
     }
     if (!may_only_beat(tokens, heartbeats)) return OtherAlerts::kExpected;
     if (tokens.empty() && !config_.services.empty()) return OtherAlerts::kNone;
     const bool has_only_rules = config_.services.empty() && !config_.rules.rules.empty();
     return has_only_rules ? OtherAlerts::kExpected : OtherAlerts::kPossible;
+  }
+
+  void review_silent_heartbeats() {
+    if (silent_heartbeats_.empty()) return;
+    findings_.push_back(
+        {"silent-heartbeat",
+         "These heartbeats would page nobody, because they lack the labels that the rules or their "
+         "service's routes page for: " +
+             abridged_names(silent_heartbeats_),
+         "Give each those `labels`, or add a route that matches `integration: heartbeat`"});
   }
 
   void review_unrouted_heartbeats() {
@@ -190,6 +208,7 @@ class RouteReview {
   }
 
   void review_service(const std::string& name, const oncall::Service& service) {
+    std::ranges::move(review_severity_words(config_, name), std::back_inserter(findings_));
     const auto is_urgent = [&](const Severity& severity) {
       return config_.is_urgent(service, &severity);
     };
@@ -351,6 +370,7 @@ class RouteReview {
   // cluster that pages for no alert yet.
   mutable AlertConfig probe_;
   std::vector<std::string> unrouted_heartbeats_;
+  std::vector<std::string> silent_heartbeats_;
   std::map<std::string, std::vector<std::string>> routes_;  // What pages each target.
   std::vector<std::string> only_urgent_;  // Policies that get quiet alerts in vain.
   Findings& findings_;

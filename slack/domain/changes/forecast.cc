@@ -43,6 +43,23 @@ std::string key_suffix_of(const std::string& token) {
                                                    : "";
 }
 
+// A record has the latest report, which is often a milder one before the recovery. Routes match the
+// sender's word, so the new one is of the same sort: a name, a priority or a usual word.
+void raise_to_highest(Labels& labels, const std::string& highest,
+                      const alerts::AlertConfig& config) {
+  const incident::Settings& settings = config.settings;
+  const std::size_t position = settings.severity_position(highest);
+  const std::vector<std::string_view> words = alerts::severity_words_at(position);
+  const std::string word = to_lower(label_value(labels, "severity"));
+  if (words.empty() || word.empty() ||
+      settings.severity_position(config.route(labels).severity) <= position)
+    return;
+  const bool is_priority = word.size() == 2 && word.front() == 'p';
+  const std::string usual =
+      is_priority ? 'p' + std::to_string(position + 1) : std::string(words.front());
+  set_label(labels, "severity", find_severity(settings, word) != nullptr ? highest : usual);
+}
+
 }  // namespace
 
 Forecaster::Forecaster(const ApplyPreview& values, oncall::OnCallSetup& setup)
@@ -137,22 +154,38 @@ Forecast Forecaster::operator()(const alerts::AlertRecord& record) const {
                                : key_suffix_of(details.token);
   const auto sender = senders_.find(name);
   if (sender == senders_.end() && (is_heartbeat || !name.empty())) return {.is_dropped = true};
-  const Labels& labels = is_heartbeat ? sender->second.labels : details.alert.labels;
+  const bool has_ended = record.state() != alerts::AlertState::kFiring;
+  Labels labels = is_heartbeat ? sender->second.labels : details.alert.labels;
+  if (has_ended && !is_heartbeat) raise_to_highest(labels, details.severity, config_);
   const alerts::Routing routing =
       details.fixed_policies.empty()
           ? config_.route(labels, name.empty() ? details.token_service : sender->second.service,
                           record.routed_at())
           : routing_of(details, config_, record.routed_at());
+  crdt::WallTime time = now_;
+  if (has_ended)
+    time +=
+        ((record.current().first_report() - now_) % kForecastSpan + kForecastSpan) % kForecastSpan;
+  return forecast_for(routing, labels, time);
+}
+
+std::map<std::string, Forecast> Forecaster::heartbeats() const {
+  std::map<std::string, Forecast> all;
+  for (const auto& [name, sender] : senders_) {
+    if (!sender.labels.empty())
+      all[name] =
+          forecast_for(config_.route(sender.labels, sender.service, now_), sender.labels, now_);
+  }
+  return all;
+}
+
+Forecast Forecaster::forecast_for(const alerts::Routing& routing, const Labels& labels,
+                                  crdt::WallTime time) const {
   Forecast forecast{.service = routing.service,
                     .is_urgent = routing.is_urgent,
                     .is_private = routing.is_private,
                     .is_dropped = routing.is_ignored};
   if (routing.silence) return forecast;
-
-  crdt::WallTime time = now_;
-  if (record.state() != alerts::AlertState::kFiring)
-    time +=
-        ((record.current().first_report() - now_) % kForecastSpan + kForecastSpan) % kForecastSpan;
   for (const std::string& policy : routing.policies) add_target(forecast, policy, time);
   if (forecast.targets.empty()) {
     forecast.is_fallback = true;

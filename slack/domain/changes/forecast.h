@@ -46,8 +46,11 @@ class Forecaster {
   void read_targets(oncall::OnCallSetup& setup, const TargetFilter& is_wanted);
   void copy_targets(const Forecaster& other, const TargetFilter& is_wanted);
 
-  // An alert that has ended counts as coming at the same time of the week. REQUIRES its details.
+  // An alert that has ended counts as coming at the same time of the week, at its highest
+  // severity. REQUIRES its details.
   [[nodiscard]] Forecast operator()(const alerts::AlertRecord& record) const;
+  // For each declared heartbeat, if it stopped now.
+  [[nodiscard]] std::map<std::string, Forecast> heartbeats() const;
   [[nodiscard]] const alerts::AlertConfig& config() const { return config_; }
   [[nodiscard]] bool has_same_targets(const Forecaster& other) const {
     return targets_ == other.targets_;
@@ -74,6 +77,8 @@ class Forecaster {
   };
 
   [[nodiscard]] Target target_of(const oncall::Policy& policy, oncall::OnCallSetup& setup) const;
+  [[nodiscard]] Forecast forecast_for(const alerts::Routing& routing, const Labels& labels,
+                                      crdt::WallTime time) const;
   void add_target(Forecast& forecast, const std::string& name, crdt::WallTime time) const;
 
   crdt::WallTime now_;

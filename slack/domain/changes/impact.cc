@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <utility>
 
 #include "crdt/base/duration.h"
 #include "crdt/base/injected_bugs.h"
@@ -100,6 +101,16 @@ ImpactScan::ImpactScan(Proposal& proposal, bool counts_private)
   if (!is_needed_) return;
   before_.read_targets(proposal.before, std::not_fn(may_differ));
   after_.copy_targets(before_, std::not_fn(may_differ));
+  unseen_heartbeats_ = before_.heartbeats();
+}
+
+void ImpactScan::finish() {
+  if (unseen_heartbeats_.empty()) return;
+  const std::map<std::string, Forecast> planned = after_.heartbeats();
+  for (const auto& unseen : std::exchange(unseen_heartbeats_, {})) {
+    if (const auto is = planned.find(unseen.first); is != planned.end())
+      tally(unseen.second, is->second, false, [&] { return "The heartbeat " + unseen.first; });
+  }
 }
 
 void ImpactScan::add(const std::string& record_key, const ReadDocument& read) {
@@ -108,24 +119,28 @@ void ImpactScan::add(const std::string& record_key, const ReadDocument& read) {
   const alerts::AlertRecord record = alerts::read_record(record_key, *document);
   if (!record.details) return;
   if (!deleted_.empty() && record.state() == alerts::AlertState::kFiring) note_uses(record);
-  Forecast was = before_(record);
-  const Forecast is = after_(record);
+  if (record.is_heartbeat())
+    unseen_heartbeats_.erase(std::string(label_value(record.details->alert.labels, "heartbeat")));
+  tally(before_(record), after_(record), pages_at_once(record), [&] {
+    return is_public(record, read) ? plain_text(alert_name(record.details.value().alert)) : "";
+  });
+}
+
+void ImpactScan::tally(Forecast was, const Forecast& is, bool is_at_once,
+                       const std::function<std::string()>& public_name) {
   const oncall::Renames& renames = after_.config().renames;
   was.service = renames.present_service(was.service);
   for (const std::string& target : std::exchange(was.targets, {}))
     was.targets.insert(renames.present_target(target));
-  for (const Effect& effect : effects_between(was, is, pages_at_once(record))) {
-    const auto may_be_named = [&] {
-      return !was.is_private && !is.is_private && is_public(record, read);
-    };
-    if (!counts_private_ && !may_be_named()) {
+  for (const Effect& effect : effects_between(was, is, is_at_once)) {
+    const auto name = [&] { return was.is_private || is.is_private ? "" : public_name(); };
+    if (!counts_private_ && name().empty()) {
       if (effect.silences()) ++silenced_in_private_;
       continue;
     }
-    Tally& tally = tallies_[effect];
-    ++tally.count;
-    if (tally.example.empty() && may_be_named())
-      tally.example = plain_text(alert_name(record.details.value().alert));
+    Tally& found = tallies_[effect];
+    ++found.count;
+    if (found.example.empty()) found.example = name();
   }
 }
 

@@ -1,6 +1,7 @@
 // Routes the stored alerts under the old and the new configuration, and sums up the differences.
 #pragma once
 
+#include <functional>
 #include <map>
 #include <set>
 #include <string>
@@ -42,6 +43,8 @@ class ImpactScan {
   // False if the change cannot affect any alert.
   [[nodiscard]] bool is_needed() const { return is_needed_; }
   void add(const std::string& record_key, const ReadDocument& read);
+  // After the last record, adds the declared heartbeats that have none.
+  void finish();
 
   // The worst and most frequent first.
   [[nodiscard]] std::vector<Effect> effects() const;
@@ -56,6 +59,9 @@ class ImpactScan {
     std::string example{};
   };
 
+  // `public_name` returns "" for an alert that not everyone may see.
+  void tally(Forecast was, const Forecast& is, bool is_at_once,
+             const std::function<std::string()>& public_name);
   void note_uses(const alerts::AlertRecord& record);
   [[nodiscard]] bool is_public(const alerts::AlertRecord& record, const ReadDocument& read);
 
@@ -66,6 +72,7 @@ class ImpactScan {
   bool is_needed_ = false;
   std::size_t silenced_in_private_ = 0;
   std::map<Effect, Tally> tallies_;
+  std::map<std::string, Forecast> unseen_heartbeats_;  // Before the change.
   std::map<std::string, bool> public_incidents_;
   std::vector<oncall::StoredUse> uses_;
 };

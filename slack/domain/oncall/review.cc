@@ -160,7 +160,16 @@ class OnCallReview {
       add({"room-only-policy", "The policy " + name + " notifies only rooms, so it wakes nobody",
            "Add a step with a person, a team or a schedule", false});
     }
-    for (const PolicyStep& step : policy.steps) {
+    for (std::size_t number = 1; const PolicyStep& step : policy.steps) {
+      if (!step.teams.empty() && step.schedules.empty() &&
+          setup_.candidates_of(step, peer_.now).empty()) {
+        add({"empty-step",
+             crdt::concat("Step ", std::to_string(number), " of the policy ", name,
+                          " is skipped, because nobody in the team ", comma_list(step.teams),
+                          " can be paged"),
+             "Add members to the team, or change the step", false});
+      }
+      ++number;
       // A team can keep a member who has left.
       for (const std::string& user : step.people) {
         if (step.teams.empty() || !setup_.is_deactivated(user)) paged_.insert(user);

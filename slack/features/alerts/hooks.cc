@@ -161,7 +161,7 @@ void review_close_after(const ApplyPreview& preview, const AlertConfig& config,
 void review_coverage(const ApplyPreview& preview, std::vector<std::string>& warnings) {
   const bool concerned = std::ranges::any_of(
       std::array{"alerts", "heartbeats", "people", "playbooks", "policies", "safeguards",
-                 "schedules", "services", "settings"},
+                 "schedules", "services", "settings", "teams"},
       [&](const char* section) { return member(preview.file, section) != nullptr; });
   if (preview.peer == nullptr || !concerned) return;
   oncall::OnCallSetup setup(preview);
@@ -205,16 +205,46 @@ Findings check_stored_rules(const nlohmann::json& response) {
   return findings;
 }
 
+// Returns the words that a mapping's severity can give, by the value that selects each.
+std::map<std::string, std::string> constant_severities(const nlohmann::json& severity) {
+  std::map<std::string, std::string> words;
+  if (severity.is_primitive()) words[""] = scalar_text(severity);
+  for (const auto& entry : child(severity, "map").items())
+    words[entry.key()] = scalar_text(entry.value());
+  return words;
+}
+
+// Stored alerts keep the severity that the former mapping gave them, so no preview shows this.
+void review_quieted_sources(const ApplyPreview& preview, std::vector<std::string>& warnings) {
+  if (preview.peer == nullptr || child(preview.file, "sources").empty()) return;
+  const AlertConfig config = alert_config_of(preview);
+  const auto is_quiet = [&](const std::string& word) {
+    return !config.is_urgent({}, severity_for(config.settings, {}, {{"severity", word}}));
+  };
+  users::SharedReader stored(*preview.peer);
+  for (const auto& entry : child(preview.file, "sources").items()) {
+    const nlohmann::json former = stored.json(kSourceKeys, to_lower(trim(entry.key())));
+    auto before = constant_severities(child(former, "severity"));
+    for (const auto& [value, word] : constant_severities(child(entry.value(), "severity"))) {
+      if (former.is_null() || !is_quiet(word) ||
+          is_quiet(before.try_emplace(value, value).first->second))
+        continue;
+      warnings.push_back(crdt::concat(
+          "$.sources.", entry.key(), ".severity: ",
+          value.empty() ? "all of its alerts" : "its alerts with " + quote_typed(value), " become ",
+          quote_typed(word),
+          ", which wakes nobody unless their service lists it under "
+          "`urgent`"));
+    }
+  }
+}
+
 // Such an alert would have no severity, and miss the pages that depend on one.
 void review_constant_severities(const ApplyPreview& preview, std::vector<std::string>& warnings) {
   const auto settings = parse_stored(preview.value(kSettingsKey), read_settings);
   for (const char* section : {"heartbeats", "sources"}) {
     for (const auto& entry : child(preview.file, section).items()) {
-      const nlohmann::json& severity = child(entry.value(), "severity");
-      std::vector<std::string> words;
-      if (severity.is_primitive()) words.push_back(scalar_text(severity));
-      for (const nlohmann::json& word : child(severity, "map")) words.push_back(scalar_text(word));
-      for (const std::string& word : words) {
+      for (const auto& [value, word] : constant_severities(child(entry.value(), "severity"))) {
         if (!settings || word.find("${") != word.npos ||
             severity_for(*settings, {}, {{"severity", word}}) != nullptr)
           continue;
@@ -223,6 +253,7 @@ void review_constant_severities(const ApplyPreview& preview, std::vector<std::st
       }
     }
   }
+  review_quieted_sources(preview, warnings);
 }
 
 // People may have closed the incident of such a heartbeat, so that nothing else shows it.

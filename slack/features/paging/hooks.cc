@@ -71,7 +71,7 @@ void warn_of_changed_duty(OnCallSetup& applied, std::vector<std::string>& warnin
 
 void review_on_call(const ApplyPreview& preview, std::vector<std::string>& warnings) {
   const bool concerned = std::ranges::any_of(
-      std::array{"people", "schedules", "policies", "rooms", "services"},
+      std::array{"people", "schedules", "policies", "rooms", "services", "teams"},
       [&](const char* section) { return member(preview.file, section) != nullptr; });
   if (preview.peer == nullptr || !concerned) return;
   OnCallSetup setup(preview);
