@@ -33,7 +33,8 @@ Moment::Moment(FeatureContext& context, const AlertConfig& config, FutureTimes& 
               },
               [this](const std::string& incident, const std::string& user, crdt::WallTime since) {
                 return worked_at(incident, user, since);
-              }} {
+              },
+              [this](const std::string& user) { return setup_.people().former_id_of(user); }} {
   if (const auto since = context.isolation().deserted_since) {
     around_.deserted_since =
         around_.now - std::chrono::floor<crdt::WallClock::duration>(context.now().steady - *since);

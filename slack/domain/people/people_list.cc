@@ -215,10 +215,14 @@ std::string PeopleList::entry_of(const std::string& id) {
   return handles_[id] = !handle.empty() && id_of(handle) == id ? handle : id;
 }
 
+std::string PeopleList::former_id_of(const std::string& id) {
+  const std::string name = entry_of(id);
+  return is_handle(name) ? PersonId::of_handle(name) : id;
+}
+
 std::set<std::string> PeopleList::ids_of(const std::string& name) {
   const std::string id = id_of(name);
-  const std::string entry = entry_of(id);
-  return {id, is_handle(entry) ? PersonId::of_handle(entry) : id};
+  return {id, former_id_of(id)};
 }
 
 std::vector<std::string> PeopleList::operator_ids() {

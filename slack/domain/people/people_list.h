@@ -96,6 +96,8 @@ class PeopleList {
   [[nodiscard]] const Profile& profile(const std::string& id) { return entry(entry_of(id)); }
   // Also returns the id that the person had before they had a Slack account.
   [[nodiscard]] std::set<std::string> ids_of(const std::string& name);
+  // Returns that earlier id, or else `id` itself.
+  [[nodiscard]] std::string former_id_of(const std::string& id);
   // Returns the entry's name or handle, or else the name in Slack. Empty if none is known.
   [[nodiscard]] std::string name_of(const std::string& id);
 

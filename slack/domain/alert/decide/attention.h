@@ -59,6 +59,8 @@ struct Surroundings {
   std::function<crdt::WallTime(const std::string& incident, const std::string& user,
                                crdt::WallTime since)>
       worked_at{};
+  // Returns the id that the user had before they had a Slack account, or else `user`.
+  std::function<std::string(const std::string& user)> former_id{};
   std::optional<crdt::WallTime> deserted_since{};  // See Isolation.
 };
 

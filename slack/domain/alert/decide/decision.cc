@@ -22,14 +22,6 @@ Attention escalating_if(bool reaches_anyone) {
   return reaches_anyone ? Attention::kEscalating : Attention::kUnattended;
 }
 
-// A page starts even if it can reach nobody, because it records why.
-Ruling start_when_due(PageNeed need, const ChainPart& part, AlertCase& alert) {
-  if (auto wait = wait_before(alert, need, part.has_own_page))
-    return {Attention::kMuted, wait->until, wait};
-  const bool reaches_anyone = alert.around.reach(need.target).has_anyone();
-  return {.attention = escalating_if(reaches_anyone), .start = std::move(need)};
-}
-
 Ruling decide_in(const NotStarted&, const ChainPart& part, AlertCase& alert) {
   PageNeed need = part.next;
   if (!need.begins_again && !need.is_requested) resume_earlier_firing(alert, need);
@@ -76,10 +68,9 @@ Ruling decide_in(const RanOut& at, const ChainPart& part, AlertCase& alert) {
       !at.page.is_waiting && at.entry.version.reported < alert.record.pattern().relisted;
   if ((due && alert.has_passed(*due)) || is_relisted) return start_when_due(part.next, part, alert);
   PageNeed need = part.next;
-  const Reach& reach = alert.around.reach(need.target);
   const bool may_go_on = heeds_handoffs(alert.record, at.page) ||
                          std::ranges::any_of(at.page.people, alert.around.has_left);
-  if (may_go_on && go_to_untried_step(at.page, reach, need))
+  if (may_go_on && go_to_untried_step(at.page, alert.around, need))
     return start_when_due(std::move(need), part, alert);
   return {.kept = &at.entry};
 }
@@ -100,6 +91,13 @@ Ruling decide_in(const Interrupted& at, const ChainPart& part, AlertCase& alert)
 Ruling decide_in(const Abandoned& at, const ChainPart&, AlertCase&) { return {.kept = &at.entry}; }
 
 }  // namespace
+
+Ruling start_when_due(PageNeed need, const ChainPart& part, AlertCase& alert) {
+  if (auto wait = wait_before(alert, need, part.has_own_page))
+    return {Attention::kMuted, wait->until, wait};
+  const bool reaches_anyone = alert.around.reach(need.target).has_anyone();
+  return {.attention = escalating_if(reaches_anyone), .start = std::move(need)};
+}
 
 Ruling decide(const Position& position, const ChainPart& part, AlertCase& alert) {
   return std::visit([&](const auto& state) { return decide_in(state, part, alert); }, position);

@@ -28,6 +28,10 @@ struct Ruling {
 // Of `alert`, it changes only the time at which the result ends.
 [[nodiscard]] Ruling decide(const Position& position, const ChainPart& part, AlertCase& alert);
 
+// Starts the page, or waits until it is due. It starts even if it can reach nobody, because it
+// records why.
+[[nodiscard]] Ruling start_when_due(PageNeed need, const ChainPart& part, AlertCase& alert);
+
 // Returns when another round follows the page, if it has run out. `entry` may be null.
 [[nodiscard]] std::optional<crdt::WallTime> repeat_time(const AlertCase& alert,
                                                         const PageEntry* entry);

@@ -94,8 +94,7 @@ void run_round(AlertCase& alert, const Chain& chain, const Round& round) {
        (may_fall_back && round.own_fallback() == nullptr && !has_told_anyone(*round.own)));
   if (only_falls_back) {
     keep_page(alert, chain, round.own);
-  } else if (has_policy &&
-             carry_out(alert, chain, routed_now(decide(position, own, alert), position, alert))) {
+  } else if (has_policy && carry_out(alert, chain, routed_now(position, own, alert))) {
     return;
   }
   alert.raise(Attention::kUnattended, repeat_time(alert, has_policy ? round.own : round.fallback));

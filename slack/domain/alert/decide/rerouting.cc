@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <string>
 #include <variant>
+#include <vector>
 
 #include "crdt/base/injected_bugs.h"
 
@@ -16,37 +17,66 @@ bool begins_round(const PageNeed& need, const Position& position) {
              : std::holds_alternative<RanOut>(position) || std::holds_alternative<Held>(position);
 }
 
-bool has_routes_with_hours(const AlertConfig& config, const std::string& name) {
-  const oncall::Service* service = config.service(name);
-  return service != nullptr && std::ranges::any_of(service->routes, [](const auto& route) {
-           return route.hours.has_value();
-         });
+// Returns those of the routes that can take the alert at another time.
+std::vector<const oncall::Hours*> hours_of_routes(const AlertCase& alert) {
+  std::vector<const oncall::Hours*> all;
+  for (const std::string* name : {&alert.routing.service, &alert.routing.passed_on_by}) {
+    const oncall::Service* service = alert.around.config.service(*name);
+    if (service == nullptr) continue;
+    for (const oncall::ServiceRoute& route : service->routes) {
+      if (route.hours) all.push_back(&*route.hours);
+    }
+  }
+  return all;
+}
+
+void watch_hours(const std::vector<const oncall::Hours*>& all, AlertCase& alert) {
+  const crdt::WallTime now = alert.around.now;
+  for (const oncall::Hours* hours : all) {
+    oncall::Zone zone(hours->zone, alert.around.config.zones);
+    for (const auto& [opens, closes] :
+         open_intervals(hours->periods, zone, {now, now + std::chrono::days(1)})) {
+      if (alert.has_passed(opens)) alert.has_passed(closes);
+    }
+  }
+}
+
+// Returns the policy that takes the place of `policy` now, or "". The hour neither silences an
+// alert nor changes its urgency. It then keeps its earlier route.
+std::string policy_of_this_hour(const std::string& policy, const AlertCase& alert) {
+  const Routing& before = alert.routing;
+  const Routing now =
+      routing_of(alert.record.details.value(), alert.around.config, alert.around.now);
+  const auto other = std::ranges::find_if(
+      now.policies, [&](const std::string& one) { return !before.policies.contains(one); });
+  const bool stays = now.policies.contains(policy) || other == now.policies.end() ||
+                     now.is_urgent != before.is_urgent;
+  return stays ? "" : *other;
 }
 
 }  // namespace
 
-// The hour neither silences an alert nor changes its urgency. It then keeps its earlier route.
-Ruling routed_now(Ruling ruling, const Position& position, const AlertCase& alert) {
-  const Surroundings& around = alert.around;
-  const Routing& before = alert.routing;
-  if (!ruling.start || !begins_round(*ruling.start, position) ||
-      !(has_routes_with_hours(around.config, before.service) ||
-        has_routes_with_hours(around.config, before.passed_on_by)) ||
+Ruling routed_now(const Position& position, const ChainPart& part, AlertCase& alert) {
+  Ruling ruling = decide(position, part, alert);
+  const auto* ran_out = std::get_if<RanOut>(&position);
+  const bool is_unheard = ran_out != nullptr && ran_out->page.reached.empty() && !ruling.start;
+  if (!(ruling.start ? begins_round(*ruling.start, position) : is_unheard) ||
       crdt::injected(crdt::Bug::kRoundKeepsFirstRoute))
     return ruling;
-  const Routing now = routing_of(alert.record.details.value(), around.config, around.now);
+  const std::vector<const oncall::Hours*> hours = hours_of_routes(alert);
+  if (hours.empty()) return ruling;
+  if (is_unheard) watch_hours(hours, alert);
+  const std::string other = policy_of_this_hour(part.next.policy, alert);
+  if (other.empty()) return ruling;
+  const bool reaches_anyone = alert.around.reach(other).has_anyone();
+  if (is_unheard && reaches_anyone) ruling = start_when_due(part.next, part, alert);
+  if (!ruling.start) return ruling;
   PageNeed& need = *ruling.start;
-  const auto other = std::ranges::find_if(
-      now.policies, [&](const std::string& policy) { return !before.policies.contains(policy); });
-  if (now.policies.contains(need.policy) || other == now.policies.end() ||
-      now.is_urgent != before.is_urgent)
-    return ruling;
-  need.target = need.policy = *other;
+  need.target = need.policy = other;
   need.step = 0;
   need.earlier.reset();
-  need.rerouted_at = around.now;
-  ruling.attention =
-      around.reach(*other).has_anyone() ? Attention::kEscalating : Attention::kUnattended;
+  need.rerouted_at = alert.around.now;
+  ruling.attention = reaches_anyone ? Attention::kEscalating : Attention::kUnattended;
   return ruling;
 }
 

@@ -6,7 +6,8 @@
 
 namespace slack::alerts {
 
-// Takes what decide() has made of the position, and changes it if it begins such a round.
-[[nodiscard]] Ruling routed_now(Ruling ruling, const Position& position, const AlertCase& alert);
+// Like decide(), but a round that begins goes to the policy of the present hour. After a round that
+// has reached nobody, one begins as soon as the hours select a policy with people.
+[[nodiscard]] Ruling routed_now(const Position& position, const ChainPart& part, AlertCase& alert);
 
 }  // namespace slack::alerts

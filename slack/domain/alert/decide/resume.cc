@@ -73,11 +73,14 @@ void resume_earlier_firing(const AlertCase& alert, PageNeed& need) {
   resume_step(page, alert.around.reach(need.target), alert.around.now, need);
 }
 
-bool go_to_untried_step(const Progress& page, const Reach& reach, PageNeed& need) {
+bool go_to_untried_step(const Progress& page, const Surroundings& around, PageNeed& need) {
+  const Reach& reach = around.reach(need.target);
   if (!reach.policy || crdt::injected(crdt::Bug::kGapIsFinal)) return false;
   if (page.tried.empty()) return reach.has_anyone();
   if (crdt::injected(crdt::Bug::kEscalationForgetsPeople)) return false;
-  const auto is_tried = [&](const std::string& user) { return has_tried(page.tried, user); };
+  const auto is_tried = [&](const std::string& user) {
+    return has_tried(page.tried, user) || has_tried(page.tried, around.former_id(user));
+  };
   for (std::uint32_t step = page.tried_from; step < reach.people.size(); ++step) {
     const std::set<std::string>& people = reach.people[step];
     if (std::ranges::all_of(people, is_tried) ||

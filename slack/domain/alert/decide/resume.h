@@ -16,6 +16,7 @@ void resume_step(const Progress& page, const Reach& reach, crdt::WallTime now, P
 void resume_earlier_firing(const AlertCase& alert, PageNeed& need);
 
 // For a page that has run out. Returns false if it has tried everyone who is responsible now.
-[[nodiscard]] bool go_to_untried_step(const Progress& page, const Reach& reach, PageNeed& need);
+[[nodiscard]] bool go_to_untried_step(const Progress& page, const Surroundings& around,
+                                      PageNeed& need);
 
 }  // namespace slack::alerts

@@ -98,7 +98,10 @@ void Handoffs::announce_handoff(OnCallSetup& setup, const std::string& name,
                                 const Schedule& schedule, const Handoff& handoff) {
   const crdt::WallTime now = setup.peer().now;
   if (handoff.number == 1 || handoff.at + kHandoffNewsFor < now) return;
-  const std::set<std::string> before = split_names(handoff.from);
+  // Someone who gains a Slack account has another id, and the same shift.
+  std::set<std::string> before;
+  for (const std::string& user : split_names(handoff.from))
+    before.insert(setup.people().id_of(user));
   const std::set<std::string> after = split_names(handoff.to);
   const std::string first = first_name(setup.reader(), kScheduleKeys, name);
   People changed;

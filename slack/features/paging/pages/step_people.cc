@@ -67,7 +67,9 @@ std::set<std::string> untried_people(const Page& page, const Policy& policy, OnC
                                      crdt::WallTime time) {
   if (!page.has_alerts || crdt::injected(crdt::Bug::kEscalationForgetsPeople)) return {};
   const std::vector<Tried> tried = page.tried();
-  const auto is_tried = [&](const std::string& user) { return has_tried(tried, user); };
+  const auto is_tried = [&](const std::string& user) {
+    return has_tried(tried, user) || has_tried(tried, setup.people().former_id_of(user));
+  };
   const auto has_turn = [&](const std::string& user) {
     return PersonId(user).is_person() && is_tried(user) &&
            !people_failed_at(page, {user}, 0, setup);

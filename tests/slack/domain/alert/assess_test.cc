@@ -55,19 +55,25 @@ struct AssessedRecord {
         kFiredAt + 2min, settings, {}, [](const std::string&) { return crdt::Document(); }, {}};
     const oncall::Maintenance maintenance(peer, {}, {});
     const Reach reach{oncall::Policy{{{{"U1"}}, {{"U2"}}}}, {{"U1"}, {"U2"}}};
-    return assess(record, routing, {.now = peer.now, .config = config, .maintenance = maintenance,
-        .policy = [&](const auto&) -> const auto& { return reach.policy;
+    const auto policy_of = [&](const auto&) -> const std::optional<oncall::Policy>& {
+      return reach.policy;
+    };
+    return assess(record, routing,
+                  {.now = peer.now,
+                   .config = config,
+                   .maintenance = maintenance,
+                   .policy = policy_of,
+                   .reach = [&](const auto&) -> const Reach& { return reach; },
+                   .past = [](crdt::WallTime time) { return time; },
+                   .leaves_at = [](const auto&) { return std::nullopt; },
+                   .former_id = [](const std::string& user) { return user; }});
   }
-  , .reach = [&](const auto&) -> const Reach& { return reach; },
-    .past = [](crdt::WallTime time) { return time; },
-    .leaves_at = [](const auto&) { return std::nullopt; }});
-}  // namespace
 
-AlertConfig config;
-Routing routing{config.settings.severities.front().name, {"data", "web"}};
-IncidentFacts home{Home::of_service("shop")};
-AlertRecord record{"alert/k/1"};
-};  // namespace slack::alerts
+  AlertConfig config;
+  Routing routing{config.settings.severities.front().name, {"data", "web"}};
+  IncidentFacts home{Home::of_service("shop")};
+  AlertRecord record{"alert/k/1"};
+};
 
 auto decision_of(const Assessment& result) {
   std::string needs;
