@@ -150,7 +150,11 @@ class OwnPageAnswers {
 }  // namespace
 
 PageFilter pages_of(FeatureContext& context, const std::string& person) {
-  return [ids = users::PeopleList(context).ids_of(person)](const Home&, const Page& page) {
+  oncall::OnCallSetup setup(context);
+  const bool gets_quiet =
+      setup.contacts(person).empty() || !setup.contacts_for_page(person, true).empty();
+  return [ids = setup.people().ids_of(person), gets_quiet](const Home&, const Page& page) {
+    if (page.alerts.is_quiet && !gets_quiet) return false;
     const auto is_own = [&](const std::string& id) { return ids.contains(id); };
     return is_own(page.start.target) || std::ranges::any_of(page.people(), is_own);
   };

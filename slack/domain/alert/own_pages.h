@@ -31,7 +31,8 @@ struct PageDirectory {
 // Selects among the pages of an incident or a service.
 using PageFilter = std::function<bool(const Home& home, const Page&)>;
 
-// Selects the pages that have gone to the person.
+// Selects the pages that have gone to the person. A quiet page has not if all of their contacts are
+// only for urgent ones.
 [[nodiscard]] PageFilter pages_of(FeatureContext& context, const std::string& person);
 
 // Returns nothing if the command applies to none of the pages. REQUIRES is_answer().
