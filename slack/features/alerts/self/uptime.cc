@@ -20,11 +20,12 @@ constexpr std::chrono::hours kOutageReportedFor{12};
 }  // namespace
 
 std::optional<Downtime> recent_outage(FeatureContext& context) {
-  const auto document = context.copy_of(kDowntimeKey);
-  if (!document || document->empty()) return std::nullopt;
+  const auto stored = context.document(kDowntimeKey);
+  if (!stored || (*stored)->empty()) return std::nullopt;
+  const crdt::Document& document = **stored;
   Downtime all{{}, crdt::WallTime::max()};
   for (const std::string& peer : context.peer_names()) {
-    const crdt::Leaf* leaf = document->winner(crdt::child_path("peer", peer));
+    const crdt::Leaf* leaf = document.winner(crdt::child_path("peer", peer));
     if (leaf == nullptr) return std::nullopt;
     const auto own = unpack<Downtime>(leaf->value);
     all = {std::max(all.from, own.from), std::min(all.until, own.until)};

@@ -108,9 +108,9 @@ bool ChannelSweep::is_owner(const std::string& installation) {
 
 void ChannelSweep::check(const ChannelId& id) {
   const crdt::Instant now = context_.now().steady;
-  const auto document = context_.copy_of(id.incident_key());
+  const auto document = context_.document(id.incident_key());
   if (!document) return plan_check(id, now + kAllEvery);
-  const Incident incident = read_incident(*document, id);
+  const Incident incident = read_incident(**document, id);
   if (!incident.declared || !incident.channel || !has_facts(incident)) return;
   if (!incident.open())
     plan_check(id, now + pause_for_closed(context_.slack_time() - incident.phase.time()));
