@@ -152,6 +152,7 @@ enum class Bug {
   kLastStepWaits,
   kEditWakesMuted,
   kRoundKeepsFirstRoute,
+  kPersonsPageHasNoFallback,
 };
 
 #ifdef MUSTER_PLANTED

@@ -5,6 +5,7 @@
 
 #include "crdt/base/duration.h"
 #include "simulation/long_run/actors/answers.h"
+#include "simulation/long_run/actors/callers.h"
 #include "simulation/long_run/actors/habits.h"
 #include "simulation/long_run/actors/operator.h"
 #include "simulation/long_run/actors/shifts.h"
@@ -54,8 +55,8 @@ class LongRun {
   void step() {
     const Time next_look = (peer_.now() / kLookEvery + 1) * kLookEvery;
     const Time next_event = pending_.empty() ? Time::max() : pending_.begin()->first;
-    peer_.advance_to(
-        std::min({next_look, next_event, monitors_.next_due(), operator_.starts_at()}));
+    peer_.advance_to(std::min({next_look, next_event, monitors_.next_due(), operator_.starts_at(),
+                               providers_.next_report_at()}));
     take_messages();
     ledger_.advance(peer_.now());
     if (operator_.starts_at() <= peer_.now()) peer_.start();
@@ -64,6 +65,13 @@ class LongRun {
           std::move(pending_.extract(pending_.begin()).mapped()));
       if (std::string text = act(event); !text.empty())
         outcome_.journal.push_back({event.at, std::move(text)});
+    }
+    if (std::string text = callers_.resolve_if_due(); !text.empty())
+      outcome_.journal.push_back({peer_.now(), std::move(text)});
+    // Twilio does not repeat a report that the peer misses.
+    while (providers_.next_report_at() <= peer_.now()) {
+      const DeliveryReport report = providers_.take_report();
+      peer_.call_as_twilio(report.target, report.form);
     }
     monitors_.send_due();
     rota_.update();
@@ -74,6 +82,7 @@ class LongRun {
 
   std::string act(const Event& event) {
     self_.note(event);
+    pages_.note(event);
     switch (event.verb) {
       case Verb::kBreak:
       case Verb::kRecover:
@@ -96,8 +105,12 @@ class LongRun {
         return change_setup(event);
       case Verb::kFailProvider:
       case Verb::kRefuseAddress:
+      case Verb::kLoseMessages:
         return fail_provider(event);
+      case Verb::kPage:
+        return callers_.page(event);
       case Verb::kRestore:
+        pages_.forget();
         history_.skip_to_now();
         return operator_.act(event);
       default:
@@ -124,6 +137,10 @@ class LongRun {
     if (person == ledger_.staff.responders.end()) return "";
     const auto contact = std::ranges::find(person->second.contacts, event.what, &Contact::provider);
     if (contact == person->second.contacts.end()) return "";
+    if (event.verb == Verb::kLoseMessages) {
+      providers_.lose_until(contact->key(), until);
+      return "The provider " + event.what + " reports that nothing reaches " + event.who + length;
+    }
     providers_.fail_until(contact->key(), until);
     return "The provider " + event.what + " refuses the address of " + event.who + length;
   }
@@ -137,6 +154,7 @@ class LongRun {
     self_.look(operator_.was_warned());
     silence_.look();
     reach_.look(peer_.now());
+    pages_.look(peer_.now());
     if (!peer_.is_running()) return;
     if (ledger_.changed_at == peer_.now()) check_covers(ledger_, rota_, peer_.now(), verdict_);
     if (peer_.now() >= checks_history_at_) {
@@ -153,15 +171,20 @@ class LongRun {
     for (const Message& message : providers_.take_messages()) {
       ledger_.advance(message.at);
       self_.note(message);
-      history_.note(message);
-      if (is_self_page(message)) {
+      reach_.note_use(message);
+      const std::vector<std::string> named = ledger_.problems_in(message.text);
+      // Only alerts have histories.
+      const bool is_from_person =
+          pages_.note(message) && named.empty() && !counts_others(message.text);
+      if (!is_from_person) history_.note(message);
+      if (is_from_person || is_self_page(message)) {
         rings_.check(message, {});
-        reach_.note_use(message);
         continue;
       }
-      const std::vector<std::string> named = ledger_.problems_in(message.text);
       const std::string recipient = ledger_.staff.owner_of(message.contact());
-      for (const std::string& problem : named) ledger_.note_round(problem, message.at);
+      for (const std::string& problem : named) {
+        if (!is_notice_for(recipient, message)) ledger_.note_round(problem, message.at);
+      }
       rings_.check(message, named);
       for (const std::string& problem : ledger_.note_message(message, recipient, named)) {
         silence_.note(problem, message);
@@ -192,7 +215,7 @@ class LongRun {
   Time lists_at_ = kListAlertsEvery;
 
   Providers providers_{story_};
-  Peer peer_{providers_, story_.has_slack};
+  Peer peer_{providers_, story_};
   Ledger ledger_{story_};
 
   Monitors monitors_{ledger_, peer_};
@@ -208,6 +231,8 @@ class LongRun {
   RingChecker rings_{ledger_, rota_, verdict_};
   HistoryChecker history_{ledger_, peer_, verdict_};
   SelfChecker self_{ledger_, peer_, rota_, verdict_};
+  PageChecker pages_{ledger_, rota_, verdict_};
+  Callers callers_{peer_, console_, pages_};
   Time checks_history_at_ = kListAlertsEvery;
 };
 

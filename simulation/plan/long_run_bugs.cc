@@ -31,6 +31,8 @@ std::span<const InjectedBug> long_run_bugs() {
                   "an edit pages for a muted alert before its sender repeats it", "--days"},
       InjectedBug{Bug::kRoundKeepsFirstRoute, "round-keeps-first-route", "slack",
                   "every round takes the route of the hour at which the alert began", "--days"},
+      InjectedBug{Bug::kPersonsPageHasNoFallback, "persons-page-has-no-fallback", "slack",
+                  "a person's page of a service ends with the service's policy", "--days"},
       InjectedBug{Bug::kRestartIsOutage, "restart-is-outage", "slack",
                   "a peer that restarts reports the time for which it ran as an outage", "--days"},
       InjectedBug{Bug::kQuietAlertRaisesAlarm, "quiet-alert-raises-alarm", "slack",

@@ -20,6 +20,7 @@ enum class Promise {
   kEscalationGoesOn,
   kEscalationReachesEveryone,
   kRefusalMovesOn,
+  kPersonsPageEscalates,
   kUnattendedIsLoud,
   kRenameLosesNothing,
   kPreviewIsTrue,

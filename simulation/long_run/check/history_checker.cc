@@ -35,8 +35,8 @@ struct HistoryCount {
 void HistoryChecker::note(const Message& message) {
   const bool has_no_link =
       message.provider == "slack" || message.provider == "voice" || message.provider == "pagerduty";
-  if (message.result != Message::Result::kDelivered || (message.link.empty() && !has_no_link))
-    return;
+  const bool is_accepted = message.result == Message::Result::kDelivered || message.is_lost;
+  if (!is_accepted || (message.link.empty() && !has_no_link)) return;
   const auto owner = ledger_.staff.responders.find(ledger_.staff.owner_of(message.contact()));
   received_.emplace(std::chrono::floor<std::chrono::seconds>(message.at), message.provider,
                     owner == ledger_.staff.responders.end() ? "" : owner->second.id);

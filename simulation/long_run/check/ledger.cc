@@ -243,7 +243,11 @@ void Ledger::advance(Time now) {
 
 std::vector<std::string> Ledger::note_message(const Message& message, const std::string& recipient,
                                               std::vector<std::string> named) {
-  const bool is_vague = counts_others(message.text);
+  // A title counts the alerts that no longer ring, and only the lines below it name them.
+  const bool has_only_title = message.provider == "sms" || message.provider == "voice";
+  const bool is_vague = counts_others(message.text) ||
+                        (has_only_title && message.text.find(" alerts)") != std::string::npos &&
+                         message.text.find(" of ") != std::string::npos);
   const bool is_alone = !is_vague && have_one_subject(named);
   for (const auto& [problem, alert] : known.alerts) {
     if (is_vague && alert.is_firing && std::ranges::count(named, problem) == 0)
@@ -262,8 +266,7 @@ std::vector<std::string> Ledger::note_message(const Message& message, const std:
       told.link = told.links.emplace_back(message.link);
     told.version = alert.version;
     told.is_alone = is_alone;
-    // A room's notice that nobody could be paged has told nobody.
-    if (recipient.starts_with("room/") && message.link.empty()) continue;
+    if (is_notice_for(recipient, message)) continue;
     alert.first_told_at = alert.first_told_at.value_or(message.at);
     alert.last_told_at = message.at;
     alert.hearers.has_any |= message.provider != "slack";
@@ -343,9 +346,9 @@ bool Ledger::have_one_subject(const std::vector<std::string>& problems) const {
   });
 }
 
-// A text can be cut before the name of the service, and a bundle has none.
+// The service follows the severity. A text has only the first title of a bundle.
 bool is_self_page(const Message& message) {
-  constexpr std::array kMarks{"(Muster)",
+  constexpr std::array kMarks{" Muster: ",
                               "Pages could not be delivered",
                               "Nobody can be paged for",
                               "Pages do not reach",
@@ -355,6 +358,11 @@ bool is_self_page(const Message& message) {
   return message.provider != kAnnouncement && std::ranges::any_of(kMarks, [&](const char* mark) {
            return message.text.find(mark) != std::string::npos;
          });
+}
+
+bool is_notice_for(const std::string& recipient, const Message& message) {
+  return message.provider == kAnnouncement ||
+         (recipient.starts_with("room/") && message.link.empty());
 }
 
 bool counts_others(const std::string& text) {

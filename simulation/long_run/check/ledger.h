@@ -196,6 +196,8 @@ class Ledger {
 
 // Whether it is a page for an alert of Muster about itself.
 [[nodiscard]] bool is_self_page(const Message& message);
+// Whether it only tells a room or a channel about an alert. That begins no round, and tells nobody.
+[[nodiscard]] bool is_notice_for(const std::string& recipient, const Message& message);
 // Whether a message or a reply counts alerts that it does not name.
 [[nodiscard]] bool counts_others(const std::string& text);
 

@@ -8,7 +8,8 @@
 namespace simulation::long_run {
 namespace {
 
-constexpr std::chrono::minutes kCapPeriod{15};  // Of the limit on a person's texts and calls.
+constexpr std::size_t kStandardTextsMax = 5;
+constexpr std::size_t kStandardCallsMax = 3;
 
 }  // namespace
 
@@ -21,12 +22,39 @@ ReachChecker::Progress& ReachChecker::progress_of(const std::string& problem) {
 }
 
 void ReachChecker::note(const std::string& problem, const Message& message) {
-  note_use(message);
   if (message.volume == Message::Volume::kQuiet || message.provider == kAnnouncement) return;
   Progress& progress = progress_of(problem);
   progress.tried.insert(message.contact());
   progress.has_reached_anyone |= message.result != Message::Result::kAddressRefused;
   if (!progress.has_reached_anyone && !progress.refused) progress.refused = message;
+}
+
+void ReachChecker::note_use(const Message& message) {
+  used_at_[message.contact()] = message.at;
+  if (message.result == Message::Result::kDelivered)
+    accepted_at_[message.contact()].push_back(message.at);
+}
+
+// Whether it surely is, and stays so while the checker waits.
+bool ReachChecker::is_capped(const Contact& contact, Time now) const {
+  const std::size_t standard = contact.provider == "sms" ? kStandardTextsMax : kStandardCallsMax;
+  const std::size_t cap = ledger_.story.cap > 0 ? ledger_.story.cap : standard;
+  const auto used = accepted_at_.find(contact.key());
+  return contact.has_cap() && used != accepted_at_.end() && used->second.size() >= cap &&
+         now + kTolerance < used->second[used->second.size() - cap] + kCapPeriod;
+}
+
+// Muster itself refuses a first message that is beyond a cap, so no provider sees it.
+void ReachChecker::note_cap(const std::string& problem, const AlertFacts& alert, Time now) {
+  Progress& progress = progress_of(problem);
+  if (!progress.tried.empty() || progress.refused || alert.touched_at >= alert.fired_at ||
+      now > alert.fired_at + kTolerance || alert.route.policies.size() != 1)
+    return;
+  const std::vector<Duty>& steps = rota_.duties(*alert.route.policies.begin(), true);
+  const auto has_no_room = [&](const Contact& one) { return is_capped(one, now); };
+  if (steps.empty() || !std::ranges::all_of(steps.front().contacts, has_no_room)) return;
+  const Contact& first = steps.front().contacts.front();
+  progress.refused = {now, first.provider, first.address};
 }
 
 bool ReachChecker::may_be_capped(const Contact& contact, Time now) const {
@@ -46,6 +74,7 @@ void ReachChecker::look(Time now) {
       progress_of(problem).refused.reset();
     } else if (looked_at_ >= alert.fired_at) {
       check_duties(problem, alert, now);
+      note_cap(problem, alert, now);
       check_refusal(problem, alert, now);
     }
   }

@@ -6,6 +6,7 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <vector>
 
 #include "simulation/long_run/check/rota.h"
 #include "simulation/long_run/check/verdict.h"
@@ -21,7 +22,7 @@ class ReachChecker {
   // For each message that may be about the problem.
   void note(const std::string& problem, const Message& message);
   // For any message that counts toward a cap.
-  void note_use(const Message& message) { used_at_[message.contact()] = message.at; }
+  void note_use(const Message& message);
   // Call it at least once a minute.
   void look(Time now);
 
@@ -37,6 +38,8 @@ class ReachChecker {
 
   [[nodiscard]] Progress& progress_of(const std::string& problem);
   [[nodiscard]] bool may_be_capped(const Contact& contact, Time now) const;
+  [[nodiscard]] bool is_capped(const Contact& contact, Time now) const;
+  void note_cap(const std::string& problem, const AlertFacts& alert, Time now);
   void check_duties(const std::string& problem, const AlertFacts& alert, Time now);
   void check_refusal(const std::string& problem, const AlertFacts& alert, Time now);
 
@@ -45,8 +48,9 @@ class ReachChecker {
   Rota& rota_;
   Verdict& verdict_;
   Time looked_at_{0};
-  std::map<std::string, Progress> progress_;  // By problem.
-  std::map<std::string, Time> used_at_;       // By the key of a contact.
+  std::map<std::string, Progress> progress_;              // By problem.
+  std::map<std::string, Time> used_at_;                   // By the key of a contact.
+  std::map<std::string, std::vector<Time>> accepted_at_;  // The same.
 };
 
 }  // namespace simulation::long_run

@@ -31,7 +31,7 @@ void SelfChecker::note(const Message& message) {
   // Muster itself refuses a text or a call that follows too many others.
   const bool may_be_capped =
       contact != nullptr && contact->has_cap() &&
-      message.at < std::exchange(capped_at_[contact->key()], message.at) + 15min;
+      message.at < std::exchange(capped_at_[contact->key()], message.at) + kCapPeriod;
   if (may_be_capped || (message.result != Message::Result::kDelivered && !is_self_page(message)))
     add(Cause::kFailedMessage, message.at);
 }
@@ -61,9 +61,9 @@ bool SelfChecker::has_cause(const std::string& code, Time began) {
   if (code == "refused-sender" || code == "revoked-token")
     return within(Cause::kNewCredential, began);
   static const std::set<std::string> kOfSetup{
-      "broken-alert-rule",     "deactivated-person", "high-severity-is-quiet",
-      "missing-provider",      "no-contact",         "route-to-nobody",
-      "severity-pages-nobody", "unknown-room",       "unknown-schedule"};
+      "broken-alert-rule", "deactivated-person", "high-severity-is-quiet", "missing-provider",
+      "no-contact",        "route-to-nobody",    "severity-pages-nobody",  "silent-heartbeat",
+      "unknown-room",      "unknown-schedule"};
   // A simulated peer runs its health checks only every few hours.
   return kOfSetup.contains(code) && within(Cause::kFlawedSetup, 6h);
 }

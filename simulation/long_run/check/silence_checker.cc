@@ -50,8 +50,7 @@ void SilenceChecker::look() {
 
 bool SilenceChecker::is_staffed(const AlertFacts& alert) {
   const auto has_duty = [&](const std::string& name) { return !rota_.duties(name, true).empty(); };
-  return (std::ranges::any_of(alert.route.policies, has_duty) &&
-          std::ranges::any_of(alert.route_now.policies, has_duty)) ||
+  return std::ranges::any_of(alert.route_now.policies, has_duty) ||
          has_duty(ledger_.intent.fallback);
 }
 
@@ -79,7 +78,7 @@ void SilenceChecker::look_at(const std::string& problem, const AlertFacts& alert
     fail(Promise::kMuteEnds, problem, watch, "it is muted" + (by.empty() ? "" : " by " + by));
   } else {
     watch.asks_at = now + kAskAgainAfter;
-    check_pause(problem, *listed, watch);
+    check_pause(problem, alert, *listed, watch);
     if (listed->attention == "unattended" && std::exchange(watch.unattended_since, now) > now)
       check_loudness(problem, alert, *listed);
   }
@@ -94,11 +93,13 @@ void SilenceChecker::explain_absence(const std::string& problem, const AlertFact
        alert.first_told_at ? "it is closed" : "it is closed, although nobody was ever told of it");
 }
 
-void SilenceChecker::check_pause(const std::string& problem, const ListedAlert& listed,
-                                 const Watch& watch) {
+void SilenceChecker::check_pause(const std::string& problem, const AlertFacts& alert,
+                                 const ListedAlert& listed, const Watch& watch) {
   const Time now = peer_.now();
   const Extremes& extremes = ledger_.extremes;
-  const bool waits_for_round = listed.attention == "unattended";
+  // Only an alert that has had a round waits for the next.
+  const bool is_untried = std::max(watch.tried_at, alert.touched_at) < alert.fired_at;
+  const bool waits_for_round = listed.attention == "unattended" && !is_untried;
   const auto& repeat_after = ledger_.intent.repeat_after;
   if (!watch.staffed_since || (waits_for_round && !repeat_after)) return;
   const Duration pause = extremes.wait_max + (waits_for_round ? *repeat_after : Duration());

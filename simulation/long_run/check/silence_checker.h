@@ -36,7 +36,8 @@ class SilenceChecker {
   void look_at(const std::string& problem, const AlertFacts& alert, Watch& watch);
   [[nodiscard]] bool is_staffed(const AlertFacts& alert);
   void explain_absence(const std::string& problem, const AlertFacts& alert, const Watch& watch);
-  void check_pause(const std::string& problem, const ListedAlert& listed, const Watch& watch);
+  void check_pause(const std::string& problem, const AlertFacts& alert, const ListedAlert& listed,
+                   const Watch& watch);
   void check_loudness(const std::string& problem, const AlertFacts& alert,
                       const ListedAlert& listed);
   void fail(Promise promise, const std::string& problem, const Watch& watch,

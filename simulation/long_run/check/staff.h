@@ -16,6 +16,8 @@ namespace simulation::long_run {
 [[nodiscard]] Duration duration_at(const nlohmann::json& object, const char* key,
                                    Duration otherwise = {});
 
+inline constexpr std::chrono::minutes kCapPeriod{15};  // Of the limit on texts and calls.
+
 struct Contact {
   std::string provider;
   std::string address;

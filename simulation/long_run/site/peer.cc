@@ -18,7 +18,7 @@ Time elapsed_at(const crdt::Now& clocks) { return clocks.wall - wall_time({}); }
 
 nlohmann::json Reply::body() const { return slack::parse_json(text).value_or(nullptr); }
 
-Peer::Peer(Providers& providers, bool has_slack) : providers_(providers), random_(0, "peer") {
+Peer::Peer(Providers& providers, const Story& story) : providers_(providers), random_(0, "peer") {
   config_.name = "a";
   config_.signing_secret = "signing-secret";
   config_.admin_tokens = {{"operator", node::AdminRole::kOperator,
@@ -26,13 +26,16 @@ Peer::Peer(Providers& providers, bool has_slack) : providers_(providers), random
   config_.gossip.cluster = "long-run";
   config_.gossip.identity = gossip::draw_private_key(random_.rng());
   config_.gossip.cluster_secret.emplace().bytes.fill(7);
-  config_.slack_calls = config_.app.has_slack = has_slack;
+  config_.slack_calls = config_.app.has_slack = story.has_slack;
   config_.app.console_url = "https://console.test";
   config_.utc_offset = zone_offset;
   slack::oncall::PagingSettings& paging = config_.app.of<slack::oncall::PagingSettings>() =
       fake_provider_settings();
   paging.providers.erase("ntfy");  // The operator sets it for the cluster.
   paging.providers["telegram"] = {.url = "https://telegram.test", .secret = "7:bot-token"};
+  for (const char* key : {"max_texts", "max_calls"}) {
+    if (story.cap > 0) paging.providers["twilio"].more[key] = std::to_string(story.cap);
+  }
   start();
 }
 
@@ -79,10 +82,14 @@ Reply Peer::command(const std::string& user, const std::string& text) {
 }
 
 Reply Peer::reply_by_text(const std::string& number, const std::string& text) {
-  const TwilioCallback callback =
-      twilio_callback("/paging/twilio/sms", {{"From", number}, {"Body", text}});
+  return call_as_twilio("/paging/twilio/sms", {{"From", number}, {"Body", text}});
+}
+
+Reply Peer::call_as_twilio(const std::string& target,
+                           const std::map<std::string, std::string>& form) {
+  const TwilioCallback callback = twilio_callback(target, form);
   return send({.method = "POST",
-               .target = "/paging/twilio/sms",
+               .target = target,
                .body = callback.body,
                .other_headers = {{"x-twilio-signature", callback.signature}}});
 }

@@ -27,7 +27,7 @@ struct Reply {
 
 class Peer {
  public:
-  Peer(Providers& providers, bool has_slack);
+  Peer(Providers& providers, const Story& story);
 
   [[nodiscard]] Time now() const { return now_; }
   void advance_to(Time time);
@@ -39,6 +39,7 @@ class Peer {
   Reply command(const std::string& user, const std::string& text);
   // Passes on a text that Twilio has received.
   Reply reply_by_text(const std::string& number, const std::string& text);
+  Reply call_as_twilio(const std::string& target, const std::map<std::string, std::string>& form);
 
   [[nodiscard]] bool is_running() const { return running_ != nullptr; }
   void stop() { running_.reset(); }

@@ -9,6 +9,13 @@ namespace {
 using nlohmann::json;
 using Volume = Message::Volume;
 
+constexpr std::chrono::seconds kReportAfter{8};
+
+bool lasts(const std::map<std::string, Time>& ends, const std::string& what, Time now) {
+  const auto found = ends.find(what);
+  return found != ends.end() && now < found->second;
+}
+
 // A link's token could contain the name of a problem.
 std::string without_links(std::string text) {
   for (std::size_t at = 0; (at = text.find("https://", at)) != std::string::npos;)
@@ -54,8 +61,25 @@ Providers::Providers(const Story& story)
 }
 
 bool Providers::fails(const std::string& what, Time now) const {
-  const auto found = failures_.find(what);
-  return found != failures_.end() && now < found->second;
+  return lasts(failures_, what, now) || lasts(losses_, what, now);
+}
+
+// A call that nobody acknowledges with a key ends as if voicemail had taken it.
+void Providers::plan_report(const ProviderRequest& request, Message& message) {
+  const std::string url = slack::string_at(request.fields, "StatusCallback");
+  if (url.empty()) return;
+  message.is_lost = lasts(losses_, message.contact(), message.at);
+  DeliveryReport report{url.substr(url.find("/paging/")), {}};
+  if (message.provider == "sms") {
+    report.form["MessageStatus"] = message.is_lost ? "undelivered" : "delivered";
+  } else {
+    report.form["CallStatus"] = message.is_lost ? "failed" : "completed";
+  }
+  if (message.is_lost) {
+    report.form["ErrorCode"] = "30003";
+    message.result = Message::Result::kAddressRefused;
+  }
+  reports_.emplace(message.at + kReportAfter, std::move(report));
 }
 
 node::PostAnswer Providers::answer(const node::PostCall& call, Time now) {
@@ -75,9 +99,11 @@ node::PostAnswer Providers::answer(const node::PostCall& call, Time now) {
   if (fails(message.provider, now)) {
     message.result = Message::Result::kProviderDown;
     result = {is_mail ? 421 : 503};
-  } else if (fails(message.contact(), now) || result.status / 100 != 2) {
+  } else if (lasts(failures_, message.contact(), now) || result.status / 100 != 2) {
     message.result = Message::Result::kAddressRefused;
     if (result.status / 100 == 2) result = {is_mail ? 550 : 400};
+  } else {
+    plan_report(request, message);
   }
   const bool is_notice_by_text = message.provider == "sms" && message.link.empty() &&
                                  text.find(" unattended") == std::string::npos;

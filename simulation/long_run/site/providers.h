@@ -26,8 +26,15 @@ struct Message {
   std::string link{};  // The path and query that acknowledge it, or "".
   Volume volume = Volume::kUnknown;
   Result result = Result::kDelivered;
+  bool is_lost = false;  // The provider accepts it, and reports the refusal later.
 
   [[nodiscard]] std::string contact() const { return provider + ' ' + address; }
+};
+
+// What Twilio tells the peer about a text or a call that it has accepted.
+struct DeliveryReport {
+  std::string target;
+  std::map<std::string, std::string> form;
 };
 
 inline constexpr const char* kAnnouncement = "announcement";
@@ -41,16 +48,32 @@ class Providers {
 
   // `what` is a provider, which is then down, or a Message::contact(), which is then refused.
   void fail_until(const std::string& what, Time until) { failures_[what] = until; }
+  // Also if its messages are lost.
   [[nodiscard]] bool fails(const std::string& what, Time now) const;
+
+  // The messages to this Message::contact() are accepted, and do not arrive.
+  void lose_until(const std::string& contact, Time until) { losses_[contact] = until; }
+
+  [[nodiscard]] Time next_report_at() const {
+    return reports_.empty() ? Time::max() : reports_.begin()->first;
+  }
+  // REQUIRES one.
+  [[nodiscard]] DeliveryReport take_report() {
+    return std::move(reports_.extract(reports_.begin()).mapped());
+  }
 
   [[nodiscard]] std::vector<Message> take_messages() { return std::exchange(messages_, {}); }
   [[nodiscard]] slack::fake::SlackWebApi& slack() { return slack_; }
 
  private:
+  void plan_report(const ProviderRequest& request, Message& message);
+
   FakeProviders fakes_;
   slack::fake::SlackWebApi slack_;
   std::string announcements_;
   std::map<std::string, Time> failures_;
+  std::map<std::string, Time> losses_;
+  std::multimap<Time, DeliveryReport> reports_;
   std::vector<Message> messages_;
 };
 

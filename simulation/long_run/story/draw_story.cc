@@ -22,16 +22,21 @@ class StoryDrawer {
  public:
   StoryDrawer(std::uint64_t seed, Duration length)
       : random_(seed, "story"),
+        phones_(seed, "phones"),
+        keeps_defaults_(seed % 2 == 0),
         story_{length, seed % 3 == 0},
         setups_(seed, seed % 2 == 0, story_.has_slack, length) {}
 
   Story draw() {
     story_.setup = setups_.setup();
     people_ = entry_names(story_.setup, "people");
+    add_phones();
     add_senders();
     add_outages();
     add_changes();
     add_mishaps();
+    add_lost_messages();
+    add_pages();
     std::erase_if(story_.events, [&](const Event& one) { return one.at > story_.length; });
     std::ranges::stable_sort(story_.events, {}, &Event::at);
     return std::move(story_);
@@ -232,9 +237,45 @@ class StoryDrawer {
     }
   }
 
+  // Some people can be reached only by text, so that a cap or a lost text leaves no other contact.
+  void add_phones() {
+    if (!keeps_defaults_ && phones_.chance(1, 2)) story_.cap = phones_.between(1, 2);
+    for (std::size_t i = 0; i < people_.size(); ++i) {
+      if (!phones_.chance(1, 6)) continue;
+      story_.setup["people"][people_[i]]["contacts"] =
+          json::array({{{"sms", "+1500555020" + std::to_string(i)}}});
+    }
+  }
+
+  void add_lost_messages() {
+    for (const Time at : times(12)) {
+      const std::string person = random_.pick(people_);
+      for (const json& contact : slack::child(story_.setup["people"][person], "contacts")) {
+        for (const char* provider : {"sms", "voice"}) {
+          if (contact.contains(provider))
+            add({at, Verb::kLoseMessages, person, provider, "", "", span(24h, 96h)});
+        }
+      }
+    }
+  }
+
+  // A page ends before the next begins.
+  void add_pages() {
+    const Words services = entry_names(story_.setup, "services");
+    Time free_at{0};
+    for (int number = 100; const Time at : times(10)) {
+      if (at < free_at) continue;
+      add({at, Verb::kPage, random_.pick(people_), random_.pick(services),
+           "Help" + std::to_string(number++), "", span(5min, 8h)});
+      free_at = at + story_.events.back().length + 1h;
+    }
+  }
+
   void add(Event event) { story_.events.push_back(std::move(event)); }
 
   RandomStream random_;
+  RandomStream phones_;
+  bool keeps_defaults_;
   Story story_;
   SetupDrawer setups_;
   Words people_;

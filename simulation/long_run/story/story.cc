@@ -25,10 +25,10 @@ constexpr std::size_t kStoryWordMax = 200;
 constexpr std::array<std::string_view, 7> kFormatNames{
     "alertmanager", "alertmanager-to-pagerduty", "generic", "pagerduty", "opsgenie", "uptime-kuma",
     "heartbeat"};
-constexpr std::array<std::string_view, 16> kVerbNames{
-    "break",   "recover",  "silence",       "stall",         "say",           "override",
-    "swap",    "maintain", "apply",         "rename",        "replace-token", "back-up",
-    "restore", "restart",  "fail-provider", "refuse-address"};
+constexpr std::array<std::string_view, 18> kVerbNames{
+    "break",   "recover",  "silence",       "stall",          "say",           "override",
+    "swap",    "maintain", "apply",         "rename",         "replace-token", "back-up",
+    "restore", "restart",  "fail-provider", "refuse-address", "lose-messages", "page"};
 constexpr std::array<std::string_view, 6> kWaysToSay{"alert", "incident", "link",
                                                      "own",   "slack",    "text"};
 
@@ -53,8 +53,10 @@ VerbKeys keys_of(Verb verb) {
       return {{"who", "what", "with", "via"}};
     case Verb::kOverride:
     case Verb::kRefuseAddress:
+    case Verb::kLoseMessages:
       return {{"who", "what", "for"}};
     case Verb::kSwap:
+    case Verb::kPage:
       return {{"who", "what", "with", "for"}};
     case Verb::kMaintain:
       return {{"who", "value", "for"}};
@@ -134,6 +136,7 @@ Event read_event(const ValueReader& item, const Story& story) {
   if (verb == Verb::kStall || verb == Verb::kReplaceToken)
     expect_listed(item["what"], story.senders, "senders");
   if (verb == Verb::kSay) read_choice(item["via"], kWaysToSay);
+  if (verb == Verb::kLoseMessages) read_choice(item["what"], std::array{"sms", "voice"});
   if (verb == Verb::kRecover && !event.via.empty()) read_choice(item["via"], std::array{"lost"});
   if (verb == Verb::kReplaceToken && !event.via.empty())
     read_choice(item["via"], std::array{"advice"});
@@ -142,9 +145,10 @@ Event read_event(const ValueReader& item, const Story& story) {
 }
 
 Story read_story(const ValueReader& root) {
-  root.expect_keys({"events", "length", "problems", "senders", "setup", "slack"});
+  root.expect_keys({"cap", "events", "length", "problems", "senders", "setup", "slack"});
   Story story{read_span(root["length"]), root["slack"].present() && root["slack"].boolean()};
   if (story.length == 0s) root["length"].fail("is missing; expected a duration such as 3d");
+  if (root["cap"].present()) story.cap = static_cast<std::size_t>(root["cap"].integer(1, 100));
   if (!root["setup"].keys().empty()) story.setup = root["setup"].json();
   for (const std::string& name : root["senders"].keys())
     story.senders[name] = read_sender(root["senders"][name]);
@@ -217,6 +221,7 @@ std::string to_text(const Story& story) {
                                     {"labels", slack::joined_labels(problem.labels)}});
   }
   std::string text = "length: " + span_text(story.length) + '\n';
+  if (story.cap > 0) text += "cap: " + std::to_string(story.cap) + '\n';
   if (story.has_slack) text += "slack: true\n";
   text += slack::yaml_entry("setup", story.setup) + slack::yaml_entry("senders", senders) +
           slack::yaml_entry("problems", problems) + "events:\n";

@@ -77,6 +77,8 @@ enum class Verb {
   kRestart,
   kFailProvider,
   kRefuseAddress,
+  kLoseMessages,
+  kPage,
 };
 
 // Each verb uses some of the fields.
@@ -100,6 +102,7 @@ struct Story {
   std::map<std::string, Sender> senders{};
   std::map<std::string, Problem> problems{};
   std::vector<Event> events{};  // In order of time.
+  std::size_t cap = 0;          // On one person's texts, and on their calls. Zero for the defaults.
 
   // The word by which messages and the API name the problem. Several problems can share one.
   [[nodiscard]] const std::string& subject_of(const std::string& problem) const;

@@ -110,7 +110,7 @@ TEST(LongRunSeeds, DrawEveryFormatAndEveryEventButPeoplesCommands) {
     for (const Event& event : story.events) verbs.insert(event.verb);
     for (const auto& [name, sender] : story.senders) formats.insert(sender.format);
   }
-  EXPECT_EQ(verbs.size(), static_cast<std::size_t>(Verb::kRefuseAddress) + 1);
+  EXPECT_EQ(verbs.size(), static_cast<std::size_t>(Verb::kPage) + 1);
   EXPECT_EQ(formats.size(), static_cast<std::size_t>(Format::kHeartbeat) + 1);
 }
 

@@ -87,7 +87,7 @@ TEST(LongRunChecks, FindARingForSomeoneWhomNoPolicyNames) {
     problems: {Disk: {sender: mon}})")
                           .value();
   Providers providers(story);
-  Peer peer(providers, false);
+  Peer peer(providers, story);
   Ledger ledger(story);
   ledger.configure(story.setup, 0s);
   ledger.report("Disk", "critical", "shop", false, 10h);

@@ -44,6 +44,12 @@ bool is_page_of_service(const Page& page, OnCallSetup& setup) {
   return service && (service->policy == name || !(setup.policy(name) || setup.schedule(name)));
 }
 
+// The step between two rounds of a person's page names nobody, and keeps its wait.
+bool is_pause(const Page& page, const PolicyStep& step) {
+  return page.start.is_by_command && !page.steps.empty() && step.people.empty() &&
+         step.schedules.empty() && step.teams.empty();
+}
+
 // One page has the whole chain, so that one answer ends it.
 Policy with_fallback_and_second_round(const Policy& own, const std::string& name,
                                       OnCallSetup& setup) {
@@ -58,7 +64,7 @@ Policy with_fallback_and_second_round(const Policy& own, const std::string& name
     append(setup.policy_for(safeguards.fallback).value_or(Policy()));
   if (!safeguards.repeat_after || chain.steps.empty()) return chain;
   const Policy round = chain;
-  chain.steps.back().wait += *safeguards.repeat_after;
+  chain.steps.push_back({.wait = *safeguards.repeat_after});
   append(round);
   return chain;
 }
@@ -94,8 +100,9 @@ std::set<std::string> write_next_step(Draft& draft, const Home& home, const Page
   // After an empty round, a page waits so that a repetition can find someone. One with alerts runs
   // out instead, because they then page the fallback, and whoever comes on call.
   const bool is_empty_round = people.empty() && ends_empty_round(page, policy);
-  std::chrono::seconds wait =
-      people.empty() && !is_empty_round ? std::chrono::seconds() : step.wait;
+  std::chrono::seconds wait = people.empty() && !is_empty_round && !is_pause(page, step)
+                                  ? std::chrono::seconds()
+                                  : step.wait;
   if (number == page.start.first_step) wait = std::min(wait, page.start.first_wait.value_or(wait));
   // The members of large teams may not fit.
   if (!page.policy && pack(policy).size() <= crdt::kValueBytesMax)
@@ -103,7 +110,7 @@ std::set<std::string> write_next_step(Draft& draft, const Home& home, const Page
   draft.edit().write(
       page_path(page.id, "step", std::to_string(number)),
       pack(PageStep{time, static_cast<std::uint32_t>(wait.count()), join_names(people)}));
-  if (!people.empty()) return people;
+  if (!people.empty() || is_pause(page, step)) return people;
   record_for_page(draft, page, EventType::kPageStepSkipped, why_step_is_empty(policy, number));
   if (is_empty_round && page.has_alerts) run_out();
   return {};
@@ -134,7 +141,7 @@ std::vector<Recipient> recipients_of(const Page& page, OnCallSetup& setup) {
 Policy policy_of(const Page& page, OnCallSetup& setup) {
   const auto named = setup.policy_for(page.start.target);
   if (!named) return page.policy.value_or(Policy());
-  return is_page_of_service(page, setup)
+  return is_page_of_service(page, setup) && !crdt::injected(crdt::Bug::kPersonsPageHasNoFallback)
              ? with_fallback_and_second_round(*named, page.start.target, setup)
              : *named;
 }
@@ -152,12 +159,13 @@ crdt::WallTime next_step_due(const Home& home, const Page& page, const Policy& p
 std::optional<NextTurn> next_turn(const Home& home, const Page& page, OnCallSetup& setup) {
   if (!page.escalating() || page.alerts.is_quiet) return std::nullopt;
   const Policy policy = policy_of(page, setup);
-  const crdt::WallTime at = next_step_due(home, page, policy, setup);
+  crdt::WallTime at = next_step_due(home, page, policy, setup);
   std::vector<PolicyStep> rest = remaining_steps(page, policy);
   std::ranges::move(fallback_steps(home, page, setup), std::back_inserter(rest));
   for (const PolicyStep& step : rest) {
     if (auto people = setup.people_to_notify(step, at); !people.empty())
       return NextTurn{std::move(people), at};
+    if (is_pause(page, step)) at += step.wait;
   }
   return std::nullopt;
 }
