@@ -3052,6 +3052,9 @@ components:
       properties:
         id: {type: string}
         title: {type: string}
+        page_title:
+          description: The title with which its waiting page began.
+          type: [string, 'null']
         token: {type: [string, 'null'], description: The sender's name.}
         state:
           description: '`resolved` by its sender, or `closed` by a person or after a silence.'

@@ -24,6 +24,15 @@ const sessionChange = () =>
 /** @param {Summary} incident */
 const pagesUser = ({ paging = [] }) => paging.some(({ id }) => id === session.current?.user.id);
 
+/**
+ * @param {OwnAlerts["alerts"][number]} alert
+ * @returns {Subject}
+ */
+const subjectOf = ({ id, title, page_title }) => ({
+  path: `/alerts/${id}`,
+  title: page_title ?? title,
+});
+
 /** @param {Subject} subject */
 export const isShown = ({ path }) => location.hash.split("?")[0] === `#${path}`;
 
@@ -78,7 +87,7 @@ class Announcer {
     const alerts = this.alerts.alerts.filter(
       ({ urgent, incident }) => urgent && !this.paging.some(({ id }) => id === incident),
     );
-    return [...incidents, ...alerts.map(({ id, title }) => ({ path: `/alerts/${id}`, title }))];
+    return [...incidents, ...alerts.map(subjectOf)];
   }
 
   /** The tab's title while a page waits, or until the user has looked. Otherwise "". */
@@ -138,7 +147,7 @@ class Announcer {
       .filter(
         ({ id, urgent, incident }) => this.#seen && urgent && !incident && !before.includes(id),
       )
-      .map(({ id, title }) => ({ key: id, text: PAGED, path: `/alerts/${id}`, title }));
+      .map((alert) => ({ key: alert.id, text: PAGED, ...subjectOf(alert) }));
     this.#announce([...rung, ...(list ? this.#newsIn(list) : [])]);
     redraw();
   }

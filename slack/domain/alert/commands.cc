@@ -85,8 +85,12 @@ AlertReply add_alert_note(const AlertRequest& request, const Moment& moment,
 class AlertCommand {
  public:
   AlertCommand(const AlertRequest& request, const Moment& moment,
-               const std::vector<AlertRecord>& records)
-      : request_(request), context_(request.context), moment_(moment), around_(moment.around()) {
+               const std::vector<AlertRecord>& records, std::string_view still_rings)
+      : request_(request),
+        context_(request.context),
+        moment_(moment),
+        around_(moment.around()),
+        still_rings_(still_rings) {
     for (AlertRecord record : records) {
       moment.collect(record);
       Routing routing = routing_of(record, around_.config);
@@ -292,6 +296,16 @@ class AlertCommand {
     }
   }
 
+  [[nodiscard]] std::string with_what_still_rings(const std::string& text) const {
+    return crdt::concat(text, still_rings_.empty() ? "" : " ", still_rings_);
+  }
+
+  [[nodiscard]] std::string confirmation_for(const FiringAlert& alert, const Answer& given) const {
+    if (takes_over(alert, given)) return "Acknowledged. " + takeover_text(alert.assessment.by);
+    const bool is_partial = given.kind == Answer::Kind::kAcknowledge && !still_rings_.empty();
+    return with_what_still_rings(is_partial ? "Acknowledged." : confirmation_of(given));
+  }
+
   AlertReply answer(const Command& command) {
     const auto given = read_answer(command);
     if (!given) return refuse_alert_command(given.error().message);
@@ -312,10 +326,7 @@ class AlertCommand {
       if (!store(alert, *given, false)) return refuse_alert_command(kAlertNotStored);
       note_on_timeline(alert, *given);
       decision.is_idle = false;
-      reply = {.text = takes_over(alert, *given)
-                           ? "Acknowledged. " + takeover_text(alert.assessment.by)
-                           : confirmation_of(*given),
-               .changed = true};
+      reply = {.text = confirmation_for(alert, *given), .changed = true};
       const bool is_held =
           around_.maintenance.covering(alert.record.details.value().window_labels(),
                                        alert.routing.service, around_.now) != nullptr;
@@ -341,8 +352,8 @@ class AlertCommand {
     note_decision(alerts, decision);
     if (alerts.front()->record.current().actor == kSelfActor)
       return {.text = "Closed. It stays closed while its cause lasts.", .changed = true};
-    return {.text = "Closed. If its monitor reports it again, it pages in " +
-                    duration_text(mute.duration) + " at the earliest.",
+    return {.text = with_what_still_rings("Closed. If its monitor reports it again, it pages in " +
+                                          duration_text(mute.duration) + " at the earliest."),
             .changed = true};
   }
 
@@ -370,6 +381,7 @@ class AlertCommand {
   FeatureContext& context_;
   const Moment& moment_;
   const Surroundings& around_;
+  std::string_view still_rings_;
   std::vector<FiringAlert> alerts_;
 };
 
@@ -402,13 +414,13 @@ Command parse_answer(const AlertRequest& request, std::string_view text) {
 
 AlertReply run_alert_command(const AlertRequest& request, const Moment& moment,
                              const std::vector<AlertRecord>& records, std::string_view text,
-                             const IncidentFinder& find) {
+                             const IncidentFinder& find, std::string_view still_rings) {
   text = trim(text);
   const std::string_view verb = text.substr(0, text.find_first_of(" :\n"));
   if (equal_ignoring_case(verb, "note"))
     return add_alert_note(request, moment, records,
                           trim(text.substr(std::min(verb.size() + 1, text.size()))));
-  return AlertCommand(request, moment, records).run(text, find);
+  return AlertCommand(request, moment, records, still_rings).run(text, find);
 }
 
 }  // namespace slack::alerts

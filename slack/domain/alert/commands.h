@@ -24,10 +24,12 @@ using IncidentFinder = std::function<std::optional<ChannelId>(std::string_view n
 
 // Takes the answers to a page, such as `ack` or `snooze 30m`, and `resolve`, `declare`, `attach
 // INCIDENT` and `note TEXT`. `text` is markup. Only a note applies to an alert that does not fire.
+// `still_rings` is a sentence about the other alerts of their pages, which an answer leaves alone.
 // REQUIRES records with details, which the actor may see.
 [[nodiscard]] AlertReply run_alert_command(const AlertRequest& request, const Moment& moment,
                                            const std::vector<AlertRecord>& records,
-                                           std::string_view text, const IncidentFinder& find);
+                                           std::string_view text, const IncidentFinder& find,
+                                           std::string_view still_rings = {});
 
 // Says what follows from the answer, in markup. `pages` are those that it was given to, if any.
 [[nodiscard]] std::string confirmation_of(const Answer& answer,

@@ -3,7 +3,6 @@
 #include <vector>
 
 #include "slack/domain/alert/decide/attention.h"
-#include "slack/domain/alert/model/wording.h"
 
 namespace slack::alert_messages {
 namespace {
@@ -20,14 +19,16 @@ std::optional<PublicAlert> public_alert_of(alerts::AlertRecord record,
   const oncall::Service* service = config.service(routing.service);
   alerts::Alert& alert = record.details->alert;
   std::string text = alerts::alert_text(alert);
+  alerts::Caption caption = alerts::caption_of(alert);
   alert.links.clear();
-  std::erase_if(alert.annotations, [](const auto& annotation) {
-    const auto& [name, value] = annotation;
-    return name != "summary" && name != "message";
-  });
+  alert.annotations.clear();
   std::string topic = topic_of(record, config.renames.first_service(routing.service));
-  return PublicAlert{std::move(record), std::move(text), std::move(routing), std::move(topic),
-                     service == nullptr ? "" : service->channel};
+  return PublicAlert{std::move(record),
+                     std::move(text),
+                     std::move(routing),
+                     std::move(topic),
+                     service == nullptr ? "" : service->channel,
+                     std::move(caption)};
 }
 
 bool Roster::record_changed(const std::string& key) {

@@ -11,6 +11,7 @@
 #include <utility>
 
 #include "slack/domain/alert/model/present_config.h"
+#include "slack/domain/alert/model/wording.h"
 #include "slack/runtime/work/key_scan.h"
 #include "slack/workspace/alert_messages/ledger.h"
 
@@ -22,6 +23,7 @@ struct PublicAlert {
   alerts::Routing routing;
   std::string topic;
   std::string channel;  // Empty if its service has none.
+  alerts::Caption caption{};
 };
 
 // Returns nothing if the alert is private, or its details are gone.

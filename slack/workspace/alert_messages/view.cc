@@ -7,9 +7,11 @@
 #include "slack/base/json/json_reader.h"
 #include "slack/base/markup/mrkdwn.h"
 #include "slack/base/text/base64.h"
-#include "slack/domain/alert/model/wording.h"
+#include "slack/domain/alert/model/headline.h"
 #include "slack/domain/incident/model/audience.h"
 #include "slack/domain/incident/render/phrases.h"
+#include "slack/domain/oncall/names.h"
+#include "slack/domain/oncall/service.h"
 #include "slack/workspace/outbound/block_kit.h"
 #include "slack/workspace/view/message.h"
 
@@ -25,23 +27,27 @@ const alerts::Alert& sent_of(const AssessedAlert& one) {
   return one.alert->record.details.value().alert;
 }
 
-std::string severity_prefix(const AssessedAlert& one, const Settings& settings) {
+std::string severity_of(const AssessedAlert& one, const Settings& settings) {
   const std::string& severity = one.alert->routing.severity;
-  return severity.empty() ? "" : escape(settings.severity_label(severity)) + ": ";
+  return severity.empty() ? "" : settings.severity_label(severity);
 }
 
-std::string headline_of(const AssessedAlerts& all, const Settings& settings) {
+alerts::Headline headline_of(const AssessedAlerts& all) {
+  std::vector<alerts::CaptionedAlert> shown;
+  shown.reserve(all.size());
+  for (const AssessedAlert& one : all) shown.push_back({&one.alert->caption, &sent_of(one).labels});
+  return alerts::headline_of(shown, all.size());
+}
+
+std::string title_of(FeatureContext& context, const AssessedAlerts& all, const Settings& settings) {
   const AssessedAlert& worst = *std::ranges::min_element(all, {}, [&](const AssessedAlert& one) {
     return settings.severity_position(one.alert->routing.severity);
   });
-  std::vector<const alerts::Alert*> sent;
-  sent.reserve(all.size());
-  for (const AssessedAlert& one : all) sent.push_back(&sent_of(one));
-  return severity_prefix(worst, settings) +
-         (all.size() == 1
-              ? alerts::alert_name(*sent.front())
-              : alerts::group_title(worst.alert->record.details.value().group_labels, sent)) +
-         " · " + escape(worst.alert->routing.service);
+  users::SharedReader reader(users::view_of(context));
+  return alerts::page_title(
+      severity_of(worst, settings),
+      oncall::display_name(reader, oncall::kServiceKeys, worst.alert->routing.service),
+      headline_of(all).text);
 }
 
 std::string silence_text(const alerts::Silence& silence) {
@@ -129,8 +135,9 @@ void write_alerts(ReplyBuilder& out, const AssessedAlerts& firing, const Setting
     if (const std::size_t end = text.find('\n'); end != text.npos) out.line(text.substr(end + 1));
     return;
   }
+  const std::vector<std::string> names = headline_of(firing).names;
   for (std::size_t i = 0; i < std::min(firing.size(), kAlertsListedMax); ++i)
-    out.line("• " + severity_prefix(firing[i], settings) + alerts::alert_name(sent_of(firing[i])));
+    out.line("• " + alerts::page_title(severity_of(firing[i], settings), "", names[i]));
   if (firing.size() > kAlertsListedMax)
     out.line("and " + std::to_string(firing.size() - kAlertsListedMax) + " more");
 }
@@ -215,8 +222,8 @@ MessageText draw_firing(FeatureContext& context, const alerts::Moment& moment,
   ReplyBuilder out;
   out.line("🔴 " + (is_summary ? "Too many alerts for a message each: " +
                                     std::to_string(firing.size()) + " more firing"
-                              : headline_of(firing, settings)));
-  if (is_summary && firing.size() == 1) out.line(headline_of(firing, settings));
+                              : title_of(context, firing, settings)));
+  if (is_summary && firing.size() == 1) out.line(title_of(context, firing, settings));
   if (!is_summary && total > 1)
     out.line(std::to_string(firing.size()) + " of " + count_of(total, "alert") + " firing");
   write_alerts(out, firing, settings);
@@ -243,7 +250,7 @@ MessageText draw_ended(FeatureContext& context, const alerts::Moment& moment,
   ReplyBuilder out;
   out.line(verdict + " · " +
            (topic == kSummaryTopic ? "The alerts that had no message of their own"
-                                   : headline_of(members, moment.around().config.settings)));
+                                   : title_of(context, members, moment.around().config.settings)));
   write_closers(out, members);
   write_incidents(out, context, moment, members);
   const Message message = to_message(out.finish());

@@ -15,19 +15,11 @@ namespace {
 
 // Together, these keep an alert within one paragraph of a Slack message.
 constexpr std::size_t kAlertNameCharsMax = 120;
+constexpr std::size_t kSummaryCharsMax = 100;  // In a title.
 constexpr std::size_t kAnnotationCharsMax = 400;
 constexpr std::size_t kDetailCharsMax = 200;
 constexpr std::size_t kLabelListCharsMax = 500;
 constexpr std::size_t kAlertUrlBytesMax = 2000;  // A Prometheus link includes the whole query.
-
-// The labels that usually tell the alerts of a group apart.
-constexpr std::string_view kTargetLabels[] = {"instance", "pod", "node", "host", "service", "job"};
-
-std::string inert_line(std::string_view plain, std::size_t chars_max) {
-  std::string line = to_markup(escaped(plain, chars_max));
-  std::ranges::replace(line, '\n', ' ');
-  return line;
-}
 
 std::string_view summary_of(const Alert& alert) {
   const std::string_view summary = label_value(alert.annotations, "summary");
@@ -73,13 +65,41 @@ void add_labeled(std::string& text, std::string_view label, std::string_view pla
     append_part(text, "\n", std::string(label) + inert_line(plain, kDetailCharsMax));
 }
 
-// The name, and then what the sender has written about the alert.
-std::string described(const Alert& alert) {
-  std::string text = alert_name(alert);
+// An alert about a pod also has the `instance` of the exporter that has seen it.
+std::string_view target_of(const Alert& alert) {
+  const std::string_view description = label_value(alert.annotations, "description");
+  const auto is_mentioned = [&](std::string_view value) {
+    return summary_of(alert).find(value) != value.npos || description.find(value) != value.npos;
+  };
+  const std::string_view pod = label_value(alert.labels, "pod");
+  if (!pod.empty() && is_mentioned(pod)) return pod;
+  for (const std::string_view label : kTargetLabels) {
+    if (const std::string_view value = label_value(alert.labels, label); !value.empty())
+      return value;
+  }
+  return {};
+}
+
+std::string kind_of(const Alert& alert) {
+  const std::string name = full_name_of(alert);
+  return name.empty() ? "Unnamed alert" : name;
+}
+
+// A title goes on after it, so it has no final period.
+std::string summary_line(const Alert& alert, std::size_t chars_max) {
+  std::string_view summary = trim(summary_of(alert));
+  if (summary.ends_with('.') && !summary.ends_with("..")) summary.remove_suffix(1);
+  return inert_line(summary, chars_max);
+}
+
+// What the sender has written about the alert, without a summary that `headline` has.
+std::string described(const Alert& alert, std::string_view headline = {}) {
+  std::string text;
   const std::string_view description = label_value(alert.annotations, "description");
   if (alert.title.size() > kAlertNameCharsMax)
     append_part(text, "\n", inert_line(alert.title, kAnnotationCharsMax));
-  append_part(text, "\n", inert_line(summary_of(alert), kAnnotationCharsMax));
+  if (headline.find(summary_line(alert, kAnnotationCharsMax)) == headline.npos)
+    append_part(text, "\n", inert_line(summary_of(alert), kAnnotationCharsMax));
   if (description != summary_of(alert))
     append_part(text, "\n", inert_line(description, kAnnotationCharsMax));
   add_labeled(text, "note: ", label_value(alert.annotations, "note"));
@@ -98,6 +118,12 @@ std::string label_line(const Alert& alert, std::initializer_list<std::string_vie
 }
 
 }  // namespace
+
+std::string inert_line(std::string_view plain, std::size_t chars_max) {
+  std::string line = to_markup(escaped(plain, chars_max));
+  std::ranges::replace(line, '\n', ' ');
+  return line;
+}
 
 std::string group_title(const Labels& group_labels, AlertList alerts) {
   const std::string first = full_name_of(*alerts.front());
@@ -119,19 +145,20 @@ std::string group_title(const Labels& group_labels, AlertList alerts) {
   return inert_line(title, kTitleCharsMax);
 }
 
+Caption caption_of(const Alert& alert) {
+  return {alert_name(alert), inert_line(kind_of(alert), kAlertNameCharsMax),
+          summary_line(alert, kSummaryCharsMax)};
+}
+
 std::string alert_name(const Alert& alert) {
-  std::string name = full_name_of(alert);
-  if (name.empty()) name = "Unnamed alert";
-  for (const std::string_view label : kTargetLabels) {
-    const std::string_view target = label_value(alert.labels, label);
-    append_part(name, " on ", target);
-    if (!target.empty()) break;
-  }
+  std::string name = kind_of(alert);
+  append_part(name, " on ", target_of(alert));
   return inert_line(name, kAlertNameCharsMax);
 }
 
 std::string alert_text(const Alert& alert, std::string_view token) {
-  std::string text = described(alert);
+  std::string text = alert_name(alert);
+  append_part(text, "\n", described(alert));
   append_part(text, "\n", "since " + utc_text(alert.since.value_or(alert.id.start)) + " UTC");
   append_part(text, "\n", label_line(alert, {"alertname"}));
   for (const AlertLink& link : alert.links) append_part(text, "\n", link_markup(link));
@@ -150,9 +177,9 @@ std::string alert_place(const Alert& alert) {
   return places;
 }
 
-std::string page_text_of(const Alert& alert) {
-  std::string text = described(alert);
-  if (text.find('\n') == text.npos) {
+std::string page_text_of(const Alert& alert, std::string_view headline) {
+  std::string text = described(alert, headline);
+  if (text.empty() && summary_of(alert).empty()) {
     append_part(text, "\n", label_line(alert, {"alertname", "severity", "integration"}));
   } else {
     add_labeled(text, "Where: ", alert_place(alert));

@@ -11,6 +11,7 @@
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/domain/oncall/entries/values.h"
 #include "slack/domain/people/people_list.h"
+#include "slack/features/alerts/self/uptime.h"
 #include "slack/features/alerts/show/demands.h"
 #include "slack/features/alerts/store/events.h"
 
@@ -34,6 +35,7 @@ HeartbeatMonitor::HeartbeatMonitor(IntakeSetup& setup)
 std::optional<crdt::Instant> HeartbeatMonitor::tick() {
   if (!started_) {
     started_ = context_.now().steady;
+    started_at_ = context_.cluster_time();
     for (const std::string& name : heartbeat_names(context_)) changed(name);
   }
   const auto config = [this]() -> const AlertConfig* {
@@ -93,6 +95,13 @@ bool HeartbeatMonitor::is_due_again(const AlertEvent& event, const std::string& 
          queue_.reached(event.key, context_.now().steady + left);
 }
 
+// An outage of all peers is recorded only if it is long.
+std::optional<crdt::WallTime> HeartbeatMonitor::came_back_at() const {
+  if (context_.cluster().peers == 1) return started_at_;
+  const auto outage = recent_outage(context_);
+  return outage ? std::optional(outage->until) : std::nullopt;
+}
+
 AlertEvent HeartbeatMonitor::missing_event(const std::string& name,
                                            const HeartbeatState& state) const {
   const Heartbeat heartbeat = state.heartbeat.value_or(Heartbeat());
@@ -108,6 +117,11 @@ AlertEvent HeartbeatMonitor::missing_event(const std::string& name,
                                       : ", and last arrived at " + utc_text(state.beat) + " UTC.");
   if (state.has_failed) {
     text = "Its job reported a failure at " + utc_text(state.beat) + " UTC.";
+  } else if (const auto back = came_back_at();
+             back && state.beat != crdt::WallTime() &&
+             *back > state.beat + heartbeat.every - heartbeat.grace) {
+    text += " Muster itself was down until " + utc_text(*back) +
+            " UTC, so the job may have run, and its beat was lost.";
   } else if (const ClusterView cluster = context_.cluster(); cluster.partitioned()) {
     text += " It may have gone to a peer that is out of reach (" +
             std::to_string(cluster.peers - cluster.reachable) + " of " +

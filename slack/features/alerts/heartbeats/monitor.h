@@ -45,6 +45,8 @@ class HeartbeatMonitor {
   [[nodiscard]] bool is_missing(const std::string& name, const HeartbeatState& state);
   [[nodiscard]] bool is_due_again(const AlertEvent& event, const std::string& service,
                                   const AlertRecord& alert);
+  // Returns the end of the latest time in which no peer took beats, if that is known.
+  [[nodiscard]] std::optional<crdt::WallTime> came_back_at() const;
   [[nodiscard]] AlertEvent missing_event(const std::string& name,
                                          const HeartbeatState& state) const;
 
@@ -52,6 +54,7 @@ class HeartbeatMonitor {
   FeatureContext& context_;
   work::Queue<std::string, Watch> queue_;
   std::optional<crdt::Instant> started_;
+  crdt::WallTime started_at_;
   std::set<std::string> missing_;
   CutOffPage cut_off_page_{context_};
 };

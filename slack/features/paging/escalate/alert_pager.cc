@@ -10,6 +10,7 @@
 #include "slack/domain/incident/model/seen_flags.h"
 #include "slack/domain/incident/vocabulary/alert_source.h"
 #include "slack/features/paging/pages/page_history.h"
+#include "slack/features/paging/pages/page_text.h"
 #include "slack/features/paging/pages/steps.h"
 
 namespace slack::paging {
@@ -416,19 +417,20 @@ void AlertPager::start_page_for(const Home& id, const Batch& batch, const Survey
   Labels common = first.details.value().window_labels();
   if (!name_page_in_records(ref, batch)) return;
   std::set<std::string> policies;
+  const PageText words = text_of_alerts(context_, batch.alerts, batch.alerts.size(), true);
   for (const WatchedAlert* alert : batch.alerts) {
     const alerts::AlertRecord& record = alert->record;
     policies.merge(std::set(alert->routing.value().policies));
     named.has_hidden |= record.is_hidden();
     if (named.first.size() < kAlertsNamedInPage)
-      named.first.push_back(
-          {alerts::alert_id(record.key), public_name_of(*alert), record.reported()});
+      named.first.push_back({alerts::alert_id(record.key), words.headline.names[named.first.size()],
+                             record.reported()});
     common = common_labels(common, record.details.value().window_labels());
   }
   policies.erase(need.policy);
   named.other_policies = join_names(policies);
   const PageStart start{.target = need.target,
-                        .text = text_of_alerts(context_, batch.alerts, batch.alerts.size(), true),
+                        .text = words.text,
                         .first_step = need.step,
                         .first_wait = need.wait_left};
   // The sender pages for each new firing and severity, and Muster repeats that.

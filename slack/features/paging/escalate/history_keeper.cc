@@ -98,7 +98,7 @@ void HistoryKeeper::surveyed(const alerts::IncidentFacts& home,
   }
   for (const WatchedAlert* alert : closed) {
     HistoryEvent end = end_event(alert->record);
-    end.heading.title = alert->name;
+    end.heading.title = alert->caption.name;
     if (is_new(alert->record.key + pack(end.id)))
       schedule(alerts::alert_id(alert->record.key)).events.push_back(std::move(end));
   }

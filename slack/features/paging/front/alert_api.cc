@@ -19,6 +19,7 @@
 #include "slack/domain/incident/model/audience.h"
 #include "slack/domain/people/person_json.h"
 #include "slack/features/paging/front/command_api.h"
+#include "slack/features/paging/pages/page_text.h"
 #include "slack/features/paging/pages/steps.h"
 #include "slack/runtime/feature/long_work.h"
 
@@ -161,7 +162,8 @@ class AlertLister {
       const auto id = incident_named(context_, name);
       return id && access_.may_see(id->name()) ? id : std::nullopt;
     };
-    return run_alert_command(request, moment_, {*std::move(record)}, text, find);
+    const std::string others = caller_.guest ? "" : what_still_rings(watch_, moment_, *record);
+    return run_alert_command(request, moment_, {*std::move(record)}, text, find, others);
   }
 
  private:
@@ -227,6 +229,19 @@ class AlertLister {
     return nullptr;
   }
 
+  // Returns the title with which the alert's waiting page began, or "".
+  std::string page_title_for(const VisibleAlert& visible) {
+    for (const alerts::KeptPage& kept : visible.assessment.kept) {
+      const Page* page =
+          moment_.incident(visible.alert.record.current().incident).find_page(kept.id);
+      if (page == nullptr || kept.hold || page->alerts.has_hidden || caller_.guest) continue;
+      const std::string& text = page->start.text;
+      return plain_text(title_for(context_, moment_.around().config.settings, {&visible.alert},
+                                  text.substr(0, text.find('\n'))));
+    }
+    return "";
+  }
+
   nlohmann::json silence_json(const alerts::Silence& silence) {
     return {
         {"reason", name_of(silence.reason)},
@@ -286,6 +301,7 @@ class AlertLister {
         {"teams", caller_.guest ? std::set<std::string>() : owners_of_(alert.routing.value())},
         {"urgent", alert.routing.value().is_urgent},
         {"paged", paged_for(assessment)},
+        {"page_title", or_null(page_title_for(visible))},
         {"severity", or_null(alert.routing.value().severity)},
         {"started_at", time(sent.since.value_or(sent.id.start))},
         {"reported_at", time(record.reported())},

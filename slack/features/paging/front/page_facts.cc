@@ -137,8 +137,13 @@ class Briefer {
     for (const PagedAlert& one : page_.alerts.first) {
       if (one.id != leading && names.size() < kOthersNamedMax) names.push_back(one.name);
     }
-    if (!names.empty())
-      shown_.facts.push_back({"With", plain_text(listed_some(names, page_.alerts.count - 1))});
+    if (names.empty()) return;
+    shown_.facts.push_back({"With", plain_text(listed_some(names, page_.alerts.count - 1))});
+    if (page_.alerts.has_hidden) return;
+    const auto own = std::ranges::find(page_.alerts.first, leading, &PagedAlert::id);
+    shown_.facts.insert(shown_.facts.begin(), {"Alert", plain_text(own->name)});
+    const std::string& text = page_.start.text;
+    shown_.title = plain_text(text.substr(0, text.find('\n')));
   }
 
   void show_state_of_page() {

@@ -138,7 +138,7 @@ class DigestSorter {
                       record.reported()};
     if (is_public && !record.is_hidden()) {
       const std::string& service = one.alert->route(config_).service;
-      entry.name = one.alert->name + (service.empty() ? "" : " (" + escape(service) + ')');
+      entry.name = one.alert->caption.name + (service.empty() ? "" : " (" + escape(service) + ')');
     }
     if (one.reminder != nullptr) {
       entry.time = one.reminder->ends_at;

@@ -3,17 +3,15 @@
 #include <algorithm>
 #include <utility>
 
-#include "slack/base/markup/mrkdwn.h"
 #include "slack/domain/alert/model/self_alerts.h"
-#include "slack/domain/alert/model/wording.h"
 #include "slack/domain/incident/model/audience.h"
 #include "slack/domain/incident/render/phrases.h"
+#include "slack/features/paging/pages/page_text.h"
 
 namespace slack::paging {
 namespace {
 
 constexpr std::string_view kActiveRowPrefix = "a ";
-constexpr std::size_t kNamedAlertsMax = 5;  // The text of the first must still fit into a push.
 
 bool is_member_of(const WatchedAlert& alert, const std::string& page) {
   return std::ranges::count(alert.record.pages, page, &alerts::PageEntry::page) > 0;
@@ -31,6 +29,31 @@ void name_affected_alerts(FeatureContext& context, const WatchedAlert& alert, Fo
   const std::string text = ": " + listed(names);
   found.title += text;
   found.text.insert(std::min(found.text.find('\n'), found.text.size()), text);
+}
+
+void add_named(const WatchedAlerts& alerts, const alerts::Headline& headline, FoundPage& found) {
+  for (std::size_t i = 0; i < alerts.size(); ++i)
+    found.alerts.push_back({alerts::alert_id(alerts[i]->record.key), headline.names[i]});
+}
+
+// The title says what still rings, which the incident's may not. Unless this peer has all of the
+// page's alerts, the stored text stays.
+void put_into_words(FeatureContext& context, const Settings& settings, const WatchedAlerts& ringing,
+                    const WatchedAlerts& silent, bool has_all, FoundPage& found) {
+  PageText now = text_of_alerts(context, ringing, found.page.value().alerts.count, false);
+  add_named(ringing, now.headline, found);
+  if (has_all) {
+    found.text = std::move(now.text);
+    found.names = now.headline.list;
+  }
+  found.title = title_for(context, settings, {ringing.begin(), ringing.end()},
+                          found.text.substr(0, found.text.find('\n')));
+  if (is_self_alert(ringing.front()->routing.value()))
+    name_affected_alerts(context, *ringing.front(), found);
+  if (silent.empty()) return;
+  const alerts::Headline rest = headline_of(silent, silent.size(), false);
+  add_named(silent, rest, found);
+  found.text += "\nNo longer ringing: " + (rest.list.empty() ? rest.text : rest.list);
 }
 
 }  // namespace
@@ -105,9 +128,10 @@ IncidentAlerts AlertWatch::alerts_in(const Home& incident) {
       if (record->details && record->firing()) {
         firing_keys_.insert(row.key);
         alerts::Alert& alert = record->details->alert;
-        std::string name = alerts::alert_name(alert);
+        alerts::Caption caption = alerts::caption_of(alert);
         alert = {.id = alert.id, .labels = std::move(alert.labels), .since = alert.since};
-        known = alerts_.emplace(row.key, WatchedAlert{*std::move(record), std::move(name)}).first;
+        known =
+            alerts_.emplace(row.key, WatchedAlert{*std::move(record), std::move(caption)}).first;
       }
     }
     if (known != alerts_.end() && known->second.record.current().incident == row.incident) {
@@ -197,7 +221,7 @@ std::vector<std::string> AlertWatch::firing_for(const std::string& schedule) {
     for (WatchedAlert* alert : paging) {
       const alerts::Assessment assessment = alert->assess(now);
       if (assessment.attention == alerts::Attention::kNone) continue;
-      names.push_back((is_public ? public_name_of(*alert) : "A private alert") + " (" +
+      names.push_back((is_public ? public_name_of(*alert) : kHiddenAlertName) + " (" +
                       std::string(name_of(assessment.attention)) + ')');
     }
   }
@@ -207,9 +231,9 @@ std::vector<std::string> AlertWatch::firing_for(const std::string& schedule) {
 bool AlertWatch::describe(FoundPage& found) {
   if (!found.page || !found.page->has_alerts || config() == nullptr) return true;
   const Page& page = *found.page;
-  bool is_needed = false;
   const alerts::Moment now = moment();
-  std::vector<WatchedAlert*> firing;
+  WatchedAlerts ringing;
+  WatchedAlerts silent;
   IncidentAlerts members = alerts_in(found.incident);
   for (WatchedAlert* alert : members.moved) {
     if (is_member_of(*alert, page.id) && keeps_sending(alert->assess(now), page.id))
@@ -219,26 +243,20 @@ bool AlertWatch::describe(FoundPage& found) {
     if (!is_member_of(*alert, page.id)) continue;
     const alerts::Assessment assessment = alert->assess(now);
     if (assessment.state != alerts::AlertState::kFiring) continue;
-    is_needed |= keeps_sending(assessment, page.id);
-    firing.push_back(alert);
-    found.alerts.push_back({alerts::alert_id(alert->record.key), alert->name});
+    (keeps_sending(assessment, page.id) ? ringing : silent).push_back(alert);
     found.began = std::min(found.began, alert->record.current().first_report());
     if (!alert->record.is_from_muster())
       found.reported =
           std::max({found.reported, alert->record.reported(), alert->record.pattern().arrived});
   }
+  const bool is_needed = !ringing.empty();
   const std::vector<PagedAlert> unknown = unknown_alerts(context_, found.incident, page);
+  if (!is_needed) ringing.swap(silent);
+  if (!ringing.empty())
+    put_into_words(context_, now.around().config.settings, ringing, silent, unknown.empty(), found);
+  if (ringing.empty() && !found.incident.is_service())
+    found.title = found.text.substr(0, found.text.find('\n'));
   found.alerts.insert(found.alerts.end(), unknown.begin(), unknown.end());
-  if (!firing.empty() && unknown.empty())
-    found.text = text_of_alerts(context_, firing, page.alerts.count, false);
-  // The title leads with what is wrong and where, which the incident's may not say.
-  const std::string severity = firing.empty() ? "" : firing.front()->routing.value().severity;
-  found.title =
-      (severity.empty() ? ""
-                        : escape(now.around().config.settings.severity_label(severity)) + ": ") +
-      found.text.substr(0, found.text.find('\n'));
-  if (!firing.empty() && is_self_alert(firing.front()->routing.value()))
-    name_affected_alerts(context_, *firing.front(), found);
   // A page can arrive before its entry in the record, and after a window that holds it.
   const auto is_held = [&](const PagedAlert& alert) {
     const auto record = alerts::view_record(context_, alerts::record_key(alert.id));
@@ -257,26 +275,7 @@ bool is_stale_alert(const AssessedAlert& one) {
 }
 
 std::string public_name_of(const WatchedAlert& alert) {
-  return alert.record.is_hidden() ? "A private alert" : alert.name;
-}
-
-std::string text_of_alerts(FeatureContext& context, const std::vector<WatchedAlert*>& alerts,
-                           std::size_t total, bool is_public) {
-  std::vector<std::string> names;
-  for (const WatchedAlert* alert : alerts) {
-    if (names.size() == kNamedAlertsMax) break;
-    names.push_back(is_public ? public_name_of(*alert) : alert->name);
-  }
-  std::string text = names.front();
-  const auto first = alerts::view_record(context, alerts.front()->record.key);
-  if (first && first->details && !(is_public && first->is_hidden()))
-    text = alerts::page_text_of(first->details->alert);
-  if (std::max(alerts.size(), total) == 1) return text;
-  // The others have ended, unless this peer lacks them. An answer covers them, so they are counted.
-  const std::string count = total > alerts.size()
-                                ? std::to_string(alerts.size()) + " of " + count_of(total, "alert")
-                                : count_of(alerts.size(), "alert");
-  return count + ": " + listed_some(names, alerts.size()) + '\n' + text;
+  return alert.record.is_hidden() ? kHiddenAlertName : alert.caption.name;
 }
 
 }  // namespace slack::paging

@@ -9,6 +9,7 @@
 
 #include "slack/domain/alert/index.h"
 #include "slack/domain/alert/model/present_config.h"
+#include "slack/domain/alert/model/wording.h"
 #include "slack/domain/alert/moment.h"
 #include "slack/features/paging/pages/page_store.h"
 
@@ -16,7 +17,7 @@ namespace slack::paging {
 
 struct WatchedAlert {
   alerts::AlertRecord record;  // Without the parts that only its full text needs.
-  std::string name;            // Markup.
+  alerts::Caption caption;
   std::optional<alerts::Routing> routing{};
   std::optional<crdt::Instant> needs_page_since{};
   bool is_unsaved = false;  // The record has collected something that its document lacks.
@@ -94,11 +95,8 @@ class AlertWatch {
 // listing.
 [[nodiscard]] std::set<std::string> former_incidents(const alerts::AlertRecord& record);
 
-// Returns the text of a page about these of its `total` alerts, in markup. With `is_public`, it is
-// for everyone who can see the incident. REQUIRES at least one alert.
-[[nodiscard]] std::string text_of_alerts(FeatureContext& context,
-                                         const std::vector<WatchedAlert*>& alerts,
-                                         std::size_t total, bool is_public);
+inline constexpr const char* kHiddenAlertName = "A private alert";
+
 // Returns the name that everyone who can see the incident may read.
 [[nodiscard]] std::string public_name_of(const WatchedAlert& alert);
 

@@ -14,6 +14,7 @@ namespace slack::paging {
 namespace {
 
 constexpr std::size_t kPeopleInReasonMax = 3;
+constexpr std::chrono::minutes kStepDelayMax{2};  // While any peer runs.
 
 std::string why_after_acknowledgement(const alerts::AlertRecord& record, const Answer& answer) {
   const std::string subject = "acknowledgement by " + alerts::party_text(answer.by);
@@ -61,7 +62,31 @@ std::string why_page_begins(const alerts::AlertRecord& record, const alerts::Pag
   return need.is_quiet ? "The alert still fires." : "Nobody answered the earlier page.";
 }
 
-std::string why_step_begins(const Page& page, OnCallSetup& setup, crdt::WallTime time) {
+bool has_answered_part(FeatureContext& context, const Page& page,
+                       const std::set<std::string>& people, crdt::WallTime since) {
+  return std::ranges::any_of(page.alerts.first, [&](const PagedAlert& alert) {
+    const auto record = alerts::view_record(context, alerts::record_key(alert.id));
+    const alerts::RecordedAnswer* answer =
+        record && record->details ? record->latest_answer() : nullptr;
+    return answer != nullptr && answer->given.at >= since && people.contains(answer->given.by);
+  });
+}
+
+// Returns why an answer may not have arrived, as a sentence after a space, or "".
+std::string why_answer_may_be_lost(const FeatureContext& context, crdt::WallTime due) {
+  if (const auto delay = context.cluster_time() - due; delay > kStepDelayMax) {
+    return " Muster was down or stalled, so this comes " +
+           duration_text(std::chrono::round<std::chrono::minutes>(delay)) + " late.";
+  }
+  const ClusterView cluster = context.cluster();
+  if (!cluster.partitioned()) return "";
+  return " An answer may have gone to a Muster peer that is out of reach (" +
+         std::to_string(cluster.peers - cluster.reachable) + " of " +
+         std::to_string(cluster.peers) + ").";
+}
+
+std::string why_step_begins(FeatureContext& context, const Page& page, OnCallSetup& setup,
+                            crdt::WallTime time) {
   const auto last = std::find_if(page.steps.rbegin(), page.steps.rend(),
                                  [](const PageStep& one) { return !one.people.empty(); });
   if (last == page.steps.rend())
@@ -71,14 +96,17 @@ std::string why_step_begins(const Page& page, OnCallSetup& setup, crdt::WallTime
   for (const std::string& user : people) {
     if (names.size() < kPeopleInReasonMax) names.push_back(alerts::party_text(user));
   }
-  const std::string who = capitalized(listed_some(names, people.size()));
+  const std::string who = listed_some(names, people.size());
   const bool has_failed =
       people_failed_at(page, people, static_cast<std::size_t>(page.steps.rend() - last), setup) ||
       last->is_deserted([&](const std::string& user) { return setup.has_left(user); });
-  return has_failed
-             ? who + " could not be reached."
-             : who + " did not answer for " +
-                   duration_text(std::chrono::round<std::chrono::seconds>(time - last->at)) + '.';
+  if (has_failed) return capitalized(who) + " could not be reached.";
+  if (has_answered_part(context, page, people, last->at))
+    return capitalized(who) + " answered only some of the alerts.";
+  const std::string doubt = why_answer_may_be_lost(context, last->ends_at());
+  if (!doubt.empty()) return "No answer from " + who + " has arrived." + doubt;
+  return capitalized(who) + " did not answer for " +
+         duration_text(std::chrono::round<std::chrono::seconds>(time - last->at)) + '.';
 }
 
 // Says for each person whom the step can notify why it does, such as "on call for primary".
@@ -135,7 +163,7 @@ void note_step(FeatureContext& context, const Page& page, const Policy& policy,
     return note_for_page(context, page, event);
   }
   event.type = HistoryType::kStep;
-  event.reason = why_step_begins(page, setup, time);
+  event.reason = why_step_begins(context, page, setup, time);
   const auto roles = roles_in(policy.step(index), setup, time);
   for (const std::string& user : people) {
     event.subject = user;
@@ -155,6 +183,9 @@ void note_page_start(FeatureContext& context, const alerts::AlertRecord& record,
   const std::string alert = alerts::alert_id(record.key);
   const std::string& page = record.pages.back().page;
   const std::string& first = named.first.at(0).id;
+  std::string reason = why_page_begins(record, need);
+  if (reason.starts_with("Nobody answered"))
+    reason += why_answer_may_be_lost(context, context.cluster_time());
   alerts::append_history(context, alert,
                          {{.type = HistoryType::kPageStarted,
                            .id = alerts::history_id({page}),
@@ -164,7 +195,7 @@ void note_page_start(FeatureContext& context, const alerts::AlertRecord& record,
                            .number = named.count,
                            .page = page,
                            .is_quiet = need.is_quiet,
-                           .reason = why_page_begins(record, need)}});
+                           .reason = std::move(reason)}});
 }
 
 std::string why_paged(FeatureContext& context, const Page& page, const std::string& reader,

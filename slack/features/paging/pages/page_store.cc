@@ -5,6 +5,7 @@
 #include "crdt/base/injected_bugs.h"
 #include "slack/base/markup/mrkdwn.h"
 #include "slack/domain/alert/incident_facts.h"
+#include "slack/domain/alert/model/headline.h"
 #include "slack/domain/incident/change/answer_changes.h"
 #include "slack/domain/incident/change/answer_decisions.h"
 #include "slack/domain/incident/change/apply.h"
@@ -39,7 +40,8 @@ std::optional<crdt::WallTime> earlier_routes_failed_at(const Page& page, const R
 
 // A text or a call has only the title, so that also says why a person has paged. `page` may be
 // null.
-std::string page_title(const Incident& incident, const Page* page, const Settings& settings) {
+std::string incident_page_title(const Incident& incident, const Page* page,
+                                const Settings& settings) {
   const std::string_view severity = incident.severity.value();
   std::string title = excerpt(incident.title.value(), 200);
   if (page != nullptr && !page->has_alerts && !page->start.text.empty() &&
@@ -47,8 +49,8 @@ std::string page_title(const Incident& incident, const Page* page, const Setting
     const std::string& text = page->start.text;
     title.append(title.empty() ? "" : ": ").append(excerpt(text.substr(0, text.find('\n')), 200));
   }
-  return (severity.empty() ? "" : escape(settings.severity_label(severity)) + ": ") +
-         (title.empty() ? "Incident" : title);
+  return alerts::page_title(severity.empty() ? "" : settings.severity_label(severity), "",
+                            title.empty() ? "Incident" : title);
 }
 
 }  // namespace
@@ -62,6 +64,11 @@ std::string Recipient::route() const {
 std::string_view provider_name_in(std::string_view route) {
   route = route.substr(0, route.rfind(' '));
   return route.substr(route.rfind(' ') + 1);
+}
+
+std::string service_label(FeatureContext& context, const std::string& service) {
+  users::SharedReader reader(view_of(context));
+  return display_name(reader, kServiceKeys, service);
 }
 
 bool is_hidden_from_rooms(FeatureContext& context, const FoundPage& found) {
@@ -150,13 +157,16 @@ crdt::Result<FoundPage> PageStore::find(const PageRef& ref) {
   const auto facts = alerts::own_facts_of(context_, id);
   const Page* page = facts ? facts->find_page(ref.page) : nullptr;
   FoundPage found{id, std::nullopt, !id.is_service() && (!incident.declared || incident.resolved()),
-                  page_title(incident, page, settings_of(context_)), incident.channel};
+                  incident_page_title(incident, page, settings_of(context_)), incident.channel};
   found.call = incident.call;
   if (id.is_service()) found.channel.reset();
   if (page != nullptr) {
     found.text = page->start.text;
     found.began = page->start.at;
-    if (id.is_service()) found.title = found.text.substr(0, found.text.find('\n'));
+    if (id.is_service()) {
+      found.title = alerts::page_title("", service_label(context_, id.service()),
+                                       found.text.substr(0, found.text.find('\n')));
+    }
     found.page = *page;
   }
   return found;

@@ -57,6 +57,7 @@ struct FoundPage {
   std::vector<PagedAlert> alerts{};
   std::string call{};         // The address of the incident's call, if it has one.
   crdt::WallTime reported{};  // The latest report of its alerts, or zero.
+  std::string names{};        // Of its first alerts, unless the title names all.
 
   [[nodiscard]] bool waiting() const { return page && page->waiting(); }
   // Like console_path_of(), but a service's page for one alert leads to that alert.
@@ -65,6 +66,9 @@ struct FoundPage {
     return is_alone ? "/alerts/" + page->alerts.first.front().id : console_path_of(incident);
   }
 };
+
+// Returns the name under which pages show the service. Plain text.
+[[nodiscard]] std::string service_label(FeatureContext& context, const std::string& service);
 
 // Whether it may be about a private incident or alert. Anyone can be in a room.
 [[nodiscard]] bool is_hidden_from_rooms(FeatureContext& context, const FoundPage& found);

@@ -81,14 +81,11 @@ PageWording wording_of(FeatureContext& context, const MessageContent& content,
 
   if (pages.size() > 1) {
     wording.title = count_of(pages.size(), "page") + ", starting with " + first.title;
-    for (const FoundPage& one : pages) {
-      const std::string names = names_of_alerts(one.alerts);
-      const bool is_plain = names.empty() || one.title.find(names) != std::string::npos;
-      lines.push_back("• " + (is_plain ? one.title : names + " (" + one.title + ')'));
-    }
+    for (const FoundPage& one : pages)
+      lines.push_back("• " + one.title + (one.names.empty() ? "" : ": " + one.names));
     lines.insert(lines.end(), background.begin(), background.end());
   } else {
-    // The title has the name of the alert.
+    // The title has the headline.
     for (const std::string_view line : grammar::split(first.text, '\n')) {
       if (line.empty() || first.alerts.empty() || !first.title.ends_with(line))
         lines.emplace_back(line);
@@ -98,10 +95,6 @@ PageWording wording_of(FeatureContext& context, const MessageContent& content,
         first.alerts.empty() ? lines.size() : std::min<std::size_t>(first.alerts.size(), 2);
     lines.insert(lines.begin() + static_cast<std::ptrdiff_t>(std::min(leading, lines.size())),
                  background.begin(), background.end());
-    users::SharedReader reader(view_of(context));
-    if (first.incident.is_service())
-      wording.title +=
-          " (" + escape(display_name(reader, kServiceKeys, first.incident.service())) + ')';
   }
   if (!content.unanswered.empty())
     lines.insert(lines.begin(),

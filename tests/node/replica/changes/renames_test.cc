@@ -123,7 +123,7 @@ TEST_F(Renaming, AFileWithTheOldReferencesAppliesTwiceAndTheNameCanReturn) {
   rename("policies", "till", "checkout");
   EXPECT_EQ(stored("services")["shop"]["policy"], "checkout");
   team.trigger("Disk");
-  EXPECT_EQ(team.last("ntfy").fields["title"], "SEV2: Disk (Web <shop>)");
+  EXPECT_EQ(team.last("ntfy").fields["title"], "SEV2 Web <shop>: Disk");
 }
 
 TEST_F(Renaming, MistakesAreRefusedWithTheirCause) {

@@ -52,8 +52,8 @@ class ServiceChannel : public testing::Test {
 
 TEST_F(ServiceChannel, OneMessageFollowsAnAlertToItsEnd) {
   team.trigger("Disk <!channel>");
-  ASSERT_THAT(settled(), ElementsAre(AllOf(HasSubstr("SEV2: Disk &lt;!channel&gt;"),
-                                           HasSubstr("shop"), HasSubstr("Paging <@U1>"))));
+  ASSERT_THAT(settled(), ElementsAre(AllOf(HasSubstr("SEV2 shop: Disk &lt;!channel&gt;"),
+                                           HasSubstr("Paging <@U1>"))));
   press(shown()[0], "Snooze 30 min");
   ASSERT_THAT(settled(), ElementsAre(HasSubstr("Snoozed by <@U2> until")));
   press(shown()[0], "Acknowledge");

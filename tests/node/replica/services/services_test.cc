@@ -14,7 +14,7 @@ TEST(Services, AnAlertPagesWithoutAnIncidentAndEndsWithItsResolution) {
                           {"key", "Disk"},
                           {"alert", team.listed("Disk")["id"]}}));
   EXPECT_THAT(team.news(), ElementsAre("ntfy ann"));
-  EXPECT_EQ(team.last("ntfy").fields["title"], "SEV2: Disk (shop)");
+  EXPECT_EQ(team.last("ntfy").fields["title"], "SEV2 shop: Disk");
   EXPECT_THAT(team.last("ntfy").fields.value("message", ""), Not(testing::StartsWith("Disk")));
   const json alert = team.listed("Disk", 2);
   EXPECT_EQ(alert["incident"], nullptr);

@@ -1,0 +1,149 @@
+#include "slack/domain/alert/model/headline.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <utility>
+
+#include "slack/base/markup/markup.h"
+#include "slack/domain/incident/render/phrases.h"
+
+namespace slack::alerts {
+namespace {
+
+constexpr std::size_t kDifferingLabelsMax = 3;
+constexpr std::size_t kLabelsComparedMax = 50;
+constexpr std::size_t kPlaceCharsMax = 60;       // For each label.
+constexpr std::size_t kListedNamesMax = 5;       // The first alert's text must fit into a push too.
+constexpr std::size_t kTitleNamesBytesMax = 70;  // A text or a call has only the title.
+
+using SameKind = std::vector<const Labels*>;
+
+// Those that usually say where come first.
+std::vector<std::string_view> labels_to_compare(const SameKind& alerts) {
+  std::vector<std::string_view> names(std::begin(kTargetLabels), std::end(kTargetLabels));
+  for (const Labels* labels : alerts) {
+    for (const auto& [name, value] : *labels) {
+      if (names.size() == kLabelsComparedMax) return names;
+      if (name != "alertname" && std::ranges::count(names, name) == 0) names.emplace_back(name);
+    }
+  }
+  return names;
+}
+
+// Returns "web-1, mountpoint=/var" for each alert, with only the labels that tell some apart.
+std::vector<std::string> differences_of(const SameKind& alerts) {
+  std::vector<std::string> places(alerts.size());
+  std::size_t distinct = 1;
+  std::size_t used = 0;
+  for (const std::string_view label : labels_to_compare(alerts)) {
+    if (distinct == alerts.size() || used == kDifferingLabelsMax) break;
+    const bool is_target = std::ranges::count(kTargetLabels, label) > 0;
+    std::vector<std::string> longer = places;
+    for (std::size_t i = 0; i < alerts.size(); ++i) {
+      const std::string_view value = label_value(*alerts[i], label);
+      if (value.empty()) continue;
+      const std::string part = is_target ? std::string(value) : crdt::concat(label, "=", value);
+      longer[i].append(longer[i].empty() ? "" : ", ").append(inert_line(part, kPlaceCharsMax));
+    }
+    const std::size_t count = std::set<std::string_view>(longer.begin(), longer.end()).size();
+    if (count <= distinct) continue;
+    places = std::move(longer);
+    distinct = count;
+    ++used;
+  }
+  return places;
+}
+
+struct AlertNames {
+  std::vector<std::string> whole;
+  std::vector<std::string> brief;  // Without the kind, if all have the same.
+  std::vector<std::string> kinds;  // In the order of their first alerts.
+};
+
+AlertNames distinct_names_of(std::span<const CaptionedAlert> alerts) {
+  AlertNames names;
+  std::map<std::string_view, std::vector<std::size_t>> positions;
+  for (std::size_t i = 0; i < alerts.size(); ++i) {
+    const Caption& caption = *alerts[i].caption;
+    names.whole.push_back(caption.name);
+    if (!positions.contains(caption.kind)) names.kinds.push_back(caption.kind);
+    positions[caption.kind].push_back(i);
+  }
+  names.brief = names.whole;
+  for (const auto& [kind, members] : positions) {
+    if (members.size() == 1) continue;
+    SameKind same;
+    for (const std::size_t i : members) same.push_back(alerts[i].labels);
+    const std::vector<std::string> places = differences_of(same);
+    for (std::size_t n = 0; n < members.size(); ++n) {
+      if (places[n].empty()) continue;
+      std::string& name = names.whole[members[n]];
+      // "DiskFull on db-1 (mountpoint=/var)" keeps the place that the alerts share.
+      const bool says_where =
+          places[n].find('=') > places[n].find(',') || places[n].find('=') == std::string::npos;
+      name = says_where ? crdt::concat(kind, " on ", places[n])
+                        : crdt::concat(name, " (", places[n], ")");
+      names.brief[members[n]] = positions.size() == 1 ? places[n] : name;
+    }
+  }
+  return names;
+}
+
+std::string first_names(const std::vector<std::string>& names, std::size_t count) {
+  const auto end = names.begin() + static_cast<std::ptrdiff_t>(std::min(count, names.size()));
+  return incident::listed_some({names.begin(), end}, names.size());
+}
+
+// How many of the names a title has room for.
+std::size_t room_for(const std::vector<std::string>& names) {
+  std::size_t count = 0;
+  for (std::size_t bytes = 0; count < std::min(names.size(), kListedNamesMax); ++count) {
+    bytes += names[count].size();
+    if (bytes > kTitleNamesBytesMax) break;
+  }
+  return count;
+}
+
+// The others have ended or been answered, unless this peer lacks them. An answer covers them too.
+std::string count_text(std::size_t count, std::size_t total) {
+  if (total <= count) return count == 1 ? "" : " (" + incident::count_of(count, "alert") + ')';
+  return " (" + std::to_string(count) + " of " + incident::count_of(total, "alert") + ')';
+}
+
+}  // namespace
+
+Headline headline_of(std::span<const CaptionedAlert> alerts, std::size_t total) {
+  const Caption& first = *alerts.front().caption;
+  const std::string count = count_text(alerts.size(), total);
+  if (alerts.size() == 1) {
+    const bool says_more = !first.summary.empty() && !first.name.starts_with(first.summary);
+    return {(says_more ? first.summary + " (" + first.name + ')' : first.name) + count,
+            {first.name}};
+  }
+  AlertNames names = distinct_names_of(alerts);
+  const bool shares_summary =
+      !first.summary.empty() && std::ranges::all_of(alerts, [&](const CaptionedAlert& one) {
+        return one.caption->summary == first.summary;
+      });
+  const bool has_room = room_for(names.brief) == alerts.size();
+  Headline headline;
+  if (shares_summary || names.kinds.size() == 1) {
+    headline.text = (shares_summary ? first.summary : first.kind) + count;
+    if (has_room) headline.text += ": " + incident::listed(names.brief);
+  } else {
+    const std::vector<std::string>& shown = has_room ? names.brief : names.kinds;
+    headline.text = first_names(shown, std::max<std::size_t>(room_for(shown), 1)) + count;
+  }
+  if (!has_room) headline.list = first_names(names.brief, kListedNamesMax);
+  headline.names = std::move(names.whole);
+  return headline;
+}
+
+std::string page_title(std::string_view severity, std::string_view service, std::string_view what) {
+  const std::string owner =
+      escape(crdt::concat(severity, severity.empty() || service.empty() ? "" : " ", service));
+  return crdt::concat(owner, owner.empty() ? "" : ": ", what);
+}
+
+}  // namespace slack::alerts

@@ -1,0 +1,72 @@
+#include "slack/features/paging/pages/page_text.h"
+
+#include <algorithm>
+#include <set>
+#include <utility>
+
+#include "slack/domain/incident/render/phrases.h"
+
+namespace slack::paging {
+
+alerts::Headline headline_of(const WatchedAlerts& alerts, std::size_t total, bool is_public) {
+  const alerts::Caption hidden{kHiddenAlertName, kHiddenAlertName};
+  const Labels none;
+  std::vector<alerts::CaptionedAlert> shown;
+  shown.reserve(alerts.size());
+  for (const WatchedAlert* alert : alerts) {
+    const bool hides = is_public && alert->record.is_hidden();
+    shown.push_back({hides ? &hidden : &alert->caption,
+                     hides ? &none : &alert->record.details.value().alert.labels});
+  }
+  return alerts::headline_of(shown, total);
+}
+
+PageText text_of_alerts(FeatureContext& context, const WatchedAlerts& alerts, std::size_t total,
+                        bool is_public) {
+  alerts::Headline headline = headline_of(alerts, total, is_public);
+  std::string text = headline.text;
+  if (!headline.list.empty()) text += '\n' + headline.list;
+  const auto first = alerts::view_record(context, alerts.front()->record.key);
+  if (first && first->details && !(is_public && first->is_hidden())) {
+    const std::string details = alerts::page_text_of(first->details->alert, headline.text);
+    if (!details.empty())
+      text += '\n' + (alerts.size() > 1 ? headline.names.front() + ": " : "") + details;
+  }
+  return {std::move(headline), std::move(text)};
+}
+
+std::string title_for(FeatureContext& context, const Settings& settings,
+                      const std::vector<const WatchedAlert*>& alerts, std::string_view what) {
+  const alerts::Routing& first = alerts.front()->routing.value();
+  const bool has_one_service =
+      !first.service.empty() && std::ranges::all_of(alerts, [&](const WatchedAlert* alert) {
+        return alert->routing.value().service == first.service;
+      });
+  return alerts::page_title(first.severity.empty() ? "" : settings.severity_label(first.severity),
+                            has_one_service ? service_label(context, first.service) : "", what);
+}
+
+std::string what_still_rings(AlertWatch& watch, const alerts::Moment& moment,
+                             const alerts::AlertRecord& record) {
+  std::set<std::string> pages;
+  for (const alerts::KeptPage& kept : moment.assess(record).kept) {
+    if (kept.use == alerts::KeptPage::Use::kSteps && !kept.hold) pages.insert(kept.id);
+  }
+  if (pages.empty()) return "";
+  WatchedAlerts others = watch.alerts_in(moment.incident(record.current().incident).id).shown;
+  std::erase_if(others, [&](WatchedAlert* other) {
+    const auto is_shared = [&](const alerts::PageEntry& one) { return pages.contains(one.page); };
+    const auto goes_on = [&](const alerts::KeptPage& one) { return pages.contains(one.id); };
+    return other->record.key == record.key ||
+           std::ranges::none_of(other->record.pages, is_shared) ||
+           std::ranges::none_of(other->assess(moment).kept, goes_on);
+  });
+  if (others.empty()) return "";
+  constexpr std::size_t kNamedMax = 3;
+  std::vector<std::string> names = headline_of(others, others.size(), true).names;
+  names.resize(std::min(names.size(), kNamedMax));
+  return crdt::concat("Its page goes on for ", count_of(others.size(), "other alert"), ": ",
+                      listed_some(std::move(names), others.size()), ".");
+}
+
+}  // namespace slack::paging

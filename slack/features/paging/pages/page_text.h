@@ -1,0 +1,35 @@
+// The words of a page about alerts. All texts are markup.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "slack/domain/alert/model/headline.h"
+#include "slack/features/paging/pages/alert_watch.h"
+
+namespace slack::paging {
+
+using WatchedAlerts = std::vector<WatchedAlert*>;
+
+struct PageText {
+  alerts::Headline headline;
+  std::string text;  // Its first line is the headline.
+};
+
+// For a page about these of its `total` alerts. With `is_public`, it is for everyone who can see
+// the incident. Both REQUIRE at least one alert.
+[[nodiscard]] alerts::Headline headline_of(const WatchedAlerts& alerts, std::size_t total,
+                                           bool is_public);
+[[nodiscard]] PageText text_of_alerts(FeatureContext& context, const WatchedAlerts& alerts,
+                                      std::size_t total, bool is_public);
+
+// Puts the alerts' severity and service before `what`. REQUIRES that they are routed.
+[[nodiscard]] std::string title_for(FeatureContext& context, const Settings& settings,
+                                    const std::vector<const WatchedAlert*>& alerts,
+                                    std::string_view what);
+
+// Returns a sentence about the other alerts for which the pages of this one go on, or "".
+[[nodiscard]] std::string what_still_rings(AlertWatch& watch, const alerts::Moment& moment,
+                                           const alerts::AlertRecord& record);
+
+}  // namespace slack::paging
