@@ -54,7 +54,7 @@ void AlertIndex::set_in_group(std::uint64_t source, const std::string& key, bool
 void AlertIndex::set_in_groups(const AlertRecord& record, bool is_member) const {
   if (!record.details || !record.key.starts_with(kGroupedRecordPrefix)) return;
   if (const std::uint64_t source = record.pattern().group_source; source != 0)
-    set_in_group(source, record.key, is_member);
+    set_in_group(source, record.key, is_member && record.firing());
   const AlertDetails& details = *record.details;
   set_in_group(identity_of(record.current().actor, details.token, details.alert.id.fingerprint),
                record.key, is_member);

@@ -190,7 +190,8 @@ class AlertFeature final : public Feature {
       index_->add({record->current().incident, key});
     setup_->turns().note(*record);
     self_->record_changed(*record);
-    index_->set_in_groups(*record, record->firing());
+    // The sender of an alert that a person has closed goes on reporting it.
+    index_->set_in_groups(*record, record->firing() || !record->end.closed_by.empty());
     return may_need_repair(*record, closures_of(*context_));
   }
 

@@ -66,10 +66,10 @@ bool is_grouped_by_own_labels(const Labels& group_labels, const Labels& labels) 
   });
 }
 
-// Returns the record that another group of the sender has begun for this firing. That happens after
-// an edit of its routes. An older peer would not find it, and so would never resolve it.
+// Returns the record in which another group of the sender has reported this firing since `after`.
+// That follows an edit of its routes. An older peer would not find it, and would never resolve it.
 std::optional<AlertRecord> record_from_other_group(const Intake& intake, const Payload& payload,
-                                                   const Alert& alert) {
+                                                   const Alert& alert, crdt::WallTime after) {
   FeatureContext& context = intake.recording.context;
   if (context.has_older_peer(kRelease06.alerts) ||
       !is_grouped_by_own_labels(payload.group_labels, alert.labels))
@@ -77,8 +77,8 @@ std::optional<AlertRecord> record_from_other_group(const Intake& intake, const P
   for (const std::string& key : AlertIndex(context).keys_in_group(
            identity_of(intake.recording.actor, intake.token, alert.id.fingerprint))) {
     const auto record = view_record(context, key);
-    if (record && record->details && record->details->fixed_policies.empty() && record->firing() &&
-        repeated_listing(*record, alert.id.start) != nullptr)
+    if (record && record->details && record->details->fixed_policies.empty() &&
+        record->reported() > after && record->current().sent_start == alert.id.start)
       return *record;
   }
   return std::nullopt;
@@ -112,7 +112,7 @@ crdt::Result<AlertRecord> GroupReceiver::take_record(const Intake& intake, const
   if (const auto known = loaded_.extract(key)) return std::move(known.mapped());
   auto own = load_record(intake.recording.context, key);
   if (!own || own->firing()) return own;
-  auto other = record_from_other_group(intake, payload_, alert);
+  auto other = record_from_other_group(intake, payload_, alert, own->reported());
   return other ? *std::move(other) : *std::move(own);
 }
 

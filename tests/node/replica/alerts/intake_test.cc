@@ -191,8 +191,8 @@ TEST(AlertIntake, ListsABoundedNumberOfGroupsAndStoresEveryAlert) {
   Desk desk;
   desk.configure("alerts", R"({"storm": {"max_incidents": 1}})");
   desk.split_off(0);
-  const json alert = desk.alert("web-1");
   for (std::size_t i = 0; i < kSummaryGroupsMax + 5; ++i) {
+    const json alert = desk.alert("web-" + std::to_string(i));
     desk.post_alerts(json{{"groupKey", i}, {"alerts", {alert}}}.dump());
   }
   EXPECT_EQ(desk.incidents().back().mentions("as firing"), kSummaryGroupsMax);

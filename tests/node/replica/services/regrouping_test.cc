@@ -32,6 +32,17 @@ TEST(Regrouping, AnAnsweredAlertStaysOneAlertAfterAnEditOfTheSendersRoutes) {
   }
 }
 
+TEST(Regrouping, AClosedAlertStaysMuted) {
+  Shop team;
+  const json alert = team.alert("web1", {{"severity", "error"}});
+  team.send_group({alert}, "before");
+  team.say("HighErrorRate on web1", "close");
+  team.send_group({alert}, "after");
+  team.wait(10s);
+  EXPECT_THAT(team.attentions(), ElementsAre("muted"));
+  EXPECT_THAT(team.news(), ElementsAre("ntfy ann"));
+}
+
 TEST(Regrouping, AnotherStartOrAnotherSenderMakesAnotherAlert) {
   Shop team;
   const json first = team.alert("web1", {{"severity", "error"}});
