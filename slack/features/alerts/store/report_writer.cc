@@ -185,7 +185,11 @@ AlertDetails ReportWriter::details_for(const AlertRecord& record, const Alert& a
       details.scope = common_labels(stored.window_labels(), alert.labels);
   }
   details.other_labels.clear();
-  if (!keeps_highest && !own.rings() && rank_of(details, config) > rank_of(stored, config))
+  // A missing severity is urgent only until the sender states one.
+  const std::size_t before = rank_of(stored, config);
+  const bool is_milder = rank_of(details, config) > before ||
+                         (before == urgency_rank(config.settings, "") && !own.severity.empty());
+  if (!keeps_highest && !own.rings() && is_milder)
     return within_limit(std::move(details), config, began);
   for (const Labels& labels : stored.other_labels) keep_route(details, labels, config, began);
   keep_route(details, stored.alert.labels, config, began);
