@@ -47,7 +47,9 @@ bool PreviewChecker::can_go_to(const std::string& problem, const Targets& target
         labels.emplace("severity", severity);
         std::set<std::string> possible =
             ledger_.intent.route(labels, alert.bound_service, alert.routed_at).policies;
-        possible.insert(alert.possible_policies.begin(), alert.possible_policies.end());
+        // If the messages do not show when its last round began, any hour may have routed it.
+        for (Time at{0}; !alert.possible_policies.empty() && at < std::chrono::weeks(1); at += 1h)
+          possible.merge(ledger_.intent.route(labels, alert.bound_service, now_ + at).policies);
         return std::ranges::includes(possible, targets);
       });
 }

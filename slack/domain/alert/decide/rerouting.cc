@@ -41,17 +41,17 @@ void watch_hours(const std::vector<const oncall::Hours*>& all, AlertCase& alert)
   }
 }
 
-// Returns the policy that takes the place of `policy` now, or "". The hour neither silences an
-// alert nor changes its urgency. It then keeps its earlier route.
+// Returns the policy that takes the place of `policy` now, or "" if the alert's others are enough.
+// The hour neither silences an alert nor changes its urgency. It then keeps `policy`.
 std::string policy_of_this_hour(const std::string& policy, const AlertCase& alert) {
   const Routing& before = alert.routing;
   const Routing now =
       routing_of(alert.record.details.value(), alert.around.config, alert.around.now);
+  if (now.policies.contains(policy) || now.policies.empty() || now.is_urgent != before.is_urgent)
+    return policy;
   const auto other = std::ranges::find_if(
       now.policies, [&](const std::string& one) { return !before.policies.contains(one); });
-  const bool stays = now.policies.contains(policy) || other == now.policies.end() ||
-                     now.is_urgent != before.is_urgent;
-  return stays ? "" : *other;
+  return other == now.policies.end() ? "" : *other;
 }
 
 }  // namespace
@@ -65,9 +65,10 @@ Ruling routed_now(const Position& position, const ChainPart& part, AlertCase& al
     return ruling;
   const std::vector<const oncall::Hours*> hours = hours_of_routes(alert);
   if (hours.empty()) return ruling;
-  if (is_unheard) watch_hours(hours, alert);
+  watch_hours(hours, alert);
   const std::string other = policy_of_this_hour(part.next.policy, alert);
-  if (other.empty()) return ruling;
+  if (other == part.next.policy || (other.empty() && is_unheard)) return ruling;
+  if (other.empty()) return {.attention = Attention::kNone};
   const bool reaches_anyone = alert.around.reach(other).has_anyone();
   if (is_unheard && reaches_anyone) ruling = start_when_due(part.next, part, alert);
   if (!ruling.start) return ruling;
