@@ -100,9 +100,10 @@ std::set<std::string> write_next_step(Draft& draft, const Home& home, const Page
   // After an empty round, a page waits so that a repetition can find someone. One with alerts runs
   // out instead, because they then page the fallback, and whoever comes on call.
   const bool is_empty_round = people.empty() && ends_empty_round(page, policy);
-  std::chrono::seconds wait = people.empty() && !is_empty_round && !is_pause(page, step)
-                                  ? std::chrono::seconds()
-                                  : step.wait;
+  // A page that begins with the pause has been escalated, and goes on at once.
+  const bool pauses = is_pause(page, step) && !page.people().empty();
+  std::chrono::seconds wait =
+      people.empty() && !is_empty_round && !pauses ? std::chrono::seconds() : step.wait;
   if (number == page.start.first_step) wait = std::min(wait, page.start.first_wait.value_or(wait));
   // The members of large teams may not fit.
   if (!page.policy && pack(policy).size() <= crdt::kValueBytesMax)
