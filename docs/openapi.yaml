@@ -3053,7 +3053,7 @@ components:
         id: {type: string}
         title: {type: string}
         page_title:
-          description: The title with which its waiting page began.
+          description: The title of its waiting page. Only for one alert, and with `mine=pages`.
           type: [string, 'null']
         token: {type: [string, 'null'], description: The sender's name.}
         state:

@@ -64,8 +64,7 @@ test("a page outlives its peer, and an answer across a partition ends it", async
   await alertmanager.fire(labels, { summary: SUMMARY });
 
   const push = await until("the push", async () => (await ntfy.events("ann"))[0]);
-  assert.equal(push.title, "SEV1: DiskFull on checkout");
-  assert.match(push.message, /Größe <b>zu<\/b> groß & kaputt/);
+  assert.match(push.title, /^SEV1: Größe <b>zu<\/b> groß & kaputt .* \(DiskFull on checkout\)$/);
   assert.equal(push.priority, 5);
   const sender = await until("the sender's count", async () => {
     const counts = await Promise.all(PEERS.map(messagesSentBy));
@@ -76,7 +75,7 @@ test("a page outlives its peer, and an answer across a partition ends it", async
 
   const mail = await until("the mail", async () => (await mailpit.messages())[0]);
   assert.equal(mail.Subject, push.title);
-  assert.match(mail.Text, /Größe <b>zu<\/b> groß & kaputt/);
+  assert.match(mail.Text, /step 2 of checkout/);
   assert.deepEqual([mail.To.map(({ Address }) => Address), mail.Bcc], [["bob@example.com"], []]);
   const link = mail.Text.match(/Acknowledge: (\S+)/)[1].replace(PUBLIC_URL, demo.url(far));
   const path = `/incidents/${(await demo.api(near, "GET", "/incidents")).incidents[0].id}`;

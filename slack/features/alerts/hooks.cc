@@ -229,12 +229,13 @@ void review_quieted_sources(const ApplyPreview& preview, std::vector<std::string
       if (former.is_null() || !is_quiet(word) ||
           is_quiet(before.try_emplace(value, value).first->second))
         continue;
-      warnings.push_back(crdt::concat(
-          "$.sources.", entry.key(), ".severity: ",
-          value.empty() ? "all of its alerts" : "its alerts with " + quote_typed(value), " become ",
-          quote_typed(word),
-          ", which wakes nobody unless their service lists it under "
-          "`urgent`"));
+      std::string which =
+          value == "*" ? "its other alerts" : "its alerts with " + quote_typed(value);
+      if (value.empty()) which = "all of its alerts";
+      warnings.push_back(crdt::concat("$.sources.", entry.key(), ".severity: ", which, " become ",
+                                      quote_typed(word),
+                                      ", which wakes nobody unless their service lists it under "
+                                      "`urgent`"));
     }
   }
 }

@@ -44,7 +44,8 @@ TEST(RealPaging, GoesOnWhenTheSendingPeerIsKilled) {
 TEST(RealPaging, TheDemoPagesAndTakesCommandsAsInTheReadme) {
   tests::Process demo({tests::muster_binary(), "demo"});
   demo.type(
-      "alert 1\ndm ann\nexpect SEV1: 2 alerts: HighErrorRate\n"
+      "alert 1\ndm ann\n"
+      "expect SEV1 checkout: Checkout fails for more than 5% of requests (2 alerts)\n"
       "2> /ir ack\nexpect This covers HighErrorRate\n"
       "2> /ir add roll back the deploy @bob\nexpect #1 roll back the deploy · !assigned · @bob\n"
       "@bob 3> /ir done 1\nexpect #1 roll back the deploy · !done · @bob\n");

@@ -59,6 +59,7 @@ struct AlertNames {
   std::vector<std::string> whole;
   std::vector<std::string> brief;  // Without the kind, if all have the same.
   std::vector<std::string> kinds;  // In the order of their first alerts.
+  bool keeps_places = true;        // No alerts differ in a label that says where.
 };
 
 AlertNames distinct_names_of(std::span<const CaptionedAlert> alerts) {
@@ -82,17 +83,13 @@ AlertNames distinct_names_of(std::span<const CaptionedAlert> alerts) {
       // "DiskFull on db-1 (mountpoint=/var)" keeps the place that the alerts share.
       const bool says_where =
           places[n].find('=') > places[n].find(',') || places[n].find('=') == std::string::npos;
+      names.keeps_places &= !says_where;
       name = says_where ? crdt::concat(kind, " on ", places[n])
                         : crdt::concat(name, " (", places[n], ")");
       names.brief[members[n]] = positions.size() == 1 ? places[n] : name;
     }
   }
   return names;
-}
-
-std::string first_names(const std::vector<std::string>& names, std::size_t count) {
-  const auto end = names.begin() + static_cast<std::ptrdiff_t>(std::min(count, names.size()));
-  return incident::listed_some({names.begin(), end}, names.size());
 }
 
 // How many of the names a title has room for.
@@ -113,6 +110,11 @@ std::string count_text(std::size_t count, std::size_t total) {
 
 }  // namespace
 
+std::string first_names(const std::vector<std::string>& names, std::size_t count) {
+  const auto end = names.begin() + static_cast<std::ptrdiff_t>(std::min(count, names.size()));
+  return incident::listed_some({names.begin(), end}, names.size());
+}
+
 Headline headline_of(std::span<const CaptionedAlert> alerts, std::size_t total) {
   const Caption& first = *alerts.front().caption;
   const std::string count = count_text(alerts.size(), total);
@@ -126,11 +128,18 @@ Headline headline_of(std::span<const CaptionedAlert> alerts, std::size_t total) 
       !first.summary.empty() && std::ranges::all_of(alerts, [&](const CaptionedAlert& one) {
         return one.caption->summary == first.summary;
       });
+  const bool shares_name = first.name != first.kind && names.keeps_places &&
+                           std::ranges::all_of(alerts, [&](const CaptionedAlert& one) {
+                             return one.caption->name == first.name;
+                           });
   const bool has_room = room_for(names.brief) == alerts.size();
   Headline headline;
   if (shares_summary || names.kinds.size() == 1) {
-    headline.text = (shares_summary ? first.summary : first.kind) + count;
+    // A place that all alerts share is not among their differences.
+    const std::string& what = shares_name ? first.name : first.kind;
+    headline.text = (shares_summary ? first.summary : what) + count;
     if (has_room) headline.text += ": " + incident::listed(names.brief);
+    if (shares_summary && shares_name) headline.text += " (" + first.name + ')';
   } else {
     const std::vector<std::string>& shown = has_room ? names.brief : names.kinds;
     headline.text = first_names(shown, std::max<std::size_t>(room_for(shown), 1)) + count;

@@ -28,6 +28,9 @@ struct Headline {
 // `total` also counts the alerts of the page that no longer ring. REQUIRES at least one alert.
 [[nodiscard]] Headline headline_of(std::span<const CaptionedAlert> alerts, std::size_t total);
 
+// "a, b and 3 more".
+[[nodiscard]] std::string first_names(const std::vector<std::string>& names, std::size_t count);
+
 // "SEV2 Checkout: <what>". The severity's label and the service's name are plain, and may be empty.
 [[nodiscard]] std::string page_title(std::string_view severity, std::string_view service,
                                      std::string_view what);

@@ -119,7 +119,8 @@ AlertEvent HeartbeatMonitor::missing_event(const std::string& name,
     text = "Its job reported a failure at " + utc_text(state.beat) + " UTC.";
   } else if (const auto back = came_back_at();
              back && state.beat != crdt::WallTime() &&
-             *back > state.beat + heartbeat.every - heartbeat.grace) {
+             *back >
+                 state.beat + heartbeat.every - std::min(heartbeat.grace, heartbeat.every / 10)) {
     text += " Muster itself was down until " + utc_text(*back) +
             " UTC, so the job may have run, and its beat was lost.";
   } else if (const ClusterView cluster = context_.cluster(); cluster.partitioned()) {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <map>
 #include <nlohmann/json.hpp>
 
 #include "crdt/base/parse_integer.h"
@@ -132,8 +133,11 @@ class AlertLister {
 
   RouteResponse list_own(const OnCallScope& call, const AlertQuery& query) {
     nlohmann::json listed = nlohmann::json::array();
-    const auto total = visit_firing(
-        call, query, [&](const VisibleAlert& one) { listed.push_back(render(one, false)); });
+    const auto total = visit_firing(call, query, [&](const VisibleAlert& one) {
+      listed.push_back(render(one, false));
+      if (query.mine == OwnAlerts::kPages)
+        listed.back()["page_title"] = or_null(page_title_for(one));
+    });
     if (!total) return total.error();
     return json_response({{"alerts", listed}, {"next", nullptr}, {"total", *total}});
   }
@@ -229,17 +233,18 @@ class AlertLister {
     return nullptr;
   }
 
-  // Returns the title with which the alert's waiting page began, or "".
+  // Returns what a message of the alert's waiting page would have as its title now, or "".
   std::string page_title_for(const VisibleAlert& visible) {
-    for (const alerts::KeptPage& kept : visible.assessment.kept) {
-      const Page* page =
-          moment_.incident(visible.alert.record.current().incident).find_page(kept.id);
-      if (page == nullptr || kept.hold || page->alerts.has_hidden || caller_.guest) continue;
-      const std::string& text = page->start.text;
-      return plain_text(title_for(context_, moment_.around().config.settings, {&visible.alert},
-                                  text.substr(0, text.find('\n'))));
-    }
-    return "";
+    const std::vector<alerts::KeptPage>& kept = visible.assessment.kept;
+    if (kept.empty() || caller_.guest) return "";
+    const auto [known, added] = page_titles_.try_emplace(kept.back().id);
+    const Page* page = moment_.incident(visible.home.name()).find_page(known->first);
+    if (!added || page == nullptr) return known->second;
+    const WatchedAlerts ringing = ringing_in(watch_, moment_, visible.home, {page->id});
+    if (ringing.empty()) return "";
+    return known->second =
+               plain_text(title_for(context_, moment_.around().config.settings, ringing,
+                                    headline_of(ringing, page->alerts.count, true).text));
   }
 
   nlohmann::json silence_json(const alerts::Silence& silence) {
@@ -301,7 +306,6 @@ class AlertLister {
         {"teams", caller_.guest ? std::set<std::string>() : owners_of_(alert.routing.value())},
         {"urgent", alert.routing.value().is_urgent},
         {"paged", paged_for(assessment)},
-        {"page_title", or_null(page_title_for(visible))},
         {"severity", or_null(alert.routing.value().severity)},
         {"started_at", time(sent.since.value_or(sent.id.start))},
         {"reported_at", time(record.reported())},
@@ -309,6 +313,7 @@ class AlertLister {
          time(record.firing() ? std::nullopt : std::optional(std::max(record.end.at, closed_at)))}};
     if (record.trial) out["would_page"] = would_page(*record.trial);
     if (!is_whole) return out;
+    out["page_title"] = or_null(page_title_for(visible));
     out["next"] = next_for(record, assessment);
     out.update({{"source", users::person_json(record.current().actor, names_).value("name", "")},
                 {"labels", joined_labels(sent.labels)},
@@ -325,6 +330,7 @@ class AlertLister {
   FeatureContext& context_;
   const Caller& caller_;
   alerts::Moment moment_;
+  std::map<std::string, std::string> page_titles_;  // By page.
   users::NameCache names_{context_};
   alerts::AlertAccess access_{context_, caller_};
   AlertOwners owners_of_{moment_.setup()};

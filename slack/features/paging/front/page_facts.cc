@@ -15,6 +15,7 @@
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/domain/people/local_time.h"
 #include "slack/features/paging/pages/page_history.h"
+#include "slack/features/paging/pages/page_text.h"
 #include "slack/features/paging/pages/steps.h"
 
 namespace slack::paging {
@@ -139,11 +140,11 @@ class Briefer {
     }
     if (names.empty()) return;
     shown_.facts.push_back({"With", plain_text(listed_some(names, page_.alerts.count - 1))});
-    if (page_.alerts.has_hidden) return;
-    const auto own = std::ranges::find(page_.alerts.first, leading, &PagedAlert::id);
-    shown_.facts.insert(shown_.facts.begin(), {"Alert", plain_text(own->name)});
-    const std::string& text = page_.start.text;
-    shown_.title = plain_text(text.substr(0, text.find('\n')));
+    if (page_.alerts.has_hidden || watch_.config() == nullptr) return;
+    const WatchedAlerts ringing = ringing_in(watch_, watch_.moment(), found_.incident, {page_.id});
+    if (ringing.empty()) return;
+    shown_.facts.insert(shown_.facts.begin(), {"Alert", shown_.title});
+    shown_.title = plain_text(headline_of(ringing, page_.alerts.count, true).text);
   }
 
   void show_state_of_page() {

@@ -12,6 +12,7 @@ namespace slack::paging {
 namespace {
 
 constexpr std::string_view kActiveRowPrefix = "a ";
+constexpr std::size_t kSilentNamesMax = 5;
 
 bool is_member_of(const WatchedAlert& alert, const std::string& page) {
   return std::ranges::count(alert.record.pages, page, &alerts::PageEntry::page) > 0;
@@ -46,14 +47,13 @@ void put_into_words(FeatureContext& context, const Settings& settings, const Wat
     found.text = std::move(now.text);
     found.names = now.headline.list;
   }
-  found.title = title_for(context, settings, {ringing.begin(), ringing.end()},
-                          found.text.substr(0, found.text.find('\n')));
+  found.title = title_for(context, settings, ringing, found.text.substr(0, found.text.find('\n')));
   if (is_self_alert(ringing.front()->routing.value()))
     name_affected_alerts(context, *ringing.front(), found);
   if (silent.empty()) return;
   const alerts::Headline rest = headline_of(silent, silent.size(), false);
   add_named(silent, rest, found);
-  found.text += "\nNo longer ringing: " + (rest.list.empty() ? rest.text : rest.list);
+  found.text += "\nAnswered or muted: " + alerts::first_names(rest.names, kSilentNamesMax);
 }
 
 }  // namespace

@@ -30,20 +30,37 @@ PageText text_of_alerts(FeatureContext& context, const WatchedAlerts& alerts, st
   if (first && first->details && !(is_public && first->is_hidden())) {
     const std::string details = alerts::page_text_of(first->details->alert, headline.text);
     if (!details.empty())
-      text += '\n' + (alerts.size() > 1 ? headline.names.front() + ": " : "") + details;
+      text += '\n' + (alerts.size() > 1 ? headline.names.front() + '\n' : "") + details;
   }
   return {std::move(headline), std::move(text)};
 }
 
 std::string title_for(FeatureContext& context, const Settings& settings,
-                      const std::vector<const WatchedAlert*>& alerts, std::string_view what) {
-  const alerts::Routing& first = alerts.front()->routing.value();
+                      const WatchedAlerts& alerts, std::string_view what) {
+  const auto rank_of = [&](const WatchedAlert* alert) {
+    return alerts::urgency_rank(settings, alert->routing.value().severity);
+  };
+  const alerts::Routing& first = std::ranges::min(alerts, {}, rank_of)->routing.value();
   const bool has_one_service =
       !first.service.empty() && std::ranges::all_of(alerts, [&](const WatchedAlert* alert) {
         return alert->routing.value().service == first.service;
       });
   return alerts::page_title(first.severity.empty() ? "" : settings.severity_label(first.severity),
                             has_one_service ? service_label(context, first.service) : "", what);
+}
+
+WatchedAlerts ringing_in(AlertWatch& watch, const alerts::Moment& moment, const Home& home,
+                         const std::set<std::string>& pages) {
+  const auto is_shared = [&](const alerts::PageEntry& one) { return pages.contains(one.page); };
+  const auto goes_on = [&](const alerts::KeptPage& one) {
+    return pages.contains(one.id) && !one.hold;
+  };
+  WatchedAlerts ringing = watch.alerts_in(home).shown;
+  std::erase_if(ringing, [&](WatchedAlert* alert) {
+    return std::ranges::none_of(alert->record.pages, is_shared) ||
+           std::ranges::none_of(alert->assess(moment).kept, goes_on);
+  });
+  return ringing;
 }
 
 std::string what_still_rings(AlertWatch& watch, const alerts::Moment& moment,
@@ -53,20 +70,13 @@ std::string what_still_rings(AlertWatch& watch, const alerts::Moment& moment,
     if (kept.use == alerts::KeptPage::Use::kSteps && !kept.hold) pages.insert(kept.id);
   }
   if (pages.empty()) return "";
-  WatchedAlerts others = watch.alerts_in(moment.incident(record.current().incident).id).shown;
-  std::erase_if(others, [&](WatchedAlert* other) {
-    const auto is_shared = [&](const alerts::PageEntry& one) { return pages.contains(one.page); };
-    const auto goes_on = [&](const alerts::KeptPage& one) { return pages.contains(one.id); };
-    return other->record.key == record.key ||
-           std::ranges::none_of(other->record.pages, is_shared) ||
-           std::ranges::none_of(other->assess(moment).kept, goes_on);
-  });
+  WatchedAlerts others =
+      ringing_in(watch, moment, moment.incident(record.current().incident).id, pages);
+  std::erase_if(others, [&](const WatchedAlert* one) { return one->record.key == record.key; });
   if (others.empty()) return "";
   constexpr std::size_t kNamedMax = 3;
-  std::vector<std::string> names = headline_of(others, others.size(), true).names;
-  names.resize(std::min(names.size(), kNamedMax));
   return crdt::concat("Its page goes on for ", count_of(others.size(), "other alert"), ": ",
-                      listed_some(std::move(names), others.size()), ".");
+                      alerts::first_names(headline_of(others, 0, true).names, kNamedMax), ".");
 }
 
 }  // namespace slack::paging

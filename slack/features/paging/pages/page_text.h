@@ -1,6 +1,7 @@
 // The words of a page about alerts. All texts are markup.
 #pragma once
 
+#include <set>
 #include <string>
 #include <vector>
 
@@ -23,10 +24,13 @@ struct PageText {
 [[nodiscard]] PageText text_of_alerts(FeatureContext& context, const WatchedAlerts& alerts,
                                       std::size_t total, bool is_public);
 
-// Puts the alerts' severity and service before `what`. REQUIRES that they are routed.
+// Puts the alerts' highest severity and their service before `what`. REQUIRES that they are routed.
 [[nodiscard]] std::string title_for(FeatureContext& context, const Settings& settings,
-                                    const std::vector<const WatchedAlert*>& alerts,
-                                    std::string_view what);
+                                    const WatchedAlerts& alerts, std::string_view what);
+
+// Returns the alerts in `home` for which any of these pages still sends messages.
+[[nodiscard]] WatchedAlerts ringing_in(AlertWatch& watch, const alerts::Moment& moment,
+                                       const Home& home, const std::set<std::string>& pages);
 
 // Returns a sentence about the other alerts for which the pages of this one go on, or "".
 [[nodiscard]] std::string what_still_rings(AlertWatch& watch, const alerts::Moment& moment,

@@ -27,7 +27,8 @@ TEST(PageWords, AreTheSameInAPushADirectMessageTheLinkAndTheConsole) {
   EXPECT_THAT(team.slack.direct_messages("U1").back().blocks, HasSubstr(title));
   EXPECT_THAT(team.open("GET", team.last("ntfy").link()).body,
               HasSubstr("<h1>Rack 4 has lost power (20 alerts)</h1>"));
-  EXPECT_EQ(team.listed("HighErrorRate on n17").at("page_title"), title);
+  const json own = team.read("/alerts?mine=pages", {team.sign_in_from_slack("U1")});
+  EXPECT_EQ(own.at("alerts").at(0).at("page_title"), title);
 }
 
 TEST(PageWords, APartialAnswerSaysWhatStillRings) {
@@ -42,10 +43,21 @@ TEST(PageWords, APartialAnswerSaysWhatStillRings) {
   EXPECT_THAT(team.last("ntfy").fields.at("title").get<std::string>(),
               AllOf(HasSubstr("(2 of 3 alerts): n1"), Not(HasSubstr("n10"))));
   EXPECT_THAT(last_text(team), AllOf(HasSubstr("Ann answered only some of the alerts"),
-                                     HasSubstr("No longer ringing: ")));
+                                     HasSubstr("muted: HighErrorRate on n10")));
+  EXPECT_THAT(team.open("GET", team.last("ntfy").link()).body, HasSubstr("(2 of 3 alerts)"));
   team.say("HighErrorRate on n11", "ack");
   EXPECT_THAT(team.say("HighErrorRate on n12", "ack").body.at("reply"),
               HasSubstr("Nobody else will be paged"));
+}
+
+TEST(PersonsPage, AnEscalationAtTheEndOfTheFirstRoundBeginsTheSecondAtOnce) {
+  Shop team(R"({"safeguards": {"fallback": "managers"}})");
+  team.ir("page shop: cannot pay");
+  team.wait(130s);
+  ASSERT_THAT(team.news(), ElementsAre("ntfy ann", "ntfy bob", "ntfy cy"));
+  team.ir("escalate", "U3");
+  team.wait(5s);
+  EXPECT_THAT(team.news(), ElementsAre("ntfy ann"));
 }
 
 TEST(PageReasons, DoNotBlameSomeoneWhoseAnswerAPartitionMayHide) {
@@ -74,7 +86,9 @@ TEST(PageReasons, DoNotBlameAJobWhoseBeatCameWhileMusterWasDown) {
   Shop team(R"({"heartbeats": {"backup": {"every": "20m", "grace": "1m", "service": "shop"}}})");
   team.write("POST", "/alerts/heartbeats/backup", {});
   team.wait(6min);
-  team.stop_until(team.now() + 40min);
+  for (std::size_t peer = 0; peer < team.cluster.size(); ++peer) team.cluster.crash(peer);
+  team.cluster.pass(40min);
+  for (std::size_t peer = 0; peer < team.cluster.size(); ++peer) team.cluster.start(peer);
   team.wait(330s);
   const std::string id = team.listed("The heartbeat backup is missing").at("id");
   EXPECT_THAT(team.read("/alerts/" + id).dump(), HasSubstr("Muster itself was down until"));

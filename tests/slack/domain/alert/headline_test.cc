@@ -60,6 +60,8 @@ TEST(Headline, NamesAlertsByTheLabelsInWhichTheyDiffer) {
   };
   EXPECT_THAT(headline_for({disk("/"), disk("/var")}).names,
               ElementsAre("DiskFull on db (mount=/)", "DiskFull on db (mount=/var)"));
+  EXPECT_EQ(headline_for({disk("/"), disk("/var")}).text,
+            "DiskFull on db (2 alerts): mount=/ and mount=/var");
   EXPECT_EQ(headline_for({disk("/"), alert_named("Slow", {})}).text,
             "DiskFull on db and Slow (2 alerts)");
 }
