@@ -66,11 +66,16 @@ crdt::Result<TriggeredFiring> firing_for_trigger(const Recording& recording,
                                                  const std::string& severity) {
   crdt::WallTime start = std::max<crdt::WallTime>(std::chrono::floor<std::chrono::minutes>(time),
                                                   record.end.at + kTick);
+  // The record shows its latest firing, so one from before a closed one cannot go on, even if its
+  // own incident has been reopened.
+  crdt::WallTime last_closed;
   for (auto listing = record.listings.rbegin(); listing != record.listings.rend(); ++listing) {
     if (record.has_ended(*listing)) continue;
     const auto is_open = is_in_open_incident(recording.context, *listing, start);
     if (!is_open) return is_open.error();
-    if (*is_open && !is_more_severe(recording.settings, severity, listing->severity))
+    if (!*is_open) last_closed = std::max(last_closed, listing->start);
+    if (*is_open && listing->start >= last_closed &&
+        !is_more_severe(recording.settings, severity, listing->severity))
       return TriggeredFiring{listing->start, listing->severity, false};
     start = std::max(start, listing->start + kTick);
   }
