@@ -115,8 +115,12 @@ Routing routing_of(const AlertDetails& details, const AlertConfig& config, crdt:
     routing = config.route(details.alert.labels, details.last_service, began);
   for (const Labels& labels : details.other_labels) {
     Routing other = config.route(labels, details.token_service, began);
-    routing.is_urgent |= other.is_urgent && !other.policies.empty();
-    routing.policies.merge(other.policies);
+    if (other.policies.empty()) continue;
+    routing.is_urgent |= other.is_urgent;
+    // As within one report, a missing service is paged only for lack of a policy.
+    if (routing.lacks_service && !other.lacks_service) routing.policies.clear();
+    if (routing.policies.empty()) routing.lacks_service = other.lacks_service;
+    if (routing.lacks_service == other.lacks_service) routing.policies.merge(other.policies);
   }
   if (!routing.policies.empty()) routing.silence.reset();
   return routing;

@@ -56,6 +56,7 @@ void route_by_default(Routing& routing, const AlertConfig& config, const Severit
   if (!service.empty()) {
     // Its page reaches nobody, which makes the alert unattended.
     routing.policies.insert(config.renames.present_target(service));
+    routing.lacks_service = true;
   } else if (!routing.is_urgent) {
     silence_by(routing, Silence::Reason::kNotUrgent, "settings/severities");
   } else if (!config.pages_for_any_alert()) {

@@ -33,6 +33,7 @@ struct Routing {
   std::optional<std::size_t> route{};  // The position of the service's route that took it.
   std::string passed_on_by{};          // Another service, one of whose routes names `service`.
   std::optional<std::chrono::seconds> close_after{};
+  bool lacks_service = false;  // Its only policy is the name of a service that does not exist.
 
   [[nodiscard]] bool rings() const { return is_urgent && !silence; }
 

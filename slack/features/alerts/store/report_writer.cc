@@ -22,12 +22,12 @@ namespace {
 // A report of a key can add a policy or make it urgent. Only a fall in severity takes that away.
 void keep_route(AlertDetails& details, const Labels& labels, const AlertConfig& config,
                 crdt::WallTime began) {
-  const Routing paged = routing_of(details, config, began);
-  const Routing other = config.route(labels, details.token_service, began);
-  if (!std::ranges::includes(paged.policies, other.policies) ||
-      (other.is_urgent && !paged.is_urgent && !other.policies.empty())) {
-    details.other_labels.push_back(labels);
-  }
+  if (labels == details.alert.labels) return;
+  const Routing without = routing_of(details, config, began);
+  details.other_labels.push_back(labels);
+  const Routing with = routing_of(details, config, began);
+  if (with.policies == without.policies && with.is_urgent == without.is_urgent)
+    details.other_labels.pop_back();
 }
 
 // The urgency_rank() of the latest report.
