@@ -18,13 +18,14 @@ namespace {
 constexpr std::size_t kAnsweredNamesMax = 5;
 constexpr std::chrono::milliseconds kOneAnswerSpans{100};  // It is dated apart for each page.
 
+// An alert that its sender no longer lists is not what the person has in mind.
 bool has_firing_alert(FeatureContext& context, const Page& page) {
   return page.alerts.count > page.alerts.first.size() ||
          std::ranges::any_of(page.alerts.first, [&](const PagedAlert& alert) {
            const auto record = view_record(context, record_key(alert.id));
-           return !record ||
-                  (record->firing() && (record->end.at < alert.reported ||
-                                        record->pattern().outlasts_flaps(alert.reported)));
+           return !record || (record->firing() && !record->omission &&
+                              (record->end.at < alert.reported ||
+                               record->pattern().outlasts_flaps(alert.reported)));
          });
 }
 
