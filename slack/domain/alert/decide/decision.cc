@@ -110,7 +110,10 @@ std::optional<crdt::WallTime> repeat_time(const AlertCase& alert, const PageEntr
   if (page == nullptr || !page->ran_out_at || !pause ||
       crdt::injected(crdt::Bug::kUnansweredPageIsFinal))
     return std::nullopt;
-  const crdt::WallTime ran_out = around.past(*page->ran_out_at);
+  // A page whose last wait ended during an outage is marked as run out only afterwards.
+  const crdt::WallTime ran_out =
+      around.past(page->steps == 0 ? *page->ran_out_at
+                                   : std::min(*page->ran_out_at, page->last_step.ends_at()));
   // No answer could reach this peer since a round was delivered. A report can also come by mail.
   const bool is_slowed =
       around.deserted_since && !page->reached.empty() &&
