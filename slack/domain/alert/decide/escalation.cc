@@ -59,11 +59,16 @@ bool has_fallback(const AlertCase& alert, const Round& round) {
          !crdt::injected(crdt::Bug::kUnansweredPageIsFinal);
 }
 
+// Maintenance that begins after a round does not undo it.
 bool is_finished(const AlertCase& alert, const Round& round) {
-  if (round.own == nullptr) return round.next.target.empty() && has_run_out(round.fallback);
-  return has_run_out(round.own) && !escalates(round.fallback) &&
+  const auto is_over = [](const PageEntry* entry) {
+    const Progress* page = progress_in(entry);
+    return page != nullptr && page->ran_out_at;
+  };
+  if (round.own == nullptr) return round.next.target.empty() && is_over(round.fallback);
+  return is_over(round.own) && !escalates(round.fallback) &&
          (!has_fallback(alert, round) || has_told_anyone(*round.own) ||
-          has_run_out(round.own_fallback()));
+          is_over(round.own_fallback()));
 }
 
 void hold_round(AlertCase& alert, const Chain& chain, const Round& round, const PageHold& hold,
