@@ -62,8 +62,8 @@ void raise_to_highest(Labels& labels, const std::string& highest,
 
 }  // namespace
 
-Forecaster::Forecaster(const ApplyPreview& values, oncall::OnCallSetup& setup)
-    : now_(setup.peer().now), config_(alerts::alert_config_of(values)) {
+void Forecaster::read_routes(const ApplyPreview& values, oncall::OnCallSetup& setup) {
+  config_ = alerts::alert_config_of(values);
   const auto times_of = [&](const oncall::Hours& hours) {
     oncall::Zone zone(hours.zone, setup.peer().utc_offset);
     return open_intervals(hours.periods, zone, {now_, now_ + kForecastSpan});

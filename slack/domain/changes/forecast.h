@@ -38,9 +38,11 @@ struct Forecast {
 // A snapshot of one configuration, and of who is on call in the coming week.
 class Forecaster {
  public:
-  // `setup` reads `values`. It needs every target before it can forecast.
-  Forecaster(const ApplyPreview& values, oncall::OnCallSetup& setup);
+  // It needs the routes and every target before it can forecast.
+  explicit Forecaster(crdt::WallTime now) : now_(now) {}
 
+  // `setup` reads `values`.
+  void read_routes(const ApplyPreview& values, oncall::OnCallSetup& setup);
   // Both add the targets that `is_wanted` selects.
   using TargetFilter = std::function<bool(const std::string& name)>;
   void read_targets(oncall::OnCallSetup& setup, const TargetFilter& is_wanted);

@@ -86,8 +86,8 @@ std::string Effect::message() const {
 }
 
 ImpactScan::ImpactScan(Proposal& proposal, bool counts_private)
-    : before_(proposal.old_values, proposal.before),
-      after_(proposal.new_values, proposal.after),
+    : before_(proposal.before.peer().now),
+      after_(proposal.after.peer().now),
       deleted_(proposal.deleted),
       counts_private_(counts_private) {
   const auto may_differ = [&](const std::string& name) {
@@ -99,6 +99,8 @@ ImpactScan::ImpactScan(Proposal& proposal, bool counts_private)
                std::ranges::any_of(proposal.created, decides_routes) ||
                std::ranges::any_of(proposal.updated, decides_routes);
   if (!is_needed_) return;
+  before_.read_routes(proposal.old_values, proposal.before);
+  after_.read_routes(proposal.new_values, proposal.after);
   before_.read_targets(proposal.before, std::not_fn(may_differ));
   after_.copy_targets(before_, std::not_fn(may_differ));
   unseen_heartbeats_ = before_.heartbeats();

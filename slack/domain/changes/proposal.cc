@@ -10,8 +10,6 @@ namespace slack::changes {
 
 namespace {
 
-using EntryLinks = std::multimap<std::string, std::string>;  // From key to key.
-
 // Whether all that the entry affects refers to it by name. A person can also be named by their
 // Slack id, and the other sections apply to every alert.
 bool has_only_named_effects(const EntryId& entry, Proposal& proposal) {
@@ -21,11 +19,37 @@ bool has_only_named_effects(const EntryId& entry, Proposal& proposal) {
          PersonId(proposal.after.people().id_of(entry.name)).is_local();
 }
 
-std::set<std::string> keys_reachable_from(std::vector<std::string> keys, const EntryLinks& links) {
-  std::set<std::string> found(keys.begin(), keys.end());
-  for (std::size_t next = 0; next < keys.size(); ++next) {
-    for (auto [link, end] = links.equal_range(keys[next]); link != end; ++link) {
-      if (found.insert(link->second).second) keys.push_back(link->second);
+EntryId entry_named_by(const oncall::Reference& one, users::SharedReader& reader) {
+  return one.resolve(reader).value_or(one.named());
+}
+
+// Both also follow references through other entries.
+std::set<EntryId> with_what_they_use(std::vector<EntryId> entries, users::SharedReader& reader) {
+  std::set<EntryId> found(entries.begin(), entries.end());
+  for (std::size_t next = 0; next < entries.size(); ++next) {
+    if (entries[next].family == oncall::kPeopleKeys) continue;
+    for (const oncall::Reference& one : oncall::references_in(reader, entries[next])) {
+      const EntryId used = entry_named_by(one, reader);
+      if (found.insert(used).second) entries.push_back(used);
+    }
+  }
+  return found;
+}
+
+std::set<EntryId> with_their_users(std::vector<EntryId> entries, users::SharedReader& reader) {
+  // Most references are to people. They use nothing, and teams use only them.
+  std::set<std::string_view> unreached;
+  for (const std::string_view family : {oncall::kPeopleKeys, oncall::kTeamKeys}) {
+    if (std::ranges::count(entries, family, &EntryId::family) > 0) break;
+    unreached.insert(family);
+  }
+  std::multimap<EntryId, EntryId> users;
+  for (const oncall::Reference& one : oncall::references_except(reader, unreached))
+    users.emplace(entry_named_by(one, reader), one.from);
+  std::set<EntryId> found(entries.begin(), entries.end());
+  for (std::size_t next = 0; next < entries.size(); ++next) {
+    for (auto [link, end] = users.equal_range(entries[next]); link != end; ++link) {
+      if (found.insert(link->second).second) entries.push_back(link->second);
     }
   }
   return found;
@@ -34,33 +58,20 @@ std::set<std::string> keys_reachable_from(std::vector<std::string> keys, const E
 // Returns the file's entries, what they use and what uses them, or nothing if that may not be all.
 std::optional<std::set<std::string>> keys_concerned_by(Proposal& proposal) {
   if (!proposal.deleted.empty() || !proposal.renames.empty()) return std::nullopt;
-  std::vector<std::string> listed;
+  std::vector<EntryId> listed;
   for (const auto& section : proposal.file.items()) {
     if (section.value().empty()) return std::nullopt;
     for (const auto& item : section.value().items()) {
       const auto entry =
           oncall::entry_at(crdt::concat("incident/", section.key(), "/", item.key()));
       if (!entry || !has_only_named_effects(*entry, proposal)) return std::nullopt;
-      listed.push_back(entry->key());
+      listed.push_back(*entry);
     }
   }
-  EntryLinks uses;
-  EntryLinks users;
-  // People are most of the references. They use nothing, and cannot be renamed.
-  const auto is_person = [](const oncall::Reference& one) {
-    return one.kind->to == oncall::kPeopleKeys;
-  };
-  for (const oncall::Reference& one : proposal.references) {
-    if (is_person(one) && !proposal.created.contains(one.named())) continue;
-    const auto link = uses.emplace(
-        one.from.key(), one.resolve(proposal.after.reader()).value_or(one.named()).key());
-    users.emplace(link->second, link->first);
-  }
-  std::set<std::string> keys = keys_reachable_from(listed, uses);
-  for (const oncall::Reference& one : proposal.references) {
-    if (is_person(one) && keys.contains(one.from.key())) keys.insert(one.named().key());
-  }
-  keys.merge(keys_reachable_from(listed, users));
+  std::set<EntryId> entries = with_what_they_use(listed, proposal.after.reader());
+  entries.merge(with_their_users(listed, proposal.after.reader()));
+  std::set<std::string> keys;
+  for (const EntryId& entry : entries) keys.insert(entry.key());
   return keys;
 }
 
@@ -71,8 +82,7 @@ Proposal::Proposal(const ApplyPreview& stored, const ApplyPreview& planned,
     : file(planned.file),
       old_values{file, stored.values, stored.peer},
       new_values{file, planned.values, planned.peer},
-      renames(std::move(renamed)),
-      references(oncall::all_references(after.reader())) {
+      renames(std::move(renamed)) {
   for (const auto& [key, text] : new_values.values) {
     const std::string_view old_text = old_values.value(key);
     if (const auto entry = text == old_text ? std::nullopt : oncall::entry_at(key))
@@ -80,6 +90,7 @@ Proposal::Proposal(const ApplyPreview& stored, const ApplyPreview& planned,
   }
   for (const Rename& rename : renames) deleted.erase(rename.from);
   new_values.concerned = keys_concerned_by(*this);
+  references = oncall::all_references(after.reader());
 }
 
 bool Proposal::is_in_file(const EntryId& entry) const {

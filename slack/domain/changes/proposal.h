@@ -30,7 +30,7 @@ struct Proposal {
   std::set<EntryId> created;
   std::set<EntryId> updated;
   std::set<EntryId> deleted;
-  std::vector<oncall::Reference> references;  // After the change.
+  std::vector<oncall::Reference> references;  // After the change, in the entries that it concerns.
 };
 
 }  // namespace slack::changes

@@ -198,15 +198,37 @@ std::vector<Reference> all_references(users::SharedReader& reader) {
   return all;
 }
 
+std::vector<Reference> references_in(users::SharedReader& reader, const EntryId& entry) {
+  std::vector<Reference> found;
+  nlohmann::json value = reader.json(entry.family, entry.name);
+  for_each_reference(entry, value,
+                     [&](Reference one, nlohmann::json&) { found.push_back(std::move(one)); });
+  return found;
+}
+
+std::vector<Reference> references_except(users::SharedReader& reader,
+                                         const std::set<std::string_view>& families) {
+  std::set<std::string_view> holders;
+  std::vector<Reference> found;
+  for (const ReferenceKind& kind : kReferenceKinds) {
+    if (families.contains(kind.to) || !holders.insert(kind.from).second) continue;
+    for (const std::string& name :
+         kind.from.ends_with('/') ? reader.names(kind.from) : std::vector<std::string>(1)) {
+      for (Reference& one : references_in(reader, {kind.from, name})) {
+        if (!families.contains(one.kind->to)) found.push_back(std::move(one));
+      }
+    }
+  }
+  return found;
+}
+
 void visit_references(work::Steps& steps, users::SharedReader& reader,
                       const std::function<void(Reference)>& visit) {
   std::set<std::string_view> families;
   for (const ReferenceKind& kind : kReferenceKinds) {
     if (!families.insert(kind.from).second) continue;
     const auto visit_entry = [&reader, visit, family = kind.from](const std::string& name) {
-      nlohmann::json value = reader.json(family, name);
-      for_each_reference({family, name}, value,
-                         [&](Reference one, nlohmann::json&) { visit(std::move(one)); });
+      for (Reference& one : references_in(reader, {family, name})) visit(std::move(one));
     };
     if (kind.from.ends_with('/')) {
       reader.visit_concerned(steps, kind.from, visit_entry);

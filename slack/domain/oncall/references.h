@@ -63,7 +63,13 @@ void for_each_reference(const EntryId& entry, nlohmann::json& value,
                         const std::function<void(Reference, nlohmann::json&)>& visit);
 // Leaves out those of the entries that a change does not concern.
 [[nodiscard]] std::vector<Reference> all_references(users::SharedReader& reader);
-// The same, with a step for each entry.
+// Returns the references in the entry.
+[[nodiscard]] std::vector<Reference> references_in(users::SharedReader& reader,
+                                                   const EntryId& entry);
+// Returns the references to all other families. It skips the entries that can have none.
+[[nodiscard]] std::vector<Reference> references_except(users::SharedReader& reader,
+                                                       const std::set<std::string_view>& families);
+// all_references(), with a step for each entry.
 void visit_references(work::Steps& steps, users::SharedReader& reader,
                       const std::function<void(Reference)>& visit);
 // OnCallSetup::named_people(), with a step for each entry.

@@ -226,7 +226,7 @@ bool OnCallSetup::has_step_for(const std::string& target, const std::string& sch
   if (target == kOperatorsTarget) return false;
   const std::string text = value(kPolicyKeys, target);
   if (text != "null" && to_lower(text).find(without_next(schedule)) == text.npos) return false;
-  auto stored = parse_stored(text, read_policy);
+  auto stored = users::stored_entry<&read_policy>(reader(), kPolicyKeys, target);
   const Policy found = stored ? *std::move(stored) : policy_for(target).value_or(Policy());
   return std::ranges::any_of(found.steps, [&](const PolicyStep& step) {
     return std::ranges::count(step.schedules, schedule) > 0;
