@@ -11,6 +11,7 @@ namespace {
 
 constexpr std::chrono::milliseconds kSweepSkipPause{20};  // After an incident that needs no call.
 constexpr int kChecksPerAge = 4;
+constexpr int kChecksPerQuietTime = 60;  // For an open incident.
 
 crdt::Instant::duration pause_for_closed(crdt::WallClock::duration age) {
   return std::clamp<crdt::Instant::duration>(
@@ -28,6 +29,7 @@ ChannelSweep::ChannelSweep(FeatureContext& context, Shared& shared)
 }
 
 void ChannelSweep::changed(const ChannelId& id) {
+  quiet_.erase(id);
   if (!planned_.contains(id)) plan_check(id, context_.now().steady + kAllEvery);
 }
 
@@ -48,6 +50,16 @@ crdt::Instant ChannelSweep::tick() {
   return next_step_;
 }
 
+bool ChannelSweep::takes_turn(const ChannelId& id) {
+  const crdt::Instant now = context_.now().steady;
+  Quiet& quiet = quiet_.try_emplace(id, Quiet{now, now}).first->second;
+  if (now < quiet.skips_until) return false;
+  const auto pause =
+      std::min<crdt::Instant::duration>((now - quiet.since) / kChecksPerQuietTime, kAllEvery);
+  quiet.skips_until = now + pause - kOpenEvery;
+  return true;
+}
+
 std::optional<ChannelId> ChannelSweep::next_open() {
   if (!open_.last_key) {
     if (context_.now().steady < open_.next_start) return std::nullopt;
@@ -56,8 +68,9 @@ std::optional<ChannelId> ChannelSweep::next_open() {
   }
   const auto& entries = shared_.directory.entries();
   const auto last = ChannelId::from_key(open_.last_key.value());
-  const auto next = std::find_if(last ? entries.upper_bound(*last) : entries.begin(), entries.end(),
-                                 [](const auto& one) { return one.second.open; });
+  const auto next =
+      std::find_if(last ? entries.upper_bound(*last) : entries.begin(), entries.end(),
+                   [&](const auto& one) { return one.second.open && takes_turn(one.first); });
   open_.last_key.reset();
   if (next == entries.end()) return std::nullopt;
   open_.last_key = next->first.incident_key();
@@ -127,8 +140,10 @@ void ChannelSweep::check(const ChannelId& id) {
 
 void ChannelSweep::take_info(const ChannelId& id, const ChannelId& address, LookupCause cause,
                              const crdt::VersionVector& start, const ApiOutcome& outcome) {
-  const bool is_closed = cause == LookupCause::kSweepOfClosed;
-  if (is_closed && outcome.transient()) plan_check(id, context_.now().steady + kAllEvery);
+  if (outcome.transient()) {
+    quiet_.erase(id);
+    if (cause == LookupCause::kSweepOfClosed) plan_check(id, context_.now().steady + kAllEvery);
+  }
   shared_.visibility.learn(address, context_.now().steady, outcome);
   const std::uint64_t log_head = context_.log_head();
   record_channel_lookup(context_, id, outcome, cause);

@@ -1,8 +1,9 @@
 // Asks Slack about one incident's channel after another, to make up for events that never arrived.
 //
-// Open incidents are checked in frequent rounds. A closed one is checked less often as it ages, and
-// in a round through all incidents whenever events may have been missed. Only a workspace's owner
-// calls Slack, and nothing is written unless a fact has changed. See docs/design/security.md.
+// Open incidents are checked in frequent rounds, of which a quiet one skips some. A closed one is
+// checked less often as it ages. A round through all incidents follows whenever events may have
+// been missed. Only a workspace's owner calls Slack, and nothing is written unless a fact has
+// changed. See docs/design/security.md.
 #pragma once
 
 #include <chrono>
@@ -42,6 +43,13 @@ class ChannelSweep {
     std::optional<std::string> last_key{};  // Set while the round is under way.
   };
 
+  struct Quiet {
+    crdt::Instant since;
+    crdt::Instant skips_until;
+  };
+
+  // Returns whether this round checks the open incident, and then plans the next one that does.
+  bool takes_turn(const ChannelId& id);
   // These return the next incident to check, or nothing if none is due.
   [[nodiscard]] std::optional<ChannelId> next_open();
   [[nodiscard]] std::optional<ChannelId> next_of_all();
@@ -64,6 +72,7 @@ class ChannelSweep {
   Round open_;
   Round all_;
   crdt::Instant all_rests_until_ = crdt::Instant::min();
+  std::map<ChannelId, Quiet> quiet_;  // The open incidents that have not changed since a round.
   // The next check of each closed incident, by incident and by time.
   std::map<ChannelId, crdt::Instant> planned_;
   std::set<std::pair<crdt::Instant, ChannelId>> due_;

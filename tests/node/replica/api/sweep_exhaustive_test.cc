@@ -58,6 +58,21 @@ TEST(ChannelSweep, AsksLessOftenAsAnIncidentAgesAndAtOnceAfterAStart) {
   EXPECT_FALSE(past.is_shown("CP2"));
 }
 
+TEST(ChannelSweep, AsksLessOftenAboutAnOpenIncidentUntilItChanges) {
+  PastIncidents past(0);
+  past.team.slack.directory().add({"C1", "open", false, {kBotUserId, "U1"}});
+  past.team.ir("declare Open");
+  EXPECT_GE(past.calls_within(30min), 29U);
+  past.team.run(12h);
+  EXPECT_LE(past.calls_within(1h), 8U);
+  past.team.ir("add look into it");
+  EXPECT_GE(past.calls_within(30min), 29U);
+  past.team.run(12h);
+  past.make_private("C1");
+  past.team.run(10min + 10s);
+  EXPECT_FALSE(past.is_shown("C1"));
+}
+
 TEST(ChannelSweep, OneMissedEventMakesItCheckEveryChannel) {
   PastIncidents past(3);
   past.team.stop_until(past.team.now() + 30 * 24h);
