@@ -21,9 +21,16 @@ constexpr std::size_t kAttemptsPerPass = 16;
 constexpr std::size_t kSweptPerPass = 256;
 constexpr milliseconds kOutboxPassPause{10};
 constexpr std::chrono::minutes kIdlePassEvery{10};  // To refresh the status.
+constexpr std::chrono::seconds kSolePassEvery{30};  // To give up messages, and to find new peers.
 constexpr std::chrono::minutes kWarnEvery{1};       // About an unchanged error.
 constexpr int kHeartbeatsPerPeriod = 3;             // Of OutboxPolicy::takeover_after.
 constexpr int kPassesPerPeriod = 20;                // A takeover is late by at most one pass.
+
+crdt::Instant first_due(Deliveries& deliveries, crdt::Instant latest) {
+  for (const auto& [position, delivery] : deliveries.waiting())
+    latest = std::min(latest, delivery.due_at);
+  return latest;
+}
 
 }  // namespace
 
@@ -68,6 +75,11 @@ crdt::Instant Outbox::tick() {
   // A write could hide one of the previous owner's, which shows that it has a request under way.
   const bool refreshes = role_.owner() && outdated && !role_.awaits_predecessor();
   if (status_ != before || refreshes || owes_heartbeat()) publish();
+  // A sole sender has no other peer to watch, and sleeps until a message is due.
+  if (sweeps && role_.alone() && in_flight_.empty() && held_until_.empty()) {
+    const crdt::Instant due = first_due(deliveries_, now() + kSolePassEvery);
+    pass_at_ = std::max(pass_at_, std::min(std::max(due, paused_until_), now() + kSolePassEvery));
+  }
   // A peer that has just started is not the owner yet, and may have to write the first status.
   if (deliveries_.size() == 0 && fresh && status_.waiting == 0) pass_at_ = now() + kIdlePassEvery;
   return pass_at_;
