@@ -5,6 +5,7 @@
 
 #include "slack/domain/incident/model/field.h"
 #include "slack/domain/oncall/entries/values.h"
+#include "slack/runtime/feature/decoded.h"
 #include "slack/runtime/feature/packed.h"
 #include "slack/runtime/feature/shared_config.h"
 
@@ -13,6 +14,18 @@ namespace {
 
 constexpr std::chrono::days kHeartbeatPeriodMax{35};  // For monthly jobs.
 constexpr std::size_t kHeartbeatTextCharsMax = 1000;
+
+// Returns the state without any beats.
+HeartbeatState read_declaration(const crdt::Document& config) {
+  HeartbeatState state;
+  state.was_declared = !config.version().entries().empty();
+  if (const crdt::Leaf* value = config.winner("value")) {
+    state.declared_at = incident::time_of(value->timestamp);
+    if (auto parsed = parse_stored(value->value, read_heartbeat))
+      state.heartbeat = *std::move(parsed);
+  }
+  return state;
+}
 
 }  // namespace
 
@@ -77,17 +90,12 @@ crdt::WallTime HeartbeatState::due(const ZoneLookup& zones) const {
 }
 
 crdt::Result<HeartbeatState> load_heartbeat(FeatureContext& context, const std::string& name) {
-  HeartbeatState state;
-  if (!is_setting_name(name)) return state;
-  const auto config = context.copy_of(std::string(kHeartbeatConfigPrefix) + name);
+  if (!is_setting_name(name)) return HeartbeatState();
+  const auto declared =
+      decoded<&read_declaration>(context, std::string(kHeartbeatConfigPrefix) + name);
   const auto beats = context.copy_of(std::string(kBeatKeyPrefix) + name);
-  if (!config || !beats) return config ? beats.error() : config.error();
-  state.was_declared = !config->version().entries().empty();
-  if (const crdt::Leaf* value = config->winner("value")) {
-    state.declared_at = incident::time_of(value->timestamp);
-    if (auto parsed = parse_stored(value->value, read_heartbeat))
-      state.heartbeat = *std::move(parsed);
-  }
+  if (!declared || !beats) return declared ? beats.error() : declared.error();
+  HeartbeatState state = *declared;
   for (const crdt::Leaf& leaf : beats->at("at"))
     state.beat = std::max(state.beat, unpack<crdt::WallTime>(leaf.value));
   for (const crdt::Leaf& leaf : beats->at("missed"))
