@@ -207,6 +207,7 @@ void Answers::record(const Event& event, const Effect& effect) {
     const auto is_undone = [&](const Answer& one) { return one.incident == effect.incident; };
     if (!says(effect.reply, "eopened") || std::erase_if(alert.answers, is_undone) == 0) continue;
     alert.touched_at = now;
+    for (Answer& earlier : alert.answers) earlier.worked_at = now;
   }
 }
 

@@ -16,7 +16,7 @@ constexpr PromiseInfo kPromises[] = {
     {Promise::kAlertKeepsItsIdentity, "alert-keeps-its-identity",
      "Each failure is one alert, also after a change of token. Two senders share none."},
     {Promise::kEscalationGoesOn, "escalation-goes-on",
-     "An unanswered alert pauses no longer than its waits and `repeat_after` allow."},
+     "An unanswered alert pauses no longer than its waits, `repeat_after` and a cap allow."},
     {Promise::kEscalationReachesEveryone, "escalation-reaches-everyone",
      "An unanswered alert reaches each contact of whoever is responsible now, and the fallback."},
     {Promise::kRefusalMovesOn, "refusal-moves-on",

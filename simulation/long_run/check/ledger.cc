@@ -122,7 +122,7 @@ void Ledger::begin_firing(AlertFacts& alert, bool is_rise, Time at) {
   alert.first_told_at.reset();
   alert.hearers = {};
   alert.repeats = 0;
-  alert.fired_at = alert.routed_at = at;
+  alert.fired_at = alert.may_fire_since = alert.routed_at = at;
   if (!alert.is_firing || !is_rise || !alert.route.rings()) alert.urgent_since = at;
   alert.pause = alert.is_firing ? Duration() : at - alert.ended_at;
   if (alert.pause <= kResumePauseMax) alert.touched_at = at;
@@ -146,7 +146,10 @@ void Ledger::join_group(const std::string& problem, Time at) {
   for (auto& [name, other] : known.alerts) {
     if (story.subject_of(name) != story.subject_of(problem)) continue;
     other.group_flaps = alert.flaps == 0 ? 0 : std::max(other.group_flaps, alert.flaps);
-    if (other.is_firing) alert.touched_at = other.touched_at = at;
+    if (!other.is_firing) continue;
+    alert.touched_at = other.touched_at = at;
+    // The page for the new problem goes on if that recovers, and then rings for the others.
+    for (Answer& answer : other.answers) answer.is_sure &= &other == &alert;
   }
 }
 
@@ -193,8 +196,11 @@ void Ledger::report(const std::string& problem, const std::string& severity,
   // Its delay begins again.
   if (alert.may_have_expired || was_closed)
     alert.fired_at = alert.routed_at = alert.urgent_since = alert.touched_at = at;
+  if (was_closed) alert.may_fire_since = at;
   if (alert.was_dropped) alert.routed_at = at;
-  if (!alert.is_firing || !next.service.empty()) alert.last_service = next.service;
+  // Unlike the end of an incident, closing the alert itself ends it.
+  const bool has_ended = !alert.is_firing || (was_closed && alert.answers.back().incident.empty());
+  if (has_ended || !next.service.empty()) alert.last_service = next.service;
   alert.is_firing = true;
   alert.may_have_expired = alert.may_have_expired_unheard = alert.was_dropped = false;
   alert.group_ended_at.reset();
@@ -354,7 +360,7 @@ bool is_self_page(const Message& message) {
                               "Pages do not reach",
                               "Muster cannot",
                               "`muster doctor`",
-                              "Muster was down"};
+                              "Muster was down from"};
   return message.provider != kAnnouncement && std::ranges::any_of(kMarks, [&](const char* mark) {
            return message.text.find(mark) != std::string::npos;
          });

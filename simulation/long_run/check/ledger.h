@@ -81,6 +81,7 @@ struct AlertFacts {
   Version version{};
 
   Time fired_at = kLongAgo;
+  Time may_fire_since = kLongAgo;  // Like `fired_at`, if the alert has not expired in between.
   Time routed_at = kLongAgo;
   Time urgent_since = kLongAgo;        // Like `fired_at`, but a rise of an urgent alert keeps it.
   Time behind_group_until = kLongAgo;  // It began soon after another alert of its group.

@@ -37,7 +37,7 @@ PreviewChecker::Targets PreviewChecker::woken_by(const std::string& problem) con
   return targets;
 }
 
-// An alert that has ended may have had another severity.
+// An alert that has ended may have had another severity, and counts as firing anew at its hour.
 bool PreviewChecker::can_go_to(const std::string& problem, const Targets& targets) const {
   const AlertFacts& alert = ledger_.known.alerts.at(problem);
   return std::ranges::any_of(
@@ -47,9 +47,8 @@ bool PreviewChecker::can_go_to(const std::string& problem, const Targets& target
         labels.emplace("severity", severity);
         std::set<std::string> possible =
             ledger_.intent.route(labels, alert.bound_service, alert.routed_at).policies;
-        // If the messages do not show when its last round began, any hour may have routed it.
-        for (Time at{0}; !alert.possible_policies.empty() && at < std::chrono::weeks(1); at += 1h)
-          possible.merge(ledger_.intent.route(labels, alert.bound_service, now_ + at).policies);
+        possible.merge(ledger_.intent.route(labels, alert.bound_service, alert.fired_at).policies);
+        possible.insert(alert.possible_policies.begin(), alert.possible_policies.end());
         return std::ranges::includes(possible, targets);
       });
 }

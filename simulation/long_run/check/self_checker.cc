@@ -24,15 +24,17 @@ void SelfChecker::note(const Event& event) {
     add(Cause::kLongStop, event.at + event.length);
   if (event.verb == Verb::kApply || event.verb == Verb::kRestore)
     add(Cause::kNewCredential, event.at);
+  if (event.verb == Verb::kPage) add(Cause::kPersonsPage, event.at);
 }
 
 void SelfChecker::note(const Message& message) {
   const Contact* contact = ledger_.staff.contact(message.contact());
-  // Muster itself refuses a text or a call that follows too many others.
-  const bool may_be_capped =
-      contact != nullptr && contact->has_cap() &&
-      message.at < std::exchange(capped_at_[contact->key()], message.at) + kCapPeriod;
-  if (may_be_capped || (message.result != Message::Result::kDelivered && !is_self_page(message)))
+  // Muster itself refuses a text or a call that follows too many others, and sends it later.
+  if (contact != nullptr && contact->has_cap()) {
+    const Time before = std::exchange(capped_at_[contact->key()], message.at);
+    if (message.at <= before + kCapPeriod + 1min) add(Cause::kFailedMessage, before);
+  }
+  if (message.result != Message::Result::kDelivered && !is_self_page(message))
     add(Cause::kFailedMessage, message.at);
 }
 
@@ -54,6 +56,9 @@ bool SelfChecker::has_cause(const std::string& code, Time began) {
     const auto found = causes_[cause].lower_bound(began - time);
     return found != causes_[cause].end() && *found <= began;
   };
+  // A person's page is also lost if its whole chain has nobody on call.
+  if (code == "lost-pages" && within(Cause::kPersonsPage, 25h) && within(Cause::kNoFallback, 1h))
+    return true;
   if (code == "lost-pages" || code == "failing-contact" || code == "failing-provider")
     return within(Cause::kFailedMessage, 25h);
   if (code == "nobody-to-page") return within(Cause::kNoFallback, 2min);

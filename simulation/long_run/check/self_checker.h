@@ -24,7 +24,14 @@ class SelfChecker {
   std::vector<std::string> check();
 
  private:
-  enum class Cause { kFailedMessage, kNoFallback, kLongStop, kFlawedSetup, kNewCredential };
+  enum class Cause {
+    kFailedMessage,
+    kNoFallback,
+    kLongStop,
+    kFlawedSetup,
+    kNewCredential,
+    kPersonsPage
+  };
 
   void add(Cause cause, Time at);
   [[nodiscard]] bool has_cause(const std::string& code, Time began);

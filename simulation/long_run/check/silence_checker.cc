@@ -26,9 +26,14 @@ void SilenceChecker::note(const std::string& problem, const Message& message) {
   const std::string responder = ledger_.staff.owner_of(message.contact());
   const bool is_post = message.provider == kAnnouncement || responder.starts_with("room/");
   if (is_post) posts_[{problem, responder.empty() ? kAnnouncement : responder}] = message.at;
-  if (message.volume != Message::Volume::kQuiet &&
-      (!is_post || is_in_a_step(responder, ledger_.staff)))
-    watches_[problem].tried_at = message.at;
+  if (message.volume == Message::Volume::kQuiet ||
+      (is_post && !is_in_a_step(responder, ledger_.staff)))
+    return;
+  const Contact* contact = ledger_.staff.contact(message.contact());
+  Watch& watch = watches_[problem];
+  watch.tried_at = message.at;
+  watch.has_cap = contact != nullptr && contact->has_cap();
+  watch.was_late = false;
 }
 
 void SilenceChecker::look() {
@@ -77,8 +82,11 @@ void SilenceChecker::look_at(const std::string& problem, const AlertFacts& alert
   } else if (listed->attention == "muted") {
     fail(Promise::kMuteEnds, problem, watch, "it is muted" + (by.empty() ? "" : " by " + by));
   } else {
-    watch.asks_at = now + kAskAgainAfter;
-    check_pause(problem, alert, *listed, watch);
+    // The API can be ahead of a message that is due at this moment, so it takes a second look.
+    const bool was_late = std::exchange(watch.was_late, is_late(alert, *listed, watch));
+    watch.asks_at = watch.was_late && !was_late ? now + 1s : now + kAskAgainAfter;
+    if (watch.was_late && was_late)
+      fail(Promise::kEscalationGoesOn, problem, watch, "it is " + listed->attention);
     if (listed->attention == "unattended" && std::exchange(watch.unattended_since, now) > now)
       check_loudness(problem, alert, *listed);
   }
@@ -93,22 +101,21 @@ void SilenceChecker::explain_absence(const std::string& problem, const AlertFact
        alert.first_told_at ? "it is closed" : "it is closed, although nobody was ever told of it");
 }
 
-void SilenceChecker::check_pause(const std::string& problem, const AlertFacts& alert,
-                                 const ListedAlert& listed, const Watch& watch) {
+bool SilenceChecker::is_late(const AlertFacts& alert, const ListedAlert& listed,
+                             const Watch& watch) const {
   const Time now = peer_.now();
   const Extremes& extremes = ledger_.extremes;
   // Only an alert that has had a round waits for the next.
   const bool is_untried = std::max(watch.tried_at, alert.touched_at) < alert.fired_at;
   const bool waits_for_round = listed.attention == "unattended" && !is_untried;
   const auto& repeat_after = ledger_.intent.repeat_after;
-  if (!watch.staffed_since || (waits_for_round && !repeat_after)) return;
-  const Duration pause = extremes.wait_max + (waits_for_round ? *repeat_after : Duration());
+  if (!watch.staffed_since || (waits_for_round && !repeat_after)) return false;
+  const Duration pause = extremes.wait_max + (waits_for_round ? *repeat_after : Duration()) +
+                         (watch.has_cap ? kCapPeriod : Duration());
   // A step that is under way can have been for other people.
   const Time due = std::max(watch.tried_at + pause,
                             std::max(*watch.staffed_since, ledger_.changed_at) + extremes.wait_max);
-  // At a handoff, the API can be ahead of the newcomer's page.
-  if (now > std::max(due, rota_.changed_at()) + kTolerance)
-    fail(Promise::kEscalationGoesOn, problem, watch, "it is " + listed.attention);
+  return now > due + kTolerance;
 }
 
 void SilenceChecker::check_loudness(const std::string& problem, const AlertFacts& alert,
@@ -117,9 +124,11 @@ void SilenceChecker::check_loudness(const std::string& problem, const AlertFacts
     verdict_.add({Promise::kUnattendedIsLoud, peer_.now(), problem,
                   ledger_.story.subject_of(problem) + " is unattended, and " + what + '.'});
   };
+  const Time since =
+      alert.urgent_since == alert.fired_at ? alert.may_fire_since : alert.urgent_since;
   const auto was_told = [&](const std::string& place) {
     const auto post = posts_.find({problem, place});
-    return post != posts_.end() && post->second >= alert.urgent_since - kResumePauseMax;
+    return post != posts_.end() && post->second >= since - kResumePauseMax;
   };
   if (peer_.call("GET", "/api/v1/on-call/warnings").text.find("unattended") == std::string::npos)
     complain("`doctor` does not say so");

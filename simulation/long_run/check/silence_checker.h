@@ -29,6 +29,8 @@ class SilenceChecker {
     std::optional<Time> owed_since{};
     std::optional<Time> staffed_since{};
     Time tried_at = kLongAgo;
+    bool has_cap = false;  // That message was a text or a call, so a cap can delay the next.
+    bool was_late = false;
     Time asks_at{0};
     Time unattended_since = Time::max();
   };
@@ -36,8 +38,8 @@ class SilenceChecker {
   void look_at(const std::string& problem, const AlertFacts& alert, Watch& watch);
   [[nodiscard]] bool is_staffed(const AlertFacts& alert);
   void explain_absence(const std::string& problem, const AlertFacts& alert, const Watch& watch);
-  void check_pause(const std::string& problem, const AlertFacts& alert, const ListedAlert& listed,
-                   const Watch& watch);
+  [[nodiscard]] bool is_late(const AlertFacts& alert, const ListedAlert& listed,
+                             const Watch& watch) const;
   void check_loudness(const std::string& problem, const AlertFacts& alert,
                       const ListedAlert& listed);
   void fail(Promise promise, const std::string& problem, const Watch& watch,
