@@ -159,6 +159,6 @@ test("a peer that joins later pushes when the first one is gone", async () => {
   assert.doesNotMatch(readFileSync(second.config, "utf8"), /ntfy/);
   await first.kill("SIGKILL");
   await second.call("POST", "/api/v1/alerts/generic", { title: "Queue is stuck" });
-  await pushed("ann-new", "Queue is stuck (Web shop)");
+  await pushed("ann-new", "Web shop: Queue is stuck");
   assert.match(JSON.stringify((await ntfy.events("ann-new")).at(-1)), /https:\/\/muster\.test\//);
 });

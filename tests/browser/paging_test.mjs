@@ -64,7 +64,7 @@ test("a page outlives its peer, and an answer across a partition ends it", async
   await alertmanager.fire(labels, { summary: SUMMARY });
 
   const push = await until("the push", async () => (await ntfy.events("ann"))[0]);
-  assert.match(push.title, /^SEV1: Größe <b>zu<\/b> groß & kaputt .* \(DiskFull on checkout\)$/);
+  assert.equal(push.title, `SEV1 checkout: ${SUMMARY.replace("\r\n", " ")} (DiskFull on checkout)`);
   assert.equal(push.priority, 5);
   const sender = await until("the sender's count", async () => {
     const counts = await Promise.all(PEERS.map(messagesSentBy));
