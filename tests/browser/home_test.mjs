@@ -58,7 +58,7 @@ test("a page without an incident shows on every screen, and is answered at home"
   await ann.press("Tasks");
   await fire("Disk <b>full</b>");
   await ann.role("status").getByRole("link", { name: "Disk <b>full</b>" }).waitFor();
-  await hasTitle(/You are being paged: Disk/);
+  await hasTitle(/You are being paged: (SEV\d )?shop: Disk/);
   await ann.role("link", "Home").click();
   await ann.sees("Paging you.", "Your pages");
   await checkPage();
