@@ -17,8 +17,15 @@ constexpr int kPartsOfTimeout = 24;
 bool outlasts_firing(const AlertRecord& record, const RecordedAnswer& answer) {
   const ReportPattern& pattern = record.pattern();
   const crdt::WallTime reported = answer.version.reported;
-  if (!answer.acknowledges())
-    return reported >= pattern.widened && !crdt::injected(crdt::Bug::kSnoozeEndsWithFlap);
+  // The record may no longer have the answer that has ended a snooze, but it has that one's page.
+  const auto follows_later_answer = [&](const PageEntry& entry) {
+    return entry.follows > answer.given.at && entry.policy == answer.policy.value_or(entry.policy);
+  };
+  if (!answer.acknowledges()) {
+    return reported >= pattern.widened &&
+           std::ranges::none_of(record.pages, follows_later_answer) &&
+           !crdt::injected(crdt::Bug::kSnoozeEndsWithFlap);
+  }
   const bool was_closed = record.closure && reported <= record.closure->version.reported;
   return pattern.outlasts_flaps(reported) && !was_closed;
 }
