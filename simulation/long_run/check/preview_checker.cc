@@ -38,6 +38,7 @@ PreviewChecker::Targets PreviewChecker::woken_by(const std::string& problem) con
 }
 
 // An alert that has ended may have had another severity, and counts as firing anew at its hour.
+// One that still fires was routed when its last round began.
 bool PreviewChecker::can_go_to(const std::string& problem, const Targets& targets) const {
   const AlertFacts& alert = ledger_.known.alerts.at(problem);
   return std::ranges::any_of(
@@ -45,10 +46,10 @@ bool PreviewChecker::can_go_to(const std::string& problem, const Targets& target
         slack::Labels labels = alert.labels;
         labels.erase("severity");
         labels.emplace("severity", severity);
-        std::set<std::string> possible =
-            ledger_.intent.route(labels, alert.bound_service, alert.routed_at).policies;
-        possible.merge(ledger_.intent.route(labels, alert.bound_service, alert.fired_at).policies);
-        possible.insert(alert.possible_policies.begin(), alert.possible_policies.end());
+        std::set<std::string> possible = alert.possible_policies;
+        for (const Time at :
+             {alert.fired_at, alert.routed_at, std::max(alert.routed_at, alert.last_tried_at)})
+          possible.merge(ledger_.intent.route(labels, alert.bound_service, at).policies);
         return std::ranges::includes(possible, targets);
       });
 }
