@@ -66,6 +66,8 @@ crdt::Result<Migration> migrate(const Product& product, Fetch fetch,
     account.note("The API refused to show " + feature + " (HTTP " + std::to_string(status) +
                  "). If you use them, run this again with a key that can read them.");
   }
+  for (const std::string& error : api.skipped())
+    account.note("A comparison of recent alerts is left out: " + error + '.');
   for (std::string& note : audit.notes()) account.note(std::move(note));
   const Verdict replayed = replay_alerts(account);  // A trial would page nobody.
   for (auto& [name, service] : account.entries(Section::kServices)) {

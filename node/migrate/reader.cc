@@ -7,7 +7,7 @@
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/calendar.h"
 #include "slack/base/text/form.h"
-#include "slack/base/text/typed_text.h"
+#include "slack/runtime/feature/refusal.h"
 
 namespace node::migrate {
 namespace {
@@ -17,7 +17,6 @@ using slack::child;
 using slack::string_at;
 
 constexpr std::size_t kPagesMax = 10'000;
-constexpr std::size_t kReasonBytesMax = 200;
 
 std::string without_query(const std::string& target) { return target.substr(0, target.find('?')); }
 
@@ -26,11 +25,9 @@ bool is_refused_feature(int status) {
 }
 
 std::string refusal_text(const HttpAnswer& answer) {
-  const json body = slack::parse_json(answer.body).value_or(nullptr);
-  const std::string said = string_at(child(body, "error"), "message") + string_at(body, "message") +
-                           string_at(body, "detail");
+  const std::string said = slack::reason_in(answer.body, {});
   std::string text = "HTTP " + std::to_string(answer.status);
-  if (!said.empty()) text += " (" + slack::escape_control(said.substr(0, kReasonBytesMax)) + ')';
+  if (!said.empty()) text += " (" + said + ')';
   if (answer.status == 401 || answer.status == 403) {
     text +=
         ". The key has expired, is for another region, or may not read the whole configuration. "
@@ -68,6 +65,14 @@ void Reader::fail(const std::string& target, const std::string& reason) {
   if (!error_) error_ = crdt::Error("cannot read " + without_query(target) + ": " + reason);
 }
 
+void Reader::attempt(const std::function<void()>& read) {
+  if (error_) return;
+  read();
+  if (!error_ || is_key_refused_) return;
+  skipped_.push_back(error_->message);
+  error_.reset();
+}
+
 json Reader::get(const std::string& target, const std::string& feature) {
   if (error_) return nullptr;
   const auto answer = fetch_(target);
@@ -76,6 +81,7 @@ json Reader::get(const std::string& target, const std::string& feature) {
   } else if (!feature.empty() && is_refused_feature(answer->status)) {
     unread_[feature] = answer->status;
   } else if (answer->status / 100 != 2) {
+    is_key_refused_ = answer->status == 401;
     fail(target, refusal_text(*answer));
   } else if (auto body = slack::parse_json(answer->body); body && body->is_object()) {
     audit_.check(without_query(target), *body);

@@ -8,6 +8,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "crdt/base/instant.h"
 #include "crdt/base/result.h"
@@ -33,6 +34,11 @@ class Reader {
   [[nodiscard]] nlohmann::json list(const std::string& target, std::string_view key,
                                     const std::string& feature = "");
 
+  // Runs requests that only serve a comparison. Their failure goes to skipped(), and the import
+  // goes on, unless the key itself is refused.
+  void attempt(const std::function<void()>& read);
+
+  [[nodiscard]] const std::vector<std::string>& skipped() const { return skipped_; }
   [[nodiscard]] const std::optional<crdt::Error>& error() const { return error_; }
   // The HTTP status by feature.
   [[nodiscard]] const std::map<std::string, int>& unread() const { return unread_; }
@@ -44,6 +50,8 @@ class Reader {
   FieldAudit& audit_;
   std::optional<crdt::Error> error_;
   std::map<std::string, int> unread_;
+  std::vector<std::string> skipped_;
+  bool is_key_refused_ = false;
 };
 
 // Returns `collection`, a slash and the item's "id", which cannot leave that path.

@@ -31,13 +31,12 @@
 /v2/integrations*:
   converted: >-
     teamId apiKey suppressNotifications create message alias source entity priority customPriority
-    tags ignoreTagsFromPayload ignoreExtraPropertiesFromPayload emailUsername emailAddress
-  whole: ignore filter extraProperties
+    tags ignoreTagsFromPayload ignoreExtraPropertiesFromPayload emailUsername emailAddress note
+  whole: ignore filter extraProperties addNote acknowledge close
   irrelevant: >-
     allowConfigurationAccess allowDeleteAccess allowReadAccess allowWriteAccess isGlobal isAdvanced
-    version assignedTeam user note appendAttachments alertActions ignoreAlertActionsFromPayload
-    ignoreRespondersFromPayload ignoreRecipientsFromPayload ignoreTeamsFromPayload addNote
-    acknowledge close
+    version assignedTeam user appendAttachments alertActions ignoreAlertActionsFromPayload
+    ignoreRespondersFromPayload ignoreRecipientsFromPayload ignoreTeamsFromPayload
 /v2/policies/*:
   whole: data
 /v1/maintenance:

@@ -265,7 +265,8 @@ void import_grafana_oncall(Reader& api, Account& account) {
                 oncall::convert_chain(account, entry, item, steps[string_at(item, "id")]);
               });
   auto routes = oncall::grouped(api, "/api/v1/routes/", "integration_id");
-  if (account.recent_alerts_max > 0) oncall::add_recent_alerts(api, account, routes);
+  if (account.recent_alerts_max > 0)
+    api.attempt([&] { oncall::add_recent_alerts(api, account, routes); });
   account.add(Section::kServices, api.list("/api/v1/integrations/?perpage=100", "results"), "name",
               [&](Entry& entry, const json& item) {
                 oncall::convert_integration(account, entry, item, routes[string_at(item, "id")]);

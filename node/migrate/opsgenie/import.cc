@@ -166,8 +166,12 @@ void add_recent_alerts(Reader& api, Account& account) {
       feature);
   for (const json& item : child(listed, "data")) {
     const std::string path = path_of("/v2/alerts", item);
-    const json body = child(api.get(path, feature), "data");
-    const json recipients = child(api.get(path + "/recipients", feature), "data");
+    json body;
+    json recipients;
+    api.attempt([&] {
+      body = child(api.get(path, feature), "data");
+      recipients = child(api.get(path + "/recipients", feature), "data");
+    });
     const auto at = instant_at(item, "createdAt");
     if (!at || !body.is_object() || !recipients.is_array()) continue;
     RecentAlert alert{string_at(body, "message"), *at, string_at(item, "ownerTeamId"), "opsgenie",
@@ -200,7 +204,8 @@ void import_opsgenie(Reader& api, Account& account) {
               });
   opsgenie::add_services(api, account, teams);
   opsgenie::add_heartbeats(api, account);
-  if (account.recent_alerts_max > 0) opsgenie::add_recent_alerts(api, account);
+  if (account.recent_alerts_max > 0)
+    api.attempt([&] { opsgenie::add_recent_alerts(api, account); });
   account.note(
       "The API does not show central notification templates, which replace people's own rules. If "
       "you use them, check the contacts.");

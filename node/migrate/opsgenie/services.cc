@@ -1,6 +1,8 @@
 #include "node/migrate/opsgenie/services.h"
 
 #include <array>
+#include <functional>
+
 #include "crdt/base/duration.h"
 #include "node/migrate/opsgenie/schedules.h"
 #include "node/migrate/services.h"
@@ -92,13 +94,15 @@ bool note_policies(Reader& api, const std::string& query,
 }
 
 // A default action copies each field, as in "priority": "{{priority}}".
+bool sets_field(const json& action, const std::string& key) {
+  const std::string text = string_at(action, key);
+  return !text.empty() && text != "{{" + (key == "customPriority" ? "priority" : key) + "}}";
+}
+
 bool changes_alerts(const json& action) {
-  const auto is_set = [&](const std::string& key) {
-    const std::string text = string_at(action, key);
-    return !text.empty() && text != "{{" + (key == "customPriority" ? "priority" : key) + "}}";
-  };
   return std::ranges::any_of(
-             std::array{"priority", "customPriority", "message", "entity", "source"}, is_set) ||
+             std::array{"priority", "customPriority", "message", "entity", "source"},
+             [&](const char* key) { return sets_field(action, key); }) ||
          !child(action, "tags").empty() || !child(action, "extraProperties").empty() ||
          slack::true_at(action, "ignoreTagsFromPayload") ||
          slack::true_at(action, "ignoreExtraPropertiesFromPayload");
@@ -110,6 +114,30 @@ bool takes_all_alerts(const json& action) {
   return std::all_of(conditions.begin(), conditions.end(), [](const json& one) {
     return string_at(one, "field") == "eventType" || string_at(one, "field") == "action";
   });
+}
+
+// Returns what else the actions do differently from the default ones. None of it changes a route.
+std::vector<std::string> other_effects_of(const json& actions) {
+  const auto any = [&](const char* kind, const auto& differs) {
+    return std::any_of(child(actions, kind).begin(), child(actions, kind).end(), differs);
+  };
+  const auto sets = [](const char* key) {
+    return [key](const json& action) { return sets_field(action, key); };
+  };
+  std::vector<std::string> effects;
+  if (any("create", sets("alias")))
+    effects.emplace_back(
+        "sets the alias of its alerts. Muster uses the alias that is sent, so one alert can become "
+        "several, and a close can miss its alert. Let the sender set that alias.");
+  if (any("create", sets("description")) || any("create", sets("note")))
+    effects.emplace_back("sets the description or a note. Muster shows the text that is sent.");
+  for (const std::string kind : {"close", "acknowledge", "addNote"}) {
+    if (any(kind.c_str(), sets("alias")) || any(kind.c_str(), std::not_fn(takes_all_alerts)))
+      effects.push_back("has an alias or a filter in its action " + kind +
+                        ". Muster does that only when the sender asks for it, by the alias that "
+                        "it sends.");
+  }
+  return effects;
 }
 
 void add_integration(Reader& api, Entry& entry, ServiceDraft& draft, const json& item) {
@@ -140,6 +168,7 @@ void add_integration(Reader& api, Entry& entry, ServiceDraft& draft, const json&
     note(
         "sets the priority, the tags or other fields of its alerts. Muster routes them as they are "
         "sent. Add alert rules or routes for them.");
+  for (const std::string& effect : other_effects_of(actions)) note(effect);
   if (changes || actions.is_null()) draft.doubt_routes();
 }
 

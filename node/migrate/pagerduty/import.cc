@@ -82,8 +82,13 @@ void add_recent_alerts(Reader& api, Account& account) {
       feature);
   for (const json& item : child(listed, "incidents")) {
     const std::string path = path_of("/incidents", item);
-    const json alerts = child(api.get(path + "/alerts?limit=1", feature), "alerts");
-    const json log = api.list(path + "/log_entries?limit=100", "log_entries", feature);
+    json alerts;
+    json log;
+    api.attempt([&] {
+      alerts = child(api.get(path + "/alerts?limit=1", feature), "alerts");
+      json entries = api.list(path + "/log_entries?limit=100", "log_entries", feature);
+      if (!api.error()) log = std::move(entries);
+    });
     const auto at = instant_at(item, "created_at");
     if (!at || !alerts.is_array() || alerts.empty() || log.empty()) continue;
     const std::string title = string_at(item, "title");
@@ -125,7 +130,8 @@ void import_pagerduty(Reader& api, Account& account) {
       [&](Entry& entry, const json& item) { pagerduty::convert_policy(account, entry, item); });
   pagerduty::add_services(api, account);
   pagerduty::add_maintenance(api, account);
-  if (account.recent_alerts_max > 0) pagerduty::add_recent_alerts(api, account);
+  if (account.recent_alerts_max > 0)
+    api.attempt([&] { pagerduty::add_recent_alerts(api, account); });
 }
 
 }  // namespace node::migrate

@@ -236,7 +236,10 @@ void convert_orchestration(Reader& api, Account& account, Entry& entry, const js
 }  // namespace
 
 void add_services(Reader& api, Account& account) {
-  const json services = api.list("/services?limit=100&include%5B%5D=integrations", "services");
+  const json services = api.list(
+      "/services?limit=100&include%5B%5D=integrations"
+      "&include%5B%5D=auto_pause_notifications_parameters",
+      "services");
   account.add(Section::kServices, services, "name",
               [&](Entry& entry, const json& item) { convert_service(api, account, entry, item); });
   for (const json& service : services) {

@@ -1,6 +1,7 @@
 #include "tests/node/migrate/fake_api.h"
 
 #include <algorithm>
+#include <sstream>
 
 #include "slack/base/text/calendar.h"
 #include "slack/base/text/form.h"
@@ -96,9 +97,12 @@ node::HttpAnswer FakeApi::refusal(int status, const std::string& message) const 
 
 // Leaves out what a request must ask for.
 json FakeApi::trimmed(const std::string& path, const Query& query, json items) const {
+  const auto includes = [&](const std::string& key) {
+    return (',' + value_in(query, "include[]") + ',').find(',' + key + ',') != std::string::npos;
+  };
   const auto only_references = [&](const char* key) {
     for (json& item : items) {
-      if (value_in(query, "include[]") == key || !item.contains(key)) continue;
+      if (includes(key) || !item.contains(key)) continue;
       for (json& one : item[key]) one = {{"id", one["id"]}};
     }
   };
@@ -106,6 +110,8 @@ json FakeApi::trimmed(const std::string& path, const Query& query, json items) c
   only_references("integrations");
   for (json& item : items) {
     if (path == "/v2/schedules" && value_in(query, "expand") != "rotation") item.erase("rotations");
+    constexpr const char* kAutoPause = "auto_pause_notifications_parameters";
+    if (!includes(kAutoPause)) item.erase(kAutoPause);
   }
   std::erase_if(items.get_ref<json::array_t&>(), [&](const json& item) {
     if (path.ends_with("/notification_rules"))
@@ -156,9 +162,15 @@ node::HttpAnswer FakeApi::answer(const std::string& target, const std::string& a
   std::string path = target.substr(0, target.find('?'));
   const std::string encoded = target.substr(std::min(path.size() + 1, target.size()));
   if (path.ends_with('/')) path.pop_back();
-  const auto form = slack::Form::parse(encoded);
   Query query;
-  for (const auto& [name, value] : form.value().fields()) query.emplace(name, value);
+  std::istringstream pieces(encoded);
+  for (std::string piece; std::getline(pieces, piece, '&');) {  // A name can be repeated.
+    const auto form = slack::Form::parse(piece);
+    for (const auto& [name, value] : form.value().fields()) {
+      std::string& values = query[std::string(name)];
+      values.append(values.empty() ? "" : ",").append(value);
+    }
+  }
   if (statuses.contains(path)) return refusal(statuses.at(path), "Refused");
   const bool is_ours =
       (product.word == "oncall") == path.starts_with("/api/v1/") &&

@@ -64,6 +64,21 @@ TEST(MigratedRoutes, AnIntegrationThatChangesOrMutesAlertsIsReported) {
   expect_in_report(got.result, {"sets the priority", "suppresses", "by a filter"});
 }
 
+TEST(MigratedRoutes, EachActionOfOpsgenieThatIsNotTheDefaultIsReported) {
+  FakeApi api(one_rota(Kind::kOpsgenie));
+  load_opsgenie(api, kIsP1);
+  api.load(R"({"/v2/integrations": [{"id": "I", "name": "Cron", "teamId": "T"}],
+    "/v2/integrations/I": {"data": {}},
+    "/v2/integrations/I/actions": {"data": {"create": [{"alias": "{{alias}}", "note": "{{note}}"}],
+      "close": [{"alias": "{{alias}}", "filter": {"conditions": [{"field": "action"}]}}]}}})");
+  EXPECT_THAT(Imported(api).result.report, testing::Not(testing::HasSubstr("alias")));
+  json& actions = api.objects["/v2/integrations/I/actions"]["data"];
+  actions["create"][0].update({{"alias", "{{entity}}"}, {"description", "See the wiki"}});
+  actions["close"][0]["filter"]["conditions"][0]["field"] = "message";
+  expect_in_report(Imported(api).result,
+                   {"sets the alias", "sets the description", "its action close"});
+}
+
 TEST(MigratedRoutes, KeepTheirHoursAndPeopleKeepTheirCalls) {
   FakeApi api(one_rota(Kind::kOpsgenie));
   load_opsgenie(api, "");
@@ -177,6 +192,12 @@ TEST(MigratedAlerts, ADifferenceInUrgencyIsReported) {
   const auto result = api.migrate("2026-09-21", 1).value();
   EXPECT_FALSE(result.is_proven);
   expect_in_report(result, {"differs:\n  PagerDuty gave it high urgency; Muster would not ring"});
+  api.lists["/incidents"].push_back({{"id", "M"}});
+  api.statuses["/incidents/M/log_entries"] = 500;
+  expect_in_report(api.migrate("2026-09-21", 1).value(),
+                   {"left out: cannot read /incidents/M/log_entries", "0 of 1 recent alerts"});
+  api.statuses["/incidents"] = 500;
+  expect_in_report(api.migrate("2026-09-21", 1).value(), {"No recent alerts were compared"});
 }
 
 }  // namespace
