@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "crdt/base/deadline.h"
+#include "slack/runtime/feature/refusal.h"
 
 namespace node {
 namespace {
@@ -79,10 +80,16 @@ void FeatureCalls::complete(const PictureAnswer& answer) {
 void FeatureCalls::request(slack::HttpCall call, slack::OnHttpResult on_result) {
   const ApiCallId id = calls_.draw_id();
   posts_.emplace(id, [this, server = std::string(slack::server_of_url(call.url)),
+                      secrets = slack::secrets_of(call), is_for_s3 = call.is_for_s3(),
+                      is_for_mailbox = call.mailbox.has_value(),
                       on_result = std::move(on_result)](const slack::HttpResult& result) {
     core_.isolation_watch.note_connection(core_.now.steady, server,
                                           result.status != 0 || !result.unsent);
-    on_result(result);
+    // Those bodies are data. Any other can refuse, even with the status 200.
+    if (is_for_s3 || (is_for_mailbox && result.status == 200)) return on_result(result);
+    slack::HttpResult explained = result;
+    explained.reason = slack::reason_in(result.body, secrets);
+    on_result(explained);
   });
   core_.effects.posts.push_back({id, std::move(call)});
 }

@@ -12,6 +12,7 @@
 #include "node/net/curl_multi.h"
 #include "node/os/clock.h"
 #include "node/server/blocking_transfer.h"
+#include "node/server/server_replies.h"
 
 namespace node {
 namespace {
@@ -55,6 +56,7 @@ class MailTransfer {
     set_curl_proxy(easy, proxy);
     set_curl_trust(easy, trust);
     set_deadlines(easy);
+    replies_.watch(easy);
     if (!mail_.user.empty()) {
       set_curl_option(easy, CURLOPT_USERNAME, mail_.user.c_str());
       set_curl_option(easy, CURLOPT_PASSWORD, mail_.password.c_str());
@@ -70,7 +72,9 @@ class MailTransfer {
     long status = 0;
     curl_easy_getinfo(easy, CURLINFO_RESPONSE_CODE, &status);
     guard_.stop_reading();
-    return result_of(code, static_cast<int>(status));
+    slack::HttpResult result = result_of(code, static_cast<int>(status));
+    if (code != CURLE_OK) result.body = replies_.take_refusal();
+    return result;
   }
 
  private:
@@ -113,6 +117,7 @@ class MailTransfer {
   std::string_view unsent_;
   crdt::Instant deadline_;
   TransferGuard guard_;
+  ServerReplies replies_;
   std::array<char, CURL_ERROR_SIZE> detail_{};
 };
 

@@ -6,6 +6,7 @@
 #include "node/net/curl_multi.h"
 #include "node/os/clock.h"
 #include "node/server/blocking_transfer.h"
+#include "node/server/server_replies.h"
 
 namespace node {
 
@@ -17,6 +18,7 @@ class MailboxClient::Connection {
         easy_(curl_easy_init()) {
     CHECK(easy_ != nullptr);
     guard_.watch(easy_);
+    replies_.watch(easy_);
     set_curl_proxy(easy_, client.proxy_);
     set_curl_trust(easy_, client.trust_);
     set_curl_option(easy_, CURLOPT_PROTOCOLS_STR, "imap,imaps");
@@ -45,7 +47,15 @@ class MailboxClient::Connection {
     curl_easy_setopt(easy_, CURLOPT_URL, call.url.c_str());
     set_curl_option(easy_, CURLOPT_CUSTOMREQUEST, call.body.empty() ? nullptr : call.body.c_str());
     set_curl_option(easy_, CURLOPT_TIMEOUT_MS, 2 * call.timeout.count());
-    switch (const CURLcode code = curl_easy_perform(easy_)) {
+    slack::HttpResult result = result_of(curl_easy_perform(easy_));
+    std::string refusal = replies_.take_refusal();
+    if (result.status != 200) result.body = std::move(refusal);
+    return result;
+  }
+
+ private:
+  [[nodiscard]] slack::HttpResult result_of(CURLcode code) const {
+    switch (code) {
       case CURLE_OK:
         return {.status = 200, .body = data_};
       case CURLE_LOGIN_DENIED:
@@ -64,7 +74,6 @@ class MailboxClient::Connection {
     }
   }
 
- private:
   // A server may send more of a message than it was asked for.
   static std::size_t take_data(char* data, std::size_t, std::size_t size, void* connection) {
     auto& self = *static_cast<Connection*>(connection);
@@ -75,6 +84,7 @@ class MailboxClient::Connection {
   slack::MailboxLogin login_;
   crdt::Instant deadline_;
   TransferGuard guard_;
+  ServerReplies replies_;
   CURL* easy_;
   std::string data_;
   std::size_t bytes_max_ = 0;
@@ -95,7 +105,8 @@ slack::HttpResult MailboxClient::perform(const slack::HttpCall& call) {
   for (const char* mechanisms : {login.is_oauth ? "AUTH=XOAUTH2" : kSimpleLogins, kAnyLogin}) {
     if (!connection_ || connection_->login() != login)
       connection_ = std::make_unique<Connection>(*this, login, mechanisms);
-    result = connection_->run(call);
+    const std::string first_refusal = std::exchange(result, connection_->run(call)).body;
+    if (result.status == 401 && !first_refusal.empty()) result.body = first_refusal;
     if (result.status != 200) connection_.reset();
     if (result.status != 401) break;
   }

@@ -50,15 +50,31 @@ slack::HttpResult serve_twilio(ProviderRequest& request) {
                                                      "Basic " + slack::to_base64(login)};
     return std::ranges::count(request.call.headers, header) > 0;
   };
+  const auto refuse = [](int status, int code, const std::string& message) {
+    return reply_with(status,
+                      {{"code", code},
+                       {"message", message},
+                       {"more_info", "https://www.twilio.com/docs/errors/" + std::to_string(code)},
+                       {"status", status}});
+  };
+  if (has_login("AC1:trial-token"))
+    return refuse(400, 572006,
+                  "Invalid template name. Trial accounts can only use predefined SMS templates.");
   if (!has_login("AC1:twilio-token") && !has_login("SK1:key-secret"))
-    return reply_with(401, {{"code", 20003}});
+    return refuse(401, 20003, "Authenticate");
   if (!text && !request.call.url.ends_with("/2010-04-01/Accounts/AC1/Calls.json")) return {404};
   static const std::regex kUnreachable("://(localhost|[^/]*_)");
-  if (std::regex_search(fields.value("StatusCallback", ""), kUnreachable))
-    return reply_with(400, {{"code", 21609}});
-  if (fields.value("From", "") == "+15005550007") return reply_with(400, {{"code", 21606}});
-  if (request.to == "+15005550004") return reply_with(400, {{"code", 21610}});
-  if (request.to == "+15005550009") return reply_with(400, {{"code", 21614}});
+  if (const std::string url = fields.value("StatusCallback", "");
+      std::regex_search(url, kUnreachable))
+    return refuse(400, 21609, "The 'StatusCallback' URL " + url + " is not a valid URL.");
+  if (fields.value("From", "") == "+15005550007")
+    return refuse(400, 21606,
+                  "The 'From' phone number provided is not a valid message-capable Twilio phone "
+                  "number for this destination.");
+  if (request.to == "+15005550004")
+    return refuse(400, 21610, "Attempt to send to unsubscribed recipient");
+  if (request.to == "+15005550009")
+    return refuse(400, 21614, "'To' number " + request.to + " is not a valid mobile number");
   const bool has_sender =
       fields.contains("From") || (text && fields.contains("MessagingServiceSid"));
   const bool valid = has_sender && fields.contains(text ? "Body" : "Twiml") &&
@@ -78,10 +94,9 @@ slack::HttpResult serve_pagerduty(ProviderRequest& request) {
           ? !payload.value("summary", "").empty() && !longer_than(payload, "summary", 1024) &&
                 payload.contains("source") && severities.contains(payload.value("severity", ""))
           : fields["event_action"] == "resolve" && fields.contains("dedup_key");
-  if (!complete || fields.value("routing_key", "").size() != 32 ||
-      longer_than(fields, "dedup_key", 255)) {
-    return {400, {}, {}, R"({"status":"invalid event"})"};
-  }
+  if (fields.value("routing_key", "").size() != 32) return {400, {}, {}, "Invalid routing key"};
+  if (!complete || longer_than(fields, "dedup_key", 255))
+    return reply_with(400, {{"status", "invalid event"}, {"message", "Event object is invalid"}});
   return {202, {}, {}, json{{"status", "success"}, {"dedup_key", fields["dedup_key"]}}.dump()};
 }
 
@@ -211,8 +226,13 @@ slack::HttpResult FakeProviders::serve_pushover(ProviderRequest& request) {
   request.channel = "pushover";
   request.to = fields["user"];
   if (fields["token"] != "pushover-token")
-    return reply_with(400, {{"token", "invalid"}, {"status", 0}});
-  if (request.to == "unknown") return reply_with(400, {{"user", "invalid"}, {"status", 0}});
+    return reply_with(
+        400, {{"token", "invalid"}, {"errors", {"application token is invalid"}}, {"status", 0}});
+  if (request.to == "unknown")
+    return reply_with(
+        400, {{"user", "invalid"},
+              {"errors", {"user identifier is not a valid user, group, or subscribed user key"}},
+              {"status", 0}});
   if (request.to == "nodevice")
     return reply_with(200, {{"info", "no active devices to send to"}, {"status", 1}});
   const bool repeats = fields["priority"] == "2";

@@ -10,7 +10,7 @@
 #include "slack/base/text/typed_text.h"
 #include "slack/domain/oncall/admission.h"
 #include "slack/features/sign_on/find_user.h"
-#include "slack/runtime/feature/oauth_error.h"
+#include "slack/runtime/feature/refusal.h"
 #include "slack/runtime/feature/web_page.h"
 
 namespace slack::sign_on {
@@ -94,8 +94,12 @@ void OidcFlow::ask_provider(const Attempt& attempt, HttpCall call, Step next,
       return ask_provider(attempt, *second_try, next);
     if (result.status == 0)
       return fail(attempt, 502, "the provider did not answer: " + result.error);
-    fail(attempt, result.status >= 500 ? 502 : 403,
-         "the provider answered HTTP " + std::to_string(result.status) + oauth_error_suffix(error));
+    const std::string refusal =
+        with_reason("the provider answered HTTP " + std::to_string(result.status), result);
+    // Anyone can cause this one, with a code that they have made up.
+    if (result.status < 500 && error != "invalid_grant")
+      context_.warn("single sign-on failed: " + refusal);
+    fail(attempt, result.status >= 500 ? 502 : 403, refusal);
   });
 }
 

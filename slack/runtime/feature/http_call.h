@@ -87,6 +87,8 @@ struct HttpCall {
   // If set, `url` is an IMAP URL, and `body` is a command, or empty to fetch the URL's message. The
   // result's status is 200, 401 for a refused login, or 404 for a refused command or message.
   std::optional<MailboxLogin> mailbox{};
+  // What HttpResult::reason must not quote, besides the credentials that secrets_of() finds.
+  std::vector<std::string> secrets{};
 
   [[nodiscard]] bool is_for_s3() const { return read || write; }
   bool operator==(const HttpCall&) const = default;
@@ -95,11 +97,12 @@ struct HttpCall {
 struct HttpResult {
   int status = 0;  // Zero if there was no complete response.
   std::chrono::seconds retry_after{0};
-  std::string error{};  // Why there was no response, or why a request to S3 failed.
-  std::string body{};
+  std::string error{};                  // Why there was no response, or why a request to S3 failed.
+  std::string body{};                   // If a mail server has refused, its reply.
   std::vector<BucketObject> objects{};  // What S3 got, stored or listed, in key order.
   bool truncated = false;               // The listing has more pages.
   bool unsent = false;                  // No connection to the web or mail server was made.
+  std::string reason{};  // What the body says, fit for showing in an error. See refusal.h.
 
   bool operator==(const HttpResult&) const = default;
 };

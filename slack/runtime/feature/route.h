@@ -21,12 +21,15 @@ namespace slack {
 
 inline constexpr std::string_view kApiPrefix = "/api/v1/";
 inline constexpr std::string_view kPagerDutyEventsPath = "/v2/enqueue";
+// Prometheus and vmalert post to this path of Alertmanager. Muster only explains its refusal.
+inline constexpr std::string_view kAlertmanagerApiPath = "/api/v2/alerts";
 // A sender of alerts can put its token into the query under one of these names.
 inline constexpr std::string_view kTokenParameters[] = {"token", "apiKey", "auth_token"};
 
 // Whether the path is for senders of alerts. Peers report every such request that they refuse.
 [[nodiscard]] inline bool is_delivery_path(std::string_view target) {
-  if (!target.starts_with("/api/v1/alerts")) return target.starts_with("/v2/");
+  if (!target.starts_with("/api/v1/alerts"))
+    return target.starts_with("/v2/") || target.starts_with(kAlertmanagerApiPath);
   const std::string_view path = target.substr(0, target.find('?'));
   return !path.ends_with("/commands") || path == "/api/v1/alerts/commands";
 }

@@ -7,7 +7,7 @@
 #include <string>
 
 #include "crdt/base/instant.h"
-#include "slack/runtime/feature/http_call.h"
+#include "slack/runtime/feature/refusal.h"
 
 namespace slack::work {
 
@@ -25,6 +25,7 @@ struct AttemptResult {
   std::string error{};
   std::chrono::seconds retry_after{0};
   std::optional<std::chrono::seconds> retry_max{};  // Replaces the limits of the OutboxPolicy.
+  bool is_retried_soon = false;  // The first few retries do not wait for `retry_after`.
 };
 
 // Classifies a result by its HTTP status alone.
@@ -32,8 +33,8 @@ struct AttemptResult {
   const int status = result.status;
   if (status == 0) return {AttemptResult::Kind::kUnreachable, result.error};
   if (status / 100 == 2) return {};
-  AttemptResult answer{AttemptResult::Kind::kRefused, "HTTP " + std::to_string(status),
-                       result.retry_after};
+  AttemptResult answer{AttemptResult::Kind::kRefused,
+                       with_reason("HTTP " + std::to_string(status), result), result.retry_after};
   if (status == 502 || status == 504) answer.kind = AttemptResult::Kind::kUnavailable;
   if (status == 429 || status == 503) answer.kind = AttemptResult::Kind::kThrottled;
   return answer;

@@ -1,6 +1,7 @@
 #include "slack/runtime/work/outbox.h"
 
 #include <algorithm>
+#include <array>
 #include <utility>
 
 #include "slack/runtime/feature/timeline_key.h"
@@ -13,6 +14,8 @@ namespace {
 using std::chrono::milliseconds;
 
 constexpr std::chrono::seconds kRetryAfterMax{3'600};
+constexpr std::array kEarlyRetries{std::chrono::seconds(2), std::chrono::seconds(8),
+                                   std::chrono::seconds(30)};
 // By the monotonic clock, so that a long partition or a wrong date loses no message untried.
 constexpr std::chrono::seconds kTriedForMin{3'600};
 constexpr int kFailuresOfAnOutage = 3;
@@ -232,7 +235,9 @@ void Outbox::on_success(const crdt::Bytes& receipt) {
 }
 
 void Outbox::on_failure(Delivery& delivery, const AttemptResult& answer) {
-  const std::chrono::seconds asked = std::min(answer.retry_after, kRetryAfterMax);
+  std::chrono::seconds asked = std::min(answer.retry_after, kRetryAfterMax);
+  if (answer.is_retried_soon && static_cast<std::size_t>(delivery.failures) < kEarlyRetries.size())
+    asked = kEarlyRetries.at(static_cast<std::size_t>(delivery.failures));
   const milliseconds delay =
       backoff(++delivery.failures, answer.retry_max.value_or(policy_.retry_max));
   // Up to a quarter more, so that messages that failed together do not return together.

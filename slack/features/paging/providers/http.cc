@@ -11,11 +11,27 @@ namespace {
 
 constexpr std::chrono::seconds kRateLimitBackoff{30};
 
+// Everyone in the team can read an error, so it must quote neither the address nor the page.
+std::vector<std::string> secrets_of_message(const Outgoing& outgoing) {
+  const auto& [notification, settings, app, now] = outgoing;
+  const std::string& address = notification.contact.address;
+  std::vector<std::string> secrets{settings.secret,
+                                   address,
+                                   address.substr(address.starts_with('+') ? 1 : 0),
+                                   notification.token,
+                                   notification.report_token,
+                                   notification.title,
+                                   notification.text};
+  for (const auto& [name, secret] : settings.secrets) secrets.push_back(secret);
+  return secrets;
+}
+
 }  // namespace
 
 void request_delivery(FeatureContext& context, const Notification& notification, HttpCall call,
                       OnHttpResult on_result) {
   const std::string server(server_of_url(call.url));
+  call.secrets = secrets_of_message(outgoing_of(context, notification));
   if (notification.subjects.empty() || !context.must_probe(server))
     return request_provider(context, std::move(call), std::move(on_result));
   HttpCall probe{.url = call.mail ? call.url : server + '/', .method = "OPTIONS"};

@@ -10,6 +10,7 @@
 
 #include "slack/domain/oncall/contacts/provider.h"
 #include "slack/features/paging/scope.h"
+#include "slack/runtime/feature/refusal.h"
 
 namespace slack::paging {
 
@@ -51,12 +52,13 @@ struct Outgoing {
 [[nodiscard]] SendResult read_http_status(const Notification& notification,
                                           const HttpResult& result);
 
-// Like `kRead`, but also for a request that got no response.
+// Like `kRead`, but also for a request that got no response. An error gets the provider's reason.
 template <auto kRead>
 SendResult read_response(const Notification& notification, const HttpResult& result) {
   SendResult read = result.status != 0
                         ? kRead(notification, result)
                         : SendResult{result.error.empty() ? "there was no answer" : result.error};
+  if (!read.error.empty()) read.error = with_reason(std::move(read.error), result);
   read.is_outage = result.status == 0 || (result.status >= 500 && !read.permanent &&
                                           read.retry_after.count() + read.backoff.count() == 0);
   return read;

@@ -68,8 +68,6 @@ HttpCall pagerduty_trigger(const Outgoing& outgoing) {
 }
 
 SendResult read_pagerduty_result(const Notification& notification, const HttpResult& response) {
-  if (response.status == 400 && to_lower(response.body).find("routing") != std::string::npos)
-    return {"HTTP 400, the routing key was refused", true};
   SendResult result = read_http_status(notification, response);
   if (result.error.empty()) result.external_id = notification.id;
   return result;

@@ -4,6 +4,8 @@
 #include <array>
 #include <nlohmann/json.hpp>
 #include <set>
+#include <utility>
+#include <vector>
 
 #include "crdt/base/parse_integer.h"
 #include "slack/base/json/json_reader.h"
@@ -20,6 +22,7 @@ namespace {
 constexpr std::size_t kGatewayLengthStandard = 459;  // Three parts of a long text.
 constexpr std::size_t kGatewayTitleBytesMin = 40;
 constexpr std::size_t kGatewayTitleBytesMax = 168;
+constexpr std::size_t kPageInLinkChars = 80;  // About what the names of a page and its service add.
 constexpr std::array kGatewayTexts{"method", "body", "header", "success"};
 
 using GatewayValues = std::map<std::string_view, std::string>;
@@ -146,32 +149,22 @@ void copy_gateway(const ProviderSettings& gateway, nlohmann::json& out) {
   copy_secret(gateway, "secret", out);
 }
 
-// A gateway cuts a long text without an error, which would break the link at its end.
-std::string gateway_text(const Notification& notification, std::size_t length_max) {
-  std::string link = '\n' + notification.action_url(length_max - kGatewayTitleBytesMin - 1);
-  if (link.size() + kGatewayTitleBytesMin > length_max) link.clear();
-  return cut_to_bytes("Muster: " + notification.title,
-                      std::min(length_max - link.size(), kGatewayTitleBytesMax)) +
-         link;
+// A gateway cuts a long text without an error, which would break the link at its end. So a link
+// that leaves no room for the title gets a text of its own.
+std::vector<std::string> gateway_texts(Notification notification, std::size_t length_max) {
+  if (notification.action_url(length_max).size() > length_max && !notification.first_token.empty())
+    notification.token = notification.first_token;
+  const std::string link = notification.action_url(length_max);
+  const auto title_within = [&](std::size_t bytes) {
+    return cut_to_bytes("Muster: " + notification.title, std::min(bytes, kGatewayTitleBytesMax));
+  };
+  if (link.size() + 1 + kGatewayTitleBytesMin <= length_max)
+    return {title_within(length_max - link.size() - 1) + '\n' + link};
+  if (link.size() > length_max) return {title_within(length_max)};
+  return {title_within(length_max), link};
 }
 
-}  // namespace
-
-const ProviderSection* sms_gateway_section() {
-  static const ProviderSection kSection{
-      "sms_gateway",
-      {"url", "allow_http", "method", "body", "header", "user", "secret_file", "secret_env",
-       "success", "max_length", "max_texts"},
-      load_gateway,
-      copy_gateway};
-  return &kSection;
-}
-
-HttpCall gateway_request(const Outgoing& outgoing) {
-  const auto& [notification, gateway, app, now] = outgoing;
-  const GatewayValues values = gateway_values(
-      gateway, notification.contact.address,
-      gateway_text(notification, gateway_number(gateway, "max_length")), notification.id);
+HttpCall gateway_request(const ProviderSettings& gateway, const GatewayValues& values) {
   const std::string body = gateway.at("body");
   const GatewayEncoding encoding = encoding_of_body(body);
   HttpCall call{.url = fill_in(gateway.url, values, escape_for_url),
@@ -190,22 +183,66 @@ HttpCall gateway_request(const Outgoing& outgoing) {
   return call;
 }
 
-// Many gateways answer 200 or 202 for a text that they have not sent.
+// Many gateways answer 200 or 202 for a text that they have not sent, also if it came too soon.
+SendResult read_gateway_result(const HttpResult& response, const std::string& success) {
+  SendResult result = read_response<read_http_status>({}, response);
+  if (!result.error.empty() || response.body.find(success) != std::string::npos) return result;
+  return {.error = with_reason("HTTP " + std::to_string(response.status) +
+                                   ", but the response lacks the text of the setting `success`",
+                               response),
+          .retry_in = kRefusedRetryIn,
+          .may_be_brief = true};
+}
+
+// Sends the texts from `index` on, until one is refused.
+void send_gateway_texts(FeatureContext& context, const Notification& notification,
+                        const std::vector<std::string>& texts, std::size_t index,
+                        OnSendResult on_result) {
+  const ProviderSettings& gateway = outgoing_of(context, notification).settings;
+  const GatewayValues values = gateway_values(gateway, notification.contact.address, texts[index],
+                                              notification.id + (index == 0 ? "" : "-link"));
+  request_delivery(context, notification, gateway_request(gateway, values),
+                   [&context, notification, texts, index, success = gateway.at("success"),
+                    on_result = std::move(on_result)](const HttpResult& response) {
+                     const SendResult result = read_gateway_result(response, success);
+                     if (!result.error.empty() || index + 1 == texts.size())
+                       return on_result(result);
+                     send_gateway_texts(context, notification, texts, index + 1, on_result);
+                   });
+}
+
+}  // namespace
+
+const ProviderSection* sms_gateway_section() {
+  static const ProviderSection kSection{
+      "sms_gateway",
+      {"url", "allow_http", "method", "body", "header", "user", "secret_file", "secret_env",
+       "success", "max_length", "max_texts"},
+      load_gateway,
+      copy_gateway};
+  return &kSection;
+}
+
 void send_by_gateway(FeatureContext& context, const Notification& notification,
                      OnSendResult on_result) {
-  const Outgoing outgoing = outgoing_of(context, notification);
-  request_delivery(context, notification, gateway_request(outgoing),
-                   [notification, success = outgoing.settings.at("success"),
-                    on_result = std::move(on_result)](const HttpResult& response) {
-                     SendResult result = read_response<read_http_status>(notification, response);
-                     if (result.error.empty() && response.body.find(success) == std::string::npos) {
-                       result = {
-                           .error = "HTTP " + std::to_string(response.status) +
-                                    ", but the response lacks the text of the setting `success`",
-                           .retry_in = kRefusedRetryIn};
-                     }
-                     on_result(result);
-                   });
+  const std::size_t length_max =
+      gateway_number(outgoing_of(context, notification).settings, "max_length");
+  // A test page has a shorter link than a real one, and must not hide that this would not fit.
+  const std::size_t needed = notification.link().size() + kPageInLinkChars;
+  const bool is_test =
+      notification.subjects.empty() && notification.can_acknowledge() && !notification.is_notice();
+  if (is_test && needed > length_max) {
+    on_result = [needed, report = std::move(on_result)](SendResult result) {
+      if (result.error.empty())
+        result.error =
+            "the text was sent, but a real page's link would not fit; set `max_length` "
+            "to " +
+            std::to_string(needed) + " or more";
+      report(result);
+    };
+  }
+  send_gateway_texts(context, notification, gateway_texts(notification, length_max), 0,
+                     std::move(on_result));
 }
 
 }  // namespace slack::paging

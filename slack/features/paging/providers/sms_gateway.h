@@ -7,8 +7,7 @@ namespace slack::paging {
 
 [[nodiscard]] const ProviderSection* sms_gateway_section();
 
-// These REQUIRE that section's settings.
-[[nodiscard]] HttpCall gateway_request(const Outgoing& outgoing);
+// REQUIRES that section's settings.
 void send_by_gateway(FeatureContext& context, const Notification& notification,
                      OnSendResult on_result);
 

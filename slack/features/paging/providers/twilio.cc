@@ -20,6 +20,11 @@ constexpr std::size_t kTextTitleBytesMax = 160;
 constexpr std::size_t kTextLinkCharsMax = 400;  // A large bundle's link would cost ten segments.
 constexpr std::size_t kSpokenTitleBytesMax = 200;
 constexpr std::int64_t kCallbackRefusedCode = 21609;
+// These refusals are about the account or its sender, which an operator can correct.
+constexpr std::int64_t kSenderRefusedCodes[] = {21210, 21212, 21606, 30002, 572006};
+// With these, no peer can reach the number.
+constexpr std::int64_t kNumberRefusedCodes[] = {21211, 21215, 21219, 21408,
+                                                21608, 21610, 21614, 21659};
 
 // --- Settings ---
 
@@ -169,12 +174,13 @@ std::int64_t twilio_code_in(const HttpResult& response) {
 SendResult read_twilio_result(const Notification& notification, const HttpResult& response) {
   SendResult result = read_http_status(notification, response);
   if (result.error.empty()) return {.external_id = notification.code};
-  const TwilioError* known = find_twilio_error(twilio_code_in(response));
-  if (known == nullptr || !result.permanent) return result;
-  const std::string error = result.error + " (" + std::string(known->meaning) + ')';
+  if (!result.permanent) return result;
+  const std::int64_t code = twilio_code_in(response);
   // A sender can be invalid for one country only, so the other messages do not pause.
-  if (known->is_about_sender) return {.error = error, .retry_in = kRefusedRetryIn};
-  return SendResult::bad_address(error);
+  if (std::ranges::count(kSenderRefusedCodes, code) > 0)
+    return {.error = result.error, .retry_in = kRefusedRetryIn};
+  result.is_final = std::ranges::count(kNumberRefusedCodes, code) > 0;
+  return result;
 }
 
 // A message that cannot be answered is better than none.

@@ -5,7 +5,9 @@
 
 #include <algorithm>
 #include <array>
+#include <cstdint>
 #include <set>
+#include <utility>
 
 #include "crdt/base/parse_integer.h"
 #include "slack/base/text/ascii.h"
@@ -21,21 +23,12 @@ constexpr std::size_t kTwilioBodyBytesMax = 32 << 10;  // A text of 1,600 charac
 constexpr std::string_view kTwimlStart = R"(<?xml version="1.0" encoding="UTF-8"?><Response>)";
 constexpr std::string_view kTwimlType = "text/xml; charset=utf-8";
 constexpr int kWrongKeysMax = 3;
-constexpr std::int64_t kStoppedCode = 21610;
+constexpr std::string_view kHasStopped = "the person has replied STOP, and must reply START";
 
-constexpr TwilioError kTwilioErrors[] = {
-    {21210, "the account has not verified its caller id", true},
-    {21211, "the number is invalid"},
-    {21212, "the sender is invalid", true},
-    {21215, "the account may not call this country"},
-    {21219, "a trial account can call only verified numbers"},
-    {21408, "the account may not text this country"},
-    {21606, "the account cannot text from its number", true},
-    {21608, "a trial account can text only verified numbers"},
-    {kStoppedCode, "the person has replied STOP, and must reply START"},
-    {21614, "it is not a mobile number"},
-    {21659, "the sender is not one of the account's numbers"},
-    {30002, "the account is suspended", true},
+// A report of a delivery has only a code. These are the common ones.
+constexpr std::pair<std::int64_t, std::string_view> kReportedErrors[] = {
+    {21610, kHasStopped},
+    {30002, "the account is suspended"},
     {30003, "the phone is unreachable"},
     {30005, "the number is unknown"},
     {30006, "it is a landline, or its carrier is unreachable"},
@@ -99,8 +92,7 @@ bool serve_opt_out(PageAnswers& answers, const Provider& sms, const Form& form) 
                                   "revoke", "stop", "stopall", "unsubscribe"};
   const std::string word = to_lower(trim(form.at("Body")));
   if (std::ranges::count(kStopWords, word) > 0 || form.at("OptOutType") == "STOP") {
-    answers.report(sms, form.at("From"), DeliveryState::kFailed,
-                   std::string(find_twilio_error(kStoppedCode)->meaning));
+    answers.report(sms, form.at("From"), DeliveryState::kFailed, std::string(kHasStopped));
     return true;
   }
   if (word != "start" && word != "unstop" && form.at("OptOutType") != "START") return false;
@@ -129,8 +121,7 @@ RouteResponse serve_text_reply(const AppSettings&, PageAnswers& answers, const F
   const std::optional<std::string>& code = reply.code;
   std::vector<WaitingPage> waiting = answers.waiting_for(sms, form.at("From"));
   if (waiting.empty()) {
-    const bool is_test = code && answers.is_test_code(*code) &&
-                         answers.report(sms, form.at("From"), DeliveryState::kDelivered, "");
+    const bool is_test = code && answers.answer_test(sms, form.at("From"), *code);
     return twiml_response("Message", is_test ? kTestWorked : "");
   }
   std::vector<WaitingPage> answered;
@@ -168,8 +159,9 @@ RouteResponse serve_delivery_report(const AppSettings&, PageAnswers& answers, co
   } else if (status == "failed" || status == "undelivered") {
     const auto code = crdt::parse_integer<std::int64_t>(form.at("ErrorCode"));
     if (code) error += ", error " + std::to_string(*code);
-    if (const TwilioError* known = find_twilio_error(code.value_or(0)))
-      error += " (" + std::string(known->meaning) + ')';
+    for (const auto& [known, meaning] : kReportedErrors) {
+      if (code == known) error.append(" (").append(meaning).append(")");
+    }
     answers.report(query, DeliveryState::kFailed, error);
   }
   return twiml_response("", "");
@@ -213,11 +205,6 @@ Provider::Handler from_twilio(decltype(&serve_key_press) serve, bool needs_ticke
 }
 
 }  // namespace
-
-const TwilioError* find_twilio_error(std::int64_t code) {
-  const auto* found = std::ranges::find(kTwilioErrors, code, &TwilioError::code);
-  return found == std::end(kTwilioErrors) ? nullptr : found;
-}
 
 std::string twiml_to_say(std::string_view speech, std::string_view action) {
   const std::string say = R"(<Say loop="3">)" + escape_xml(speech) +

@@ -1,7 +1,6 @@
 // The answers and reports that Twilio posts to Muster.
 #pragma once
 
-#include <cstdint>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -15,16 +14,6 @@ namespace slack::paging {
 inline constexpr std::string_view kTwilioSection = "twilio";
 inline constexpr std::string_view kKeyPressPath = "/paging/twilio/call";
 inline constexpr std::string_view kDeliveryReportPath = "/paging/twilio/status";
-
-// One of the common codes in Twilio's responses and reports.
-struct TwilioError {
-  std::int64_t code = 0;
-  std::string_view meaning;
-  bool is_about_sender = false;  // An operator can correct it.
-};
-
-// Returns nullptr for the others.
-[[nodiscard]] const TwilioError* find_twilio_error(std::int64_t code);
 
 // Returns the script of a call. Unless `action` is empty, it asks for a key and posts that there.
 [[nodiscard]] std::string twiml_to_say(std::string_view speech, std::string_view action);

@@ -23,6 +23,7 @@ work::AttemptResult answer_of(const SendResult& result) {
   if (result.error.empty()) return {};
   work::AttemptResult answer{work::AttemptResult::Kind::kUnreachable, result.error,
                              result.retry_in};
+  answer.is_retried_soon = result.may_be_brief;
   if (result.is_outage) answer.retry_max = kOutageRetryEvery;
   return answer;
 }

@@ -8,6 +8,7 @@
 #include "slack/features/paging/send/outboxes.h"
 #include "slack/features/paging/send/sent_message.h"
 #include "slack/runtime/feature/packed.h"
+#include "slack/runtime/feature/refusal.h"
 
 namespace slack::paging {
 namespace {
@@ -24,11 +25,12 @@ alerts::HistoryEvent event_of_attempt(HistoryType type, const std::string& route
                                       const PageOutcome& attempt, crdt::WallTime at,
                                       const std::string& error = {}) {
   return {.type = type,
-          .id = alerts::history_id({route, pack(attempt.steps), pack(attempt.repeats), error}),
+          .id = alerts::history_id(
+              {route, pack(attempt.steps), pack(attempt.repeats), without_reason(error)}),
           .at = at,
           .subject = route.substr(0, route.find(' ')),
           .value = std::string(provider_name_in(route)),
-          .text = escaped(error, 200)};
+          .text = escaped(error, 2 * kReasonBytesMax)};
 }
 
 PageRef ref_of(const FoundPage& found) { return {found.incident, found.page.value().id}; }

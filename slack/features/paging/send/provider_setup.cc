@@ -79,7 +79,6 @@ std::optional<crdt::Instant> ProviderSetup::keep_registered(const Provider& prov
     const std::string error =
         "the provider has not taken Muster's address for answers: " + result.error;
     context_.warn("paging by " + std::string(provider.name) + ": " + error);
-    // The provider's own words could quote the request, whose path has the token.
     if (result.permanent) store_refusal(context_, provider, result.error);
     outboxes_.record_test(provider, {error});
   };

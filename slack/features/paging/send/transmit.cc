@@ -180,6 +180,8 @@ Notification notification_of(FeatureContext& context, const std::string& id,
   notification.token = issue_token(context, ticket);
   ticket.sign_in_minutes = 0;
   if (notification.signs_in) notification.report_token = issue_token(context, ticket);
+  if (ticket.pages.size() > 1)
+    notification.first_token = issue_token(context, {ticket.user, {ticket.pages.front()}});
   notification.code = reply_code(pages.empty() ? "" : ticket.pages.front().page);
   notification.base_url = public_base_url(context.settings());
   if (!pages.empty()) {

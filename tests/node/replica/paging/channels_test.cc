@@ -128,7 +128,8 @@ TEST(PageContacts, APersonEditsAndTestsOnlyTheirOwn) {
   EXPECT_EQ(team.read("/people/U2/contacts")["contacts"][1]["ntfy"], "bob-2");
 
   const json results = team.test_page("/people/me", bob)["results"];
-  EXPECT_EQ(results[0]["error"], "HTTP 400, the user key is invalid");
+  EXPECT_THAT(results[0].value("error", ""),
+              HasSubstr("HTTP 400, the user key is invalid: \"user identifier"));
   EXPECT_EQ(results[1]["error"], nullptr);
   EXPECT_THAT(team.open("POST", team.last("ntfy").link(), 1).body, HasSubstr("The test worked"));
   EXPECT_EQ(team.call("POST", "/people/me/test-page", {}, bob).status, 429);

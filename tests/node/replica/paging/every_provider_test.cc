@@ -130,20 +130,24 @@ TEST_P(EveryProvider, SendsAnOperatorsTest) {
   EXPECT_THAT(team.last("pagerduty").call.body, Not(HasSubstr(R"("")")));
 }
 
-TEST_P(EveryProvider, KeepsNoWordsOfARefusal) {
+TEST_P(EveryProvider, ShowsTheWordsOfARefusalWithoutTheSecretsThatItQuotes) {
   for (const int status : {400, 403, 500}) {
     Pager team(json::object(), [](slack::AppSettings& app) {
       set_all_providers(app, GetParam());
       app.of<slack::oncall::PagingSettings>().providers.erase("telegram");
     });
-    team.fault = [status](const Request&) {
-      json body;
-      for (const char* key : {"description", "error", "errors", "message", "code", "info"})
-        body[key] = "quoted_secret";
-      return slack::HttpResult{.status = status, .body = body.dump()};
+    team.fault = [status](const Request& request) {
+      std::string words = "we say no to";
+      for (const char* secret : {"quoted_secret", "twilio-token", "pushover-token"}) {
+        const bool is_sent =
+            (request.call.url + request.call.body).find(secret) != std::string::npos;
+        if (is_sent || (secret[0] == 't' && request.channel == "voice"))
+          words.append(" ") += secret;
+      }
+      return slack::HttpResult{.status = status, .body = json{{"message", words}}.dump()};
     };
     team.write("PATCH", "/providers/telegram",
-               {{"url", "https://telegram.test"}, {"token", "7:a"}});
+               {{"url", "https://telegram.test"}, {"token", "7:quoted_secret"}});
     team.write("PATCH", "/providers/mailbox",
                {{"url", "imaps://mail.test"},
                 {"user", "a"},
@@ -158,10 +162,11 @@ TEST_P(EveryProvider, KeepsNoWordsOfARefusal) {
                           {{"to", sample_address(provider)}}, {}));
     }
     team.wait(1s);
-    EXPECT_THAT(
-        team.read("/health").dump() + json(team.cluster.notices(0)).dump(),
-        AllOf(HasSubstr("HTTP " + std::to_string(status)), Not(HasSubstr("quoted_secret"))));
-    EXPECT_EQ(team.stores_with("quoted_secret"), 0);
+    EXPECT_THAT(team.read("/health").dump() + json(team.cluster.notices(0)).dump(),
+                AllOf(HasSubstr("HTTP " + std::to_string(status)), HasSubstr("we say no"),
+                      Not(HasSubstr("quoted_secret"))));
+    for (const char* secret : {"quoted_secret", "twilio-token", "pushover-token"})
+      EXPECT_EQ(team.stores_with(secret), 0) << secret;
   }
 }
 

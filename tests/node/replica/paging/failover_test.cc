@@ -119,8 +119,8 @@ TEST(PageFailover, TheWarningAboutARefusalNamesTheRecipient) {
   team.fire();
   team.wait(5s);
   EXPECT_THAT(team.read("/on-call/warnings").dump(),
-              AllOf(HasSubstr("error 21614 (it is not a mobile number) (for U1)"),
-                    Not(HasSubstr("5550009"))));
+              AllOf(HasSubstr("error 21614: "), HasSubstr("not a valid mobile number"),
+                    HasSubstr("(for U1)"), Not(HasSubstr("5550009"))));
 }
 
 TEST(PageFailover, BothSidesOfAPartitionPageAndEitherSidesAnswerEndsIt) {

@@ -65,7 +65,7 @@ TEST(PagerDutyStep, ARefusedKeyIsNamedAsTheCause) {
   team.fault = [](const Request&) { return slack::HttpResult{400, {}, {}, "Invalid routing key"}; };
   team.fire();
   team.wait(5s);
-  EXPECT_THAT(team.read("/on-call/warnings").dump(), HasSubstr("the routing key was refused"));
+  EXPECT_THAT(team.read("/on-call/warnings").dump(), HasSubstr("Invalid routing key"));
 }
 
 TEST(PagerDutyStep, AServiceWithoutAKeyIsReportedAndTheNextStepFollows) {

@@ -15,7 +15,8 @@ TEST(Pushover, NoActiveDevicesIsAFailureOfTheContact) {
   EXPECT_THAT(team.posts("page", "DU1"), SizeIs(1));
   EXPECT_EQ(team.only().mentions("by pushover: the user has no active devices"), 1);
   EXPECT_THAT(team.warning("failing-contact"), HasSubstr("Ann by pushover"));
-  EXPECT_EQ(team.test_page("/people/U1")["results"][0]["error"], "the user has no active devices");
+  EXPECT_EQ(team.test_page("/people/U1")["results"][0]["error"],
+            R"(the user has no active devices: "no active devices to send to")");
   team.apply(kAnnHasPushover);
   EXPECT_EQ(team.warning("failing-contact"), "");
 }

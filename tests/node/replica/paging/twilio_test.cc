@@ -165,10 +165,10 @@ TEST(TwilioTexts, StopIsRecordedUntilStart) {
 TEST(TwilioTexts, CommonErrorsAreNamedAndReachDoctorAlsoFromATest) {
   Pager stopped(ann_has(R"([{"sms": "+15005550004"}])"));
   stopped.test_page("/people/U1");
-  EXPECT_THAT(stopped.warning("failing-contact"), HasSubstr("has replied STOP"));
+  EXPECT_THAT(stopped.warning("failing-contact"), HasSubstr("unsubscribed recipient"));
   Pager team(kAnnHasSms, with_twilio([](auto& twilio) { twilio.from = "+15005550007"; }));
   team.test_page("/people/U1");
-  EXPECT_THAT(team.warning("failing-provider"), HasSubstr("cannot text from its number"));
+  EXPECT_THAT(team.warning("failing-provider"), HasSubstr("not a valid message-capable"));
 }
 
 TEST(TwilioTexts, ARefusedPublicUrlIsLeftOut) {
