@@ -122,6 +122,11 @@ std::optional<nlohmann::json> read_body(BodyFormat format, std::string_view text
 void serve_caller(AdminContext& context, const HttpRequest& http, RouteMatch match,
                   const Identity& identity, const slack::Respond& from_feature = {}) {
   const slack::Route* route = match.route;
+  if (route == nullptr && slack::route_path(http.target).ends_with(slack::kAlertmanagerApiPath)) {
+    return refuse(context.effects, http, 404,
+                  "this is Alertmanager's own API; let Prometheus or vmalert send to an "
+                  "Alertmanager, and point its webhook at /api/v1/alerts/alertmanager");
+  }
   if (route == nullptr && match.allowed.empty()) {
     return refuse(context.effects, http, 404, "unknown path; GET / lists the routes");
   }

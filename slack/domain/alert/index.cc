@@ -6,7 +6,8 @@
 namespace slack::alerts {
 namespace {
 
-constexpr std::string_view kIndexCompleteRow = "complete";
+// A release that adds a kind of row changes this name, so that it reads all records again.
+constexpr std::string_view kIndexCompleteRow = "complete 2";
 
 std::string row_prefix(const std::string& incident) { return "i " + incident + ' '; }
 
@@ -60,12 +61,13 @@ void AlertIndex::set_in_groups(const AlertRecord& record, bool is_member) const 
                record.key, is_member);
 }
 
-std::vector<std::string> AlertIndex::keys_in_group(std::uint64_t source) const {
+std::vector<std::string> AlertIndex::keys_in_group(std::uint64_t source,
+                                                   std::size_t count_max) const {
   const std::string prefix = group_row_prefix(source);
   std::vector<std::string> keys;
   context_.local_rows().scan(prefix, {}, [&](crdt::BytesView row, const auto&) {
     keys.emplace_back(row.substr(prefix.size()));
-    return true;
+    return keys.size() < count_max;
   });
   return keys;
 }

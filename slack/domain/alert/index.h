@@ -35,7 +35,8 @@ class AlertIndex {
   // and their identity_of().
   void set_in_group(std::uint64_t source, const std::string& key, bool is_member) const;
   void set_in_groups(const AlertRecord& record, bool is_member) const;
-  [[nodiscard]] std::vector<std::string> keys_in_group(std::uint64_t source) const;
+  [[nodiscard]] std::vector<std::string> keys_in_group(std::uint64_t source,
+                                                       std::size_t count_max = SIZE_MAX) const;
 
   // A store has no index after an upgrade or a restore. Until is_complete(), this returns the next
   // few of the documents below alert/, which the caller must treat as changed.

@@ -22,6 +22,7 @@
 #include "slack/features/alerts/store/expiry.h"
 #include "slack/features/alerts/store/follow_up.h"
 #include "slack/features/alerts/store/inherited.h"
+#include "slack/features/alerts/store/sender_alerts.h"
 #include "slack/runtime/hooks/release.h"
 #include "slack/runtime/work/queue.h"
 
@@ -30,8 +31,9 @@ namespace {
 
 constexpr std::string_view kSafeguardsDocument = "config/incident/safeguards";
 constexpr std::string_view kServiceConfigPrefix = "config/incident/services/";
-constexpr std::size_t kRepairsWaitingMax = 2000;  // Beyond this, the log waits.
-constexpr int kRepairAttemptsMax = 8;             // They span about three minutes.
+constexpr std::size_t kRepairsWaitingMax = 2000;     // Beyond this, the log waits.
+constexpr std::size_t kBeatBodyBytesMax = 16 << 20;  // A job can send its whole log.
+constexpr int kRepairAttemptsMax = 8;                // They span about three minutes.
 // Each waits in memory. With one more, all are stored at once, because a refusal could lose alerts.
 constexpr LongKind kLargeDeliveries{"", LongKind::Order::kDeliveries, 4};
 // For an alert that is about to page. Paging waits two seconds for its incident.
@@ -81,14 +83,14 @@ class AlertFeature final : public Feature {
     std::vector<Route> routes = delivery_routes([this](const BeginDelivery& begin) -> RouteHandler {
       return std::bind_front(&AlertFeature::deliver, this, begin);
     });
-    const QueryNames beat_parameters = lenient({"status", "wait", "timeout"});
+    const QueryNames beat_parameters = lenient({"status", "msg", "wait", "timeout"});
     for (const char* method : {"POST", "GET"}) {
       routes.push_back({method, "/api/v1/alerts/heartbeats/{}", Access::kAlerts,
                         "Receive a heartbeat", with_context(serve_beat), beat_parameters,
-                        kEventBodyBytesMax});
+                        kBeatBodyBytesMax});
       routes.push_back({method, "/api/v1/alerts/heartbeats/{}/{}", Access::kAlerts,
                         "Receive the result of a heartbeat's job", with_context(serve_beat),
-                        beat_parameters, kEventBodyBytesMax});
+                        beat_parameters, kBeatBodyBytesMax});
     }
     for (const char* method : {"POST", "GET", "PUT", "PATCH"}) {
       routes.push_back({method, "/v2/heartbeats/{}/ping", Access::kAlerts,
@@ -190,6 +192,7 @@ class AlertFeature final : public Feature {
       index_->add({record->current().incident, key});
     setup_->turns().note(*record);
     self_->record_changed(*record);
+    index_sender_alert(*context_, *record);
     // The sender of an alert that a person has closed goes on reporting it.
     index_->set_in_groups(*record, record->firing() || !record->end.closed_by.empty());
     return may_need_repair(*record, closures_of(*context_));

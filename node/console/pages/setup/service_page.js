@@ -45,6 +45,35 @@ function deliveryView(delivery) {
     : banner("success", "check", "Accepted", when);
 }
 
+/** @param {NonNullable<ServiceStatus["unmatched"]>[number]} resolution */
+function unmatchedView({ at, token, key, title, firing }) {
+  /** @param {string} text */
+  const keyLine = (text) => text && h("div.muted.small", "Key: ", h("span.mono", text));
+  return h(
+    "li.stack.tight",
+    h("div", `${token} resolved `, title ? h("strong", title) : "an alert", " ", timeAgo(at), "."),
+    keyLine(key),
+    h("div", h("a", { href: `#${alertPath(firing.id)}` }, firing.title), " still fires."),
+    keyLine(firing.key),
+  );
+}
+
+/** @param {ServiceStatus["unmatched"]} resolutions */
+function unmatchedCard(resolutions = []) {
+  const advice =
+    "A resolution ends only the alert with the same key. If the alert below has recovered, " +
+    "close it, and make its sender use one key for both.";
+  return (
+    resolutions.length > 0 &&
+    card(
+      "Resolutions that ended nothing",
+      null,
+      h("div.card-body", h("p.muted", advice)),
+      h("ul.items", resolutions.map(unmatchedView)),
+    )
+  );
+}
+
 export class ServicePage {
   #name;
   /** @type {Resource<TestedService>} */
@@ -97,6 +126,7 @@ export class ServicePage {
           this.#testView(status),
           card("Latest delivery", null, h("div.card-body", deliveryView(status.latest_delivery))),
         ),
+        unmatchedCard(status.unmatched),
         status.unreadable &&
           (this.#unreadable ??= new UnreadableCard(this.#name, status.unreadable)).view(),
         loaded(this.#monitors, ({ monitors }) => this.#connectView(status, monitors, editable)),

@@ -19,6 +19,7 @@ constexpr std::size_t kPageEntriesKept = 6;  // For each policy, with those of i
 constexpr std::string_view kClosurePath = "closed";
 constexpr std::string_view kReleasedClosurePath = "again";
 constexpr std::string_view kStandInPath = "purged";
+constexpr std::string_view kUnmatchedPath = "unmatched";
 constexpr std::size_t kRecordHashChars = 32;
 constexpr std::size_t kFirstDetailPart = 10;  // So that the paths sort by number.
 
@@ -216,6 +217,8 @@ AlertRecord read_record(const std::string& key, const crdt::Document& document) 
   }
   if (const crdt::Leaf* trial = document.winner("trial"))
     record.trial = unpack<TrialResult>(trial->value);
+  if (const crdt::Leaf* unmatched = document.winner(kUnmatchedPath))
+    record.unmatched = unpack<UnmatchedResolution>(unmatched->value);
   crdt::for_each_below(document, "p", [&](auto&, auto leaves, std::string_view page) {
     for (const crdt::Leaf& leaf : leaves)
       record.pages.emplace_back(unpack<PageEntry>(leaf.value)).page = page;
@@ -250,7 +253,10 @@ void write_details(crdt::Edit& edit, const AlertDetails& details, bool renews) {
   }
 }
 
-void remove_details(crdt::Edit& edit) { remove_details_except(edit, ""); }
+void remove_details(crdt::Edit& edit) {
+  remove_details_except(edit, "");
+  remove_if_present(edit, kUnmatchedPath);
+}
 
 void purge_details(crdt::Edit& edit, const AlertDetails& stand_in) {
   remove_details(edit);
@@ -324,6 +330,10 @@ void write_turn(crdt::Edit& edit, const std::optional<GroupTurn>& turn) {
 void write_trial(crdt::Edit& edit, const std::optional<TrialResult>& trial) {
   if (trial) return edit.write("trial", pack(*trial));
   remove_if_present(edit, "trial");
+}
+
+void write_unmatched(crdt::Edit& edit, const UnmatchedResolution& resolution) {
+  edit.write(kUnmatchedPath, pack(resolution));
 }
 
 void write_end(crdt::Edit& edit, const AlertRecord& record, std::string by, crdt::WallTime now) {

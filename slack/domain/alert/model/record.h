@@ -14,6 +14,7 @@
 //   purged        AlertDetails without the sender's text. See purge_details().
 //   trial         a TrialResult
 //   turn          a GroupTurn
+//   unmatched     an UnmatchedResolution. It is removed with the details.
 //
 // Release 0.3.0 writes only `l` and `end`, and only for keys. Times are in whole milliseconds, and
 // a report or a resolution is dated after all those that its peer has seen.
@@ -82,11 +83,14 @@ struct AlertDetails {
   std::vector<std::string> fixed_policies{};
   std::string token_service{};  // To which the token is bound.
   std::string last_service{};   // It keeps a firing alert that the rules no longer give to anyone.
+  // An event's key as this release reads it, even if the record is that of an earlier key. Releases
+  // up to 0.5.0 do not set it.
+  std::string key{};
 
   static auto fields(auto& self) {
     return std::tie(self.severity, self.rank, self.is_private, self.token, self.group_key,
                     self.group_labels, self.scope, self.other_labels, self.fixed_policies,
-                    self.token_service, self.last_service, self.alert);
+                    self.token_service, self.last_service, self.alert, self.key);
   }
 
   // It stands for a page of release 0.3.0, and no sender has reported it.
@@ -253,6 +257,15 @@ struct Omission {
   [[nodiscard]] bool is_hasty() const { return at < reported + std::chrono::seconds(10); }
 };
 
+// While the alert was firing, its sender has resolved this key, which has never fired.
+struct UnmatchedResolution {
+  crdt::WallTime at{};
+  std::string key{};
+  std::string title{};
+
+  static auto fields(auto& self) { return std::tie(self.at, self.key, self.title); }
+};
+
 enum class AlertState {
   kFiring,
   kResolved,  // By its sender.
@@ -295,6 +308,7 @@ struct AlertRecord {
   std::optional<Omission> omission{};  // Only while it holds.
   std::optional<TrialResult> trial{};
   std::optional<GroupTurn> turn{};
+  std::optional<UnmatchedResolution> unmatched{};
 
   [[nodiscard]] crdt::WallTime reported() const {
     return listings.empty() ? crdt::WallTime() : listings.back().triggered;
@@ -362,6 +376,7 @@ void write_closure(crdt::Edit& edit, const Closure& closure, bool has_older_peer
 void write_omission(crdt::Edit& edit, const std::optional<Omission>& omission);
 void write_trial(crdt::Edit& edit, const std::optional<TrialResult>& trial);
 void write_turn(crdt::Edit& edit, const std::optional<GroupTurn>& turn);
+void write_unmatched(crdt::Edit& edit, const UnmatchedResolution& resolution);
 // Ends the reports that the record has, and none that arrives later or elsewhere.
 void write_end(crdt::Edit& edit, const AlertRecord& record, std::string by, crdt::WallTime now);
 

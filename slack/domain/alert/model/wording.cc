@@ -65,6 +65,26 @@ void add_labeled(std::string& text, std::string_view label, std::string_view pla
     append_part(text, "\n", std::string(label) + inert_line(plain, kDetailCharsMax));
 }
 
+// "db-30" does not name "db-3".
+bool names_place(std::string_view text, std::string_view place) {
+  const auto is_within_name = [&](std::size_t at) {
+    return at < text.size() && (is_letter(text[at]) || is_digit(text[at]) || text[at] == '-');
+  };
+  for (std::size_t at = 0; (at = text.find(place, at)) != text.npos; ++at) {
+    if (place.empty() || (!is_within_name(at - 1) && !is_within_name(at + place.size())))
+      return true;
+  }
+  return false;
+}
+
+// kube-state-metrics reports on other objects, so its own address and names say nothing.
+std::string_view place_label(const Alert& alert, std::string_view label) {
+  constexpr std::string_view kExporter = "kube-state-metrics";
+  const auto is_exporter = [&](std::string_view text) { return text.find(kExporter) != text.npos; };
+  const std::string_view value = label_value(alert.labels, label);
+  return is_exporter(label == "instance" ? label_value(alert.labels, "job") : value) ? "" : value;
+}
+
 // An alert about a pod also has the `instance` of the exporter that has seen it.
 std::string_view target_of(const Alert& alert) {
   const std::string_view description = label_value(alert.annotations, "description");
@@ -74,8 +94,7 @@ std::string_view target_of(const Alert& alert) {
   const std::string_view pod = label_value(alert.labels, "pod");
   if (!pod.empty() && is_mentioned(pod)) return pod;
   for (const std::string_view label : kTargetLabels) {
-    if (const std::string_view value = label_value(alert.labels, label); !value.empty())
-      return value;
+    if (const std::string_view value = place_label(alert, label); !value.empty()) return value;
   }
   return {};
 }
@@ -137,7 +156,7 @@ std::string group_title(const Labels& group_labels, AlertList alerts) {
   }
   // An event has no labels of a group. Zabbix's names, for one, do not say where.
   if (const std::string_view host = label_value(alerts.front()->labels, "host");
-      !alerts.front()->title.empty() && scope.empty() && title.find(host) == title.npos) {
+      !alerts.front()->title.empty() && scope.empty() && !names_place(title, host)) {
     append_part(title, " on ", host);
   }
   if (!scope.empty()) title += " (" + scope + ')';
@@ -152,7 +171,8 @@ Caption caption_of(const Alert& alert) {
 
 std::string alert_name(const Alert& alert) {
   std::string name = kind_of(alert);
-  append_part(name, " on ", target_of(alert));
+  const std::string_view target = target_of(alert);
+  if (!names_place(name.substr(0, kAlertNameCharsMax), target)) append_part(name, " on ", target);
   return inert_line(name, kAlertNameCharsMax);
 }
 
@@ -171,8 +191,8 @@ std::string alert_place(const Alert& alert) {
   std::string places;
   for (const char* label :
        {"service", "instance", "pod", "node", "host", "namespace", "cluster", "env"}) {
-    const std::string_view value = label_value(alert.labels, label);
-    if (!name.ends_with(crdt::concat(" ", value))) append_part(places, ", ", value);
+    const std::string_view value = place_label(alert, label);
+    if (!names_place(name, value)) append_part(places, ", ", value);
   }
   return places;
 }

@@ -12,12 +12,8 @@ namespace {
 
 void add_former_keys(SentBody& sent, const SentBody& former) {
   if (former.items.size() != sent.items.size()) return;
-  for (std::size_t i = 0; i < sent.items.size(); ++i) {
-    const AlertEvent& before = former.items[i].event;
-    AlertEvent& event = sent.items[i].event;
-    if (before.key != event.key)
-      event.former_key = before.former_key.empty() ? before.key : before.former_key;
-  }
+  for (std::size_t i = 0; i < sent.items.size(); ++i)
+    take_former_key(sent.items[i].event, former.items[i].event);
 }
 
 }  // namespace

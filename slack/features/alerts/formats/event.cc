@@ -72,6 +72,11 @@ bool is_part_of_date(const std::string& word) {
 
 }  // namespace
 
+void take_former_key(AlertEvent& event, const AlertEvent& former) {
+  event.former_key = former.former_key.empty() ? former.key : former.former_key;
+  if (event.former_key == event.key) event.former_key.clear();
+}
+
 std::string without_lone_surrogates(std::string json) {
   const auto half_at = [&](std::size_t at) { return escaped_unit(json, at) & 0xFC00U; };
   for (std::size_t at = 0; (at = json.find('\\', at)) != json.npos; at += 2) {

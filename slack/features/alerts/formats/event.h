@@ -40,14 +40,19 @@ struct AlertEvent {
   bool has_members_severity = false;  // The event has none of its own.
   // Release 0.4.0 read this monitor's body as a generic one, and rules may rely on that label.
   bool is_also_generic = false;
-  // The key that release 0.5.0 found, if it differs because that release garbled or cut the text.
+  // The key that release 0.5.0 found, if it differs. That release had other keys for some monitors,
+  // and garbled or cut some texts.
   std::string former_key{};
   // The true values that `labels` leaves out or redacts, because they may be credentials.
   Labels hidden_labels{};
   SourceKind source = SourceKind::kEvents;
-  bool has_own_key = true;  // Otherwise Muster has made the key from the title.
+  bool has_own_key = true;  // Otherwise the key may be the same for two things that fail.
   bool has_unknown_status = false;
+  bool is_guessed = false;  // As a resolution, it is not expected to match an alert.
 };
+
+// `former` is the same body as release 0.5.0 has read it.
+void take_former_key(AlertEvent& event, const AlertEvent& former);
 
 // Replaces each escape of half a surrogate pair, which the parser refuses, with U+FFFD. JavaScript
 // writes one when it cuts a text within an emoji.

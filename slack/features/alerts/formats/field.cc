@@ -231,8 +231,13 @@ bool BodyReader::matches(const oncall::Matcher& condition) {
     const std::string text = text_at(path);
     return text.empty() ? Labels() : Labels{{path, text}};
   };
+  const auto has_null_at = [&](const std::string& path) {
+    const nlohmann::json& found = find(path);
+    return found.is_null() && &found != &null_;
+  };
   return !condition.lacks_part && std::ranges::all_of(condition.patterns, [&](const auto& one) {
-    return matches_labels({one}, value_at(one.first));
+    return matches_labels({one}, value_at(one.first)) ||
+           (std::ranges::count(one.second, "null") > 0 && has_null_at(one.first));
   }) && std::ranges::all_of(condition.tests, [&](const oncall::LabelTest& test) {
     return test.holds(value_at(test.label));
   });

@@ -59,7 +59,7 @@ class BodyReader {
   [[nodiscard]] bool has_cut() const { return has_cut_; }
   // Whether the whole texts have exceeded kWholeTextBytesMax. They are then incomplete.
   [[nodiscard]] bool is_exhausted() const { return whole_bytes_ > kWholeTextBytesMax; }
-  // The names in `condition` are paths.
+  // The names in `condition` are paths. The pattern "null" also matches a field that is null.
   [[nodiscard]] bool matches(const oncall::Matcher& condition);
 
  private:

@@ -9,28 +9,17 @@
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/comma_list.h"
+#include "slack/base/text/credentials.h"
 #include "slack/base/text/printable.h"
 #include "slack/base/text/typed_text.h"
 #include "slack/features/alerts/formats/salvage.h"
+#include "slack/features/alerts/formats/states.h"
 
 namespace slack::alerts {
 namespace {
 
 constexpr std::size_t kAlternativesMax = 10;
 constexpr auto kUncut = BodyReader::Length::kWhole;
-
-// Numbers are not among these, because 1 means "up" to some monitors and "down" to others.
-constexpr std::pair<EventAction, std::string_view> kStatusWords[] = {
-    {EventAction::kTrigger,
-     " firing fired down triggered trigger re-triggered problem open opened alerting alert alarm "
-     "active activated fail failed failing failure error critical crit warning warn degraded "
-     "unknown unreachable offline unhealthy alert_failure alert_degraded "},
-    {EventAction::kResolve,
-     " resolved resolve up ok closed close recovery recovered clear cleared success succeeded "
-     "passing online healthy alert_recovery alert_degraded_recovery "},
-    {EventAction::kIgnore,
-     " ignore ack acknowledged acknowledgement downtimestart downtimeend downtimecancelled "
-     "downtimeremoved flappingstop flappingend flappingdisabled "}};
 
 std::optional<SourceKind> source_kind_named(std::string_view name) {
   const std::string word = to_lower(trim(name));
@@ -170,14 +159,10 @@ bool Mapping::recognizes(BodyReader& body) const {
   return std::ranges::any_of(when, [&](const oncall::Matcher& one) { return body.matches(one); });
 }
 
-std::optional<EventAction> action_of_status(std::string_view status) {
-  if (status.empty()) return EventAction::kTrigger;
-  if (status.find(' ') != status.npos) return std::nullopt;
-  const std::string word = ' ' + to_lower(status) + ' ';
-  for (const auto& [action, words] : kStatusWords) {
-    if (words.find(word) != words.npos) return action;
-  }
-  return std::nullopt;
+bool Mapping::recognizes_by_title(BodyReader& body) const {
+  return std::ranges::any_of(when, [&](const oncall::Matcher& one) {
+    return one.patterns.contains("title") && body.matches(one);
+  });
 }
 
 std::vector<oncall::Matcher> read_when(const ValueReader& value, oncall::RegexBudget& budget) {

@@ -3,7 +3,6 @@
 #pragma once
 
 #include <map>
-#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -32,10 +31,9 @@ struct Mapping {
   std::vector<oncall::Matcher> when{};  // It recognizes a body that matches any of these.
 
   [[nodiscard]] bool recognizes(BodyReader& body) const;
+  // Counts only the alternatives that test the field "title".
+  [[nodiscard]] bool recognizes_by_title(BodyReader& body) const;
 };
-
-// Understands the usual words of monitors, such as "down" and "Recovered".
-[[nodiscard]] std::optional<EventAction> action_of_status(std::string_view status);
 
 [[nodiscard]] std::vector<oncall::Matcher> read_when(const ValueReader& value,
                                                      oncall::RegexBudget& budget);

@@ -7,10 +7,32 @@
 namespace slack::alerts {
 namespace {
 
-Monitor read_monitor(std::string_view file) {
-  // The tests come last, and only the test suite reads them.
-  const nlohmann::json json =
-      parse_yaml(file.substr(0, file.find("\ntests:")), kJsonFileDepthMax).value();
+// The tests come last, and only the test suite reads them.
+nlohmann::json parse_monitor_file(std::string_view file) {
+  return parse_yaml(file.substr(0, file.find("\ntests:")), kJsonFileDepthMax).value();
+}
+
+// Every monitor's mail has the title, the description and the labels of any other.
+MailFormat read_mail_format(const nlohmann::json& section, const nlohmann::json& any_mail) {
+  nlohmann::json merged{{"title", any_mail.at("title")},
+                        {"description", any_mail.at("description")},
+                        {"labels", any_mail.at("labels")}};
+  merged.merge_patch(section);
+  merged.erase("has_run");
+  merged.erase("members");
+  std::optional<crdt::Error> error;
+  ValueReader own(section, error);
+  MailFormat format{read_mapping(ValueReader(merged, error)), own.flag_or("has_run", false)};
+  if (own.has("members")) {
+    oncall::RegexBudget budget;
+    format.members = read_mapped_field(own["members"]["in"], budget);
+    format.member = oncall::read_regex(own["members"]["each"], budget);
+  }
+  CHECK(!error);
+  return format;
+}
+
+Monitor read_monitor(const nlohmann::json& json, const nlohmann::json& any_mail) {
   std::optional<crdt::Error> error;
   ValueReader root(json, error);
   Monitor monitor{.title = root.text("title"),
@@ -18,10 +40,15 @@ Monitor read_monitor(std::string_view file) {
                   .path = root.text_or("path", "/api/v1/alerts/generic"),
                   .snippet = root.text_or("snippet", "${url}?token=${token}"),
                   .needs_routing_key = root.flag_or("routing_key", false),
-                  .has_run = root.flag_or("has_run", false)};
+                  .has_run = root.flag_or("has_run", false),
+                  .has_vague_key = root.flag_or("vague_key", false),
+                  .is_generic = root.flag_or("generic", false)};
   if (root.has("mapping")) monitor.mapping = read_mapping(root["mapping"]);
   oncall::RegexBudget budget;
   if (root.has("when")) monitor.mapping.when = read_when(root["when"], budget);
+  if (root.has("former_key"))
+    monitor.former.emplace(monitor.mapping).key = read_mapped_field(root["former_key"], budget);
+  if (root.has("mail")) monitor.mail = read_mail_format(root["mail"].json(), any_mail);
   root.refuse_unknown();
   CHECK(!error);
   return monitor;
@@ -29,11 +56,29 @@ Monitor read_monitor(std::string_view file) {
 
 }  // namespace
 
+crdt::Result<AlertEvent> Monitor::read(const nlohmann::json& body) const {
+  auto event = apply_mapping(mapping, body);
+  if (!event) return event;
+  event->has_own_key &= !has_vague_key;
+  if (!former) return event;
+  if (const auto before = apply_mapping(*former, body)) take_former_key(*event, *before);
+  return event;
+}
+
 const std::map<std::string, Monitor, std::less<>>& monitors() {
   static const auto kMonitors = [] {
-    std::map<std::string, Monitor, std::less<>> all;
+    std::map<std::string_view, nlohmann::json> files;
     for (const auto& [path, content] : monitor_files())
-      all.emplace(path.substr(0, path.rfind('.')), read_monitor(content));
+      files.emplace(path.substr(0, path.rfind('.')), parse_monitor_file(content));
+    const nlohmann::json& any_mail = files.at(kMailSource);
+    std::map<std::string, Monitor, std::less<>> all;
+    for (const auto& [name, file] : files) {
+      Monitor& monitor =
+          all.emplace(name, read_monitor(file, any_mail.at("mapping"))).first->second;
+      if (!monitor.only_mails()) continue;
+      monitor.path = any_mail.at("path");
+      monitor.snippet = any_mail.at("snippet");
+    }
     return all;
   }();
   return kMonitors;

@@ -3,8 +3,11 @@
 #pragma once
 
 #include <map>
+#include <memory>
+#include <optional>
 #include <span>
 #include <string>
+#include <string_view>
 
 #include "slack/base/text/embedded_file.h"
 #include "slack/features/alerts/formats/mapping.h"
@@ -17,14 +20,34 @@ namespace slack {
 
 namespace slack::alerts {
 
+inline constexpr std::string_view kGenericSource = "generic";
+inline constexpr std::string_view kMailSource = "email";
+
+// How to read a monitor's stock e-mail.
+struct MailFormat {
+  Mapping mapping;
+  bool has_run = false;
+  // If a message stands for a group: the list of its firing alerts, and what identifies each.
+  MappedField members{};
+  std::shared_ptr<const re2::RE2> member{};
+};
+
 struct Monitor {
   std::string title;
   std::string hint;
   std::string path;
   std::string snippet;
   bool needs_routing_key = false;
-  bool has_run = false;  // The real program has sent alerts to Muster.
-  Mapping mapping{};     // For a protocol that has a reader of its own, only `when` is set.
+  bool has_run = false;        // The real program has sent alerts to Muster.
+  bool has_vague_key = false;  // Its key may be the same for two things that fail.
+  bool is_generic = false;     // Its alerts belong to that source, unless the address names it.
+  Mapping mapping{};           // For a protocol that has a reader of its own, only `when` is set.
+  std::optional<Mapping> former{};  // The same with the key of release 0.5.0, if that differs.
+  std::optional<MailFormat> mail{};
+
+  [[nodiscard]] bool only_mails() const { return mail && mapping.when.empty(); }
+  // Applies `mapping`.
+  [[nodiscard]] crdt::Result<AlertEvent> read(const nlohmann::json& body) const;
 };
 
 // By the source's name.

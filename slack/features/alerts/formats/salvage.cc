@@ -5,6 +5,7 @@
 
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/ascii.h"
+#include "slack/base/text/credentials.h"
 #include "slack/base/text/printable.h"
 #include "slack/base/text/typed_text.h"
 #include "slack/base/text/utf8.h"
@@ -14,10 +15,6 @@
 namespace slack::alerts {
 namespace {
 
-constexpr const char* kHiddenValue = "(hidden)";
-constexpr const char* kSecretName =
-    R"((?:token|secret|passw|passphrase|\bpass\b|pwd|authoriz|credential|signature|cookie|)"
-    R"((?:api|access|private|routing|service|integration|license)[_-]?key)[\w-]*)";
 constexpr std::size_t kSampleStringBytesMax = 1000;
 constexpr std::size_t kSampleItemsMax = 5;
 constexpr std::size_t kSampleValuesMax = 1000;
@@ -27,28 +24,10 @@ class Redactor {
  public:
   explicit Redactor(const std::vector<std::string>& secrets) : secrets_(secrets) {}
 
-  // The text is cut last, so that no part of a secret remains.
-  [[nodiscard]] std::string redact(std::string_view whole, std::size_t bytes_max) const {
-    static const re2::RE2 kNamed(
-        std::string("(?i)(") + kSecretName +
-        R"(\\?["']?\s*(?:[:=>]|%3D)\s*)(?:\\?"[^"]*"?|'[^']*'?|[^&,<\n"]*))");
-    static const re2::RE2 kInAddress(R"((://)[^/@\s]*@)");
-    static const re2::RE2 kBare(R"((?i)\b(?:bearer|basic|geniekey) [\w.+/=-]{16,}|[0-9a-f]{32,})");
-    std::string text = to_valid_utf8(whole.substr(0, 2 * bytes_max));
-    for (const std::string& secret : secrets_) {
-      for (std::size_t at = 0; !secret.empty() && (at = text.find(secret, at)) != text.npos;
-           at += std::string_view(kHiddenValue).size())
-        text.replace(at, secret.size(), kHiddenValue);
-    }
-    re2::RE2::GlobalReplace(&text, kInAddress, "\\1");
-    re2::RE2::GlobalReplace(&text, kNamed, std::string("\\1") + kHiddenValue);
-    re2::RE2::GlobalReplace(&text, kBare, kHiddenValue);
-    return to_valid_utf8(text.substr(0, bytes_max));
-  }
-
   [[nodiscard]] nlohmann::json redact(const nlohmann::json& value) {
     if (value.is_string())
-      return redact(value.get_ref<const std::string&>(), kSampleStringBytesMax);
+      return without_credentials(value.get_ref<const std::string&>(), secrets_,
+                                 kSampleStringBytesMax);
     if (!value.is_structured()) return value;
     nlohmann::json out(value.type());
     for (const auto& item : value.items()) {
@@ -56,7 +35,7 @@ class Redactor {
       if (out.is_array()) {
         out.push_back(redact(item.value()));
       } else {
-        out[redact(item.key(), kSampleStringBytesMax)] =
+        out[without_credentials(item.key(), secrets_, kSampleStringBytesMax)] =
             is_credential_field(item.key()) ? nlohmann::json(kHiddenValue) : redact(item.value());
       }
     }
@@ -70,20 +49,14 @@ class Redactor {
 
 }  // namespace
 
-bool is_credential_field(const std::string& name) {
-  static const re2::RE2 kName(std::string("(?i)^auth$|") + kSecretName);
-  return re2::RE2::PartialMatch(name, kName);
-}
-
 std::string sample_of_text(std::string_view text) {
-  const std::vector<std::string> none;
-  return Redactor(none).redact(text, kSampleBytesMax);
+  return without_credentials(text, {}, kSampleBytesMax);
 }
 
 std::string sample_of_body(std::string_view body, const std::vector<std::string>& secrets) {
   Redactor redactor(secrets);
   const auto parsed = parse_sent_body(body.substr(0, kEventBodyBytesMax));
-  if (!parsed) return redactor.redact(trim(body), kSampleBytesMax);
+  if (!parsed) return without_credentials(trim(body), secrets, kSampleBytesMax);
   return to_valid_utf8(json_text(redactor.redact(*parsed)).substr(0, kSampleBytesMax));
 }
 

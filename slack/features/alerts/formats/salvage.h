@@ -14,8 +14,6 @@ inline constexpr std::size_t kSampleBytesMax = 8 << 10;
 [[nodiscard]] std::string sample_of_body(std::string_view body,
                                          const std::vector<std::string>& secrets);
 
-// Whether a sample hides the value of a field with this name.
-[[nodiscard]] bool is_credential_field(const std::string& name);
 // Returns the start of a text, without whatever looks like a credential.
 [[nodiscard]] std::string sample_of_text(std::string_view text);
 

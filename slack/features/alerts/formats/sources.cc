@@ -4,7 +4,7 @@
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/typed_text.h"
 #include "slack/features/alerts/formats/body.h"
-#include "slack/features/alerts/formats/monitors.h"
+#include "slack/features/alerts/formats/mail_event.h"
 #include "slack/features/alerts/formats/pager_formats.h"
 #include "slack/features/alerts/mail/message.h"
 
@@ -36,8 +36,10 @@ std::string_view recognize_source(const Sources& sources, std::string_view named
   for (const auto& [name, monitor] : monitors()) {
     const bool is_group =
         sends_groups(name) && (body.contains("groupKey") || body.contains("groupLabels"));
-    if (has_title && !is_group && !sends_titled_events(name)) continue;
-    if (monitor.mapping.recognizes(reader)) return name;
+    const bool needs_title_test = has_title && !is_group && !sends_titled_events(name);
+    if (needs_title_test ? monitor.mapping.recognizes_by_title(reader)
+                         : monitor.mapping.recognizes(reader))
+      return name;
   }
   return named;
 }
@@ -48,16 +50,30 @@ crdt::Result<SentItem> read_sent_group(std::string_view source, std::string_view
   return SentItem{std::string(source), {}, *std::move(payload)};
 }
 
+crdt::Result<AlertEvent> read_sent_event(const Sources& sources, std::string_view source,
+                                         const nlohmann::json& body) {
+  if (source == "pagerduty") return read_pagerduty_event(body);
+  if (source == "opsgenie") return read_opsgenie_alert(body);
+  const auto declared = sources.declared.find(source);
+  if (declared == sources.declared.end())
+    return source == kMailSource ? read_mail_event(body)
+                                 : monitors().find(source)->second.read(body);
+  auto event = apply_mapping(declared->second, body);
+  if (event && source == kMailSource) event->has_own_key = false;
+  return event;
+}
+
 crdt::Result<SentItem> read_sent_item(const Sources& sources, std::string_view named,
-                                      const nlohmann::json& body) {
-  if (!body.is_object()) return crdt::Error("expected an object");
-  const std::string_view source = recognize_source(sources, named, body);
+                                      const nlohmann::json& given) {
+  if (!given.is_object()) return crdt::Error("expected an object");
+  const nlohmann::json mail = named == kMailSource ? with_subject_parts(given) : nullptr;
+  const nlohmann::json& body = mail.is_null() ? given : mail;
+  std::string_view source = recognize_source(sources, named, body);
   if (sends_groups(source)) return read_sent_group(source, json_text(body));
-  auto event = source == "pagerduty"  ? read_pagerduty_event(body)
-               : source == "opsgenie" ? read_opsgenie_alert(body)
-                                      : apply_mapping(*sources.find(source), body);
+  auto event = read_sent_event(sources, source, body);
   if (!event) return event.error();
-  if (named == kMailSource && source == named) event->has_own_key = false;
+  if (!sources.declared.contains(source) && monitors().find(source)->second.is_generic)
+    source = named;
   event->is_also_generic = named == kGenericSource && source != named && body.contains("title");
   return SentItem{std::string(source), *std::move(event)};
 }
@@ -77,6 +93,7 @@ void add_sent_item(const Sources& sources, SentItem item, const nlohmann::json& 
   }
   auto other = read_sent_item(sources, kGenericSource, trigger);
   if (!other || !sends_titled_events(other->source)) return;
+  sent.items.back().event.is_guessed = other->event.is_guessed = true;
   other->event.action = EventAction::kResolve;
   other->event.failing_since.reset();
   sent.items.push_back(*std::move(other));
@@ -118,15 +135,28 @@ SentBody read_sent_mail(const Sources& sources, std::string_view body) {
   SentBody sent =
       body_of_one(read_sent_item(sources, kMailSource, mail->fields), json_text(mail->fields));
   sent.recipients = mail->recipients;
+  sent.from = string_at(mail->fields, "from");
+  if (mail->is_automatic_reply) make_quiet(sent, "It is an automatic reply");
   return sent;
 }
 
 }  // namespace
 
+void make_quiet(SentBody& sent, const std::string& reason) {
+  for (SentItem& item : sent.items) {
+    AlertEvent& event = item.event;
+    event.key.insert(0, "quiet ");
+    event.former_key.clear();
+    event.severity = "info";
+    event.note = reason + ", so it is quiet.";
+    event.is_guessed = true;
+  }
+}
+
 const Mapping* Sources::find(std::string_view source) const {
   if (const auto own = declared.find(source); own != declared.end()) return &own->second;
   const auto known = monitors().find(source);
-  return known == monitors().end() ? nullptr : &known->second.mapping;
+  return known == monitors().end() || known->second.only_mails() ? nullptr : &known->second.mapping;
 }
 
 SentBody Sources::read(std::string_view source, std::string_view body) const {

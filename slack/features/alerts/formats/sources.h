@@ -7,12 +7,10 @@
 #include <string>
 #include <vector>
 
-#include "slack/features/alerts/formats/mapping.h"
+#include "slack/features/alerts/formats/monitors.h"
 
 namespace slack::alerts {
 
-inline constexpr std::string_view kGenericSource = "generic";
-inline constexpr std::string_view kMailSource = "email";
 inline constexpr std::size_t kListedEventsMax = 1000;  // In one body.
 
 // A group of alerts, or else an event.
@@ -26,9 +24,13 @@ struct SentItem {
 struct SentBody {
   std::vector<SentItem> items{};
   std::vector<std::string> recipients{};  // Of an e-mail message.
+  std::string from{};                     // Its sender's address, in lower case.
   std::string error{};
   std::string unread{};  // The part of the body that the error is about.
 };
+
+// Makes an e-mail message's alerts wake nobody, and keeps them apart from all that do.
+void make_quiet(SentBody& sent, const std::string& reason);
 
 struct Sources {
   std::map<std::string, Mapping, std::less<>> declared{};  // Each replaces a monitor of its name.

@@ -11,6 +11,8 @@
 #include "slack/features/alerts/mail/recipients.h"
 #include "slack/features/alerts/store/events.h"
 #include "slack/features/alerts/store/groups.h"
+#include "slack/features/alerts/store/sender_alerts.h"
+#include "slack/features/alerts/store/unmatched.h"
 #include "slack/runtime/feature/packed.h"
 #include "slack/runtime/hooks/release.h"
 
@@ -49,7 +51,6 @@ bool have_related_domains(const std::string& address, const std::string& other) 
 AlertEvent event_for_unreadable(const Intake& intake, const UnreadableBody& body) {
   const std::string guess = body.may_be_private ? "" : guess_title(body.sample);
   AlertEvent event{
-
       .title =
           guess.empty() ? "Unreadable alert from " + intake.token : guess + " (unreadable alert)",
       .description = "Muster could not read this alert, so it will not resolve by itself. ",
@@ -99,9 +100,7 @@ MailboxServices services_of_mail(const FeatureContext& context, const AlertConfi
 }
 
 SentItem item_for_service(SentItem item, const Intake& intake) {
-  const oncall::Renames& renames = intake.config.renames;
-  const std::string suffix =
-      " for " + renames.first_service(renames.present_service(intake.service));
+  const std::string suffix = service_suffix(intake);
   item.event.key += suffix;
   if (!item.event.former_key.empty()) item.event.former_key += suffix;
   return item;
@@ -117,7 +116,13 @@ crdt::Result<void> set_sender(Intake& intake, const SentItem& item) {
 
 crdt::Result<Receipt> receive_item(Intake& intake, const SentItem& item) {
   if (const auto set = set_sender(intake, item); !set) return set.error();
-  if (!item.group) return receive_event(intake, item.event);
+  if (!item.group) {
+    auto receipt = receive_event(intake, item.event);
+    if (receipt && receipt->action == IntakeAction::kUnmatched && !intake.recording.dry_run &&
+        item.event.action == EventAction::kResolve && !item.event.is_guessed)
+      note_unmatched_resolution(intake, item.event);
+    return receipt;
+  }
   for (GroupReceiver receiver(*item.group);;) {
     const auto part = receiver.next_part(intake);
     if (!part) return part.error();

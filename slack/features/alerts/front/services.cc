@@ -12,6 +12,7 @@
 #include "slack/features/alerts/formats/monitors.h"
 #include "slack/features/alerts/front/dry_run.h"
 #include "slack/features/alerts/store/events.h"
+#include "slack/features/alerts/store/unmatched.h"
 #include "slack/runtime/feature/packed.h"
 
 namespace slack::alerts {
@@ -90,6 +91,8 @@ RouteResponse ServiceDesk::serve(Action action, const RouteRequest& request) {
       out["unreadable"] = {
           {"at", timestamp_text(body.at)}, {"error", body.error}, {"body", body.sample}};
   }
+  if (const auto config = setup_.config(); config && may_test)
+    out["unmatched"] = unmatched_resolutions_json(context_, **config, name);
   return json_response(out);
 }
 

@@ -14,6 +14,7 @@ namespace {
 
 constexpr std::chrono::days kHeartbeatPeriodMax{35};  // For monthly jobs.
 constexpr std::size_t kHeartbeatTextCharsMax = 1000;
+constexpr std::string_view kJobOutputPath = "output";
 
 // Returns the state without any beats.
 HeartbeatState read_declaration(const crdt::Document& config) {
@@ -102,6 +103,7 @@ crdt::Result<HeartbeatState> load_heartbeat(FeatureContext& context, const std::
     state.missed.insert(unpack<crdt::WallTime>(leaf.value));
   for (const crdt::Leaf& leaf : beats->at("failed"))
     state.has_failed |= unpack<crdt::WallTime>(leaf.value) == state.beat;
+  if (const crdt::Leaf* output = beats->winner(kJobOutputPath)) state.output = output->value;
   return state;
 }
 
@@ -112,11 +114,16 @@ std::vector<std::string> heartbeat_names(FeatureContext& context) {
 }
 
 bool store_beat(FeatureContext& context, const std::string& name, const std::string& token,
-                bool has_failed) {
+                const std::optional<std::string>& failure) {
   const crdt::WallTime now = context.cluster_time();
   return context.update(std::string(kBeatKeyPrefix) + name, now, [&](crdt::Edit& edit) {
     edit.write("at", pack(now));
-    if (has_failed) {
+    if (failure && !failure->empty()) {
+      edit.write(kJobOutputPath, *failure);
+    } else if (edit.document().winner(kJobOutputPath) != nullptr) {
+      edit.remove(kJobOutputPath);
+    }
+    if (failure) {
       edit.write("failed", pack(now));
       edit.write("missed", pack(now));  // Release 0.4.0 would resolve the alert without it.
     }
@@ -128,6 +135,11 @@ bool store_beat(FeatureContext& context, const std::string& name, const std::str
 bool store_missed(FeatureContext& context, const std::string& name, crdt::WallTime beat) {
   return context.update(std::string(kBeatKeyPrefix) + name, context.cluster_time(),
                         [&](crdt::Edit& edit) { edit.write("missed", pack(beat)); });
+}
+
+void drop_job_output(FeatureContext& context, const std::string& name) {
+  context.update(std::string(kBeatKeyPrefix) + name, context.cluster_time(),
+                 [](crdt::Edit& edit) { edit.remove(kJobOutputPath); });
 }
 
 }  // namespace slack::alerts

@@ -6,6 +6,7 @@
 //   by      the name of the token that sent it. Release 0.4.0 does not write this.
 //   missed  the value of `at` for which an alert was last raised
 //   failed  the value of `at` for which the job last reported a failure
+//   output  what the job has said about that failure, until its alert has the text
 #pragma once
 
 #include <bitset>
@@ -50,6 +51,7 @@ struct HeartbeatState {
   crdt::WallTime beat{};                 // The epoch if there has been none.
   std::set<crdt::WallTime> missed{};
   bool has_failed = false;  // The latest beat says so.
+  std::string output{};     // Of the job that has failed.
 
   // When it counts as missing. REQUIRES `heartbeat`.
   [[nodiscard]] crdt::WallTime due(const ZoneLookup& zones) const;
@@ -61,10 +63,13 @@ struct HeartbeatState {
 // Includes those that have been deleted.
 [[nodiscard]] std::vector<std::string> heartbeat_names(FeatureContext& context);
 
-// Both return false if the change could not be stored.
+// Both return false if the change could not be stored. `failure` is the output of a job that has
+// failed.
 [[nodiscard]] bool store_beat(FeatureContext& context, const std::string& name,
-                              const std::string& token, bool has_failed);
+                              const std::string& token, const std::optional<std::string>& failure);
 [[nodiscard]] bool store_missed(FeatureContext& context, const std::string& name,
                                 crdt::WallTime beat);
+// The alert's text can be purged and expires, so no copy of it stays with the heartbeat.
+void drop_job_output(FeatureContext& context, const std::string& name);
 
 }  // namespace slack::alerts

@@ -116,7 +116,8 @@ AlertEvent HeartbeatMonitor::missing_event(const std::string& name,
       (state.beat == crdt::WallTime() ? ", and has never arrived."
                                       : ", and last arrived at " + utc_text(state.beat) + " UTC.");
   if (state.has_failed) {
-    text = "Its job reported a failure at " + utc_text(state.beat) + " UTC.";
+    text = "Its job reported a failure at " + utc_text(state.beat) + " UTC" +
+           (state.output.empty() ? "." : ": " + state.output);
   } else if (const auto back = came_back_at();
              back && state.beat != crdt::WallTime() &&
              *back >
@@ -130,6 +131,15 @@ AlertEvent HeartbeatMonitor::missing_event(const std::string& name,
   }
   if (cut_off_page_.has(name)) text.insert(0, cut_off_page_.text());
   event.description = text + (event.description.empty() ? "" : " ") + event.description;
+  return event;
+}
+
+AlertEvent HeartbeatMonitor::event_to_raise(const std::string& name, const HeartbeatState& state,
+                                            const AlertRecord& alert) const {
+  AlertEvent event = missing_event(name, state);
+  // Only the alert still has the job's output.
+  if (state.has_failed && state.output.empty() && alert.firing() && alert.details)
+    event.description = label_value(alert.details->alert.annotations, "description");
   return event;
 }
 
@@ -151,7 +161,16 @@ void HeartbeatMonitor::update_description(const std::string& name, const Heartbe
   if (const auto config = setup_.config()) report(**config, state.heartbeat.value().service, event);
 }
 
-void HeartbeatMonitor::report(const AlertConfig& config, const std::string& service,
+// A job can fail again, or after its heartbeat went missing, while the alert fires.
+void HeartbeatMonitor::add_job_output(const std::string& name, const HeartbeatState& state) {
+  const auto config = setup_.config();
+  if (!config) return;
+  AlertEvent event = missing_event(name, state);
+  event.action = EventAction::kAmend;
+  if (report(**config, state.heartbeat.value().service, event)) drop_job_output(context_, name);
+}
+
+bool HeartbeatMonitor::report(const AlertConfig& config, const std::string& service,
                               const AlertEvent& event) {
   const auto receipt = receive_event({{context_, config.settings, event_actor("heartbeat")},
                                       config,
@@ -161,6 +180,7 @@ void HeartbeatMonitor::report(const AlertConfig& config, const std::string& serv
                                       &setup_.turns()},
                                      event);
   if (!receipt) context_.warn("the heartbeat " + event.key + ": " + receipt.error().message);
+  return receipt.has_value();
 }
 
 // Whether an alert is current depends on the beat that it was raised for, and not on a clock. Peers
@@ -192,6 +212,8 @@ void HeartbeatMonitor::examine(const std::string& name) {
       !(crdt::injected(crdt::Bug::kHeartbeatAlertsOnce) && !alert->listings.empty());
   const bool resolves = !missing && alert->firing() && !(reported && state->heartbeat);
   std::optional<crdt::Instant>& wrong_since = queue_.at(name).wrong_since;
+  if (!raises && missing && state->has_failed && !state->output.empty())
+    add_job_output(name, *state);
   if (!raises && !resolves) return wrong_since.reset();
   const crdt::Instant since = wrong_since.value_or(now);
   wrong_since = since;
@@ -203,8 +225,9 @@ void HeartbeatMonitor::examine(const std::string& name) {
   queue_.wait_until(name, now + kHeartbeatRecheckEvery);
   const auto config = setup_.config();
   if (!config || (raises && !reported && !store_missed(context_, name, state->beat))) return;
-  report(**config, service,
-         raises ? missing_event(name, *state) : AlertEvent{EventAction::kResolve, name});
+  const AlertEvent event =
+      raises ? event_to_raise(name, *state, *alert) : AlertEvent{EventAction::kResolve, name};
+  if (report(**config, service, event) && !state->output.empty()) drop_job_output(context_, name);
 }
 
 }  // namespace slack::alerts

@@ -41,7 +41,9 @@ class HeartbeatMonitor {
   void examine(const std::string& name);
   [[nodiscard]] bool shares_page(const std::string& name, const HeartbeatState& state);
   void update_description(const std::string& name, const HeartbeatState& state);
-  void report(const AlertConfig& config, const std::string& service, const AlertEvent& event);
+  void add_job_output(const std::string& name, const HeartbeatState& state);
+  // Returns whether the event is stored.
+  bool report(const AlertConfig& config, const std::string& service, const AlertEvent& event);
   [[nodiscard]] bool is_missing(const std::string& name, const HeartbeatState& state);
   [[nodiscard]] bool is_due_again(const AlertEvent& event, const std::string& service,
                                   const AlertRecord& alert);
@@ -49,6 +51,8 @@ class HeartbeatMonitor {
   [[nodiscard]] std::optional<crdt::WallTime> came_back_at() const;
   [[nodiscard]] AlertEvent missing_event(const std::string& name,
                                          const HeartbeatState& state) const;
+  [[nodiscard]] AlertEvent event_to_raise(const std::string& name, const HeartbeatState& state,
+                                          const AlertRecord& alert) const;
 
   IntakeSetup& setup_;
   FeatureContext& context_;

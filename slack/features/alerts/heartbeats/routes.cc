@@ -9,15 +9,20 @@
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/calendar.h"
+#include "slack/base/text/printable.h"
 #include "slack/base/text/typed_text.h"
+#include "slack/base/text/utf8.h"
 #include "slack/domain/oncall/entries/values.h"
 #include "slack/domain/oncall/setup.h"
 #include "slack/features/alerts/formats/body.h"
+#include "slack/features/alerts/formats/salvage.h"
 #include "slack/features/alerts/heartbeats/heartbeat.h"
 
 namespace slack::alerts {
 
 namespace {
+
+constexpr std::size_t kJobOutputBytesMax = 300;  // A page has room for this.
 
 enum class BeatKind { kSuccess, kFailure, kNone };
 
@@ -37,11 +42,23 @@ std::optional<BeatKind> kind_of_beat(const RouteRequest& request) {
     if (!code && !is_failure_word(result)) return std::nullopt;
     return code == 0 ? BeatKind::kSuccess : BeatKind::kFailure;
   }
-  const auto body = parse_sent_body(request.body);
+  const auto body = parse_sent_body(request.body.substr(0, kEventBodyBytesMax));
   const std::string in_body = body ? to_lower(string_at(*body, "status")) : "";
   if (is_failure_word(in_body)) return BeatKind::kFailure;
   // Alertmanager reports the end of its Watchdog alert when Prometheus has stopped.
   return in_body == "resolved" ? BeatKind::kNone : BeatKind::kSuccess;
+}
+
+// Returns the end of the body, where a log has its error, without what looks like a credential.
+std::string job_output(const RouteRequest& request) {
+  std::string_view text = trim(request.body);
+  if (text.empty()) text = request.query.at("msg");
+  text.remove_prefix(text.size() - std::min(text.size(), kSampleBytesMax / 2));
+  std::string whole(trim(sample_of_text(printable_text(decode_body(text)))));
+  if (whole.size() <= kJobOutputBytesMax) return whole;
+  const std::size_t first = whole.size() - kJobOutputBytesMax;
+  const std::size_t blank = whole.find_first_of(" \n", first);
+  return "…" + to_valid_utf8(whole.substr(blank == whole.npos ? first : blank));
 }
 
 RouteResponse receive_beat(FeatureContext& context, const RouteRequest& request, bool is_opsgenie) {
@@ -57,7 +74,9 @@ RouteResponse receive_beat(FeatureContext& context, const RouteRequest& request,
     return error_response(404,
                           "a heartbeat's name can be followed by /fail, /start or an exit code");
   const bool counts = kind == BeatKind::kSuccess;
-  if (kind != BeatKind::kNone && !store_beat(context, name, request.caller.name, !counts)) {
+  const auto failure =
+      kind == BeatKind::kFailure ? std::optional(job_output(request)) : std::nullopt;
+  if (kind != BeatKind::kNone && !store_beat(context, name, request.caller.name, failure)) {
     return error_response(503, "this peer could not store the heartbeat; try another one");
   }
   if (counts) context.count("heartbeats_received");

@@ -6,6 +6,7 @@
 
 #include "slack/base/json/value_reader.h"
 #include "slack/features/alerts/heartbeats/settings.h"
+#include "slack/runtime/feature/refusal.h"
 
 namespace slack::alerts {
 namespace {
@@ -62,7 +63,9 @@ void HeartbeatSender::record(const HttpResult& result) {
   const bool failed = result.status / 100 != 2;
   context_.count(failed ? "heartbeats_failed" : "heartbeats_sent");
   const bool was_failing = !std::exchange(error_, {}).empty();
-  if (failed) error_ = result.status == 0 ? result.error : "HTTP " + std::to_string(result.status);
+  if (failed)
+    error_ = with_reason(
+        result.status == 0 ? result.error : "HTTP " + std::to_string(result.status), result);
   if (failed && !was_failing) context_.warn("could not send the heartbeat: " + error_);
   if (was_failing && !failed) context_.log({}, "the heartbeat is being sent again");
   running_ = false;

@@ -8,7 +8,7 @@
 #include "slack/base/text/english_date.h"
 #include "slack/features/alerts/mail/message.h"
 #include "slack/features/alerts/mail/settings.h"
-#include "slack/runtime/feature/oauth_error.h"
+#include "slack/runtime/feature/refusal.h"
 
 namespace slack::alerts {
 namespace {
@@ -57,8 +57,7 @@ void MailFolder::take_token(const HttpResult& response) {
   if (access_token_.empty()) {
     const std::string error = "OAuth gave no access token: ";
     if (response.status == 0) return end(error + response.error);
-    return end_refused(error + "HTTP " + std::to_string(response.status) +
-                       oauth_error_suffix(string_at(body, "error")));
+    return end_refused(with_reason(error + "HTTP " + std::to_string(response.status), response));
   }
   const std::chrono::seconds lifetime(
       std::clamp<std::int64_t>(number_at(body, "expires_in").value_or(600), 0, 3600));
@@ -83,8 +82,8 @@ void MailFolder::select() {
   send("", "SELECT " + imap_quoted(folder_), [this](const HttpResult& answer) {
     const auto selected = selected_folder(answer.body);
     if (!selected)
-      return end_refused("the server cannot open the folder " +
-                         imap_quoted(std::exchange(folder_, "")));
+      return end_refused(with_reason(
+          "the server cannot open the folder " + imap_quoted(std::exchange(folder_, "")), answer));
     if (selected_.validity != selected->validity) {
       stored_.clear();
       failed_fetches_.clear();
@@ -104,7 +103,7 @@ void MailFolder::search(std::uint64_t first) {
   send(folder_path(), command, [this, first, is_last](const HttpResult& answer) {
     const auto found = search_results(answer.body);
     if (!found && (answer.status != 200 || selected_.count > 0))
-      return end_refused("the server has refused to search the folder");
+      return end_refused(with_reason("the server has refused to search the folder", answer));
     for (const std::uint32_t uid : found.value_or(std::vector<std::uint32_t>())) {
       if (!stored_.contains(uid) && unread_.size() < kMessagesPerPass) unread_.push_back(uid);
     }
@@ -132,7 +131,8 @@ void MailFolder::fetch() {
 // After a failure, the later messages wait, because a resolution must not overtake its alert.
 void MailFolder::take_message(std::uint32_t uid, const HttpResult& answer) {
   if (answer.status != 200) {
-    pass_.error = "the server does not return the message with the UID " + std::to_string(uid);
+    pass_.error = with_reason(
+        "the server does not return the message with the UID " + std::to_string(uid), answer);
     const int failures = ++failed_fetches_[uid];
     if (failures >= kFetchesBeforeSkip) return;
     pass_.refusals = failures;
@@ -152,16 +152,19 @@ void MailFolder::prepare_done_folder() {
   locate(settings_.at("done_folder"), [this](const std::string& name) {
     if (equal_ignoring_case(name, folder_))
       return end("`folder` and `done_folder` are both " + imap_quoted(name));
-    const auto use = [this, name](const HttpResult& answer) {
-      if (answer.status != 200)
-        return end("the server refuses to create the folder " + imap_quoted(name));
+    const auto use = [this, name] {
       done_folder_ = name;
       move();
     };
     // If CREATE is refused, the folder may exist already.
     send("", "CREATE " + imap_quoted(name), [this, name, use](const HttpResult& answer) {
-      answer.status == 200 ? use(answer)
-                           : send("", "STATUS " + imap_quoted(name) + " (UIDVALIDITY)", use);
+      if (answer.status == 200) return use();
+      const std::string refusal =
+          with_reason("the server refuses to create the folder " + imap_quoted(name), answer);
+      send("", "STATUS " + imap_quoted(name) + " (UIDVALIDITY)",
+           [this, use, refusal](const HttpResult& found) {
+             found.status == 200 ? use() : end(refusal);
+           });
     });
   });
 }
@@ -196,8 +199,9 @@ void MailFolder::run_move(std::deque<std::string> commands,
   commands.pop_front();
   send(folder_path(), command, [this, commands, uids](const HttpResult& answer) {
     if (answer.status == 200) return run_move(commands, uids);
-    end("the server refuses to move messages to the folder " +
-        imap_quoted(std::exchange(done_folder_, "")));
+    end(with_reason("the server refuses to move messages to the folder " +
+                        imap_quoted(std::exchange(done_folder_, "")),
+                    answer));
   });
 }
 
@@ -228,19 +232,20 @@ void MailFolder::locate(const std::string& name,
 
 void MailFolder::send(const std::string& path, std::string command, const OnHttpResult& on_answer) {
   const bool is_fetch = command.empty();  // A server may hang up on a message that it cannot read.
-  context_.request({.url = settings_.url + '/' + path,
-                    .body = std::move(command),
-                    .timeout = std::chrono::seconds(30),
-                    .response_bytes_max = kMailReadBytesMax,
-                    .mailbox = login_of(settings_, access_token_)},
-                   [this, is_fetch, on_answer](const HttpResult& answer) {
-                     if (answer.status == 401) {
-                       access_token_.clear();
-                       return end_refused(answer.error);
-                     }
-                     if (answer.status != 0 || is_fetch) return on_answer(answer);
-                     end(answer.error.empty() ? "there was no answer" : answer.error);
-                   });
+  context_.request(
+      {.url = settings_.url + '/' + path,
+       .body = std::move(command),
+       .timeout = std::chrono::seconds(30),
+       .response_bytes_max = kMailReadBytesMax,
+       .mailbox = login_of(settings_, access_token_)},
+      [this, is_fetch, on_answer](const HttpResult& answer) {
+        if (answer.status == 401) {
+          access_token_.clear();
+          return end_refused(with_reason(answer.error, answer));
+        }
+        if (answer.status != 0 || is_fetch) return on_answer(answer);
+        end(with_reason(answer.error.empty() ? "there was no answer" : answer.error, answer));
+      });
 }
 
 std::string MailFolder::folder_path() const {

@@ -130,7 +130,9 @@ crdt::Result<void> Mailbox::store(std::string_view message) {
   if (!config) return config.error();
   if (!setup_.sources().corrupt.empty())
     return crdt::Error("a source's mapping is corrupt on this peer");
-  const SentBody sent = read_sent_bytes(setup_.sources(), kMailSource, message);
+  SentBody sent = read_sent_bytes(setup_.sources(), kMailSource, message);
+  if (!is_listed_sender(folder_.value().settings(), sent.from))
+    make_quiet(sent, "Its address is not among the mailbox's senders");
   note_mailed_names(context_, without_own_name(sent.recipients, context_.settings()));
   Allowance& allowance = setup_.allowance_of(kMailboxSender, (*config)->safeguards.alerts_per_hour);
   const auto intake_for = [&](const std::string& service) {

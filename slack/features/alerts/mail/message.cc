@@ -69,6 +69,8 @@ crdt::Result<MailMessage> message_of_mime(const std::optional<MimeMessage>& mime
   std::erase(text, '\r');
   const std::string from = to_lower(header_line(mime->from));
   message.is_own = is_own_mail(headers, from, bytes);
+  message.is_automatic_reply =
+      to_lower(string_at(headers, "auto-submitted")).starts_with("auto-replied");
   message.fields = {{"subject", string_at(headers, "subject")},
                     {"from", from},
                     {"to", comma_list(message.recipients)},

@@ -16,7 +16,8 @@ inline constexpr std::size_t kMailReadBytesMax = 1 << 20;  // The rest of a mess
 struct MailMessage {
   nlohmann::json fields;
   std::vector<std::string> recipients{};  // In lower case.
-  bool is_own = false;  // It is Muster's own mail, a reply to that, or its bounce.
+  bool is_own = false;              // It is Muster's own mail, a reply to that, or its bounce.
+  bool is_automatic_reply = false;  // Such as a note that someone is out of the office.
 };
 
 [[nodiscard]] crdt::Result<MailMessage> read_mail(std::string_view bytes);

@@ -9,6 +9,7 @@
 #include "slack/base/json/value_reader.h"
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/form.h"
+#include "slack/base/text/labels.h"
 #include "slack/base/text/typed_text.h"
 #include "slack/domain/oncall/entries/values.h"
 
@@ -28,6 +29,15 @@ std::string mailbox_secret(const ProviderSettings& mailbox, std::string_view nam
   return found == mailbox.secrets.end() ? "" : found->second;
 }
 
+std::vector<std::string> listed_senders(const ProviderSettings& mailbox) {
+  static const re2::RE2 kEntry(R"(([^\s,;]+))");
+  const std::string list = to_lower(mailbox.at("senders"));
+  std::vector<std::string> senders;
+  re2::StringPiece unread(list);
+  for (std::string one; re2::RE2::FindAndConsume(&unread, kEntry, &one);) senders.push_back(one);
+  return senders;
+}
+
 void check_mailbox(ValueReader& section, ProviderSettings& mailbox) {
   if (!re2::RE2::FullMatch(mailbox.url, R"(imaps?://[\w.:\[\]-]+)"))
     section.fail(
@@ -44,6 +54,11 @@ void check_mailbox(ValueReader& section, ProviderSettings& mailbox) {
   if (!tls.empty() && tls != "required" && tls != "off")
     section.fail("tls", "expected required or off");
   if (section["service"].present()) mailbox.more["service"] = oncall::read_name(section["service"]);
+  for (const std::string& sender : listed_senders(mailbox)) {
+    if (!re2::RE2::FullMatch(sender, R"([^@<>"]*@[^@<>"]+)"))
+      section.fail("senders",
+                   "expected addresses or domains, such as ups@example.com, @example.net");
+  }
   if (section["every"].present())
     mailbox.more["every"] = crdt::compact_duration(
         oncall::read_delay(section["every"], std::chrono::seconds(1), std::chrono::minutes(5)));
@@ -61,7 +76,7 @@ void load_mailbox(ValueReader& section, ConfigServices& services, ProviderSettin
   mailbox.more["folder"] = section.trimmed_or("folder", "INBOX");
   mailbox.more["done_folder"] = section.trimmed_or("done_folder", "Muster");
   mailbox.more["every"] = section.trimmed_or("every", "10s");
-  for (const char* key : {"service", "tls", "token_url", "client_id", "scope"})
+  for (const char* key : {"service", "senders", "tls", "token_url", "client_id", "scope"})
     mailbox.more[key] = section.trimmed_or(key, "");
   if (section.present()) check_mailbox(section, mailbox);
   const std::string_view needed = mailbox.at("token_url").empty() ? "password" : "client_secret";
@@ -91,8 +106,8 @@ const oncall::ProviderSection* mailbox_section() {
   static const oncall::ProviderSection kSection{
       oncall::kMailboxSection,
       {"url", "user", "password_file", "password_env", "folder", "done_folder", "every", "service",
-       "tls", "token_url", "client_id", "scope", "client_secret_file", "client_secret_env",
-       "refresh_token_file", "refresh_token_env"},
+       "senders", "tls", "token_url", "client_id", "scope", "client_secret_file",
+       "client_secret_env", "refresh_token_file", "refresh_token_env"},
       load_mailbox,
       copy_mailbox};
   return &kSection;
@@ -100,6 +115,13 @@ const oncall::ProviderSection* mailbox_section() {
 
 std::chrono::seconds poll_interval(const ProviderSettings& mailbox) {
   return crdt::parse_whole<std::chrono::seconds>(mailbox.at("every")).value();
+}
+
+bool is_listed_sender(const ProviderSettings& mailbox, const std::string& address) {
+  const std::vector<std::string> senders = listed_senders(mailbox);
+  return senders.empty() || std::ranges::any_of(senders, [&](const std::string& one) {
+           return matches_pattern(one.starts_with('@') ? '*' + one : one, address);
+         });
 }
 
 std::optional<HttpCall> token_request(const ProviderSettings& mailbox) {

@@ -10,6 +10,9 @@ namespace slack::alerts {
 
 // These REQUIRE that section's settings.
 [[nodiscard]] std::chrono::seconds poll_interval(const oncall::ProviderSettings& mailbox);
+// Whether mail from this address may wake someone. Without the setting `senders`, any may.
+[[nodiscard]] bool is_listed_sender(const oncall::ProviderSettings& mailbox,
+                                    const std::string& address);
 // Returns the request for an access token, or nothing if the mailbox has a password.
 [[nodiscard]] std::optional<HttpCall> token_request(const oncall::ProviderSettings& mailbox);
 [[nodiscard]] MailboxLogin login_of(const oncall::ProviderSettings& mailbox,

@@ -11,4 +11,5 @@ tests:
   - body: {action: Open, event: {monitorID: m1, title: "Triggered: Errors"}}
     title: Errors
     other: {event: {monitorID: m2}}
+    repeat: {event: {body: 9 errors}}
     recovery: {action: Closed, event: {title: "Resolved: Errors"}}

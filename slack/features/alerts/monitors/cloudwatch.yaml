@@ -71,6 +71,7 @@ tests:
     title: Queue is long
     severity: error
     other: {AlarmArn: "arn:aws:cloudwatch:eu-west-1:1:b"}
+    repeat: {NewStateReason: 9 messages}
     recovery: {NewStateValue: OK}
   - body:
       Type: Notification

@@ -12,4 +12,5 @@ tests:
   - body: {id: c1, monitor: Backup, type: Alert}
     title: Backup is failing
     other: {id: c2}
+    repeat: {description: It is 9 minutes late}
     recovery: {type: Recovery}

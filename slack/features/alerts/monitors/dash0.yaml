@@ -25,4 +25,5 @@ tests:
     severity: warning
     labels: {service.name: shop}
     other: {data: {issue: {id: i2}}}
+    repeat: {data: {issue: {summary: Shop takes 9 seconds}}}
     recovery: {type: alert.resolved, data: {issue: {status: resolved}}}

@@ -1,6 +1,7 @@
 title: Datadog
 hint: Add a webhook in the Webhooks integration, and name it as @webhook-NAME in each monitor.
-# The id is new in each notification. The title is "[P1] [Triggered on {host:a}] Name".
+# The id is new in each notification. The title is "[P1] [Triggered on {host:a}] Name", and the name
+# often has the present value. The body ends with links to the monitor and its group.
 mapping:
   when:
     - {org.id: "*", title: "*"}
@@ -12,6 +13,10 @@ mapping:
     - ${title}
   key:
     - ${alert_id} ${alert_scope}
+    - {from: "${body}", regex: '.*/monitors[/#](\d+)\?(?:[^\s)]*&)?group=([^&\s)]+)', as: monitor \1 \2}
+    - from: "${title}\n${body}"
+      regex: '^(?:\[P\d\] )?\[[a-z -]+?(?: on \{?([^\n]*?)\}?)?\] .*/monitors[/#](\d+)[?/]'
+      as: monitor \2 \1
     - *name
   kind: once
   status:
@@ -29,7 +34,26 @@ mapping:
     - ${labels}
     - ${tags}
     - {from: "${title}", regex: '^(?:\[P\d\] )?\[[a-z -]+ on \{(.*?)\}\]'}
+former_key: ["${alert_id} ${alert_scope}", *name]
 tests:
+  - body:
+      org: {id: "9"}
+      title: "[Triggered on {host:a}] Disk > 90% (93%)"
+      body: "[Status](https://example.com/monitors/41?group=host%3Aa&from_ts=1)"
+    title: Disk > 90% (93%) (host:a)
+    severity: error
+    other:
+      title: "[Triggered on {host:b}] Disk > 90% (93%)"
+      body: "[Status](https://example.com/monitors/41?group=host%3Ab&from_ts=1)"
+    repeat:
+      title: "[Re-Triggered on {host:a}] Disk > 90% (95%)"
+      body: "See https://example.com/monitors/7?group=x [Status](https://example.com/monitors/41?to_ts=2&group=host%3Aa)"
+    recovery: {title: "[Recovered on {host:a}] Disk"}
+  - body: {org: {id: "9"}, title: "[Triggered] Errors (7)", body: "[Edit](https://example.com/monitors#42/edit)"}
+    title: Errors (7)
+    severity: error
+    other: {title: "[Triggered on {host:a}] Errors (7)"}
+    recovery: {title: "[Recovered] Errors (0)"}
   - body: {id: "1", event_type: service_check, org: {id: "9"}, title: "[Triggered] Shop"}
     title: Shop
     severity: error

@@ -12,4 +12,5 @@ tests:
   - body: {type: snitch.missing, data: {snitch: {token: s1, name: Backup}}}
     title: Backup is missing
     other: {data: {snitch: {token: s2}}}
+    repeat: {data: {snitch: {status: errored}}}
     recovery: {type: snitch.reporting}

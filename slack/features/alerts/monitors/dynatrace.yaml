@@ -14,4 +14,5 @@ tests:
   - body: {PID: "5", ProblemID: P-5, ProblemTitle: Shop is slow, State: OPEN}
     title: Shop is slow
     other: {PID: "6"}
+    repeat: {ProblemTitle: Shop and mail are slow}
     recovery: {State: RESOLVED}

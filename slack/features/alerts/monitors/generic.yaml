@@ -27,6 +27,7 @@ tests:
     title: Shop
     severity: critical
     other: {key: t}
+    repeat: {title: Shop is slow}
     recovery: {status: Recovered}
   - body: title=Shop+is+down&status=TRIGGERED
     title: Shop is down

@@ -16,4 +16,5 @@ tests:
       incident: {incident_id: "0.a", policy_name: Errors, state: open, severity: No severity}
     title: Errors
     other: {incident: {incident_id: "0.b"}}
+    repeat: {incident: {summary: 9 errors}}
     recovery: {incident: {state: closed}}

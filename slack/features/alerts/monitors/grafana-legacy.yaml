@@ -13,4 +13,5 @@ tests:
   - body: {ruleId: 3, ruleName: Load is high, state: alerting, title: "[Alerting] Load is high"}
     title: Load is high
     other: {ruleId: 4}
+    repeat: {message: The load is 9}
     recovery: {state: ok, title: "[OK] Load is high"}

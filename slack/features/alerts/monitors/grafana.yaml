@@ -15,5 +15,6 @@ tests:
       title: "[FIRING:1] ShopDown"
       alerts: [{labels: {alertname: ShopDown}, startsAt: "2026-03-01T14:00:00Z"}]
     title: ShopDown
-    other: {groupKey: mail}
+    other: {groupKey: mail, alerts: [{labels: {alertname: MailDown}, startsAt: "2026-03-01T14:00:00Z"}]}
+    repeat: {alerts: [{labels: {alertname: ShopDown}, values: {A: 9}, startsAt: "2026-03-01T14:00:00Z"}]}
     recovery: {status: resolved, state: ok, title: "[RESOLVED] ShopDown"}

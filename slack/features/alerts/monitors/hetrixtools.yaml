@@ -22,6 +22,7 @@ tests:
   - body: {monitor_id: m1, monitor_name: Shop, monitor_status: offline}
     title: Shop is offline
     other: {monitor_id: m2}
+    repeat: {monitor_errors: timeout}
     recovery: {monitor_status: online}
   - body: [{monitor: mx1.example.com, blacklisted_now: "2"}]
     title: mx1.example.com is on a blocklist

@@ -30,6 +30,7 @@ tests:
   - body: {event: occurred, message: KeyError in checkout, fault: {id: 7}}
     title: KeyError in checkout
     other: {fault: {id: 8}}
+    repeat: {message: KeyError has occurred 10 times}
     recovery: {event: resolved, message: Ann has resolved it}
   - body: {event: down, message: Shop is down, site: {id: s1}}
     title: Shop is down

@@ -13,4 +13,5 @@ tests:
     title: CPU is busy
     severity: CRITICAL
     other: {id: "cpu:host=b"}
+    repeat: {message: CPU is 99% busy}
     recovery: {level: OK, message: CPU is fine}

@@ -5,7 +5,8 @@ mapping:
     - {chart: "*", alert: "*", severity: "*"}
     - {status.reachable: "*", host: "*"}
     - {token: "*", message: "*test*"}
-  title: ["${message}", "${alert}", "${host} is unreachable"]
+    - {token: "*", title: test notification}
+  title: ["${message}", "${alert}", "${host} is unreachable", "${title}"]
   # Without a host, the end of the message names the node.
   key:
     - ${host} ${chart} ${alert}
@@ -25,9 +26,14 @@ tests:
     title: Disk is full on db-1
     severity: critical
     other: {message: Disk is full on db-2}
+    repeat: {message: Disk is 99% full on db-1}
     recovery: {message: Disk has recovered on db-1, severity: clear}
   - body: {message: db-1 is unreachable, host: db-1, severity: critical, status: {reachable: false}}
     title: db-1 is unreachable
     severity: critical
     other: {host: db-2}
     recovery: {severity: info, status: {reachable: true}}
+  - body: {title: Test Notification, message: This is a test., token: abc}
+    title: This is a test.
+    severity: info
+    other: {message: This is another test.}

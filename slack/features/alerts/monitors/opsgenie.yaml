@@ -16,3 +16,4 @@ tests:
     title: Shop is down
     severity: P2
     other: {alias: t}
+    repeat: {description: status 503}

@@ -12,4 +12,5 @@ tests:
     title: Shop is down
     severity: error
     other: {dedup_key: t}
+    repeat: {payload: {summary: Shop answers 503}}
     recovery: {event_action: resolve, payload: null}

@@ -16,4 +16,5 @@ tests:
     title: Shop is down
     severity: HIGH
     other: {check_id: 5, current_state: FAILING}
+    repeat: {description: timeout}
     recovery: {current_state: UP}

@@ -57,6 +57,7 @@ tests:
     title: KeyError
     severity: error
     other: {data: {event: {issue_id: "8"}}}
+    repeat: {data: {event: {title: KeyError in line 9}}}
     recovery: {action: resolved, data: {event: null, issue: {id: "7"}}}
   - body: {id: "9", project_slug: shop, message: Timeout, level: warning}
     title: Timeout

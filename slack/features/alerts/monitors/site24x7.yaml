@@ -15,4 +15,5 @@ tests:
     title: "Shop: DOWN"
     severity: critical
     other: {MONITOR_ID: 123456000000000002}
+    repeat: {INCIDENT_REASON: timeout}
     recovery: {STATUS: UP}

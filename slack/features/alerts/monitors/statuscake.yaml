@@ -14,4 +14,5 @@ tests:
   - body: Name=Shop&URL=https%3A%2F%2Fexample.com&Status=Down&StatusCode=503&Token=abc
     title: Shop is down
     other: TestID=7&Name=Shop&Status=Down
+    repeat: Name=Shop&URL=https%3A%2F%2Fexample.com&Status=Down&StatusCode=500&Token=abc
     recovery: Name=Shop&URL=https%3A%2F%2Fexample.com&Status=Up&StatusCode=200&Token=abc

@@ -19,4 +19,5 @@ tests:
       alert: {alertId: 7, ruleName: Agent offline, severity: Info}
     title: Agent offline
     other: {alert: {alertId: 8}}
+    repeat: {alert: {ruleExpression: Loss > 9%}}
     recovery: {eventType: ALERT_NOTIFICATION_CLEAR}

@@ -27,4 +27,5 @@ tests:
   - body: [{event: check.down, check: {token: c1, url: "https://example.com"}}]
     title: https://example.com is down
     other: [{event: check.ssl_invalid, check: {token: c1, alias: Shop}}]
+    repeat: [{event: check.down, description: timeout, check: {token: c1, url: "https://example.com"}}]
     recovery: [{event: check.up, check: {token: c1, url: "https://example.com"}}]

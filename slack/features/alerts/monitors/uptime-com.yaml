@@ -15,4 +15,5 @@ tests:
     title: Shop is failing
     severity: CRITICAL
     other: {data: {service: {id: 5}}}
+    repeat: {data: {alert: {output: timeout}}}
     recovery: {event: alert_cleared, data: {alert: {state: OK}}}

@@ -22,9 +22,31 @@ mapping:
   url: ${zabbix_url}/tr_events.php?triggerid=${trigger_id}&eventid=${event_id}
   labels: {host: "${host_name}"}
   labels_from: ${event_tags}
+# Most triggers have the same name on every host.
+mail:
+  has_run: true
+  when:
+    - {state: "*", text: "*original problem id:*"}
+    - {subject: "*updated problem*", text: "*current problem status*"}
+  key:
+    - {from: "${text}", regex: '\nHost: ([^\n]+).*\nOriginal problem ID: (\d+)', as: \1 problem \2}
+    - {from: "${text}", regex: 'Original problem ID: (\d+)', as: problem \1}
+  kind: once
+  status: [{from: "${subject}", regex: '^(?:\[[^\]]*\] )*updated problem', as: ignore}, "${state}"]
+  severity: {from: "${text}", regex: '\nSeverity: (disaster|high|average|warning|information)\n'}
+  labels: {host: {from: "${text}", regex: '\nHost: ([^\n]+)'}}
 tests:
   - body: {event_id: "7", event_name: Disk full, event_value: "1", event_nseverity: "4"}
     title: Disk full
     severity: high
     other: {event_id: "8"}
+    repeat: {event_opdata: 99%}
     recovery: {event_value: "0", event_update_status: "*UNKNOWN*"}
+  - mail: "Subject: Problem: Queue full\n\nProblem name: Queue full\nHost: db-1\nSeverity: Disaster\nOriginal problem ID: 1"
+    title: "Problem: Queue full"
+    severity: Disaster
+    labels: {host: db-1}
+    other: "Subject: Problem: Queue full\n\nProblem name: Queue full\nHost: db-2\nSeverity: Disaster\nOriginal problem ID: 2"
+    repeat: "Subject: Problem: Queue full\n\nProblem name: Queue full\nHost: db-1\nSeverity: Disaster\nOperational data: high\nOriginal problem ID: 1"
+    notice: "Subject: Updated problem in 5m: Queue full\n\nAnn acknowledged problem\n\nCurrent problem status is PROBLEM"
+    recovery: "Subject: Resolved in 20s: Queue full\nContent-Type: text/html\n\n<b>Problem name:</b> Queue full<br><b>Host:</b> db-1<br><b>Severity:</b> Disaster<br><b>Original problem ID:</b> 1<br>"

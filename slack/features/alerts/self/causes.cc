@@ -22,7 +22,7 @@ constexpr std::size_t kFindingDetailBytesMax = 200;  // A page must have room fo
 
 constexpr auto kFindingsWithoutAlert = std::to_array<std::string_view>(
     {// A stranger can cause these.
-     "forged-requests", "refused-alerts", "unknown-peer", "wrong-secret",
+     "forged-requests", "refused-alerts", "unknown-peer", "unmatched-resolution", "wrong-secret",
      // People are told of these in other ways.
      "missing-heartbeat", "status-page-stale", "unattended-alerts", "recent-outage"});
 // The page of a self-alert can cause these, so only paging decides when they raise an alert.

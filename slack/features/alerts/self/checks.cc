@@ -7,6 +7,7 @@
 #include "slack/domain/oncall/setup.h"
 #include "slack/features/alerts/heartbeats/settings.h"
 #include "slack/features/alerts/store/omissions.h"
+#include "slack/features/alerts/store/unmatched.h"
 #include "slack/runtime/hooks/hooks.h"
 
 namespace slack::alerts {
@@ -57,6 +58,7 @@ RouteResponse serve_self_warnings(IntakeSetup& setup, bool is_paging_blocked,
   const auto add = [&](const Finding& finding) { warnings.push_back(warning_of(finding)); };
   if (const auto outage = recent_outage(context)) add(outage_finding(context, *outage));
   for (const Finding& finding : shared_token_findings(context)) add(finding);
+  for (const Finding& finding : unmatched_resolution_findings(context)) add(finding);
   if (is_paging_blocked && sends_own_heartbeat(context)) {
     add({"withheld-heartbeat",
          "This peer withholds its heartbeat, because no urgent page can be delivered",

@@ -14,6 +14,7 @@
 #include "slack/domain/incident/vocabulary/alert_source.h"
 #include "slack/features/alerts/show/demands.h"
 #include "slack/features/alerts/store/report_writer.h"
+#include "slack/features/alerts/store/sender_alerts.h"
 #include "slack/features/alerts/store/tested_labels.h"
 #include "slack/runtime/feature/packed.h"
 #include "slack/runtime/hooks/release.h"
@@ -93,7 +94,8 @@ ReportFacts facts_of(const AlertEvent& event, crdt::WallTime time) {
           .failing_since = event.failing_since,
           .members = {members.begin(), members.end()},
           .source = event.source,
-          .text = event.has_own_key ? 0 : gist_of(event)};
+          .text = event.has_own_key ? 0 : gist_of(event),
+          .key = event.key};
 }
 
 // Up to release 0.4.0, an Opsgenie alert without a priority was P3. Its repeats after the
@@ -294,7 +296,8 @@ crdt::Result<std::string> stored_key_of(const Intake& intake, const AlertEvent& 
     const auto record =
         view_record(context, key_state_key(intake.recording.actor, intake.token, key));
     if (!record) return record.error();
-    if (keeps_its_name(intake, *record)) return key;
+    if (keeps_its_name(intake, *record))
+      return key == event.key || is_other_failure(intake, *record, event) ? event.key : key;
   }
   return context.has_older_peer(kRelease06.alerts) ? event.former_key : event.key;
 }
@@ -313,6 +316,19 @@ crdt::Result<Receipt> receive_under_key(const Intake& intake, const AlertEvent& 
   return receive_answer(intake, *record,
                         event.action == EventAction::kAcknowledge ? Answer::Kind::kAcknowledge
                                                                   : Answer::Kind::kUnacknowledge);
+}
+
+// Release 0.5.0 could raise several alerts for one failure, under keys that no recovery has.
+crdt::Result<Receipt> resolve_former_alerts(const Intake& intake, const AlertEvent& event,
+                                            Receipt receipt) {
+  for (const std::string& key : former_alerts_of(intake, event)) {
+    auto record = load_record(intake.recording.context, key);
+    if (!record) return record.error();
+    const auto ended = receive_resolution(intake, event, *std::move(record));
+    if (!ended) return ended.error();
+    if (ended->action > receipt.action) receipt = *ended;
+  }
+  return receipt;
 }
 
 }  // namespace
@@ -339,6 +355,8 @@ crdt::Result<Receipt> receive_event(const Intake& intake, const AlertEvent& even
   const auto key = stored_key_of(intake, event);
   if (!key) return key.error();
   auto receipt = receive_under_key(intake, event, *key);
+  if (receipt && event.action == EventAction::kResolve)
+    receipt = resolve_former_alerts(intake, event, *receipt);
   if (receipt) receipt->key = *key;
   return receipt;
 }

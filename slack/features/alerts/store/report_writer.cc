@@ -151,6 +151,7 @@ AlertDetails ReportWriter::details_for(const AlertRecord& record, const Alert& a
   AlertDetails details{alert,         payload_.group_key,   payload_.group_labels,
                        intake_.token, placement.is_private, placement.severity};
   details.token_service = intake_.service;
+  details.key = facts.key;
   // A peer of an older release that gets the record then applies no rule to it.
   if (intake_.service == kSelfService) details.fixed_policies = {oncall::kOperatorsTarget};
   details.last_service = placement.incident.is_service() ? placement.incident.service()

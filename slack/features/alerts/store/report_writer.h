@@ -20,6 +20,7 @@ struct ReportFacts {
   bool has_group_changed = false;
   SourceKind source = SourceKind::kRepeats;
   std::uint64_t text = 0;
+  std::string key{};  // As in AlertDetails.
 };
 
 // Writes the records of one delivery's firing alerts.

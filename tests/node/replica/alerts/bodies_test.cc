@@ -1,7 +1,9 @@
 // An alert says what its sender wrote, however the body is encoded or escaped.
 #include <array>
 
+#include "slack/domain/alert/model/record.h"
 #include "tests/node/replica/services/shop.h"
+#include "tests/support/restart_with.h"
 
 namespace tests::paging {
 namespace {
@@ -20,6 +22,20 @@ json alert_from_body(Shop& team, const std::string& body, const std::string& sou
   team.wait(1s);
   if (!reply.contains("alert")) return reply;
   return team.read("/alerts/" + reply.at("alert").get<std::string>());
+}
+
+// Leaves the alert's record as release 0.5.0 writes it.
+void forget_stored_key(Shop& team, const json& id) {
+  restart_with(team.cluster, 0, [&](crdt::Repository& repository) {
+    const std::string key = slack::alerts::record_key(id.get<std::string>());
+    const crdt::DocumentHandle document = repository.document(key).value();
+    auto details = slack::alerts::read_record(key, *document).details.value();
+    details.key.clear();
+    crdt::Edit edit(*document, repository.epoch(), {}, {});
+    slack::alerts::write_details(edit, details);
+    ASSERT_TRUE(repository.apply({{{key, edit.finish()}}, {}}));
+  });
+  team.wait(5s);
 }
 
 TEST(AlertBodies, AreUtf8OrInTheStatedCharsetOrWindows1252) {
@@ -61,6 +77,7 @@ TEST(AlertBodies, AnAlertThatAnEarlierReleaseGarbledIsRepeatedAndResolved) {
            {"Subject: 5 \xC2\x80 due", "Subject: 5 \x80 due", "Subject: OK: 5 \x80 due",
             "email"}}) {
     const json id = alert_from_body(team, garbled, source).at("id");
+    forget_stored_key(team, id);
     EXPECT_EQ(alert_from_body(team, repeat, source)["id"], id) << garbled;
     team.send_body(end, source);
     EXPECT_THAT(team.attentions(), IsEmpty()) << garbled;
@@ -71,7 +88,7 @@ TEST(AlertBodies, AGarbledMailToAServiceIsResolved) {
   Shop team;
   team.post_alerts("To: alerts+shop@a.test\nSubject: 5 \xC2\x80 due", 0, "email");
   team.wait(1s);
-  EXPECT_EQ(team.attentions().size(), 1U);
+  forget_stored_key(team, team.read("/alerts").at("alerts").at(0).at("id"));
   team.post_alerts("To: alerts+shop@a.test\nSubject: OK: 5 \x80 due", 0, "email");
   team.wait(1s);
   EXPECT_THAT(team.attentions(), IsEmpty());

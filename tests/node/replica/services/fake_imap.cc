@@ -16,8 +16,8 @@ slack::HttpResult FakeImap::serve(const Request& request) {
   if (const auto answer = is_known ? run(sessions_[request.peer], request.call) : std::nullopt)
     return {.status = 200, .body = *answer};
   sessions_.erase(request.peer);
-  if (is_known) return {404};
-  return {.status = 401, .error = std::string(slack::kMailLoginRefused)};
+  if (is_known) return {.status = 404, .body = refusal};
+  return {.status = 401, .error = std::string(slack::kMailLoginRefused), .body = login_refusal};
 }
 
 std::optional<std::string> FakeImap::select(Session& session, const std::string& folder) {

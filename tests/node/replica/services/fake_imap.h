@@ -25,6 +25,9 @@ class FakeImap {
   bool has_move = true;  // RFC 6851.
   bool may_create = true;
   std::string password = "hunter2";
+  // What follows "NO" in the server's refusals.
+  std::string refusal = "[CANNOT] Operation failed";
+  std::string login_refusal = "[AUTHENTICATIONFAILED] Authentication failed.";
   std::map<int, int> failing_fetches;  // How many more, by UID.
   int logins = 0;
 

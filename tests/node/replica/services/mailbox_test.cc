@@ -123,7 +123,8 @@ TEST(ApiMailboxes, WrongSettingsShowBeforeTheFirstMessage) {
   server.may_create = false;
   MailShop team(server);
   EXPECT_THAT(team.doctor("failing-mailbox"), HasSubstr("refuses to create"));
-  EXPECT_EQ(try_mailbox_settings(team), "the server refuses to create the folder \"Muster\"");
+  EXPECT_EQ(try_mailbox_settings(team),
+            R"(the server refuses to create the folder "Muster": "[CANNOT] Operation failed")");
   team.server.deliver("Subject: Disk\r\n\r\n");
   team.wait(3s);
   EXPECT_THAT(team.news(), ElementsAre("ntfy ann"));
@@ -132,9 +133,15 @@ TEST(ApiMailboxes, WrongSettingsShowBeforeTheFirstMessage) {
   team.write("PATCH", "/providers/mailbox", {{"service", "shpo"}});
   EXPECT_EQ(try_mailbox_settings(team), "its service shpo does not exist");
   team.write("PATCH", "/providers/mailbox", {{"folder", "Typo"}});
-  EXPECT_EQ(try_mailbox_settings(team), "the server cannot open the folder \"Typo\"");
-  team.write("PATCH", "/providers/mailbox", {{"password", "wrong"}});
-  EXPECT_EQ(try_mailbox_settings(team), "the login was refused");
+  team.server.refusal = "User is authenticated but not connected.";
+  EXPECT_EQ(
+      try_mailbox_settings(team),
+      R"(the server cannot open the folder "Typo": "User is authenticated but not connected.")");
+  team.write("PATCH", "/providers/mailbox", {{"password", "letmein"}});
+  team.server.login_refusal = "[ALERT] Application-specific password required, not letmein";
+  EXPECT_EQ(
+      try_mailbox_settings(team),
+      R"x(the login was refused: "[ALERT] Application-specific password required, not (hidden)")x");
   team.write("DELETE", "/providers/mailbox", {});
   EXPECT_EQ(try_mailbox_settings(team), "it is not configured");
 }

@@ -21,6 +21,7 @@
 #include "slack/features/alerts/formats/pager_formats.h"
 #include "slack/features/alerts/formats/salvage.h"
 #include "slack/features/alerts/formats/sources.h"
+#include "slack/features/alerts/formats/states.h"
 #include "slack/features/alerts/heartbeats/heartbeat.h"
 
 namespace tests {
@@ -92,12 +93,25 @@ inline std::string broken_decoding_law(std::string_view bytes) {
   return "";
 }
 
+inline std::string broken_subject_law(std::string_view bytes) {
+  using namespace slack::alerts;
+  const std::string subject = slack::to_valid_utf8(bytes.substr(0, 1000));
+  const SubjectParts parts = split_subject(subject);
+  if (!action_of_status(parts.state)) return "a state is a known word";
+  if (parts.topic.size() > subject.size() || slack::to_valid_utf8(parts.topic) != parts.topic)
+    return "a topic is text from the subject";
+  const SubjectParts failure = split_subject("[FIRING:1] " + subject);
+  const SubjectParts recovery = split_subject("[RESOLVED] " + subject);
+  if (failure.state != "firing" || recovery.state != "resolved") return "the first state counts";
+  return failure.topic == recovery.topic ? "" : "a state is no part of the topic";
+}
+
 inline std::string broken_delivery_law(std::string_view source, std::string_view bytes) {
   using namespace slack::alerts;
   if (slack::parse_json(bytes) && bytes.find('\0') == bytes.npos && repaired_json(bytes) != bytes)
     return "valid JSON needs no repair";
   SentBody sent = read_sent_bytes({}, source, bytes);
-  std::string broken = broken_decoding_law(bytes);
+  std::string broken = broken_decoding_law(bytes) + broken_subject_law(bytes);
   for (SentItem& item : sent.items) {
     item.event.is_also_generic = false;
     if (!item.group) broken += broken_event_law(item.event);

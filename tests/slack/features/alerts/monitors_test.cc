@@ -2,9 +2,10 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 #include <fstream>
+#include <set>
 
-#include "slack/base/json/json_file.h"
 #include "tests/slack/features/alerts/event_laws.h"
+#include "tests/slack/features/alerts/monitor_cases.h"
 #include "tests/support/places.h"
 
 namespace slack::alerts {
@@ -18,61 +19,101 @@ struct Heard {
   std::string key;
   bool is_resolved = false;
   Labels labels;
+  EventAction action = EventAction::kTrigger;
+  SourceKind kind = SourceKind::kRepeats;
 };
 
-Heard hear(const std::string& monitor, json body, const json& change = json::object()) {
-  if (!change.empty()) body.merge_patch(change);
-  const SentBody sent = Sources().read(monitor == kMailSource ? kMailSource : kGenericSource,
-                                       body.is_string() ? body.get<std::string>() : body.dump());
+Heard hear_bytes(const std::string& source, const std::string& body) {
+  const SentBody sent = Sources().read(source == kMailSource ? kMailSource : kGenericSource, body);
   EXPECT_EQ(sent.error, "");
   if (sent.items.empty()) return {};
   const SentItem& item = sent.items.front();
-  EXPECT_EQ(item.source, monitor);
+  EXPECT_EQ(item.source, source);
   if (item.group)
     return {item.group->group_key, item.group->alerts.at(0).end.has_value(),
             item.group->alerts.at(0).labels};
-  EXPECT_NE(item.event.action, EventAction::kIgnore);
   return {item.event.key, item.event.action == EventAction::kResolve,
-          alert_of(item.event, item.source).labels};
+          alert_of(item.event, item.source).labels, item.event.action, item.event.source};
 }
 
-void run_monitor_test(const std::string& name, const json& test) {
-  SCOPED_TRACE(name + ": " + test.at("body").dump());
-  const Heard first = hear(name, test["body"]);
+Heard hear(const std::string& source, json body, const json& change = json::object()) {
+  if (!change.empty()) body.merge_patch(change);
+  Heard heard = hear_bytes(source, body.is_string() ? body.get<std::string>() : body.dump());
+  EXPECT_NE(heard.action, EventAction::kIgnore);
+  return heard;
+}
+
+void run_monitor_test(const tests::MonitorCase& one) {
+  SCOPED_TRACE(one.monitor + ": " + one.body());
+  const json& test = one.given;
+  const bool has_own_source = !one.is_mail() && !monitors().at(one.monitor).is_generic;
+  const std::string source = has_own_source ? one.monitor : one.address();
+  const Heard first = hear_bytes(source, one.body());
   EXPECT_FALSE(first.is_resolved);
+  EXPECT_EQ(first.action, EventAction::kTrigger);
   EXPECT_EQ(label_value(first.labels, "alertname"), string_at(test, "title"));
   EXPECT_EQ(label_value(first.labels, "severity"), string_at(test, "severity"));
   for (const auto& label : child(test, "labels").items())
     EXPECT_EQ(label_value(first.labels, label.key()), scalar_text(label.value()));
+  // The standard story needs these.
+  EXPECT_TRUE(test.contains("other"));
+  EXPECT_TRUE(!one.is_first || test.contains("repeat"));
+  EXPECT_TRUE(!one.is_first || test.contains("recovery") || first.kind == SourceKind::kEvents);
   for (const std::string kind : {"repeat", "other", "recovery"}) {
-    if (!test.contains(kind) && kind != "other") continue;
-    const Heard next = hear(name, test["body"], test.at(kind));
+    if (!test.contains(kind)) continue;
+    const Heard next = hear_bytes(source, one.body(kind));
     EXPECT_EQ(next.key == first.key, kind != "other") << kind << ": " << next.key;
     EXPECT_EQ(next.is_resolved, kind == "recovery") << kind;
+    EXPECT_NE(next.action, EventAction::kIgnore) << kind;
   }
+  if (test.contains("notice"))
+    EXPECT_EQ(hear_bytes(source, one.body("notice")).action, EventAction::kIgnore);
 }
 
 TEST(Monitors, EachPassesTheTestsInItsFile) {
-  for (const auto& [path, content] : monitor_files()) {
-    const json file = parse_edited_file(content).value();
-    EXPECT_FALSE(child(file, "tests").empty()) << path;
-    for (const json& test : child(file, "tests"))
-      run_monitor_test(std::string(path.substr(0, path.find('.'))), test);
+  std::set<std::string> tested;
+  for (const tests::MonitorCase& one : tests::monitor_cases()) {
+    run_monitor_test(one);
+    tested.insert(one.monitor + (one.is_mail() ? " by mail" : ""));
+  }
+  for (const auto& [name, one] : monitors()) {
+    EXPECT_TRUE(one.mapping.when.empty() || tested.contains(name)) << name;
+    EXPECT_TRUE(!one.mail || tested.contains(name + " by mail")) << name;
   }
 }
 
-TEST(Monitors, TheManualHasTheTableThatTheFilesGive) {
-  std::string table = "| Monitor | Source | Setup | Has run |\n| --- | --- | --- | --- |\n";
-  for (const auto& [name, one] : monitors()) {
-    table += "| " + one.title + " | `" + name + "` | " +
-             (one.path.ends_with(kGenericSource) ? one.hint : "See its own section.") +
-             (one.has_run ? " | Yes |\n" : " | No |\n");
-  }
-  std::ifstream in(tests::source_dir() + "/docs/guides/sources.md");
+void expect_table_in_guide(const std::string& guide, const std::string& table) {
+  std::ifstream in(tests::source_dir() + "/docs/guides/" + guide);
   EXPECT_NE(std::string(std::istreambuf_iterator<char>(in), {}).find(table + '\n'),
             std::string::npos)
-      << "Put this into docs/guides/sources.md:\n"
+      << "Put this into docs/guides/" << guide << ":\n"
       << table;
+}
+
+TEST(Monitors, TheManualHasTheTablesThatTheFilesGive) {
+  std::string webhooks = "| Monitor | Source | Setup | Has run |\n| --- | --- | --- | --- |\n";
+  std::string mail = "| Monitor | Has run |\n| --- | --- |\n";
+  for (const auto& [name, one] : monitors()) {
+    if (one.mail) mail += "| " + one.title + (one.mail->has_run ? " | Yes |\n" : " | No |\n");
+    if (one.only_mails()) continue;
+    webhooks += "| " + one.title + " | `" + name + "` | " +
+                (one.path.ends_with(kGenericSource) ? one.hint : "See its own section.") +
+                (one.has_run ? " | Yes |\n" : " | No |\n");
+  }
+  expect_table_in_guide("sources.md", webhooks);
+  expect_table_in_guide("email.md", mail);
+}
+
+TEST(Monitors, NetdatasTestShowsItsTokenAndAScriptsTokenStaysHidden) {
+  const auto read = [](const char* body) {
+    return Sources().read(kGenericSource, body).items.at(0);
+  };
+  EXPECT_THAT(read(R"({"title": "Test Notification", "message": "A test.", "token": "abc"})")
+                  .event.description,
+              HasSubstr("abc"));
+  EXPECT_EQ(read(R"({"title": "Deploy", "message": "latest failed", "token": "abc"})").source,
+            kGenericSource);
+  EXPECT_NE(Sources().read(kGenericSource, R"({"msg": "Disk full"})").error, "");
 }
 
 TEST(Monitors, ABodyInMustersOwnFormatIsNoMonitors) {
