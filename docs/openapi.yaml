@@ -954,6 +954,63 @@ paths:
           content: {application/json: {schema: {$ref: '#/components/schemas/Monitors'}}}
         4XX: {$ref: '#/components/responses/Error'}
         '503': {$ref: '#/components/responses/Error'}
+  /selftest:
+    get:
+      operationId: getSelftest
+      summary: Show what a self-test does, and the latest run
+      x-roles: [operator]
+      responses:
+        '200':
+          description: The plan and the run.
+          content: {application/json: {schema: {$ref: '#/components/schemas/Selftest'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+    post:
+      operationId: startSelftest
+      summary: Start a self-test on this peer
+      description: It fails with 409 while another one is running.
+      x-roles: [operator]
+      requestBody:
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                user: {$ref: '#/components/schemas/PersonId', description: Who takes part and is paged. The default is the person who has signed in.}
+                persona: {type: boolean, default: false, description: Whether to try that person's connected profile.}
+      responses:
+        '201':
+          description: The run has begun.
+          content: {application/json: {schema: {$ref: '#/components/schemas/Selftest'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+    delete:
+      operationId: stopSelftest
+      summary: Stop the running self-test
+      description: The run stays `running` until it has cleaned up.
+      x-roles: [operator]
+      responses:
+        '200':
+          description: The plan and the run.
+          content: {application/json: {schema: {$ref: '#/components/schemas/Selftest'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+  /alerts/selftest/{run}:
+    parameters:
+      - {name: run, in: path, required: true, schema: {type: string}}
+    post:
+      operationId: sendSelftestAlert
+      summary: Receive the alert of a self-test
+      description: Only a peer calls it, with the secret of the run as its bearer token.
+      security: []
+      requestBody:
+        content: {application/json: {schema: {type: object}}}
+      responses:
+        '200':
+          description: The peer knows the run.
+          content: {application/json: {schema: {type: object, required: [run], properties: {run: {type: string}}}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
   /mailbox:
     get:
       operationId: getMailbox
@@ -1354,6 +1411,7 @@ paths:
   /alerts/heartbeats/{name}:
     parameters:
       - {name: status, in: query, description: '`down` or `fail` reports a failure.', schema: {type: string}}
+      - {name: msg, in: query, description: What the job says about a failure., schema: {type: string}}
       - {name: name, in: path, required: true, schema: {type: string}}
     post:
       operationId: sendHeartbeat
@@ -1389,6 +1447,7 @@ paths:
   /alerts/heartbeats/{name}/{result}:
     parameters:
       - {name: status, in: query, description: '`down` or `fail` reports a failure.', schema: {type: string}}
+      - {name: msg, in: query, description: What the job says about a failure., schema: {type: string}}
       - {name: name, in: path, required: true, schema: {type: string}}
       - name: result
         in: path
@@ -2653,6 +2712,26 @@ components:
             at: {type: string, format: date-time}
             error: {type: string}
             body: {type: string}
+        unmatched:
+          description: >-
+            The latest five resolutions that ended nothing, each with the alert of its sender that
+            resembles it most and still fires. Only with `may_test`.
+          type: array
+          items:
+            type: object
+            required: [at, token, key, title, firing]
+            properties:
+              at: {type: string, format: date-time}
+              token: {type: string}
+              key: {type: string}
+              title: {type: string}
+              firing:
+                type: object
+                required: [id, key, title]
+                properties:
+                  id: {type: string}
+                  key: {type: string, description: Empty for an alert from release 0.5.0 or earlier.}
+                  title: {type: string}
     TriedMapping:
       type: object
       required: [status, title, key, severity, labels, recognized, mapping]
@@ -2687,6 +2766,31 @@ components:
         configured: {type: boolean}
         read_at: {type: [string, 'null'], format: date-time}
         error: {type: [string, 'null']}
+    Selftest:
+      type: object
+      required: [plan, run]
+      properties:
+        plan: {type: array, items: {type: string}, description: What a run creates and changes.}
+        run:
+          type: [object, 'null']
+          required: [id, peer, started_at, state, prompt, steps]
+          properties:
+            id: {type: string}
+            peer: {type: string, description: The peer that drives it.}
+            started_at: {type: string, format: date-time}
+            state: {enum: [running, passed, failed, stopped]}
+            prompt: {type: [string, 'null'], description: What the person should do now.}
+            steps:
+              type: array
+              items:
+                type: object
+                required: [section, name, state, reason, remedy]
+                properties:
+                  section: {type: string}
+                  name: {type: string}
+                  state: {enum: [pending, passed, skipped, failed]}
+                  reason: {type: [string, 'null']}
+                  remedy: {type: [string, 'null']}
     MailboxTest:
       type: object
       required: [error]

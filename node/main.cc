@@ -44,8 +44,8 @@ void add_commands(CLI::App& app, node::cli::Action& action) {
   };
   using namespace node::cli;
   group("Try it", {list<kDemoCommand>, list<kFakeSlackCommand>, add_slack, list<kBenchCommand>});
-  group("Run a peer",
-        {add_setup, add_init, add_join, add_bootstrap, add_serve, add_status, add_doctor});
+  group("Run a peer", {add_setup, add_init, add_join, add_bootstrap, add_serve, add_status,
+                       add_doctor, add_selftest});
   group("Run a cluster", {add_invite, add_peers, add_keys, add_settings, add_admins, add_sign_ins,
                           add_config, add_forget, add_audit});
   group("Set up alerts and paging", {add_apply, add_providers, add_migrate});

@@ -25,6 +25,7 @@
 #include "slack/workspace/install/feature.h"
 #include "slack/workspace/persona/feature.h"
 #include "slack/workspace/persona/model/settings.h"
+#include "slack/workspace/selftest/feature.h"
 
 namespace slack {
 namespace {
@@ -97,7 +98,9 @@ Features make_features(const AppSettings& settings) {
   features.push_back(sign_on::make_feature());
   features.push_back(status_page::make_feature());
   features.push_back(persona::make_feature());
-  features.push_back(install::make_feature(scopes_of(features)));  // Must stay last.
+  // These two read the manifests of the features before them.
+  features.push_back(install::make_feature(scopes_of(features)));
+  features.push_back(selftest::make_feature(features, pages));
   return features;
 }
 

@@ -138,6 +138,7 @@ struct ApiAnswer {
   crdt::Bytes body;
   bool unsent = false;    // With status 0: the call certainly did not reach Slack.
   crdt::WallTime date{};  // The Date header, or zero if there was none.
+  std::string scopes{};   // The header that lists the token's scopes. Only for auth.test.
 
   bool operator==(const ApiAnswer&) const = default;
 };

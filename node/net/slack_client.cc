@@ -11,6 +11,7 @@
 #include "node/os/clock.h"
 #include "slack/workspace/feature/picture.h"
 #include "slack/workspace/outbound/api_body.h"
+#include "slack/workspace/outbound/scopes.h"
 #include "slack/workspace/outbound/web_api.h"
 
 namespace node {
@@ -87,14 +88,17 @@ void SlackClient::call(ApiCall call) {
     request.form.push_back(image_part(std::move(call.image)));
   }
   request.timeout = timeout_;
-  web_.send(std::move(request), [this, id = call.call](WebResult result) {
+  web_.send(std::move(request), [this, id = call.call, method = call.method](WebResult result) {
     if (!result)
       return on_answer_({.call = id, .unsent = result.error().unsent()}, result.error().message);
+    const std::string scopes(method == slack::kTestAuth ? result->header(slack::kScopesHeader)
+                                                        : "");
     on_answer_({.call = id,
                 .status = result->status,
                 .retry_after = retry_after_of(*result, read_clock().wall),
                 .body = std::move(result->body),
-                .date = response_date(*result)},
+                .date = response_date(*result),
+                .scopes = scopes},
                {});
   });
 }

@@ -26,7 +26,13 @@ class FeatureHost final : private slack::FeatureContext {
   [[nodiscard]] bool is_announced() const { return !requirement_.feature.empty(); }
   [[nodiscard]] FeatureCalls& calls() { return calls_; }
 
-  // Both REQUIRE a request that slack_manifest() lists.
+  // Both REQUIRE SlackManifest::intercepts.
+  [[nodiscard]] bool intercepts(const slack::Request& request) const {
+    return slack_feature_->intercepts(request);
+  }
+  void overhear(const slack::Arrival& arrival) { slack_feature_->overhear(*this, arrival); }
+
+  // Both REQUIRE a request that slack_manifest() lists, or that the feature intercepts.
   [[nodiscard]] std::string document_key(const slack::Request& request) const {
     return slack_feature_->document_key(request);
   }

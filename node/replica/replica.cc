@@ -94,8 +94,11 @@ class Replica::Impl {
     }
     if (health_.serve(now, request)) return;
     refusals_.watch(request);
+    if (slack::is_slack_path(request.target))
+      slack_.report_refusal(request, {404, "this is the admin listener"});
     if (request.listener == Listener::kAdmin) return admin_.serve(request);
     if (routes_.serve(request, slack::Access::kPublic)) return;
+    slack_.report_refusal(request, {404, "no such path"});
     core_.reply(request, 404, "Not found.\n", "text/plain");
   }
 

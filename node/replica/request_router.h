@@ -29,6 +29,7 @@ class RequestRouter {
   void serve(const crdt::Now& now, Delivery delivery);
   void retry_deferred(const crdt::Now& now);
   void cancel(ExchangeId exchange);
+  void overhear(const slack::Arrival& arrival) const { routes_.overhear(arrival); }
 
   [[nodiscard]] std::optional<crdt::Instant> wake_at() const;
 

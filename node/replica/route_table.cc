@@ -12,6 +12,10 @@ RouteTable::RouteTable(const FeatureHosts& hosts) {
         CHECK(unclaimed);
       }
     };
+    if (host->slack_manifest().intercepts) {
+      CHECK(interceptor_ == nullptr);
+      interceptor_ = host.get();
+    }
     for (const auto& command : host->slack_manifest().commands) add(commands_, {command.name});
     add(action_prefixes_, host->slack_manifest().action_prefixes);
     for (const std::string_view event : host->slack_manifest().events) {
@@ -22,6 +26,7 @@ RouteTable::RouteTable(const FeatureHosts& hosts) {
 }
 
 FeatureHost* RouteTable::find(const slack::Request& request) const {
+  if (interceptor_ != nullptr && interceptor_->intercepts(request)) return interceptor_;
   const auto exact = [](const Routes& routes, std::string_view name) {
     const auto found = routes.find(name);
     return found == routes.end() ? nullptr : found->second;

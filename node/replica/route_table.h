@@ -15,6 +15,9 @@ class RouteTable {
 
   // Returns nullptr if no feature claims the request.
   [[nodiscard]] FeatureHost* find(const slack::Request& request) const;
+  void overhear(const slack::Arrival& arrival) const {
+    if (interceptor_ != nullptr) interceptor_->overhear(arrival);
+  }
 
  private:
   using Routes = std::map<std::string_view, FeatureHost*>;
@@ -22,6 +25,7 @@ class RouteTable {
   Routes commands_;
   Routes action_prefixes_;
   Routes events_;
+  FeatureHost* interceptor_ = nullptr;
 };
 
 }  // namespace node

@@ -1,9 +1,7 @@
 #include "node/replica/slack_calls.h"
 
 #include <algorithm>
-#include <nlohmann/json.hpp>
 
-#include "slack/base/json/json_reader.h"
 #include "slack/runtime/work/backoff.h"
 
 namespace node {
@@ -22,6 +20,7 @@ slack::ApiOutcome outcome_of_call(const slack::CallTarget& target, const ApiAnsw
                  : target.url.empty() ? slack::read_answer(answer.status, answer.body)
                                       : slack::read_url_answer(answer.status);
   if (answer.date != crdt::WallTime{}) outcome.date = answer.date;
+  outcome.granted_scopes = answer.scopes;
   return outcome;
 }
 
@@ -31,16 +30,9 @@ bool is_unanswered(const slack::ApiOutcome& outcome) {
 }
 
 // Nothing retries a view, so this is the only trace. Slack's details name the invalid field.
-std::string view_failure_text(const slack::CallTarget& target, const slack::ApiOutcome& outcome,
-                              std::string_view body) {
-  constexpr std::size_t kDetailBytesMax = 500;
-  const nlohmann::json answer = slack::parse_json(body).value_or(nullptr);
-  const nlohmann::json& details =
-      slack::child(slack::child(answer, "response_metadata"), "messages");
-  std::string text =
-      std::string(target.method) + " failed in " + target.installation + ": " + outcome.error;
-  if (!details.empty()) text.append(" ").append(slack::json_text(details), 0, kDetailBytesMax);
-  return text;
+std::string view_failure_text(const slack::CallTarget& target, const slack::ApiOutcome& outcome) {
+  return std::string(target.method) + " failed in " + target.installation + ": " + outcome.error +
+         (outcome.detail.empty() ? "" : " ") + outcome.detail;
 }
 
 }  // namespace
@@ -106,7 +98,7 @@ void SlackCalls::complete(const crdt::Now& now, const ApiAnswer& answer) {
                     now.steady + std::max(answer.retry_after, std::chrono::seconds(1)));
   }
   if (outcome.verdict != slack::ApiVerdict::kDone && call.target.method.starts_with("views.")) {
-    core_.note(Level::kWarning, {}, view_failure_text(call.target, outcome, answer.body));
+    core_.note(Level::kWarning, {}, view_failure_text(call.target, outcome));
   }
   call.on_result(outcome);
 }

@@ -19,6 +19,7 @@ void SlackEndpoint::reconfigure(const ReplicaConfig& next) {
 void SlackEndpoint::serve(const crdt::Now& now, const HttpRequest& http) {
   if (core_.config.signing_secret.empty()) {  // Anyone can sign with an empty secret.
     ++core_.counters.slack_rejected;
+    report_refusal(http, {401, "it has no signing secret, and takes only Socket Mode"});
     return core_.reply(http, 401,
                        core_.config.app.has_slack ? "Refused: this peer uses only Socket Mode.\n"
                                                   : "Refused: this peer runs without Slack.\n",
@@ -33,6 +34,7 @@ void SlackEndpoint::serve(const crdt::Now& now, const HttpRequest& http) {
   slack::Request parsed = slack::read_http_request(request, verifier_, now.wall);
   if (const auto* rejection = std::get_if<slack::Rejection>(&parsed)) {
     ++core_.counters.slack_rejected;
+    report_refusal(http, *rejection);
     if (rejection->verdict) observe_signature(now, request, *rejection->verdict);
     core_.note(Level::kWarning, http.uuid, "refused a request: " + rejection->reason);
     if (rejection->status == 405) return core_.refuse_method(http, "POST");
@@ -59,6 +61,7 @@ void SlackEndpoint::serve_envelope(const crdt::Now& now, const HttpRequest& http
     return core_.reply(http, rejection->status, "", "text/plain");
   }
   if (auto* event = std::get_if<slack::EventCallback>(&parsed)) event->retry = http.retry;
+  router_.overhear({.body = http.body, .is_envelope = true});
   router_.serve(now, {std::move(parsed), http.exchange, http.uuid});
 }
 

@@ -24,6 +24,10 @@ class SlackEndpoint {
   }
 
   void serve(const crdt::Now& now, const HttpRequest& http);
+  // Tells the self-test of a refusal, which may be that of a request from Slack.
+  void report_refusal(const HttpRequest& http, const slack::Rejection& rejection) const {
+    router_.overhear({http.target, http.body, &rejection});
+  }
 
   // These take the requests of node/core/socket_request.h. `why_not_ready` is Health's.
   void serve_envelope(const crdt::Now& now, const HttpRequest& http);

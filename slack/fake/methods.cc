@@ -10,6 +10,7 @@ const MethodInfo* find_method(std::string_view name) {
       {"api.test", kTier4},
       {"auth.revoke", kTier3},
       {"auth.test", kTier4},
+      {"blocks.validate", kTier3},  // Slack does not state its limit.
       {"chat.delete", kTier3, "chat:write"},
       {"chat.postEphemeral", kTier4, "chat:write"},
       {"chat.postMessage", 60, "chat:write"},  // Per channel.

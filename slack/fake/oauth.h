@@ -9,6 +9,7 @@
 #include <set>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "crdt/base/instant.h"
@@ -47,6 +48,11 @@ class OAuth {
 
   // Returns a user token without the browser flow. It does not expire.
   [[nodiscard]] std::string user_token(const std::string& user, ScopeSet scopes = {"*"});
+
+  // REQUIRES a valid token.
+  void set_scopes(const std::string& token, ScopeSet scopes) {
+    tokens_.at(token).scopes = std::move(scopes);
+  }
 
   // Revokes all tokens of a user, or of kBotUserId, and queues tokens_revoked.
   void revoke(crdt::WallTime now, const std::string& user);

@@ -9,7 +9,10 @@
 #include "slack/base/text/utf8.h"
 #include "slack/fake/core/wire.h"
 #include "slack/fake/multipart.h"
+#include "slack/fake/view_limits.h"
+#include "slack/features.h"
 #include "slack/workspace/outbound/api_body.h"
+#include "slack/workspace/outbound/block_limits.h"
 
 namespace slack::fake {
 namespace {
@@ -30,7 +33,8 @@ DecodedCall decode_form_call(std::string_view body) {
       "channel channel_id client_id client_secret code cursor exclude_archived external_id "
       "filename force grant_type hash include_all_metadata include_categories inclusive "
       "initial_comment is_private "
-      "latest length limit name oldest profile redirect_uri refresh_token return_im team_id text "
+      "latest length limit message name oldest profile redirect_uri refresh_token return_im "
+      "team_id text "
       "thread_ts timestamp topic trigger_id ts types user user_id usergroup users value view "
       "view_id";
   for (const std::string& name : split_list(kTextArguments, " ")) {
@@ -60,6 +64,34 @@ DecodedCall decode_call(const WebCall& call, const MethodInfo& method) {
   return {.arguments = std::move(*parsed)};
 }
 
+json validate_blocks(const json& arguments) {
+  const auto has = [&](const char* name) { return arguments.contains(name) ? 1 : 0; };
+  if (has("blocks") + has("message") + has("view") != 1) return refusal("invalid_arguments");
+  const std::string kind = has("view") == 1 ? "view" : has("message") == 1 ? "message" : "blocks";
+  const json payload = kind == "blocks" ? json{{"text", "-"}, {"blocks", arguments["blocks"]}}
+                                        : parse_json(string_at(arguments, kind)).value_or(nullptr);
+  const auto valid = kind != "view"                         ? check_parsed_message(payload)
+                     : string_at(payload, "type") == "home" ? check_home(payload)
+                                                            : check_modal(payload);
+  if (valid) return {{"ok", true}};
+  json answer = refusal("invalid_" + kind);
+  answer["errors"].push_back(
+      {{"pointer", "/blocks"}, {"code", "failed_constraint"}, {"message", valid.error().message}});
+  return answer;
+}
+
+std::string listed_scopes(const TokenGrant& grant) {
+  ScopeSet scopes = grant.scopes;
+  if (scopes.erase("*") > 0) {
+    static const Scopes kAll = app_scopes();
+    for (const std::string_view scope : grant.is_bot() ? kAll.bot : kAll.user)
+      scopes.emplace(scope);
+  }
+  std::string list;
+  for (const std::string& scope : scopes) list.append(list.empty() ? "" : ",").append(scope);
+  return list;
+}
+
 }  // namespace
 
 WebReply SlackWebApi::call(crdt::WallTime now, const WebCall& call) {
@@ -86,7 +118,9 @@ WebReply SlackWebApi::call(crdt::WallTime now, const WebCall& call) {
     if (wait.count() > 0) return {429, wait, refusal("ratelimited").dump()};
   }
   if (!refusals_[call.method].empty()) return reply(refusal(refusals_[call.method]));
-  return reply(answer(now, call.method, *grant, decoded.arguments, decoded.image));
+  WebReply answered = reply(answer(now, call.method, *grant, decoded.arguments, decoded.image));
+  if (call.method == "auth.test") answered.scopes = listed_scopes(*grant);
+  return answered;
 }
 
 WebReply SlackWebApi::perform(crdt::WallTime now, std::string_view method, std::string arguments,
@@ -141,6 +175,8 @@ json SlackWebApi::answer(crdt::WallTime now, const std::string& method, const To
     oauth_.revoke(now, grant.user);
     return {{"ok", true}, {"revoked", true}};
   }
+  if (method == "blocks.validate") return validate_blocks(arguments);
+  if (method == "conversations.invite" && setup_.own_events) return invite_users(now, arguments);
   if (auto answered = directory_.call(method, arguments)) return *std::move(answered);
   if (method == "conversations.archive") {
     const std::string channel = string_at(arguments, "channel");
@@ -159,6 +195,19 @@ json SlackWebApi::answer(crdt::WallTime now, const std::string& method, const To
   if (method.starts_with("users.")) return users_.call(now, method, grant.user, arguments, image);
   if (method.starts_with("views.")) return views_.call(now, method, arguments);
   return channels_.call(now, method, arguments);
+}
+
+json SlackWebApi::invite_users(crdt::WallTime now, const json& arguments) {
+  const std::string id = string_at(arguments, "channel");
+  const SlackChannel* channel = directory_.find(id);
+  const std::set<std::string> before =
+      channel == nullptr ? std::set<std::string>() : channel->members;
+  json answer = directory_.call("conversations.invite", arguments).value();
+  if (channel == nullptr) return answer;
+  for (const std::string& user : channel->members) {
+    if (!before.contains(user)) people_.report_member(now, id, user, true);
+  }
+  return answer;
 }
 
 json SlackWebApi::identify(crdt::WallTime now, const TokenGrant& grant) const {

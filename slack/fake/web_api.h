@@ -112,6 +112,7 @@ class SlackWebApi {
   // Returns a scope that the call needs and the token lacks, or an empty string.
   [[nodiscard]] std::string missing_scope(const MethodInfo& method, const TokenGrant& grant,
                                           const Json& arguments);
+  [[nodiscard]] Json invite_users(crdt::WallTime now, const Json& arguments);
   [[nodiscard]] Json identify(crdt::WallTime now, const TokenGrant& grant) const;
 
   std::string token_;

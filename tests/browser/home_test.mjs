@@ -8,6 +8,7 @@ import { listen } from "./support/providers.mjs";
 import { until } from "./support/waiting.mjs";
 
 const PHONE = { viewport: { width: 390, height: 800 }, hasTouch: true, isMobile: true };
+const pages = [];
 let world, receiver, peer, ann;
 
 const command = (...words) => muster(...words, "--config", peer.config);
@@ -21,7 +22,7 @@ async function checkPage() {
 }
 
 before(async () => {
-  receiver = await listen(() => {});
+  receiver = await listen((_, body) => void pages.push(JSON.parse(body).data));
   const paging = { webhook: { url: receiver.url } };
   [world, peer] = await Promise.all([World.withoutDemo(), startSinglePeer(paging)]);
   const start = new Date(Date.now() - 86_400_000).toISOString().slice(0, 16);
@@ -113,4 +114,26 @@ test("the command line shows shifts, and answers an alert by the start of its id
     ["Queue is stuck"],
   );
   await assert.rejects(command("alerts", "ack", "queue"), /there is no alert "queue"/);
+});
+
+test("an operator runs the self-test from a phone, and answers its page", async () => {
+  await peer.call("POST", "/apply", {
+    people: { ann: { name: "Ann Lee", operator: true, contacts: [{ webhook: true }] } },
+  });
+  const { url } = await peer.call("POST", "/api/v1/sign-ins", { user: "ann" });
+  ann = await world.visit(url, PHONE);
+  await ann.press("Sign in");
+  await ann.sees("Ann Lee");
+  await ann.go("/cluster");
+  await ann.press("Run the self-test");
+  await ann.sees("It pages nobody else");
+  await checkPage();
+  await ann.press("Start");
+  await ann.sees("Acknowledge the test page");
+  const page = await until("the page", () => pages.find(({ title }) => title === "Test page"));
+  await fetch(page.acknowledge_url, { method: "POST" });
+  await ann.sees("5 passed, 1 skipped, 0 failed");
+  await ann.page.getByText("All steps").click();
+  await ann.sees("page by webhook");
+  await checkPage();
 });

@@ -1,5 +1,6 @@
 #include "node/cli/diagnose/doctor_slack.h"
 
+#include <algorithm>
 #include <boost/asio/io_context.hpp>
 #include <nlohmann/json.hpp>
 #include <string>
@@ -7,6 +8,9 @@
 
 #include "node/net/slack_client.h"
 #include "node/os/log.h"
+#include "slack/base/text/comma_list.h"
+#include "slack/features.h"
+#include "slack/workspace/outbound/scopes.h"
 
 namespace node::cli {
 namespace {
@@ -22,6 +26,19 @@ Findings unreachable(const std::string& url, const std::string& why) {
            "install ca-certificates). The peer retries automatically"}};
 }
 
+Findings check_token_scopes(std::string_view granted) {
+  const auto missing = slack::missing_scopes(granted, slack::bot_scopes());
+  if (!missing || missing->empty()) return {};
+  const bool is_wrong = !std::ranges::all_of(*missing, slack::is_optional_scope);
+  return {{"missing-scopes",
+           "The bot token lacks these scopes: " + slack::comma_list(*missing) +
+               (is_wrong ? ", so parts of the app do not work"
+                         : ". Only user groups of schedules and a warning about emoji need them"),
+           "Add them under \"OAuth & Permissions\" on the app's page at api.slack.com, and "
+           "reinstall the app. Then try it with `muster selftest`",
+           is_wrong}};
+}
+
 Findings check_auth_test(const std::string& url, const ApiAnswer& answer) {
   const auto parsed = nlohmann::json::parse(answer.body, nullptr, false);
   if (!parsed.is_object() || !parsed.contains("ok")) {
@@ -29,7 +46,7 @@ Findings check_auth_test(const std::string& url, const ApiAnswer& answer) {
         url, "the response is not from Slack (HTTP " + std::to_string(answer.status) + ")");
   }
   const auto error = parsed.find("error");
-  if (parsed["ok"] == true || answer.status == 429) return {};
+  if (parsed["ok"] == true || answer.status == 429) return check_token_scopes(answer.scopes);
   const std::string word = error != parsed.end() && error->is_string() ? *error : "no reason";
   return {{"refused-token",
            "Slack refuses this peer's bot token (" + escape_control(word) +

@@ -9,9 +9,11 @@
 #include "node/os/log.h"
 #include "slack/base/ids/slack_id.h"
 #include "slack/base/json/json_reader.h"
+#include "slack/base/text/comma_list.h"
 #include "slack/base/text/form.h"
 #include "slack/features.h"
 #include "slack/workspace/inbound/socket_mode.h"
+#include "slack/workspace/outbound/scopes.h"
 #include "slack/workspace/outbound/web_api.h"
 
 namespace node::cli {
@@ -62,19 +64,12 @@ crdt::Result<HttpAnswer> call_slack_once(const SlackApiConfig& api, WebRequest r
 }
 
 CredentialCheck check_bot_scopes(const HttpAnswer& answer, const nlohmann::json& body) {
-  std::string granted = "," + std::string(answer.header("x-oauth-scopes")) + ",";
-  std::erase(granted, ' ');
-  if (granted == ",,") return {CheckOutcome::kUnchecked, "Slack did not list its scopes"};
-  std::string missing;
-  for (const std::string_view scope : slack::bot_scopes()) {
-    // These only enable a warning, and schedules that name a user group.
-    if (scope == "emoji:read" || scope.starts_with("usergroups:")) continue;
-    if (granted.find("," + std::string(scope) + ",") != std::string::npos) continue;
-    missing.append(missing.empty() ? "" : ", ").append(scope);
-  }
-  if (!missing.empty()) {
+  auto missing = slack::missing_scopes(answer.header(slack::kScopesHeader), slack::bot_scopes());
+  if (!missing) return {CheckOutcome::kUnchecked, "Slack did not list its scopes"};
+  std::erase_if(*missing, slack::is_optional_scope);
+  if (!missing->empty()) {
     return {CheckOutcome::kRefused,
-            "the bot token lacks these scopes: " + missing +
+            "the bot token lacks these scopes: " + slack::comma_list(*missing) +
                 "; add them under OAuth & Permissions and reinstall the app"};
   }
   return {CheckOutcome::kAccepted, "it has every required scope, in the workspace " +

@@ -91,8 +91,6 @@ void print_setup_steps(const SetupOptions& options, const SetupPlan& plan, const
   if (plan.has_slack && !plan.socket_mode) {
     step() << "Under Event Subscriptions in the app's settings, press Retry to verify the URL.\n";
   }
-  if (plan.has_slack)
-    step() << "In Slack, invite the app to a channel and type: /ir declare Setup test\n";
   if (plan.personas) step() << "Type /persona and press Connect my profile.\n";
   const std::string sudo = commands.start.starts_with("sudo ") ? "sudo " : "";
   if (const std::string url = dir.setting("/admin/public_url"); !url.empty()) {
@@ -103,6 +101,9 @@ void print_setup_steps(const SetupOptions& options, const SetupPlan& plan, const
          << "     operator, once within a day:\n       " << commands.sign_in_url << "\n";
   step() << "Choose a fallback there, under Settings > Safeguards. It is paged when nobody\n"
          << "     answers an urgent alert.\n";
+  step() << "Test " << (plan.has_slack ? "Slack, " : "")
+         << "the public address and paging:\n       " << sudo << "muster selftest"
+         << commands.config << "\n";
   const std::string key = options.peer.operator_dir + "/operator.key";
   const bool name_key = !options.peer.operator_dir.empty() && key != commands.default_key;
   step() << "To add a peer, run this here, then muster join on its machine:\n       " << sudo

@@ -20,6 +20,7 @@ export type ProviderForm = Api.ProviderSettings;
 export type Token = Api.Tokens["admins"][number];
 export type OwnAlerts = Required<Pick<Api.Alerts, "alerts" | "total">>;
 export type Row = Api.ModelResult["rows"][number];
+export type Selftest = Api.Selftest;
 export type SignIn = Api.SignedIn;
 export type Override = Api.Schedule["overrides"][number];
 export type Policy = Api.Policies["policies"][number];

@@ -82,7 +82,7 @@ export function ask({ title, text, yes, no = "Cancel" }) {
     h(
       "div.stack",
       h("h2", title),
-      h("p.prose", text),
+      h("div.prose", text),
       h(
         "div.row.end",
         button(no, { onclick: close, autofocus: true }),

@@ -4,8 +4,8 @@
 #include <utility>
 
 #include "slack/base/text/form.h"
-#include "slack/features.h"
 #include "slack/workspace/feature/picture.h"
+#include "slack/workspace/outbound/scopes.h"
 
 namespace node::cli {
 namespace {
@@ -22,19 +22,8 @@ HttpAnswer site_answer(slack::fake::WebReply reply, std::string_view type = "tex
   if (reply.retry_after.count() > 0) {
     answer.headers.emplace_back("retry-after", std::to_string(reply.retry_after.count()));
   }
+  if (!reply.scopes.empty()) answer.headers.emplace_back(slack::kScopesHeader, reply.scopes);
   return answer;
-}
-
-// The value of the X-OAuth-Scopes header.
-std::string scope_header(const slack::fake::TokenGrant& grant) {
-  slack::fake::ScopeSet scopes = grant.scopes;
-  if (scopes.erase("*") > 0) {
-    const slack::Scopes all = slack::app_scopes();
-    for (const std::string_view scope : grant.is_bot() ? all.bot : all.user) scopes.emplace(scope);
-  }
-  std::string list;
-  for (const std::string& scope : scopes) list.append(list.empty() ? "" : ",").append(scope);
-  return list;
 }
 
 }  // namespace
@@ -58,13 +47,7 @@ HttpAnswer SlackSite::answer(crdt::WallTime now, const HttpRequest& request) {
   if (target.starts_with(kApiPath)) {
     const slack::fake::WebCall call{target.substr(kApiPath.size()), request.authorization,
                                     request.content_type, request.body};
-    auto& workspace = addressee(now, request);
-    HttpAnswer answer = site_answer(workspace.call(now, call), "application/json; charset=utf-8");
-    if (call.method != "auth.test") return answer;  // Muster reads the scopes only there.
-    if (const auto grant = workspace.oauth().authenticate(now, request.authorization)) {
-      answer.headers.emplace_back("x-oauth-scopes", scope_header(*grant));
-    }
-    return answer;
+    return site_answer(addressee(now, request).call(now, call), "application/json; charset=utf-8");
   }
   if (target.starts_with("/oauth/v2/authorize?")) return authorize(now, target);
   for (auto& workspace : workspaces_) {

@@ -15,6 +15,12 @@ namespace slack::alerts {
 
 inline constexpr std::string_view kNoOwnPage = "You have no page that this applies to.";
 
+struct TestedContact {
+  std::string_view provider;
+  std::string error;  // Empty if the provider has accepted the page.
+};
+using OnTested = std::function<void(const std::vector<TestedContact>&)>;
+
 // Shared by the features of one replica. Those that have the data set it when they start.
 struct PageDirectory {
   // Returns the incidents and services that may have a page to answer.
@@ -26,6 +32,9 @@ struct PageDirectory {
   std::function<std::string(const std::set<std::string>&)> last_alert_of = [](const auto&) {
     return "";
   };
+  // Sends a test page to each of the user's contacts.
+  std::function<void(const std::string& user, const OnTested&)> send_test =
+      [](const std::string&, const OnTested& done) { done({}); };
 };
 
 // Selects among the pages of an incident or a service.

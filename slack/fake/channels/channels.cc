@@ -72,6 +72,7 @@ json Channels::post(crdt::WallTime now, const std::string& channel, const json& 
   const ChannelMessage& message = append(now, channel, std::move(draft));
   payloads_.add("message", ephemeral ? "chat.postEphemeral" : "chat.postMessage", arguments);
   if (ephemeral) return {{"ok", true}, {"channel", channel}, {"message_ts", message.ts}};
+  if (setup_.own_events) report_message(now, channel, describe(channel, message));
   posted_.push_back({now, channel, message.ts, message.metadata});
   return {{"ok", true},
           {"channel", channel},
@@ -98,13 +99,15 @@ json Channels::change(crdt::WallTime now, const std::string& method, const std::
     const bool adds = method == "reactions.add";
     const bool changed = adds ? users.insert(kBotUserId).second : users.erase(kBotUserId) > 0;
     if (users.empty()) message->reactions.erase(name);
+    if (changed && setup_.own_events)
+      report_reaction(now, channel, *message, kBotUserId, name, adds);
     return changed ? json{{"ok", true}} : refusal(adds ? "already_reacted" : "no_reaction");
   }
   if (method.starts_with("pins.")) {
     const bool pinned = method == "pins.add";
     if (message->pinned == pinned) return refusal(pinned ? "already_pinned" : "no_pin");
     message->pinned = pinned;
-    if (setup_.own_pin_events) report_pin(now, channel, *message, kBotUserId);
+    if (setup_.own_events) report_pin(now, channel, *message, kBotUserId);
     return {{"ok", true}};
   }
   const bool deletes = method == "chat.delete";
@@ -176,6 +179,25 @@ void Channels::report_pin(crdt::WallTime now, const std::string& channel,
       {"channel", channel}, {"pinned_by", user}, {"pinned_ts", unix_seconds(now)}};
   if (!message.pinned) event["has_pins"] = pins > 0;
   events_.push(now, std::move(event));
+}
+
+void Channels::report_message(crdt::WallTime now, const std::string& channel, json event) {
+  if (!directory_.at(channel).contains(kBotUserId)) return;
+  event["type"] = "message";
+  event["channel"] = channel;
+  event["channel_type"] = directory_.at(channel).type();
+  event["event_ts"] = string_at(event, "ts");
+  events_.push(now, std::move(event));
+}
+
+void Channels::report_reaction(crdt::WallTime now, const std::string& channel,
+                               const ChannelMessage& message, const std::string& user,
+                               const std::string& emoji, bool present) {
+  events_.push(now, {{"type", present ? "reaction_added" : "reaction_removed"},
+                     {"user", user},
+                     {"reaction", emoji},
+                     {"item_user", message.user},
+                     {"item", {{"type", "message"}, {"channel", channel}, {"ts", message.ts}}}});
 }
 
 const std::vector<ChannelMessage>& Channels::messages(std::string_view channel) const {

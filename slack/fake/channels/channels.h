@@ -86,6 +86,11 @@ class Channels {
   // Queues pin_added or pin_removed, according to `message.pinned`.
   void report_pin(crdt::WallTime now, const std::string& channel, const ChannelMessage& message,
                   const std::string& user);
+  // Queues `message` with the fields of `event`, if the bot is in the channel.
+  void report_message(crdt::WallTime now, const std::string& channel, Json event);
+  void report_reaction(crdt::WallTime now, const std::string& channel,
+                       const ChannelMessage& message, const std::string& user,
+                       const std::string& emoji, bool present);
   // Returns Slack's message object.
   [[nodiscard]] Json describe(const std::string& channel, const ChannelMessage& message) const;
   // Returns a ts that is greater than all earlier ones.

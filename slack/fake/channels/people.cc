@@ -20,23 +20,14 @@ bool People::bot_is_in(const std::string& channel) {
   return directory_.at(channel).contains(kBotUserId);
 }
 
-void People::report_message(crdt::WallTime now, const std::string& channel, json event) {
-  if (!bot_is_in(channel)) return;
-  event["type"] = "message";
-  event["channel"] = channel;
-  event["channel_type"] = directory_.at(channel).type();
-  event["event_ts"] = string_at(event, "ts");
-  events_.push(now, std::move(event));
-}
-
 void People::report_change(crdt::WallTime now, const std::string& channel,
                            const ChannelMessage& message, const json& previous) {
-  report_message(now, channel,
-                 {{"subtype", "message_changed"},
-                  {"hidden", true},
-                  {"ts", channels_.next_ts(now)},
-                  {"message", channels_.describe(channel, message)},
-                  {"previous_message", previous}});
+  channels_.report_message(now, channel,
+                           {{"subtype", "message_changed"},
+                            {"hidden", true},
+                            {"ts", channels_.next_ts(now)},
+                            {"message", channels_.describe(channel, message)},
+                            {"previous_message", previous}});
 }
 
 void People::report_mention(crdt::WallTime now, const std::string& channel,
@@ -59,14 +50,14 @@ std::string People::say(crdt::WallTime now, const std::string& channel, const st
   json event = channels_.describe(channel, message);
   if (!message.thread_ts.empty())
     event["parent_user_id"] = message_at(channel, message.thread_ts).user;
-  report_message(now, channel, std::move(event));
+  channels_.report_message(now, channel, std::move(event));
   report_mention(now, channel, message);
   return message.ts;
 }
 
 std::string People::post(crdt::WallTime now, const std::string& channel, ChannelMessage message) {
   const ChannelMessage& posted = channels_.append(now, channel, std::move(message));
-  report_message(now, channel, channels_.describe(channel, posted));
+  channels_.report_message(now, channel, channels_.describe(channel, posted));
   return posted.ts;
 }
 
@@ -88,12 +79,12 @@ void People::erase(crdt::WallTime now, const std::string& channel, const std::st
         .ts = ts, .user = "USLACKBOT", .text = "This message was deleted.", .subtype = "tombstone"};
     return report_change(now, channel, message, previous);
   }
-  report_message(now, channel,
-                 {{"subtype", "message_deleted"},
-                  {"hidden", true},
-                  {"ts", channels_.next_ts(now)},
-                  {"deleted_ts", ts},
-                  {"previous_message", previous}});
+  channels_.report_message(now, channel,
+                           {{"subtype", "message_deleted"},
+                            {"hidden", true},
+                            {"ts", channels_.next_ts(now)},
+                            {"deleted_ts", ts},
+                            {"previous_message", previous}});
   channels_.remove(channel, ts);
 }
 
@@ -120,12 +111,8 @@ void People::set_reaction(crdt::WallTime now, const std::string& channel, const 
   std::set<std::string>& users = message.reactions[emoji];
   const bool changed = present ? users.insert(user).second : users.erase(user) > 0;
   if (users.empty()) message.reactions.erase(emoji);
-  if (!changed || !bot_is_in(channel)) return;
-  events_.push(now, {{"type", present ? "reaction_added" : "reaction_removed"},
-                     {"user", user},
-                     {"reaction", emoji},
-                     {"item_user", message.user},
-                     {"item", {{"type", "message"}, {"channel", channel}, {"ts", ts}}}});
+  if (changed && bot_is_in(channel))
+    channels_.report_reaction(now, channel, message, user, emoji, present);
 }
 
 void People::react(crdt::WallTime now, const std::string& channel, const std::string& user,
@@ -151,7 +138,11 @@ void People::set_member(crdt::WallTime now, const std::string& channel, const st
                         bool is_member) {
   std::set<std::string>& members = directory_.at(channel).members;
   const bool changed = is_member ? members.insert(user).second : members.erase(user) > 0;
-  if (!changed || !bot_is_in(channel)) return;
+  if (changed && bot_is_in(channel)) report_member(now, channel, user, is_member);
+}
+
+void People::report_member(crdt::WallTime now, const std::string& channel, const std::string& user,
+                           bool is_member) {
   events_.push(now, {{"type", is_member ? "member_joined_channel" : "member_left_channel"},
                      {"user", user},
                      {"channel", channel},
@@ -185,7 +176,8 @@ void People::convert_to_private(crdt::WallTime now, const std::string& channel,
       .user = user,
       .text = "made this channel *private*. Now, it can only be viewed or joined by invitation.",
       .subtype = "channel_convert_to_private"};
-  report_message(now, channel, channels_.describe(channel, channels_.append(now, channel, notice)));
+  channels_.report_message(now, channel,
+                           channels_.describe(channel, channels_.append(now, channel, notice)));
 }
 
 void People::change_channel_id(crdt::WallTime now, const std::string& channel,

@@ -44,6 +44,9 @@ class People {
   // Queues member_joined_channel or member_left_channel, unless nothing changes.
   void set_member(crdt::WallTime now, const std::string& channel, const std::string& user,
                   bool is_member);
+  // Only queues the event.
+  void report_member(crdt::WallTime now, const std::string& channel, const std::string& user,
+                     bool is_member);
   // Adds Slack's note to the channel, and queues channel_archive or channel_unarchive. For a
   // private channel, both begin with "group".
   void set_archived(crdt::WallTime now, const std::string& channel, const std::string& user,
@@ -65,7 +68,6 @@ class People {
                   const std::string& ts, bool pinned);
   void set_reaction(crdt::WallTime now, const std::string& channel, const std::string& user,
                     const std::string& ts, const std::string& emoji, bool present);
-  void report_message(crdt::WallTime now, const std::string& channel, nlohmann::json event);
   void report_change(crdt::WallTime now, const std::string& channel, const ChannelMessage& message,
                      const nlohmann::json& previous);
   void report_mention(crdt::WallTime now, const std::string& channel,

@@ -24,7 +24,8 @@ struct SlackSetup {
   // Another workspace of `enterprise`. While it is set, commands, interactions and events come from
   // there. The authorization of an event still names `team`.
   std::string other_team{};
-  bool own_pin_events = false;  // The app's pins.add and pins.remove queue events, as in Slack.
+  // The app's own messages, pins, reactions and invitations queue events, as in Slack.
+  bool own_events = false;
   std::uint64_t first_new_channel = 1;  // Created channels have the id "CNEW" and a number.
   bool record_payloads = true;          // For SlackWebApi::accepted().
 

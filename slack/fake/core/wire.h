@@ -17,6 +17,7 @@ struct WebReply {
   int status = 200;
   std::chrono::seconds retry_after{0};
   std::string body;
+  std::string scopes{};  // The header X-OAuth-Scopes. Muster reads it only from auth.test.
 };
 
 // The body of a failed Web API call. `detail` goes into response_metadata.messages.

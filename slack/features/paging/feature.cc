@@ -130,6 +130,7 @@ class PagingFeature final : public Feature {
       const Audit audit = [&](const AuditEvent& event) { context.audit(caller.user, event); };
       return run_pager_command(scope_of(caller, audit, setup), command, id);
     };
+    directory_->send_test = std::bind_front(&PagingFeature::send_test_page, this);
   }
 
   [[nodiscard]] std::vector<Route> routes() override {
@@ -220,6 +221,16 @@ class PagingFeature final : public Feature {
   OnCallScope scope_of(const Caller& caller, const Audit& audit, OnCallSetup& setup) {
     return {parts_->store.context(), caller,     audit, setup, parts_->watch, parts_->alert_pager,
             parts_->alert_notices,   *directory_};
+  }
+
+  void send_test_page(const std::string& user, const alerts::OnTested& done) {
+    const std::vector<Contact> contacts = OnCallSetup(parts_->store.context()).contacts(user);
+    parts_->test_pages.send(parts_->store.context(), user, contacts, [=](const auto& results) {
+      std::vector<alerts::TestedContact> tested(results.size());
+      for (std::size_t i = 0; i < results.size(); ++i)
+        tested[i] = {contacts[i].provider->name, results[i].error};
+      done(tested);
+    });
   }
 
   RouteHandler with_setup(const OnCallHandler& serve) {

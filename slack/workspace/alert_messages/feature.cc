@@ -7,6 +7,7 @@
 #include "slack/runtime/feature/shared_config.h"
 #include "slack/runtime/work/queue.h"
 #include "slack/workspace/alert_messages/poster.h"
+#include "slack/workspace/alert_messages/sample.h"
 #include "slack/workspace/feature/workspaces.h"
 
 namespace slack::alert_messages {
@@ -166,6 +167,7 @@ class AlertMessageFeature final : public SlackFeature {
 
   [[nodiscard]] SlackManifest slack_manifest() const override {
     return {.bot_scopes = {"channels:history", "channels:join", "chat:write", "groups:history"},
+            .samples = {sample_of_group()},
             .needs_bot_token = true};
   }
 

@@ -16,7 +16,9 @@ class DirectPageFeature final : public SlackFeature {
   }
 
   [[nodiscard]] SlackManifest slack_manifest() const override {
-    return {.action_prefixes = {kAcknowledgeAction}, .bot_scopes = {"chat:write"}};
+    return {.action_prefixes = {kAcknowledgeAction},
+            .bot_scopes = {"chat:write"},
+            .samples = {sample_of_page()}};
   }
 
   [[nodiscard]] std::string document_key(const Request& request) const override {

@@ -12,6 +12,7 @@
 #include "slack/domain/incident/vocabulary/channel_key.h"
 #include "slack/runtime/feature/packed.h"
 #include "slack/workspace/feature/slack_services.h"
+#include "slack/workspace/outbound/arguments.h"
 #include "slack/workspace/outbound/block_kit.h"
 #include "slack/workspace/users/lookup.h"
 #include "slack/workspace/view/message.h"
@@ -92,8 +93,8 @@ void post_or_join(FeatureContext& context, const CallTarget& target, const std::
       if (joined.verdict != ApiVerdict::kDone) return on_outcome(joined);
       context.slack().call_soon(target, arguments, on_outcome);
     };
-    context.slack().call_soon({target.installation, kJoinChannel},
-                              json_text({{"channel", channel}}), on_joined);
+    context.slack().call_soon({target.installation, kJoinChannel}, channel_arguments(channel),
+                              on_joined);
   });
 }
 
@@ -149,6 +150,16 @@ oncall::Provider provider() {
           .send = send_direct_message,
           .failure_grace = std::chrono::seconds(5),  // Slack's outages are rarely brief.
           .revise = revise_direct_message};
+}
+
+SlackSample sample_of_page() {
+  return {
+      "page", [](FeatureContext&) {
+        constexpr std::size_t kTokenChars = 1'000;  // That of a bundle of many pages.
+        return kit::message(direct_text_of({.subjects = {{}},
+                                            .token = std::string(kTokenChars, 'a'),
+                                            .markup = std::vector(40, escape(sample_text(400)))}));
+      }};
 }
 
 }  // namespace slack::direct_pages

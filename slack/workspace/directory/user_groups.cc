@@ -11,6 +11,7 @@
 #include "slack/domain/oncall/setup.h"
 #include "slack/domain/people/people.h"
 #include "slack/runtime/feature/packed.h"
+#include "slack/workspace/outbound/arguments.h"
 #include "slack/workspace/users/lookup.h"
 
 namespace slack::directory {
@@ -19,11 +20,6 @@ namespace {
 constexpr std::string_view kUserGroupsOwnerKey = "user-groups";
 constexpr std::chrono::hours kGroupRenewedEvery{6};  // Undoes what someone has changed in Slack.
 constexpr std::chrono::minutes kGroupRecheckEvery{15};
-
-std::string arguments_for_team(const std::string& team, nlohmann::json arguments) {
-  if (!team.empty()) arguments["team_id"] = team;
-  return json_text(arguments);
-}
 
 }  // namespace
 
@@ -91,7 +87,7 @@ void UserGroups::examine(const std::string& group) {
 
 void UserGroups::find_id(const Update& update) {
   context_.slack().call_soon({update.installation, kListUserGroups},
-                             arguments_for_team(update.team, nlohmann::json::object()),
+                             team_arguments(update.team, nlohmann::json::object()),
                              [=, this](const ApiOutcome& outcome) {
                                if (outcome.verdict != ApiVerdict::kDone)
                                  return finish(update, outcome);
@@ -107,7 +103,7 @@ void UserGroups::find_id(const Update& update) {
 void UserGroups::set_members(const Update& update, const std::string& id) {
   context_.slack().call_soon(
       {update.installation, kSetGroupMembers},
-      arguments_for_team(update.team, {{"usergroup", id}, {"users", update.members}}),
+      team_arguments(update.team, {{"usergroup", id}, {"users", update.members}}),
       [=, this](const ApiOutcome& outcome) { finish(update, outcome); });
 }
 

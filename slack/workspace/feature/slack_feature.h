@@ -8,6 +8,7 @@
 
 #include "slack/runtime/feature/feature.h"
 #include "slack/workspace/feature/outcome.h"
+#include "slack/workspace/feature/samples.h"
 #include "slack/workspace/feature/slack_services.h"
 #include "slack/workspace/inbound/request.h"
 
@@ -44,6 +45,8 @@ struct SlackManifest {
 
   std::vector<std::string_view> bot_scopes{};
   std::vector<std::string_view> user_scopes{};
+  // One for each kind of message and view that the feature draws itself.
+  std::vector<SlackSample> samples{};
 
   // If set, a peer that cannot call Slack neither runs nor announces the feature. Such a
   // feature cannot take requests, because every peer must be able to serve those.
@@ -51,11 +54,26 @@ struct SlackManifest {
   // If set, a peer without OAuth settings runs the feature but does not announce it, so that peers
   // with those settings never leave work to it.
   bool prefers_oauth = false;
+  // If set, the replica calls SlackFeature::intercepts() and overhear(). Only one feature may.
+  bool intercepts = false;
+};
+
+// What reaches a peer and may be from Slack, as far as the transport knows it.
+struct Arrival {
+  std::string_view target;
+  std::string_view body;
+  const Rejection* rejection = nullptr;  // Set if the peer refuses it. It is then unauthenticated.
+  bool is_envelope = false;              // It has come by Socket Mode.
 };
 
 class SlackFeature : public Feature {
  public:
   [[nodiscard]] virtual SlackManifest slack_manifest() const = 0;
+
+  // Whether to take a request away from the feature whose manifest lists it.
+  [[nodiscard]] virtual bool intercepts(const Request&) const { return false; }
+  // Reports each refused request and each envelope.
+  virtual void overhear(FeatureContext&, const Arrival&) {}
 
   // Returns the key of the document that a request reads or changes. The replica detects retries
   // in that document. An empty or invalid key acknowledges the request without handling it.

@@ -13,7 +13,8 @@ ApiBody api_body(std::string_view method, std::string arguments) {
   if (method == kUploadBytes) return {"application/octet-stream", std::move(arguments)};
   const bool takes_form = method.starts_with("conversations.") || method == kOAuthAccess ||
                           method.starts_with("files.") || method == kGetReactions ||
-                          method == kListEmoji || method.starts_with("usergroups.") ||
+                          method == kListEmoji || method == kValidateBlocks ||
+                          method.starts_with("usergroups.") ||
                           (method.starts_with("users.") && method != kSetProfile);
   if (!takes_form) {
     return {"application/json; charset=utf-8", std::move(arguments)};

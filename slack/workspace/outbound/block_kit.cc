@@ -68,4 +68,12 @@ json modal(std::string_view title, json blocks) {
 
 json message_blocks(const std::vector<Block>& blocks) { return json::parse(to_json(blocks)); }
 
+json home(const std::vector<Block>& blocks) {
+  return {{"type", "home"}, {"blocks", message_blocks(blocks)}};
+}
+
+json message(const MessageText& content) {
+  return {{"text", content.fallback}, {"blocks", json::parse(content.blocks)}};
+}
+
 }  // namespace slack::kit

@@ -10,6 +10,7 @@
 
 #include "slack/workspace/outbound/block_limits.h"
 #include "slack/workspace/outbound/blocks.h"
+#include "slack/workspace/outbound/web_api.h"
 
 namespace slack::kit {
 
@@ -27,5 +28,7 @@ namespace slack::kit {
 // The blocks of a message, for use in a view. Unlike the others, they hold mrkdwn.
 [[nodiscard]] nlohmann::json message_blocks(const std::vector<Block>& blocks);
 [[nodiscard]] nlohmann::json modal(std::string_view title, nlohmann::json blocks);
+[[nodiscard]] nlohmann::json home(const std::vector<Block>& blocks);
+[[nodiscard]] nlohmann::json message(const MessageText& content);
 
 }  // namespace slack::kit

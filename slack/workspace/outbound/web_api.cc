@@ -36,6 +36,23 @@ std::string ts_of(crdt::WallTime time) {
          std::to_string(kMicros + micros % kMicros).substr(1);
 }
 
+std::string detail_of_error(const nlohmann::json& answer) {
+  constexpr std::size_t kDetailBytesMax = 500;
+  std::string detail;
+  const auto add = [&](const std::string& text) {
+    if (!text.empty()) detail.append(detail.empty() ? "" : "; ").append(text);
+  };
+  for (const nlohmann::json& one : child(child(answer, "response_metadata"), "messages")) {
+    if (one.is_string()) add(one.get<std::string>());
+  }
+  for (const nlohmann::json& one : child(answer, "errors")) {
+    add(one.is_string()
+            ? one.get<std::string>()
+            : std::string(trim(string_at(one, "pointer") + ' ' + string_at(one, "message"))));
+  }
+  return detail.substr(0, kDetailBytesMax);
+}
+
 }  // namespace
 
 nlohmann::json ApiOutcome::json() const { return parse_json(body).value_or(nullptr); }
@@ -164,10 +181,10 @@ ApiOutcome read_answer(int status, std::string_view body) {
   std::string error = string_at(*answer, "error");
   const ApiVerdict verdict = classify_error(error);
   if (verdict == ApiVerdict::kDone) return {verdict, {}, std::string(body)};
-  return {verdict,
-          error.empty() ? "unspecified error" : std::move(error),
-          {},
-          string_at(*answer, "needed")};
+  return {.verdict = verdict,
+          .error = error.empty() ? "unspecified error" : std::move(error),
+          .scope = string_at(*answer, "needed"),
+          .detail = detail_of_error(*answer)};
 }
 
 ApiOutcome read_url_answer(int status) {

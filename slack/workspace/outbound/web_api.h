@@ -50,6 +50,7 @@ inline constexpr std::string_view kRemoveReaction = "reactions.remove";
 inline constexpr std::string_view kListEmoji = "emoji.list";
 inline constexpr std::string_view kListUserGroups = "usergroups.list";
 inline constexpr std::string_view kSetGroupMembers = "usergroups.users.update";
+inline constexpr std::string_view kValidateBlocks = "blocks.validate";
 inline constexpr std::string_view kStartUpload = "files.getUploadURLExternal";
 inline constexpr std::string_view kFinishUpload = "files.completeUploadExternal";
 
@@ -108,6 +109,8 @@ struct ApiOutcome {
   std::string body;     // The response body, for kDone.
   std::string scope{};  // For kMissingScope: the scope that Slack asks for, if it names one.
   std::optional<crdt::WallTime> date{};  // Slack's time of the response, in whole seconds.
+  std::string detail{};          // What Slack adds to `error`, such as the invalid field. Bounded.
+  std::string granted_scopes{};  // The value of kScopesHeader, if Slack has sent it.
 
   // Returns the parsed body, or a null value.
   [[nodiscard]] nlohmann::json json() const;

@@ -9,6 +9,7 @@
 #include "slack/workspace/persona/follow/follower.h"
 #include "slack/workspace/persona/follow/report.h"
 #include "slack/workspace/persona/front/api.h"
+#include "slack/workspace/persona/front/samples.h"
 #include "slack/workspace/persona/front/self_service.h"
 #include "slack/workspace/persona/front/status_events.h"
 #include "slack/workspace/persona/front/views.h"
@@ -57,6 +58,7 @@ class PersonaFeature final : public SlackFeature {
             .events = {"user_change"},
             .bot_scopes = {"commands", "chat:write", "users:read", "files:read", "emoji:read"},
             .user_scopes = {"users.profile:read", "users.profile:write"},
+            .samples = persona_samples(),
             .prefers_oauth = true};
   }
 

@@ -83,7 +83,7 @@ TEST_F(FakePeople, TheAppsOwnPinsCauseEventsOnlyOnRequest) {
   EXPECT_EQ(only_event()["has_pins"], false);
   form("pins.add", "channel=C1&timestamp=" + ts);
   EXPECT_TRUE(api.events().empty());
-  api.setup().own_pin_events = true;
+  api.setup().own_events = true;
   form("pins.remove", "channel=C1&timestamp=" + ts);
   EXPECT_EQ(only_event()["user"], "UMUSTER");
 }

@@ -7,6 +7,7 @@ import { bytes, duration, sentence } from "../../ui/format.js";
 import { icon } from "../../ui/icons.js";
 import { badge, card, empty, loaded, pageHead, stats, table } from "../../ui/widgets.js";
 import { backlogsOf, backlogView, webhooksView } from "./deliveries.js";
+import { selftestSection } from "./selftest.js";
 import { signInsSection } from "./sign_ins.js";
 import { isDrained, isUnreachable, lagText, linkOf, topologyView } from "./topology.js";
 
@@ -167,9 +168,11 @@ export function clusterPage(signal) {
   webhooks.poll(WEBHOOKS_POLL_MS);
   const health = resourceAt(signal, "/health").poll(HEALTH_POLL_MS);
   const signIns = session.current?.user.role === "operator" ? signInsSection(signal) : null;
+  const selftest = session.isOperator ? selftestSection(signal) : null;
   const view = () => [
     pageHead("Cluster", `As ${cluster.data?.status.name ?? "this peer"} sees it.`),
     loaded(cluster, (data) => clusterView(data, health)),
+    selftest?.(),
     webhooksView(webhooks),
     signIns?.(),
   ];

@@ -14,6 +14,8 @@ namespace slack::oncall {
 
 inline constexpr std::string_view kAcknowledgePath = "/paging/ack";
 inline constexpr std::string_view kSignInPath = "/paging/sign-in";
+// The self-test recognizes a peer by this title of the page for an invalid token.
+inline constexpr const char* kInvalidLinkTitle = "This link does not work";
 
 // All texts but `markup` are plain. Users and alert senders control the title and the text.
 struct Notification {
@@ -42,6 +44,7 @@ struct Notification {
   bool signs_in = false;   // The token also signs the user in.
   // Replaces a token that signs in, in addresses that the provider calls and proxies may log.
   std::string report_token{};
+  std::string first_token{};  // If `token` is for several pages: a shorter one for the first.
 
   std::vector<Alert> alerts{};  // The first of the firing alerts that an answer covers.
   std::size_t alert_count = 0;
@@ -85,7 +88,7 @@ struct Notification {
 // Returns Notification::tag() for the ids of its pages.
 [[nodiscard]] std::string tag_of_pages(std::vector<std::string> pages);
 
-// Errors hold no address and no text of the provider's, which could quote one.
+// Errors hold no address, no secret and no text of the page.
 struct SendResult {
   std::string error{};         // Empty if the provider has accepted the message.
   bool permanent = false;      // The provider objects to this message or its recipient.
@@ -98,6 +101,7 @@ struct SendResult {
   std::chrono::seconds retry_after{0};
   std::chrono::seconds backoff{0};
   std::chrono::seconds retry_in{0};
+  bool may_be_brief = false;  // The first few retries do not wait for `retry_in`.
 
   // For an address that cannot work.
   [[nodiscard]] static SendResult bad_address(std::string error) {

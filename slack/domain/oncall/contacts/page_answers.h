@@ -53,8 +53,9 @@ class PageAnswers {
   virtual bool report(const Provider& provider, std::string_view address, DeliveryState state,
                       const std::string& error) = 0;
 
-  // For an answer without a token.
-  [[nodiscard]] virtual bool is_test_code(std::string_view code) const = 0;
+  // For an answer without a token. The first returns whether it is a contact's answer to a test.
+  [[nodiscard]] virtual bool answer_test(const Provider& provider, std::string_view address,
+                                         std::string_view code) = 0;
   [[nodiscard]] virtual std::vector<WaitingPage> waiting_for(const Provider& provider,
                                                              std::string_view address) = 0;
   // Returns plain text.

@@ -13,6 +13,7 @@
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/domain/incident/settings/store.h"
 #include "slack/domain/oncall/contacts/notification.h"
+#include "slack/domain/oncall/test_answers.h"
 #include "slack/domain/people/people.h"
 #include "slack/features/paging/front/page_facts.h"
 #include "slack/features/paging/pages/steps.h"
@@ -109,7 +110,10 @@ bool acknowledge_all(PageStore& store, const Ticket& ticket) {
 std::optional<std::string> answer_ticket(PageStore& store, const Ticket& ticket) {
   const TicketState before = state_of(store, ticket);
   if (!acknowledge_all(store, ticket)) return std::nullopt;
-  if (ticket.pages.empty()) return std::string(kTestWorked);
+  if (ticket.pages.empty()) {
+    record_test_answer(store.context(), ticket.user);
+    return std::string(kTestWorked);
+  }
   if (!before.waiting) return before.heading + (before.is_renewable ? ". It stays with you." : ".");
   return store.context().cluster().partitioned() ? "Acknowledged. " + std::string(kPeerOutOfReach)
                                                  : alerts::confirmation_of({}, before.pages);
@@ -215,7 +219,7 @@ RouteResponse serve_link(PageStore& store, AlertWatch& watch, const RouteRequest
                          bool answers) {
   FeatureContext& context = store.context();
   const auto ticket = valid_ticket(context, request.query.at("t"));
-  if (!ticket) return web_page(404, "This link does not work", kInvalidTicket);
+  if (!ticket) return web_page(404, kInvalidLinkTitle, kInvalidTicket);
   const std::string query = '?' + encode_form({{"t", std::string(request.query.at("t"))},
                                                {"peer", std::string(request.query.at("peer"))}});
   if (!answers) return web_page(200, page_for_ticket(store, watch, *ticket, query));
@@ -231,7 +235,7 @@ RouteResponse serve_link(PageStore& store, AlertWatch& watch, const RouteRequest
                 .plain(steer_ticket(context, *ticket, verb == "snooze" ? "snooze 30m" : verb,
                                     context.unique_id()));
   } else {
-    return web_page(400, "This link does not work", kInvalidTicket);
+    return web_page(400, kInvalidLinkTitle, kInvalidTicket);
   }
   WebPage page = page_for_ticket(store, watch, *ticket, query);
   page.reply = reply.value_or(std::string(kAcknowledgementFailed));
@@ -291,7 +295,15 @@ bool ProviderAnswers::report(const Provider& provider, std::string_view address,
   return is_known;
 }
 
-bool ProviderAnswers::is_test_code(std::string_view code) const { return code == reply_code(""); }
+bool ProviderAnswers::answer_test(const Provider& provider, std::string_view address,
+                                  std::string_view code) {
+  if (code != reply_code("") || !report(provider, address, DeliveryState::kDelivered, ""))
+    return false;
+  for (const auto& [comparable, users] : addresses_.users_with({comparable_address(address)})) {
+    for (const std::string& user : users) record_test_answer(store_.context(), user);
+  }
+  return true;
+}
 
 std::vector<WaitingPage> ProviderAnswers::waiting_for(const Provider& provider,
                                                       std::string_view address) {

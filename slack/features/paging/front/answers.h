@@ -26,7 +26,8 @@ class ProviderAnswers final : public PageAnswers {
   void report(const Form& callback, DeliveryState state, const std::string& error) override;
   bool report(const Provider& provider, std::string_view address, DeliveryState state,
               const std::string& error) override;
-  [[nodiscard]] bool is_test_code(std::string_view code) const override;
+  bool answer_test(const Provider& provider, std::string_view address,
+                   std::string_view code) override;
   std::vector<WaitingPage> waiting_for(const Provider& provider, std::string_view address) override;
   std::string title_of(const WaitingPage& page) override;
   bool acknowledge(const WaitingPage& page) override;

@@ -55,29 +55,15 @@ RouteResponse contacts_response(const OnCallRequest& call, const std::string& us
        {"urgent_only_by_default", std::move(ringing)}});
 }
 
-// Answers the request when the last result is in.
-class TestResults {
- public:
-  TestResults(std::vector<Contact> contacts, crdt::WallTime time, Respond respond)
-      : time_(time), missing_(contacts.size()), respond_(std::move(respond)) {
-    for (Contact& contact : contacts) {
-      if (contact.provider->is_room) contact.address.clear();
-    }
-    results_ = to_json(contacts);
-  }
+struct TestResults {
+  std::vector<SendResult> all;
+  std::function<void(const std::vector<SendResult>&)> done;
+  std::size_t missing = all.size();
 
   void set(std::size_t index, const SendResult& result) {
-    results_[index]["error"] = text_or_null(result.error);
-    results_[index]["awaits_report"] = result.awaits_report;
-    if (--missing_ == 0)
-      respond_(json_response({{"results", results_}, {"sent_at", timestamp_text(time_)}}));
+    all[index] = result;
+    if (--missing == 0) done(all);
   }
-
- private:
-  nlohmann::json results_;
-  crdt::WallTime time_;
-  std::size_t missing_;
-  Respond respond_;
 };
 
 }  // namespace
@@ -187,7 +173,7 @@ void TestPages::test_contacts(const OnCallRequest& call, const std::string& user
     return respond(error_response(422, call.setup.is_deactivated(user)
                                            ? "this person is deactivated"
                                            : "this person has no contact"));
-  send(context, user, contacts, respond);
+  send_and_respond(context, user, contacts, respond);
 }
 
 void TestPages::serve_provider(const OnCallRequest& call, const Respond& respond) {
@@ -205,13 +191,33 @@ void TestPages::serve_provider(const OnCallRequest& call, const Respond& respond
   });
   if (!address) return respond(error_response(400, address.error().message));
   // The address may be anyone's, so the message's link is for no person.
-  send(call.context, PersonId::of_token("operator"), {{&*provider, *address}}, respond);
+  send_and_respond(call.context, PersonId::of_token("operator"), {{&*provider, *address}}, respond);
+}
+
+void TestPages::send_and_respond(FeatureContext& context, const std::string& user,
+                                 const std::vector<Contact>& contacts, const Respond& respond) {
+  std::vector<Contact> shown = contacts;
+  for (Contact& contact : shown) {
+    if (contact.provider->is_room) contact.address.clear();
+  }
+  send(context, user, contacts,
+       [respond, shown, time = context.cluster_time()](const std::vector<SendResult>& all) {
+         nlohmann::json results = to_json(shown);
+         for (std::size_t i = 0; i < all.size(); ++i) {
+           results[i]["error"] = text_or_null(all[i].error);
+           results[i]["awaits_report"] = all[i].awaits_report;
+         }
+         respond(json_response({{"results", results}, {"sent_at", timestamp_text(time)}}));
+       });
 }
 
 void TestPages::send(FeatureContext& context, const std::string& user,
-                     const std::vector<Contact>& contacts, const Respond& respond) {
+                     const std::vector<Contact>& contacts,
+                     const std::function<void(const std::vector<SendResult>&)>& done) {
+  if (contacts.empty()) return done({});
   const crdt::WallTime time = context.cluster_time();
-  const auto results = std::make_shared<TestResults>(contacts, time, respond);
+  const auto results =
+      std::make_shared<TestResults>(TestResults{std::vector<SendResult>(contacts.size()), done});
   for (std::size_t i = 0; i < contacts.size(); ++i) {
     const Sending sending{{user, contacts[i]}, {}, time, time};
     const Recipient& recipient = sending.recipient;

@@ -1,8 +1,10 @@
 // The API for a person's contacts, and for test pages. See docs/openapi.yaml.
 #pragma once
 
+#include <functional>
 #include <map>
 #include <string>
+#include <vector>
 
 #include "slack/features/paging/front/request.h"
 #include "slack/features/paging/send/outboxes.h"
@@ -29,10 +31,14 @@ class TestPages {
   void serve_room(const OnCallRequest& call, const Respond& respond);
   void serve_provider(const OnCallRequest& call, const Respond& respond);
 
+  // `done` gets one result for each contact.
+  void send(FeatureContext& context, const std::string& user, const std::vector<Contact>& contacts,
+            const std::function<void(const std::vector<SendResult>&)>& done);
+
  private:
   void test_contacts(const OnCallRequest& call, const std::string& user, const Respond& respond);
-  void send(FeatureContext& context, const std::string& user, const std::vector<Contact>& contacts,
-            const Respond& respond);
+  void send_and_respond(FeatureContext& context, const std::string& user,
+                        const std::vector<Contact>& contacts, const Respond& respond);
 
   Outboxes& outboxes_;
   Outcomes& outcomes_;

@@ -8,6 +8,7 @@
 #include "slack/domain/incident/render/postmortem.h"
 #include "slack/domain/incident/settings/store.h"
 #include "slack/workspace/feature/slack_services.h"
+#include "slack/workspace/outbound/arguments.h"
 #include "slack/workspace/users/lookup.h"
 
 namespace slack::chat {
@@ -55,7 +56,7 @@ crdt::Result<std::string> Exporter::render(Job& job) {
 void Exporter::find_next_name(const JobPtr& job) {
   const std::string& installation = job->request.installation;
   if (job->unnamed.empty()) {
-    return call(job, {installation, kOpenDirect}, json_text({{"users", job->request.user}}),
+    return call(job, {installation, kOpenDirect}, direct_channel_arguments(job->request.user),
                 [this, job](const nlohmann::json& answer) {
                   upload(job, string_at(child(answer, "channel"), "id"));
                 });
@@ -71,7 +72,7 @@ void Exporter::find_next_name(const JobPtr& job) {
       named(user.person.name, user.outcome);
     });
   }
-  context_.slack().call_soon({installation, kChannelInfo}, json_text({{"channel", id}}),
+  context_.slack().call_soon({installation, kChannelInfo}, channel_arguments(id),
                              [named](const ApiOutcome& outcome) {
                                named(string_at(child(outcome.json(), "channel"), "name"), outcome);
                              });
@@ -87,15 +88,12 @@ void Exporter::upload(const JobPtr& job, const std::string& conversation) {
                            (number > 1 ? '-' + std::to_string(number) : "") +
                            (job->request.format == ExportFormat::kJson ? ".json" : ".md");
   const auto share = [this, job, conversation, file](const std::string& file_id) {
-    const nlohmann::json files = nlohmann::json::array({{{"id", file_id}, {"title", file}}});
     call(job, {job->request.installation, kFinishUpload},
-         json_text({{"files", files},
-                    {"channel_id", conversation},
-                    {"initial_comment", "The postmortem of " + channel_mention(job->channel)}}),
+         sharing_arguments(file_id, file, conversation,
+                           "The postmortem of " + channel_mention(job->channel)),
          [this](const nlohmann::json&) { --running_; });
   };
-  call(job, {installation, kStartUpload},
-       json_text({{"filename", file}, {"length", content->size()}}),
+  call(job, {installation, kStartUpload}, upload_arguments(file, content->size()),
        [this, job, share, bytes = *content](const nlohmann::json& answer) {
          const CallTarget target{.installation = job->request.installation,
                                  .method = kUploadBytes,

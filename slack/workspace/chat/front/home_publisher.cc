@@ -8,6 +8,7 @@
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/domain/incident/settings/store.h"
 #include "slack/workspace/feature/slack_services.h"
+#include "slack/workspace/outbound/arguments.h"
 #include "slack/workspace/outbound/block_kit.h"
 #include "slack/workspace/users/lookup.h"
 #include "slack/workspace/view/home.h"
@@ -48,14 +49,10 @@ void HomePublisher::start(const JobPtr& job) {
 }
 
 void HomePublisher::list_channels(const JobPtr& job, const std::string& cursor) {
-  nlohmann::json arguments = {{"user", job->user},
-                              {"types", "public_channel,private_channel"},
-                              {"exclude_archived", true},
-                              {"limit", 999}};
-  if (!cursor.empty()) arguments["cursor"] = cursor;
-  if (job->tenant.organization_wide && !job->tenant.team.empty()) {
-    arguments["team_id"] = job->tenant.team;
-  }
+  nlohmann::json arguments = channel_list_arguments(cursor);
+  arguments["user"] = job->user;
+  arguments["exclude_archived"] = true;
+  const std::string team = job->tenant.organization_wide ? job->tenant.team : "";
   const auto on_page = [this, job](const ApiOutcome& outcome) {
     if (outcome.transient()) {
       if (job->reply) job->reply(*defer_reply().reply);
@@ -74,7 +71,8 @@ void HomePublisher::list_channels(const JobPtr& job, const std::string& cursor) 
     if (!next.empty() && ++job->pages < kChannelPagesMax) return list_channels(job, next);
     job->direct ? draw(*job) : check_guest(job);
   };
-  context_.slack().call_soon({job->installation, kUserChannels}, json_text(arguments), on_page);
+  context_.slack().call_soon({job->installation, kUserChannels}, team_arguments(team, arguments),
+                             on_page);
 }
 
 // A public channel is not public to the other workspaces of an organization.
@@ -138,9 +136,8 @@ void HomePublisher::draw(const Job& job) {
 
 void HomePublisher::send(const Job& job, const Message& home) {
   if (job.reply) return job.reply(home);
-  const nlohmann::json view = {{"type", "home"}, {"blocks", kit::message_blocks(home.blocks)}};
   context_.slack().call_soon({job.installation, kPublishView},
-                             json_text({{"user_id", job.user}, {"view", view}}),
+                             view_arguments("user_id", job.user, kit::home(home.blocks)),
                              [](const ApiOutcome&) {});
 }
 

@@ -15,6 +15,7 @@
 #include "slack/workspace/chat/front/publish.h"
 #include "slack/workspace/chat/notify/message_fetcher.h"
 #include "slack/workspace/feature/slack_services.h"
+#include "slack/workspace/outbound/arguments.h"
 #include "slack/workspace/outbound/block_kit.h"
 #include "slack/workspace/view/message.h"
 #include "slack/workspace/view/respond.h"
@@ -89,9 +90,8 @@ void show_in_modal(Session& session, const ButtonPress& press, const Message& re
   const nlohmann::json view = kit::modal("Incident", kit::message_blocks(reply.blocks));
   session.context().slack().call_soon(
       {press.command.installation(), replaces ? kUpdateView : kOpenView},
-      json_text({{replaces ? "view_id" : "trigger_id",
-                  replaces ? press.view_id : press.command.trigger_id},
-                 {"view", view}}),
+      view_arguments(replaces ? "view_id" : "trigger_id",
+                     replaces ? press.view_id : press.command.trigger_id, view),
       [](const ApiOutcome&) {});
 }
 

@@ -19,6 +19,7 @@
 #include "slack/workspace/chat/front/new_channel.h"
 #include "slack/workspace/feature/slack_services.h"
 #include "slack/workspace/inbound/slash_command.h"
+#include "slack/workspace/outbound/arguments.h"
 #include "slack/workspace/view/message.h"
 #include "slack/workspace/view/respond.h"
 
@@ -234,8 +235,7 @@ Outcome show_form(Session& session, const OpenForm& form, const nlohmann::json& 
   const SlashCommand& sender = session.sender();
   const std::string alternative = form_alternative(form, sender.command);
   session.context().slack().call_soon(
-      {sender.installation(), kOpenView},
-      json_text({{"trigger_id", sender.trigger_id}, {"view", view}}),
+      {sender.installation(), kOpenView}, view_arguments("trigger_id", sender.trigger_id, view),
       [tell = session.late_reply(), alternative, quiet](const ApiOutcome& outcome) {
         if (outcome.verdict == ApiVerdict::kDone || !quiet) return;
         tell("Slack did not open the form. " + alternative);

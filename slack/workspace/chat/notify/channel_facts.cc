@@ -11,6 +11,7 @@
 #include "slack/base/json/json_reader.h"
 #include "slack/domain/incident/model/incident.h"
 #include "slack/domain/incident/model/notice_record.h"
+#include "slack/workspace/outbound/arguments.h"
 
 namespace slack::chat {
 namespace {
@@ -112,11 +113,7 @@ MemberListing::MemberListing(FeatureContext& context, ChannelId id, std::string 
       incident_at_start_(context_of(context, id_.incident_key())),
       notices_at_start_(context_of(context, id_.notice_key())) {}
 
-std::string MemberListing::arguments() const {
-  nlohmann::json arguments = {{"channel", channel_}, {"limit", 999}};
-  if (!cursor_.empty()) arguments["cursor"] = cursor_;
-  return json_text(arguments);
-}
+std::string MemberListing::arguments() const { return member_arguments(channel_, cursor_); }
 
 bool MemberListing::take(FeatureContext& context, const ApiOutcome& outcome) {
   if (!is_final_answer(outcome)) return false;

@@ -14,6 +14,7 @@
 #include "slack/runtime/feature/packed.h"
 #include "slack/workspace/chat/notify/onboarding.h"
 #include "slack/workspace/feature/workspaces.h"
+#include "slack/workspace/outbound/arguments.h"
 #include "slack/workspace/users/lookup.h"
 
 namespace slack::chat {
@@ -55,11 +56,11 @@ void give_up_channel(const Handle& handle, const ApiOutcome& outcome) {
   });
 }
 
-// An organization-wide token needs to be told the workspace.
 void propose_in(Turn& turn, const Destination& to, std::string name, std::string_view method,
                 nlohmann::json arguments, OnCallResult on_result) {
-  if (to.installation == to.enterprise) arguments["team_id"] = to.team;
-  turn.propose(std::move(name), method, {json_text(arguments), std::move(on_result)});
+  const std::string team = to.installation == to.enterprise ? to.team : "";
+  turn.propose(std::move(name), method,
+               {team_arguments(team, std::move(arguments)), std::move(on_result)});
   turn.steps.back().target.installation = to.installation;
 }
 
@@ -113,7 +114,7 @@ void propose_creation(Turn& turn, const ChannelRequest& request, const Destinati
     if (!handle.memory.name_taken && !retries) give_up_channel(handle, outcome);
   };
   propose_in(turn, to, "create", kCreateChannel,
-             {{"name", request.name}, {"is_private", request.is_private}}, on_result);
+             creation_arguments(request.name, request.is_private), on_result);
 }
 
 // The app is a member of a channel that it has created.
@@ -127,11 +128,8 @@ void propose_name_search(Turn& turn, const ChannelRequest& request, const Destin
     cursor = string_at(child(page, "response_metadata"), "next_cursor");
     if (cursor.empty()) give_up_channel(handle, outcome);
   };
-  nlohmann::json arguments = {{"types", "public_channel,private_channel"}, {"limit", 999}};
-  if (const std::string& cursor = turn.handle.memory.cursors["find"]; !cursor.empty()) {
-    arguments["cursor"] = cursor;
-  }
-  propose_in(turn, to, "find", kUserChannels, arguments, on_result);
+  propose_in(turn, to, "find", kUserChannels,
+             channel_list_arguments(turn.handle.memory.cursors["find"]), on_result);
 }
 
 // People may have joined the incident in the console while it had no channel.
@@ -196,10 +194,8 @@ void propose_invitation(Turn& turn, const ChannelRequest& request) {
     if (appointed_at) record_invitation(handle, first, *appointed_at, outcome);
     end_channel_request(handle, request);
   };
-  // With "force", one user who cannot be invited does not keep the others out.
   turn.propose("invite", kInviteToChannel,
-               {json_text({{"channel", turn.address().channel}, {"users", users}, {"force", true}}),
-                on_result});
+               {invitation_arguments(turn.address().channel, users, true), on_result});
 }
 
 void propose_next_step(Turn& turn, ChannelRequest request) {

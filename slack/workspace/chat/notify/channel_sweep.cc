@@ -5,6 +5,7 @@
 
 #include "slack/base/json/json_reader.h"
 #include "slack/workspace/feature/slack_services.h"
+#include "slack/workspace/outbound/arguments.h"
 
 namespace slack::chat {
 namespace {
@@ -133,7 +134,7 @@ void ChannelSweep::check(const ChannelId& id) {
   const LookupCause cause = incident.open() ? LookupCause::kSweep : LookupCause::kSweepOfClosed;
   count_call(cause);
   context_.slack().call_soon(
-      {address.installation, kChannelInfo}, json_text({{"channel", address.channel}}),
+      {address.installation, kChannelInfo}, channel_arguments(address.channel),
       [this, id, address, cause, start = context_of(context_, id.notice_key())](
           const ApiOutcome& outcome) { take_info(id, address, cause, start, outcome); });
 }

@@ -13,6 +13,7 @@
 #include "slack/domain/incident/render/task_lines.h"
 #include "slack/workspace/chat/notify/notice_phrases.h"
 #include "slack/workspace/inbound/signature.h"
+#include "slack/workspace/outbound/arguments.h"
 #include "slack/workspace/view/message.h"
 
 namespace slack::chat {
@@ -134,7 +135,7 @@ std::optional<std::string> channel_of(Turn& turn, const std::string& to,
     if (!channel.empty()) memory.direct_channels[to] = channel;
     if (channel.empty() && !outcome.transient()) give_up();
   };
-  turn.propose("open " + to, kOpenDirect, {json_text({{"users", to}}), on_result});
+  turn.propose("open " + to, kOpenDirect, {direct_channel_arguments(to), on_result});
   return std::nullopt;
 }
 
@@ -173,7 +174,7 @@ bool propose_join(Turn& turn, const std::string& channel) {
   const auto on_result = [&memory](const ApiOutcome& outcome) {
     if (!outcome.transient()) memory.channel_to_join.clear();
   };
-  turn.propose("join", kJoinChannel, {json_text({{"channel", channel}}), on_result});
+  turn.propose("join", kJoinChannel, {channel_arguments(channel), on_result});
   return true;
 }
 

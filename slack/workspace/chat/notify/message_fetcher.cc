@@ -11,6 +11,7 @@
 #include "slack/domain/incident/settings/store.h"
 #include "slack/workspace/feature/slack_services.h"
 #include "slack/workspace/inbound/events.h"
+#include "slack/workspace/outbound/arguments.h"
 #include "slack/workspace/view/message_content.h"
 
 namespace slack::chat {
@@ -42,10 +43,9 @@ void use_message(const Handle& handle, const ChannelId& channel, const TrackedMe
 
 void set_reaction(FeatureContext& context, const ChannelId& channel, const std::string& ts,
                   const char* emoji, bool present) {
-  context.slack().call_soon(
-      {channel.installation, present ? kAddReaction : kRemoveReaction},
-      json_text({{"channel", channel.channel}, {"timestamp", ts}, {"name", emoji}}),
-      [](const ApiOutcome&) {});
+  context.slack().call_soon({channel.installation, present ? kAddReaction : kRemoveReaction},
+                            reaction_arguments(channel.channel, ts, emoji),
+                            [](const ApiOutcome&) {});
 }
 
 std::string message_task_id(std::string_view channel, std::string_view ts) {
@@ -71,8 +71,7 @@ void plan_fetches(Turn& turn) {
       message.ts = tracked.ts;
       use_message(handle, channel, tracked, message, outcome.verdict == ApiVerdict::kNoMessage);
     };
-    turn.propose("fetch", kGetReactions,
-                 {json_text({{"channel", channel.channel}, {"timestamp", tracked.ts}}), on_result});
+    turn.propose("fetch", kGetReactions, {pin_arguments(channel.channel, tracked.ts), on_result});
   }
 }
 

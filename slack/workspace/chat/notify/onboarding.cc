@@ -13,6 +13,7 @@
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/runtime/feature/packed.h"
 #include "slack/workspace/chat/notify/courier.h"
+#include "slack/workspace/outbound/arguments.h"
 
 namespace slack::chat {
 namespace {
@@ -95,7 +96,7 @@ void propose_invitation_of(Turn& turn, const std::string& user, crdt::WallTime a
     record_invitation(handle, user, appointed_at, outcome);
   };
   turn.propose("invite " + user, kInviteToChannel,
-               {json_text({{"channel", turn.address().channel}, {"users", user}}), on_result});
+               {invitation_arguments(turn.address().channel, user, false), on_result});
 }
 
 // Tells whoever made the appointment, or else the channel.
@@ -135,9 +136,7 @@ void propose_topic(Turn& turn) {
     if (outcome.transient() || outcome.verdict == ApiVerdict::kNoAccess) return;
     handle.update_record([](crdt::Edit& edit) { edit.remove(kTopicWantedPath); });
   };
-  turn.propose(
-      "topic", kSetTopic,
-      {json_text({{"channel", turn.address().channel}, {"topic", escape(topic)}}), on_result});
+  turn.propose("topic", kSetTopic, {topic_arguments(turn.address().channel, topic), on_result});
 }
 
 // The link leaves out the title, because guests may read it.

@@ -7,6 +7,7 @@
 #include "slack/base/markup/reply_phrases.h"
 #include "slack/base/text/ascii.h"
 #include "slack/runtime/feature/decisions.h"
+#include "slack/workspace/outbound/arguments.h"
 #include "slack/workspace/outbound/reply.h"
 #include "slack/workspace/persona/front/admin_check.h"
 #include "slack/workspace/persona/front/pair_form.h"
@@ -164,11 +165,10 @@ class Dialogue {
       return {.body = json_text(list_message(overview()))};
     }
     const bool updates = press_ != nullptr && !press_->view_id.empty();
-    nlohmann::json arguments = {{"view", view}};
-    arguments[updates ? "view_id" : "trigger_id"] =
-        updates ? press_->view_id : command_in(request_)->trigger_id;
     context_.slack().call_soon(
-        {account_.installation, updates ? kUpdateView : kOpenView}, json_text(arguments),
+        {account_.installation, updates ? kUpdateView : kOpenView},
+        view_arguments(updates ? "view_id" : "trigger_id",
+                       updates ? press_->view_id : command_in(request_)->trigger_id, view),
         [&context = context_, account = account_](const ApiOutcome& outcome) {
           if (outcome.verdict != ApiVerdict::kDone) report_modal_failure(context, account, outcome);
         });

@@ -6,6 +6,7 @@
 #include "slack/base/json/json_reader.h"
 #include "slack/workspace/feature/token_store.h"
 #include "slack/workspace/feature/workspaces.h"
+#include "slack/workspace/outbound/arguments.h"
 #include "slack/workspace/persona/input/emoji.h"
 
 namespace slack::persona {
@@ -79,7 +80,7 @@ void EmojiCatalog::fetch_list(const std::string& installation) {
       return record(installation, {}, emoji_list_error(outcome));
     record(installation, listed_emoji(response), "");
   };
-  context_.slack().call_soon({installation, kListEmoji}, R"({"include_categories":true})", listed);
+  context_.slack().call_soon({installation, kListEmoji}, kEmojiArguments, listed);
 }
 
 void EmojiCatalog::record(const std::string& installation, std::set<std::string> emoji,

@@ -60,8 +60,9 @@ ReplicaCluster::Options World::options(const std::function<void(slack::AppSettin
       loses_response.clear();
       return {call.call};
     }
-    return {call.call,  reply.status, reply.retry_after,
-            reply.body, false,        std::chrono::floor<std::chrono::seconds>(now())};
+    return {call.call,   reply.status, reply.retry_after,
+            reply.body,  false,        std::chrono::floor<std::chrono::seconds>(now()),
+            reply.scopes};
   };
   options.pictures = [this](const node::PictureCall& call) -> slack::PictureOutcome {
     ++downloads;

@@ -139,7 +139,7 @@ TEST(IncidentMessages, BecomeOneTaskByShortcutOrReaction) {
 }
 
 TEST(IncidentMessages, JoinTheTimelineAndFollowEditsAndDeletions) {
-  Team team({.own_pin_events = true});
+  Team team({.own_events = true});
   team.ir("declare Down");
   team.run();
   auto& people = team.slack.people();

@@ -40,6 +40,12 @@ void Pager::wait(std::chrono::milliseconds time) {
 
 void Pager::take(std::size_t peer, const node::PostCall& call) {
   Request request{peer, cluster.now().steady, call.request};
+  const std::string& url = request.call.url;
+  if (url.starts_with("https://console.test/") || url.starts_with("https://page.test/")) {
+    answers_.emplace(request.time,
+                     std::pair(peer, node::PostAnswer{call.call, own_address(request)}));
+    return;
+  }
   // A provider that refuses has done nothing. One whose answer is lost has done its work.
   FakeProviders served = providers;
   slack::HttpResult result = request.call.url.starts_with("https://id.test/")

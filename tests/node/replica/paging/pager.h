@@ -72,6 +72,7 @@ class Pager : public alerts::Desk {
   std::function<std::optional<slack::HttpResult>(const Request&)> fault;
   std::function<slack::HttpResult(const slack::HttpCall&)> identity_provider;  // At id.test.
   std::function<slack::HttpResult(const Request&)> imap;
+  std::function<slack::HttpResult(const Request&)> own_address;  // The cluster's public ones.
   FakeProviders providers;
   std::vector<Request> requests;
   std::vector<Request> notices;  // Personal ones by push or mail. They are not in `requests`.
