@@ -126,7 +126,7 @@ muster_test(deploy.aws LABEL interop NEEDS muster-demo PROPERTIES COST 100
             COMMAND ${here}/node/deploy/aws/run.sh ${out}/aws_tools ${muster})
 # Real senders, mail servers, an SMS gateway, an identity provider, Kubernetes' API server and a
 # generator of API clients.
-foreach(name zabbix senders mail kannel glewlwyd kubernetes openapi)
+foreach(name zabbix senders mail monitors kannel glewlwyd kubernetes openapi)
   muster_test(interop.${name} LABEL interop NEEDS muster
               COMMAND ${here}/interop/run.sh ${name} ${muster})
 endforeach()

@@ -114,12 +114,21 @@ postgresql: the database of Zabbix
 php-cli: serves that API
 php-pgsql: connects it to the database
 icinga2-bin: sends alerts
+monit: sends alerts
+nagios4-core: sends alerts
+prometheus-alertmanager: sends alerts
+curl: submits their mail
+iproute2: keeps them off the network
 postfix: delivers alerts by e-mail
 dovecot-imapd: has their mailbox
 kannel: an SMS gateway
 kannel-extras: a carrier for it
 glewlwyd: an identity provider
 sqlite3: the database of Glewlwyd'
+
+netdata_packages='
+netdata-core: sends alerts
+netdata-plugins-bash: has its notifications'
 
 gcc_packages='
 g++: compiles the optimized programs'

@@ -32,6 +32,7 @@ conda_install() { "$here/../support/conda_install.sh" "$tools" "$@"; }
 run_isolated() {
   TMPDIR=$(mktemp -d)
   export TMPDIR
+  chmod 755 "$TMPDIR"  # Some servers run as another user.
   trap 'rm -rf "$TMPDIR"' EXIT
   # shellcheck disable=SC2016  # The inner shell expands $0.
   unshare --net --mount --pid --kill-child --mount-proc sh -ec '
@@ -77,6 +78,10 @@ case $name in
   systemd)
     need_root
     prepare_package
+    run_isolated
+    ;;
+  monitors)
+    need_root
     run_isolated
     ;;
   kubernetes)

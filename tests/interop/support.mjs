@@ -1,6 +1,7 @@
 // A peer that pages Ann through a webhook, and helpers for the programs that are tried against it.
 import { execFile } from "node:child_process";
-import { chmodSync, chownSync, readFileSync } from "node:fs";
+import { chmodSync, chownSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
 import { after } from "node:test";
 import { promisify } from "node:util";
 import { Child } from "../browser/support/child.mjs";
@@ -65,4 +66,60 @@ export async function startMuster() {
     );
   const refusals = async () => (await peer.call("GET", "/status")).refused_alerts ?? [];
   return { peer, pages, grant, alertIn, refusals };
+}
+
+// Its service Flag on db-3 is critical while the child's folder has a file `broken`. Commands in
+// that folder come first on its PATH.
+export async function startIcinga(child, objects) {
+  const at = (name) => join(child.folder, name);
+  writeFileSync(
+    at("icinga2.conf"),
+    `object CheckerComponent "checker" {}
+    object NotificationComponent "notification" {}
+    object CheckCommand "up" { command = ["/bin/true"] }
+    object CheckCommand "flag" {
+      command = ["/bin/sh", "-c", "test ! -e ${at("broken")} || { echo 'Größe <b>' ; exit 2; }; echo fine"]
+    }
+    object Host "db-3" { check_command = "up" }
+    object Service "Flag" {
+      host_name = "db-3"; check_command = "flag"; check_interval = 2s; max_check_attempts = 1
+    }
+    ${objects}`,
+  );
+  const [program, ...words] = await asUser("nagios", child.folder);
+  const me = async (flag) => (await run(program, [...words, "id", flag])).trim();
+  child.spawn(program, [
+    ...[...words, "env", `ICINGA2_USER=${await me("-un")}`, `ICINGA2_GROUP=${await me("-gn")}`],
+    `PATH=${child.folder}:${process.env.PATH}`,
+    ...["icinga2", "daemon", "-x", "debug", "-c", at("icinga2.conf")],
+    ...["Data", "Log", "Cache", "Spool", "InitRun"].map((kind) => `-D${kind}Dir=${child.folder}`),
+  ]);
+  await child.printed(/Check finished for object 'db-3!Flag'/);
+}
+
+// Returns a function that gives it the critical alert DiskFull with further labels and an end.
+export async function startAlertmanager(child, receiver) {
+  const file = join(child.folder, "config.yml");
+  const timing = { group_wait: "0s", group_interval: "1s" };
+  writeFileSync(
+    file,
+    JSON.stringify({
+      route: { receiver: "muster", group_by: ["alertname"], ...timing },
+      receivers: [{ name: "muster", ...receiver }],
+    }),
+  );
+  const address = `127.0.0.1:${await freePort()}`;
+  child.spawn("prometheus-alertmanager", [
+    ...[`--config.file=${file}`, `--storage.path=${child.folder}`],
+    ...[`--web.listen-address=${address}`, "--cluster.listen-address="],
+  ]);
+  await child.printed(/Listening on/);
+  return (more, endsAt) =>
+    fetch(`http://${address}/api/v2/alerts`, {
+      method: "POST",
+      headers: { "Content-Type": "application/json" },
+      body: JSON.stringify([
+        { labels: { alertname: "DiskFull", severity: "critical", ...more }, endsAt },
+      ]),
+    });
 }

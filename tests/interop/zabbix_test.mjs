@@ -1,4 +1,4 @@
-// Debian's Zabbix, with the manual's script and with its own Opsgenie media type.
+// Debian's Zabbix, with the manual's script and with its own media types for Opsgenie and mail.
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { writeFileSync } from "node:fs";
@@ -6,6 +6,7 @@ import { connect, createServer } from "node:net";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { test } from "node:test";
+import { MAILBOX, startMusterWithMailbox } from "./mailed_monitors.mjs";
 import { asUser, freePort, guideSection, newChild, shell, startMuster, until } from "./support.mjs";
 
 // Zabbix listens only on ports below 32768.
@@ -82,8 +83,8 @@ async function zabbix(method, params) {
 }
 
 // Returns whether the server has taken the value.
-async function report(value) {
-  const data = [{ host: "db-3", key: "depth", value }];
+async function report(value, host = "db-3") {
+  const data = [{ host, key: "depth", value }];
   const body = Buffer.from(JSON.stringify({ request: "sender data", data }));
   const head = Buffer.alloc(13);
   head.write("ZBXD\x01");
@@ -129,13 +130,15 @@ async function addTrigger(mediaTypes) {
     ...{ name: "Muster", eventsource: 0, status: 0 },
     ...{ operations, recovery_operations: operations },
   });
-  const { hostids } = await zabbix("host.create", { host: "db-3", groups: [{ groupid: "2" }] });
-  const item = { name: "depth", key_: "depth", type: 2, value_type: 3 };
-  await zabbix("item.create", { hostid: hostids[0], ...item });
-  await zabbix("trigger.create", {
-    ...{ description: "Queue full", expression: "last(/db-3/depth)>0", priority: 5 },
-    tags: ["availability", "capacity"].map((value) => ({ tag: "scope", value })),
-  });
+  for (const host of ["db-3", "db-4"]) {
+    const { hostids } = await zabbix("host.create", { host, groups: [{ groupid: "2" }] });
+    const item = { name: "depth", key_: "depth", type: 2, value_type: 3 };
+    await zabbix("item.create", { hostid: hostids[0], ...item });
+    await zabbix("trigger.create", {
+      ...{ description: "Queue full", expression: `last(/${host}/depth)>0`, priority: 5 },
+      tags: ["availability", "capacity"].map((value) => ({ tag: "scope", value })),
+    });
+  }
 }
 
 // Zabbix has finished with a message when it is sent or has failed.
@@ -172,4 +175,24 @@ test("a problem pages and its recovery resolves, through both media types", asyn
   assert.deepEqual(await statusesAfter(4), Array(4).fill(SENT));
   assert.deepEqual((await muster.peer.call("GET", "/api/v1/alerts")).alerts, []);
   assert.deepEqual(await muster.refusals(), []);
+});
+
+const skip = process.getuid() !== 0 && "Postfix needs root";
+
+test("stock mail pages once, and a recovery ends only its own host's alert", { skip }, async () => {
+  const muster = await startMusterWithMailbox();
+  const server = { smtp_server: "127.0.0.1", smtp_port: muster.mail.smtp };
+  await zabbix("mediatype.update", { mediatypeid: "1", status: 0, ...server });
+  await zabbix("user.update", { userid: "1", medias: [{ mediatypeid: "1", sendto: [MAILBOX] }] });
+  const firing = () => muster.alerts("firing", /Queue full/);
+  await muster.mailed(() => report("7", "db-3"));
+  await until("the first page", () => muster.pagesOf(/SEV1.*Queue full on db-3/).length > 0);
+  await muster.mailed(() => report("7", "db-4"));
+  assert.equal((await firing()).length, 2);
+  await until("the second page", () => muster.pagesOf(/Queue full/).length === 2);
+  await muster.mailed(() => report("0", "db-3"));
+  assert.match((await firing()).map(({ title }) => title).join(), /^[^,]*db-4[^,]*$/);
+  await muster.mailed(() => report("0", "db-4"));
+  assert.deepEqual(await firing(), []);
+  assert.equal(muster.pagesOf(/Queue full/).length, 2);
 });
