@@ -295,7 +295,11 @@ class Escalation {
         expect(index, message);
       }
       previous = last_told({role, "first"}, counts_from);
-      if (ever_staffed_.at(static_cast<std::size_t>(role))) offset += kPagingStepWait;
+      // Whoever joins a step is paged with the next one, whose wait is then theirs.
+      const bool pages_newcomer =
+          step > 0 && newcomer_at_.at(static_cast<std::size_t>(policy.steps.at(step - 1))) > Time{};
+      if (ever_staffed_.at(static_cast<std::size_t>(role)) || pages_newcomer)
+        offset += kPagingStepWait;
     }
   }
 
