@@ -83,7 +83,8 @@ void SetupWorkload::send_at(Time at, const AdminClient::Question& question, bool
 void SetupWorkload::expect_at(NodeIndex peer, const std::string& target, const char* key,
                               const char* text, Check check) {
   context_.admin.ask(peer, {"GET", target, {}}, [=, this](const AdminClient::Answer& answer) {
-    const std::string found = slack::child(answer.body, key).dump();
+    const std::string found =
+        answer.status == 200 ? slack::child(answer.body, key).dump() : answer.error_text();
     context_.coverage.ran(check);
     if (found.find(text) == std::string::npos)
       context_.verdict.fail(
