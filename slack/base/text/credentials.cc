@@ -21,12 +21,14 @@ std::string without_secrets(const std::string& text, const std::vector<std::stri
     return at < text.size() && is_letter(text[at]);
   };
   std::vector<bool> is_secret(text.size());
-  for (const std::string_view secret : secrets) {
+  const std::string lower = to_lower(text);
+  for (const std::string& given : secrets) {
+    const std::string secret = to_lower(given);
     const std::size_t size = std::min(secret.size(), kSecretPartBytes);
     for (std::size_t at = 0; size > 0 && at + size <= text.size(); ++at) {
       if (size <= kShortSecretBytesMax && (has_letter_at(at - 1) || has_letter_at(at + size)))
         continue;
-      if (secret.find(std::string_view(text).substr(at, size)) != secret.npos)
+      if (secret.find(std::string_view(lower).substr(at, size)) != secret.npos)
         std::fill_n(is_secret.begin() + static_cast<std::ptrdiff_t>(at), size, true);
     }
   }

@@ -42,7 +42,10 @@ void add_messages(const nlohmann::json& value, int depth, std::string& text) {
 
 std::string message_in(std::string_view body) {
   std::string text = to_valid_utf8(trim(body.substr(0, kRefusalBytesRead)));
-  if (text.starts_with('<')) return text_of_html(std::move(text));
+  if (text.starts_with('<')) {
+    re2::RE2::GlobalReplace(&text, "><", "> <");  // XML's elements would run together.
+    return text_of_html(std::move(text));
+  }
   const auto parsed = parse_json(text);
   if (!parsed) return text;
   std::string messages;
@@ -97,15 +100,26 @@ std::vector<std::string> secrets_of(const HttpCall& call) {
   for (std::size_t i = 0, count = secrets.size(); i < count; ++i) {
     std::string encoded = form_encode("", secrets[i]).substr(1);
     if (encoded != secrets[i]) secrets.push_back(std::move(encoded));
+    const std::string quoted = json_text(secrets[i]);
+    if (quoted.size() > secrets[i].size() + 2)
+      secrets.push_back(quoted.substr(1, quoted.size() - 2));
   }
   return secrets;
 }
 
 std::string reason_in(std::string_view body, const std::vector<std::string>& secrets) {
   static const re2::RE2 kBlanks(R"([\s\p{Z}\p{Cf}]+)");
+  // In "Invalid token: it has expired", what follows the colon is no credential.
+  static const re2::RE2 kExplanation(
+      R"(((?i:token|secret|password|key|signature)s?): ((?:[A-Za-z][a-z]* ){2}[a-z]))");
+  // A provider writes a phone number in its own way.
+  static const re2::RE2 kPhoneNumber(
+      R"(\+\d[\d ().-]{7,}\d|\(?\b\d{3}\)?[ .-]?\d{3}[ .-]?\d{4,6}\b)");
   if (body.empty()) return "";
-  std::string text =
-      without_credentials(printable_text(message_in(body)), secrets, 2 * kReasonBytesMax);
+  std::string text = printable_text(message_in(body));
+  re2::RE2::GlobalReplace(&text, kExplanation, "\\1; \\2");
+  text = without_credentials(text, secrets, 2 * kReasonBytesMax);
+  re2::RE2::GlobalReplace(&text, kPhoneNumber, std::string(kHiddenValue));
   re2::RE2::GlobalReplace(&text, kBlanks, " ");
   std::ranges::replace(text, '"', '\'');
   std::ranges::replace(text, '<', '(');

@@ -23,6 +23,9 @@ TEST(Refusals, GiveTheMessageOfJsonHtmlOrText) {
            {R"({"state": "<!here>", "api_key": "abc"})", "{'api_key':(hidden),'state':'(!here)'}"},
            {"<html><title>502</title><h1>Bad &amp; gone</h1><p>nginx</html>", "Bad & gone nginx"},
            {"\x1b[31mNo\xFF\tcredit\n", "No\uFFFD credit"},
+           {"Invalid token: it has expired", "Invalid token; it has expired"},
+           {"<Error><Code>Denied</Code><Text>No credit</Text></Error>", "Denied No credit"},
+           {"+1 500-555-0001 / 5005550001 is not valid", "(hidden) / (hidden) is not valid"},
            {"{}", ""},
            {"", ""}})
     EXPECT_EQ(reason_in(body, {}), reason);
@@ -35,7 +38,7 @@ TEST(Refusals, QuoteNoCredentialOfTheRequest) {
                       .content_type = "application/x-www-form-urlencoded",
                       .secrets = {"ann", "The private title of a page"}};
   for (const char* quoted : {"in-login", "T0123abcdefgh", "in query", "in-header", "in&form",
-                             "in%26form", "ann", "private title of"})
+                             "in%26form", "ann", "IN-LOGIN", "private title of"})
     EXPECT_EQ(reason_in(std::string("cannot use mail:") + quoted + '!', secrets_of(call)),
               "cannot use mail:(hidden)!");
 }
