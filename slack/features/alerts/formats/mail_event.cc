@@ -31,7 +31,9 @@ std::vector<std::string> mailed_members(const MailFormat& format, BodyReader& re
 }  // namespace
 
 nlohmann::json with_subject_parts(nlohmann::json fields) {
-  SubjectParts parts = split_subject(BodyReader(fields).read(FieldRule{{"${subject}"}}));
+  const std::string subject = BodyReader(fields).read(FieldRule{{"${subject}"}});
+  SubjectParts parts = split_subject(subject);
+  fields["sent_subject"] = without_gateway_tag(subject);
   fields["state"] = std::move(parts.state);
   fields["topic"] = std::move(parts.topic);
   return fields;

@@ -45,16 +45,38 @@ std::string state_of_phrase(std::string_view phrase) {
   return action_of_status(word) ? word : "";
 }
 
+// "Resolved" says what has become of a failure. "OK" or "online" may describe something else.
+bool reports_an_end(const std::string& state) {
+  return state == "resolved" || state == "recovered" || state == "cleared" || state == "closed";
+}
+
+bool mentions_failure(const std::string& text) {
+  static const re2::RE2 kFailure(
+      R"((?i)\b(?:fail\w*|errors?|degraded|critical|down|offline|unreachable|unhealthy|stuck)\b)");
+  return re2::RE2::PartialMatch(text, kFailure);
+}
+
+// Whether a later part of the subject has a failure of its own, as in "[OK] a, [DOWN] b".
+bool lists_failure(const std::string& text) {
+  static const re2::RE2 kItem(R"([,;]\s*(?:\[([^\]]+)\]|([^,;:]+):)\s*\pL)");
+  std::string bracketed;
+  std::string set_off;
+  for (re2::StringPiece unread(text);
+       re2::RE2::FindAndConsume(&unread, kItem, &bracketed, &set_off);) {
+    const std::string word = state_of_phrase(bracketed + set_off);
+    if (!word.empty() && action_of_status(word) == EventAction::kTrigger) return true;
+  }
+  return false;
+}
+
 class SubjectSplitter {
  public:
-  explicit SubjectSplitter(std::string_view subject) : rest_(subject) {
-    // A mail server can put this before any subject.
-    static const re2::RE2 kExternal(R"((?i)^\[ext\w*\] )");
-    re2::RE2::Replace(&rest_, kExternal, "");
-  }
+  explicit SubjectSplitter(std::string_view subject)
+      : subject_(without_gateway_tag(subject)), rest_(subject_) {}
 
   SubjectParts split() && {
     for (std::size_t i = 0; i < kSubjectPartsMax && take_leading(); ++i) continue;
+    take_transition();
     take_bracketed();
     for (std::size_t i = 0; i < kSubjectPartsMax && take_trailing(); ++i) continue;
     if (std::string alone = state_of_phrase(rest_); !alone.empty()) {
@@ -64,10 +86,29 @@ class SubjectSplitter {
       others_.push_back(std::move(alone));
       rest_.clear();
     }
-    return {state(), std::string(trim(tags_ + rest_))};
+    SubjectParts parts{state(), std::string(trim(tags_ + rest_))};
+    // A needless page is the lesser harm if the subject says both.
+    const bool is_doubtful =
+        action_of_status(parts.state) == EventAction::kResolve && !reports_an_end(parts.state) &&
+        (leading_.empty() ? mentions_failure(parts.topic) : lists_failure(subject_));
+    if (is_doubtful) return {"", subject_};
+    return parts;
   }
 
  private:
+  // Checkmk ends a subject with the old state and the new one, as in "CRIT -> OK".
+  void take_transition() {
+    static const re2::RE2 kTransition(R"((.*\S)\s+(\w+) -> (\w+))");
+    std::string before;
+    std::string from;
+    std::string to;
+    if (!re2::RE2::FullMatch(rest_, kTransition, &before, &from, &to) ||
+        (!action_of_status(from) && !action_of_status(to)))
+      return;
+    if (leading_.empty()) leading_ = action_of_status(to) ? to_lower(to) : "firing";
+    rest_ = std::move(before);
+  }
+
   // A tag such as "[shop]" may precede the state. "Success: 3, failed: 2" only counts.
   bool take_leading() {
     static const re2::RE2 kBracketed(R"(^((?:\[([^\]]*)\]|\(([^)]*)\)|\*+([^*]*)\*+)[\s:,|–—-]*))");
@@ -107,7 +148,7 @@ class SubjectSplitter {
   // Icinga and its relatives repeat the state, as in "Problem: Disk is CRITICAL!".
   bool take_trailing() {
     static const re2::RE2 kSetOff(R"((.*\S)\s*(?:[:,;|–—]| -+ )([^:,;|–—]+))");
-    static const re2::RE2 kRepeated(R"((?i)(.+) is (\w+)!)");
+    static const re2::RE2 kRepeated(R"((?i)(.+) is (\w+)!?)");
     std::string before;
     std::string phrase;
     const bool is_found =
@@ -127,6 +168,7 @@ class SubjectSplitter {
     return failure == others_.end() ? others_.front() : *failure;
   }
 
+  std::string subject_;
   std::string tags_;
   std::string rest_;
   std::string leading_;
@@ -143,6 +185,14 @@ std::optional<EventAction> action_of_status(std::string_view status) {
     if (words.find(word) != words.npos) return action;
   }
   return std::nullopt;
+}
+
+std::string without_gateway_tag(std::string_view subject) {
+  static const re2::RE2 kTag(
+      R"((?i)^(?:\[ext(?:ern\w*[^\]]*)?\]:?|\*+ ?external ?\*+|external(?: e-?mail| sender)?:) +)");
+  std::string rest(subject);
+  re2::RE2::Replace(&rest, kTag, "");
+  return rest;
 }
 
 SubjectParts split_subject(std::string_view subject) { return SubjectSplitter(subject).split(); }

@@ -18,6 +18,9 @@ struct SubjectParts {
       topic;  // The subject without any state. It is the same in a failure and its recovery.
 };
 
+// A mail server can put a tag such as "[EXTERNAL]" before any subject.
+[[nodiscard]] std::string without_gateway_tag(std::string_view subject);
+
 // Finds the state in the subject of an e-mail message. docs/guides/email.md has the rules.
 // REQUIRES valid UTF-8.
 [[nodiscard]] SubjectParts split_subject(std::string_view subject);

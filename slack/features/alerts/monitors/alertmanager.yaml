@@ -17,12 +17,15 @@ snippet: |
               credentials: ${token}
 has_run: true
 when: {alerts.0.startsAt: "*", orgId: ""}
-# A message lists a whole group, and says RESOLVED when all of it has ended. The subject has the
-# group's labels, and then in parentheses whatever else its alerts share at the time.
+# A message lists a whole group, and says RESOLVED when all of it has ended. The text begins with the
+# group's labels. The subject has their values, and then in parentheses whatever else its alerts
+# share at the time.
 mail:
   has_run: true
   when: {state: [firing, resolved], text: "*view in alertmanager*labels*"}
-  key: {from: "group ${topic}", regex: '^(.*?)\s*(?:\(.*)?$'}
+  key:
+    - {from: "${text}", regex: '\d alerts? for\s+(\S+=.*?)\s*View in Alertmanager', as: group \1}
+    - {from: "${sent_subject}", regex: '^\[[^\]]*\]\s*(.*?)\s*(?:\([^()]*\))?$', as: group \1}
   kind: repeats
   status: ${state}
   members:
@@ -43,3 +46,7 @@ tests:
     other: "Subject: [FIRING:1] Load (db-1 critical)\n\nView in Alertmanager\n[1] Firing\nLabels\nhost = db-1\nSource"
     repeat: "Subject: [FIRING:1] Disk (critical)\n\nView in Alertmanager\n[1] Firing\nLabels\nhost = db-1\nAnnotations\nused = 99\nSource\n[1] Resolved\nLabels\nhost = db-2\nSource"
     recovery: "Subject: [RESOLVED] Disk (db-2 critical)\n\nView in Alertmanager\n[1] Resolved\nLabels\nhost = db-2\nSource"
+  - mail: "Subject: [FIRING:1] Latency (eu)\n\n1 alert for alertname=Latency region=(eu)\nView in Alertmanager\n[1] Firing\nLabels\nhost = a\nSource"
+    title: "[FIRING:1] Latency (eu)"
+    other: "Subject: [FIRING:1] Latency (us)\n\n1 alert for alertname=Latency region=(us)\nView in Alertmanager\n[1] Firing\nLabels\nhost = a\nSource"
+    recovery: "Subject: [RESOLVED] Latency (eu) (critical)\n\n2 alerts for alertname=Latency region=(eu)\nView in Alertmanager\n[2] Resolved\nLabels\nhost = a\nSource"

@@ -9,9 +9,9 @@ has_run: true
 mapping:
   title: ["${subject}", "E-mail from ${from}", E-mail without a subject]
   key: ["${topic}", {from: "${state}", regex: ., as: (only a state)}]
-  kind: {from: "${subject}", regex: '^(?:\[ext\w*\] )?\[firing:\d+', as: repeats}
+  kind: {from: "${sent_subject}", regex: '^\[firing:\d+', as: repeats}
   status: ${state}
-  severity: {from: "${subject}", regex: '^(?:\[ext\w*\] )?\[?(critical)[\]:]| is (critical|warning)(?: \*\*|!)$', as: \1\2}
+  severity: {from: "${sent_subject}", regex: '^\[?(critical)[\]:]| is (critical|warning)(?: \*\*|!)$', as: \1\2}
   description: ${text}
   labels: {from: "${from}"}
 former_key:

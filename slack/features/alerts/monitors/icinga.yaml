@@ -4,15 +4,15 @@ hint: Give a user the address NAME+SERVICE@DOMAIN of Muster's mailbox, and the s
 mail:
   has_run: true
   when:
-    subject:
-      regex: '(?:\[ext\w*\] )?\[(?:problem|recovery|acknowledgement|custom|downtime\w+|flapping\w+)\] .+ is (?:ok|warning|critical|unknown|up|down)!'
+    sent_subject:
+      regex: '\[(?:problem|recovery|acknowledgement|custom|downtime\w+|flapping\w+)\] .+ is (?:ok|warning|critical|unknown|up|down)!'
   key:
     - {from: "${text}", regex: &names '\nWhen: [^\n]*\n(?:Service: +([^\n]+)\n)?Host: +([^\n]+)', as: \2!\1}
-    - {from: "${subject}", regex: '(?:^|\] )\[(?:[pracdf]\w+)\] (.+) is \w+!$'}
+    - {from: "${sent_subject}", regex: '^\[\w+\] (.+) is \w+!$'}
   kind: once
   status:
-    from: ${subject}
-    regex: '\[([pracdf]\w+)\] .+ is (\w+)!$'
+    from: ${sent_subject}
+    regex: '^\[(\w+)\] .+ is (\w+)!$'
     as: \1 \2
     map:
       "recovery *": resolved
@@ -40,4 +40,4 @@ tests:
     title: "[EXTERNAL] [FLAPPINGSTART] Host db is DOWN!"
     other: "Subject: [PROBLEM] Host web is DOWN!\n\n"
     notice: "Subject: [DOWNTIMEEND] Host db is UP!\n\n"
-    recovery: "Subject: [FLAPPINGEND] Host db is UP!\n\n"
+    recovery: "Subject: EXTERNAL: [FLAPPINGEND] Host db is UP!\n\n"

@@ -5,10 +5,10 @@ hint: Add `set alert NAME+SERVICE@DOMAIN` with the address of Muster's mailbox, 
 # so their descriptions tell them apart.
 mail:
   has_run: true
-  when: {subject: {regex: '(?:\[ext\w*\] )?monit alert -- .+'}}
+  when: {sent_subject: {regex: 'monit alert -- .+'}}
   key:
     - from: &event ["${subject}\n${text}\nHost: -\n", "${subject}\n\nHost: -\n"]
-      regex: '-- +resource limit \w+ ([^\n]+).*?\sHost: +(\S+).*?Description: +((?:total )?\w+)'
+      regex: '-- +resource limit \w+ ([^\n]+).*?\sHost: +(\S+).*?Description: +((?:total )?(?:cpu \S+|loadavg[^(\n]*\([^)]*\)|\w+))'
       as: \2 \1 \3
     - from: *event
       regex: '-- +connection (?:failed|succeeded) ([^\n]+).*?\sHost: +(\S+).*?Description: [^\n]*?(\[[^\]]*\]:\d+)'
@@ -50,3 +50,11 @@ tests:
     title: monit alert --  Status failed backup ok
     other: "Subject: monit alert --  Timeout backup ok\n\n"
     recovery: "Subject: monit alert --  Status succeeded backup ok\n\n"
+  - mail: "Subject: monit alert --  Resource limit matched box\n\nService box\n\tHost: box\n\tDescription: cpu user usage of 97% matches resource limit"
+    title: monit alert --  Resource limit matched box
+    other: "Subject: monit alert --  Resource limit matched box\n\nService box\n\tHost: box\n\tDescription: cpu I/O wait of 60% matches resource limit"
+    recovery: "Subject: monit alert --  Resource limit succeeded box\n\nService box\n\tHost: box\n\tDescription: cpu user usage check succeeded"
+  - mail: "Subject: monit alert --  Resource limit matched box\n\nService box\n\tHost: box\n\tDescription: loadavg (1min) of 9 matches resource limit"
+    title: monit alert --  Resource limit matched box
+    other: "Subject: monit alert --  Resource limit matched box\n\nService box\n\tHost: box\n\tDescription: loadavg (5min) of 9 matches resource limit"
+    recovery: "Subject: monit alert --  Resource limit succeeded box\n\nService box\n\tHost: box\n\tDescription: loadavg (1min) check succeeded"

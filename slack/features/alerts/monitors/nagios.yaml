@@ -2,7 +2,7 @@ title: Nagios
 hint: Give a contact the address NAME+SERVICE@DOMAIN of Muster's mailbox, and the stock commands.
 mail:
   has_run: true
-  when: {subject: {regex: '(?:\[ext\w*\] )?\*\* \w+ (?:host|service) alert: .+ is \w+ \*\*'}}
+  when: {sent_subject: {regex: '\*\* \w+ (?:host|service) alert: .+ is \w+ \*\*'}}
   key: {from: "${subject}", regex: '\*\* \w+ (.+) is \w+ \*\*$'}
   kind: once
   # Nagios sends no problem after a downtime or a period of flapping in which one has begun.
@@ -32,4 +32,4 @@ tests:
   - mail: "Subject: ** PROBLEM Host Alert: db is DOWN **\n\n"
     title: "** PROBLEM Host Alert: db is DOWN **"
     other: "Subject: ** PROBLEM Host Alert: web is DOWN **\n\n"
-    recovery: "Subject: ** FLAPPINGSTOP Host Alert: db is UP **\n\n"
+    recovery: "Subject: [External Email] ** FLAPPINGSTOP Host Alert: db is UP **\n\n"

@@ -26,8 +26,8 @@ mapping:
   labels_from: ${monitor.tags}
 # The subject ends with the result of the latest check.
 mail:
-  when: {subject: {regex: '(?:\[ext\w*\] )?\[.+\] \[(?:🔴 down|✅ up)\].*'}}
-  key: {from: "${subject}", regex: '^(?:\[ext\w*\] )?(\[.+?\]) \[(?:🔴 down|✅ up)\]'}
+  when: {sent_subject: {regex: '\[.+\] \[(?:🔴 down|✅ up)\].*'}}
+  key: {from: "${sent_subject}", regex: '^(\[.+?\]) \[(?:🔴 down|✅ up)\]'}
   kind: once
   status: {from: "${subject}", regex: '\] \[(?:🔴|✅) (down|up)\]'}
 tests:

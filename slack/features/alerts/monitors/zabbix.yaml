@@ -27,12 +27,17 @@ mail:
   has_run: true
   when:
     - {state: "*", text: "*original problem id:*"}
+    - {text: ["problem started at*original problem id:*", "problem has been resolved*original problem id:*"]}
     - {subject: "*updated problem*", text: "*current problem status*"}
   key:
     - {from: "${text}", regex: '\nHost: ([^\n]+).*\nOriginal problem ID: (\d+)', as: \1 problem \2}
     - {from: "${text}", regex: 'Original problem ID: (\d+)', as: problem \1}
   kind: once
-  status: [{from: "${subject}", regex: '^(?:\[[^\]]*\] )*updated problem', as: ignore}, "${state}"]
+  status:
+    - {from: "${text}", regex: '^problem started at', as: firing}
+    - {from: "${text}", regex: '^problem has been resolved', as: resolved}
+    - {from: "${subject}", regex: '(?:^|[\]:] )updated problem', as: ignore}
+    - ${state}
   severity: {from: "${text}", regex: '\nSeverity: (disaster|high|average|warning|information)\n'}
   labels: {host: {from: "${text}", regex: '\nHost: ([^\n]+)'}}
 tests:
@@ -50,3 +55,7 @@ tests:
     repeat: "Subject: Problem: Queue full\n\nProblem name: Queue full\nHost: db-1\nSeverity: Disaster\nOperational data: high\nOriginal problem ID: 1"
     notice: "Subject: Updated problem in 5m: Queue full\n\nAnn acknowledged problem\n\nCurrent problem status is PROBLEM"
     recovery: "Subject: Resolved in 20s: Queue full\nContent-Type: text/html\n\n<b>Problem name:</b> Queue full<br><b>Host:</b> db-1<br><b>Severity:</b> Disaster<br><b>Original problem ID:</b> 1<br>"
+  - mail: "Subject: Zabbix: Problem: Q\n\nProblem started at 03:00\nHost: db-1\nOriginal problem ID: 11"
+    title: "Zabbix: Problem: Q"
+    other: "Subject: Zabbix: Problem: Q\n\nProblem started at 03:01\nHost: db-2\nOriginal problem ID: 12"
+    recovery: "Subject: Zabbix: Resolved in 20s: Q\n\nProblem has been resolved at 03:02\nHost: db-1\nOriginal problem ID: 11"
