@@ -6,6 +6,7 @@
 #include <map>
 #include <memory>
 #include <set>
+#include <sstream>
 #include <thread>
 
 #include "node/cli/cluster/prompt.h"
@@ -31,6 +32,7 @@ struct SelftestOptions {
   std::string user;
   bool persona = false;
   bool json = false;
+  bool stop = false;
 };
 
 // Prints each step once, in the order of the report, and each prompt once.
@@ -94,8 +96,7 @@ class StepPrinter {
 crdt::Result<std::string> confirm_selftest(const std::string& user) {
   if (!can_prompt()) return user;
   const auto answer = prompt_line(
-      user.empty() ? "To start, enter your handle, e-mail address or Slack member ID, or nothing "
-                     "to page nobody: "
+      user.empty() ? "To start, enter your handle or Slack member ID, or nothing to page nobody: "
                    : "Start? [Y/n] ");
   if (!answer) return answer.error();
   const std::string typed(slack::trim(*answer));
@@ -135,7 +136,21 @@ crdt::Result<nlohmann::json> follow_selftest(AdminClient& client, nlohmann::json
   return run;
 }
 
+// If the run's own peer is down, another one cleans up after half a minute.
+int stop_selftest(AdminClient& client) {
+  const auto stopped = client.ask("DELETE", kSelftestTarget);
+  if (!stopped) return failed(stopped.error(), client.failure());
+  const bool was_running = text_at(slack::child(*stopped, "run"), "state") == "running";
+  std::ostringstream discarded;
+  StepPrinter printer(discarded);
+  const auto run = follow_selftest(client, slack::child(*stopped, "run"), printer);
+  if (!run) return failed(run.error());
+  std::cout << (was_running ? "The self-test has stopped.\n" : "No self-test is running.\n");
+  return kDone;
+}
+
 int run_selftest(const SelftestOptions& options, AdminClient& client) {
+  if (options.stop) return stop_selftest(client);
   std::ostream& out = options.json ? std::cerr : std::cout;
   const auto before = client.ask("GET", kSelftestTarget);
   if (!before) return failed(before.error(), client.failure());
@@ -169,9 +184,10 @@ void add_selftest(CLI::App& app, Action& action) {
   command->add_option("--user", options->user,
                       "Who takes part and is paged: a handle, e-mail address or Slack member ID");
   command->add_flag("--persona", options->persona, "Also try that person's connected profile");
+  command->add_flag("--stop", options->stop, "Stop a running self-test, and wait for its cleanup");
   add_peer_action(*command, options, action, run_selftest);
   command->add_flag("--json", options->json, "Print a report without secrets, for a bug report");
-  command->footer("Example:\n  muster selftest --user ann@example.com");
+  command->footer("Example:\n  muster selftest --user U012AB3CD");
 }
 
 }  // namespace node::cli

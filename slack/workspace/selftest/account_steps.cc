@@ -69,6 +69,11 @@ Prepared prepare_user_lookup(Trial& trial) {
 }
 
 StepResult take_user(Trial& trial, const ApiOutcome& outcome) {
+  if (outcome.verdict != ApiVerdict::kDone) {
+    trial.facts.erase(kSlackUserFact);
+    return failed("Slack has no user " + trial.run.plan.user + " in this workspace.",
+                  "Check --user. Your profile in Slack has Copy member ID in its menu.");
+  }
   const auto member =
       users::finish_lookup(trial.context, query_of_trial(trial), outcome).membership;
   if (member && trial.facts.contains("organization")) trial.keep(kTeamFact, member->workspace);
@@ -180,19 +185,23 @@ Section account_steps() {
   const auto is_known = [](Trial&, const ApiOutcome&) {
     return passed("Slack knows the client. Only connecting a profile confirms its secret.");
   };
-  return {
-      "Slack account",
-      {step_of({.method = kTestApi, .prepare = without_token}), identity_step(),
-       step_of({kUserInfo, "", {kInstallationFact, kPersonFact}, prepare_user_lookup, take_user}),
-       step_of({.method = kOAuthAccess,
-                .needs = {kInstallationFact},
-                .prepare = prepare_client_check,
-                .check = is_known,
-                .accepted_error = "invalid_code",
-                .by_hand = [](Trial&) {
-                  return "Compare slack.client_id and its secret with Basic Information at "
-                         "api.slack.com/apps.";
-                }})}};
+  return {"Slack account",
+          {step_of({.method = kTestApi, .prepare = without_token}), identity_step(),
+           step_of({kUserInfo,
+                    "",
+                    {kInstallationFact, kPersonFact},
+                    prepare_user_lookup,
+                    take_user,
+                    "user_not_found"}),
+           step_of({.method = kOAuthAccess,
+                    .needs = {kInstallationFact},
+                    .prepare = prepare_client_check,
+                    .check = is_known,
+                    .accepted_error = "invalid_code",
+                    .by_hand = [](Trial&) {
+                      return "Compare slack.client_id and its secret with Basic Information at "
+                             "api.slack.com/apps.";
+                    }})}};
 }
 
 Section scope_steps(const std::set<std::string_view>& scopes) {

@@ -63,7 +63,8 @@ class ChannelScript {
     const std::string ts = fact(message);
     const std::string parent = thread == nullptr ? "" : fact(thread);
     const auto post = [=](Trial& trial, const std::string& id) {
-      return post_arguments(id, draw(trial), "selftest", trial.fact(parent));
+      const std::string effect = crdt::concat("selftest ", trial.run.plan.id, " ", ts);
+      return post_arguments(id, draw(trial), effect, trial.fact(parent));
     };
     const auto keep_ts = [ts](Trial& trial, const ApiOutcome& outcome) {
       trial.keep(ts, posted_ts(outcome.body));
@@ -203,18 +204,20 @@ StepResult adopt_lost_channels(Trial& trial, const ApiOutcome& outcome) {
 
 Step archiving_step(bool is_private) {
   const char* place = is_private ? kPrivateNote : kPublicNote;
+  const auto prepare = [=](Trial& trial) -> crdt::Result<StepCall> {
+    if (!trial.fact(place).empty()) return StepCall{channel_arguments(trial.fact(place))};
+    return crdt::Error("Slack has not reported a channel #" + trial.run.channel_name(is_private) +
+                       " to this test. If it exists, archive it yourself.");
+  };
   return step_of({.method = kArchiveChannel,
                   .variant = is_private ? place : "",
-                  .needs = {place},
-                  .prepare = [place](Trial& trial) -> crdt::Result<StepCall> {
-                    return StepCall{channel_arguments(trial.fact(place))};
-                  },
+                  .needs = {kInstallationFact},
+                  .prepare = prepare,
                   .accepted_error = "already_archived",
                   .cleans_up = true,
-                  .by_hand =
-                      [is_private](Trial& trial) {
-                        return "Archive #" + trial.run.channel_name(is_private) + " yourself.";
-                      }});
+                  .by_hand = [is_private](Trial& trial) {
+                    return "Archive #" + trial.run.channel_name(is_private) + " yourself.";
+                  }});
 }
 
 }  // namespace

@@ -4,6 +4,7 @@
 #include <iterator>
 #include <utility>
 
+#include "crdt/base/injected_bugs.h"
 #include "slack/base/ids/person_id.h"
 #include "slack/domain/oncall/test_answers.h"
 
@@ -41,6 +42,7 @@ bool Driver::advance() {
 
 void Driver::begin(const Step& step) {
   if (trial_.run.results.contains(step.name) || (only_cleans_up_ && !step.cleans_up)) return;
+  if (only_cleans_up_ && crdt::injected(crdt::Bug::kSelftestOnlyStops)) return;
   is_busy_ = true;
   const Finish finish = [this, &step](const StepResult& result) {
     store_result(trial_.context, id(), step.name, result);

@@ -43,12 +43,17 @@ class SelftestFeature final : public SlackFeature {
   void start(FeatureContext& context) override { context_ = &context; }
 
   [[nodiscard]] std::vector<Route> routes() override {
+    const auto link = [this](const RouteRequest& request) {
+      return serve_test_link(*context_, request);
+    };
     return {{"GET", kSelftestPath, Access::kOperator, "Show the latest self-test",
              [this](const RouteRequest&) { return show(); }},
             {"POST", kSelftestPath, Access::kOperator, "Start a self-test: {user, persona}",
              [this](const RouteRequest& request) { return begin(request); }},
             {"DELETE", kSelftestPath, Access::kOperator, "Stop the self-test, which then cleans up",
              [this](const RouteRequest&) { return stop(); }},
+            {"GET", kTestLinkPath, Access::kPublic, "Confirm a self-test's link", link},
+            {"GET", kTestLinkPath, Access::kOpen, "Confirm a self-test's link", link},
             {"POST", kTestAlertPath, Access::kOpen, "Receive the alert of a self-test",
              [this](const RouteRequest& request) {
                return receive_test_alert(*context_, *pages_, request);
@@ -141,7 +146,10 @@ class SelftestFeature final : public SlackFeature {
     if (!plan->user.empty()) {
       oncall::OnCallSetup setup(*context_);
       const auto found = setup.people().find(plan->user);
-      if (!found) return crdt::Error("user: " + found.error().message);
+      if (!found)
+        return crdt::Error(
+            "user: " + found.error().message +
+            (context_->settings().has_slack ? ". A member ID from Slack's profile works too" : ""));
       if (setup.is_deactivated(*found)) return crdt::Error("user: this person is deactivated");
       plan->user = *found;
     }
@@ -158,7 +166,8 @@ class SelftestFeature final : public SlackFeature {
     if (!plan) return error_response(400, plan.error().message);
     const auto is_running = [](const Run& run) { return !run.has_ended(); };
     if (driver_ || std::ranges::any_of(read_runs(*context_), is_running))
-      return error_response(409, "a self-test is running; wait for its end, or stop it first");
+      return error_response(
+          409, "a self-test is running; wait for its end, or run `muster selftest --stop`");
     if (!store_plan(*context_, *plan))
       return error_response(503, "this peer could not store the change; try another peer");
     driver_.emplace(*context_, Run{*plan}, script_of(*plan), false);

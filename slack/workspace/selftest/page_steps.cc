@@ -3,7 +3,6 @@
 #include <nlohmann/json.hpp>
 
 #include "slack/base/json/json_reader.h"
-#include "slack/domain/oncall/contacts/notification.h"
 #include "slack/domain/oncall/contacts/provider_settings.h"
 #include "slack/domain/oncall/test_answers.h"
 #include "slack/runtime/feature/refusal.h"
@@ -47,34 +46,31 @@ void page_person_once(FeatureContext& context, const alerts::PageDirectory& page
   });
 }
 
-StepResult result_of_probe(const std::string& base_url, const HttpResult& result, bool is_muster,
-                           const std::string& remedy) {
-  const std::string server(server_of_url(base_url));
-  if (is_muster) return passed(server + " leads to Muster.");
-  const std::string what = result.status == 0
-                               ? result.error
-                               : with_reason("HTTP " + std::to_string(result.status), result);
-  return failed(server + " does not reach this cluster: " + what + '.',
-                remedy + " If only the peers cannot reach that address, try it from outside.");
+// Passes if a peer that knows the run answers. `pattern` is the path of a route.
+void probe_address(Trial& trial, const std::string& base_url, std::string_view pattern,
+                   HttpCall call, const std::string& remedy, const Finish& finish) {
+  const std::string& id = trial.run.plan.id;
+  call.url = crdt::concat(base_url, pattern.substr(0, pattern.find('{')), id);
+  const auto judge = [=, server = std::string(server_of_url(base_url))](const HttpResult& result) {
+    if (result.status == 200 && string_at(parse_json(result.body).value_or(nullptr), "run") == id)
+      return finish(passed(server + " leads to this cluster."));
+    const std::string what = result.status == 0
+                                 ? result.error
+                                 : with_reason("HTTP " + std::to_string(result.status), result);
+    finish(failed(server + " does not reach this cluster: " + what + '.',
+                  remedy + " If only the peers cannot reach that address, try it from outside."));
+  };
+  trial.context.request(std::move(call), judge);
 }
 
 void post_test_alert(Trial& trial, const Finish& finish) {
-  const Plan& plan = trial.run.plan;
-  const std::string base_url = trial.context.settings().console_url;
-  const std::string_view path = kTestAlertPath.substr(0, kTestAlertPath.find('{'));
-  trial.context.request({.url = crdt::concat(base_url, path, plan.id),
-                         .headers = {{"Authorization", "Bearer " + plan.secret}},
-                         .body = R"({"title": "Self-test"})"},
-                        [finish, base_url, id = plan.id](const HttpResult& result) {
-                          const bool is_muster =
-                              result.status == 200 &&
-                              string_at(parse_json(result.body).value_or(nullptr), "run") == id;
-                          finish(result_of_probe(
-                              base_url, result, is_muster,
-                              "Monitors send their alerts there. Set admin.public_url to an "
-                              "address that leads to the peers' admin listeners, and let the proxy "
-                              "pass /api/v1/alerts with its Authorization header."));
-                        });
+  probe_address(trial, trial.context.settings().console_url, kTestAlertPath,
+                {.headers = {{"Authorization", "Bearer " + trial.run.plan.secret}},
+                 .body = R"({"title": "Self-test"})"},
+                "Monitors send their alerts there. Set admin.public_url to an address that leads "
+                "to the peers' admin listeners, and let the proxy pass /api/v1/alerts with its "
+                "Authorization header.",
+                finish);
 }
 
 void send_test_alert(Trial& trial, const Finish& finish) {
@@ -87,15 +83,11 @@ void send_test_alert(Trial& trial, const Finish& finish) {
 }
 
 void open_test_link(Trial& trial, const Finish& finish) {
-  const std::string base_url = oncall::public_base_url(trial.context.settings());
-  trial.context.request(
-      {.url = crdt::concat(base_url, oncall::kAcknowledgePath, "?t=selftest"), .method = "GET"},
-      [finish, base_url](const HttpResult& result) {
-        finish(result_of_probe(base_url, result,
-                               result.body.find(oncall::kInvalidLinkTitle) != std::string::npos,
-                               "The links in pages lead there. Set paging.public_url to an address "
-                               "at which phones reach a peer, and let the proxy pass /paging."));
-      });
+  probe_address(trial, oncall::public_base_url(trial.context.settings()), kTestLinkPath,
+                {.method = "GET"},
+                "The links in pages lead there. Set paging.public_url to an address at which "
+                "phones reach a peer, and let the proxy pass /paging.",
+                finish);
 }
 
 void await_test_page(Trial& trial, const alerts::PageDirectory& pages, const Finish& finish) {
@@ -139,8 +131,8 @@ Section page_steps(const std::shared_ptr<alerts::PageDirectory>& pages) {
     send_test_alert(trial, finish);
   };
   return {"Alert and page",
-          {{kLinkStep, {}, open_test_link},
-           {kAlertStep, {}, alert},
+          {{kAlertStep, {}, alert},
+           {kLinkStep, {}, open_test_link},
            {kTestPageStep, {kPersonFact}, page},
            {"answer", {kPersonFact}, await_test_answer}}};
 }
@@ -157,6 +149,13 @@ RouteResponse receive_test_alert(FeatureContext& context, const alerts::PageDire
   }
   page_person_once(context, pages, *run);
   return json_response({{"run", run->plan.id}});
+}
+
+RouteResponse serve_test_link(FeatureContext& context, const RouteRequest& request) {
+  const auto run = find_run(context, request.parts.at(0));
+  if (run && !run->has_ended()) return json_response({{"run", run->plan.id}});
+  return error_response(
+      404, "this peer knows no such self-test; it may be cut off, or belong to another cluster");
 }
 
 }  // namespace slack::selftest

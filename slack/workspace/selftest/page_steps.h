@@ -14,6 +14,7 @@
 namespace slack::selftest {
 
 inline constexpr std::string_view kTestAlertPath = "/api/v1/alerts/selftest/{}";
+inline constexpr std::string_view kTestLinkPath = "/paging/selftest/{}";
 
 inline constexpr const char* kTestPageStep = "test page";
 // The peer that pages adds a result with this prefix for each of the person's contacts.
@@ -24,5 +25,6 @@ inline constexpr std::string_view kContactStepPrefix = "page by ";
 [[nodiscard]] RouteResponse receive_test_alert(FeatureContext& context,
                                                const alerts::PageDirectory& pages,
                                                const RouteRequest& request);
+[[nodiscard]] RouteResponse serve_test_link(FeatureContext& context, const RouteRequest& request);
 
 }  // namespace slack::selftest

@@ -20,10 +20,7 @@ class SelftestCommand : public testing::TestWithParam<bool> {
   [[nodiscard]] static bool uses_socket() { return GetParam(); }
 
   SelftestCommand() {
-    slack->with([](Workspace& workspace) {
-      workspace.setup().own_events = true;
-      workspace.users().add({"U1", "Ann"});
-    });
+    slack->with([](Workspace& workspace) { workspace.users().add({"U1", "Ann"}); });
     node::replace_file(cluster[1].file("app-token"), node::cli::kDemoAppToken).value();
     cluster[1].start().value();
     slack->send_events_to(cluster.slack_ports(), kSigningSecret);
@@ -115,6 +112,14 @@ TEST_P(SelftestOverHttp, CleansUpAfterCtrlC) {
   test.signal(SIGINT);
   EXPECT_EQ(test.finish(), 1);
   EXPECT_THAT(test.output(), HasSubstr("The test was stopped."));
+  EXPECT_TRUE(is_archived("CNEW1"));
+}
+
+TEST_P(SelftestOverHttp, CanBeStoppedAfterItsCommandWasKilled) {
+  Process test(command({"selftest", "--user", "U1"}));
+  ASSERT_TRUE(test.read_until("passed   conversations.create")) << test.output();
+  test.signal(SIGKILL);
+  EXPECT_THAT(checked_output(command({"selftest", "--stop"})), HasSubstr("has stopped"));
   EXPECT_TRUE(is_archived("CNEW1"));
 }
 

@@ -14,8 +14,6 @@ namespace slack::oncall {
 
 inline constexpr std::string_view kAcknowledgePath = "/paging/ack";
 inline constexpr std::string_view kSignInPath = "/paging/sign-in";
-// The self-test recognizes a peer by this title of the page for an invalid token.
-inline constexpr const char* kInvalidLinkTitle = "This link does not work";
 
 // All texts but `markup` are plain. Users and alert senders control the title and the text.
 struct Notification {

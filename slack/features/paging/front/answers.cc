@@ -219,7 +219,7 @@ RouteResponse serve_link(PageStore& store, AlertWatch& watch, const RouteRequest
                          bool answers) {
   FeatureContext& context = store.context();
   const auto ticket = valid_ticket(context, request.query.at("t"));
-  if (!ticket) return web_page(404, kInvalidLinkTitle, kInvalidTicket);
+  if (!ticket) return web_page(404, "This link does not work", kInvalidTicket);
   const std::string query = '?' + encode_form({{"t", std::string(request.query.at("t"))},
                                                {"peer", std::string(request.query.at("peer"))}});
   if (!answers) return web_page(200, page_for_ticket(store, watch, *ticket, query));
@@ -235,7 +235,7 @@ RouteResponse serve_link(PageStore& store, AlertWatch& watch, const RouteRequest
                 .plain(steer_ticket(context, *ticket, verb == "snooze" ? "snooze 30m" : verb,
                                     context.unique_id()));
   } else {
-    return web_page(400, kInvalidLinkTitle, kInvalidTicket);
+    return web_page(400, "This link does not work", kInvalidTicket);
   }
   WebPage page = page_for_ticket(store, watch, *ticket, query);
   page.reply = reply.value_or(std::string(kAcknowledgementFailed));

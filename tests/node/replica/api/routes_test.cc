@@ -118,6 +118,7 @@ const std::map<std::string, std::string> kRouteRoles = {
     {"GET /api/v1/maintenance", "rso"},
     {"POST /api/v1/maintenance", "so"},
     {"DELETE /api/v1/maintenance/{}", "so"},
+    {"GET /paging/selftest/{}", "-rsao"},
     {"GET /paging/ack", "-rsao"},
     {"POST /paging/ack", "-rsao"},
     {"GET /paging/sign-in", "-rsao"},

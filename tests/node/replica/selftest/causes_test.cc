@@ -81,11 +81,17 @@ TEST(SelftestCauses, APublicAddressThatDoesNotReachMuster) {
   for (const auto& [reason, answer] : answers) {
     team.proxy = [result = answer](const Request&) { return result; };
     const json run = team.run_selftest();
-    EXPECT_THAT(steps_in(run, "failed"), ElementsAre("link address", "alert address"));
+    EXPECT_THAT(steps_in(run, "failed"), ElementsAre("alert address", "link address"));
     EXPECT_THAT(outcome_of(run, "alert address"),
                 AllOf(HasSubstr("https://console.test does not reach this cluster: " + reason),
                       HasSubstr("admin.public_url")));
   }
+}
+
+TEST(SelftestCauses, AMistypedMemberId) {
+  Tester team;
+  EXPECT_THAT(outcome_of(team.run_selftest({{"user", "U0NOBODY"}}), "users.info"),
+              HasSubstr("Check --user"));
 }
 
 TEST(SelftestCauses, SlacksOwnReason) {

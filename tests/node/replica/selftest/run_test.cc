@@ -116,7 +116,7 @@ TEST(Selftest, WorksWithoutSlackAndTakesAnAnswerByText) {
   };
   const json run = team.run_selftest({{"user", " Dee "}});
   EXPECT_THAT(steps_in(run, "passed"),
-              ElementsAre("link address", "alert address", "test page", "page by sms", "answer"))
+              ElementsAre("alert address", "link address", "test page", "page by sms", "answer"))
       << run.dump(1);
 }
 
