@@ -81,9 +81,11 @@ crdt::Result<std::unique_ptr<DemoSlack>> DemoSlack::open(const std::vector<std::
   if (!address) return address.error();
   impl.origin = "http://" + *address;
   for (const std::string& team : teams) {
-    impl.site.add_workspace(
-        impl.origin, team == teams.front() ? kDemoToken : "",
-        {.team = team, .client_id = kDemoClientId, .client_secret = kDemoClientSecret});
+    impl.site.add_workspace(impl.origin, team == teams.front() ? kDemoToken : "",
+                            {.team = team,
+                             .client_id = kDemoClientId,
+                             .client_secret = kDemoClientSecret,
+                             .own_events = true});
   }
   impl.thread = std::thread([&impl] {
     const auto work = boost::asio::make_work_guard(impl.io);  // Nothing is pending in an outage.
