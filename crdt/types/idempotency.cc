@@ -125,6 +125,7 @@ LwwTimestamp last_handled(const Document& document) {
 }
 
 void add_marker(Edit& edit, Bytes note) {
+  if (is_handled(edit.document(), edit.origin().request)) return;
   edit.write_with_timestamp(marker_path(edit.origin().request), std::move(note), edit.time(),
                             edit.origin());
 }

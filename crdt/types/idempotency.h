@@ -42,7 +42,8 @@ inline constexpr std::size_t kMarkersMax = 256;
 // Returns the newest timestamp of any marker, or zero if there is none.
 [[nodiscard]] LwwTimestamp last_handled(const Document& document);
 
-// Adds a marker for the request of `edit`, with the timestamp edit.time().
+// Adds a marker for the request of `edit`, with the timestamp edit.time(). An existing one is
+// kept, because a marker that is replaced would look like a fork (crdt/document/fork.h).
 void add_marker(Edit& edit, Bytes note = {});
 
 // Examines the kSweepEntries packed markers that follow the request of `edit`, wrapping around, and

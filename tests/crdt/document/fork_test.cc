@@ -55,6 +55,12 @@ Document handled(Document document, ReplicaId replica, std::int64_t time) {
   return document;
 }
 
+TEST_F(Fork, IsNotInferredFromARequestThatIsHandledAgain) {
+  const Document once = handled(shared, kForkedEpoch, 2);
+  const Document twice = handled(once, kForkedEpoch, 2);
+  EXPECT_FALSE(crdt::forked(twice, once.fragment(shared.version()), kForkedEpoch, 1));
+}
+
 TEST_F(Fork, IsNotInferredFromAMarkerThatABusyDocumentHasEvicted) {
   Document ours = handled(shared, kForkedEpoch, 2);
   const crdt::Fragment theirs = ours.fragment(shared.version());
