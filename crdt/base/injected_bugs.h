@@ -123,6 +123,8 @@ enum class Bug {
   kRemovedContactReturns,
   kNewHandleRestoresAccess,
   kMailedNameLost,
+  kSelftestOnlyStops,
+  kUnmatchedNotStored,
   // node/
   kIdPerStore,
   kEffectsBeforeCommit,

@@ -43,6 +43,13 @@ void Outbound::perform_calls(const Caller& caller, node::Effects& effects) {
       api_.call_s3(caller.node, call, on_result);
       continue;
     }
+    if (call.request.url.find("/selftest/") != std::string::npos) {
+      trace_step(caller, "tries its public address", "");
+      scheduler_.after(1ms, [on_result, id = call.call] {
+        on_result(node::PostAnswer{id, {.error = "connection refused"}});
+      });
+      continue;
+    }
     trace_step(caller, "posts a webhook", call.request.body);
     if (!call.request.url.starts_with(kPagerUrl)) {
       webhooks_.post(caller.node, std::move(call), on_result);

@@ -142,6 +142,8 @@ enum class Check {
   kRenameKeepsChange,
   kMailedNameIsKnown,
   kSettingIsOnEveryPeer,
+  kUnmatchedResolutionIsShown,
+  kSelftestCleansUp,
   // Paging
   kPagingRequestIsServed,
   kDuePageIsSent,

@@ -18,6 +18,7 @@ constexpr std::uint64_t kFeatureTurns = 12;
 // The turns from 0 to 3 have task commands, under every kind of fault.
 void select_workload(Options& options, std::uint64_t turn) {
   if (turn == 1) options.status_updates = 12;
+  if (turn == 1 || turn == 4) options.first_day = 1;
   if (turn == 3) options.store = StoreKind::kLmdb;
   if (turn == 4 || turn == 5) options.members = std::min<std::uint64_t>(3, options.nodes);
   if (turn == 5 || turn == 6 || turn == 7) options.webhooks = 2;

@@ -18,6 +18,7 @@ Options BugScenario::applied_to(Options options) const {
   options.alerts = alerts;
   options.pages = pages;
   options.status_updates = status_updates;
+  options.first_day = first_day;
   return options;
 }
 
@@ -34,6 +35,7 @@ std::string BugScenario::flags() const {
   add("--alerts", alerts);
   add("--pages", pages);
   add("--status-updates", status_updates);
+  add("--first-day", first_day);
   if (store == StoreKind::kLmdb) text += " --store lmdb";
   return text.erase(0, 1);
 }

@@ -123,6 +123,7 @@ void for_each_option(Subject& options, Field field) {
   if (!std::is_const_v<Subject> || options.pages > 0) field("pages", options.pages);
   if (!std::is_const_v<Subject> || options.status_updates > 0)
     field("status_updates", options.status_updates);
+  if (!std::is_const_v<Subject> || options.first_day > 0) field("first_day", options.first_day);
   if (std::is_const_v<Subject> && options.personas == 0) return;  // Not printed, but parsed.
   field("personas", options.personas);
   field("persona_queue", options.persona_queue);
@@ -142,6 +143,9 @@ std::optional<std::uint64_t> parse_option_value(std::string_view name, std::stri
 bool in_range(const Options& options) {
   const bool valid_members = options.members == 0 || options.members >= kMembersMin;
   if (options.webhooks > kWebhooksMax || options.status_updates > kStatusUpdatesMax) return false;
+  // The checkers of these workloads account for every alert, channel and request.
+  const auto others = options.incidents + options.alerts + options.pages + options.webhooks;
+  if (options.first_day > (others == 0 ? 1U : 0U)) return false;
   return options.nodes >= 1 && options.nodes <= kNodesMax && valid_members &&
          options.members <= options.nodes && options.length <= kLengthMax &&
          options.command_every > 0us && options.fault_every > 0us && options.people > 0 &&

@@ -12,8 +12,6 @@ namespace {
 
 constexpr Duration kPurgedAlertLives = 20s;
 constexpr Duration kAlertPurgedWithin = 30s;
-// A new peer can have all the data before it knows that.
-constexpr Duration kJoinerAnswersWithin = 15s;
 constexpr const char* kPurgedAlertsRoute = "/api/v1/alerts/generic";
 // Its alerts get pages, but its person has no contact, so no other checker sees a message.
 constexpr const char* kPurgedService = R"({"people": {"purger": {}},
@@ -87,23 +85,14 @@ void AlertPurgeWorkload::check_kept(const Case& alert, const HealedCluster& heal
   if (!context_.coverage.runs_unless(healed.affected.contains(slack::alerts::record_key(alert.id)),
                                      kCheck))
     return;
-  for (const NodeIndex peer : healed.peers)
-    read_kept(alert, peer, context_.scheduler.now() + kJoinerAnswersWithin);
-}
-
-void AlertPurgeWorkload::read_kept(const Case& alert, NodeIndex peer, Time deadline) {
-  const auto check = [this, &alert, peer, deadline](const AdminClient::Answer& answer) {
-    const Time now = context_.scheduler.now();
-    if (answer.status == 503 && now < deadline) {
-      context_.scheduler.at(now + 1s, [=, this, &alert] { read_kept(alert, peer, deadline); });
-    } else if (!slack::string_at(answer.body, "title").starts_with(alert.text) ||
-               (!alert.ends && slack::string_at(answer.body, "state") != "firing")) {
-      context_.verdict.fail({Check::kOnlyExpiredRecordsArePurged,
-                             crdt::concat("the alert ", alert.text, " is ", answer.body.dump()),
-                             now});
-    }
-  };
-  context_.admin.ask(peer, {"GET", "/api/v1/alerts/" + alert.id, {}}, check);
+  for (const NodeIndex peer : healed.peers) {
+    const nlohmann::json kept = read_from(context_, peer, "/api/v1/alerts/" + alert.id).body;
+    if (slack::string_at(kept, "title").starts_with(alert.text) &&
+        (alert.ends || slack::string_at(kept, "state") == "firing"))
+      continue;
+    context_.verdict.fail({kCheck, crdt::concat("the alert ", alert.text, " is ", kept.dump()),
+                           context_.scheduler.now()});
+  }
 }
 
 void AlertPurgeWorkload::check_gone(const HealedCluster& healed) {
@@ -128,7 +117,6 @@ void AlertPurgeWorkload::check_gone(const HealedCluster& healed) {
 void AlertPurgeWorkload::audit(const HealedCluster& healed) {
   if (alerts_.empty()) return;
   for (const Case& alert : alerts_) check_kept(alert, healed);
-  healed.pass(kJoinerAnswersWithin + 5s);
   // A peer that is being drained takes no alerts.
   for (const NodeIndex peer : healed.peers) {
     for (const Case& alert : alerts_) resolve(alert, peer);

@@ -34,7 +34,6 @@ class AlertPurgeWorkload final : public Workload {
   void resolve(const Case& alert, NodeIndex peer);
   void purge(Case& alert, NodeIndex peer);
   void check_kept(const Case& alert, const HealedCluster& healed);
-  void read_kept(const Case& alert, NodeIndex peer, Time deadline);
   void check_gone(const HealedCluster& healed);
 
   WorkloadContext context_;

@@ -82,14 +82,13 @@ void SetupWorkload::send_at(Time at, const AdminClient::Question& question, bool
 
 void SetupWorkload::expect_at(NodeIndex peer, const std::string& target, const char* key,
                               const char* text, Check check) {
-  context_.admin.ask(peer, {"GET", target, {}}, [=, this](const AdminClient::Answer& answer) {
-    const std::string found =
-        answer.status == 200 ? slack::child(answer.body, key).dump() : answer.error_text();
-    context_.coverage.ran(check);
-    if (found.find(text) == std::string::npos)
-      context_.verdict.fail(
-          {check, crdt::concat(target, " has the ", key, " ", found), context_.scheduler.now()});
-  });
+  const AdminClient::Answer answer = read_from(context_, peer, target);
+  const std::string found =
+      answer.status == 200 ? slack::child(answer.body, key).dump() : answer.error_text();
+  context_.coverage.ran(check);
+  if (found.find(text) == std::string::npos)
+    context_.verdict.fail(
+        {check, crdt::concat(target, " has the ", key, " ", found), context_.scheduler.now()});
 }
 
 void SetupWorkload::audit(const HealedCluster& healed) {
@@ -113,7 +112,6 @@ void SetupWorkload::audit(const HealedCluster& healed) {
                   kSpareOverrideEnd, Check::kRenameKeepsChange);
     }
   }
-  healed.pass(2s);
 }
 
 }  // namespace simulation

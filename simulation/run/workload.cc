@@ -14,9 +14,11 @@
 #include "simulation/run/model_workload.h"
 #include "simulation/run/paging_workload.h"
 #include "simulation/run/persona_audit.h"
+#include "simulation/run/selftest_workload.h"
 #include "simulation/run/setup_workload.h"
 #include "simulation/run/split_edit_workload.h"
 #include "simulation/run/status_workload.h"
+#include "simulation/run/unmatched_workload.h"
 
 namespace simulation {
 namespace {
@@ -115,6 +117,19 @@ class AuditedWebhooks final : public Workload {
 
 }  // namespace
 
+AdminClient::Answer read_from(const WorkloadContext& context, NodeIndex peer,
+                              const std::string& target) {
+  const Time deadline = context.scheduler.now() + 5min;
+  while (true) {
+    const auto answer = std::make_shared<std::optional<AdminClient::Answer>>();
+    context.admin.ask(peer, {"GET", target, {}}, [answer](const auto& given) { *answer = given; });
+    while (!*answer && !context.verdict.failure()) context.pass(20ms);
+    AdminClient::Answer given = answer->value_or(AdminClient::Answer{});
+    if (given.status != 503 || context.scheduler.now() >= deadline) return given;
+    context.pass(1s);
+  }
+}
+
 Workloads make_workloads(const WorkloadContext& context) {
   Workloads all;
   all.push_back(std::make_unique<AlertWorkload>(context.plan, context.cluster.machines(),
@@ -125,6 +140,8 @@ Workloads make_workloads(const WorkloadContext& context) {
   all.push_back(std::make_unique<SplitEditWorkload>(context));
   all.push_back(std::make_unique<AlertPurgeWorkload>(context));
   all.push_back(std::make_unique<SetupWorkload>(context));
+  all.push_back(std::make_unique<SelftestWorkload>(context));
+  all.push_back(std::make_unique<UnmatchedWorkload>(context));
   all.push_back(std::make_unique<PagingWorkload>(context));
   all.push_back(std::make_unique<ModelWorkload>(context.plan, context.cluster, context.scheduler,
                                                 context.coverage, context.verdict, context.admin));

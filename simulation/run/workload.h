@@ -4,6 +4,7 @@
 
 #include <functional>
 #include <memory>
+#include <string>
 #include <vector>
 
 #include "simulation/check/oracle.h"
@@ -58,6 +59,11 @@ struct WorkloadContext {
   std::function<void(Duration)> pass;  // Runs the cluster for some time.
   Diagram* diagram = nullptr;          // Set if the run is recorded.
 };
+
+// For audits: runs the cluster until `peer` has answered. A new peer answers 503 until it has
+// compared all its data with another peer's, so that answer is retried for five minutes.
+[[nodiscard]] AdminClient::Answer read_from(const WorkloadContext& context, NodeIndex peer,
+                                            const std::string& target);
 
 using Workloads = std::vector<std::unique_ptr<Workload>>;
 using MakeWorkloads = Workloads (*)(const WorkloadContext& context);

@@ -6,6 +6,7 @@
 #include <set>
 #include <utility>
 
+#include "crdt/base/injected_bugs.h"
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/calendar.h"
 #include "slack/base/text/printable.h"
@@ -93,7 +94,7 @@ void note_unmatched_resolution(const Intake& intake, const AlertEvent& event) {
               likeness.first > shared_words(record->unmatched.value(), details);
   }
   const auto source = std::string_view(intake.recording.actor).substr(kAlertActorPrefix.size());
-  if (!is_news ||
+  if (!is_news || crdt::injected(crdt::Bug::kUnmatchedNotStored) ||
       intake.config.rules.rule_for(alert_to_route(intake, event, source).labels).is_private)
     return;
   context.update(nearest, resolution.at,
