@@ -182,7 +182,7 @@ TEST(IdempotencyMarker, TwoMarkersOfOneRequestNeverExpire) {
 TEST(IdempotencyMarker, AWriteReplacesPackedAndUnpackedMarkers) {
   Document document = document_of({unpackable_leaves()[1], marker_leaf()});
   Edit edit(document, crdt::ReplicaId{9}, {kRequest, "U1"}, LwwTimestamp{6});
-  crdt::add_marker(edit, "8 bytes.");
+  edit.write_with_timestamp(crdt::marker_path(kRequest), "8 bytes.", edit.time(), edit.origin());
   ASSERT_EQ(document.apply(edit.finish()), crdt::Applied::kApplied);
   ASSERT_THAT(crdt::markers_of(document, kRequest), SizeIs(1));
   EXPECT_EQ(crdt::markers_of(document, kRequest).front().value, "8 bytes.");

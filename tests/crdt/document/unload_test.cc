@@ -161,7 +161,8 @@ void edit_at_random(crdt::Edit& edit) {
     default:
       edit.write("i/" + id, value);
   }
-  crdt::add_marker(edit);
+  edit.write_with_timestamp(crdt::marker_path(edit.origin().request), "", edit.time(),
+                            edit.origin());
 }
 
 std::vector<crdt::Document::NamedGroup> numbered_groups(const crdt::Document& document,
