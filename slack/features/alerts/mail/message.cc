@@ -25,6 +25,16 @@ std::string header_line(std::string text) {
   return to_valid_utf8(trim(text));
 }
 
+// The monitors' patterns read values up to the end of a line.
+std::string without_trailing_blanks(std::string_view text) {
+  std::string kept;
+  for (const char c : text) {
+    if (c == '\n') kept.erase(kept.find_last_not_of(" \t\r") + 1);
+    kept += c;
+  }
+  return kept;
+}
+
 // A monitor of the mail server can quote one of Muster's ids, so the text counts only in a bounce.
 bool is_own_mail(const nlohmann::json& headers, std::string_view from, std::string_view bytes) {
   const auto has_id = [](std::string_view text) {
@@ -90,7 +100,7 @@ crdt::Result<MailMessage> read_mail(std::string_view bytes) {
     // A color or a no-break space would hide the state at the start of a subject.
     for (auto& [name, value] : mime->headers)
       value = without_padding(without_terminal_codes(to_valid_utf8(value)));
-    mime->text = without_terminal_codes(std::move(mime->text));
+    mime->text = without_trailing_blanks(without_terminal_codes(std::move(mime->text)));
   }
   return message_of_mime(mime, bytes, SIZE_MAX);
 }

@@ -82,6 +82,21 @@ TEST(Monitors, EachPassesTheTestsInItsFile) {
   }
 }
 
+TEST(Monitors, SpacesAtTheEndsOfLinesChangeNoMail) {
+  for (const tests::MonitorCase& one : tests::monitor_cases()) {
+    if (!one.is_mail()) continue;
+    std::string padded;
+    for (const char c : one.body()) {
+      if (c == '\n' && !padded.ends_with('\n')) padded += " \t\r";
+      padded += c;
+    }
+    const Heard plain = hear_bytes("email", one.body());
+    const Heard heard = hear_bytes("email", padded);
+    EXPECT_EQ(heard.key, plain.key) << padded;
+    EXPECT_EQ(heard.labels, plain.labels) << padded;
+  }
+}
+
 void expect_table_in_guide(const std::string& guide, const std::string& table) {
   std::ifstream in(tests::source_dir() + "/docs/guides/" + guide);
   EXPECT_NE(std::string(std::istreambuf_iterator<char>(in), {}).find(table + '\n'),
