@@ -169,7 +169,10 @@ test("a problem pages and its recovery resolves, through both media types", asyn
     const { labels } = await muster.peer.call("GET", `/api/v1/alerts/${id}`);
     assert.equal(labels.scope, "availability, capacity");
   }
-  await until("the page", () => muster.pages.some(({ title }) => /Queue full on db-3/.test(title)));
+  // Pages that are due together share one message, whose title names only the first.
+  const paged = () => muster.pages.flatMap((message) => message.alerts.map(({ title }) => title));
+  await until("both pages", () => paged().length === 2);
+  assert.deepEqual(paged().sort(), ["Problem: Queue full", "Queue full on db-3"]);
 
   assert.ok(await report("0"));
   assert.deepEqual(await statusesAfter(4), Array(4).fill(SENT));
