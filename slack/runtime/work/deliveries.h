@@ -25,6 +25,7 @@ struct Delivery {
   // The outbox sets the rest.
   crdt::Instant queued_at{};
   crdt::Instant due_at{};
+  crdt::Instant claimed_at = crdt::Instant::min();  // When another peer's status last covered it.
   int failures = 0;
 };
 
@@ -50,7 +51,7 @@ class Deliveries {
   // Whether a message with the same id was settled recently, possibly under another time.
   [[nodiscard]] bool repeats(crdt::BytesView receipt) const;
 
-  // The caller may change a delivery's `due_at` and `failures`.
+  // The caller may change the fields that the outbox sets.
   [[nodiscard]] Waiting& waiting() { return waiting_; }
 
  private:

@@ -15,6 +15,17 @@ constexpr std::string_view kReceiptValue = "w";
 
 }  // namespace
 
+std::uint16_t tag_of(crdt::BytesView receipt) {
+  std::uint16_t tag = 0;
+  for (const char byte : message_id_in(receipt))
+    tag = static_cast<std::uint16_t>(tag << 8U | static_cast<unsigned char>(byte));
+  return tag;
+}
+
+bool DestinationStatus::writer_may_have(crdt::BytesView receipt) const {
+  return !tags || std::ranges::binary_search(*tags, tag_of(receipt));
+}
+
 DestinationStatus read_destination_status(const crdt::Document& document) {
   const crdt::Leaf* latest = document.winner(kDestinationStatusPath);
   if (latest == nullptr) return {};

@@ -12,6 +12,7 @@
 #include <algorithm>
 #include <chrono>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <tuple>
 #include <utility>
@@ -35,11 +36,16 @@ struct DestinationStatus {
   std::uint64_t attempts = 0;   // Of the message that failed last.
   crdt::WallTime paused_until;  // As the receiver asked.
   crdt::WallTime written_at;
+  // The sorted tag_of() each message that the writer has. Without a list, it may have any.
+  std::optional<std::vector<std::uint16_t>> tags{};
 
   static auto fields(auto& self) {
     return std::tie(self.host, self.filter, self.waiting, self.given_up, self.succeeded_at,
-                    self.failed_at, self.error, self.attempts, self.paused_until, self.written_at);
+                    self.failed_at, self.error, self.attempts, self.paused_until, self.written_at,
+                    self.tags);
   }
+
+  [[nodiscard]] bool writer_may_have(crdt::BytesView receipt) const;
 
   bool operator==(const DestinationStatus&) const = default;
 };
@@ -69,5 +75,8 @@ class Ledger {
 [[nodiscard]] inline crdt::BytesView message_id_in(crdt::BytesView receipt) {
   return receipt.substr(receipt.size() - std::min(receipt.size(), sizeof(crdt::RequestId)));
 }
+
+// Returns 16 bits of that id.
+[[nodiscard]] std::uint16_t tag_of(crdt::BytesView receipt);
 
 }  // namespace slack::work

@@ -28,6 +28,16 @@ constexpr std::chrono::seconds kSolePassEvery{30};  // To give up messages, and 
 constexpr std::chrono::minutes kWarnEvery{1};       // About an unchanged error.
 constexpr int kHeartbeatsPerPeriod = 3;             // Of OutboxPolicy::takeover_after.
 constexpr int kPassesPerPeriod = 20;                // A takeover is late by at most one pass.
+constexpr std::size_t kTagsMax = 256;               // A status is written several times a second.
+
+std::optional<std::vector<std::uint16_t>> tags_of(Deliveries& deliveries) {
+  if (deliveries.size() > kTagsMax) return std::nullopt;
+  std::vector<std::uint16_t> tags;
+  for (const auto& [position, delivery] : deliveries.waiting())
+    tags.push_back(tag_of(delivery.receipt));
+  std::ranges::sort(tags);
+  return tags;
+}
 
 crdt::Instant first_due(Deliveries& deliveries, crdt::Instant latest) {
   for (const auto& [position, delivery] : deliveries.waiting())
@@ -93,7 +103,10 @@ void Outbox::observe() {
   const std::string& key = destination_.owner_key;
   const OwnerRank rank =
       policy_.takeover_after ? context_.live_rank(key) : context_.owner_rank(key);
-  role_.observe(now(), rank, ledger_.handovers(), status_);
+  if (!role_.observe(now(), rank, ledger_.handovers(), status_) || !policy_.takeover_after) return;
+  for (auto& [position, delivery] : deliveries_.waiting()) {
+    if (status_.writer_may_have(delivery.receipt)) delivery.claimed_at = now();
+  }
 }
 
 bool Outbox::probing() const { return outage_failures_ >= kFailuresOfAnOutage; }
@@ -138,7 +151,7 @@ std::vector<crdt::Bytes> Outbox::choose_due() {
   const Delivery* probe = nullptr;
   for (const auto& [position, delivery] : deliveries_.waiting()) {
     if (chosen.size() == kAttemptsPerPass) break;
-    if (!role_.may_send(delivery.queued_at, delivery.failures > 0) &&
+    if (!role_.may_send(delivery.queued_at, delivery.failures > 0, delivery.claimed_at) &&
         !role_.has_waited_out_failures(delivery.due_at)) {
       continue;
     }
@@ -275,6 +288,7 @@ void Outbox::publish() {
   status_.host = host_;
   status_.filter = filter_;
   if (role_.owner()) status_.waiting = deliveries_.size();
+  if (policy_.takeover_after) status_.tags = tags_of(deliveries_);
   ledger_.write(status_);
   role_.wrote_status(context_.now().wall, status_.succeeded_at);
   published_at_ = now();

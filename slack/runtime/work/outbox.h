@@ -34,9 +34,9 @@ struct OutboxPolicy {
   std::chrono::seconds retry_max = std::chrono::minutes(15);  // Between attempts at one message.
   std::chrono::seconds probe_max{30};                         // Between the probes of an outage.
   // For messages that must not wait for the failure detector. If set, a peer with a request under
-  // way rewrites the status three times per period. The n-th peer after the owner sends a message
-  // once it has seen no write for n + 1 periods. The ring then has all live peers, whether or not
-  // they are ready to own work.
+  // way rewrites the status three times per period, and lists its messages there. The n-th peer
+  // after the owner sends a message that no write has listed for n + 1 periods. The ring then has
+  // all live peers, whether or not they are ready to own work.
   std::optional<std::chrono::milliseconds> takeover_after{};
   std::size_t in_flight_max = kRequestsInFlightMax;
 };

@@ -18,7 +18,7 @@ bool reports_failure(const DestinationStatus& status) {
 
 }  // namespace
 
-void SenderRole::observe(crdt::Instant now, const OwnerRank& rank, std::uint64_t handovers,
+bool SenderRole::observe(crdt::Instant now, const OwnerRank& rank, std::uint64_t handovers,
                          const DestinationStatus& status) {
   const bool was_owner = owner();
   const bool is_first = !observed_;
@@ -27,7 +27,8 @@ void SenderRole::observe(crdt::Instant now, const OwnerRank& rank, std::uint64_t
   const bool handed_over = handovers != handovers_;
   // No hand-over reaches a peer of an older version, so it does not wait for peers that fail.
   const bool is_last_resort = rank.index >= rank.count && reports_failure(status);
-  if (status.written_at != status_time_ && !is_last_resort) heard_at_ = now;
+  const bool has_heard = status.written_at != status_time_ && !is_last_resort;
+  if (has_heard) heard_at_ = now;
   if (status.succeeded_at > succeeded_at_) failures_.reset();
   if (handed_over && !is_first) failures_ = {failures_ ? failures_->first : now, now};
   observed_ = true;
@@ -56,11 +57,12 @@ void SenderRole::observe(crdt::Instant now, const OwnerRank& rank, std::uint64_t
       awaits_predecessor_ = true;
       break;
     case Change::kBecameStandby:
-      heard_at_ = now;  // The new owner has had no reason to write the status.
+      heard_at_ = displaced_at_ = now;  // The new owner has had no reason to write the status.
       break;
     case Change::kNone:
       if (awaits_predecessor_ && predecessor_is_done()) awaits_predecessor_ = false;
   }
+  return has_heard;
 }
 
 bool SenderRole::predecessor_is_done() const {
@@ -69,7 +71,7 @@ bool SenderRole::predecessor_is_done() const {
   return owner_idle_ || now_ >= heard_at_ + *takeover_after_ * 2 / 3;
 }
 
-bool SenderRole::may_send(crdt::Instant queued_at, bool has_tried) const {
+bool SenderRole::may_send(crdt::Instant queued_at, bool has_tried, crdt::Instant claimed_at) const {
   if (owner()) return !awaits_predecessor_ && now_ >= handed_over_at_ + pause_;
   if (!takeover_after_) return owner_idle_ && now_ >= queued_at + kAdoptAfter;
   if (crdt::injected(crdt::Bug::kStandbySendsAtOnce)) return true;
@@ -79,7 +81,7 @@ bool SenderRole::may_send(crdt::Instant queued_at, bool has_tried) const {
   const bool was_passed_over = !has_tried && handed_over_at_ > queued_at;
   const auto per_peer = *takeover_after_ / static_cast<int>(was_passed_over ? rank_.count + 1 : 1);
   const auto patience = *takeover_after_ + per_peer * static_cast<int>(distance());
-  return now_ >= std::max(queued_at, heard_at_) + patience;
+  return now_ >= std::max({queued_at, displaced_at_, std::min(heard_at_, claimed_at)}) + patience;
 }
 
 bool SenderRole::has_waited_out_failures(crdt::Instant due_at) const {

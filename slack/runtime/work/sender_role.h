@@ -4,7 +4,7 @@
 // hand-over count selects, starting from the first. An owner that cannot reach the receiver raises
 // the count, and the next peer stays the owner for as long as it can reach it.
 //
-// The other peers are *standbys*. They send a message only if the owner neglects it.
+// The other peers are *standbys*. They send a message only if the owner neglects or lacks it.
 #pragma once
 
 #include <chrono>
@@ -29,8 +29,9 @@ class SenderRole {
   explicit SenderRole(std::optional<std::chrono::milliseconds> takeover_after)
       : takeover_after_(takeover_after) {}
 
-  // Call it before the other methods, whenever time has passed.
-  void observe(crdt::Instant now, const OwnerRank& rank, std::uint64_t handovers,
+  // Call it before the other methods, whenever time has passed. Returns whether `status` is a new
+  // sign that another peer is sending.
+  bool observe(crdt::Instant now, const OwnerRank& rank, std::uint64_t handovers,
                const DestinationStatus& status);
   // Notes a status that this peer wrote, which is no sign that another peer sends or succeeds.
   void wrote_status(crdt::WallTime written_at, crdt::WallTime succeeded_at) {
@@ -45,8 +46,10 @@ class SenderRole {
   // Whether this peer has become the owner, and waits for the previous one to finish.
   [[nodiscard]] bool awaits_predecessor() const { return awaits_predecessor_; }
   [[nodiscard]] bool alone() const { return rank_.count <= 1; }
-  // Whether this peer should now send a message that it has had since `queued_at`.
-  [[nodiscard]] bool may_send(crdt::Instant queued_at, bool has_tried = true) const;
+  // Whether this peer should now send a message that it has had since `queued_at`. Signs of other
+  // peers count up to `claimed_at`, the last one from a peer that may have the message.
+  [[nodiscard]] bool may_send(crdt::Instant queued_at, bool has_tried = true,
+                              crdt::Instant claimed_at = crdt::Instant::max()) const;
   // Whether this peer should send a message out of turn. Peers that see different rings can hand
   // over to each other without a pause, and never to this one. It therefore waits only until they
   // have failed for half a period per peer, counted from `due_at`. A peer that has just failed
@@ -86,7 +89,8 @@ class SenderRole {
   // The ring has changed, and the previous owner may still have a request under way.
   bool awaits_predecessor_ = false;
   crdt::WallTime status_time_{};
-  crdt::Instant heard_at_ = crdt::Instant::min();  // When another peer last wrote the status.
+  crdt::Instant heard_at_ = crdt::Instant::min();      // When another peer last wrote the status.
+  crdt::Instant displaced_at_ = crdt::Instant::min();  // When the ring last made it a standby.
   crdt::WallTime succeeded_at_{};
   std::optional<Failures> failures_;
   crdt::Instant failed_at_ = crdt::Instant::min();  // Of this peer. A success clears it.

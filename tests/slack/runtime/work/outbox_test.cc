@@ -166,6 +166,34 @@ TEST(Outbox, AStandbyTakesOverWithinThreeSecondsBeforeAnyPeerIsDeclaredDead) {
 }
 
 // The others do not count the third peer, and the status never rests long enough for a takeover.
+TEST(Outbox, AStandbySendsAMessageThatABusyOwnerLacks) {
+  Ring ring(kPager);
+  ring.delays = {1min, 5s, 5s};
+  ring.add(1);
+  ring.run(1s);
+  for (std::size_t peer = 1; peer < 3; ++peer) {
+    ring.outboxes.at(peer)->add(
+        {std::make_unique<Ring::Numbered>(ring, peer, 2), ring.receipt(2), "2", 1});
+  }
+  ring.run(1500ms);
+  EXPECT_THAT(ring.sent, ElementsAre("1 by 0"));
+  ring.run(300ms);
+  EXPECT_THAT(ring.sent, ElementsAre("1 by 0", "2 by 1"));
+  ring.run(2min);
+  EXPECT_THAT(ring.sent, ElementsAre("1 by 0", "2 by 1"));
+}
+
+TEST(Outbox, AStatusWithoutAListHoldsBackEveryMessage) {
+  Ring ring(kPager);
+  ring.dead = {0};
+  ring.add(1);
+  for (int i = 0; i < 20; ++i) {
+    Ledger(ring.context, "box/a").write({});
+    ring.run(300ms);
+  }
+  EXPECT_THAT(ring.sent, IsEmpty());
+}
+
 TEST(Outbox, APeerThatTheHandOversSkipSendsWhileTheOthersKeepFailing) {
   for (const bool others_succeed : {false, true}) {
     Ring ring(kPager);
