@@ -158,13 +158,14 @@ void Dispatcher::start(const QueuedPage& queued, Sending sending,
            [this, shared, lane = queued.lane,
             on_answer = std::move(on_answer)](const SendResult& result) {
              outboxes_.throttle().end(shared->recipient.contact, result);
-             outcomes_.record(*shared, result);
+             const bool is_final = outcomes_.record(*shared, result);
              if (result.error.empty()) {
                count_toward_cap(context_, shared->recipient);
                pace_.count(lane, context_.now().steady);
              }
              work::AttemptResult answer = answer_of(result);
              if (result.permanent) answer.error += " (for " + shared->recipient.user + ')';
+             if (is_final) answer.kind = work::AttemptResult::Kind::kRefused;
              on_answer(answer);
            });
 }

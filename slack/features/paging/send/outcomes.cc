@@ -13,6 +13,7 @@
 namespace slack::paging {
 namespace {
 
+constexpr std::chrono::minutes kOthersTryWithin{5};
 constexpr std::uint32_t kUnansweredRepeatsMax = 1;
 
 ContactStatus status_after(const Sending& sending, const SendResult& result) {
@@ -38,21 +39,27 @@ PageRef ref_of(const FoundPage& found) { return {found.incident, found.page.valu
 }  // namespace
 
 // What looks permanent can be particular to one peer, such as a mail server that does not relay for
-// it. The others have had their turn when a peer is refused for the second time.
-void Outcomes::record(const Sending& sending, const SendResult& result) {
+// it. The others have had their turn when a peer is refused again soon.
+bool Outcomes::record(const Sending& sending, const SendResult& result) {
   const Recipient& recipient = sending.recipient;
   metrics_.count(*recipient.contact.provider, result, context_.cluster_time() - sending.due);
   const std::string route = recipient.route();
+  const crdt::Instant now = context_.now().steady;
+  std::erase_if(refused_, [&](const auto& one) { return one.second + kOthersTryWithin < now; });
   const bool refused_before = refused_.erase(route) > 0;
-  if (result.error.empty()) return record_acceptance(sending, result);
+  if (result.error.empty()) {
+    record_acceptance(sending, result);
+    return false;
+  }
   context_.count(kPageAttemptsFailed.name);
   const bool final = result.permanent && (refused_before || result.is_final);
-  if (result.permanent && !final) refused_.insert(route);
+  if (result.permanent && !final) refused_.emplace(route, now);
   record_failure(sending, result.error, final,
                  !result.permanent && result.retry_in == std::chrono::seconds());
   if (final)
     store_contact_status(context_, recipient.user, recipient.contact,
                          status_after(sending, result));
+  return final;
 }
 
 void Outcomes::record_acceptance(const Sending& sending, const SendResult& result) {

@@ -4,7 +4,7 @@
 // the answer nor the page. Each report therefore names its message in full.
 #pragma once
 
-#include <set>
+#include <map>
 #include <string>
 
 #include "slack/domain/oncall/contact_status.h"
@@ -28,7 +28,8 @@ class Outcomes {
 
   [[nodiscard]] const PageMetrics& metrics() const { return metrics_; }
 
-  void record(const Sending& sending, const SendResult& result);
+  // Returns whether the message was refused for good, so that no other peer needs to try it.
+  bool record(const Sending& sending, const SendResult& result);
   void record_test(const Sending& sending, const SendResult& result);
   // For a message that cannot be sent now. See PageOutcome for `is_outage`.
   void record_delay(const Sending& sending, const std::string& reason, bool is_outage);
@@ -46,7 +47,8 @@ class Outcomes {
   PageStore& store_;
   FeatureContext& context_;
   PageMetrics metrics_;
-  std::set<std::string> refused_;  // Routes for which this peer's last attempt failed permanently.
+  // The routes for which this peer's last attempt failed permanently, with its time.
+  std::map<std::string, crdt::Instant> refused_;
 };
 
 }  // namespace slack::paging

@@ -111,7 +111,28 @@ TEST(PageFailover, AWrongAddressIsGivenUpAndDelaysNobodyElse) {
   team.wait(61s);
   EXPECT_THAT(team.received(), ElementsAre("sms +15005550002"));
   EXPECT_LE(team.requests.size(), 5);
+  for (const Request& request : team.requests) EXPECT_EQ(request.peer, team.requests[0].peer);
   EXPECT_EQ(team.only().mentions("could not page <@U1> by sms: HTTP 400, error 21614"), 1);
+}
+
+TEST(PageFailover, AnOldRefusalOfOnePeerDoesNotKeepTheOthersFromTrying) {
+  Pager team;
+  const std::size_t owner = team.owner();
+  bool others_fail = false;
+  team.fault = [&](const Request& request) -> std::optional<slack::HttpResult> {
+    if (request.peer != owner)
+      return others_fail ? std::optional(slack::HttpResult{503}) : std::nullopt;
+    others_fail = false;
+    return slack::HttpResult{400};
+  };
+  const std::string first = team.fire("first");
+  team.wait(2s);
+  team.write("POST", first + "/commands", {{"text", "ack"}});
+  team.wait(10min);
+  others_fail = true;  // Until the ring is back at the refused peer.
+  team.fire("second", 0, {{"alertname", "Second"}});
+  team.wait(20s);
+  EXPECT_THAT(team.received(), ElementsAre("ntfy ann", "ntfy ann"));
 }
 
 TEST(PageFailover, TheWarningAboutARefusalNamesTheRecipient) {
