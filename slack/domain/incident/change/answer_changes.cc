@@ -173,7 +173,7 @@ PageList take_over_pages(Draft& draft, const PageList& own) {
 bool start_next_page(Draft& draft, const Page& page, const Answer& answer) {
   if (answer.mutes()) return true;
   PageStart next{answer.target.empty() ? page.start.target : answer.target, page.start.text};
-  next.is_by_command = answer.target.empty() && page.start.is_by_command;
+  next.is_by_command = page.start.is_by_command;
   const bool escalates = answer.kind == AnswerKind::kEscalate;
   if (escalates && answer.target.empty())
     next.first_step = static_cast<std::uint32_t>(page.steps.size());
