@@ -32,7 +32,8 @@ Event Habits::first_answer(const Message& message) {
   if (kind < 16) return command(random_.pick(Phrases{"snooze 30m", "escalate"}), usual);
   if (kind < 17) return command(random_.pick(Phrases{"snooze 10m", "snooze 4h"}), typed);
   const std::string other = someone();
-  if (kind < 18) return command(random_.pick(Phrases{"reassign ", "escalate to "}) + other, typed);
+  if (kind < 18)
+    return command(random_.pick(Phrases{"reassign @", "escalate to @"}) + other, typed);
   if (kind < 19) return command(random_.pick(Phrases{"declare", "attach", "cancel"}), "alert");
   return command("resolve", random_.pick(Phrases{"alert", "incident"}));
 }

@@ -24,9 +24,8 @@ namespace {
 
 constexpr std::string_view kAlertVerbs =
     "An alert takes `ack`, `unack`, `snooze 30m`, `escalate`, `escalate to NAME`, `reassign NAME`, "
-    "`cancel`, `resolve`, `declare`, `attach INCIDENT` and `note TEXT`. NAME is a person, a "
-    "policy, "
-    "a schedule or a service. Check its spelling, and write a person as @ and their id.";
+    "`cancel`, `resolve`, `declare`, `attach INCIDENT` and `note TEXT`. NAME is a person's "
+    "handle, a policy, a schedule or a service. Check its spelling.";
 
 struct FiringAlert {
   AlertRecord record;
@@ -408,8 +407,17 @@ Command parse_answer(const AlertRequest& request, std::string_view text) {
   if (equal_ignoring_case(trim(text), "cancel")) return SteerPage{SteerPage::Kind::kCancel};
   Vocabulary vocabulary{request.settings.statuses, request.settings.severities};
   vocabulary.on_call_names = on_call_names_for(request.context, request.actor);
-  const std::vector<Command> commands = parse(text, vocabulary);
-  return commands.size() == 1 ? commands.front() : Command();
+  const auto parse_from = [&](Source source) {
+    vocabulary.source = source;
+    const std::vector<Command> commands = parse(text, vocabulary);
+    return commands.size() == 1 ? commands.front() : Command();
+  };
+  Command command = parse_from(Source::kProgram);
+  if (is_answer(command)) return command;
+  // No text becomes a task here, so a program may also name a person without the @.
+  Command typed = parse_from(Source::kSlashCommand);
+  const auto* steer = std::get_if<SteerPage>(&typed);
+  return steer != nullptr && !steer->user.empty() ? typed : command;
 }
 
 AlertReply run_alert_command(const AlertRequest& request, const Moment& moment,

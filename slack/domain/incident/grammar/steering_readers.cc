@@ -1,6 +1,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "slack/base/markup/mrkdwn.h"
 #include "slack/domain/incident/english/words.h"
 #include "slack/domain/incident/grammar/readers.h"
 
@@ -12,9 +13,10 @@ bool adds_nothing(const Input& input, Tokens tokens, std::string_view fillers) {
   return (input.from_person() ? skip(tokens, fillers) : tokens).empty();
 }
 
-// "escalate", "escalate this to the payments team", "reassign @ann"
+// "escalate", "escalate this to the payments team", "reassign @ann", "reassign ann"
 Match read_redirection(const Input& input, SteerPage steer, Tokens rest) {
-  const std::vector<std::string> names = input.vocabulary.on_call_names().all();
+  const OnCallNames known = input.vocabulary.on_call_names();
+  const std::vector<std::string> names = known.all();
   for (; !rest.empty(); rest = rest.subspan(1)) {
     const Token& token = rest[0];
     if (token.kind == Kind::kUser) {
@@ -25,7 +27,10 @@ Match read_redirection(const Input& input, SteerPage steer, Tokens rest) {
                                : adds_nothing(input, {&token, 1}, "this it the my page now")) {
       continue;
     } else {
-      return std::nullopt;
+      // From a program, a handle without its @ makes the line a task, as in release 0.5.0.
+      if (input.from_person() && known.find_person)
+        steer.user = known.find_person(plain_text(token.raw));
+      if (steer.user.empty()) return std::nullopt;
     }
     if (!adds_nothing(input, rest.subspan(1), "now team oncall on-call")) return std::nullopt;
     return Reading{std::move(steer)};

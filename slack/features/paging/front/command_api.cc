@@ -65,9 +65,10 @@ RouteResponse post_own_command(const OnCallRequest& call) {
   if (snooze != nullptr && snooze->subject == Snooze::Subject::kReminders)
     return error_response(422, "reminders belong to an incident; send this to its commands");
   if (!is_answer(command)) {
-    return error_response(422,
-                          "expected ack, unack, snooze 30m, escalate, escalate to NAME, reassign "
-                          "NAME or cancel page");
+    return error_response(
+        422,
+        "expected ack, unack, snooze 30m, escalate, escalate to NAME, reassign "
+        "NAME or cancel page, with the NAME of a person, policy, schedule or service");
   }
   const alerts::PageFilter is_own = alerts::pages_of(call.context, *user);
   const auto reply = answer_pages_in(request, call.directory.homes(), is_own, command);

@@ -29,6 +29,18 @@ TEST(ApiHandles, APersonWithoutSlackIsPagedAtTheirAddressAndShownByName) {
   EXPECT_EQ(team.read(alert)["state"], "closed");
 }
 
+TEST(ApiHandles, APageIsPassedOnToAHandleWithoutItsAtSign) {
+  for (const char* text : {"escalate to cy", "reassign Cy"}) {
+    Company team;
+    const json test =
+        team.write("POST", "/services/pay/test-alert", json::object(), team.as("lou"));
+    team.wait(2s);
+    team.write("POST", "/alerts/" + test.value("alert", "") + "/commands", {{"text", text}});
+    team.wait(2s);
+    EXPECT_THAT(team.received(), Contains("ntfy cy")) << text;
+  }
+}
+
 TEST(ApiHandles, AnUnknownPersonIsRefusedWithTheNearestName) {
   Company team;
   EXPECT_THAT(

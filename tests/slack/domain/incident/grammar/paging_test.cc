@@ -65,6 +65,27 @@ TEST(PagingVerbs, TakeSmallWordsFromPeople) {
   expect_from_people({"oncall checkout", "who is on call for checkout?"}, OnCall{"checkout"});
 }
 
+TEST(PagingVerbs, TakeAHandleWithoutItsAtSignFromPeople) {
+  const auto read = [](std::string_view text, Source source) {
+    Vocabulary vocabulary = tests::with_paging(source);
+    OnCallNames names = vocabulary.on_call_names();
+    names.find_person = [](std::string_view typed) {
+      return typed == "ann" || typed == "primary" ? "U1" : "";
+    };
+    vocabulary.on_call_names = [names] { return names; };
+    return parse(text, vocabulary);
+  };
+  EXPECT_EQ(read("escalate this to ann now", Source::kSlashCommand),
+            (Parsed{SteerPage{Steer::kEscalate, "U1"}}));
+  EXPECT_EQ(read("reassign ann", Source::kSlashCommand),
+            (Parsed{SteerPage{Steer::kReassign, "U1"}}));
+  EXPECT_EQ(read("reassign primary", Source::kSlashCommand),
+            (Parsed{SteerPage{Steer::kReassign, "", "primary"}}));
+  EXPECT_EQ(read("reassign ann 3", Source::kSlashCommand),
+            parse("reassign ann 3", tests::with_paging(Source::kSlashCommand)));
+  EXPECT_EQ(read("escalate to ann", Source::kProgram), (Parsed{Add{"escalate to ann"}}));
+}
+
 TEST(PagingVerbs, LeaveAProgramsOtherTextAsReleased) {
   for (const std::string text :
        {"escalate to the vendor", "escalate to the payments team", "escalate this", "escalate?",
