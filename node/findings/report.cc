@@ -60,6 +60,7 @@ constexpr auto kCodesThatAllPeersSee = std::to_array<std::string_view>({
     "unknown-room",
     "unknown-schedule",
     "unknown-severity",
+    "unmatched-resolution",  // It quotes an alert, which a purge would not remove from a report.
     "void-removal",
 });
 
