@@ -61,6 +61,7 @@ for (const { method, target, request, status, type, body } of lines.map((line) =
   if (status >= 400) continue;
   unseen.delete(operation.operationId);
   const accepted = operation.requestBody?.content["application/json"]?.schema;
+  if (request === null && !operation.requestBody?.required) continue;
   if (accepted && typeof request === "object" && !target.startsWith("/alerts/")) {
     check(accepted, request, `the request of ${what}`);
   }
