@@ -63,6 +63,7 @@ void focus_on_workloads(Options& options) {
   if (options.incidents > 0) focus_on_incidents(options);
   if (options.alerts > 0) focus_on_alerts(options);
   if (options.pages > 0) focus_on_paging(options);
+  if (options.first_day > 0) options.slack_calls = 1;  // The self-test creates channels.
 }
 
 Plan draw_all_features_plan(Options asked, bool exactly) {
