@@ -3331,6 +3331,7 @@ components:
             properties:
               name: {type: string}
               state: {enum: [new, ok, missing]}
+              service: {type: [string, 'null']}
               every: {type: string}
               grace: {type: string}
               last_at: {type: [string, 'null'], format: date-time}

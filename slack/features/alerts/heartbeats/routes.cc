@@ -114,6 +114,7 @@ RouteResponse list_heartbeats(FeatureContext& context, const RouteRequest& reque
          {"state", missing ? "missing"
                    : seen  ? "ok"
                            : "new"},
+         {"service", text_or_null(heartbeat->service)},
          {"every", crdt::compact_duration(heartbeat->every)},
          {"grace", crdt::compact_duration(heartbeat->grace)},
          {"last_at", seen ? nlohmann::json(timestamp_text(state->beat)) : nlohmann::json()},
