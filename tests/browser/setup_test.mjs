@@ -79,12 +79,12 @@ test("Caddy publishes the console, and no other admin route", async () => {
 
 test("the link from setup works once, and its holder becomes a person", async () => {
   olga = await world.visit(peer.signInUrl);
-  await olga.sees("1 of 11 done", "Get started");
+  await olga.sees("Team name", "Set up a team");
   await (await world.visit(peer.signInUrl)).sees("has expired or has been used");
-  await open(olga, "Add yourself");
+  await olga.go("/on-call/people/+me");
   await olga.fill("Full name", "Olga Berg");
   await olga.fill("E-mail address", "olga@example.com");
-  await save(olga, "3 of 11 done");
+  await save(olga, "Set up a team");
   await olga.role("banner").getByText("Olga Berg").waitFor();
 });
 
@@ -95,7 +95,7 @@ test("two people are invited, and sign in", async () => {
     await open(olga, "Add a person");
     await olga.fill("Full name", name);
     await olga.fill("E-mail address", `${handle}@example.com`);
-    await save(olga, `The invitation for ${handle} is sent.`);
+    await save(olga, `The invitation for ${name} is sent.`);
   }
   ann = await acceptInvitation("ann@example.com", PHONE);
   bob = await acceptInvitation("bob@example.com");
@@ -148,13 +148,13 @@ test("a test alert is acknowledged, and doctor only asks for a heartbeat", async
   const phone = await world.visit(await linkIn("ann@example.com", "Test alert"), PHONE);
   await phone.press("Acknowledge");
   await bob.sees("Acknowledged by Ann Lee", "Test alert");
-  await open(olga, "Get started");
-  await olga.sees("8 of 11 done");
-  await open(olga, "Choose a fallback");
-  await olga.role("combobox", "Fallback").selectOption("payments");
-  await save(olga, "Safeguards saved.");
   await olga.go("/on-call/start");
-  await olga.sees("9 of 11 done");
+  await open(olga, "Choose a fallback");
+  await olga.role("combobox", "Fallback").selectOption("Everyone in Payments");
+  await save(olga, "Safeguards saved.");
+  const { value } = await peer.call("GET", "/api/v1/configuration?section=policies");
+  assert.deepEqual(value["payments-everyone"].steps, [{ notify: [{ team: "payments" }] }]);
+  assert.equal((await peer.call("GET", "/api/v1/directory")).fallback, "payments-everyone");
   const { findings } = JSON.parse(await muster("doctor", "--json", "--config", peer.config));
   assert.deepEqual(findings.map(({ name, wrong }) => [name, wrong]), [["no-heartbeat", false]]);
 });
@@ -168,7 +168,7 @@ test("Alertmanager pages with the snippet shown, and a phone answers", async () 
     { alertname: "HighErrorRate", severity: "critical", instance: "web-3" },
     { summary: "5% of payments fail", runbook_url: "https://wiki.example.com/errors" },
   );
-  await bob.sees("Accepted", "Latest delivery");
+  await bob.sees("The latest delivery was accepted");
 
   const phone = await world.visit(await linkIn("ann@example.com", "HighErrorRate"), PHONE);
   for (const text of ["5% of payments fail", "web-3", "Open the runbook", /Olga Berg, in \d/]) {

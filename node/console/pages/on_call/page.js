@@ -6,7 +6,6 @@ import { session } from "../../api/session.js";
 import { h } from "../../ui/dom.js";
 import { TeamChoice } from "../../ui/team_choice.js";
 import { loaded, pageHead, tabs } from "../../ui/widgets.js";
-import { checklist } from "../setup/checklist.js";
 import { EntryEditor, NEW } from "../setup/editor.js";
 import { entryList } from "../setup/lists.js";
 import { PERSON, SELF, TEAM } from "../setup/people.js";
@@ -14,6 +13,8 @@ import { POLICY } from "../setup/policy.js";
 import { SCHEDULE } from "../setup/schedule.js";
 import { serviceKind } from "../setup/service.js";
 import { ServicePage } from "../setup/service_page.js";
+import { teamForm } from "../setup/team_form.js";
+import { remainingSteps, teamReady } from "../setup/team_ready.js";
 import { ContactsCard } from "./contacts.js";
 import { overview } from "./overview.js";
 import { ownTab } from "./own.js";
@@ -35,8 +36,22 @@ const links = () =>
     ["/on-call/services", "Services"],
     ["/on-call/people", "People"],
     ["/on-call/teams", "Teams"],
-    session.isOperator ? ["/on-call/start", "Get started"] : [],
   ].filter((link) => link.length > 0);
+
+/**
+ * @param {AbortSignal} signal
+ * @param {string} [team] One that has been set up.
+ * @returns {(directory: Directory) => Child}
+ */
+function startTab(signal, team) {
+  if (team) {
+    const ready = teamReady(signal, team);
+    return (directory) => h("div.stack.settings", ready(directory));
+  }
+  const remaining = remainingSteps(signal);
+  return (directory) =>
+    h("div.stack.settings", teamForm(directory), directory.teams[0] && remaining(directory));
+}
 
 /**
  * @param {AbortSignal} signal
@@ -49,7 +64,7 @@ function openTab(signal, route, team, directory) {
   const [, tab, name, action] = route.parts;
   if (tab === "me" && session.isPerson) return ownTab(signal);
   if (tab === "timeline") return timelineTab(signal, team, directory);
-  if (tab === "start" && session.isOperator) return checklist(signal);
+  if (tab === "start" && session.isOperator) return startTab(signal, name);
   const kind =
     tab === "services"
       ? serviceKind(signal)

@@ -21,6 +21,7 @@ import { concurrentEditView, storedFormView } from "./stored_form.js";
  * @property {(stored: Value) => Form} read
  * @property {(form: Form, stored: Value) => Value | null} write Keeps what the form does not show.
  *   Throws an ApiError if the form is invalid.
+ * @property {(form: Form) => Promise<void>} [prepare] Stores what the form refers to.
  * @property {(form: Form) => Child} view Its controls change the form in place.
  */
 
@@ -110,6 +111,7 @@ export class SectionEditor {
   /** @param {string} version The one to replace. */
   #save(version) {
     const save = async () => {
+      await this.#layout.prepare?.(states.get(this.#draft).form);
       const body = { [this.#layout.section]: this.value };
       const query = { if_version: version, prune: "true" };
       const plan = await saveSettings(body, query).finally(() => this.#stored.load());

@@ -53,7 +53,7 @@ const forms = new WeakMap();
  * Turns "schedules.main.layers[1].start: ..." into "Rotation 2, start: ...".
  * @param {string} message
  */
-function inPlainWords(message) {
+export function inPlainWords(message) {
   const [, path = "", rest] = /^(?:(\S+): )?(.*)$/s.exec(message) ?? [];
   const place = path
     .replace(/^(\$\.)?((people|teams|schedules|policies|services)\.[^.]+\.?)?/i, "")

@@ -1,68 +1,28 @@
 // The lists and the forms of people and teams.
 
-import { asApiError, request } from "../../api/client.js";
-import { mayAdd, mayEdit } from "../../api/directory.js";
+import { mayEdit } from "../../api/directory.js";
 import { session } from "../../api/session.js";
-import { openDialog } from "../../ui/dialog.js";
 import { h } from "../../ui/dom.js";
 import { plural } from "../../ui/format.js";
-import { toast } from "../../ui/toasts.js";
-import { badge, button, checkbox, field, person, table } from "../../ui/widgets.js";
+import { badge, checkbox, person, table } from "../../ui/widgets.js";
 import { channelTitle } from "../on_call/contacts.js";
 import { setKey, textField } from "../settings/controls.js";
 import { browserZone, peopleField, personAt, zoneField } from "./controls.js";
+import { continueAs, invitationButtons, sendInvitation } from "./invitations.js";
 
 /** @import { Directory, Member } from "../../api/types.js" */
 /** @import { Kind } from "./editor.js" */
-
-/**
- * @param {string} entry
- * @param {{link?: boolean}} body
- * @returns {Promise<{url: string} | null>} Null after it has reported a failure.
- */
-const invite = (entry, body) =>
-  request("POST", `/people/${entry}/invitation`, { body, timeoutMs: 60_000 }).catch((error) => {
-    toast(`No invitation for ${entry}. ${asApiError(error).message}`, { failed: true });
-    return null;
-  });
-
-/** @param {string} entry */
-async function sendInvitation(entry) {
-  if (await invite(entry, {})) toast(`The invitation for ${entry} is sent.`, { topic: "saved" });
-}
-
-/** @param {Member} who */
-async function showLink({ entry, name }) {
-  const invitation = await invite(entry, { link: true });
-  if (!invitation) return;
-  const control = () => h("input.input", { readonly: true, value: invitation.url });
-  openDialog(`Link for ${name}`, (close) =>
-    h(
-      "div.stack",
-      h("h2", `Link for ${name}`),
-      field("Send it privately. It signs them in once, within a week.", control()),
-      h("div.row.end", button("Close", { onclick: close })),
-    ),
-  );
-}
 
 /**
  * @param {Member} who
  * @param {Directory} directory
  */
 function personActions(who, directory) {
-  const { entry, name, listed, deactivated } = who;
-  const canInvite = listed && !deactivated && mayAdd(directory);
-  /** @type {(label: string, onclick: () => unknown) => import("../../ui/dom.js").Child} */
-  const action = (label, onclick) =>
-    button(label, { class: "compact", "aria-label": `${label}: ${name}`, onclick });
+  const { entry, name } = who;
   const edit = { href: `#/on-call/people/${entry}`, "aria-label": `Edit ${name}` };
   return h(
     "div.row",
-    canInvite &&
-      directory.channels.includes("email") &&
-      action("Invite by e-mail", () => sendInvitation(entry)),
-    canInvite && session.isOperator && action("Get a link", () => showLink(who)),
+    invitationButtons(who, directory),
     session.isOperator && h("a.button.compact", edit, "Edit"),
   );
 }
@@ -152,7 +112,8 @@ export const PERSON = {
   fields: personFields,
   suggestName: ({ value }) => value.email?.split("@")[0] ?? value.name ?? "",
   async saved({ value, isNew }, name, { channels }) {
-    if (isNew && value.email && channels.includes("email")) await sendInvitation(name);
+    const who = { entry: name, name: value.name ?? name };
+    if (isNew && value.email && channels.includes("email")) await sendInvitation(who);
     return "";
   },
 };
@@ -166,8 +127,7 @@ export const SELF = {
   blank: () => ({ zone: browserZone(), operator: true }),
   fields: (form, directory) => personFields(form, { ...directory, channels: [] }),
   async saved(_, name) {
-    const { url } = await request("POST", "/sign-ins", { body: { user: name } });
-    await session.signIn({ link: url.split("#/link/")[1], automatic: false });
+    await continueAs(name);
     return "/on-call/start";
   },
 };

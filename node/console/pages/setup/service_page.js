@@ -1,49 +1,20 @@
 // One service: how to connect a monitor, what has arrived, and a test alert.
 
-import { asApiError, request } from "../../api/client.js";
 import { mayEdit, titleOfTeam } from "../../api/directory.js";
-import { Resource, resourceAt } from "../../api/resource.js";
+import { resourceAt } from "../../api/resource.js";
 import { h } from "../../ui/dom.js";
 import { icon } from "../../ui/icons.js";
-import { toast } from "../../ui/toasts.js";
-import { banner, button, card, field, loaded, select, timeAgo } from "../../ui/widgets.js";
+import { banner, button, card, loaded, timeAgo } from "../../ui/widgets.js";
 import { alertPath } from "../alerts/commands.js";
-import { attentionView } from "../alerts/status.js";
 import { revoke } from "../settings/tokens.js";
-import { knownMonitors, monitorOptions, snippetOf } from "./monitors.js";
+import { ConnectCard, deliveryView } from "./connect.js";
+import { followService, testButton, testResult } from "./test_alert.js";
 import { UnreadableCard } from "./unreadable.js";
 
-/** @import { Alert, Directory, Monitor, ServiceStatus, Token } from "../../api/types.js" */
-/** @typedef {ServiceStatus & {alert: Alert | null}} TestedService */
+/** @import { Resource } from "../../api/resource.js" */
+/** @import { Directory, ServiceStatus, Token } from "../../api/types.js" */
 
-const POLL_MS = 2000;
 const TOKENS_POLL_MS = 15_000;
-
-/**
- * Returns the service's status with its test alert, unless that has expired.
- * @param {string} name
- * @param {AbortSignal} signal
- * @returns {Promise<TestedService>}
- */
-export async function loadService(name, signal) {
-  /** @type {ServiceStatus} */
-  const status = await request("GET", `/services/${encodeURIComponent(name)}`, { signal });
-  const found = status.test && request("GET", alertPath(status.test.alert), { signal });
-  const alert = await found?.catch((error) => {
-    if (asApiError(error).status !== 404) throw error;
-  });
-  return { ...status, alert: alert ?? null };
-}
-
-/** @param {ServiceStatus["latest_delivery"]} delivery */
-function deliveryView(delivery) {
-  if (!delivery) return h("p.muted", "No monitor has sent anything with this service's tokens.");
-  const { at, token, error } = delivery;
-  const when = [timeAgo(at), `, with the token ${token}.`];
-  return error
-    ? banner("danger", "alert", "Refused", when, h("p.prose", error))
-    : banner("success", "check", "Accepted", when);
-}
 
 /** @param {NonNullable<ServiceStatus["unmatched"]>[number]} resolution */
 function unmatchedView({ at, token, key, title, firing }) {
@@ -76,15 +47,10 @@ function unmatchedCard(resolutions = []) {
 
 export class ServicePage {
   #name;
-  /** @type {Resource<TestedService>} */
   #status;
-  #monitor = "alertmanager";
-  /** @type {Resource<{monitors: Monitor[]}>} */
-  #monitors;
+  #connect;
   /** @type {UnreadableCard | undefined} It keeps its body while someone works on it. */
   #unreadable;
-  /** @type {Map<string, string>} The new tokens, by monitor. */
-  #tokens = new Map();
   /** @type {Resource<{admins: Token[]}> | null} */
   #granted = null;
   #signal;
@@ -96,8 +62,8 @@ export class ServicePage {
   constructor(signal, name) {
     this.#name = name;
     this.#signal = signal;
-    this.#monitors = knownMonitors(signal);
-    this.#status = new Resource(signal, () => loadService(name, signal)).poll(POLL_MS);
+    this.#connect = new ConnectCard(signal, name);
+    this.#status = followService(signal, name);
   }
 
   /** @param {Directory} directory */
@@ -121,30 +87,15 @@ export class ServicePage {
         ),
         status.trial &&
           banner("warning", "alert", "On trial.", "It pages nobody. Each alert says whom it would."),
-        h(
-          "div.card-grid",
-          this.#testView(status),
-          card("Latest delivery", null, h("div.card-body", deliveryView(status.latest_delivery))),
-        ),
+        status.latest_delivery?.error && deliveryView(status.latest_delivery),
+        card("Test alert", testButton(this.#status), testResult(status)),
         unmatchedCard(status.unmatched),
         status.unreadable &&
           (this.#unreadable ??= new UnreadableCard(this.#name, status.unreadable)).view(),
-        loaded(this.#monitors, ({ monitors }) => this.#connectView(status, monitors, editable)),
+        card("Connect a monitor", null, this.#connect.view(status, editable, "primary")),
         editable && this.#tokensView(),
       ]),
     ];
-  }
-
-  /**
-   * Returns null after it has reported a failure.
-   * @param {string} action
-   * @param {object} body
-   */
-  #post(action, body) {
-    return request("POST", `/services/${this.#name}/${action}`, { body }).catch((error) => {
-      toast(asApiError(error).message, { failed: true });
-      return null;
-    });
   }
 
   #tokensView() {
@@ -165,57 +116,5 @@ export class ServicePage {
     const all = list.data?.admins ?? [];
     const rows = all.filter(({ state }) => state !== "revoked").map(row);
     return rows.length > 0 && card("Tokens", null, h("ul.items", rows));
-  }
-
-  /** @param {TestedService} status */
-  #testView({ test, alert, may_test }) {
-    const onclick = () => this.#post("test-alert", {}).then(() => this.#status.load());
-    return card(
-      "Test alert",
-      may_test && button([icon("bell"), "Send a test alert"], { onclick }),
-      h(
-        "div.card-body.stack.tight",
-        { role: "status" },
-        alert && attentionView(alert),
-        test
-          ? h("p.muted.small", "The last one was sent ", timeAgo(test.at), ". ")
-          : h("p.muted", "It pages whoever is on call, and escalates until someone answers."),
-        alert?.state === "firing" && h("a", { href: `#${alertPath(alert.id)}` }, "Open the alert"),
-      ),
-    );
-  }
-
-  /**
-   * @param {ServiceStatus} status
-   * @param {Monitor[]} monitors
-   * @param {boolean} editable
-   */
-  #connectView({ url }, monitors, editable) {
-    const id = this.#monitor;
-    const monitor = monitors.find(({ name }) => name === id) ?? monitors[0];
-    const token = this.#tokens.get(id);
-    const create = async () => {
-      const granted = await this.#post("tokens", { routing_key: monitor.routing_key });
-      if (granted) this.#tokens.set(id, granted.token);
-      await this.#granted?.load();
-    };
-    const text = snippetOf(monitor, { url, token: token ?? "TOKEN", service: this.#name });
-    const advice = editable
-      ? h("div", button("Create its token", { class: "primary", onclick: create }))
-      : h("p.muted", "An operator or a manager of its team can create a token.");
-    return card(
-      "Connect a monitor",
-      null,
-      h(
-        "div.card-body.stack",
-        field(
-          "Monitor",
-          select(monitorOptions(monitors), id, (chosen) => (this.#monitor = chosen)),
-        ),
-        token ? banner("info", "lock", "Copy it now.", "The token is not shown again.") : advice,
-        h("p", monitor.hint),
-        h("pre.snippet.mono", { tabindex: 0, role: "group", "aria-label": "Snippet" }, text),
-      ),
-    );
   }
 }
