@@ -94,7 +94,7 @@ test("a responder's figures link to their incidents", async () => {
   await lists(ann, ["Search is slow"]);
   await ann.go("/insights");
   await figure("Overdue").click();
-  await ann.sees("Overdue: Jan 5", "Follow-ups");
+  await ann.sees("Overdue: 5 Jan", "Follow-ups");
   assert.equal(await ann.role("table", "Follow-ups").getByRole("row").count(), 2);
 });
 

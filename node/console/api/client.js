@@ -1,11 +1,14 @@
 // Requests to /api/v1.
 
-import { sentence } from "../ui/format.js";
+import { sentence, withLocalTimes } from "../ui/format.js";
 import { sleep } from "./timing.js";
 
 const TIMEOUT_MS = 15_000;
 const WRITE_RETRY_DELAYS_MS = [300, 1000];
 const UNCONFIRMED_WRITES_MAX = 100;
+
+/** The keys under which responses have Muster's own sentences, or lists of them. */
+const SENTENCE_KEYS = "error message remarks reply warnings what".split(" ");
 
 /** Fires "unauthorized" when a request finds that the session has ended. */
 export const apiEvents = new EventTarget();
@@ -54,6 +57,27 @@ export const apiUrl = (path, query = {}) => `../api/v1${path}${queryString(query
 export const incidentPath = (id) => `/incidents/${id.split("/").map(encodeURIComponent).join("/")}`;
 
 /**
+ * Puts the times in the server's sentences into the browser's zone. Text that a form can send back
+ * stays as it is.
+ * @this {Record<string, unknown>}
+ * @param {string} key
+ * @param {unknown} value
+ */
+function localize(key, value) {
+  /** @param {unknown} one */
+  const local = (one) => (typeof one === "string" ? withLocalTimes(one) : one);
+  if (key === "annotations" && value) {
+    return Object.fromEntries(Object.entries(value).map(([name, text]) => [name, local(text)]));
+  }
+  const isEvent = key === "text" && ("time" in this || ("type" in this && "at" in this));
+  if (!isEvent && !SENTENCE_KEYS.includes(key)) return value;
+  return Array.isArray(value) ? value.map(local) : local(value);
+}
+
+/** @param {string} text */
+const parseResponse = (text) => JSON.parse(text, text.includes(" UTC") ? localize : undefined);
+
+/**
  * Returns the response's JSON, or throws an ApiError.
  * @param {string} method
  * @param {string} path
@@ -74,7 +98,10 @@ export async function request(method, path, { query, body, key, signal, timeoutM
     signal: signal ? AbortSignal.any([signal, timeout]) : timeout,
   }).catch(() => null);
   if (!response) throw new ApiError(0, "Muster did not answer");
-  const json = await response.json().catch(() => null);
+  const json = await response
+    .text()
+    .then(parseResponse)
+    .catch(() => null);
   if (response.ok && json) return json;
   if (response.ok) throw new ApiError(0, "Muster's answer was incomplete");
   if (response.status === 401 && !["/session", "/sign-in"].includes(path)) {

@@ -8,30 +8,68 @@ const UNITS = [
   ["s", 1],
 ];
 
-const DATE_TIME = new Intl.DateTimeFormat(undefined, { dateStyle: "medium", timeStyle: "medium" });
-const SHIFT_TIME = new Intl.DateTimeFormat(undefined, { dateStyle: "medium", timeStyle: "short" });
-const DATE = new Intl.DateTimeFormat(undefined, { dateStyle: "medium" });
-const DAY = new Intl.DateTimeFormat(undefined, { month: "short", day: "numeric", timeZone: "UTC" });
-const CLOCK = new Intl.DateTimeFormat(undefined, { timeStyle: "short" });
+// Intl's names and their order differ between browsers, and from those in mails.
+const WEEKDAYS = "Sun Mon Tue Wed Thu Fri Sat".split(" ");
+const MONTHS = "Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec".split(" ");
 
-/** @param {string} time */
-export const dateTime = (time) => DATE_TIME.format(new Date(time));
-/** @param {string} time */
-export const shiftTime = (time) => SHIFT_TIME.format(new Date(time));
-/** @param {string} time */
-export const date = (time) => DATE.format(new Date(time));
-/** @param {string} time */
-export const clock = (time) => CLOCK.format(new Date(time));
+/** A time that the server has written without knowing the reader. See shown_time.h. */
+const ABSOLUTE_TIME = new RegExp(
+  `(?:${WEEKDAYS.join("|")}) \\d\\d? (?:${MONTHS.join("|")}) \\d{4} ` +
+    `\\d\\d:\\d\\d(:\\d\\d)? UTC(?![+-]\\d)`,
+  "g",
+);
+
+const NAMES = new Intl.ListFormat("en-GB");
 
 /**
- * Leaves out the date if it is today's.
- * @param {string} time
+ * "Mon 4 Jan", with the year if it is not this one.
+ * @param {string | Date} time
  */
-export const nearTime = (time) =>
-  date(time) === DATE.format(new Date()) ? clock(time) : `${clock(time)} on ${date(time)}`;
+export function date(time) {
+  const day = new Date(time);
+  const year = day.getFullYear() === new Date().getFullYear() ? "" : ` ${day.getFullYear()}`;
+  return `${WEEKDAYS[day.getDay()]} ${day.getDate()} ${MONTHS[day.getMonth()]}${year}`;
+}
 
-/** @param {string} day Such as "2026-03-04". */
-export const shortDay = (day) => DAY.format(new Date(day));
+/**
+ * "11:54", for where the day is shown already.
+ * @param {string | Date} time
+ */
+export const clock = (time, { seconds = false } = {}) =>
+  new Date(time).toTimeString().slice(0, seconds ? 8 : 5);
+
+/**
+ * "Mon 4 Jan 11:54", in the browser's zone. Mails and the command line use the same form.
+ * @param {string | Date} time
+ */
+export const dateTime = (time, { seconds = false } = {}) =>
+  `${date(time)} ${clock(time, { seconds })}`;
+
+/** @param {string} time */
+export const shiftTime = (time) => dateTime(time);
+/** @param {string} time */
+export const nearTime = (time) => dateTime(time);
+
+/**
+ * "4 Mar", for a day that is the same in every zone.
+ * @param {string} day Such as "2026-03-04".
+ */
+export function shortDay(day) {
+  const utc = new Date(day);
+  return `${utc.getUTCDate()} ${MONTHS[utc.getUTCMonth()]}`;
+}
+
+/** @param {string} text One of the server's sentences. */
+export const withLocalTimes = (text) =>
+  text.replace(ABSOLUTE_TIME, (time, seconds) =>
+    Number.isNaN(Date.parse(time)) ? time : dateTime(time, { seconds: Boolean(seconds) }),
+  );
+
+/**
+ * "you, Ann Lee and Priya Nair".
+ * @param {string[]} names
+ */
+export const nameList = (names) => NAMES.format(names);
 
 /**
  * Returns the two largest units, as in "2h 5m".
