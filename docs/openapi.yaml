@@ -547,10 +547,14 @@ paths:
       parameters:
         - $ref: '#/components/parameters/Name'
         - $ref: '#/components/parameters/IdempotencyKey'
+        - {name: dry_run, in: query, description: Stores nothing., schema: {type: boolean}}
       requestBody:
         required: true
         content: {application/json: {schema: {$ref: '#/components/schemas/NewOverride'}}}
       responses:
+        '200':
+          description: The result of a dry run, for up to 100 days of the override's time.
+          content: {application/json: {schema: {$ref: '#/components/schemas/OverridePreview'}}}
         '201':
           description: It wins over the earlier overrides.
           content: {application/json: {schema: {$ref: '#/components/schemas/Id'}}}
@@ -573,7 +577,7 @@ paths:
   /schedules/{name}/swaps:
     post:
       operationId: askForSwap
-      summary: Ask colleagues to take the signed-in person's shifts
+      summary: Ask colleagues to cover the signed-in person's duties
       x-roles: [responder, operator]
       parameters:
         - $ref: '#/components/parameters/Name'
@@ -642,7 +646,7 @@ paths:
         content: {application/json: {schema: {type: object, additionalProperties: true}}}
       responses:
         '200':
-          description: The next 14 days. Nothing is stored.
+          description: A whole cycle of each rotation, from 14 days to a year. Nothing is stored.
           content: {application/json: {schema: {$ref: '#/components/schemas/SchedulePreview'}}}
         4XX: {$ref: '#/components/responses/Error'}
         '503': {$ref: '#/components/responses/Error'}
@@ -1187,6 +1191,73 @@ paths:
         '200':
           description: Those of the next 70 days, in all schedules.
           content: {application/json: {schema: {$ref: '#/components/schemas/Shifts'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+  /people/{user}/duties:
+    get:
+      operationId: listDuties
+      summary: List a person's duties and absences
+      x-roles: [reader, responder, operator]
+      parameters:
+        - $ref: '#/components/parameters/User'
+        - {name: from, in: query, description: The default is now., schema: {type: string}}
+        - {name: to, in: query, description: At most 100 days later. The default is 70., schema: {type: string}}
+      responses:
+        '200':
+          description: The duties are cut to the range. The absences are all that have not ended.
+          content: {application/json: {schema: {$ref: '#/components/schemas/PersonsDuties'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+  /people/{user}/away:
+    post:
+      operationId: addAbsence
+      summary: Say that a person is away
+      description: For that person, their team's managers and operators.
+      x-roles: [responder, operator]
+      parameters:
+        - $ref: '#/components/parameters/User'
+        - $ref: '#/components/parameters/IdempotencyKey'
+        - {name: dry_run, in: query, description: Stores nothing., schema: {type: boolean}}
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/NewAbsence'}}}
+      responses:
+        '200':
+          description: The result of a dry run.
+          content: {application/json: {schema: {$ref: '#/components/schemas/AddedAbsence'}}}
+        '201':
+          description: If the person already has an absence with these times, it is that one.
+          content: {application/json: {schema: {$ref: '#/components/schemas/AddedAbsence'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+  /people/{user}/away/{id}:
+    delete:
+      operationId: endAbsence
+      summary: End or cancel an absence
+      x-roles: [responder, operator]
+      parameters:
+        - $ref: '#/components/parameters/User'
+        - {name: id, in: path, required: true, schema: {type: string}}
+      responses:
+        '200':
+          description: Its requests for cover are withdrawn. Overrides stay.
+          content: {application/json: {schema: {$ref: '#/components/schemas/Id'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+  /people/{user}/zone:
+    put:
+      operationId: chooseZone
+      summary: Choose a person's time zone
+      x-roles: [responder, operator]
+      parameters:
+        - $ref: '#/components/parameters/User'
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/ChosenZone'}}}
+      responses:
+        '200':
+          description: It applies until an operator changes the zone in the person's entry.
+          content: {application/json: {schema: {$ref: '#/components/schemas/ChosenZone'}}}
         4XX: {$ref: '#/components/responses/Error'}
         '503': {$ref: '#/components/responses/Error'}
   /people/{user}/invitation:
@@ -2866,6 +2937,7 @@ components:
               entry: {type: string, description: Their handle or Slack id.}
               name: {type: string}
               zone: {type: [string, 'null']}
+              away: {type: boolean, description: Whether they are away now.}
               listed: {type: boolean, description: Whether they are in `people`.}
               operator: {type: boolean}
               deactivated: {type: boolean}
@@ -2905,6 +2977,81 @@ components:
       required: [shifts]
       properties:
         shifts: {type: array, items: {$ref: '#/components/schemas/Shift'}}
+    Backups:
+      description: Whoever is next in the rotation. Empty unless a policy notifies them.
+      type: array
+      items: {$ref: '#/components/schemas/Shift'}
+    AbsentPeople:
+      type: array
+      items:
+        type: object
+        required: [person, start, end]
+        properties:
+          person: {type: string}
+          start: {type: string, format: date-time}
+          end: {type: string, format: date-time}
+    OverridePreview:
+      type: object
+      required: [shifts, backup, away, unreachable, names]
+      properties:
+        shifts: {type: array, items: {$ref: '#/components/schemas/Shift'}}
+        backup: {$ref: '#/components/schemas/Backups'}
+        away: {$ref: '#/components/schemas/AbsentPeople'}
+        unreachable: {$ref: '#/components/schemas/Strings', description: Those who cannot be paged.}
+        names: {$ref: '#/components/schemas/Names'}
+    Duties:
+      type: array
+      items:
+        type: object
+        required: [kind, schedule, policy, step, text, start, end, away, swap]
+        properties:
+          kind: {enum: [shift, backup, step]}
+          schedule: {type: [string, 'null'], description: Null for a step.}
+          policy: {type: [string, 'null'], description: Only for a step. Null for Muster's own alerts.}
+          step: {type: [integer, 'null'], description: The first that names the person or their team.}
+          text: {type: string}
+          start: {type: string, format: date-time}
+          end: {type: string, format: date-time}
+          away: {type: boolean, description: Whether it overlaps an absence.}
+          swap: {type: [string, 'null'], description: The id of an open request for cover.}
+    PersonsDuties:
+      type: object
+      required: [person, name, zone, duties, away]
+      properties:
+        person: {$ref: '#/components/schemas/PersonId'}
+        name: {type: string}
+        zone: {type: string}
+        duties: {$ref: '#/components/schemas/Duties'}
+        away:
+          type: array
+          items:
+            type: object
+            required: [id, start, end]
+            properties:
+              id: {type: [string, 'null'], description: Null if it is in the person's entry.}
+              start: {type: string, format: date-time}
+              end: {type: string, format: date-time}
+    NewAbsence:
+      type: object
+      required: [start, end]
+      properties:
+        start: {type: string, description: "An instant, or a date or local time in the person's zone."}
+        end: {type: string, description: The same. A date includes that day.}
+        ask_for_cover: {type: boolean, default: true, description: Whether colleagues are asked at once.}
+    AddedAbsence:
+      type: object
+      required: [id, start, end, zone, duties]
+      properties:
+        id: {type: [string, 'null']}
+        start: {type: string, format: date-time}
+        end: {type: string, format: date-time}
+        zone: {type: string}
+        duties: {$ref: '#/components/schemas/Duties'}
+    ChosenZone:
+      type: object
+      required: [zone]
+      properties:
+        zone: {type: string, description: An IANA time zone.}
     Shift:
       type: object
       required: [start, end, person]
@@ -2921,6 +3068,8 @@ components:
         zone: {type: string}
         shifts: {type: array, items: {$ref: '#/components/schemas/Shift'}}
         on_call: {$ref: '#/components/schemas/OnCall'}
+        backup: {$ref: '#/components/schemas/Backups'}
+        unreachable: {$ref: '#/components/schemas/Strings', description: Those who cannot be paged.}
         on_call_before: {oneOf: [{$ref: '#/components/schemas/OnCall'}, {type: 'null'}]}
         names: {$ref: '#/components/schemas/Names'}
     PolicyPreview:
@@ -3092,6 +3241,8 @@ components:
         zone: {type: string}
         on_call: {$ref: '#/components/schemas/OnCall'}
         shifts: {type: array, items: {$ref: '#/components/schemas/Shift'}}
+        backup: {$ref: '#/components/schemas/Backups'}
+        away: {$ref: '#/components/schemas/AbsentPeople'}
         overrides:
           type: array
           items:
@@ -3115,6 +3266,7 @@ components:
               person: {type: string}
               start: {type: string, format: date-time}
               end: {type: string, format: date-time}
+              away: {type: boolean, description: It belongs to the absence with that id.}
               taken_by: {type: [string, 'null']}
         people: {type: array, items: {type: string}}
         names: {$ref: '#/components/schemas/Names'}

@@ -82,7 +82,7 @@ endforeach()
 
 # api.openapi and app.payloads check what these suites have sent.
 set(api_suites "Api|Schedules|PageContacts|Corrections|AlertRecords|Ways|StatusApi")
-string(APPEND api_suites "|Declaring|FollowUps|IncidentLabels|Playbooks")
+string(APPEND api_suites "|Declaring|FollowUps|IncidentLabels|Playbooks|Absences|DutyLists")
 set(node_traffic MUSTER_API_LOG "^(${api_suites}|References|ClusterProviders|ChangePreview|Renaming)"
                  MUSTER_PAYLOADS "^(Incident|LookBack|Answers|StatusInSlack|Declaring|FollowUps)")
 muster_tests(node_test node FILES ${node_files} LINK demo fake_providers LABELS quick fast FAST

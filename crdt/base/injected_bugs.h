@@ -157,6 +157,9 @@ enum class Bug {
   kEditWakesMuted,
   kRoundKeepsFirstRoute,
   kPersonsPageHasNoFallback,
+  kAbsenceIgnored,
+  kAbsenceSilences,
+  kBackupIsNoDuty,
 };
 
 #ifdef MUSTER_PLANTED

@@ -45,6 +45,7 @@ constexpr auto kCodesThatAllPeersSee = std::to_array<std::string_view>({
     "route-to-nobody",
     "rule-pages-nobody",
     "schedule-gap",
+    "uncovered-duty",
     "service-on-trial",
     "severity-pages-nobody",
     "slack-only-contact",

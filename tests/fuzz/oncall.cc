@@ -36,7 +36,7 @@ FUZZ_TARGET(oncall) {
       service && service->hours) {
     const crdt::WallTime now(std::chrono::days(20'240));
     const crdt::WallTime opens = service->hours->next_opening(node::utc_offset_of, now);
-    CHECK(opens >= now && opens < now + std::chrono::days(9));
+    CHECK(opens >= now && opens < now + std::chrono::days(9 + 7 * service->hours->holidays.size()));
   }
   if (const auto person = slack::parse_stored(bytes, oncall::read_pageable)) {
     const nlohmann::json written{{"contacts", to_json(person->contacts)}};

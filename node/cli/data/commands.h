@@ -19,6 +19,7 @@ void add_migrate(CLI::App& app, Action& action);
 void add_models(CLI::App& app, Action& action);
 void add_replay(CLI::App& app, Action& action);
 void add_on_call(CLI::App& app, Action& action);
+void add_away(CLI::App& app, Action& action);
 void add_page(CLI::App& app, Action& action);
 void add_restore(CLI::App& app, Action& action);
 

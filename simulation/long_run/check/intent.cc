@@ -38,7 +38,8 @@ std::string page_of_severity(const json& file, Rank rank) {
 slack::oncall::Hours hours_of(json hours) {
   slack::oncall::respell_times(hours);
   std::optional<crdt::Error> error;
-  slack::oncall::Hours read = slack::oncall::read_hours(slack::ValueReader(hours, error));
+  slack::oncall::Hours read =
+      slack::oncall::read_hours(slack::ValueReader(hours, error), "hold_urgent");
   CHECK(!error);
   return read;
 }

@@ -113,7 +113,7 @@ crdt::WallTime Moment::worked_at(const std::string& incident, const std::string&
 
 const std::optional<oncall::Policy>& Moment::policy_of(const std::string& target) {
   const auto [found, added] = policies_.try_emplace(target);
-  if (added) found->second = setup_.policy_for(target);
+  if (added) found->second = setup_.policy_before_fallback(target);
   return found->second;
 }
 

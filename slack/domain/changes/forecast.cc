@@ -65,8 +65,7 @@ void raise_to_highest(Labels& labels, const std::string& highest,
 void Forecaster::read_routes(const ApplyPreview& values, oncall::OnCallSetup& setup) {
   config_ = alerts::alert_config_of(values);
   const auto times_of = [&](const oncall::Hours& hours) {
-    oncall::Zone zone(hours.zone, setup.peer().utc_offset);
-    return open_intervals(hours.periods, zone, {now_, now_ + kForecastSpan});
+    return hours.open_times(setup.peer().utc_offset, {now_, now_ + kForecastSpan});
   };
   for (const auto& [name, service] : config_.services) {
     for (const std::string& hash : service.keys)

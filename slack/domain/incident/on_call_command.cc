@@ -18,8 +18,8 @@ constexpr std::size_t kSchedulesShownMax = 30;
 constexpr std::size_t kSchedulesOfferedMax = 5;
 
 std::string duty_line(oncall::OnCallSetup& setup, const std::string& name) {
-  const oncall::Duty duty = oncall::duty_at(setup.schedule(name).value_or(oncall::Schedule()),
-                                            setup.peer().utc_offset, setup.peer().now);
+  const oncall::CurrentShift duty = oncall::shift_at(
+      setup.schedule(name).value_or(oncall::Schedule()), setup.peer().utc_offset, setup.peer().now);
   const auto who = [](const oncall::People& people) {
     return people.empty()
                ? "nobody"
@@ -120,7 +120,7 @@ OnCallAnswer run_on_call(FeatureContext& context, const OnCall& command, const s
         "you.");
   }
   const crdt::WallTime now = setup.peer().now;
-  const oncall::Duty duty = oncall::duty_at(schedule, setup.peer().utc_offset, now);
+  const oncall::CurrentShift duty = oncall::shift_at(schedule, setup.peer().utc_offset, now);
   auto end = duty.until;
   oncall::Override change{
       .person = user, .start = {}, .end = {}, .by = actor, .id = to_string(request)};

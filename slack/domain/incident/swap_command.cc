@@ -71,7 +71,7 @@ OnCallAnswer run_swap(FeatureContext& context, const OnCall& command,
                       const std::vector<std::string>& schedules, const std::string& actor,
                       const crdt::RequestId& request) {
   if (!PersonId(actor).is_person())
-    return refuse_on_call("A swap is between people. Use `oncall give`.");
+    return refuse_on_call("Only people ask for cover and give it. Use `oncall give`.");
   oncall::OnCallSetup setup(context);
   std::vector<SwapChoice> choices;
   for (const std::string& name : schedules)

@@ -103,7 +103,11 @@ DocumentWrites writes_for_people(OnCallSetup& before, OnCallSetup& after,
     const auto vote = erases ? nullptr : votes_for_entry(before, after, id);
     writes[person_key(id)] = [=](crdt::Edit& edit) {
       if (vote) vote(edit);
-      if (erases) erase_own_contacts(edit);
+      if (erases) {
+        erase_own_contacts(edit);
+        erase_absences(edit);
+        users::erase_home_zone(edit);
+      }
       if (is_deleted) edit.write(kLastHolderPath, address_mark(email));
       if (has_account) write_departure(edit, departure);
     };

@@ -103,10 +103,8 @@ void follow_renamed_services(Window& window, const NameMap& present) {
 std::vector<Window> occurrences_of(const DeclaredWindow& declared, const PeerView& peer) {
   const crdt::WallTime since = peer.now - std::chrono::days(1);
   std::vector<Interval> times{{declared.window.start, declared.window.end}};
-  if (declared.hours) {
-    Zone zone(declared.hours->zone, peer.utc_offset);
-    times = open_intervals(declared.hours->periods, zone, {since, peer.now + 2 * kWindowLengthMax});
-  }
+  if (declared.hours)
+    times = declared.hours->open_times(peer.utc_offset, {since, peer.now + 2 * kWindowLengthMax});
   std::vector<Window> windows;
   for (const auto& [start, end] : times) {
     if (end <= since) continue;
@@ -147,7 +145,6 @@ DeclaredWindow read_declared_window(const ValueReader& root) {
     root.fail(R"(expected either "start" and "end", or "hours" such as )"
               R"({zone: UTC, days: [sun], from: "02:00", to: "04:00"})");
   } else if (const ValueReader hours = root["hours"]; hours.present()) {
-    hours.expect_keys({"days", "from", "periods", "to", "to_day", "zone"});
     declared.hours = read_hours(hours);
     if (never_closes(*declared.hours))
       hours.fail("they never end, so these alerts would never page");

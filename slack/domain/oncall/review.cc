@@ -13,6 +13,7 @@
 #include "slack/domain/oncall/contact_status.h"
 #include "slack/domain/oncall/contacts/provider.h"
 #include "slack/domain/oncall/contacts/secret_marks.h"
+#include "slack/domain/oncall/duties.h"
 #include "slack/domain/oncall/entries/user_group.h"
 #include "slack/domain/oncall/lifetimes.h"
 #include "slack/domain/oncall/maintenance.h"
@@ -108,6 +109,8 @@ class OnCallReview {
            "name, such as America/New_York for US/Eastern"});
     }
     review_leavers(name, *schedule);
+    if (std::ranges::any_of(schedule->people(), std::bind_front(&OnCallReview::is_away_soon, this)))
+      review_cover(duties_in_schedule(setup_, name, *schedule, soon_));
     review_user_group(name, schedule->slack_group);
     std::vector<Shift> gaps;
     for (Shift& shift :
@@ -126,6 +129,24 @@ class OnCallReview {
                   ? ", and " + std::to_string(gaps.size() - 1) + " more in the next two weeks"
                   : ""),
          "Add a layer or an override, unless a later step of the policy covers it", false});
+  }
+
+  bool is_away_soon(const std::string& user) {
+    return !common_times({soon_}, times_of(setup_.absences(user))).empty();
+  }
+
+  void review_cover(const Duties& duties) {
+    std::set<std::string> named;
+    for (const Duty& duty : uncovered_parts(setup_, duties)) {
+      if (!named.insert(duty.person).second) continue;
+      add({"uncovered-duty",
+           crdt::concat(setup_.label(duty.person), " is away, but still ",
+                        escape_control(duty_text(setup_, duty)), " from ",
+                        timestamp_text(duty.start), " to ", timestamp_text(duty.end)),
+           duty.kind == Duty::Kind::kStep ? "Add someone else to that step"
+                                          : "Hand it over on the console's On-call page",
+           false});
+    }
   }
 
   void review_leavers(const std::string& name, const Schedule& schedule) {
@@ -160,6 +181,7 @@ class OnCallReview {
       add({"room-only-policy", "The policy " + name + " notifies only rooms, so it wakes nobody",
            "Add a step with a person, a team or a schedule", false});
     }
+    review_cover(duties_in_policy(setup_, name, soon_));
     for (std::size_t number = 1; const PolicyStep& step : policy.steps) {
       if (!step.teams.empty() && step.schedules.empty() &&
           setup_.candidates_of(step, peer_.now).empty()) {
@@ -335,6 +357,7 @@ class OnCallReview {
 
   OnCallSetup& setup_;
   const PeerView& peer_;
+  Interval soon_{peer_.now, peer_.now + kGapNotice};
   std::set<std::string> paged_;
   std::set<std::string> zones_;
   std::set<std::string_view> used_;            // Providers.

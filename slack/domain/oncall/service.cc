@@ -56,7 +56,6 @@ ServiceRoute read_route(const ValueReader& item, const std::string& own_policy, 
   if (route.close_after && !route.service.empty())
     item["close_after"].fail("belongs in the service that takes these alerts");
   if (const ValueReader hours = item["hours"]; hours.present()) {
-    hours.expect_keys({"days", "from", "periods", "to", "to_day", "zone"});
     route.hours = read_hours(hours);
   }
   route.match.lacks_part |= item["hours"].has_skipped_part();
@@ -138,8 +137,7 @@ Service read_service(const ValueReader& root) {
         read_slack_id(root["channel"], "CG", R"(a channel's id, such as "C012AB3CD")");
   }
   if (const ValueReader hours = root["hours"]; hours.present()) {
-    hours.expect_keys({"days", "from", "hold_urgent", "periods", "to", "to_day", "zone"});
-    service.hours = read_hours(hours);
+    service.hours = read_hours(hours, "hold_urgent");
     service.holds_urgent = hours["hold_urgent"].present() && hours["hold_urgent"].boolean();
   }
   service.routes = read_routes(root["routes"], service.policy);

@@ -17,7 +17,6 @@
 #include "slack/domain/oncall/overrides.h"
 #include "slack/domain/oncall/references.h"
 #include "slack/domain/oncall/teams.h"
-#include "slack/domain/oncall/turn_taking.h"
 #include "slack/domain/people/decoded_entries.h"
 #include "slack/domain/people/people.h"
 #include "slack/domain/people/removed_contacts.h"
@@ -35,7 +34,6 @@ constexpr std::string_view kDeactivationPath = "left";  // The epoch after a rea
 constexpr std::string_view kDeparturePath = "departed";
 const crdt::Counter kContactErasures("erased");
 constexpr std::size_t kDirectPageRepeats = 2;
-constexpr std::size_t kNotifiedPeopleMax = 400;  // As in a team. Their ids fit into one value.
 
 std::optional<crdt::WallTime> deactivation_in(const crdt::Document& person) {
   const crdt::Leaf* leaf = person.winner(kDeactivationPath);
@@ -178,6 +176,12 @@ crdt::WallClock::duration OnCallSetup::valid_for() const {
   for (const auto& [user, time] : deactivations_) {
     if (time && *time > peer().now) until = std::min(until, *time);
   }
+  for (const auto& [user, all] : absences_) {
+    for (const Absence& one : all) {
+      if (one.end > peer().now)
+        until = std::min(until, one.start > peer().now ? one.start : one.end);
+    }
+  }
   return until - peer().now;
 }
 
@@ -222,6 +226,24 @@ std::optional<Policy> OnCallSetup::policy_for(const std::string& target) {
   return owner ? policy_or_schedule(owner->policy) : std::nullopt;
 }
 
+bool OnCallSetup::has_backup(const std::string& schedule) {
+  if (!backed_schedules_) {
+    backed_schedules_.emplace();
+    for (const std::string& name : names(kPolicyKeys)) {
+      // Few entries need to be parsed.
+      if (reader().value(kPolicyKeys, name).find("\"next\"") == name.npos) continue;
+      const Policy policy = entry<&read_policy>(kPolicyKeys, name).value_or(Policy());
+      for (const PolicyStep& step : policy.steps) {
+        for (const std::string& one : step.schedules) {
+          if (one.ends_with(kNextInRotation))
+            backed_schedules_->insert(present_name(reader(), kScheduleKeys, without_next(one)));
+        }
+      }
+    }
+  }
+  return backed_schedules_->contains(schedule);
+}
+
 bool OnCallSetup::has_step_for(const std::string& target, const std::string& schedule) {
   if (target == kOperatorsTarget) return false;
   const std::string text = value(kPolicyKeys, target);
@@ -231,53 +253,6 @@ bool OnCallSetup::has_step_for(const std::string& target, const std::string& sch
   return std::ranges::any_of(found.steps, [&](const PolicyStep& step) {
     return std::ranges::count(step.schedules, schedule) > 0;
   });
-}
-
-std::set<std::string> OnCallSetup::first_to_notify(const std::string& target) {
-  const Policy found = policy_for(target).value_or(Policy());
-  for (const PolicyStep& step : found.steps) {
-    if (auto people = people_to_notify(step, peer().now); !people.empty()) return people;
-  }
-  return {};
-}
-
-bool OnCallSetup::reaches_anyone(const std::string& target) {
-  const auto [known, added] = reaches_anyone_.try_emplace(target);
-  if (!added) return known->second;
-  return known->second = std::ranges::any_of(
-             policy_for(target).value_or(Policy()).steps,
-             [&](const PolicyStep& step) { return !people_to_notify(step, peer().now).empty(); });
-}
-
-std::set<std::string> OnCallSetup::people_to_notify(const PolicyStep& step, crdt::WallTime time) {
-  People people;
-  for (const std::string& schedule : step.schedules)
-    std::ranges::move(on_call(schedule, time), std::back_inserter(people));
-  people.insert(people.end(), step.people.begin(), step.people.end());
-  std::erase_if(people, [&](const std::string& user) { return contacts(user).empty(); });
-  // A room wakes nobody, so a step does not wait for it in place of its people.
-  const auto is_room = [](const std::string& one) { return PersonId(one).is_room(); };
-  const bool names_people =
-      !step.schedules.empty() || !step.teams.empty() || !std::ranges::all_of(step.people, is_room);
-  if (names_people && std::ranges::all_of(people, is_room)) return {};
-  if (step.takes_turns) {
-    const std::string next = next_in_turn(reader(), people, step.policy);
-    std::erase_if(people,
-                  [&](const std::string& one) { return PersonId(one).is_person() && one != next; });
-  }
-  people.resize(std::min(people.size(), kNotifiedPeopleMax));
-  return {people.begin(), people.end()};
-}
-
-std::vector<std::pair<std::chrono::seconds, std::set<std::string>>> OnCallSetup::forecast(
-    const Policy& policy, crdt::WallTime start) {
-  std::vector<std::pair<std::chrono::seconds, std::set<std::string>>> steps;
-  std::chrono::seconds after = policy.delay;
-  for (const PolicyStep& step : policy.steps) {
-    steps.emplace_back(after, people_to_notify(step, start + after));
-    if (!steps.back().second.empty()) after += step.wait;
-  }
-  return steps;
 }
 
 // The person's document knows the order of Slack's reports, so it wins over the directory. It has

@@ -9,6 +9,8 @@
 //                           departed    a Slack user's `deactivated`, which outlasts their entry
 //                           erased/     a counter. Each increment voids the earlier contacts.
 //                           shift/<s>   the persona of the schedule, while the user is on call
+//                           away/<id>   an Absence. See absences.h.
+//                           zone        see slack/domain/people/home_zone.h
 //   paging/schedule/<name>  o/<id>      an Override. See overrides.h.
 #pragma once
 
@@ -20,18 +22,20 @@
 #include <utility>
 #include <vector>
 
+#include "slack/domain/oncall/absences.h"
 #include "slack/domain/oncall/contacts/contact.h"
 #include "slack/domain/oncall/entries/policy.h"
 #include "slack/domain/oncall/entries/safeguards.h"
 #include "slack/domain/oncall/entries/shifts.h"
 #include "slack/domain/oncall/names.h"
 #include "slack/domain/oncall/service.h"
+#include "slack/domain/people/home_zone.h"
 #include "slack/domain/people/people_list.h"
 #include "slack/runtime/feature/context.h"
 
 namespace slack::oncall {
 
-inline constexpr std::string_view kPersonDocuments = "paging/person/";
+using users::kPersonDocuments;
 inline constexpr std::string_view kScheduleDocuments = "paging/schedule/";
 inline constexpr std::chrono::minutes kSetupValidityMax{15};
 // The built-in policy that notifies all operators at once. No setting has a capital letter.
@@ -92,7 +96,17 @@ class OnCallSetup {
   [[nodiscard]] std::optional<Policy> policy_for(const std::string& target);
   // Whether policy_for() names the schedule. It usually reads no people.
   [[nodiscard]] bool has_step_for(const std::string& target, const std::string& schedule);
-  [[nodiscard]] std::set<std::string> people_to_notify(const PolicyStep& step, crdt::WallTime time);
+  // policy_for(), for a page that the fallback follows.
+  [[nodiscard]] std::optional<Policy> policy_before_fallback(const std::string& target);
+  // Whether some policy notifies the next people of the schedule's rotation.
+  [[nodiscard]] bool has_backup(const std::string& schedule);
+
+  // Returns those whom the step names and who have a contact, also if they are away.
+  [[nodiscard]] People people_in(const PolicyStep& step, crdt::WallTime time);
+  // Leaves out those who are away, unless nobody else can be paged by the step's policy, or by the
+  // fallback that follows it. `policy` is needed only if it differs from the stored one.
+  [[nodiscard]] std::set<std::string> people_to_notify(const PolicyStep& step, crdt::WallTime time,
+                                                       const Policy* policy = nullptr);
   // The same, but with everyone among whom the step takes turns.
   [[nodiscard]] std::set<std::string> candidates_of(PolicyStep step, crdt::WallTime time) {
     step.takes_turns = false;
@@ -118,6 +132,9 @@ class OnCallSetup {
   [[nodiscard]] std::optional<crdt::WallTime> deactivation_of(const std::string& user);
   // Whether the user has left, however Muster learned of it. Every way in refuses such a caller.
   [[nodiscard]] bool is_deactivated(const std::string& user);
+  // By their start, including those that have ended. Each user's are read once.
+  [[nodiscard]] const std::vector<Absence>& absences(const std::string& user);
+  [[nodiscard]] bool is_away(const std::string& user, crdt::WallTime time);
   // The contacts to page: with a DM for a Slack user unless one is listed, and none after a
   // deactivation. Each user's are read once.
   [[nodiscard]] std::vector<Contact> contacts(const std::string& user);
@@ -144,15 +161,20 @@ class OnCallSetup {
   [[nodiscard]] std::string value(std::string_view family, const std::string& name) {
     return reader().value(family, present_name(reader(), family, name));
   }
+  [[nodiscard]] bool has_someone_present(const Policy& policy, crdt::WallTime time);
+  [[nodiscard]] bool can_do_without(const PolicyStep& step, crdt::WallTime time,
+                                    const Policy* policy);
   // `own` is the document at person_key().
   [[nodiscard]] std::optional<crdt::WallTime> left_slack_at(const std::string& user,
                                                             const crdt::Document& own);
 
   users::PeopleList people_;
-  // Both are by user.
+  // These three are by user.
+  std::map<std::string, std::vector<Absence>> absences_;
   std::map<std::string, std::vector<Contact>> contacts_;
   std::map<std::string, std::optional<crdt::WallTime>> deactivations_;
   std::map<std::string, bool> reaches_anyone_;  // By target.
+  std::optional<std::set<std::string>> backed_schedules_;
   crdt::WallTime next_handoff_ = crdt::WallTime::max();
 };
 

@@ -15,6 +15,7 @@ constexpr std::string_view kSwapsPath = "s";
 constexpr std::size_t kSwapsMax = 100;
 constexpr std::chrono::days kSwapLengthMax{90};
 constexpr std::chrono::days kSwapEndsWithin{365};
+constexpr std::chrono::days kCoverLookAhead{100};
 constexpr const char* kSwapNotStored = "this peer could not store the change; try again";
 
 Decision swap_decision(const Swap& swap, crdt::WallTime at, std::string text) {
@@ -53,13 +54,26 @@ Swaps::Swaps(FeatureContext& context, OnCallSetup& setup, std::string name,
   for (Swap& swap : stored_swaps(document)) {
     if (swap.end <= now_) continue;
     swap.person = setup.people().id_of(swap.person);
-    for (const Override& one : schedule.overrides) {
-      if (one.id.starts_with(swap.id + '-') && one.end > now_) swap.acceptances.push_back(one);
-    }
-    std::ranges::sort(swap.acceptances, {}, &Override::rank);
+    add_acceptances(swap);
     swaps_.push_back(std::move(swap));
   }
+  for (const std::string& user : schedule.people()) {
+    for (const Absence& absence : setup.absences(user)) {
+      if (absence.end <= now_) continue;
+      Swap swap{user, absence.start, absence.end, absence.asked_at, absence.id, {}, true};
+      const bool needs_cover = !duties_in(swap).empty();
+      if (!needs_cover) add_acceptances(swap);
+      if (needs_cover || !swap.is_open()) swaps_.push_back(std::move(swap));
+    }
+  }
   std::ranges::stable_sort(swaps_, {}, &Swap::start);
+}
+
+void Swaps::add_acceptances(Swap& swap) const {
+  for (const Override& one : schedule_.overrides) {
+    if (one.id.starts_with(swap.id + '-') && one.end > now_) swap.acceptances.push_back(one);
+  }
+  std::ranges::sort(swap.acceptances, {}, &Override::rank);
 }
 
 const Swap* Swaps::find(const std::string& id) const {
@@ -67,10 +81,20 @@ const Swap* Swaps::find(const std::string& id) const {
   return found == swaps_.end() ? nullptr : &*found;
 }
 
-bool Swaps::has_shift(const Swap& swap) const {
-  return !shifts_of(swap.person, schedule_, setup_.peer().utc_offset, std::max(swap.start, now_),
-                    swap.end)
-              .empty();
+Duties Swaps::duties_in(const Swap& swap) const {
+  const crdt::WallTime start = std::max(swap.start, now_);
+  Duties duties =
+      duties_in_schedule(setup_, name_, schedule_,
+                         {start, std::min<crdt::WallTime>(swap.end, start + kCoverLookAhead)});
+  std::erase_if(duties, [&](const Duty& one) { return one.person != swap.person; });
+  return duties;
+}
+
+bool Swaps::is_away_for(const Duties& duties, const std::string& colleague) const {
+  const std::vector<Interval> away = times_of(setup_.absences(colleague));
+  return std::ranges::any_of(duties, [&](const Duty& one) {
+    return !common_times({{one.start, one.end}}, away).empty();
+  });
 }
 
 crdt::Result<void> Swaps::ask(Swap swap) {
@@ -80,23 +104,23 @@ crdt::Result<void> Swaps::ask(Swap swap) {
   if (swap.end <= swap.start)
     return crdt::Error("the end must be after the start, and in the future");
   if (swap.end - swap.start > kSwapLengthMax || swap.end > now_ + kSwapEndsWithin)
-    return crdt::Error("a swap covers at most 90 days, within the next year");
-  if (!has_shift(swap)) return crdt::Error("you have no shift in that time");
+    return crdt::Error("a request for cover lasts at most 90 days, within the next year");
+  if (duties_in(swap).empty()) return crdt::Error("you have no shift in that time");
   const auto overlaps = [&](const Swap& other) {
-    return other.is_open() && other.person == swap.person && other.start < swap.end &&
-           swap.start < other.end;
+    return other.is_open() && !other.is_absence && other.person == swap.person &&
+           other.start < swap.end && swap.start < other.end;
   };
   if (std::ranges::any_of(swaps_, overlaps)) {
     // The other request may have been withdrawn on another peer.
-    Decision again = swap_decision(swap, setup_.peer().now, "asked for a swap again");
+    Decision again = swap_decision(swap, setup_.peer().now, "asked for cover again");
     again.is_idle = true;
     context_.update(schedule_key(setup_.reader(), name_), now_,
                     [&](crdt::Edit& edit) { write_decision(edit, again); });
     return crdt::Error("you have already asked for that time");
   }
-  if (swaps_.size() >= kSwapsMax)
+  if (std::cmp_greater_equal(std::ranges::count(swaps_, false, &Swap::is_absence), kSwapsMax))
     return crdt::Error("a schedule can have " + std::to_string(kSwapsMax) +
-                       " swaps that have not ended");
+                       " requests for cover that have not ended");
   const bool is_stored =
       context_.update(schedule_key(setup_.reader(), name_), now_, [&](crdt::Edit& edit) {
         crdt::for_each_below(edit.document(), kSwapsPath,
@@ -104,7 +128,7 @@ crdt::Result<void> Swaps::ask(Swap swap) {
                                if (find(std::string(id)) == nullptr) edit.remove(path);
                              });
         edit.write(crdt::child_path(kSwapsPath, swap.id), pack(swap));
-        write_decision(edit, swap_decision(swap, setup_.peer().now, "asked for a swap"));
+        write_decision(edit, swap_decision(swap, setup_.peer().now, "asked for cover"));
       });
   return is_stored ? crdt::Result<void>() : crdt::Error(kSwapNotStored);
 }
@@ -120,8 +144,12 @@ crdt::Result<void> Swaps::accept(const Swap& swap, const std::string& colleague)
     return crdt::Error("only people who are set up for on-call can take a shift");
   if (setup_.has_left(colleague))
     return crdt::Error("you could not be paged; add a contact on the console's On-call page first");
-  if (!has_shift(swap))
+  const Duties duties = duties_in(swap);
+  if (duties.empty())
     return crdt::Error(setup_.label(swap.person) + " has no shift in that time any more");
+  if (is_away_for(duties, colleague))
+    return crdt::Error(
+        "you are away for some of that time; take the rest on the console's On-call page");
   return add_override(
       context_, name_,
       {.person = colleague,
@@ -137,11 +165,12 @@ crdt::Result<void> Swaps::withdraw(const Swap& swap) {
     return crdt::Error(setup_.label(swap.acceptances.front().person) +
                        " has already accepted it; end their override to take the shift back");
   }
+  if (swap.is_absence) return crdt::Error("that request belongs to an absence; end the absence");
   const bool is_stored =
       context_.update(schedule_key(setup_.reader(), name_), now_, [&](crdt::Edit& edit) {
         edit.remove(crdt::child_path(kSwapsPath, swap.id));
         write_decision(edit,
-                       swap_decision(swap, setup_.peer().now, "withdrew the request for a swap"));
+                       swap_decision(swap, setup_.peer().now, "withdrew the request for cover"));
       });
   return is_stored ? crdt::Result<void>() : crdt::Error(kSwapNotStored);
 }

@@ -1,16 +1,19 @@
-// A person asks for someone to take their shifts for a time, and a colleague accepts.
+// A person asks for someone to cover their duties in a schedule, and a colleague accepts.
 //
 // The request is a Swap at "s/<id>" in the document at schedule_key(). Accepting it adds an
 // override that replaces the person, and whose id begins with the request's. If two colleagues
 // accept during a partition, the first override leaves nothing for the second to replace. An
 // acceptance outlasts a concurrent withdrawal. Whoever is on call has thus agreed to it.
+//
+// Each absence is such a request too, with the absence's id, in every schedule in which the person
+// has a duty then. It is not stored here, so it also covers the duties that arise later.
 #pragma once
 
 #include <string>
 #include <tuple>
 #include <vector>
 
-#include "slack/domain/oncall/setup.h"
+#include "slack/domain/oncall/duties.h"
 
 namespace slack::oncall {
 
@@ -21,6 +24,7 @@ struct Swap {
   crdt::WallTime asked_at{};
   std::string id{};
   std::vector<Override> acceptances{};  // The first one counts.
+  bool is_absence = false;
 
   static auto fields(auto& self) {
     return std::tie(self.person, self.start, self.end, self.asked_at);
@@ -49,8 +53,12 @@ class Swaps {
   [[nodiscard]] crdt::Result<void> accept(const Swap& swap, const std::string& colleague);
   [[nodiscard]] crdt::Result<void> withdraw(const Swap& swap);
 
+  // Returns what the person still has in that time, up to 100 days of it.
+  [[nodiscard]] Duties duties_in(const Swap& swap) const;
+  [[nodiscard]] bool is_away_for(const Duties& duties, const std::string& colleague) const;
+
  private:
-  [[nodiscard]] bool has_shift(const Swap& swap) const;
+  void add_acceptances(Swap& swap) const;
 
   FeatureContext& context_;
   OnCallSetup& setup_;

@@ -1,8 +1,7 @@
 #include "slack/domain/people/local_time.h"
 
 #include "slack/base/text/calendar.h"
-#include "slack/domain/people/people.h"
-#include "slack/domain/people/people_list.h"
+#include "slack/domain/people/home_zone.h"
 
 namespace slack::users {
 namespace {
@@ -30,11 +29,8 @@ std::function<std::chrono::seconds(crdt::WallTime)> zone_offset(
 }
 
 std::string zone_of(FeatureContext& context, const std::string& user) {
-  std::string zone = PeopleList(context).profile(user).zone;
-  for (const auto& [path, person] : find_person_entries(context, user)) {
-    if (zone.empty()) zone = person.time_zone;
-  }
-  return zone;
+  PeopleList people(context);
+  return home_zone(people, user);
 }
 
 std::string zoned_text(const FeatureContext& context, const std::string& zone,

@@ -20,7 +20,7 @@ namespace slack::users {
     const FeatureContext& context, const std::string& zone,
     std::optional<std::chrono::seconds> current = {});
 
-// Returns the time zone in the person's entry, or else the one in Slack, or "".
+// See home_zone().
 [[nodiscard]] std::string zone_of(FeatureContext& context, const std::string& user);
 
 // "2026-03-02 09:14 (Europe/Berlin)". An empty or unknown zone counts as UTC.

@@ -23,6 +23,7 @@
 #include "slack/features/paging/front/command_api.h"
 #include "slack/features/paging/front/contact_api.h"
 #include "slack/features/paging/front/directory_api.h"
+#include "slack/features/paging/front/duty_api.h"
 #include "slack/features/paging/front/hours_report.h"
 #include "slack/features/paging/front/maintenance_api.h"
 #include "slack/features/paging/front/pager_commands.h"
@@ -32,6 +33,7 @@
 #include "slack/features/paging/hooks.h"
 #include "slack/features/paging/notices/alert_notices.h"
 #include "slack/features/paging/notices/appointments.h"
+#include "slack/features/paging/notices/duty_watch.h"
 #include "slack/features/paging/notices/handoffs.h"
 #include "slack/features/paging/notices/reminder_notices.h"
 #include "slack/features/paging/results/end_notices.h"
@@ -61,6 +63,7 @@ struct PagingParts {
         losses(context, dispatcher.outboxes()),
         escalator(store, dispatcher, turns),
         handoffs(watch, dispatcher.outboxes()),
+        duties(context, dispatcher.outboxes()),
         alert_notices(watch, dispatcher.outboxes(), turns),
         end_notices(context, dispatcher.outboxes()),
         appointments(context, dispatcher.outboxes()),
@@ -88,6 +91,7 @@ struct PagingParts {
   LossWatch losses;
   Escalator escalator;
   Handoffs handoffs;
+  DutyWatch duties;
   AlertNotices alert_notices;
   EndNotices end_notices;
   Appointments appointments;
@@ -111,7 +115,7 @@ class PagingFeature final : public Feature {
             .key_prefixes = {kChannelKeyPrefix, kServicePagesPrefix, kIncidentConfigPrefix,
                              alerts::kEventRecordPrefix, alerts::kGroupedRecordPrefix,
                              kScheduleDocuments, kPersonDocuments, kPagingReceiptPrefix,
-                             kMaintenanceKey, kTeamNewsKey, kSecretMarksKey,
+                             kDutyDocuments, kMaintenanceKey, kTeamNewsKey, kSecretMarksKey,
                              users::kPersonKeyPrefix, users::kAccountDocuments, kActivityPrefix,
                              status_page::kPublicIncidentPrefix},
             .initial_rows = 10'000,  // As for boards.
@@ -140,14 +144,15 @@ class PagingFeature final : public Feature {
   [[nodiscard]] std::vector<Route> routes() override {
     // With Socket Mode, only the admin listener may be reachable, so both listeners serve links.
     std::vector<Route> routes;
-    for (const auto& some :
-         {link_routes(Access::kPublic), link_routes(Access::kOpen), team_routes(), page_routes()})
+    for (const auto& some : {link_routes(Access::kPublic), link_routes(Access::kOpen),
+                             team_routes(), duty_routes(), page_routes()})
       routes.insert(routes.end(), some.begin(), some.end());
     return routes;
   }
 
   bool changed(FeatureContext&, std::string_view key, std::uint64_t row) override {
     parts_->crossings.changed(key, row);
+    parts_->duties.changed(key);
     if (key.starts_with(kChannelKeyPrefix) || key.starts_with(kServicePagesPrefix)) {
       const auto id = Home::from_key(key);
       if (id) parts_->alert_pager.incident_changed(*id);
@@ -167,7 +172,8 @@ class PagingFeature final : public Feature {
     } else if (key.starts_with(users::kPersonKeyPrefix)) {
       recheck_after(key);
       parts_->accounts.account_changed(std::string(key.substr(users::kPersonKeyPrefix.size())));
-    } else if (!key.starts_with(status_page::kPublicIncidentPrefix)) {
+    } else if (!key.starts_with(status_page::kPublicIncidentPrefix) &&
+               !key.starts_with(kDutyDocuments)) {
       setup_changed(key);
     }
     return true;
@@ -197,6 +203,7 @@ class PagingFeature final : public Feature {
     keep_earliest(deadline, parts_->alert_pager.tick());
     keep_earliest(deadline, parts_->escalator.tick());
     keep_earliest(deadline, parts_->handoffs.tick());
+    keep_earliest(deadline, parts_->duties.tick());
     keep_earliest(deadline, parts_->alert_notices.tick());
     keep_earliest(deadline, parts_->end_notices.tick());
     keep_earliest(deadline, parts_->appointments.tick());
@@ -299,8 +306,7 @@ class PagingFeature final : public Feature {
          member(preview_schedule), lenient(), crdt::kValueBytesMax},
         {"POST", "/api/v1/policies/{}/preview", Access::kResponder, "Show whom a policy would page",
          member(preview_policy), lenient(), crdt::kValueBytesMax},
-        {"GET", "/api/v1/people/{}/shifts", Access::kResponder, "List a person's next shifts",
-         member(get_own_shifts), lenient()},
+
         {"POST", "/api/v1/people/{}/invitation", Access::kResponder, "Invite a person: {link}",
          member(serve_invitation), lenient()},
         {"GET", "/api/v1/schedules", Access::kViewer, "List the schedules", member(get_schedules),
@@ -310,15 +316,15 @@ class PagingFeature final : public Feature {
         {"GET", "/api/v1/schedules/{}/on-call", Access::kViewer, "Who is on call; ?at=TIME",
          member(get_on_call), lenient({"at"})},
         {"POST", "/api/v1/schedules/{}/overrides", Access::kResponder, "Add an override",
-         member(post_override), lenient()},
+         member(post_override), lenient({"dry_run"})},
         {"DELETE", "/api/v1/schedules/{}/overrides/{}", Access::kResponder, "End an override",
          member(delete_override), lenient()},
-        {"POST", "/api/v1/schedules/{}/swaps", Access::kResponder, "Ask for a swap",
+        {"POST", "/api/v1/schedules/{}/swaps", Access::kResponder, "Ask for cover",
          member(post_swap), lenient()},
-        {"POST", "/api/v1/schedules/{}/swaps/{}/accept", Access::kResponder, "Accept a swap",
-         member(accept_swap), lenient()},
-        {"DELETE", "/api/v1/schedules/{}/swaps/{}", Access::kResponder, "Withdraw a swap",
-         member(withdraw_swap), lenient()},
+        {"POST", "/api/v1/schedules/{}/swaps/{}/accept", Access::kResponder,
+         "Accept a request for cover", member(accept_swap), lenient()},
+        {"DELETE", "/api/v1/schedules/{}/swaps/{}", Access::kResponder,
+         "Withdraw a request for cover", member(withdraw_swap), lenient()},
         {"GET", "/api/v1/on-call/hours", Access::kViewer,
          "Hours on call as CSV; ?from=TIME&to=TIME", member(get_on_call_hours),
          QueryNames({"from", "to", "schedule"})},
@@ -334,6 +340,22 @@ class PagingFeature final : public Feature {
          member(delete_maintenance), lenient()},
         {"GET", kOnCallWarningsPath, Access::kViewer, "What could keep a page from arriving",
          member(get_warnings), lenient()},
+    };
+  }
+
+  std::vector<Route> duty_routes() {
+    return {
+        {"GET", "/api/v1/people/{}/shifts", Access::kResponder, "List a person's next shifts",
+         member(get_own_shifts), lenient()},
+        {"GET", "/api/v1/people/{}/duties", Access::kViewer,
+         "List a person's duties and absences; ?from=TIME&to=TIME", member(get_duties),
+         QueryNames({"from", "to"})},
+        {"POST", "/api/v1/people/{}/away", Access::kResponder, "Add an absence: {start, end}",
+         member(post_absence), QueryNames({"dry_run"})},
+        {"DELETE", "/api/v1/people/{}/away/{}", Access::kResponder, "End an absence",
+         member(delete_absence)},
+        {"PUT", "/api/v1/people/{}/zone", Access::kResponder, "Choose a time zone: {zone}",
+         member(put_zone)},
     };
   }
 

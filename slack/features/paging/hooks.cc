@@ -46,7 +46,7 @@ crdt::Result<void> validate_pageable(std::string_view name, std::string_view jso
 void warn_of_changed_duty(OnCallSetup& applied, std::vector<std::string>& warnings) {
   const PeerView& peer = applied.peer();
   OnCallSetup current(peer);
-  const auto name_of = [&](const Duty& duty) {
+  const auto name_of = [&](const CurrentShift& duty) {
     const auto label = [&](const std::string& user) { return applied.label(user); };
     return duty.people.empty() ? "nobody" : comma_list(duty.people, label);
   };
@@ -54,8 +54,8 @@ void warn_of_changed_duty(OnCallSetup& applied, std::vector<std::string>& warnin
     const auto before = current.schedule(name);
     const auto after = applied.schedule(name);
     if (!before || !after) continue;
-    const Duty was = duty_at(*before, peer.utc_offset, peer.now);
-    const Duty is = duty_at(*after, peer.utc_offset, peer.now);
+    const CurrentShift was = shift_at(*before, peer.utc_offset, peer.now);
+    const CurrentShift is = shift_at(*after, peer.utc_offset, peer.now);
     if (std::ranges::is_permutation(was.people, is.people)) continue;
     std::string text = "$.schedules." + name + ": this changes who is on call now, from ";
     text += name_of(was) + " to " + name_of(is);

@@ -3,7 +3,7 @@
 import { h } from "../../ui/dom.js";
 import { clock } from "../../ui/format.js";
 
-/** @import { Duty, Names, Schedule, Shift } from "../../api/types.js" */
+/** @import { CurrentShift, Names, Schedule, Shift } from "../../api/types.js" */
 
 export const DAYS_SHOWN = 14;
 const TONES = ["accent", "success", "info", "warning"];
@@ -29,19 +29,19 @@ export function dayStart(offset) {
  */
 export const nameIn = (names, id) => (id ? (names[id] ?? id) : "Nobody");
 
-/** @param {Duty} duty */
+/** @param {CurrentShift} duty */
 export const peopleOn = ({ person, people }) => people ?? (person ? [person] : []);
 
 /**
  * @param {Names} names
- * @param {Duty} duty
+ * @param {CurrentShift} duty
  */
 export const namesOn = (names, duty) =>
   LIST.format(peopleOn(duty).map((id) => nameIn(names, id))) || "Nobody";
 
 /**
  * @param {string[]} people Those of the schedule.
- * @param {Duty} duty
+ * @param {CurrentShift} duty
  */
 export const toneOf = (people, { person }) =>
   person ? TONES[people.indexOf(person) % TONES.length] : "danger";

@@ -33,9 +33,8 @@ std::vector<const oncall::Hours*> hours_of_routes(const AlertCase& alert) {
 void watch_hours(const std::vector<const oncall::Hours*>& all, AlertCase& alert) {
   const crdt::WallTime now = alert.around.now;
   for (const oncall::Hours* hours : all) {
-    oncall::Zone zone(hours->zone, alert.around.config.zones);
     for (const auto& [opens, closes] :
-         open_intervals(hours->periods, zone, {now, now + std::chrono::days(1)})) {
+         hours->open_times(alert.around.config.zones, {now, now + std::chrono::days(1)})) {
       if (alert.has_passed(opens)) alert.has_passed(closes);
     }
   }

@@ -6,22 +6,11 @@
 #include "slack/base/markup/mrkdwn.h"
 #include "slack/base/text/calendar.h"
 #include "slack/domain/incident/change/task_commands.h"
+#include "slack/domain/incident/change/typed_time.h"
 #include "slack/domain/incident/model/ticket.h"
 
 namespace slack::incident {
 namespace {
-
-std::chrono::sys_days day_of(const DueDay& due, std::chrono::sys_days today) {
-  using namespace std::chrono;
-  if (due.date) return *due.date;
-  if (due.weekday) return today + days(1) + (*due.weekday - weekday(today + days(1)));
-  if (!due.in_year) return today + due.ahead;
-  // February 29 can be eight years away.
-  for (year one = year_month_day(today).year();; ++one) {
-    const year_month_day date = one / *due.in_year;
-    if (date.ok() && sys_days(date) >= today) return date;
-  }
-}
 
 bool has_ticket_or_waits(const Task& task) {
   return task.ticket != nullptr && task.ticket->state() != Ticket::State::kRefused;

@@ -2,6 +2,18 @@
 
 namespace slack::incident {
 
+std::chrono::sys_days day_of(const DueDay& due, std::chrono::sys_days today) {
+  using namespace std::chrono;
+  if (due.date) return *due.date;
+  if (due.weekday) return today + days(1) + (*due.weekday - weekday(today + days(1)));
+  if (!due.in_year) return today + due.ahead;
+  // February 29 can be eight years away.
+  for (year one = year_month_day(today).year();; ++one) {
+    const year_month_day date = one / *due.in_year;
+    if (date.ok() && sys_days(date) >= today) return date;
+  }
+}
+
 crdt::WallTime resolve_time(const TypedTime& time, crdt::WallTime now, crdt::WallTime latest,
                             const OffsetAt& offset_at) {
   using std::chrono::days;

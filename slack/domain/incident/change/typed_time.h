@@ -16,4 +16,6 @@ using OffsetAt = std::function<std::chrono::seconds(crdt::WallTime)>;
 [[nodiscard]] crdt::WallTime resolve_time(const TypedTime& time, crdt::WallTime now,
                                           crdt::WallTime latest, const OffsetAt& offset_at);
 
+[[nodiscard]] std::chrono::sys_days day_of(const DueDay& due, std::chrono::sys_days today);
+
 }  // namespace slack::incident

@@ -16,6 +16,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <variant>
 #include <vector>
 
@@ -264,17 +265,28 @@ struct OnCall {
   bool operator==(const OnCall&) const = default;
 };
 
-// `alerts`, `alert`, `why`, `shifts` and `maintenance`. Only people can give these.
+// `alerts`, `alert`, `why`, `shifts`, `away` and `maintenance`. Only people can give these.
 struct PagerCommand {
-  enum class Kind { kAlerts, kAnswer, kWhy, kShifts, kMaintenance, kEndMaintenance };
+  enum class Kind {
+    kAlerts,
+    kAnswer,
+    kWhy,
+    kShifts,
+    kMaintenance,
+    kEndMaintenance,
+    kAway,
+    kEndAway
+  };
   // Indexed by Kind.
-  static constexpr std::string_view kVerbs[] = {"alerts", "alert",       "why",
-                                                "shifts", "maintenance", "maintenance"};
+  static constexpr std::string_view kVerbs[] = {"alerts",      "alert",       "why",  "shifts",
+                                                "maintenance", "maintenance", "away", "away"};
 
   Kind kind = Kind::kAlerts;
-  std::string name{};                // The start of an alert's id, a service, or a window's id.
+  std::string name{};                // The start of an alert's id, a service, or another id.
   std::string text{};                // Of kAnswer: the command for the alert.
   std::chrono::minutes duration{0};  // Of a new window. Without it, kMaintenance lists the windows.
+  // Of a new absence, the first and the last day. Without them, kAway lists the absences.
+  std::optional<std::pair<DueDay, DueDay>> days{};
 
   bool operator==(const PagerCommand&) const = default;
 };

@@ -49,31 +49,6 @@ std::optional<std::chrono::month_day> month_and_day(std::string_view month, std:
   return std::nullopt;
 }
 
-std::optional<DueDay> due_day_in(Tokens tokens) {
-  using std::chrono::days;
-  std::vector<std::string_view> words;
-  for (const Token& token : tokens) {
-    if (!is_padding(token) && !is(token, "on by this the of")) words.emplace_back(token.key);
-  }
-  if (words.size() == 2 && words[0] == "next" && words[1] == "week")
-    return DueDay{.ahead = days(7)};
-  if (words.size() == 2 && words[0] == "next") words.erase(words.begin());
-  if (words.size() == 1) {
-    if (words[0] == "today") return DueDay{};
-    if (words[0] == "tomorrow") return DueDay{.ahead = days(1)};
-    if (const auto date = parse_date(words[0])) return DueDay{.date = date};
-    if (const auto weekday = parse_weekday(words[0])) return DueDay{.weekday = weekday};
-  }
-  if (words.size() == 2) {
-    auto in_year = month_and_day(words[0], words[1]);
-    if (!in_year) in_year = month_and_day(words[1], words[0]);
-    if (in_year) return DueDay{.in_year = in_year};
-  }
-  const auto span = duration_in(skip(tokens, "in"));
-  if (!span || *span % days(1) != days(0) || *span > kDueAheadMax) return std::nullopt;
-  return DueDay{.ahead = std::chrono::floor<days>(*span)};
-}
-
 // "3 due friday", "due 3 friday"
 Match read_due(const Input& input, Tokens tokens) {
   const bool leads = is(tokens[0], "due");
@@ -124,6 +99,31 @@ Match read_ticket_command(const Input& input, Tokens tokens) {
 }
 
 }  // namespace
+
+std::optional<DueDay> due_day_in(Tokens tokens) {
+  using std::chrono::days;
+  std::vector<std::string_view> words;
+  for (const Token& token : tokens) {
+    if (!is_padding(token) && !is(token, "on by this the of")) words.emplace_back(token.key);
+  }
+  if (words.size() == 2 && words[0] == "next" && words[1] == "week")
+    return DueDay{.ahead = days(7)};
+  if (words.size() == 2 && words[0] == "next") words.erase(words.begin());
+  if (words.size() == 1) {
+    if (words[0] == "today") return DueDay{};
+    if (words[0] == "tomorrow") return DueDay{.ahead = days(1)};
+    if (const auto date = parse_date(words[0])) return DueDay{.date = date};
+    if (const auto weekday = parse_weekday(words[0])) return DueDay{.weekday = weekday};
+  }
+  if (words.size() == 2) {
+    auto in_year = month_and_day(words[0], words[1]);
+    if (!in_year) in_year = month_and_day(words[1], words[0]);
+    if (in_year) return DueDay{.in_year = in_year};
+  }
+  const auto span = duration_in(skip(tokens, "in"));
+  if (!span || *span % days(1) != days(0) || *span > kDueAheadMax) return std::nullopt;
+  return DueDay{.ahead = std::chrono::floor<days>(*span)};
+}
 
 Match read_follow_up_command(const Input& input, Tokens tokens) {
   if (!input.from_person()) return std::nullopt;

@@ -45,6 +45,7 @@ Match read_maintenance(const Input& input, Tokens rest) {
 }  // namespace
 
 Match read_pager_command(const Input& input, Tokens tokens) {
+  if (Match match = read_away(input, tokens)) return match;
   if (is(tokens[0], "why")) {
     const Tokens rest = skip(tokens.subspan(1), "was i paged me");
     if (rest.empty()) return Reading{PagerCommand{PagerKind::kWhy}};

@@ -71,6 +71,10 @@ struct Call {
 // least one token.
 [[nodiscard]] Match read_steering(const Input& input, Tokens tokens);
 
+// Reads a day that is today or later, such as "friday" or "3 march".
+[[nodiscard]] std::optional<DueDay> due_day_in(Tokens tokens);
+// Reads "away 2 aug to 16 aug", "I am on holiday next week" and "away end".
+[[nodiscard]] Match read_away(const Input& input, Tokens tokens);
 // Reads a PagerCommand. REQUIRES at least one token, from a person.
 [[nodiscard]] Match read_pager_command(const Input& input, Tokens tokens);
 

@@ -291,7 +291,11 @@ struct CommandWriter {
   }
   std::string operator()(const PagerCommand& command) const {
     std::string out(verb_of(command));
-    if (command.kind == PagerCommand::Kind::kEndMaintenance) out += " end";
+    if (command.kind == PagerCommand::Kind::kEndMaintenance ||
+        command.kind == PagerCommand::Kind::kEndAway)
+      out += " end";
+    if (command.days)
+      out += ' ' + written_day(command.days->first) + " to " + written_day(command.days->second);
     if (!command.name.empty()) out += ' ' + command.name;
     if (!command.text.empty()) out += ' ' + command.text;
     return command.duration.count() == 0

@@ -198,7 +198,11 @@ constexpr Verb kVerbTable[] = {
      "note."},
     {Section::kPaging, Shape::kPager, "why", "", "why", "Show why you were last paged.",
      "With an alert's id, it shows that alert's history."},
-    {Section::kPaging, Shape::kPager, "shifts", "", "shifts", "List your next shifts."},
+    {Section::kPaging, Shape::kPager, "shifts", "", "shifts", "List your next duties."},
+    {Section::kPaging, Shape::kPager, "away", "", "away 2 aug to 16 aug;away end",
+     "Say when you are away, and ask for cover.",
+     "Both days are included. Pages skip you then, while someone else can be paged. `away` alone "
+     "lists your absences."},
     {Section::kPaging, Shape::kPager, "maintenance", "", "maintenance;maintenance NAME 1h",
      "List the maintenance windows, or hold a service's pages."},
     {Section::kOther, read_undo, "undo", "", "undo", "Revert your latest change.",

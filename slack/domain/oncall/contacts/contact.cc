@@ -49,7 +49,8 @@ std::string Contact::id() const {
 }
 
 Pageable read_pageable(const ValueReader& root) {
-  root.expect_keys({"contacts", "deactivated", "email", "name", "operator", "slack", "zone"});
+  root.expect_keys(
+      {"away", "contacts", "deactivated", "email", "name", "operator", "slack", "zone"});
   if (root["name"].present()) std::ignore = root["name"].text(1, kPersonNameCharsMax);
   if (root["zone"].present()) std::ignore = root["zone"].text(1, 64);
   if (root["operator"].present()) std::ignore = root["operator"].boolean();
@@ -67,6 +68,10 @@ Pageable read_pageable(const ValueReader& root) {
     }
   }
   if (root["deactivated"].present()) person.deactivated = read_instant(root["deactivated"]);
+  for (const ValueReader& item : optional_items(root["away"], kAbsencesMax)) {
+    item.expect_keys({"end", "start"});
+    person.away.push_back(read_absence(item));
+  }
   return person;
 }
 

@@ -10,6 +10,7 @@
 
 #include "crdt/base/instant.h"
 #include "slack/base/json/read_value.h"
+#include "slack/domain/oncall/entries/absence.h"
 
 namespace slack::oncall {
 
@@ -33,6 +34,7 @@ struct Pageable {
   std::vector<Contact> contacts{};
   std::optional<crdt::WallTime> deactivated{};
   std::optional<Contact> email{};  // It identifies the person, and stands in for missing contacts.
+  std::vector<WrittenAbsence> away{};
 };
 
 [[nodiscard]] Pageable read_pageable(const ValueReader& root);

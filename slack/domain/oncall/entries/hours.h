@@ -5,6 +5,7 @@
 #include <chrono>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -17,6 +18,12 @@ using Interval = std::pair<crdt::WallTime, crdt::WallTime>;  // It excludes its 
 
 // Sorts the intervals, joins those that touch, and leaves out the empty ones.
 [[nodiscard]] std::vector<Interval> without_overlaps(std::vector<Interval> all);
+
+// Both take and return intervals that are in order and do not overlap.
+[[nodiscard]] std::vector<Interval> common_times(const std::vector<Interval>& one,
+                                                 const std::vector<Interval>& other);
+[[nodiscard]] std::vector<Interval> times_without(const std::vector<Interval>& all,
+                                                  const std::vector<Interval>& removed);
 
 // Opens on each of its days, and closes at the next `to`.
 struct Restriction {
@@ -37,6 +44,10 @@ struct Restriction {
 struct Hours {
   std::string zone = "UTC";
   std::vector<Restriction> periods{};
+  std::vector<std::chrono::local_days> holidays{};  // They are closed from midnight to midnight.
+
+  // Like open_intervals(), without the holidays.
+  [[nodiscard]] std::vector<Interval> open_times(const ZoneLookup& zones, Interval range) const;
 
   // Returns `time` if they are open then.
   [[nodiscard]] crdt::WallTime next_opening(const ZoneLookup& zones, crdt::WallTime time) const;
@@ -45,7 +56,8 @@ struct Hours {
   }
 };
 
-// Reads "zone", and either "periods" or the keys of one period. The caller refuses other keys.
-[[nodiscard]] Hours read_hours(const ValueReader& value);
+// Reads "zone", "holidays", and either "periods" or the keys of one period. It refuses any other
+// key than `own_key`, which the caller reads.
+[[nodiscard]] Hours read_hours(const ValueReader& value, std::string_view own_key = {});
 
 }  // namespace slack::oncall

@@ -31,6 +31,7 @@ struct PolicyStep {
   std::vector<std::string> teams{};
   bool takes_turns = false;  // It notifies only the person whom `policy` has notified longest ago.
   std::string policy{};
+  bool precedes_fallback = false;  // The fallback is paged if its policy reaches nobody.
 
   static auto fields(auto& self) { return std::tie(self.people, self.schedules, self.wait); }
 };

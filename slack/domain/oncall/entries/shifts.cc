@@ -396,7 +396,7 @@ std::vector<Shift> turns_left_by(const std::string& leaver, const Schedule& sche
   return turns;
 }
 
-Duty duty_at(const Schedule& schedule, const ZoneLookup& zones, WallTime time) {
+CurrentShift shift_at(const Schedule& schedule, const ZoneLookup& zones, WallTime time) {
   // Short turns make a long range expensive, and do not need it.
   std::vector<Shift> shifts = shifts_between(schedule, zones, time, time + std::chrono::days(4));
   if (shifts.size() == 1)

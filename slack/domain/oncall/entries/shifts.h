@@ -39,12 +39,13 @@ struct Shift {
                                                const ZoneLookup& zones, crdt::WallTime from,
                                                crdt::WallTime to);
 
-struct Duty {
+struct CurrentShift {
   People people;
   std::optional<crdt::WallTime> until;  // Absent if nothing changes within kLookAhead.
   People next{};                        // Who is on call from then on.
 };
 
-[[nodiscard]] Duty duty_at(const Schedule& schedule, const ZoneLookup& zones, crdt::WallTime time);
+[[nodiscard]] CurrentShift shift_at(const Schedule& schedule, const ZoneLookup& zones,
+                                    crdt::WallTime time);
 
 }  // namespace slack::oncall

@@ -50,7 +50,7 @@ std::string open_swaps_text(const Swaps& swaps, const Decisions& crossed) {
     const bool asks = std::ranges::any_of(
         swaps.all(), [&](const Swap& swap) { return swap.is_open() && swap.person == person; });
     text += crdt::concat(" ", mention(person), asks ? " has an" : " has no",
-                         " open request for a swap.");
+                         " open request for cover.");
   }
   return text;
 }

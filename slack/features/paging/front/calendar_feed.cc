@@ -9,8 +9,9 @@
 #include "slack/base/text/calendar.h"
 #include "slack/base/text/typed_text.h"
 #include "slack/base/text/utf8.h"
+#include "slack/domain/incident/render/phrases.h"
+#include "slack/domain/oncall/duties.h"
 #include "slack/domain/oncall/lifetimes.h"
-#include "slack/domain/people/people.h"
 #include "slack/features/paging/front/contact_api.h"
 #include "slack/features/paging/send/tickets.h"
 
@@ -51,24 +52,21 @@ std::string feed_owner(const OnCallRequest& call) {
 }
 
 // Events are single and in UTC, because calendars disagree about rules and zones.
-std::string shift_events(const OnCallRequest& call, const std::string& name,
-                         const Schedule& schedule, const std::string& only) {
-  const PeerView& peer = call.setup.peer();
-  const crdt::WallTime today = std::chrono::floor<std::chrono::days>(peer.now);
-  users::NameCache names(call.context);
+std::string duty_events(const OnCallRequest& call, const Duties& duties, bool are_own) {
+  const crdt::WallTime today = std::chrono::floor<std::chrono::days>(call.setup.peer().now);
   std::string events;
-  for (const Shift& shift : shifts_by_person(
-           shifts_between(schedule, peer.utc_offset, today - kFeedLooksBack, today + kLookAhead))) {
-    const std::string& person = shift.people.front();
-    if (!only.empty() && person != only) continue;
-    const std::string who = names(person).empty() ? person : names(person);
-    const std::string start = calendar_time(shift.start);
+  for (const Duty& duty : duties) {
+    if (duty.kind == Duty::Kind::kStep) continue;
+    const std::string start = calendar_time(duty.start);
+    const std::string name =
+        duty.kind == Duty::Kind::kShift ? duty.entry : duty.entry + std::string(kNextInRotation);
     events += "BEGIN:VEVENT\r\n" +
-              calendar_line("UID", to_string(crdt::request_id_of({name, person, start})));
+              calendar_line("UID", to_string(crdt::request_id_of({name, duty.person, start})));
     events += calendar_line("DTSTAMP", calendar_time(today)) + calendar_line("DTSTART", start);
-    events += calendar_line("DTEND", calendar_time(shift.end));
-    std::string summary = only.empty() ? who + " on call for " : "On call for ";
-    events += calendar_line("SUMMARY", summary.append(name));
+    events += calendar_line("DTEND", calendar_time(duty.end));
+    const std::string text = duty_text(call.setup, duty);
+    events += calendar_line(
+        "SUMMARY", are_own ? capitalized(text) : call.setup.label(duty.person) + ' ' + text);
     events += "TRANSP:TRANSPARENT\r\nEND:VEVENT\r\n";
   }
   return events;
@@ -132,14 +130,14 @@ RouteResponse get_calendar_feed(const OnCallRequest& call) {
   const std::string chosen(call.request.query.at("schedule"));
   std::string body = "BEGIN:VCALENDAR\r\nVERSION:2.0\r\nPRODID:-//Muster//On-call//EN\r\n" +
                      calendar_line("X-WR-CALNAME", chosen.empty() ? "On call" : chosen);
-  for (const std::string& name :
-       chosen.empty() ? call.setup.names(kScheduleKeys) : std::vector{chosen}) {
-    const auto schedule = call.setup.schedule(name);
-    if (!schedule && !chosen.empty()) return error_response(404, "there is no such schedule");
-    if (!schedule || (chosen.empty() && std::ranges::count(schedule->people(), user) == 0))
-      continue;
-    body += shift_events(call, name, *schedule, chosen.empty() ? user : "");
-  }
+  const crdt::WallTime today = std::chrono::floor<std::chrono::days>(call.setup.peer().now);
+  const Interval range{today - kFeedLooksBack, today + kLookAhead};
+  const auto schedule = chosen.empty() ? std::nullopt : call.setup.schedule(chosen);
+  if (!schedule && !chosen.empty()) return error_response(404, "there is no such schedule");
+  body += duty_events(call,
+                      schedule ? duties_in_schedule(call.setup, chosen, *schedule, range)
+                               : duties_of(call.setup, user, range),
+                      !schedule);
   // A calendar would delete the events that are missing.
   if (call.setup.incomplete()) return error_response(503, "this peer is repairing a schedule");
   return {200, "text/calendar; charset=utf-8", body + "END:VCALENDAR\r\n"};

@@ -60,8 +60,8 @@ class DirectoryWriter : public SetupReport {
                        {"team", text_or_null(teams_.owner_of(family, name))}};
     if (family == kServiceKeys) one["policy"] = setup.service(name).value_or(Service()).policy;
     if (family != kScheduleKeys) return one;
-    const Duty duty = duty_at(setup.schedule(name).value_or(Schedule()), setup.peer().utc_offset,
-                              setup.peer().now);
+    const CurrentShift duty = shift_at(setup.schedule(name).value_or(Schedule()),
+                                       setup.peer().utc_offset, setup.peer().now);
     one.update({{"person", first_or_null(duty.people)},
                 {"people", duty.people},
                 {"until", text_or_null(duty.until ? timestamp_text(*duty.until) : "")},
@@ -76,7 +76,8 @@ class DirectoryWriter : public SetupReport {
     nlohmann::json out{{"id", user},
                        {"entry", setup.people().entry_of(user)},
                        {"name", setup.label(user)},
-                       {"zone", text_or_null(profile.zone)},
+                       {"zone", text_or_null(users::home_zone(setup.people(), user))},
+                       {"away", setup.is_away(user, setup.peer().now)},
                        {"listed", profile.is_listed},
                        {"operator", profile.is_operator},
                        {"deactivated", setup.is_deactivated(user)},

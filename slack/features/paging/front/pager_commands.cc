@@ -11,10 +11,9 @@
 #include "slack/domain/people/people_list.h"
 #include "slack/domain/people/person_json.h"
 #include "slack/features/paging/front/alert_api.h"
+#include "slack/features/paging/front/away_commands.h"
 #include "slack/features/paging/front/command_api.h"
-#include "slack/features/paging/front/contact_api.h"
 #include "slack/features/paging/front/maintenance_api.h"
-#include "slack/features/paging/front/schedule_api.h"
 
 namespace slack::paging {
 namespace {
@@ -135,19 +134,6 @@ struct PagerDesk {
       out.footer("This covers alerts. A page from a person is on its incident's timeline.");
   }
 
-  void list_shifts() {
-    if (!succeeded(admit_member(call))) return;
-    const auto user = own_user(call, "me");
-    if (!succeeded(user)) return;
-    const NamedShifts shifts = next_shifts(call.setup, *user);
-    out.line(shifts.empty() ? "You have no shift in the next ten weeks." : "Your next shifts:");
-    for (std::size_t shown = 0; const auto& [start, named] : shifts) {
-      if (++shown > kRepliedRowsMax) break;
-      out.line(crdt::concat("• *", replied_markup(named.first), "* from ", local_time(start),
-                            " until ", local_time(named.second.end)));
-    }
-  }
-
   void write_window(const Window& window) {
     out.line(crdt::concat("Maintenance holds the pages of ", replied_markup(scope_text(window)),
                           " from ", local_time(window.start), " until ", local_time(window.end),
@@ -210,12 +196,13 @@ Reply run_pager_command(const OnCallScope& call, const PagerCommand& command,
     desk.explain(
         command.name.empty() ? call.directory.last_alert_of(ids) : desk.whole_id(command.name), ids,
         command.name.empty());
-  } else if (command.kind == Kind::kShifts) {
-    desk.list_shifts();
+
   } else if (command.kind == Kind::kMaintenance) {
     desk.maintain(command);
-  } else {
+  } else if (command.kind == Kind::kEndMaintenance) {
     desk.end_maintenance(command.name);
+  } else {
+    return run_duty_command(call, command, desk.id);
   }
   return desk.out.finish();
 }

@@ -7,10 +7,13 @@
 #include "crdt/base/duration.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/base/json/read_value.h"
+#include "slack/base/text/ascii.h"
 #include "slack/base/text/calendar.h"
 #include "slack/base/text/typed_text.h"
 #include "slack/domain/alert/coverage.h"
 #include "slack/domain/incident/render/phrases.h"
+#include "slack/domain/oncall/contacts/provider.h"
+#include "slack/domain/oncall/duties.h"
 #include "slack/domain/oncall/entries/spelling.h"
 #include "slack/domain/oncall/entries/values.h"
 #include "slack/domain/oncall/entries/zone.h"
@@ -31,6 +34,13 @@ nlohmann::json first_or_null(const People& people) {
   return people.empty() ? nlohmann::json() : nlohmann::json(people.front());
 }
 
+nlohmann::json shift_json(const Shift& shift) {
+  return {{"start", timestamp_text(shift.start)},
+          {"end", timestamp_text(shift.end)},
+          {"person", first_or_null(shift.people)},
+          {"people", shift.people}};
+}
+
 crdt::Result<crdt::WallTime> time_in_query(const OnCallRequest& call, const std::string& name,
                                            crdt::WallTime fallback) {
   std::string text(trim_typed(call.request.query.at(name)));
@@ -40,6 +50,24 @@ crdt::Result<crdt::WallTime> time_in_query(const OnCallRequest& call, const std:
   const auto time = parse_rfc3339(text);
   if (time && *time < kLatestTime) return *time;
   return crdt::Error(name + ": expected a time before 2100, such as 2026-03-29T01:00:00Z");
+}
+
+crdt::Result<Interval> range_in_query(const OnCallRequest& call, std::chrono::days length) {
+  const auto from =
+      time_in_query(call, "from", std::chrono::floor<std::chrono::seconds>(call.setup.peer().now));
+  if (!from) return from.error();
+  const auto to = time_in_query(call, "to", *from + length);
+  if (!to) return to.error();
+  if (*to <= *from || *to - *from > kCalendarSpanMax)
+    return crdt::Error("to: expected a time within 100 days after `from`");
+  return Interval(*from, *to);
+}
+
+crdt::Result<bool> is_dry_run(const OnCallRequest& call) {
+  const std::string value = to_lower(trim_typed(call.request.query.at("dry_run")));
+  if (value == "true" || value == "1") return true;
+  if (value.empty() || value == "false" || value == "0") return false;
+  return crdt::Error("dry_run: expected true or false");
 }
 
 std::string schedule_name_in(const OnCallRequest& call) {
@@ -55,7 +83,7 @@ RouteResponse missing_schedule(const OnCallRequest& call) {
 
 namespace {
 
-nlohmann::json duty_json(const Duty& duty) {
+nlohmann::json duty_json(const CurrentShift& duty) {
   return {{"person", first_or_null(duty.people)},
           {"people", duty.people},
           {"until", duty.until ? nlohmann::json(timestamp_text(*duty.until)) : nlohmann::json()}};
@@ -69,13 +97,6 @@ nlohmann::json names_json(FeatureContext& context, const std::vector<std::string
     if (!user.empty() && !names(user).empty()) out[user] = names(user);
   }
   return out;
-}
-
-nlohmann::json shift_json(const Shift& shift) {
-  return {{"start", timestamp_text(shift.start)},
-          {"end", timestamp_text(shift.end)},
-          {"person", first_or_null(shift.people)},
-          {"people", shift.people}};
 }
 
 nlohmann::json shifts_json(const std::vector<Shift>& shifts) {
@@ -141,6 +162,59 @@ nlohmann::json overrides_json(Schedule schedule, crdt::WallTime from) {
   return out;
 }
 
+nlohmann::json away_json(OnCallSetup& setup, const Schedule& schedule, Interval range) {
+  nlohmann::json out = nlohmann::json::array();
+  for (const std::string& user : schedule.people()) {
+    for (const auto& [start, end] : times_of(setup.absences(user))) {
+      if (start < range.second && range.first < end)
+        out.push_back(
+            {{"person", user}, {"start", timestamp_text(start)}, {"end", timestamp_text(end)}});
+    }
+  }
+  return out;
+}
+
+// Returns the time in which everyone has a turn, at least two weeks and at most a year.
+std::chrono::seconds whole_cycle(const Schedule& schedule) {
+  std::chrono::seconds longest = kGapNotice;
+  for (const Layer& layer : schedule.layers) {
+    const auto turns =
+        std::ssize(layer.edits.empty() ? layer.participants : layer.edits.back().participants);
+    longest =
+        std::max<std::chrono::seconds>(longest, (layer.period.hours + layer.period.months) * turns);
+  }
+  return std::min<std::chrono::seconds>(longest, std::chrono::days(366));
+}
+
+std::vector<std::string> unreachable_in(const OnCallRequest& call, const Schedule& schedule) {
+  std::vector<std::string> people = schedule.people();
+  std::erase_if(people, [&](const std::string& user) {
+    return std::ranges::any_of(call.setup.contacts(user), [&](const Contact& one) {
+      return can_send(call.context, *one.provider);
+    });
+  });
+  return people;
+}
+
+RouteResponse preview_override(const OnCallRequest& call, Schedule schedule, Override added) {
+  const PeerView& peer = call.setup.peer();
+  added.start =
+      std::max<crdt::WallTime>(added.start, std::chrono::floor<std::chrono::seconds>(peer.now));
+  if (added.end <= added.start)
+    return error_response(422, "the end must be after the start, and in the future");
+  added.order = UINT64_MAX;
+  const Interval range{added.start,
+                       std::min<crdt::WallTime>(added.end, added.start + kCalendarSpanMax)};
+  schedule.overrides.push_back(std::move(added));
+  return json_response(
+      {{"shifts",
+        shifts_json(shifts_between(schedule, peer.utc_offset, range.first, range.second))},
+       {"backup", shifts_json(backup_shifts(call.setup, schedule_name_in(call), schedule, range))},
+       {"away", away_json(call.setup, schedule, range)},
+       {"unreachable", unreachable_in(call, schedule)},
+       {"names", names_json(call.context, schedule.people())}});
+}
+
 // Returns a schedule in the spelling that `muster apply` would store.
 std::string as_applied(std::string_view body, const ZoneLookup& zones) {
   auto schedule = parse_json(body);
@@ -165,45 +239,23 @@ RouteResponse get_schedule(const OnCallRequest& call) {
   if (!schedule) return missing_schedule(call);
   schedule->is_of_next = call.request.query.at("next") == "true";
   const PeerView& peer = call.setup.peer();
-  const auto from = time_in_query(call, "from", std::chrono::floor<std::chrono::seconds>(peer.now));
-  if (!from) return error_response(400, from.error().message);
-  const auto to = time_in_query(call, "to", *from + kGapNotice);
-  if (!to) return error_response(400, to.error().message);
-  if (*to <= *from || *to - *from > kCalendarSpanMax) {
-    return error_response(400, "to: expected a time within 100 days after `from`");
-  }
+  const auto range = range_in_query(call, kGapNotice);
+  if (!range) return error_response(400, range.error().message);
+  const auto [from, to] = *range;
+  Schedule own = *schedule;
+  own.is_of_next = false;
   return json_response(
       {{"name", schedule_name_in(call)},
        {"zone", schedule->zone},
-       {"on_call", duty_json(duty_at(*schedule, peer.utc_offset, peer.now))},
-       {"shifts", shifts_json(shifts_between(*schedule, peer.utc_offset, *from, *to))},
-       {"overrides", overrides_json(*schedule, *from)},
-       {"swaps", swaps_json(Swaps(call.context, call.setup, schedule_name_in(call), *schedule))},
+       {"on_call", duty_json(shift_at(*schedule, peer.utc_offset, peer.now))},
+       {"shifts", shifts_json(shifts_between(*schedule, peer.utc_offset, from, to))},
+       {"backup", shifts_json(backup_shifts(call.setup, schedule_name_in(call), own, *range))},
+       {"away", away_json(call.setup, own, *range)},
+       {"overrides", overrides_json(*schedule, from)},
+       {"swaps", swaps_json(Swaps(call.context, call.setup, schedule_name_in(call), own))},
        {"people", schedule->people()},
        {"names", names_json(call.context, schedule->people())},
        {"may_override", may_change(call, *schedule)}});
-}
-
-NamedShifts next_shifts(OnCallSetup& setup, const std::string& user) {
-  const PeerView& peer = setup.peer();
-  const crdt::WallTime now = std::chrono::floor<std::chrono::seconds>(peer.now);
-  NamedShifts found;
-  for (const std::string& name : setup.names(kScheduleKeys)) {
-    const Schedule schedule = setup.schedule(name).value_or(Schedule());
-    if (std::ranges::count(schedule.people(), user) == 0) continue;
-    for (const Shift& shift : shifts_of(user, schedule, peer.utc_offset, now, now + kLookAhead))
-      found.emplace(shift.start, std::pair(name, shift));
-  }
-  return found;
-}
-
-RouteResponse get_own_shifts(const OnCallRequest& call) {
-  const auto user = own_user_in(call);
-  if (!user) return user.error();
-  nlohmann::json shifts = nlohmann::json::array();
-  for (const auto& [start, named] : next_shifts(call.setup, *user))
-    shifts.emplace_back(shift_json(named.second))["schedule"] = named.first;
-  return json_response({{"shifts", std::move(shifts)}});
 }
 
 RouteResponse preview_schedule(const OnCallRequest& call) {
@@ -216,17 +268,21 @@ RouteResponse preview_schedule(const OnCallRequest& call) {
   const Schedule schedule = call.setup.complete(*std::move(given), schedule_name_in(call));
   const auto stored = call.setup.schedule(schedule_name_in(call));
   const crdt::WallTime now = std::chrono::floor<std::chrono::seconds>(peer.now);
+  const crdt::WallTime end = now + whole_cycle(schedule);
   std::vector<std::string> people = schedule.people();
   nlohmann::json before;
   if (stored) {
-    const Duty duty = duty_at(*stored, peer.utc_offset, now);
+    const CurrentShift duty = shift_at(*stored, peer.utc_offset, now);
     before = duty_json(duty);
     people.insert(people.end(), duty.people.begin(), duty.people.end());
   }
   return json_response(
       {{"zone", schedule.zone},
-       {"shifts", shifts_json(shifts_between(schedule, peer.utc_offset, now, now + kGapNotice))},
-       {"on_call", duty_json(duty_at(schedule, peer.utc_offset, now))},
+       {"shifts", shifts_json(shifts_between(schedule, peer.utc_offset, now, end))},
+       {"backup",
+        shifts_json(backup_shifts(call.setup, schedule_name_in(call), schedule, {now, end}))},
+       {"unreachable", unreachable_in(call, {.layers = schedule.layers})},
+       {"on_call", duty_json(shift_at(schedule, peer.utc_offset, now))},
        {"on_call_before", std::move(before)},
        {"names", names_json(call.context, people)}});
 }
@@ -259,7 +315,7 @@ RouteResponse get_on_call(const OnCallRequest& call) {
   if (!schedule) return missing_schedule(call);
   const auto at = time_in_query(call, "at", call.setup.peer().now);
   if (!at) return error_response(400, at.error().message);
-  return json_response(duty_json(duty_at(*schedule, call.setup.peer().utc_offset, *at)));
+  return json_response(duty_json(shift_at(*schedule, call.setup.peer().utc_offset, *at)));
 }
 
 RouteResponse post_override(const OnCallRequest& call) {
@@ -291,6 +347,9 @@ RouteResponse post_override(const OnCallRequest& call) {
       .adds = in["adds"].present() && in["adds"].boolean()};
   if (added.adds && !added.replaces.empty()) in.fail("adds", "cannot be combined with `replaces`");
   if (error) return error_response(400, error->message);
+  const auto is_dry = is_dry_run(call);
+  if (!is_dry) return error_response(400, is_dry.error().message);
+  if (*is_dry) return preview_override(call, *schedule, added);
   const auto stored = add_override(call.context, schedule_name_in(call), added);
   if (!stored) return error_response(422, stored.error().message);
   return json_response({{"id", added.id}}, 201);

@@ -1,7 +1,6 @@
 // The API for schedules, overrides and policies. See docs/openapi.yaml.
 #pragma once
 
-#include <map>
 #include <nlohmann/json_fwd.hpp>
 #include <string>
 #include <string_view>
@@ -11,6 +10,7 @@
 namespace slack::paging {
 
 [[nodiscard]] nlohmann::json first_or_null(const People& people);
+[[nodiscard]] nlohmann::json shift_json(const Shift& shift);
 
 inline constexpr std::chrono::days kCalendarSpanMax{100};
 
@@ -18,19 +18,19 @@ inline constexpr std::chrono::days kCalendarSpanMax{100};
 [[nodiscard]] crdt::Result<crdt::WallTime> time_in_query(const OnCallRequest& call,
                                                          const std::string& name,
                                                          crdt::WallTime fallback);
+// Reads "from" and "to". By default, the range begins now and has this length.
+[[nodiscard]] crdt::Result<Interval> range_in_query(const OnCallRequest& call,
+                                                    std::chrono::days length);
+[[nodiscard]] crdt::Result<bool> is_dry_run(const OnCallRequest& call);
 // Returns the first part of the path, and the response if there is no such schedule.
 [[nodiscard]] std::string schedule_name_in(const OnCallRequest& call);
 [[nodiscard]] RouteResponse missing_schedule(const OnCallRequest& call);
-
-// Shifts by their start, each with its schedule's name.
-using NamedShifts = std::multimap<crdt::WallTime, std::pair<std::string, Shift>>;
-[[nodiscard]] NamedShifts next_shifts(OnCallSetup& setup, const std::string& user);
 
 inline constexpr std::string_view kOnCallWarningsPath = "/api/v1/on-call/warnings";
 
 [[nodiscard]] RouteResponse get_schedules(const OnCallRequest& call);
 [[nodiscard]] RouteResponse get_schedule(const OnCallRequest& call);
-[[nodiscard]] RouteResponse get_own_shifts(const OnCallRequest& call);
+
 // These two take a value that is being edited, and store nothing.
 [[nodiscard]] RouteResponse preview_schedule(const OnCallRequest& call);
 [[nodiscard]] RouteResponse preview_policy(const OnCallRequest& call);

@@ -11,7 +11,8 @@ namespace slack::paging {
 namespace {
 
 RouteResponse swap_needs_person() {
-  return error_response(403, "a swap is between people, so sign in; a token can add an override");
+  return error_response(
+      403, "only people ask for cover and give it, so sign in; a token can add an override");
 }
 
 RouteResponse answer_swap(const OnCallRequest& call, bool withdraws) {
@@ -20,7 +21,7 @@ RouteResponse answer_swap(const OnCallRequest& call, bool withdraws) {
   Swaps swaps(call.context, call.setup, schedule_name_in(call), *schedule);
   const Swap* swap = swaps.find(std::string(call.request.parts.at(1)));
   if (swap == nullptr)
-    return error_response(404, "there is no such swap; it may have been withdrawn");
+    return error_response(404, "there is no such request for cover; it may have been withdrawn");
   const Caller& caller = call.caller;
   if (withdraws && caller.user != swap->person && caller.role != Role::kOperator)
     return error_response(403, "only the person who has asked can withdraw it");
@@ -39,6 +40,7 @@ nlohmann::json swaps_json(const Swaps& swaps) {
          {"person", swap.person},
          {"start", timestamp_text(swap.start)},
          {"end", timestamp_text(swap.end)},
+         {"away", swap.is_absence},
          {"taken_by", text_or_null(swap.is_open() ? "" : swap.acceptances.front().person)}});
   }
   return out;

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "slack/domain/oncall/entries/zone.h"
+#include "slack/domain/people/local_time.h"
 #include "slack/domain/people/people.h"
 #include "slack/runtime/feature/packed.h"
 
@@ -49,8 +50,7 @@ Notice::Via route_of_digest(FeatureContext& context, const DigestTopic& topic,
 
 // Returns the zone of the person's entry, of their Slack account, or of a schedule that has them.
 std::string home_zone_of(FeatureContext& context, OnCallSetup& setup, const std::string& person) {
-  std::string zone = setup.people().profile(person).zone;
-  if (zone.empty()) zone = users::account_in(users::find_person_entries(context, person)).time_zone;
+  std::string zone = users::zone_of(context, person);
   if (!zone.empty()) return zone;
   for (const std::string& name : setup.names(kScheduleKeys)) {
     const auto schedule = setup.schedule(name);

@@ -117,6 +117,7 @@ void Handoffs::announce_handoff(OnCallSetup& setup, const std::string& name,
       const bool ends = !own.empty() && own.front().end < now + kLookAhead;
       text = shift_began_text(to.bold(name), ends ? " until " + to.time(own.front().end) : "",
                               others, !to.is_in_slack() || setup.contacts(user).size() > 1) +
+             (setup.is_away(user, now) ? kSkippedWhileAway : "") +
              still_open_text(watch_.firing_for(name));
     }
     const auto latest = announced_.insert_or_assign({name, user}, handoff.number).first;
@@ -189,7 +190,7 @@ void Handoffs::examine(const std::string& name) {
   }
   for (const std::string& zone : schedule->zones()) publish_zone_rules(context_, zone);
   const crdt::WallTime now = setup.peer().now;
-  const Duty duty = duty_at(*schedule, setup.peer().utc_offset, now);
+  const CurrentShift duty = shift_at(*schedule, setup.peer().utc_offset, now);
   const crdt::WallTime recheck = now + kScheduleRecheckEvery;
   queue_.wait_until(name, steady + (std::min(duty.until.value_or(recheck), recheck) - now));
   announce_leavers(setup, name, *schedule, *document);

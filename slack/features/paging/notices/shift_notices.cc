@@ -1,8 +1,9 @@
 #include "slack/features/paging/notices/shift_notices.h"
 
 #include <algorithm>
+#include <span>
 
-#include "slack/domain/alert/history_text.h"
+#include "slack/base/markup/mrkdwn.h"
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/domain/oncall/entries/shifts.h"
 #include "slack/domain/oncall/swaps.h"
@@ -14,6 +15,7 @@ namespace {
 
 constexpr std::chrono::hours kShiftNoticeAhead{24};
 constexpr std::chrono::hours kShiftAheadNewsFor{3};
+constexpr std::size_t kAskedDutiesNamedMax = 6;
 
 crdt::WallTime added_at(const Override& one) {
   return crdt::WallTime(std::chrono::microseconds(one.order));
@@ -42,66 +44,54 @@ struct ShiftNews {
                   crdt::request_id_of({"ahead", first, pack(shift.start), user})},
                  "Your shift begins in a day",
                  crdt::concat("Your next shift for ", to.bold(name), " begins at ",
-                              to.time(shift.start), "."),
+                              to.time(shift.start), ".",
+                              setup.is_away(user, shift.start) ? kSkippedWhileAway : ""),
                  kShiftAheadNewsFor});
       }
     }
   }
 
-  void tell_of_swap(const Swap& swap) const {
+  void tell_of_swap(const Swaps& swaps, const Swap& swap) const {
     const auto shifts = [&](const Addressee& to) {
-      return " of " + to.bold(name) + to.span(swap.start, swap.end);
+      return " in " + to.bold(name) + to.span(swap.start, swap.end);
     };
-    for (const std::string& user : swap.is_open() ? schedule.people() : People()) {
-      if (user == swap.person || !setup.may_override(user, schedule)) continue;
+    const bool asks = swap.is_open() && now < swap.asked_at + PersonalNotice().news_for;
+    const Duties duties = asks ? swaps.duties_in(swap) : Duties();
+    for (const std::string& user : asks ? schedule.people() : People()) {
+      if (user == swap.person || !setup.may_override(user, schedule) ||
+          swaps.is_away_for(duties, user))
+        continue;
       const Addressee to(context, outboxes, user);
-      to.tell(
-          {.kind = "swap",
-           .occasion = {swap.asked_at, crdt::request_id_of({"swap", swap.id, user})},
-           .title = "Can you take a shift?",
-           .text = crdt::concat("🔁 ", mention(swap.person), " asks who can take their shifts",
-                                shifts(to), ". To take them, ",
-                                to.is_in_slack() ? crdt::concat("reply `oncall accept ", name, "`.")
-                                                 : "open the console."),
-           .console_path = "/on-call?schedule=" + name});
+      std::string text =
+          crdt::concat("🔁 ", mention(swap.person), swap.is_absence ? " is away, and" : "",
+                       " asks who can cover for them", shifts(to), duties.empty() ? "." : ":");
+      for (const Duty& duty :
+           std::span(duties).first(std::min(duties.size(), kAskedDutiesNamedMax)))
+        text += "\n• " + capitalized(escape(duty_text(setup, duty))) +
+                to.span(duty.start, duty.end) + '.';
+      if (duties.size() > kAskedDutiesNamedMax)
+        text += "\n… and " + std::to_string(duties.size() - kAskedDutiesNamedMax) + " more.";
+      text += to.is_in_slack() ? "\nTo take all of it, reply `oncall accept " + name + "`."
+                               : "\nTo take all or part of it, open the console.";
+      // An absence has the same id in each schedule.
+      const std::string id =
+          swap.is_absence ? swap.id + first_name(setup.reader(), kScheduleKeys, name) : swap.id;
+      to.tell({.kind = "swap",
+               .occasion = {swap.asked_at, crdt::request_id_of({"swap", id, user})},
+               .title = "Can you cover for a colleague?",
+               .text = std::move(text),
+               .console_path = "/on-call?schedule=" + name});
     }
+    // The person who has asked hears of it as a change of their duties.
     for (const Override& one : swap.acceptances) {
       const std::string& first = swap.acceptances.front().person;
-      const bool is_first = &one == &swap.acceptances.front();
-      if (!is_first && one.person == first) continue;
-      const Addressee to(context, outboxes, is_first ? swap.person : one.person);
+      if (one.person == first) continue;
+      const Addressee to(context, outboxes, one.person);
       to.tell({"swap",
                {added_at(one), crdt::request_id_of({"swapped", one.id, first})},
                "The shift has been taken",
-               crdt::concat(mention(first),
-                            is_first ? " has taken your shifts" : " was first to take the shifts",
-                            shifts(to), is_first ? "." : ", so you are not on call for them.")});
-    }
-  }
-
-  // One that begins at once makes a handoff, which has its own notice.
-  void tell_of_override(const Override& one) const {
-    if (one.by.empty() || one.start <= now || added_at(one) + PersonalNotice().news_for < now)
-      return;
-    Schedule without = schedule;
-    std::erase_if(without.overrides, [&](const Override& other) { return other.id == one.id; });
-    std::set<std::string> people{one.person, one.replaces};
-    if (!one.adds && one.replaces.empty()) {
-      const crdt::WallTime end = std::min<crdt::WallTime>(one.end, one.start + kLookAhead);
-      for (const Shift& shift : shifts_between(without, setup.peer().utc_offset, one.start, end))
-        people.insert(shift.people.begin(), shift.people.end());
-    }
-    for (const std::string& user : people) {
-      if (user.empty() || user == one.by) continue;
-      const Addressee to(context, outboxes, user);
-      const std::string other = one.person.empty() ? "nobody" : mention(one.person);
-      to.tell({"override",
-               {added_at(one), crdt::request_id_of({"override", one.id, user})},
-               "Your shifts have changed",
-               crdt::concat(capitalized(alerts::party_text(one.by)), " has put ",
-                            user == one.person ? "you" : other, " on call for ", to.bold(name),
-                            to.span(one.start, one.end),
-                            user == one.person ? "." : ", in your place.")});
+               crdt::concat(mention(first), " was first to take the shifts", shifts(to),
+                            ", so you are not on call for them.")});
     }
   }
 };
@@ -112,15 +102,8 @@ void announce_coming_shifts(FeatureContext& context, Outboxes& outboxes, OnCallS
                             const std::string& name, const Schedule& schedule) {
   const ShiftNews news{context, outboxes, setup, name, schedule};
   news.tell_ahead();
-  std::set<std::string> accepted;
   const Swaps swaps(context, setup, name, schedule);
-  for (const Swap& swap : swaps.all()) {
-    news.tell_of_swap(swap);
-    for (const Override& one : swap.acceptances) accepted.insert(one.id);
-  }
-  for (const Override& one : schedule.overrides) {
-    if (!accepted.contains(one.id)) news.tell_of_override(one);
-  }
+  for (const Swap& swap : swaps.all()) news.tell_of_swap(swaps, swap);
 }
 
 }  // namespace slack::paging

@@ -1,4 +1,4 @@
-// Tells people of shifts that are still to come: a day ahead, and for each swap and override.
+// Tells people of shifts that are still to come: a day ahead, and for each request for cover.
 #pragma once
 
 #include <string>
@@ -7,6 +7,9 @@
 #include "slack/features/paging/send/outboxes.h"
 
 namespace slack::paging {
+
+inline constexpr const char* kSkippedWhileAway =
+    " Nobody covers your absence, so you are paged if nobody else can be.";
 
 // It may be repeated, and must be at least once an hour.
 void announce_coming_shifts(FeatureContext& context, Outboxes& outboxes, OnCallSetup& setup,

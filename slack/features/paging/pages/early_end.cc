@@ -7,12 +7,16 @@
 #include <utility>
 
 #include "crdt/base/injected_bugs.h"
+#include "slack/base/ids/person_id.h"
+#include "slack/domain/alert/model/record.h"
 #include "slack/domain/alert/model/self_alerts.h"
 #include "slack/domain/incident/model/audience.h"
 #include "slack/features/paging/pages/step_people.h"
 
 namespace slack::paging {
 namespace {
+
+constexpr std::size_t kLastResortPeopleMax = 50;
 
 // Returns the responders of the first step that has any whose latest messages have not all failed.
 std::set<std::string> first_reachable(const Page& page, const std::vector<PolicyStep>& steps,
@@ -38,6 +42,18 @@ std::set<std::string_view> providers_in_outage(const Page& page) {
   return names;
 }
 
+// Returns the steps of the policy after which this page of the fallback has begun.
+std::vector<PolicyStep> steps_before_fallback(const Page& page, OnCallSetup& setup) {
+  FeatureContext* context = setup.peer().context;
+  if (!page.alerts.is_fallback || page.alerts.first.empty() || context == nullptr) return {};
+  const auto record =
+      alerts::view_record(*context, alerts::record_key(page.alerts.first.front().id));
+  if (!record) return {};
+  const auto entry = std::ranges::find(record->pages, page.id, &alerts::PageEntry::page);
+  if (entry == record->pages.end()) return {};
+  return setup.policy_for(entry->policy).value_or(Policy()).steps;
+}
+
 }  // namespace
 
 std::vector<PolicyStep> remaining_steps(const Page& page, const Policy& policy) {
@@ -58,6 +74,35 @@ std::vector<PolicyStep> fallback_steps(const Home& home, const Page& page, OnCal
   return setup.policy_for(fallback).value_or(Policy()).steps;
 }
 
+std::set<std::string> last_resort(const Home& home, const Page& page, const Policy& policy,
+                                  OnCallSetup& setup) {
+  const crdt::WallTime now = setup.peer().now;
+  const auto can_hear = [&](const std::string& user) {
+    return !PersonId(user).is_room() && !waking_contacts(page, user, setup).empty() &&
+           !people_failed_at(page, {user}, 0, setup);
+  };
+  if (policy.steps.empty()) return {};
+  const std::vector<Tried> tried = page.tried();
+  for (const Tried& some : tried) {
+    if (std::ranges::any_of(split_names(some.people), can_hear)) return {};
+  }
+  std::set<std::string> absent;
+  for (const std::vector<PolicyStep>& steps : {policy.steps, steps_before_fallback(page, setup)}) {
+    for (const PolicyStep& step : steps) {
+      for (const std::string& user : setup.people_in(step, now)) {
+        if (absent.size() < kLastResortPeopleMax && setup.is_away(user, now) &&
+            !has_tried(tried, user) && can_hear(user))
+          absent.insert(user);
+      }
+    }
+  }
+  if (absent.empty() || crdt::injected(crdt::Bug::kAbsenceSilences)) return {};
+  for (const PolicyStep& step : fallback_steps(home, page, setup)) {
+    if (std::ranges::any_of(setup.candidates_of(step, now), can_hear)) return {};
+  }
+  return absent;
+}
+
 // If the next people depend on a provider that is down, they would all be rung together when it is
 // back.
 std::optional<EarlyEnd> early_end_of(const Home& home, const Page& page, const Policy& policy,
@@ -73,6 +118,7 @@ std::optional<EarlyEnd> early_end_of(const Home& home, const Page& page, const P
   // The alert's own policy follows a page that was passed on.
   if (end.ends_page && page.alerts.is_handover && down.empty()) return end;
   if (end.ends_page) next = first_reachable(page, fallback_steps(home, page, setup), setup);
+  if (next.empty()) next = last_resort(home, page, policy, setup);
   const auto has_other_provider = [&](const std::string& user) {
     return std::ranges::any_of(waking_contacts(page, user, setup), [&](const Recipient& one) {
       return !down.contains(one.contact.provider->name);

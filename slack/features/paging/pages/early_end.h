@@ -5,6 +5,8 @@
 #pragma once
 
 #include <optional>
+#include <set>
+#include <string>
 #include <vector>
 
 #include "slack/domain/oncall/setup.h"
@@ -17,6 +19,11 @@ namespace slack::paging {
 // Returns those of the page that follows when this one runs out.
 [[nodiscard]] std::vector<PolicyStep> fallback_steps(const Home& home, const Page& page,
                                                      OnCallSetup& setup);
+
+// Returns the people whom the page has skipped because they are away, if nobody else on it or in
+// the fallback can be reached.
+[[nodiscard]] std::set<std::string> last_resort(const Home& home, const Page& page,
+                                                const Policy& policy, OnCallSetup& setup);
 
 struct EarlyEnd {
   crdt::WallTime at;

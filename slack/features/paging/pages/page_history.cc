@@ -85,12 +85,15 @@ std::string why_answer_may_be_lost(const FeatureContext& context, crdt::WallTime
          std::to_string(cluster.peers) + ").";
 }
 
-std::string why_step_begins(FeatureContext& context, const Page& page, OnCallSetup& setup,
-                            crdt::WallTime time) {
+std::string why_step_begins(FeatureContext& context, const Page& page, const Policy& policy,
+                            OnCallSetup& setup, crdt::WallTime time) {
   const auto last = std::find_if(page.steps.rbegin(), page.steps.rend(),
                                  [](const PageStep& one) { return !one.people.empty(); });
-  if (last == page.steps.rend())
-    return page.steps.size() > page.start.first_step ? "The step before had nobody to notify." : "";
+  if (last == page.steps.rend()) {
+    if (page.steps.size() <= page.start.first_step) return "";
+    const std::string away = who_is_away(policy.step(page.steps.size() - 1), {}, setup, time);
+    return away.empty() ? "The step before had nobody to notify." : away + '.';
+  }
   const std::set<std::string> people = last->responders();
   std::vector<std::string> names;
   for (const std::string& user : people) {
@@ -119,7 +122,7 @@ std::map<std::string, std::string> roles_in(const PolicyStep& step, OnCallSetup&
       const auto cover = std::ranges::find_if(schedule.overrides, [&](const Override& one) {
         return one.person == user && one.start <= time && time < one.end;
       });
-      std::string role = (schedule.is_of_next ? "next in the rotation of " : "on call for ") +
+      std::string role = (schedule.is_of_next ? "backup for " : "on call for ") +
                          escape(display_name(setup.reader(), kScheduleKeys, without_next(name)));
       if (cover != schedule.overrides.end()) {
         role += cover->replaces.empty() ? " through an override"
@@ -159,11 +162,13 @@ void note_step(FeatureContext& context, const Page& page, const Policy& policy,
                              .value = page.start.target,
                              .number = index % std::max<std::size_t>(policy.steps.size(), 1) + 1};
   if (people.empty()) {
-    event.text = why_step_is_empty(policy, index);
+    event.text = why_step_is_empty(policy, index, setup, time);
     return note_for_page(context, page, event);
   }
   event.type = HistoryType::kStep;
-  event.reason = why_step_begins(context, page, setup, time);
+  event.reason = why_step_begins(context, page, policy, setup, time);
+  if (const std::string away = who_is_away(policy.step(index), people, setup, time); !away.empty())
+    event.reason += crdt::concat(event.reason.empty() ? "" : " ", away, ".");
   const auto roles = roles_in(policy.step(index), setup, time);
   for (const std::string& user : people) {
     event.subject = user;
@@ -173,6 +178,8 @@ void note_step(FeatureContext& context, const Page& page, const Policy& policy,
       event.text =
           PersonId(user).is_room() ? "named by the service" : "responsible in an earlier step";
     }
+    if (setup.is_away(user, time) && !PersonId(page.start.target).is_person())
+      event.text += ", and away, but nobody else could be paged";
     note_for_page(context, page, event);
   }
 }

@@ -109,8 +109,24 @@ std::set<std::string> people_of_next_step(const Page& page, const Policy& policy
   return people;
 }
 
-std::string why_step_is_empty(const Policy& policy, std::size_t index) {
+std::string who_is_away(const PolicyStep& step, const std::set<std::string>& chosen,
+                        OnCallSetup& setup, crdt::WallTime time) {
+  constexpr std::size_t kNamedMax = 3;
+  std::set<std::string> absent;
+  std::vector<std::string> names;
+  for (const std::string& user : setup.people_in(step, time)) {
+    if (chosen.contains(user) || !setup.is_away(user, time)) continue;
+    if (absent.insert(user).second && names.size() < kNamedMax) names.push_back(mention(user));
+  }
+  if (absent.empty()) return "";
+  return listed_some(names, absent.size()) + (absent.size() == 1 ? " is away" : " are away");
+}
+
+std::string why_step_is_empty(const Policy& policy, std::size_t index, OnCallSetup& setup,
+                              crdt::WallTime time) {
   if (policy.steps.empty()) return "there is no such policy";
+  if (std::string away = who_is_away(policy.step(index), {}, setup, time); !away.empty())
+    return away;
   const std::vector<std::string>& schedules = policy.step(index).schedules;
   return schedules.empty() ? "it has nobody who can be notified"
                            : "nobody is on call for " + listed(schedules);

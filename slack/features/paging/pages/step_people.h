@@ -28,7 +28,11 @@ namespace slack::paging {
 [[nodiscard]] std::set<std::string> people_of_next_step(const Page& page, const Policy& policy,
                                                         OnCallSetup& setup, crdt::WallTime time);
 
+// Names the step's people who are away and not among `chosen`, as in "<@U1> is away". May be empty.
+[[nodiscard]] std::string who_is_away(const PolicyStep& step, const std::set<std::string>& chosen,
+                                      OnCallSetup& setup, crdt::WallTime time);
 // Says why the step with this index notifies nobody.
-[[nodiscard]] std::string why_step_is_empty(const Policy& policy, std::size_t index);
+[[nodiscard]] std::string why_step_is_empty(const Policy& policy, std::size_t index,
+                                            OnCallSetup& setup, crdt::WallTime time);
 
 }  // namespace slack::paging

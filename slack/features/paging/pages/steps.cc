@@ -81,7 +81,8 @@ std::set<std::string> write_next_step(Draft& draft, const Home& home, const Page
     if (!has_told) record_for_page(draft, page, EventType::kPageUnanswered);
   };
   if (policy.steps.empty())
-    record_for_page(draft, page, EventType::kPageStepSkipped, why_step_is_empty(policy, number));
+    record_for_page(draft, page, EventType::kPageStepSkipped,
+                    why_step_is_empty(policy, number, setup, time));
   const bool runs_once = page.alerts.is_quiet || page.alerts.is_handover;
   const bool is_done = has_told && !crdt::injected(crdt::Bug::kQuietPageEscalates);
   const auto early_end = number == 0 ? std::nullopt : early_end_of(home, page, policy, setup);
@@ -90,6 +91,7 @@ std::set<std::string> write_next_step(Draft& draft, const Home& home, const Page
   std::set<std::string> people;
   if (!is_past_end) people = people_of_next_step(page, policy, setup, time);
   if (is_past_end && has_time_left(page, setup)) people = untried_people(page, policy, setup, time);
+  if (is_past_end && people.empty()) people = last_resort(home, page, policy, setup);
   if (is_done || (is_past_end && people.empty())) {
     run_out();
     return {};
@@ -112,7 +114,8 @@ std::set<std::string> write_next_step(Draft& draft, const Home& home, const Page
       page_path(page.id, "step", std::to_string(number)),
       pack(PageStep{time, static_cast<std::uint32_t>(wait.count()), join_names(people)}));
   if (!people.empty() || is_pause(page, step)) return people;
-  record_for_page(draft, page, EventType::kPageStepSkipped, why_step_is_empty(policy, number));
+  record_for_page(draft, page, EventType::kPageStepSkipped,
+                  why_step_is_empty(policy, number, setup, time));
   if (is_empty_round && page.has_alerts) run_out();
   return {};
 }
@@ -140,9 +143,12 @@ std::vector<Recipient> recipients_of(const Page& page, OnCallSetup& setup) {
 }
 
 Policy policy_of(const Page& page, OnCallSetup& setup) {
-  const auto named = setup.policy_for(page.start.target);
+  const std::string& target = page.start.target;
+  const bool is_of_service = is_page_of_service(page, setup);
+  const auto named = page.has_alerts || is_of_service ? setup.policy_before_fallback(target)
+                                                      : setup.policy_for(target);
   if (!named) return page.policy.value_or(Policy());
-  return is_page_of_service(page, setup) && !crdt::injected(crdt::Bug::kPersonsPageHasNoFallback)
+  return is_of_service && !crdt::injected(crdt::Bug::kPersonsPageHasNoFallback)
              ? with_fallback_and_second_round(*named, page.start.target, setup)
              : *named;
 }

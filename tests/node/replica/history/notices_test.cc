@@ -8,6 +8,8 @@ namespace {
 
 // Lou is on call, and Mia is next.
 struct ApiNotices : testing::Test {
+  ApiNotices() { told(20s); }
+
   // Returns "<recipient> <text>" for each notice since the last call.
   std::vector<std::string> told(std::chrono::seconds wait = 5s) {
     team.wait(wait);
@@ -48,13 +50,14 @@ TEST_F(ApiNotices, ASwapAnOverrideAndAShiftReachQuietContactsOnce) {
                                       {{"start", in(100h)}, {"end", in(101h)}}, as("lou"))
                                .at("id");
   EXPECT_THAT(told(),
-              ElementsAre(AllOf(to("mia", "Lou asks who can take"), HasSubstr("(Asia/Tokyo)"))));
+              ElementsAre(AllOf(to("mia", "Lou asks who can cover"), HasSubstr("(Asia/Tokyo)"))));
   team.write("POST", "/schedules/days/swaps/" + swap + "/accept", json::object(), as("mia"));
-  EXPECT_THAT(told(), ElementsAre(to("lou", "Mia has taken your shifts")));
+  EXPECT_THAT(told(20s),
+              UnorderedElementsAre(to("lou", "Mia is."), to("mia", "You are now on call")));
   team.write("POST", "/schedules/days/overrides",
              {{"person", "mia"}, {"start", in(30h)}, {"end", in(40h)}});
-  EXPECT_THAT(told(),
-              UnorderedElementsAre(to("mia", "has put you on call"), to("lou", "in your place")));
+  EXPECT_THAT(told(20s),
+              UnorderedElementsAre(to("mia", ", set by "), to("lou", "no longer on call")));
   team.stop_until(team.now() + 7h);
   EXPECT_THAT(told(), ElementsAre(to("mia", "Your shift begins in a day")));
   team.stop_until(team.now() + 23h);

@@ -60,7 +60,7 @@ TEST(AnswersInSlack, ATeamIsPagedAndUnpagedAndATaskSaysThatItIsOne) {
   Shop team(R"({"teams": {"ops": {"members": ["U1", "U2"]}}, "services": {"shop": {"team": "ops"}},
                 "schedules": {"days": {"layers": [
                   {"start": "2020-01-01", "period": "1 week", "participants": ["U3"]}]}}})");
-  EXPECT_THAT(team.ir("my shifts", "U3"), HasSubstr("*days* from"));
+  EXPECT_THAT(team.ir("my shifts", "U3"), HasSubstr("On call for days from"));
   team.ir("page team ops: refunds fail", "U3");
   team.wait(2s);
   EXPECT_THAT(team.news(), ElementsAre("ntfy ann"));

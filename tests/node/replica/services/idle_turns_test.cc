@@ -39,7 +39,7 @@ TEST(IdleTurns, EachTurnWithADutyGoesToTheNextPersonHoweverOldTheLayerIs) {
     for (std::size_t i = 1; i < duties.size(); ++i) {
       if (duties[i].people != duties[i - 1].people) ++turns;
       if (i + 5 < duties.size()) continue;
-      EXPECT_EQ(duty_at(schedule, node::utc_offset_of, duties[i].start).people,
+      EXPECT_EQ(shift_at(schedule, node::utc_offset_of, duties[i].start).people,
                 People{std::to_string(turns % 397)})
           << "seed " << seed;
     }

@@ -1,0 +1,133 @@
+#include "slack/domain/oncall/absences.h"
+
+#include <algorithm>
+
+#include "crdt/document/path.h"
+#include "slack/base/ids/person_id.h"
+#include "slack/base/text/calendar.h"
+#include "slack/domain/oncall/setup.h"
+#include "slack/domain/people/decoded_entries.h"
+#include "slack/runtime/feature/packed.h"
+#include "slack/runtime/feature/route.h"
+
+namespace slack::oncall {
+namespace {
+
+constexpr std::string_view kAbsencesPath = "away";
+constexpr std::chrono::days kAbsenceEndsWithin{730};
+constexpr const char* kAbsenceNotStored = "this peer could not store the change; try again";
+
+std::vector<Absence> read_own_absences(const crdt::Document& person) {
+  std::vector<Absence> all;
+  crdt::for_each_below(person, kAbsencesPath, [&](const auto& path, auto, std::string_view id) {
+    all.emplace_back(unpack<Absence>(person.winner(path)->value)).id = id;
+  });
+  return all;
+}
+
+std::vector<WrittenAbsence> parse_listed_absences(const std::string& entry) {
+  const auto person = parse_stored(entry, read_pageable);
+  return person ? person->away : std::vector<WrittenAbsence>();
+}
+
+void audit_absence(FeatureContext& context, const char* action, const std::string& user,
+                   const Absence& absence, const std::string& actor) {
+  context.audit(actor,
+                {action,
+                 user,
+                 {{"start", timestamp_text(absence.start)}, {"end", timestamp_text(absence.end)}}});
+}
+
+}  // namespace
+
+const std::vector<Absence>& OnCallSetup::absences(const std::string& user) {
+  const auto [known, added] = absences_.try_emplace(user);
+  std::vector<Absence>& all = known->second;
+  if (!added || !PersonId(user).is_person()) return all;
+  for (const std::string& id : people_.ids_of(user)) {
+    const auto own = users::decoded_document<&read_own_absences>(reader(), person_key(id));
+    all.insert(all.end(), own->begin(), own->end());
+  }
+  const std::string entry = people_.entry_of(user);
+  const auto listed = users::parsed_value<&parse_listed_absences>(reader(), kPeopleKeys, entry);
+  for (const WrittenAbsence& one : *listed) {
+    Zone zone(users::home_zone(people_, user), peer().utc_offset);
+    const auto [start, end] = one.in(zone);
+    const std::string id = to_string(crdt::request_id_of({entry, pack(start), pack(end)}));
+    if (start < end) all.push_back({start, end, {}, id, true});
+  }
+  std::ranges::stable_sort(all, {}, &Absence::start);
+  return all;
+}
+
+bool OnCallSetup::is_away(const std::string& user, crdt::WallTime time) {
+  return std::ranges::any_of(
+      absences(user), [&](const Absence& one) { return one.start <= time && time < one.end; });
+}
+
+std::vector<Interval> times_of(const std::vector<Absence>& absences) {
+  std::vector<Interval> times;
+  times.reserve(absences.size());
+  for (const Absence& one : absences) times.emplace_back(one.start, one.end);
+  return without_overlaps(std::move(times));
+}
+
+crdt::Result<Absence> check_absence(FeatureContext& context, const std::string& user,
+                                    Absence absence) {
+  OnCallSetup setup(context);
+  const crdt::WallTime now = setup.peer().now;
+  if (absence.end <= absence.start) return crdt::Error("the end must not be before the start");
+  if (absence.end <= now) return crdt::Error("that time is over");
+  if (absence.end > now + kAbsenceEndsWithin)
+    return crdt::Error("an absence must end within two years");
+  std::size_t coming = 0;
+  for (const Absence& other : setup.absences(user)) {
+    if (other.id == absence.id || (other.start == absence.start && other.end == absence.end))
+      return other;
+    coming += !other.is_in_entry && other.end > now ? 1U : 0U;
+  }
+  if (coming < kAbsencesMax) return absence;
+  return crdt::Error("a person can have " + std::to_string(kAbsencesMax) +
+                     " absences that have not ended");
+}
+
+crdt::Result<void> add_absence(FeatureContext& context, const std::string& user,
+                               const Absence& absence, const std::string& actor) {
+  OnCallSetup setup(context);
+  if (std::ranges::count(setup.absences(user), absence.id, &Absence::id) > 0) return {};
+  const crdt::WallTime now = setup.peer().now;
+  // A peer that is cut off has no majority to correct its clock, so it removes nothing.
+  const bool expires = !context.cluster().partitioned();
+  const bool is_stored = context.update(person_key(user), now, [&](crdt::Edit& edit) {
+    for (const Absence& other : read_own_absences(edit.document())) {
+      if (expires && other.end < now) edit.remove(crdt::child_path(kAbsencesPath, other.id));
+    }
+    edit.write(crdt::child_path(kAbsencesPath, absence.id), pack(absence));
+  });
+  if (!is_stored) return crdt::Error(kAbsenceNotStored);
+  audit_absence(context, "away.add", user, absence, actor);
+  return {};
+}
+
+crdt::Result<void> end_absence(FeatureContext& context, const std::string& user,
+                               const Absence& absence, const std::string& actor) {
+  if (absence.is_in_entry)
+    return crdt::Error("that absence is in the person's entry, where an operator can remove it");
+  const std::string path = crdt::child_path(kAbsencesPath, absence.id);
+  for (const std::string& id : users::PeopleList(context).ids_of(user)) {
+    const bool is_stored =
+        context.update(person_key(id), context.cluster_time(), [&](crdt::Edit& edit) {
+          if (!edit.document().at(path).empty()) edit.remove(path);
+        });
+    if (!is_stored) return crdt::Error(kAbsenceNotStored);
+  }
+  audit_absence(context, "away.end", user, absence, actor);
+  return {};
+}
+
+void erase_absences(crdt::Edit& edit) {
+  for (const Absence& one : read_own_absences(edit.document()))
+    edit.remove(crdt::child_path(kAbsencesPath, one.id));
+}
+
+}  // namespace slack::oncall

@@ -1,0 +1,98 @@
+// The functions of OnCallSetup that choose whom a step notifies.
+#include <algorithm>
+
+#include "crdt/base/injected_bugs.h"
+#include "slack/base/ids/person_id.h"
+#include "slack/domain/oncall/setup.h"
+#include "slack/domain/oncall/turn_taking.h"
+
+namespace slack::oncall {
+namespace {
+
+constexpr std::size_t kNotifiedPeopleMax = 400;  // As in a team. Their ids fit into one value.
+
+bool is_room_id(const std::string& id) { return PersonId(id).is_room(); }
+
+}  // namespace
+
+std::optional<Policy> OnCallSetup::policy_before_fallback(const std::string& target) {
+  std::optional<Policy> policy = policy_for(target);
+  if (!policy || PersonId(target).is_person()) return policy;
+  for (PolicyStep& step : policy->steps) step.precedes_fallback = true;
+  return policy;
+}
+
+People OnCallSetup::people_in(const PolicyStep& step, crdt::WallTime time) {
+  People people;
+  for (const std::string& schedule : step.schedules)
+    std::ranges::move(on_call(schedule, time), std::back_inserter(people));
+  people.insert(people.end(), step.people.begin(), step.people.end());
+  std::erase_if(people, [&](const std::string& user) { return contacts(user).empty(); });
+  return people;
+}
+
+bool OnCallSetup::has_someone_present(const Policy& policy, crdt::WallTime time) {
+  return std::ranges::any_of(policy.steps, [&](const PolicyStep& step) {
+    return std::ranges::any_of(people_in(step, time), [&](const std::string& user) {
+      return !is_room_id(user) && !is_away(user, time);
+    });
+  });
+}
+
+bool OnCallSetup::can_do_without(const PolicyStep& step, crdt::WallTime time,
+                                 const Policy* policy) {
+  if (crdt::injected(crdt::Bug::kAbsenceIgnored)) return false;
+  if (crdt::injected(crdt::Bug::kAbsenceSilences) || has_someone_present({{step}}, time))
+    return true;
+  if (has_someone_present(
+          policy != nullptr ? *policy : this->policy(step.policy).value_or(Policy()), time))
+    return true;
+  return step.precedes_fallback &&
+         has_someone_present(policy_for(safeguards().fallback).value_or(Policy()), time);
+}
+
+std::set<std::string> OnCallSetup::people_to_notify(const PolicyStep& step, crdt::WallTime time,
+                                                    const Policy* policy) {
+  People people = people_in(step, time);
+  const auto is_absent = [&](const std::string& user) { return is_away(user, time); };
+  const bool skips = std::ranges::any_of(people, is_absent) && can_do_without(step, time, policy);
+  if (skips) std::erase_if(people, is_absent);
+  // A room wakes nobody, so a step does not wait for it in place of its people.
+  const bool names_people = !step.schedules.empty() || !step.teams.empty() ||
+                            !std::ranges::all_of(step.people, is_room_id);
+  if (names_people && std::ranges::all_of(people, is_room_id)) return {};
+  if (step.takes_turns) {
+    const std::string next = next_in_turn(reader(), people, step.policy);
+    std::erase_if(people,
+                  [&](const std::string& one) { return PersonId(one).is_person() && one != next; });
+  }
+  people.resize(std::min(people.size(), kNotifiedPeopleMax));
+  return {people.begin(), people.end()};
+}
+
+std::set<std::string> OnCallSetup::first_to_notify(const std::string& target) {
+  const Policy found = policy_for(target).value_or(Policy());
+  for (const PolicyStep& step : found.steps) {
+    if (auto people = people_to_notify(step, peer().now); !people.empty()) return people;
+  }
+  return {};
+}
+
+bool OnCallSetup::reaches_anyone(const std::string& target) {
+  const auto [known, added] = reaches_anyone_.try_emplace(target);
+  if (added) known->second = !first_to_notify(target).empty();
+  return known->second;
+}
+
+std::vector<std::pair<std::chrono::seconds, std::set<std::string>>> OnCallSetup::forecast(
+    const Policy& policy, crdt::WallTime start) {
+  std::vector<std::pair<std::chrono::seconds, std::set<std::string>>> steps;
+  std::chrono::seconds after = policy.delay;
+  for (const PolicyStep& step : policy.steps) {
+    steps.emplace_back(after, people_to_notify(step, start + after, &policy));
+    if (!steps.back().second.empty()) after += step.wait;
+  }
+  return steps;
+}
+
+}  // namespace slack::oncall

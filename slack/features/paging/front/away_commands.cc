@@ -1,0 +1,153 @@
+#include "slack/features/paging/front/away_commands.h"
+
+#include <algorithm>
+#include <span>
+
+#include "slack/base/markup/mrkdwn.h"
+#include "slack/domain/incident/change/typed_time.h"
+#include "slack/domain/incident/render/phrases.h"
+#include "slack/features/paging/front/contact_api.h"
+#include "slack/features/paging/front/duty_api.h"
+
+namespace slack::paging {
+namespace {
+
+constexpr std::size_t kRepliedDutiesMax = 15;
+constexpr std::size_t kRepliedAbsencesMax = 5;
+
+// On 4 August, "2 aug to 16 aug" has begun, and "fri to mon" ends on the Monday after that Friday.
+std::pair<std::chrono::sys_days, std::chrono::sys_days> days_of(const DueDay& first,
+                                                                const DueDay& last,
+                                                                std::chrono::sys_days today) {
+  using std::chrono::days;
+  std::chrono::sys_days start = day_of(first, today);
+  if (first == last) return {start, start};
+  if (first.in_year && last.in_year) {
+    const std::chrono::sys_days earlier = day_of(first, today - days(31));
+    if (day_of(last, earlier) >= today && day_of(last, earlier) - earlier < days(183))
+      start = earlier;
+  }
+  return {start, day_of(last, last.weekday || last.in_year ? start : today)};
+}
+
+struct DutyDesk {
+  const OnCallScope& call;
+  std::string user;
+  OnCallSetup& setup = call.setup;
+  crdt::WallTime now = std::chrono::floor<std::chrono::seconds>(setup.peer().now);
+  ReplyBuilder out{};
+
+  static std::string span(crdt::WallTime start, crdt::WallTime end) {
+    return " from " + local_time(start) + " until " + local_time(end);
+  }
+
+  void refuse(const crdt::Error& error) { out.line(capitalized(escape(error.message)) + '.'); }
+
+  void write_duties(const Duties& duties, bool marks_absences) {
+    for (const Duty& duty : std::span(duties).first(std::min(duties.size(), kRepliedDutiesMax))) {
+      const bool is_step = duty.kind == Duty::Kind::kStep;
+      const bool is_open = marks_absences && !is_step && !uncovered_parts(setup, {duty}).empty();
+      out.line(crdt::concat("• ", capitalized(escape(duty_text(setup, duty))),
+                            is_step ? "" : span(duty.start, duty.end),
+                            is_open ? ". *You are away, and have no cover.*" : ""));
+    }
+    if (duties.size() > kRepliedDutiesMax)
+      out.last_line("… and " + std::to_string(duties.size() - kRepliedDutiesMax) + " more.");
+  }
+
+  void list_duties() {
+    const Duties duties = duties_of(setup, user, {now, now + kLookAhead});
+    out.line(duties.empty() ? "You have no duty in the next ten weeks." : "Your next duties:");
+    write_duties(duties, true);
+  }
+
+  [[nodiscard]] std::vector<Absence> coming() const {
+    std::vector<Absence> all = setup.absences(user);
+    std::erase_if(all, [&](const Absence& one) { return one.end <= now; });
+    return all;
+  }
+
+  void write_absence(const Absence& absence) {
+    out.line("You are away" + span(absence.start, absence.end) + '.');
+  }
+
+  void offer_to_end(const Absence& absence) {
+    if (!absence.is_in_entry)
+      out.offer({offer_command(absence.start > now ? "Cancel it" : "I am back",
+                               "away end " + absence.id)});
+  }
+
+  void list_absences() {
+    const std::vector<Absence> all = coming();
+    if (all.empty()) out.line("You have no absence. To add one, use `away 2 aug to 16 aug`.");
+    for (const Absence& one : std::span(all).first(std::min(all.size(), kRepliedAbsencesMax))) {
+      write_absence(one);
+      offer_to_end(one);
+    }
+    if (all.size() > kRepliedAbsencesMax) out.last_line("The console's On-call page has the rest.");
+  }
+
+  void add(const DueDay& first, const DueDay& last, const std::string& id) {
+    using std::chrono::days;
+    Zone zone(users::home_zone(setup.people(), user), setup.peer().utc_offset);
+    const std::chrono::sys_days today(
+        std::chrono::floor<days>(zone.local_time(now)).time_since_epoch());
+    const auto [start, end] = days_of(first, last, today);
+    // "16 aug to 9 aug" is more likely a slip than a year.
+    if (last.in_year && end - start > days(300))
+      return refuse(
+          crdt::Error("the last day seems to be before the first; for so long an absence, write "
+                      "dates such as 2027-08-16"));
+    const auto absence = check_absence(
+        call.context, user,
+        {zone.instant(LocalTime(start.time_since_epoch())),
+         zone.instant(LocalTime(end.time_since_epoch() + days(1))), setup.peer().now, id});
+    if (!absence) return refuse(absence.error());
+    if (const auto added = add_absence(call.context, user, *absence, user); !added)
+      return refuse(added.error());
+    write_absence(*absence);
+    const Duties duties = duties_during(setup, user, *absence);
+    out.line(duties.empty() ? "You have no duty in that time." : "Your duties in that time:");
+    write_duties(duties, false);
+    if (std::ranges::count(duties, Duty::Kind::kStep, &Duty::kind) < std::ssize(duties))
+      out.last_line("I'm asking your colleagues for cover, and will tell you who takes it.");
+    offer_to_end(*absence);
+    out.footer("Pages skip you then, while someone else can be paged.");
+  }
+
+  void end(const std::string& id) {
+    std::vector<Absence> all = coming();
+    if (!id.empty()) std::erase_if(all, [&](const Absence& one) { return one.id != id; });
+    if (all.size() != 1) {
+      out.line(all.empty() ? "I ended no absence." : "Which one?");
+      return list_absences();
+    }
+    if (const auto ended = end_absence(call.context, user, all.front(), user); !ended)
+      return refuse(ended.error());
+    out.line("You are no longer away" + span(all.front().start, all.front().end) +
+             ". Colleagues keep the shifts that they have taken.");
+  }
+};
+
+}  // namespace
+
+Reply run_duty_command(const OnCallScope& call, const PagerCommand& command,
+                       const std::string& id) {
+  const auto admitted = admit_member(call);
+  const auto user = admitted ? own_user(call, "me") : admitted.error();
+  DutyDesk desk{call, user ? *user : ""};
+  if (!user) {
+    desk.refuse(crdt::Error(user.error().message));
+  } else if (command.kind == PagerCommand::Kind::kShifts) {
+    desk.list_duties();
+  } else if (command.kind == PagerCommand::Kind::kEndAway) {
+    desk.end(command.name);
+  } else if (command.days) {
+    desk.add(command.days->first, command.days->second, id);
+  } else {
+    desk.list_absences();
+  }
+  return desk.out.finish();
+}
+
+}  // namespace slack::paging

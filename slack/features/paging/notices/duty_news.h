@@ -1,0 +1,20 @@
+// Turns differences in a person's duties into notices.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "slack/features/paging/notices/duty_record.h"
+#include "slack/features/paging/send/outboxes.h"
+
+namespace slack::paging {
+
+// Returns nothing if there are no changes. Their `other` is not set yet.
+[[nodiscard]] std::optional<DutyNews> duty_news(OnCallSetup& setup, const std::string& user,
+                                                std::vector<DutyChange> changes);
+
+// It may be repeated.
+void tell_duty_news(FeatureContext& context, Outboxes& outboxes, const std::string& user,
+                    const DutyNews& news);
+
+}  // namespace slack::paging

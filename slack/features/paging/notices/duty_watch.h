@@ -1,0 +1,66 @@
+// Notices that a person's duties have changed, whatever the cause, and that one has no cover.
+//
+// It compares the duties with what the person was last told (see duty_record.h), and stores the
+// difference as news. Each peer waits longer than the one before it, and so normally finds nothing.
+#pragma once
+
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+
+#include "slack/domain/oncall/references.h"
+#include "slack/features/paging/notices/duty_record.h"
+#include "slack/features/paging/send/outboxes.h"
+#include "slack/runtime/work/queue.h"
+
+namespace slack::paging {
+
+class DutyWatch {
+ public:
+  DutyWatch(FeatureContext& context, Outboxes& outboxes);
+
+  // Takes the key of any document.
+  void changed(std::string_view key);
+  [[nodiscard]] std::optional<crdt::Instant> tick();
+
+ private:
+  // What a schedule or a policy had when it was last read.
+  struct Entry {
+    std::map<std::string, std::uint32_t> steps{};  // By person. Zero in a schedule.
+    std::set<EntryId> uses{};  // A policy's teams, and the schedules whose backup it notifies.
+  };
+
+  // What the people of one pass share.
+  struct Batch {
+    explicit Batch(FeatureContext& context) : setup(context) {}
+
+    OnCallSetup setup;
+    crdt::WallTime now = std::chrono::floor<std::chrono::seconds>(setup.peer().now);
+    std::map<EntryId, Duties> duties;
+  };
+
+  void entry_changed(const EntryId& id);
+  void person_changed(const std::string& name);
+  void examine_later(const std::string& user, crdt::WallClock::duration delay);
+  void read_entry(const EntryId& id, bool has_changed);
+  [[nodiscard]] Duties duties_in_batch(Batch& batch, const std::string& user);
+  void examine(Batch& batch, const std::string& user);
+  void send(const std::string& user);
+
+  FeatureContext& context_;
+  Outboxes& outboxes_;
+  work::KeyScan schedule_scan_;
+  work::KeyScan policy_scan_;
+  work::KeyScan record_scan_;
+  work::Queue<EntryId, bool> unread_;  // The state says whether it has changed since the start.
+  work::Queue<std::string> people_;
+  work::Queue<std::string> unsent_;
+  std::map<EntryId, Entry> entries_;
+  std::map<std::string, std::set<EntryId>> entries_of_;  // By person.
+  // Whom a change has concerned. Anyone else without a record had their duties before an upgrade.
+  std::set<std::string> concerned_;
+};
+
+}  // namespace slack::paging

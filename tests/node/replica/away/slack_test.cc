@@ -1,0 +1,78 @@
+// `/ir away`.
+#include "slack/base/text/calendar.h"
+#include "tests/node/replica/services/shop.h"
+
+namespace tests::paging {
+namespace {
+
+// Ann (U1) is on call, and Bob (U2) is her backup. Today is Wednesday, 4 August 2027.
+struct AwayInSlack : testing::Test {
+  AwayInSlack() {
+    team.stop_until(slack::parse_rfc3339("2027-08-04T12:00:00Z").value());
+    team.wait(10s);
+  }
+
+  // Returns "<first day> <day after the last>" of each absence.
+  std::vector<std::string> absences() {
+    team.wait(1s);
+    std::vector<std::string> days;
+    for (const json& one : team.read("/people/U1/duties").value("away", json()))
+      days.push_back(one["start"].get<std::string>().substr(0, 10) + ' ' +
+                     one["end"].get<std::string>().substr(0, 10));
+    return days;
+  }
+
+  Shop team{R"({
+    "people": {"U1": {"zone": "UTC", "contacts": [{"ntfy": "ann"}]}},
+    "schedules": {"days": {"name": "<Days>", "layers": [
+      {"start": "2026-01-01", "period": {"months": 100}, "participants": ["U1", "U2", "U3"]}]}},
+    "policies": {"checkout": {"steps": [{"notify": [{"schedule": "days"}]}]}}})"};
+};
+
+TEST_F(AwayInSlack, ListsTheDutiesAndAColleagueCovers) {
+  EXPECT_THAT(team.ir("away today to friday"), AllOf(HasSubstr("On call for &lt;Days&gt; from"),
+                                                     HasSubstr("asking your colleagues")));
+  team.wait(2s);
+  EXPECT_THAT(team.ir("shifts"), HasSubstr("have no cover"));
+  EXPECT_THAT(team.ir("oncall accept", "U3"), HasSubstr("Done."));
+  team.wait(2s);
+  team.trigger("Disk");
+  EXPECT_THAT(team.news(), ElementsAre("ntfy cy"));
+  EXPECT_THAT(team.press(team.ir("away"), "I am back"), HasSubstr("no longer away"));
+  EXPECT_THAT(absences(), IsEmpty());
+}
+
+TEST_F(AwayInSlack, ReadsTheUsualWaysToWriteTwoDays) {
+  const std::vector<std::pair<std::string, std::string>> cases{
+      {"away 9 aug to 16 aug", "2027-08-09 2027-08-17"},
+      {"I'm away from Aug 9th until Aug 16th", "2027-08-09 2027-08-17"},
+      {"away 9 to 16 August", "2027-08-09 2027-08-17"},
+      {"Away aug 9-16", "2027-08-09 2027-08-17"},
+      {"away 9 aug - 16 aug", "2027-08-09 2027-08-17"},
+      {"away Mon 9 Aug to Mon 16 Aug", "2027-08-09 2027-08-17"},
+      {"away 2027-08-09 2027-08-16", "2027-08-09 2027-08-17"},
+      {"away 2 aug to 16 aug", "2027-08-02 2027-08-17"},
+      {"away 20 dec to 3 jan", "2027-12-20 2028-01-04"},
+      {"away fri to mon", "2027-08-06 2027-08-10"},
+      {"away until friday", "2027-08-04 2027-08-07"},
+      {"away tomorrow", "2027-08-05 2027-08-06"},
+      {"I am on holiday next week", "2027-08-09 2027-08-16"}};
+  for (const auto& [text, days] : cases) {
+    team.ir(text);
+    EXPECT_THAT(absences(), ElementsAre(days)) << text;
+    team.ir("away end");
+  }
+}
+
+TEST_F(AwayInSlack, UnclearDaysChangeNothing) {
+  for (const char* text :
+       {"away soon", "away 2 weeks", "away 31 feb to 3 mar", "away tomorrow?",
+        "away 16 aug to 9 aug", "away 2027-08-16 to 2027-08-09", "away 2027-07-01 to 2027-07-02"}) {
+    EXPECT_THAT(team.ir(text), Not(HasSubstr("You are away"))) << text;
+    EXPECT_THAT(absences(), IsEmpty()) << text;
+  }
+  EXPECT_THAT(team.ir("away tomorrow", "U4"), HasSubstr("only for members"));
+}
+
+}  // namespace
+}  // namespace tests::paging
