@@ -68,6 +68,10 @@ paths:
           in: query
           description: Whether a page was acknowledged.
           schema: {type: boolean}
+        - name: postmortems
+          in: query
+          description: If true, each incident has `postmortem_due`.
+          schema: {type: boolean}
         - $ref: '#/components/parameters/Limit'
         - $ref: '#/components/parameters/After'
       responses:
@@ -1395,7 +1399,7 @@ paths:
   /alerts/{id}/commands:
     post:
       operationId: runAlertCommand
-      summary: Run a command on one alert
+      summary: Run a command on an alert, or on several at once
       description: >-
         Takes `ack`, `unack`, `snooze 30m`, `escalate`, `escalate to NAME`, `reassign NAME`,
         `cancel`, `resolve`, `declare`, `attach INCIDENT` and `note TEXT`.
@@ -1404,7 +1408,7 @@ paths:
         - {name: id, in: path, required: true, schema: {type: string}}
       requestBody:
         required: true
-        content: {application/json: {schema: {$ref: '#/components/schemas/Command'}}}
+        content: {application/json: {schema: {$ref: '#/components/schemas/AlertCommand'}}}
       responses:
         '200':
           description: What happened.
@@ -2217,6 +2221,10 @@ components:
           description: When the newest such page began.
           type: [string, 'null']
           format: date-time
+        postmortem_due:
+          description: Only with `postmortems=true`. Null unless it needs one that is still a draft.
+          type: [string, 'null']
+          format: date-time
         matches:
           description: Only in the result of a search.
           type: array
@@ -2746,6 +2754,7 @@ components:
         started_at: {type: string, format: date-time}
         ended_at: {type: [string, 'null'], format: date-time}
         paged: {type: array, items: {$ref: '#/components/schemas/Person'}}
+        page: {type: [string, 'null'], description: Equal for firings that shared their first page.}
         acknowledged_by: {oneOf: [{$ref: '#/components/schemas/Person'}, {type: 'null'}]}
     AlertNoise:
       type: object
@@ -2868,6 +2877,16 @@ components:
       required: [text]
       properties:
         text: {type: string}
+    AlertCommand:
+      type: object
+      required: [text]
+      properties:
+        text: {type: string}
+        with:
+          description: The ids of further alerts. If one is unknown, nothing is done.
+          type: array
+          maxItems: 200
+          items: {type: string}
     CommandReply:
       type: object
       required: [reply, changed]
@@ -3569,6 +3588,12 @@ components:
       properties:
         id: {type: string}
         title: {type: string}
+        kind: {type: string, description: The title without the place.}
+        summary: {type: [string, 'null'], description: One line from its monitor.}
+        group:
+          description: Equal for the alerts of a group that page the same policies as urgently.
+          type: string
+        page: {type: [string, 'null'], description: Equal for alerts that share their latest page.}
         page_title:
           description: The title of its waiting page. Only for one alert, and with `mine=pages`.
           type: [string, 'null']
@@ -3604,6 +3629,10 @@ components:
         urgent: {type: boolean}
         paged:
           description: The people whom its unanswered pages have gone to.
+          type: array
+          items: {$ref: '#/components/schemas/Person'}
+        undelivered:
+          description: Those for whom a message of these pages has failed, and none was accepted.
           type: array
           items: {$ref: '#/components/schemas/Person'}
         would_page:

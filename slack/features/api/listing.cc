@@ -1,6 +1,9 @@
 // A page of incidents that match filters and a search.
 #include <algorithm>
 
+#include "slack/base/text/calendar.h"
+#include "slack/domain/incident/model/reminders.h"
+#include "slack/domain/incident/settings/store.h"
 #include "slack/domain/people/local_time.h"
 #include "slack/features/api/inputs.h"
 #include "slack/features/api/labels.h"
@@ -32,6 +35,7 @@ class Listing {
         mark_(Inputs::one_of(in["mark"], {"none", "not_drill"})),
         at_night_(Inputs::flag(in["at_night"]).value_or(false)),
         acknowledged_(Inputs::flag(in["acknowledged"])),
+        postmortems_(Inputs::flag(in["postmortems"]).value_or(false)),
         since_(Inputs::time(in["since"])),
         until_(Inputs::time(in["until"])),
         query_(in["q"].present() ? in["q"].text(0, kTitleCharsMax) : ""),
@@ -67,6 +71,7 @@ class Listing {
     nlohmann::json incidents = nlohmann::json::array();
     for (Found& one : found_) {
       nlohmann::json incident = render.summary(one.name, one.summary);
+      if (postmortems_) incident["postmortem_due"] = due_of(one, settings);
       one.matches.resize(std::min(one.matches.size(), kMatchesShownMax));
       for (const Passage& match : one.matches) {
         incident["matches"].push_back({{"in", kPassageNames[static_cast<std::size_t>(match.kind)]},
@@ -88,6 +93,17 @@ class Listing {
     IncidentSummary summary;
     std::vector<Passage> matches{};
   };
+
+  // The index does not have the postmortem's state, so this reads the incident.
+  nlohmann::json due_of(const Found& one, const Settings& settings) {
+    const auto id = ChannelId::from_name(one.name);
+    if (!id || one.summary.state != IncidentState::kResolved) return nullptr;
+    const auto document = context_.copy_of(id->incident_key());
+    const auto reviews = reviews_of(context_);
+    if (!document || !reviews) return nullptr;
+    const auto due = postmortem_due(*document, read_incident(*document, *id), settings, *reviews);
+    return due ? nlohmann::json(timestamp_text(*due)) : nlohmann::json();
+  }
 
   // Applies the filters that need no other row. Returns whether the index has no more entries.
   bool find_candidates(IncidentIndex& index, Budget& budget, std::vector<Found>& candidates) {
@@ -148,6 +164,7 @@ class Listing {
   Inputs::Text mark_;
   bool at_night_;
   std::optional<bool> acknowledged_;
+  bool postmortems_;
   std::optional<crdt::WallTime> since_;
   std::optional<crdt::WallTime> until_;
   SearchQuery query_;

@@ -89,6 +89,8 @@ class FiringSearch final : public FiringQuery {
          {"started_at", timestamp_text(row.started)},
          {"ended_at", row.ended ? nlohmann::json(timestamp_text(*row.ended)) : nlohmann::json()},
          {"paged", std::move(paged)},
+         {"page", row.paged.empty() ? nlohmann::json()
+                                    : nlohmann::json(std::to_string(row.paged.front().id))},
          {"acknowledged_by", users::person_json(row.acknowledged_by, names_)}});
     return true;
   }

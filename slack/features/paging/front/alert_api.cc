@@ -11,6 +11,7 @@
 #include "slack/base/markup/mrkdwn.h"
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/calendar.h"
+#include "slack/base/text/comma_list.h"
 #include "slack/base/text/typed_text.h"
 #include "slack/base/text/utf8.h"
 #include "slack/domain/alert/access.h"
@@ -28,6 +29,8 @@ namespace slack::paging {
 namespace {
 
 constexpr std::size_t kListedAlertsLimit = 20'000;  // Twice a very large storm.
+constexpr std::size_t kAnsweredWithMax = 200;       // Their ids fit into a small body.
+constexpr std::size_t kAlertIdCharsMax = 100;
 constexpr LongKind kAlertLists{
     "this peer is writing too many long lists; try again, or set a lower limit",
     LongKind::Order::kOneByOne};
@@ -73,6 +76,40 @@ crdt::Result<AlertQuery> read_alert_query(FeatureContext& context, const Form& f
   query.incident = incident_named(context, form.at("incident"));
   if (!query.incident) return crdt::Error("incident: expected the id of an incident");
   return query;
+}
+
+struct AlertCommandBody {
+  std::string text;               // Markup.
+  std::vector<std::string> with;  // The ids of further alerts.
+};
+
+crdt::Result<AlertCommandBody> read_alert_command(const RouteRequest& request) {
+  return parse_input(request.body, [](const ValueReader& body) {
+    body.expect_keys({"text", "with"});
+    AlertCommandBody read{markup_from_plain(body["text"].text(1, kAlertCommandCharsMax)), {}};
+    if (!body["with"].present()) return read;
+    for (const ValueReader& id : body["with"].items(0, kAnsweredWithMax))
+      read.with.push_back(id.text(1, kAlertIdCharsMax));
+    return read;
+  });
+}
+
+// Equal for the alerts of one group that page the same policies with the same urgency.
+std::string group_id_of(const VisibleAlert& visible) {
+  const alerts::AlertRecord& record = visible.alert.record;
+  const alerts::Routing& routing = visible.alert.routing.value();
+  const alerts::AlertDetails& details = record.details.value();
+  const std::string group = record.turn ? std::to_string(record.turn->group)
+                                        : crdt::concat(details.token, " ", details.group_key);
+  return to_string(
+      crdt::request_id_of({group, visible.home.name(), visible.service,
+                           comma_list(routing.policies), routing.is_urgent ? "!" : ""}));
+}
+
+// Returns the id of this firing's latest page, or "".
+std::string latest_page_of(const alerts::AlertRecord& record) {
+  const bool has_one = !record.pages.empty() && record.is_this_firing(record.pages.back().version);
+  return has_one ? record.pages.back().page : "";
 }
 
 // A list that is being written.
@@ -152,12 +189,20 @@ class AlertLister {
   }
 
   OrDenial<alerts::AlertReply> run_command(const OnCallScope& call, std::string_view alert,
-                                           const std::string& text,
+                                           const AlertCommandBody& body,
                                            const crdt::RequestId& request_id) {
-    const std::string key = alerts::record_key(alert);
-    auto record = key.empty() ? alerts::AlertRecord() : alerts::load_record(context_, key);
-    if (!record) return repairing();
-    if (!access_.may_see(*record)) return no_such_alert();
+    const std::string& text = body.text;
+    std::vector<std::string> ids{std::string(alert)};
+    ids.insert(ids.end(), body.with.begin(), body.with.end());
+    std::set<std::string> keys;
+    std::vector<alerts::AlertRecord> records;
+    for (const std::string& id : ids) {
+      const std::string key = alerts::record_key(id);
+      auto record = key.empty() ? alerts::AlertRecord() : alerts::load_record(context_, key);
+      if (!record) return repairing();
+      if (!access_.may_see(*record)) return no_such_alert();
+      if (keys.insert(key).second) records.push_back(*std::move(record));
+    }
     const Settings settings = settings_for(context_, caller_);
     const alerts::AlertRequest request = request_of(call, settings, request_id);
     if (caller_.guest && !is_own_answer(alerts::parse_answer(request, text)))
@@ -166,8 +211,8 @@ class AlertLister {
       const auto id = incident_named(context_, name);
       return id && access_.may_see(id->name()) ? id : std::nullopt;
     };
-    const std::string others = caller_.guest ? "" : what_still_rings(watch_, moment_, *record);
-    return run_alert_command(request, moment_, {*std::move(record)}, text, find, others);
+    const std::string others = caller_.guest ? "" : what_still_rings(watch_, moment_, records);
+    return run_alert_command(request, moment_, records, text, find, others);
   }
 
  private:
@@ -215,6 +260,25 @@ class AlertLister {
     nlohmann::json people = nlohmann::json::array();
     for (const std::string& user : alerts::people_paged(assessment))
       people.push_back(users::person_json(user, names_));
+    return people;
+  }
+
+  // The people for whom a message of its unanswered pages has failed, and none has been accepted.
+  nlohmann::json undelivered_for(const alerts::Assessment& assessment) {
+    std::set<std::string> failed;
+    std::set<std::string> reached;
+    for (const alerts::KeptPage& kept : assessment.kept) {
+      const Page* page = moment_.incident(kept.incident).find_page(kept.id);
+      if (page == nullptr || kept.hold || page->failed.empty()) continue;
+      reached.merge(page->reached());
+      for (const auto& [route, outcome] : page->failed) {
+        if (page->failure_of(route) != nullptr) failed.insert(route.substr(0, route.find(' ')));
+      }
+    }
+    nlohmann::json people = nlohmann::json::array();
+    for (const std::string& user : failed) {
+      if (!reached.contains(user)) people.push_back(users::person_json(user, names_));
+    }
     return people;
   }
 
@@ -292,9 +356,14 @@ class AlertLister {
     };
     const crdt::WallTime closed_at =
         record.end.closed_by.empty() ? crdt::WallTime() : record.end.stored_at;
+    const alerts::Caption caption = alerts::caption_of(sent);
     nlohmann::json out{
         {"id", alerts::alert_id(record.key)},
-        {"title", plain_text(alerts::alert_name(sent))},
+        {"title", plain_text(caption.name)},
+        {"kind", plain_text(caption.kind)},
+        {"summary", or_null(plain_text(caption.summary))},
+        {"group", group_id_of(visible)},
+        {"page", or_null(latest_page_of(record))},
         {"state", state_name(assessment)},
         {"attention", or_null(name_of(assessment.attention))},
         {"attention_by", users::person_json(assessment.by, names_)},
@@ -306,6 +375,7 @@ class AlertLister {
         {"teams", caller_.guest ? std::set<std::string>() : owners_of_(alert.routing.value())},
         {"urgent", alert.routing.value().is_urgent},
         {"paged", paged_for(assessment)},
+        {"undelivered", undelivered_for(assessment)},
         {"severity", or_null(alert.routing.value().severity)},
         {"started_at", time(sent.since.value_or(sent.id.start))},
         {"reported_at", time(record.reported())},
@@ -363,7 +433,7 @@ OrDenial<alerts::AlertReply> command_alert(const OnCallScope& call, std::string_
   // Release 0.5.0 derives the id from this text, and a retry can reach a peer that runs it.
   const std::string content = json_text({{"text", text}});
   return AlertLister(call.watch, call.caller)
-      .run_command(call, alert, markup,
+      .run_command(call, alert, {markup, {}},
                    crdt::request_id_of({call.caller.actor(), key, alert, content}));
 }
 
@@ -374,10 +444,10 @@ RouteResponse get_alert(const OnCallRequest& call) {
 
 RouteResponse post_alert_command(const OnCallRequest& call) {
   if (call.watch.config() == nullptr) return repairing_rules();
-  const auto text = command_text_in(call.request);
-  if (!text) return error_response(400, text.error().message);
+  const auto body = read_alert_command(call.request);
+  if (!body) return error_response(400, body.error().message);
   const auto reply = AlertLister(call.watch, call.caller)
-                         .run_command(call, call.request.parts.at(0), *text, command_id_in(call));
+                         .run_command(call, call.request.parts.at(0), *body, command_id_in(call));
   return reply ? reply_response(call.context, *reply) : reply.error();
 }
 

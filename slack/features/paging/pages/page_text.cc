@@ -1,6 +1,7 @@
 #include "slack/features/paging/pages/page_text.h"
 
 #include <algorithm>
+#include <map>
 #include <set>
 #include <utility>
 
@@ -64,15 +65,22 @@ WatchedAlerts ringing_in(AlertWatch& watch, const alerts::Moment& moment, const 
 }
 
 std::string what_still_rings(AlertWatch& watch, const alerts::Moment& moment,
-                             const alerts::AlertRecord& record) {
-  std::set<std::string> pages;
-  for (const alerts::KeptPage& kept : moment.assess(record).kept) {
-    if (kept.use == alerts::KeptPage::Use::kSteps && !kept.hold) pages.insert(kept.id);
+                             const std::vector<alerts::AlertRecord>& records) {
+  std::map<Home, std::set<std::string>> pages;
+  std::set<std::string> keys;
+  for (const alerts::AlertRecord& record : records) {
+    keys.insert(record.key);
+    for (const alerts::KeptPage& kept : moment.assess(record).kept) {
+      if (kept.use == alerts::KeptPage::Use::kSteps && !kept.hold)
+        pages[moment.incident(record.current().incident).id].insert(kept.id);
+    }
   }
-  if (pages.empty()) return "";
-  WatchedAlerts others =
-      ringing_in(watch, moment, moment.incident(record.current().incident).id, pages);
-  std::erase_if(others, [&](const WatchedAlert* one) { return one->record.key == record.key; });
+  WatchedAlerts others;
+  for (const auto& [home, ids] : pages) {
+    for (WatchedAlert* one : ringing_in(watch, moment, home, ids)) {
+      if (!keys.contains(one->record.key)) others.push_back(one);
+    }
+  }
   if (others.empty()) return "";
   constexpr std::size_t kNamedMax = 3;
   return crdt::concat("Its page goes on for ", count_of(others.size(), "other alert"), ": ",

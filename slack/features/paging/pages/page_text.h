@@ -32,8 +32,8 @@ struct PageText {
 [[nodiscard]] WatchedAlerts ringing_in(AlertWatch& watch, const alerts::Moment& moment,
                                        const Home& home, const std::set<std::string>& pages);
 
-// Returns a sentence about the other alerts for which the pages of this one go on, or "".
+// Returns a sentence about the other alerts for which the pages of these go on, or "".
 [[nodiscard]] std::string what_still_rings(AlertWatch& watch, const alerts::Moment& moment,
-                                           const alerts::AlertRecord& record);
+                                           const std::vector<alerts::AlertRecord>& records);
 
 }  // namespace slack::paging

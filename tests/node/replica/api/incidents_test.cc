@@ -11,6 +11,20 @@ using testing::HasSubstr;
 using testing::IsEmpty;
 using testing::Not;
 
+TEST(ApiIncidents, TheListSaysWhichPostmortemsAreDue) {
+  ApiTeam team;
+  const std::string path = team.declare({{"title", "Checkout is down"}});
+  const auto due = [&team] {
+    team.run();
+    return team.read("/incidents?postmortems=true").at("incidents").at(0).at("postmortem_due");
+  };
+  EXPECT_EQ(due(), nullptr);
+  team.write("PATCH", path, {{"phase", "resolved"}});
+  EXPECT_TRUE(due().is_string());
+  team.write("PATCH", path + "/postmortem", {{"state", "in_review"}});
+  EXPECT_EQ(due(), nullptr);
+}
+
 TEST(ApiIncidents, RunsAnIncidentFromDeclarationToPostmortem) {
   ApiTeam team;
   const std::string path =
