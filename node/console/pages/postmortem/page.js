@@ -45,7 +45,8 @@ export class PostmortemPage {
   #postmortem;
   #sections;
   #tasks;
-  #choosing = false;
+  /** @type {boolean | null} Until the user says, it is whether no entry had been chosen. */
+  #choosing = null;
   /** @type {Set<string>} A task that is finished on this page stays in the list. */
   #followUps = new Set();
 
@@ -136,32 +137,41 @@ export class PostmortemPage {
         incident.state === "undeclared" &&
           banner("info", "info", "", "Declare the incident to write its postmortem."),
         this.#sections.map((section) => section.view(sections[section.name], editable)),
-        this.#keyEvents(editable),
         this.#tasks.view({ tasks }),
       ),
-      card(
-        "Key times",
-        null,
-        h(
-          "dl.properties",
-          recordProperties(this.#store, incident),
-          resolved_at && property("Duration", duration(secondsBetween(started_at, resolved_at))),
-          lead && property("Lead", person(lead)),
+      h(
+        "div.stack",
+        card(
+          "Key times",
+          null,
+          h(
+            "dl.properties",
+            recordProperties(this.#store, incident),
+            resolved_at && property("Duration", duration(secondsBetween(started_at, resolved_at))),
+            lead && property("Lead", person(lead)),
+          ),
         ),
+        this.#keyEvents(editable),
       ),
     );
   }
 
   /** @param {boolean} editable */
   #keyEvents(editable) {
+    const entries = this.#store.timeline.data?.timeline;
+    if (entries && editable) this.#choosing ??= !entries.some(({ key_event }) => key_event);
     /** @param {{timeline: TimelineEntry[]}} data */
     const list = ({ timeline }) => {
       const shown = timeline.filter(({ key_event }) => key_event || this.#choosing);
       if (shown.length === 0) return h("p.card-body.muted", "No timeline entry is chosen.");
-      return h(
-        "ol.items.key-events",
-        shown.map((entry) => this.#entry(entry)),
-      );
+      return [
+        this.#choosing &&
+          h("p.key-events-hint.muted.small", "This is the timeline. Tick what mattered."),
+        h(
+          "ol.items.key-events",
+          shown.map((entry) => this.#entry(entry)),
+        ),
+      ];
     };
     const toggle = button(this.#choosing ? "Finish choosing" : "Choose entries", {
       class: "compact",
@@ -182,8 +192,7 @@ export class PostmortemPage {
       "li",
       { key: id },
       this.#choosing && h("button.tick", { ...box, onclick }, icon("check")),
-      h("time.muted.small.nowrap", { datetime: at }, dateTime(at)),
-      h("p.grow", prose(text)),
+      h("div.grow", h("time.muted.small", { datetime: at }, dateTime(at)), h("p", prose(text))),
     );
   }
 }

@@ -104,20 +104,33 @@ class PublishForm {
     if (["resolved", "postmortem", "completed"].includes(this.#status)) return null;
     const { page, current } = this.#subject;
     const states = optionsOf(this.#isMaintenance ? ["under_maintenance", ...STATES] : STATES);
-    return h(
-      "div.field-pair",
-      page.components.map(({ id, name }) =>
-        field(
-          name,
-          select(
-            current?.components[id] ? states : [["", "Not affected"], ...states],
-            this.#components[id] ?? "",
-            (state) => (this.#components[id] = state),
-            { "aria-label": name },
-          ),
+    const fields = page.components.map(({ id, name }) =>
+      field(
+        name,
+        select(
+          current?.components[id] ? states : [["", "Not affected"], ...states],
+          this.#components[id] ?? "",
+          (state) => (this.#components[id] = state),
+          { "aria-label": name },
         ),
       ),
     );
+    return fields.length > 0 && [h("h3", "What is affected?"), h("div.field-pair", fields)];
+  }
+
+  /** Warns before an open incident is published beside components that all look well. */
+  #unaffectedWarning() {
+    const isWell = Object.values(this.#components).every(
+      (state) => !state || state === "operational",
+    );
+    const isOpen = ["investigating", "identified"].includes(this.#status);
+    if (!isWell || !isOpen || this.#subject.page.components.length === 0) return null;
+    const choose = button("Choose what is affected", {
+      class: "compact",
+      onclick: () => (this.#preview = null),
+    });
+    const text = "This incident leaves every component as it is. Is nothing affected?";
+    return banner("warning", "alert", "No component is marked.", text, h("div", choose));
   }
 
   /**
@@ -167,7 +180,11 @@ class PublishForm {
   #previewView(preview, close) {
     const { page, reload, current } = this.#subject;
     /** @param {PublicIncident} incident */
-    const earlier = ({ updates }) => updates.slice(1).map(({ id }) => id).join();
+    const earlier = ({ updates }) =>
+      updates
+        .slice(1)
+        .map(({ id }) => id)
+        .join();
     const publish = this.#body.submit(
       async (text) => {
         if (earlier(await this.#loadPreview(text)) !== earlier(preview)) {
@@ -190,6 +207,7 @@ class PublishForm {
       { key: "preview", onsubmit: publish },
       h("h2", "Preview"),
       banner("info", "globe", "This is not public yet.", `Anyone can read ${page.url}.`),
+      this.#unaffectedWarning(),
       h("div.card.card-body", publicIncidentView(page, preview)),
       formError(this.#body.error),
       h(

@@ -1,5 +1,6 @@
 // What the public status page says, and its planned maintenance.
 
+import { session } from "../../api/session.js";
 import { h } from "../../ui/dom.js";
 import { ago } from "../../ui/format.js";
 import { banner, button, card, empty, loaded, pageHead } from "../../ui/widgets.js";
@@ -41,7 +42,10 @@ export function statusPage(signal) {
       empty(
         "globe",
         "There is no status page",
-        "An operator can set one up under Settings > Status page.",
+        `It tells customers what works.${session.isOperator ? "" : " An operator can set one up."}`,
+        session.isOperator
+          ? h("a.button.primary", { href: "#/settings/status" }, "Set up a status page")
+          : h("a.button", { href: "#/incidents" }, "See the incidents"),
       );
     return [
       pageHead(
