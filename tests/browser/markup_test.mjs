@@ -153,7 +153,6 @@ test("postmortem", async () => {
   await tab.sees(`section ${TAG}`, "Summary");
   await tab.role("cell", TAG).waitFor();
   assert.equal(await tab.role("link", "picture").getAttribute("href"), ADDRESS);
-  await tab.press("Choose entries");
   await tab.press("Write the cause");
   await checkPage();
   await tab.press("Cancel");
@@ -165,7 +164,7 @@ for (const [path, text] of [
   ["/on-call", marked("comment")],
   ["/settings/severities", "The most severe comes first."],
   ["/settings/playbooks", "Runs only by hand."],
-  ["/settings/alerts", "Labels to match"],
+  ["/settings/alerts/rules", "Labels to match"],
   ["/settings/sources", "/api/v1/alerts/marked"],
   ["/settings/heartbeats", "/api/v1/alerts/heartbeats/marked"],
   ["/settings/reviews", "<b>one</b>"],

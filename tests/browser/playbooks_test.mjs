@@ -133,7 +133,7 @@ test("an edit keeps everything else, also what the form does not show", async ()
 
 test("a field is added, and the form for declaring asks for it", async () => {
   const [type] = await stored("fields");
-  await open("/settings/severities");
+  await open("/settings/incidents/fields");
   await tab.press("Add a field");
   const added = tab.role("group", "field 2");
   await added.getByLabel("Label").fill("Data center");

@@ -58,7 +58,6 @@ test("a postmortem is written, reviewed and downloaded", async () => {
   await ann.press("Discard");
   await ann.role("button", "Write the impact").waitFor();
 
-  await ann.press("Choose entries");
   await ann.role("checkbox", /pool ran dry/).click();
   await ann.page.getByRole("checkbox", { name: /pool ran dry/, checked: true }).waitFor();
   await ann.press("Finish choosing");
@@ -90,7 +89,11 @@ test("a responder's figures link to their incidents", async () => {
   await figure("Time to resolve").click();
   await lists(ann, ["Checkout is down"]);
   await ann.go("/insights");
-  await ann.role("group", /week and severity table/).getByRole("link").nth(1).click();
+  await ann
+    .role("group", /week and severity table/)
+    .getByRole("link")
+    .nth(1)
+    .click();
   await lists(ann, ["Search is slow"]);
   await ann.go("/insights");
   await figure("Overdue").click();
@@ -115,10 +118,16 @@ test("follow-ups get an owner and a date, and are finished", async () => {
   await ann.sees("2 open", "Follow-ups");
 });
 
+async function openSettings(tab, part) {
+  await operator.go("/settings");
+  await operator.role("navigation", "Settings").getByRole("link", { name: tab }).click();
+  await operator.rowLink(part).click();
+}
+
 test("severities are validated, and a concurrent edit is noticed", async () => {
   await ann.go("/settings");
   await ann.sees("Settings needs the operator role.");
-  await operator.go("/settings");
+  await openSettings("Incidents", "Severities");
   const second = operator.role("group", "severity 2");
   await second.getByLabel("Label").fill("SEV1");
   const save = operator.role("region", "Severities").getByRole("button", { name: "Save" });
@@ -137,10 +146,13 @@ test("severities are validated, and a concurrent edit is noticed", async () => {
 
 test("a playbook is added and another is removed", async () => {
   await demo.admin(1, "POST", "/apply", { playbooks: { old: { tasks: ["Look"] } } });
-  await operator.role("link", "Playbooks").click();
+  await openSettings("Incidents", "Playbooks");
   await operator.press("Remove old");
   await operator.press("Remove outage");
-  await operator.role("group", "playbook 1").getByRole("button", { name: /^Remove/ }).click();
+  await operator
+    .role("group", "playbook 1")
+    .getByRole("button", { name: /^Remove/ })
+    .click();
   await operator.press("Add a playbook");
   await operator.fill("Name", "Database");
   await operator.press("Add a task");
@@ -160,7 +172,7 @@ test("alert rules are tried before they are saved, and keep what the form lacks"
   const first = { match, roles: { comms: "U0BOB" }, severity: "Major" };
   const alerts = { rules: [first], storm: { max_incidents: 3, minutes: 5 } };
   await demo.admin(1, "POST", "/apply", { alerts });
-  await operator.role("link", "Alert rules").click();
+  await openSettings("Alerts", "Alert rules");
   await operator.press("Add a rule");
   const rule = operator.role("group", "rule 2");
   await rule.getByLabel("Labels to match").fill("service==web");
@@ -178,9 +190,9 @@ test("alert rules are tried before they are saved, and keep what the form lacks"
   assert.deepEqual(await stored("alerts"), alerts);
 });
 
-test("a source is declared and tried on a body", async () => {
-  await operator.role("link", "Sources").click();
-  await operator.press("Add a source");
+test("a monitor's mapping is declared and tried on a body", async () => {
+  await openSettings("Alerts", "Monitors");
+  await operator.press("Add a monitor");
   await operator.fill("Name", "Pinger");
   const example = await operator.role("textbox", "Mapping").inputValue();
   await operator.fill("Mapping", "[]");
@@ -188,7 +200,7 @@ test("a source is declared and tried on a body", async () => {
   await operator.sees("Pinger: expected a JSON object");
   await operator.fill("Mapping", example);
   await operator.press("Save");
-  await operator.sees("Sources saved.");
+  await operator.sees("Monitors saved.");
   assert.deepEqual(await stored("sources"), { pinger: JSON.parse(example) });
   const tryBody = async (body) => {
     await operator.fill("The body that it sends", JSON.stringify(body));
@@ -205,7 +217,7 @@ test("a source is declared and tried on a body", async () => {
 test("a heartbeat is edited, and keeps what the form lacks", async () => {
   const backup = { every: "1d", url: "https://example.com/backup", labels: { team: "db" } };
   await demo.admin(1, "POST", "/apply", { heartbeats: { backup } });
-  await operator.role("link", "Heartbeats").click();
+  await openSettings("Alerts", "Heartbeats");
   await operator.sees("/api/v1/alerts/heartbeats/backup");
   await operator.fill("Grace", "soon");
   await operator.press("Save");
@@ -217,7 +229,7 @@ test("a heartbeat is edited, and keeps what the form lacks", async () => {
 });
 
 test("reminders are turned off", async () => {
-  await operator.role("link", "Reviews").click();
+  await openSettings("Incidents", "Reviews and tickets");
   await operator.page.getByRole("spinbutton").fill("0");
   await operator.role("checkbox", /every week/).click();
   await operator.press("Save");

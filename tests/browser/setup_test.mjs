@@ -156,7 +156,10 @@ test("a test alert is acknowledged, and doctor only asks for a heartbeat", async
   assert.deepEqual(value["payments-everyone"].steps, [{ notify: [{ team: "payments" }] }]);
   assert.equal((await peer.call("GET", "/api/v1/directory")).fallback, "payments-everyone");
   const { findings } = JSON.parse(await muster("doctor", "--json", "--config", peer.config));
-  assert.deepEqual(findings.map(({ name, wrong }) => [name, wrong]), [["no-heartbeat", false]]);
+  assert.deepEqual(
+    findings.map(({ name, wrong }) => [name, wrong]),
+    [["no-heartbeat", false]],
+  );
 });
 
 test("Alertmanager pages with the snippet shown, and a phone answers", async () => {
@@ -210,7 +213,7 @@ test("an unreadable body pages, and the suggested mapping then reads it", async 
   await olga.sees("Status: firing. Key: 7.");
   await checkPage(olga);
   await olga.press("Save the mapping");
-  await olga.sees("under Settings > Sources");
+  await olga.sees("under Settings > Alerts > Monitors");
   assert.equal((await (await send("DOWN")).json()).key, "7");
   assert.equal((await send("UP")).status, 200);
 });

@@ -154,7 +154,7 @@ export function tasksPage(signal, route) {
       settings.data?.tracker === null &&
       h(
         "p.muted",
-        h("a", { href: "#/settings/reviews" }, "Set up a tracker"),
+        h("a", { href: "#/settings/incidents/reviews" }, "Set up a tracker"),
         " to turn follow-ups into tickets.",
       ),
   ];

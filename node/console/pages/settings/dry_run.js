@@ -128,7 +128,7 @@ export function sourceDryRun(editor, nameOf, known) {
     head: () => [
       h("p.muted", "Tries the saved mapping and rules. Nothing is stored or sent."),
       field(
-        "Source",
+        "Monitor",
         select(options(), source(), (name) => (chosen = name)),
       ),
     ],

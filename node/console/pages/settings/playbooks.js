@@ -119,7 +119,7 @@ function triggerView(playbook, settings) {
       h(
         "p.small",
         `The form that declares an incident does not ask for ${unknown.join(" or ")}. `,
-        h("a", { href: "#/settings/severities" }, "Add a field"),
+        h("a", { href: "#/settings/incidents/fields" }, "Add a field"),
       ),
     !conditions.trim() &&
       (playbook.always || !playbook.severities) &&

@@ -1,4 +1,4 @@
-// The forms for alert sources and heartbeats.
+// The forms for monitors' mappings and heartbeats.
 
 import { ApiError, apiUrl, asApiError, request } from "../../api/client.js";
 import { h } from "../../ui/dom.js";
@@ -38,7 +38,7 @@ export function parseObject(text, subject) {
 }
 
 /**
- * Returns where a sender must send its requests.
+ * Returns where a monitor must send its requests.
  * @param {string} path
  * @param {string} name
  */
@@ -58,18 +58,18 @@ const sourceView = (source) =>
 /** @type {Layout<Value[]>} */
 export const SOURCES = {
   section: "sources",
-  title: "Sources",
+  title: "Monitors",
   read: (stored) =>
     Object.entries(stored).map(([name, mapping]) => ({ name, mapping: mappingText(mapping) })),
   write: (sources) =>
-    byName("sources", sources, ({ mapping = "" }, name) => parseObject(mapping, name)),
+    byName("monitors", sources, ({ mapping = "" }, name) => parseObject(mapping, name)),
   view: (sources) => [
     h(
       "p.muted",
-      "A mapping says where an alert's fields are in a sender's body. The monitors that a " +
+      "A mapping says where an alert's fields are in a monitor's message. The monitors that a " +
         "service's page lists need none.",
     ),
-    editableList("source", sources, sourceView, {
+    editableList("monitor", sources, sourceView, {
       ordered: false,
       blank: { mapping: mappingText(EXAMPLE_MAPPING) },
     }),
@@ -167,5 +167,44 @@ export function heartbeatsLayout(directory) {
         }),
       ];
     },
+  };
+}
+
+/** @type {Set<string>} These stay in the form if they get a service, so that their commands do. */
+const savedHere = new Set();
+
+/** @param {Value} heartbeat */
+const isShown = ({ name, service }) => !service || savedHere.has(name);
+
+/**
+ * Shows only the heartbeats without a service, and keeps the others.
+ * @param {Resource<Directory>} directory
+ * @returns {Layout<Value[]>}
+ */
+export function looseHeartbeatsLayout(directory) {
+  const all = heartbeatsLayout(directory);
+  const link = { href: "#/on-call/services" };
+  return {
+    ...all,
+    read: (stored) => all.read(stored).filter(isShown),
+    write(form, stored) {
+      const section = all.write(
+        [...all.read(stored).filter((one) => !isShown(one)), ...form],
+        stored,
+      );
+      for (const name of Object.keys(all.write(form, stored) ?? {})) savedHere.add(name);
+      return section;
+    },
+    view: (form) => [
+      banner(
+        "info",
+        "info",
+        "",
+        "A heartbeat with a service is on ",
+        h("a", link, "its page"),
+        ".",
+      ),
+      all.view(form),
+    ],
   };
 }

@@ -133,13 +133,16 @@ export function tokensSection(signal) {
       ),
       role === "alerts" &&
         checkbox(
-          "Make it a routing key, for a sender of PagerDuty events",
+          "Make it a routing key, for a monitor that sends PagerDuty events",
           routingKey,
           (checked) => (routingKey = checked),
         ),
       formError(draft.error),
       h("div", { role: "status" }, created && secretView(created)),
-      h("div.row.end", button("Create token", { type: "submit", "aria-disabled": draft.busy })),
+      h(
+        "div.row.end",
+        button("Create token", { type: "submit", class: "primary", "aria-disabled": draft.busy }),
+      ),
     );
 
   return () => [

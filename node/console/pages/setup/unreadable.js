@@ -94,7 +94,7 @@ export class UnreadableCard {
     const name = `${this.#service.slice(0, 24)}-${suffix}`;
     try {
       const saved = await saveSettings({ sources: { [name]: this.#tried.mapping } }, {});
-      if (saved) toast(`It is ${name} under Settings > Sources.`, { topic: "saved" });
+      if (saved) toast(`It is ${name} under Settings > Alerts > Monitors.`, { topic: "saved" });
       const path = `$.sources.${name}.`;
       for (const text of saved?.warnings ?? []) {
         if (text.startsWith(path)) toast(text.slice(path.length), { stays: true });
