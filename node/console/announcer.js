@@ -33,6 +33,22 @@ const subjectOf = ({ id, title, page_title }) => ({
   title: page_title ?? title,
 });
 
+/** @param {OwnAlerts["alerts"][number]} alert */
+const pageOf = ({ id, page }) => page ?? id;
+
+/**
+ * Returns one alert of each page: the one that is open, or else the first.
+ * @param {OwnAlerts["alerts"]} alerts
+ */
+function onePerPage(alerts) {
+  /** @type {Map<string, OwnAlerts["alerts"][number]>} */
+  const chosen = new Map();
+  for (const alert of alerts) {
+    if (!chosen.has(pageOf(alert)) || isShown(subjectOf(alert))) chosen.set(pageOf(alert), alert);
+  }
+  return [...chosen.values()];
+}
+
 /** @param {Subject} subject */
 export const isShown = ({ path }) => location.hash.split("?")[0] === `#${path}`;
 
@@ -84,7 +100,7 @@ class Announcer {
   /** @returns {Subject[]} What rings the user. */
   get pages() {
     const incidents = this.paging.map(({ id, title }) => ({ path: incidentPath(id), title }));
-    const alerts = this.alerts.alerts.filter(
+    const alerts = onePerPage(this.alerts.alerts).filter(
       ({ urgent, incident }) => urgent && !this.paging.some(({ id }) => id === incident),
     );
     return [...incidents, ...alerts.map(subjectOf)];
@@ -140,13 +156,11 @@ class Announcer {
     ]);
     if (user !== session.current?.user.id || number < this.#applied) return;
     this.#applied = number;
-    const before = this.alerts.alerts.filter(({ urgent }) => urgent).map(({ id }) => id);
+    const before = this.alerts.alerts.filter(({ urgent }) => urgent).map(pageOf);
     this.alerts = alerts ?? this.alerts;
     this.paging = list?.incidents.filter(pagesUser) ?? this.paging;
-    const rung = this.alerts.alerts
-      .filter(
-        ({ id, urgent, incident }) => this.#seen && urgent && !incident && !before.includes(id),
-      )
+    const rung = onePerPage(this.alerts.alerts)
+      .filter((one) => this.#seen && one.urgent && !one.incident && !before.includes(pageOf(one)))
       .map((alert) => ({ key: alert.id, text: PAGED, ...subjectOf(alert) }));
     this.#announce([...rung, ...(list ? this.#newsIn(list) : [])]);
     redraw();

@@ -5,7 +5,7 @@ import { alertPage } from "./pages/alerts/detail.js";
 import { AlertListPage } from "./pages/alerts/list.js";
 import { pastAlertsPage } from "./pages/alerts/past.js";
 import { clusterPage } from "./pages/cluster/page.js";
-import { HomePage } from "./pages/home.js";
+import { HomePage } from "./pages/home/page.js";
 import { IncidentPage } from "./pages/incident/page.js";
 import { IncidentListPage } from "./pages/incident_list.js";
 import { insightsPage } from "./pages/insights/page.js";
@@ -60,12 +60,12 @@ const SECTIONS = [
 /** @param {User} user */
 export const sectionsOf = ({ role }) =>
   SECTIONS.filter(
-    ({ path, roles }) => (roles?.includes(role) ?? true) && (path !== "personas" || session.hasSlack),
+    ({ path, roles }) =>
+      (roles?.includes(role) ?? true) && (path !== "personas" || session.hasSlack),
   );
 
 /** @param {Route} route */
-export const sectionAt = ({ parts }) =>
-  SECTIONS.find(({ path }) => path === (parts[0] ?? ""));
+export const sectionAt = ({ parts }) => SECTIONS.find(({ path }) => path === (parts[0] ?? ""));
 
 /**
  * @param {Route} route

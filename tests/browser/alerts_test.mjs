@@ -57,10 +57,11 @@ test("a responder answers alerts, and the one that needs someone comes first", a
   await choose("Take back");
   await shows("DiskFull", "Paging you.");
   await ann.press("Acknowledge all my pages");
-  await ann.seesNo("You were paged");
+  await ann.seesNo("pages wait for you");
   await shows("Slow", "Acknowledged by you.");
 
-  await press("DiskFull", "Snooze");
+  await press("DiskFull", "More");
+  await choose("Snooze");
   await choose("30 minutes");
   await shows("DiskFull", "Snoozed by you until");
   await press("DiskFull", "More");
@@ -160,7 +161,7 @@ test("an operator changes a service, tries it and grants a token for it", async 
   await checkPage(tab);
   await tab.press("Save");
   await tab.sees("The service checkout is saved.");
-  await tab.go("/settings/alerts");
+  await tab.go("/settings/alerts/rules");
   await tab.role("textbox", "Service").waitFor();
   await tab.fill("The labels of an alert", "service=checkout\nseverity=critical");
   await tab.press("Try this alert");

@@ -46,7 +46,7 @@ after(async () => {
 });
 
 test("the home screen has her shifts, and leads to the timeline", async () => {
-  await ann.sees(/You are on call for Day shift until .* Your next shift is/);
+  await ann.sees("Until", "Your duties");
   await ann.sees("Ann Lee", "On call now");
   await ann.role("link", "All schedules").click();
   await ann.role("img", /^Ann Lee from .*; Bob Roy from/).waitFor();

@@ -38,7 +38,8 @@ test("a responder renews their acknowledgement", async () => {
   await checkPage();
   // A press within a quarter of the timeout counts as a double tap.
   await until("a later end", async () => {
-    await button("Renew").click();
+    await button("More").click();
+    await ann.press("Renew your acknowledgement");
     return (await end()) > first;
   });
 });
@@ -59,7 +60,8 @@ test("a stale event can be acknowledged or closed", async () => {
   await listed.getByText("Stale: last reported at").waitFor();
   await named("Acknowledge").waitFor();
   await checkPage();
-  await named("Close").click();
+  await named("More").click();
+  await ann.press("Close alert…");
   await ann.press("Close alert");
   await listed.waitFor({ state: "hidden" });
 });

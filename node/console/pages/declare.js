@@ -55,7 +55,7 @@ async function declare(title) {
     lead: choices.lead?.id,
     private: choices.private,
   });
-  result.remarks.forEach((remark) => toast(remark));
+  result.remarks.forEach((remark) => toast(remark, { isMarkup: true }));
   location.hash = incidentPath(result.incident.id);
 }
 
@@ -139,7 +139,7 @@ function wakeView({ data, error }, hasServices) {
  * @param {Resource<Settings>} settings
  * @param {boolean} mustPage Refuses to declare without a page.
  */
-function openDeclareForm(settings, mustPage) {
+export function openDeclareForm(settings, mustPage) {
   const draft = draftOf("declare");
   if (!draft.text) choices = noChoices();
   const closed = new AbortController();
@@ -178,10 +178,10 @@ function openDeclareForm(settings, mustPage) {
 }
 
 /** @param {Resource<Settings>} settings */
-export const declareButton = (settings) =>
+export const declareButton = (settings, isMain = true) =>
   session.canWrite &&
   button([icon("plus"), "Declare incident"], {
-    class: "primary",
+    class: isMain && "primary",
     "aria-keyshortcuts": "n",
     onclick: () => openDeclareForm(settings, false),
   });

@@ -1,39 +1,29 @@
 // The live list of incidents, with search, filters and paging.
 
-import { incidentPath, request } from "../api/client.js";
+import { asApiError, request } from "../api/client.js";
 import { nameLookup } from "../api/names.js";
 import { Resource } from "../api/resource.js";
 import { session } from "../api/session.js";
 import { replaceAddress } from "../router.js";
 import { h } from "../ui/dom.js";
-import { plural, titleOf } from "../ui/format.js";
-import { icon } from "../ui/icons.js";
+import { titleOf } from "../ui/format.js";
 import { Pager } from "../ui/pager.js";
 import { TeamChoice } from "../ui/team_choice.js";
 import {
-  badge,
   banner,
   button,
   empty,
   loaded,
   pageHead,
-  person,
   searchBox,
   segments,
   select,
-  timeAgo,
 } from "../ui/widgets.js";
-import { declareButton } from "./declare.js";
-import { factBadges, factFilters } from "./incident/facts.js";
-import {
-  channelLabel,
-  indexingNotice,
-  loadSettings,
-  markBadge,
-  phaseLabel,
-  severityBadge,
-} from "./incident/labels.js";
-import { LINKED_FILTERS, linkedFiltersView, matchesView } from "./incident_search.js";
+import { declareButton, openDeclareForm } from "./declare.js";
+import { factFilters } from "./incident/facts.js";
+import { indexingNotice, loadSettings } from "./incident/labels.js";
+import { LINKED_FILTERS, linkedFiltersView } from "./incident_search.js";
+import { incidentTable } from "./incident_table.js";
 
 /** @import { IncidentList, Summary } from "../api/types.js" */
 /** @import { Child } from "../ui/dom.js" */
@@ -80,7 +70,13 @@ export class IncidentListPage {
     /** @type {Resource<IncidentList>} */
     const list = new Resource(signal, async () => {
       const team = await this.#team.load();
-      return request("GET", "/incidents", { query: { ...this.#query(), team }, signal });
+      /** @param {string} postmortems */
+      const read = (postmortems) =>
+        request("GET", "/incidents", { query: { ...this.#query(), team, postmortems }, signal });
+      // A peer of an earlier release refuses that parameter.
+      return read("true").catch((error) =>
+        asApiError(error).status === 400 ? read("") : Promise.reject(error),
+      );
     });
     this.#list = list.follow(async ({ partial, version }) => (partial ? null : { version }));
     signal.addEventListener("abort", () => clearTimeout(this.#searchTimer));
@@ -162,26 +158,14 @@ export class IncidentListPage {
 
   /** @param {Summary[]} incidents */
   #rows(incidents) {
-    if (incidents.length > 0) {
-      return [
-        h(
-          "div.incident-row.headings",
-          { "aria-hidden": true },
-          ["Incident", "Severity", "Phase", "Lead", "Tasks", "Started"].map((n) => h("span", n)),
-        ),
-        h(
-          "ul",
-          { "aria-label": "Incidents" },
-          incidents.map((incident) => this.#row(incident)),
-        ),
-      ];
-    }
+    if (incidents.length > 0) return incidentTable(incidents, this.#settings.data, this.#filters.q);
     if (!this.#team.value && !Object.values(this.#filters).some(Boolean)) {
       return empty(
         "ok",
         "No incidents",
         "Incidents appear here when someone declares one or an alert fires.",
-        null,
+        session.canWrite &&
+          button("Declare one", { onclick: () => openDeclareForm(this.#settings, false) }),
         "success",
       );
     }
@@ -190,40 +174,6 @@ export class IncidentListPage {
       "No incidents match",
       "Try other words or fewer filters.",
       button("Clear filters", { onclick: () => this.#clear() }),
-    );
-  }
-
-  /** @param {Summary} incident */
-  #row(incident) {
-    const { id, title, lead, open_tasks, total_tasks, conflict_count } = incident;
-    const done = total_tasks - open_tasks;
-    return h(
-      "li.incident-row",
-      { key: id, class: incident.state },
-      h(
-        "div.subject",
-        h("a.prose", { href: `#${incidentPath(id)}`, "data-row": true }, title),
-        h(
-          "div.row.muted.small",
-          channelLabel(incident),
-          markBadge(incident),
-          factBadges(incident, this.#settings.data),
-          conflict_count > 0 && badge("warning", plural(conflict_count, "conflict")),
-          incident.paging_since && badge("danger", icon("bell"), "Paging"),
-        ),
-        matchesView(incident, this.#filters.q),
-      ),
-      h("div", severityBadge(incident.severity, this.#settings.data)),
-      h("div", phaseLabel(incident.phase)),
-      h("div", lead ? person(lead) : h("span.muted", "No lead")),
-      h(
-        "div.muted.task-count",
-        total_tasks > 0 && [
-          h("progress", { max: total_tasks, value: done, "aria-label": "Finished tasks" }),
-          `${done}/${total_tasks}`,
-        ],
-      ),
-      h("div.muted", timeAgo(incident.started_at)),
     );
   }
 }

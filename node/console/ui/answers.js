@@ -76,6 +76,32 @@ function furtherAnswers(anchor, verbs, send) {
 }
 
 /**
+ * @param {Anchor} anchor
+ * @param {Send} send
+ */
+export const pickSnooze = (anchor, send) =>
+  pick(
+    anchor,
+    "Snooze for",
+    SNOOZES.map(([key, label]) => ({ key, label, choose: () => send(`snooze ${key}`) })),
+  );
+
+/**
+ * Returns the entries of a menu that has every answer but the acknowledgement.
+ * @param {Anchor} anchor
+ * @param {Verb[]} verbs
+ * @param {Send} send
+ * @returns {Choice[]}
+ */
+export const menuAnswers = (anchor, verbs, send) => [
+  ...[
+    { key: "snooze", label: "Snooze…", choose: () => pickSnooze(anchor, send) },
+    { key: "escalate", label: "Escalate now", choose: () => send("escalate") },
+  ].filter(({ key }) => verbs.some((verb) => verb === key)),
+  ...furtherAnswers(anchor, verbs, send),
+];
+
+/**
  * An answer moves the buttons, so the second click of a double click would hit another.
  * @param {() => unknown} run
  */
@@ -90,11 +116,6 @@ export const firstClick = (run) => (/** @type {MouseEvent} */ event) => event.de
 export function answerButtons(verbs, send, more, extra) {
   /** @param {string} text */
   const sends = (text) => firstClick(() => send(text));
-  const snoozes = SNOOZES.map(([key, label]) => ({
-    key,
-    label,
-    choose: () => send(`snooze ${key}`),
-  }));
   /** @param {Event} event */
   const openMenu = ({ currentTarget }) => {
     const anchor = { currentTarget };
@@ -103,12 +124,14 @@ export function answerButtons(verbs, send, more, extra) {
   const opens = { "aria-haspopup": "dialog" };
   return h(
     "div.row.answers",
-    verbs.includes("ack") && button("Acknowledge", { class: "primary", onclick: sends("ack") }),
+    verbs.includes("ack") &&
+      button("Acknowledge", { class: "primary", "aria-keyshortcuts": "a", onclick: sends("ack") }),
     extra,
     verbs.includes("snooze") &&
       button("Snooze", {
         ...opens,
-        onclick: (/** @type {Event} */ event) => pick(event, "Snooze for", snoozes),
+        "aria-keyshortcuts": "s",
+        onclick: (/** @type {Event} */ event) => pickSnooze(event, send),
       }),
     verbs.includes("escalate") &&
       button("Escalate", { title: "Page the next step now", onclick: sends("escalate") }),

@@ -28,6 +28,7 @@ const PATHS = {
   lock: "M4.5 9h11v8h-11zM7 9V6.5a3 3 0 0 1 6 0V9",
   menu: "M3.5 5.5h13M3.5 10h13M3.5 14.5h13",
   message: "M3 4h14v9.5H9L5.5 17v-3.5H3z",
+  more: "M4.5 9.5v1h1v-1zM9.5 9.5v1h1v-1zM14.5 9.5v1h1v-1z",
   note: "M4.5 3h11v14h-11zM7.5 7.5h5M7.5 11h3.5",
   ok: `${RING}M7 10.2l2 2 4-4.4`,
   person: "M10 3a3.2 3.2 0 1 0 0 6.4A3.2 3.2 0 0 0 10 3zM4 17c0-6 12-6 12 0",

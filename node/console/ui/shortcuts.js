@@ -6,10 +6,20 @@
  * @param {number} step
  */
 export function moveFocus(elements, step) {
-  const index = [...elements].findIndex((element) => element === document.activeElement);
+  const focused = document.activeElement;
+  // From a row's button or check box, it goes on as from the row's link.
+  const current = focused?.closest(".incident-row")?.querySelector("[data-row]") ?? focused;
+  const index = [...elements].findIndex((element) => element === current);
   const next = elements[index < 0 ? 0 : index + step];
   if (next instanceof HTMLElement) next.focus();
 }
+
+/**
+ * Whether a key has just gone down by itself. One that is held would answer the next page too.
+ * @param {KeyboardEvent} event
+ */
+export const isPlainPress = ({ ctrlKey, metaKey, altKey, repeat }) =>
+  !ctrlKey && !metaKey && !altKey && !repeat;
 
 /** @param {KeyboardEvent} event */
 export function handleShortcut(event) {
@@ -30,6 +40,7 @@ export function handleShortcut(event) {
   const control = document.querySelector(`[aria-keyshortcuts="${CSS.escape(event.key)}"]`);
   if (!(control instanceof HTMLElement)) return;
   event.preventDefault();
+  if (event.key === "a" && !isPlainPress(event)) return;
   if (control.matches(typing)) control.focus();
   else control.click();
 }

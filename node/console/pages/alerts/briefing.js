@@ -6,7 +6,7 @@ import { h } from "../../ui/dom.js";
 import { duration, nearTime, secondsBetween } from "../../ui/format.js";
 import { timeAgo, verbatim } from "../../ui/widgets.js";
 import { alertPath } from "./commands.js";
-import { byNeed } from "./status.js";
+import { byNeed, peopleText } from "./status.js";
 
 /** @import { Alert, WholeAlert } from "../../api/types.js" */
 /** @import { Child } from "../../ui/dom.js" */
@@ -19,15 +19,24 @@ const PLACES = ["service", "instance", "pod", "node", "host", "namespace", "clus
 /** @param {WholeAlert} alert */
 function nextText({ next, attention, urgent }) {
   if (!next) return attention === "escalating" && urgent && "Nobody else is paged";
-  const names = next.people.map(({ name }) => name).join(", ");
+  const names = peopleText(next.people);
   return `${names}, in ${duration(-secondsBetween(next.at, null))}`;
+}
+
+/**
+ * Returns "" unless the runbook has an address that may be opened.
+ * @param {WholeAlert["links"]} links
+ */
+export function runbookOf(links) {
+  const url = links.find(({ label }) => label === "Runbook")?.url ?? "";
+  return /^https?:\/\//i.test(url) && URL.canParse(url) ? url : "";
 }
 
 /** @param {WholeAlert} alert */
 export function briefingView(alert) {
   const { annotations, labels, links, started_at } = alert;
   const what = [...(annotations.summary || annotations.description || "")];
-  const runbook = links.find(({ label }) => label === "Runbook")?.url ?? "";
+  const runbook = runbookOf(links);
   const opens = { href: runbook, target: "_blank", rel: "noopener noreferrer" };
   const shortened = what.slice(0, TEXT_CHARS_MAX).join("") + (what[TEXT_CHARS_MAX] ? "…" : "");
   const where = PLACES.flatMap((label) => labels[label] ?? []).join(", ");
@@ -36,10 +45,7 @@ export function briefingView(alert) {
     ["What", shortened && verbatim(shortened)],
     ["Where", where && verbatim(where)],
     ["Since", [`${nearTime(started_at)}, `, timeAgo(started_at)]],
-    [
-      "Runbook",
-      /^https?:\/\//i.test(runbook) && URL.canParse(runbook) && h("a", opens, new URL(runbook).host),
-    ],
+    ["Runbook", runbook && h("a", opens, new URL(runbook).host)],
     ["Next", nextText(alert)],
   ];
   return h(
@@ -58,7 +64,9 @@ export function leadingAlert(signal, incident) {
   const leading = new Resource(signal, async () => {
     const query = { incident: incident(), limit: ALERTS_COMPARED };
     /** @type {Alert[]} */
-    const alerts = query.incident ? (await request("GET", "/alerts", { query, signal })).alerts : [];
+    const alerts = query.incident
+      ? (await request("GET", "/alerts", { query, signal })).alerts
+      : [];
     const [first] = byNeed(alerts, null);
     return first ? request("GET", alertPath(first.id), { signal }) : null;
   });

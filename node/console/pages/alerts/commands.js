@@ -1,15 +1,16 @@
-// What the user can do with an alert.
+// What the user can do with an alert, or with a group of them.
 
 import { asApiError, incidentPath, request, write } from "../../api/client.js";
 import { session } from "../../api/session.js";
-import { answerButtons, firstClick } from "../../ui/answers.js";
+import { answerButtons, firstClick, menuAnswers, pickSnooze } from "../../ui/answers.js";
 import { ask } from "../../ui/dialog.js";
 import { h } from "../../ui/dom.js";
 import { plural } from "../../ui/format.js";
 import { pick } from "../../ui/picker.js";
 import { toast } from "../../ui/toasts.js";
-import { button } from "../../ui/widgets.js";
-import { isStale, isUser } from "./status.js";
+import { button, iconButton } from "../../ui/widgets.js";
+import { groupsOf } from "./groups.js";
+import { isStale, isUser, needsSomeone, waitsForUser } from "./status.js";
 
 /** @import { Alert, IncidentList } from "../../api/types.js" */
 /** @import { Verb } from "../../ui/answers.js" */
@@ -17,6 +18,9 @@ import { isStale, isUser } from "./status.js";
 /** @typedef {(text: string) => Promise<{incident?: string} | null>} Run */
 
 const INCIDENTS_OFFERED = 50;
+const ALERTS_PER_COMMAND = 200; // The limit of the API.
+const REPLIES_SHOWN = 3;
+const RENEWS = "Renew your acknowledgement";
 
 /** @type {Set<string>} The commands that are under way. */
 const sending = new Set();
@@ -25,30 +29,38 @@ const sending = new Set();
 export const alertPath = (id) => `/alerts/${encodeURIComponent(id)}`;
 
 /**
- * Runs a command, and shows the reply or the failure. Returns the response, or null.
- * @param {string} path Of an alert, a person or an incident.
- * @param {string} text
+ * Shows a command's reply or its failure. Returns the response, or null.
+ * @param {string} command Identifies it, so that it is not sent twice at once.
+ * @param {() => Promise<any>} send
  * @param {() => Promise<unknown>} reload
  * @returns {ReturnType<Run>}
  */
-export async function runCommand(path, text, reload) {
-  const command = `${path} ${text}`;
+async function report(command, send, reload) {
   if (sending.has(command)) return null;
   sending.add(command);
   try {
-    const response = await write("POST", `${path}/commands`, { text });
-    toast(response.reply ?? response.remarks.join(" "), { topic: "reply" });
+    const response = await send();
+    toast(response.reply ?? response.remarks.join(" "), { topic: "reply", isMarkup: true });
     await reload();
     return response;
   } catch (caught) {
     const { message, transient } = asApiError(caught);
-    const retry = { label: "Try again", run: () => runCommand(path, text, reload) };
+    const retry = { label: "Try again", run: () => report(command, send, reload) };
     toast(message, { failed: true, action: transient ? retry : undefined });
     return null;
   } finally {
     sending.delete(command);
   }
 }
+
+/**
+ * Runs a command, and shows the reply or the failure. Returns the response, or null.
+ * @param {string} path Of an alert, a person or an incident.
+ * @param {string} text
+ * @param {() => Promise<unknown>} reload
+ */
+export const runCommand = (path, text, reload) =>
+  report(`${path} ${text}`, () => write("POST", `${path}/commands`, { text }), reload);
 
 /**
  * @param {Alert} alert
@@ -60,6 +72,42 @@ function verbsOf(alert) {
   if (!attention) return [];
   if (attention === "acknowledged") return ["snooze", "escalate", "unack"];
   return ["ack", "snooze", "escalate", attention_by ? "unack" : "cancel"];
+}
+
+/** @param {Alert} alert */
+function isRenewable({ silence }) {
+  const { reason, by, until } = silence ?? {};
+  return reason === "acknowledged" && Boolean(until && by && isUser(by));
+}
+
+/**
+ * Returns those of a group's alerts that a command is for. While some of them have no answer, the
+ * answers that the others have stay as they are.
+ * @param {Alert[]} alerts
+ * @param {string} text
+ */
+function subjectsOf(alerts, text) {
+  const word = text.split(" ")[0].replace("reassign", "escalate");
+  const able = alerts.filter((alert) => verbsOf(alert).some((verb) => verb === word));
+  const unanswered = able.filter(({ attention_by }) => !attention_by);
+  return [unanswered, able].find((some) => some.length > 0) ?? alerts;
+}
+
+/**
+ * Sends one command for many alerts, so that they stay on one page, or join one incident.
+ * @param {Alert[]} alerts
+ * @param {string} text
+ */
+async function sendToAll(alerts, text) {
+  let response;
+  for (let start = 0; start < alerts.length; start += ALERTS_PER_COMMAND) {
+    const [first, ...others] = alerts.slice(start, start + ALERTS_PER_COMMAND).map(({ id }) => id);
+    /** @type {string} */
+    const next = text === "declare" && response?.incident ? `attach ${response.incident}` : text;
+    const body = { text: next, with: others.length > 0 ? others : undefined };
+    response = await write("POST", `${alertPath(first)}/commands`, body);
+  }
+  return response;
 }
 
 /** @param {Run} run */
@@ -90,66 +138,144 @@ async function attach(anchor, run) {
   }
 }
 
-/**
- * @param {Alert} alert
- * @param {Run} run
- */
-async function close({ title }, run) {
-  const text = `${title}\n\nIt pages nobody until its monitor reports it again.`;
-  if (await ask({ title: "Close this alert?", text, yes: "Close alert" })) await run("resolve");
-}
+/** The answers to one alert, or to all alerts of a group. */
+export class AlertActions {
+  #alerts;
+  #reload;
 
-/**
- * Returns the button that ends or extends the alert's silence, if the user has one.
- * @param {Alert} alert
- * @param {Run} run
- */
-function silenceButton(alert, run) {
-  if (isStale(alert) && !alert.incident) {
-    return button("Close", { onclick: () => close(alert, run) });
+  /**
+   * @param {Alert[]} alerts
+   * @param {() => Promise<unknown>} reload
+   */
+  constructor(alerts, reload) {
+    this.#alerts = alerts.filter(({ state }) => state === "firing");
+    this.#reload = reload;
   }
-  const { reason, by, until } = alert.silence ?? {};
-  if (reason !== "acknowledged" || !until || !by || !isUser(by)) return null;
-  const title = "Extend your acknowledgement";
-  return button("Renew", { title, onclick: firstClick(() => run("ack")) });
-}
 
-/**
- * Returns nothing for a reader, or if there is nothing to do.
- * @param {Alert} alert
- * @param {() => Promise<unknown>} reload
- */
-export function alertButtons(alert, reload) {
-  if (!session.canWrite || alert.state !== "firing") return null;
-  /** @type {Run} */
-  const run = (text) => runCommand(alertPath(alert.id), text, reload);
-  const extra = silenceButton(alert, run);
-  if (alert.incident) return alert.attention && answerButtons(verbsOf(alert), run, undefined, extra);
+  /** @param {Verb} verb */
+  allows(verb) {
+    return this.#alerts.some((alert) => verbsOf(alert).includes(verb));
+  }
+
+  /** @type {(text: string, alerts?: Alert[]) => ReturnType<Run>} */
+  run = (text, alerts = subjectsOf(this.#alerts, text)) =>
+    report(`${alerts[0].id} ${text}`, () => sendToAll(alerts, text), this.#reload);
+
   /** @param {Anchor} anchor */
-  const more = (anchor) => [
-    { key: "declare", label: "Declare incident", choose: () => declare(run) },
-    { key: "attach", label: "Attach to an incident…", choose: () => attach(anchor, run) },
-    { key: "close", label: "Close alert…", choose: () => close(alert, run) },
-  ];
-  return answerButtons(verbsOf(alert), run, more, extra);
+  snooze(anchor) {
+    pickSnooze(anchor, this.run);
+  }
+
+  /**
+   * A main button and a menu. Returns nothing for a reader, or if there is nothing to do.
+   * @param {boolean} isQuiet Whether no button may stand out.
+   */
+  rowButtons(isQuiet) {
+    if (!session.canWrite) return null;
+    /** @param {Anchor} anchor */
+    const choices = (anchor) => [
+      ...menuAnswers(anchor, this.#verbs(), this.run),
+      ...this.#renewal(),
+      ...this.#moves(anchor),
+    ];
+    /** @param {Event} event */
+    const onclick = ({ currentTarget }) =>
+      pick({ currentTarget }, "More", choices({ currentTarget }));
+    const stands = !isQuiet && this.#alerts.some((one) => needsSomeone(one) || waitsForUser(one));
+    return [
+      this.allows("ack") &&
+        button("Acknowledge", {
+          class: stands ? "primary" : isQuiet && "compact",
+          onclick: firstClick(() => this.run("ack")),
+        }),
+      choices({ currentTarget: null }).length > 0 &&
+        iconButton("more", "More", { class: "quiet square", "aria-haspopup": "dialog", onclick }),
+    ];
+  }
+
+  /** The buttons on an alert's own page. */
+  pageButtons() {
+    const [first] = this.#alerts;
+    if (!session.canWrite || !first || (first.incident && this.#verbs().length === 0)) return null;
+    const [renewal] = this.#renewal();
+    const extra =
+      isStale(first) && !first.incident
+        ? button("Close", { onclick: () => this.#close() })
+        : renewal && button("Renew", { title: RENEWS, onclick: firstClick(renewal.choose) });
+    const more = first.incident ? undefined : (/** @type {Anchor} */ anchor) => this.#moves(anchor);
+    return answerButtons(this.#verbs(), this.run, more, extra);
+  }
+
+  #verbs() {
+    return [...new Set(this.#alerts.flatMap(verbsOf))];
+  }
+
+  #renewal() {
+    const own = this.#alerts.filter(isRenewable);
+    return own.length > 0
+      ? [{ key: "renew", label: RENEWS, choose: () => this.run("ack", own) }]
+      : [];
+  }
+
+  /** @param {Anchor} anchor */
+  #moves(anchor) {
+    if (this.#alerts.every(({ incident }) => incident)) return [];
+    const count = this.#alerts.length;
+    return [
+      { key: "declare", label: "Declare incident", choose: () => declare(this.run) },
+      { key: "attach", label: "Attach to an incident…", choose: () => attach(anchor, this.run) },
+      {
+        key: "close",
+        label: `Close ${count > 1 ? plural(count, "alert") : "alert"}…`,
+        choose: () => this.#close(),
+      },
+    ];
+  }
+
+  async #close() {
+    if (await mayClose(this.#alerts)) await this.run("resolve");
+  }
 }
 
+/** @param {Alert[]} alerts */
+export const mayClose = (alerts) =>
+  ask(
+    alerts.length === 1
+      ? {
+          title: "Close this alert?",
+          text: `${alerts[0].title}\n\nIt pages nobody until its monitor reports it again.`,
+          yes: "Close alert",
+        }
+      : {
+          title: `Close ${plural(alerts.length, "alert")}?`,
+          text: "They page nobody until their monitors report them again.",
+          yes: "Close them",
+        },
+  );
+
 /**
- * Runs a command on each alert, and reports how many refused it. Returns those.
+ * Runs a command on each group of the alerts, and reports how many refused it. Returns those.
  * @param {Alert[]} alerts
  * @param {string} text
  */
 export async function runOnEach(alerts, text) {
   /** @type {Alert[]} */
   const failed = [];
-  let reason = "";
-  for (const alert of alerts) {
-    await write("POST", `${alertPath(alert.id)}/commands`, { text }).catch((error) => {
-      failed.push(alert);
-      reason = asApiError(error).message;
-    });
+  /** @type {Set<string>} */
+  const replies = new Set();
+  /** @type {Set<string>} */
+  const refusals = new Set();
+  for (const group of groupsOf(alerts)) {
+    await sendToAll(subjectsOf(group, text), text).then(
+      ({ reply }) => replies.add(reply),
+      (error) => {
+        failed.push(...group);
+        refusals.add(asApiError(error).message);
+      },
+    );
   }
   const done = `Done for ${alerts.length - failed.length} of ${plural(alerts.length, "alert")}.`;
-  toast(`${done} ${reason}`, { failed: failed.length > 0, topic: "reply" });
+  const said = [...refusals, ...replies].slice(0, REPLIES_SHOWN).join(" ");
+  toast(`${done} ${said}`, { failed: failed.length > 0, topic: "reply" });
   return failed;
 }

@@ -1,22 +1,25 @@
 // One alert, with all that its monitor has sent.
 
-import { resourceAt } from "../../api/resource.js";
+import { Resource, resourceAt } from "../../api/resource.js";
 import { session } from "../../api/session.js";
 import { h } from "../../ui/dom.js";
-import { dateTime, titleOf } from "../../ui/format.js";
+import { dateTime, plural, titleOf } from "../../ui/format.js";
 import { icon } from "../../ui/icons.js";
 import { banner, card, loaded, verbatim } from "../../ui/widgets.js";
 import { loadSettings } from "../incident/labels.js";
-import { briefingView } from "./briefing.js";
-import { alertButtons, alertPath } from "./commands.js";
+import { briefingView, runbookOf } from "./briefing.js";
+import { AlertActions, alertPath } from "./commands.js";
+import { groupsOf, loadFiring, pollMsFor } from "./groups.js";
 import { AlertHistory } from "./history.js";
-import { attentionView, factsView } from "./status.js";
+import { tableView } from "./rows.js";
+import { attentionView, byNeed, factsView } from "./status.js";
+import { groupRow } from "./table.js";
 
-/** @import { Resource } from "../../api/resource.js" */
-/** @import { WholeAlert } from "../../api/types.js" */
+/** @import { Alert, WholeAlert } from "../../api/types.js" */
 /** @import { Child } from "../../ui/dom.js" */
 
 const POLL_MS = 2000;
+const GROUP_POLL_MS = 4000;
 
 /** @param {[string, Child][]} pairs */
 const pairsView = (pairs) =>
@@ -41,10 +44,12 @@ function linkView({ label, url }) {
 /** @param {WholeAlert} alert */
 function reportView({ annotations, labels, links, source, reported_at }) {
   const { summary, description, ...others } = annotations;
+  const runbook = runbookOf(links);
+  const further = links.filter(({ url }) => url !== runbook);
   /** @type {(texts: Record<string, string>, name: (key: string) => string) => [string, Child][]} */
   const pairsOf = (texts, name) =>
     Object.entries(texts)
-      .filter(([, text]) => text)
+      .filter(([, text]) => text && !links.some(({ url }) => url === text))
       .map(([key, text]) => [name(key), verbatim(text)]);
   const report = pairsView([
     ...pairsOf({ summary, description, ...others }, titleOf),
@@ -52,7 +57,7 @@ function reportView({ annotations, labels, links, source, reported_at }) {
   ]);
   return [
     card("Summary", null, report),
-    links.length > 0 && card("Links", null, h("ul.items", links.map(linkView))),
+    further.length > 0 && card("Links", null, h("ul.items", further.map(linkView))),
     card("Labels", null, pairsView(pairsOf(labels, String))),
   ];
 }
@@ -68,9 +73,23 @@ export function alertPage(signal, id) {
   const live = resourceAt(signal, alertPath(id));
   live.poll(POLL_MS);
   const history = new AlertHistory(signal, id);
+  /** @type {Resource<Alert[]>} Those that can be in its group. */
+  const nearby = new Resource(signal, async () => {
+    const { state, incident, service } = live.data ?? (await live.load()) ?? {};
+    return state === "firing" ? loadFiring(incident ? { incident } : { service }, signal) : [];
+  });
+  nearby.poll(() => pollMsFor(GROUP_POLL_MS, nearby.data));
+  const reload = () => Promise.all([live.load(), history.load(), nearby.load()]);
 
   /** @param {WholeAlert} alert */
-  const alertView = (alert) => [
+  function groupOf(alert) {
+    const others =
+      alert.state === "firing" ? nearby.data?.filter((one) => one.id !== alert.id) : [];
+    return byNeed(groupsOf([alert, ...(others ?? [])])[0], settings.data);
+  }
+
+  /** @type {(alert: WholeAlert, group?: Alert[]) => Child} */
+  const alertView = (alert, group = groupOf(alert)) => [
     h("div.stack.tight", h("h1.prose", alert.title), factsView(alert, settings.data)),
     live.error &&
       !session.outage &&
@@ -82,10 +101,21 @@ export function alertPage(signal, id) {
         "div.grow.stack.tight",
         briefingView(alert),
         h("div", { role: "status" }, attentionView(alert)),
+        group.length > 1 &&
+          h(
+            "p.muted.small",
+            `These buttons answer all ${plural(group.length, "alert")} of its group.`,
+          ),
       ),
-      alertButtons(alert, () => Promise.all([live.load(), history.load()])),
+      new AlertActions(group, reload).pageButtons(),
     ),
     history.banners(),
+    group.length > 1 &&
+      card(
+        "Its group",
+        null,
+        tableView("Its group", [groupRow(group, { settings: settings.data, reload })]),
+      ),
     history.view(),
     reportView(alert),
   ];

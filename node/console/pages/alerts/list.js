@@ -1,45 +1,24 @@
 // The firing alerts, with those that need someone first.
 
-import { request } from "../../api/client.js";
 import { Resource } from "../../api/resource.js";
 import { session } from "../../api/session.js";
 import { answerButtons, firstClick } from "../../ui/answers.js";
-import { ask } from "../../ui/dialog.js";
 import { h } from "../../ui/dom.js";
 import { plural } from "../../ui/format.js";
 import { TeamChoice } from "../../ui/team_choice.js";
-import { banner, button, checkbox, empty, loaded, pageHead, searchBox } from "../../ui/widgets.js";
+import { banner, button, empty, loaded, pageHead, searchBox } from "../../ui/widgets.js";
 import { loadSettings } from "../incident/labels.js";
-import { alertButtons, alertPath, runCommand, runOnEach } from "./commands.js";
+import { mayClose, runCommand, runOnEach } from "./commands.js";
+import { groupsOf, loadFiring, pollMsFor } from "./groups.js";
 import { alertTabs } from "./past.js";
-import { attentionView, byNeed, factsView, needsSomeone, waitsForUser } from "./status.js";
+import { tableView } from "./rows.js";
+import { byNeed, needsSomeone, serviceLabel, waitsForUser } from "./status.js";
+import { groupRow, selectorView } from "./table.js";
 
-/** @import { Query } from "../../api/client.js" */
 /** @import { Alert } from "../../api/types.js" */
 
-const POLL_MS_MIN = 2000;
-const POLL_MS_PER_ALERT = 3; // The peer assesses every alert for every list.
-const ALERTS_PER_REQUEST = 1000; // The peer does nothing else during one.
+const POLL_MS = 2000;
 const ROWS_PER_STEP = 50;
-
-/**
- * The API lists alerts by id, so the most pressing one may be the last.
- * @param {Query} filter
- * @param {AbortSignal} signal
- */
-async function loadAll(filter, signal) {
-  /** @type {Alert[]} */
-  const all = [];
-  let after = "";
-  do {
-    const query = { ...filter, limit: ALERTS_PER_REQUEST, after };
-    /** @type {{alerts: Alert[], next: string | null}} */
-    const { alerts, next } = await request("GET", "/alerts", { query, signal });
-    all.push(...alerts);
-    after = next ?? "";
-  } while (after);
-  return all;
-}
 
 export class AlertListPage {
   title = "Alerts";
@@ -64,20 +43,21 @@ export class AlertListPage {
     this.#settings = loadSettings(signal);
     this.#alerts = new Resource(signal, async () => {
       if (!this.#scope) await this.#team.load();
-      return loadAll(filter, signal);
+      return loadFiring(filter, signal);
     });
-    this.#alerts.poll(() => POLL_MS_MIN + POLL_MS_PER_ALERT * (this.#alerts.data?.length ?? 0));
+    this.#alerts.poll(() => pollMsFor(POLL_MS, this.#alerts.data));
   }
 
   view() {
     const { data, error } = this.#alerts;
     const failure = data && !session.outage && error;
+    const scope = this.#scope && serviceLabel(this.#scope, this.#settings.data);
     const pressing = data?.filter(needsSomeone).length.toLocaleString();
     const counts = data
       ? `Firing: ${data.length.toLocaleString()}. Need someone: ${pressing}.`
       : "";
     return [
-      pageHead(this.#scope ? `Alerts of ${this.#scope}` : "Alerts", counts),
+      pageHead(scope ? `Alerts of ${scope}` : "Alerts", counts),
       alertTabs("/alerts"),
       failure && banner("warning", "alert", "This page may be out of date.", failure.message),
       this.#ownPages(data ?? []),
@@ -95,44 +75,72 @@ export class AlertListPage {
     ];
   }
 
-  /** @param {Alert[]} alerts */
+  /**
+   * One page needs no second button.
+   * @param {Alert[]} alerts
+   */
   #ownPages(alerts) {
-    const count = alerts.filter(waitsForUser).length;
-    if (count === 0 || !session.canWrite) return null;
+    const own = alerts.filter(waitsForUser);
+    const count = groupsOf(own).length;
+    if (count < 2 || !session.canWrite) return null;
     const onclick = firstClick(() => runCommand("/people/me", "ack", this.#reload));
     return h(
-      "div.banner.paging",
-      { class: alerts.some((one) => waitsForUser(one) && one.urgent) ? "danger" : "info" },
-      h("p.grow", { role: "status" }, h("strong", `You were paged for ${plural(count, "alert")}.`)),
+      "div.banner.own-pages",
+      { class: own.some(({ urgent }) => urgent) ? "danger" : "info" },
+      h("p.grow", { role: "status" }, h("strong", `${count} pages wait for you.`)),
       button("Acknowledge all my pages", { onclick }),
     );
   }
 
   /** @param {Alert[]} alerts */
   #list(alerts) {
-    if (alerts.length === 0) {
-      return empty("ok", "No alert is firing", "This page updates by itself.", null, "success");
-    }
-    const words = this.#search.toLowerCase().split(/\s+/);
-    const found = alerts.filter((alert) => {
-      const text = `${alert.title} ${alert.service ?? ""}`.toLowerCase();
-      return this.#concernsTeam(alert) && words.every((word) => text.includes(word));
-    });
-    if (found.length === 0) {
-      const hint = this.#team.value ? "Other teams have alerts." : "It reads titles and services.";
-      return empty("search", "No alert matches", hint);
-    }
-    const rows = byNeed(found, this.#settings.data).slice(0, this.#shown);
+    const settings = this.#settings.data;
+    const found = groupsOf(byNeed(alerts, settings)).filter((group) =>
+      group.some((alert) => this.#concernsTeam(alert) && this.#matches(alert)),
+    );
+    const all = found.flat();
+    const chosen = all.filter(({ id }) => this.#selected.has(id));
+    this.#selected = new Set(chosen.map(({ id }) => id));
+    if (found.length === 0) return this.#nothing(alerts.length > 0);
+    const selected = session.canWrite ? this.#selected : undefined;
+    const options = { settings, reload: this.#reload, selected };
+    const rows = found.slice(0, this.#shown).map((group) => groupRow(group, options));
     const rest = found.length - rows.length;
     const onclick = () => (this.#shown += ROWS_PER_STEP);
+    const selector =
+      selected && selectorView(`Select all ${all.length.toLocaleString()}`, all, selected);
     return [
-      session.canWrite && found.length > 1 && this.#bulkActions(found),
-      h(
-        "ul.items",
-        rows.map((alert) => this.#row(alert)),
-      ),
-      rest > 0 && h("div.card-body", button(`Show more (${rest.toLocaleString()})`, { onclick })),
+      tableView("Alerts", rows, { selector }),
+      rest > 0 && h("div.card-foot", button(`Show more (${rest.toLocaleString()})`, { onclick })),
+      chosen.length > 0 && this.#bulkActions(chosen),
     ];
+  }
+
+  /** @param {boolean} isFiltered */
+  #nothing(isFiltered) {
+    if (!isFiltered) {
+      const past = h("a.button", { href: "#/alerts/past" }, "See past alerts");
+      return empty("ok", "No alert is firing", "This page updates by itself.", past, "success");
+    }
+    const onclick = () => {
+      this.#search = "";
+      if (this.#team.value) this.#team.set("");
+    };
+    const hint = this.#team.value
+      ? "Other teams have alerts."
+      : "The search reads titles, summaries and services.";
+    return empty("search", "No alert matches", hint, button("Clear filters", { onclick }));
+  }
+
+  /** @param {Alert} alert */
+  #matches({ title, summary, service }) {
+    if (!this.#search) return true;
+    const label = service && serviceLabel(service, this.#settings.data);
+    const text = [title, summary, service, label].join(" ").toLowerCase();
+    return this.#search
+      .toLowerCase()
+      .split(/\s+/)
+      .every((word) => text.includes(word));
   }
 
   /**
@@ -145,58 +153,20 @@ export class AlertListPage {
     return !this.#team.value || isForAll || teams.includes(this.#team.value);
   }
 
-  /** @param {Alert[]} alerts */
-  #bulkActions(alerts) {
-    const chosen = alerts.filter(({ id }) => this.#selected.has(id));
-    /** @param {Alert[]} some */
-    const select = (some) => (this.#selected = new Set(some.map(({ id }) => id)));
+  /** @param {Alert[]} chosen */
+  #bulkActions(chosen) {
     /** @param {string} text */
     const run = async (text) => {
-      select([]);
-      select(await runOnEach(chosen, text));
+      this.#selected = new Set();
+      this.#selected = new Set((await runOnEach(chosen, text)).map(({ id }) => id));
       await this.#reload();
     };
-    const close = async () => {
-      const title = `Close ${plural(chosen.length, "alert")}?`;
-      const text = "They page nobody until their monitors report them again.";
-      if (await ask({ title, text, yes: "Close them" })) await run("resolve");
-    };
-    const all = `Select all ${alerts.length.toLocaleString()}`;
+    const close = async () => (await mayClose(chosen)) && run("resolve");
     return h(
-      "div.card-head.alert-row",
+      "div.card-foot.selection",
       { role: "group", "aria-label": "Selected alerts" },
-      checkbox(all, chosen.length === alerts.length, (on) => select(on ? alerts : [])),
-      h("span.grow.muted", chosen.length > 0 && `${chosen.length.toLocaleString()} selected`),
-      chosen.length > 0 && [
-        answerButtons(["ack", "snooze"], run),
-        button("Close", { onclick: close }),
-      ],
-    );
-  }
-
-  /** @param {Alert} alert */
-  #row(alert) {
-    const selector = {
-      type: "checkbox",
-      "aria-label": `Select ${alert.title}`,
-      checked: this.#selected.has(alert.id),
-      onclick: () => this.#selected.delete(alert.id) || this.#selected.add(alert.id),
-    };
-    const link = { href: `#${alertPath(alert.id)}`, "data-row": true };
-    return h(
-      "li.alert-row",
-      { key: alert.id, tabindex: -1, "aria-label": alert.title },
-      h(
-        "div.grow.stack.tight",
-        h(
-          "div.row.entry-row",
-          session.canWrite && h("label.check", h("input", selector)),
-          h("h2", h("a.prose", link, alert.title)),
-        ),
-        factsView(alert, this.#settings.data),
-        attentionView(alert),
-      ),
-      alertButtons(alert, this.#reload),
+      h("strong.grow", { role: "status" }, `${plural(chosen.length, "alert")} selected`),
+      answerButtons(["ack", "snooze"], run, undefined, button("Close", { onclick: close })),
     );
   }
 }

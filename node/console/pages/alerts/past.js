@@ -4,10 +4,9 @@ import { resourceAt } from "../../api/resource.js";
 import { session } from "../../api/session.js";
 import { replaceAddress } from "../../router.js";
 import { h } from "../../ui/dom.js";
-import { duration, nearTime, secondsBetween } from "../../ui/format.js";
 import {
-  badge,
   banner,
+  button,
   empty,
   field,
   loaded,
@@ -16,20 +15,14 @@ import {
   select,
   tabs,
 } from "../../ui/widgets.js";
-import { alertPath } from "./commands.js";
-import { nameOf } from "./status.js";
+import { loadSettings } from "../incident/labels.js";
+import { PastTable } from "./past_table.js";
 
 /** @import { Resource } from "../../api/resource.js" */
-/** @import { Directory, Person } from "../../api/types.js" */
-
-/**
- * @typedef {{id: string, title: string, service: string | null}} AlertName
- * @typedef {{alert: AlertName, started_at: string, ended_at: string | null, paged: Person[],
- *   acknowledged_by: Person | null}} Firing
- * @typedef {{firings: Firing[], next: string | null, partial: boolean}} Firings
- */
+/** @import { Directory, Firings } from "../../api/types.js" */
 
 const POLL_MS = 15_000;
+const FIRINGS_PER_PAGE = 200; // A group of alerts is one row.
 const TYPING_PAUSE_MS = 250;
 const FILTERS = ["q", "service", "person", "from", "to", "after"];
 
@@ -43,26 +36,6 @@ export const alertTabs = (current) =>
     ],
     current,
   );
-
-/** @param {Firing} firing */
-export function firingRow({ alert, started_at, ended_at, paged, acknowledged_by: by }) {
-  const lasted = ended_at ? `, for ${duration(secondsBetween(started_at, ended_at))}` : "";
-  return h(
-    "li",
-    h(
-      "p",
-      h("a.prose", { href: `#${alertPath(alert.id)}`, "data-row": true }, h("strong", alert.title)),
-    ),
-    h(
-      "div.facts.small.muted",
-      !ended_at && badge("danger", "Firing"),
-      alert.service && h("span", alert.service),
-      h("span", nearTime(started_at) + lasted),
-      h("bdi", `Paged ${paged.map(nameOf).join(", ") || "nobody"}`),
-      by && h("bdi", `Acknowledged by ${nameOf(by)}`),
-    ),
-  );
-}
 
 /**
  * @param {string} day Such as "2026-03-04", or empty.
@@ -82,10 +55,13 @@ export function pastAlertsPage(signal, query) {
   /** @type {Resource<Firings>} */
   const found = resourceAt(signal, "/firings", () => {
     const { from, to, ...rest } = filter;
-    return { ...rest, since: instantOf(from, "00:00"), until: instantOf(to, "23:59:59.999") };
+    const period = { since: instantOf(from, "00:00"), until: instantOf(to, "23:59:59.999") };
+    return { ...rest, ...period, limit: FIRINGS_PER_PAGE };
   });
   void directory.load();
   found.poll(POLL_MS);
+  const settings = loadSettings(signal);
+  const table = new PastTable(signal);
   let timer = 0;
 
   /** @param {string} name */
@@ -133,11 +109,16 @@ export function pastAlertsPage(signal, query) {
   /** @param {Firings} data */
   const listView = ({ firings, next }) => [
     firings.length > 0
-      ? h("ul.items", firings.map(firingRow))
+      ? table.view("Past alerts", firings, settings.data)
       : empty(
           "search",
           "No alert matches",
           "By default, alerts are kept for 30 days after their end.",
+          FILTERS.some((name) => filter[name])
+            ? button("Clear filters", {
+                onclick: () => FILTERS.forEach((name) => setter(name)("")),
+              })
+            : h("a.button", { href: "#/on-call/services" }, "Connect a monitor"),
         ),
     next &&
       h(

@@ -3,7 +3,7 @@
 import { incidentPath, queryString } from "../../api/client.js";
 import { session } from "../../api/session.js";
 import { h } from "../../ui/dom.js";
-import { nearTime } from "../../ui/format.js";
+import { nearTime, nameList } from "../../ui/format.js";
 import { icon } from "../../ui/icons.js";
 import { timeAgo } from "../../ui/widgets.js";
 import { severityBadge } from "../incident/labels.js";
@@ -17,6 +17,17 @@ export const isUser = ({ id }) => id === session.current?.user.id;
 
 /** @param {Person} who */
 export const nameOf = (who) => (isUser(who) ? "you" : who.name);
+
+/**
+ * Returns "you and Priya Nair". The user comes first.
+ * @param {Person[]} people
+ */
+export const peopleText = (people) =>
+  nameList(people.toSorted((a, b) => Number(isUser(b)) - Number(isUser(a))).map(nameOf));
+
+/** @param {Alert} alert */
+export const isUnanswered = ({ attention }) =>
+  attention === "unattended" || attention === "escalating";
 
 /** @param {Alert} alert */
 export const needsSomeone = ({ attention, urgent }) =>
@@ -84,13 +95,17 @@ function silenceOf({ reason, by, until: end }, { paged = [], reported_at, incide
     case "hours":
       return ["info", "clock", `Waits for its service's hours${until}.`];
     case "not_urgent": {
-      const told = paged.length > 0 ? ` Notified ${paged.map(nameOf).join(", ")}.` : "";
+      const told = paged.length > 0 ? ` Notified ${peopleText(paged)}.` : "";
       return ["info", "clock", `Not urgent.${told} Wakes nobody unless its severity rises.`];
     }
     case "configured":
       return ["neutral", "dash", `Pages nobody until the configuration${owner} changes.`];
     case "sender":
-      return ["neutral", "dash", "No longer listed by its monitor. It may be silenced or inhibited."];
+      return [
+        "neutral",
+        "dash",
+        "No longer listed by its monitor. It may be silenced or inhibited.",
+      ];
     case "next_report":
       return ["warning", "clock", "Pages when its monitor reports it again."];
     case "stale": {
@@ -116,11 +131,17 @@ function attentionOf({ state, attention, attention_by: by, attention_until, ...a
     const at = alert.resolved_at ? `, ${nearTime(alert.resolved_at)}` : "";
     return ["success", "check", `${state === "closed" ? "Closed" : "Resolved"}${at}.`];
   }
-  const people = (alert.paged ?? []).map(nameOf).join(", ");
+  const { paged = [], undelivered = [] } = alert;
+  const people = peopleText(paged.filter(({ id }) => !undelivered.some((one) => one.id === id)));
   const time = attention_until && nearTime(attention_until);
   const again = time ? ` Pages again at ${time}.` : "";
   const until = time ? ` until ${time}` : "";
   const author = by ? ` by ${nameOf(by)}` : "";
+  if (undelivered.length > 0 && (attention === "escalating" || attention === "unattended")) {
+    const others =
+      people && ` ${attention === "escalating" ? "Paging" : "No answer from"} ${people}.`;
+    return ["danger", "alert", `Not delivered to ${peopleText(undelivered)}.${others}${again}`];
+  }
   switch (attention) {
     case "escalating":
       if (!alert.urgent) return ["info", "bell", `Not urgent. Notifying ${people || "someone"}.`];
@@ -141,27 +162,57 @@ function attentionOf({ state, attention, attention_by: by, attention_until, ...a
 /** @param {Alert} alert */
 function trialText({ would_page: steps }) {
   if (!steps) return "";
-  const texts = steps.map(({ at, people }) => `${people.map(nameOf).join(", ")} at ${nearTime(at)}`);
+  const texts = steps.map(({ at, people }) => `${peopleText(people)} at ${nearTime(at)}`);
   return ` Its service is on trial, and would have paged ${texts.join(", then ") || "nobody"}.`;
 }
 
-/** @param {Alert} alert */
-export function attentionView(alert) {
+/**
+ * Says how many alerts of a group still ring, unless all or none do.
+ * @param {Alert[]} group
+ */
+function partText(group) {
+  const count = group.filter(isUnanswered).length;
+  if (count === 0 || count === group.length) return "";
+  return `${count} of ${group.length} alerts still ${count === 1 ? "rings" : "ring"}. `;
+}
+
+/**
+ * @param {Alert} alert
+ * @param {Alert[]} [group] Of which it is the most pressing.
+ */
+export function attentionView(alert, group = []) {
   const [tone, name, text] =
     (alert.silence && silenceOf(alert.silence, alert)) ?? attentionOf(alert);
-  return h("p.attention", { class: tone }, icon(name), h("span.prose", text + trialText(alert)));
+  const words = partText(group) + text + trialText(alert);
+  return h("p.attention", { class: tone }, icon(name), h("span.prose", words));
 }
+
+/**
+ * @param {string | null | undefined} name
+ * @param {Settings | null} settings
+ */
+export function severityView(name, settings) {
+  const label = settings?.severities.find((each) => each.name === name)?.label;
+  return name && severityBadge({ name, label: label ?? name }, settings);
+}
+
+/**
+ * @param {string} name
+ * @param {Settings | null} settings
+ */
+export const serviceLabel = (name, settings) =>
+  settings?.services?.find((each) => each.name === name)?.label ?? name;
 
 /**
  * @param {Alert} alert
  * @param {Settings | null} settings
  */
-export function factsView({ severity: name, service, incident, started_at }, settings) {
-  const label = settings?.severities.find((each) => each.name === name)?.label;
+export function factsView({ severity, service, incident, started_at }, settings) {
   return h(
     "div.facts.small",
-    name && severityBadge({ name, label: label ?? name }, settings),
-    service && h("a", { href: `#/alerts${queryString({ service })}` }, service),
+    severityView(severity, settings),
+    service &&
+      h("a", { href: `#/alerts${queryString({ service })}` }, serviceLabel(service, settings)),
     h("span.muted", "Started ", timeAgo(started_at)),
     incident && h("a", { href: `#${incidentPath(incident)}` }, "Open its incident"),
   );

@@ -123,8 +123,8 @@ export class IncidentStore {
     try {
       /** @type {{remarks?: string[], reply?: string}} */
       const { remarks = [], reply } = await write(method, this.path + route, body);
-      if (reply) toast(reply, { topic: "reply" });
-      else for (const text of remarks) toast(text);
+      if (reply) toast(reply, { topic: "reply", isMarkup: true });
+      else for (const text of remarks) toast(text, { isMarkup: true });
     } catch (caught) {
       const { status, message } = asApiError(caught);
       if (status !== 409 || !body?.versions) throw caught;

@@ -7,7 +7,7 @@ import { alertPath } from "../alerts/commands.js";
 import { ranking } from "./overview.js";
 
 /**
- * @typedef {{alert: import("../alerts/past.js").AlertName, firings: number, pages: number,
+ * @typedef {{alert: import("../../api/types.js").AlertHeading, firings: number, pages: number,
  *   delay?: string}} Noise
  * @typedef {{since: string, firings: number, pages: number, partial: boolean, noisiest: Noise[],
  *   self_ending: Noise[],
