@@ -2,6 +2,7 @@
 
 import { announcer } from "./announcer.js";
 import { session } from "./api/session.js";
+import { handleMenuKey } from "./menu/menu.js";
 import { signInPage, signInWithLink, takeReturnPath } from "./pages/sign_in.js";
 import { currentRoute, replaceAddress } from "./router.js";
 import { openPage } from "./sections.js";
@@ -69,6 +70,7 @@ window.addEventListener("beforeunload", (event) => {
   if (hasGuardedText()) event.preventDefault();
 });
 document.addEventListener("keydown", handleShortcut);
+document.addEventListener("keydown", handleMenuKey);
 await followAddress();
 void session.watch();
 void announcer.watch();

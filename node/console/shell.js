@@ -3,10 +3,12 @@
 import { announcer } from "./announcer.js";
 import { asApiError } from "./api/client.js";
 import { session } from "./api/session.js";
+import { MENU_KEYS, showShortcuts } from "./menu/keys.js";
+import { openCommandMenu } from "./menu/menu.js";
 import { noticesView } from "./notices.js";
 import { currentRoute } from "./router.js";
 import { sectionAt, sectionsOf } from "./sections.js";
-import { ask, openDialog } from "./ui/dialog.js";
+import { ask } from "./ui/dialog.js";
 import { h } from "./ui/dom.js";
 import { hasGuardedText } from "./ui/draft.js";
 import { plural, titleOf } from "./ui/format.js";
@@ -20,40 +22,7 @@ import { avatar, button, iconButton } from "./ui/widgets.js";
 /** On a phone, the other sections are in a menu. */
 const PHONE_TABS = ["", "incidents", "alerts", "on-call"];
 
-const SHORTCUTS = [
-  ["0 1 2 3 4 5 6 7 8", "Go to a section"],
-  ["/", "Search"],
-  ["j k", "Next or previous row"],
-  ["n", "Declare an incident"],
-  ["t", "Add a task"],
-  ["u", "Write an update or a note"],
-  ["Ctrl Enter", "Post it"],
-  ["[ ]", "Step back or forward in time"],
-  ["Esc", "Leave a field or close a dialog"],
-];
-
-function showShortcuts() {
-  openDialog("Keyboard shortcuts", (close) =>
-    h(
-      "div.stack",
-      h("h2", "Keyboard shortcuts"),
-      h(
-        "dl.stack.tight",
-        SHORTCUTS.map(([keys, effect]) =>
-          h(
-            "div.row",
-            h("dt.grow", effect),
-            h(
-              "dd.row",
-              keys.split(" ").map((key) => h("kbd", key)),
-            ),
-          ),
-        ),
-      ),
-      h("div.row.end", button("Close", { onclick: close })),
-    ),
-  );
-}
+const keyHint = () => h("kbd", { "aria-hidden": true }, MENU_KEYS);
 
 async function signOut() {
   const text = "You are still editing a postmortem. Signing out discards what you have not saved.";
@@ -125,6 +94,11 @@ export function shellView(current, page) {
       "header.sidebar",
       button("Skip to content", { class: "skip", onclick: skip }),
       h("a.brand", { href: "#/" }, h("img", { src: "logo.svg", alt: "" }), "Muster"),
+      button([icon("search"), h("span", "Find anything"), keyHint()], {
+        class: "find",
+        "aria-haspopup": "dialog",
+        onclick: openCommandMenu,
+      }),
       navigation(user),
       announcer.canAskPermission &&
         button([icon("bell"), "Turn on notifications"], {
