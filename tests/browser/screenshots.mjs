@@ -1,16 +1,25 @@
-// Takes screenshots of every page, at desktop and phone width, with sample data.
+// Takes screenshots of every page, at desktop and phone width, light and dark, with sample data.
+// It prints axe-core's serious findings.
 //
 //   tests/browser/run.sh screenshots build/release/muster FOLDER
 import { mkdirSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { World } from "./support/browser.mjs";
 import { fillStatusPage, fillWithSamples, showSampleFigures } from "./support/sample_data.mjs";
+import { WIDTHS } from "./support/screens.mjs";
 
 const SCREENS = {
-  desktop: { viewport: { width: 1280, height: 800 } },
-  dark: { viewport: { width: 1280, height: 800 }, colorScheme: "dark" },
-  phone: { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true },
+  desktop: WIDTHS[1440],
+  dark: { ...WIDTHS[1440], colorScheme: "dark" },
+  phone: WIDTHS[390],
+  "phone-dark": { ...WIDTHS[390], colorScheme: "dark" },
 };
+const SETTINGS = [
+  ...["incidents", "alerts", "paging", "status", "tokens"],
+  ...["severities", "fields", "playbooks", "reviews"].map((part) => `incidents/${part}`),
+  ...["rules", "monitors", "heartbeats"].map((part) => `alerts/${part}`),
+  ...["providers", "safeguards", "rooms"].map((part) => `paging/${part}`),
+];
 
 const folder = resolve(process.argv[2] ?? "build/screenshots");
 mkdirSync(folder, { recursive: true });
@@ -28,6 +37,7 @@ async function shoot(name, prepare, fullPage = true, users = tabs) {
       () => document.documentElement.scrollWidth > document.documentElement.clientWidth,
     );
     if (overflow) console.log(`${name}-${screen} scrolls sideways`);
+    for (const found of await tab.accessibilityFindings()) console.log(`${name}-${screen}`, found);
   }
 }
 
@@ -50,7 +60,7 @@ try {
     await tab.signIn(token);
   }
   const anns = new Map();
-  for (const screen of ["desktop", "phone"]) {
+  for (const screen of Object.keys(SCREENS)) {
     anns.set(screen, await world.openAsUser("ann", 1, SCREENS[screen]));
   }
 
@@ -61,8 +71,8 @@ try {
   await shoot("tasks", visit("/tasks", "Write a runbook"), true, anns);
   await shoot("search", visit("/incidents?q=pool", "Postmortem, summary"), false, anns);
   await shoot("on-call", visit("/on-call", "is on call"), true, anns);
-  for (const tab of ["severities", "playbooks", "alerts", "reviews", "tokens"]) {
-    await shoot(`settings-${tab}`, visit(`/settings/${tab}`, "Settings"));
+  for (const path of SETTINGS) {
+    await shoot(`settings-${path.replace("/", "-")}`, visit(`/settings/${path}`, "Settings"));
   }
   await shoot("status", visit("/status", "Database upgrade"));
   await shoot("insights", visit("/insights", "Finished tasks"));
@@ -95,7 +105,14 @@ try {
   await shoot("picker", (tab) => tab.role("button", /^Lead:/).click(), false);
   await shoot("not-found", visit("/incidents/T0MUSTER/C0NONE", "Incident not found"), false);
   await world.openDemoPage();
-  await shoot("home", visit("/", "Your pages"), true, anns);
+  await demo.fireGroup("NodeDown", 20, "Rack 4 has lost power");
+  await shoot("home", visit("/", "Rack 4"), true, anns);
+  await shoot("alerts", visit("/alerts", "Rack 4"), true, anns);
+  await shoot("alerts-expanded", (tab) => tab.press("20 alerts"), false, anns);
+  await shoot("alerts-selected", (tab) => tab.role("checkbox", /Rack 4/).check(), false, anns);
+  await shoot("group", (tab) => tab.rowLink(/Rack 4/).click(), true, anns);
+  await shoot("menu", (tab) => tab.press("Find anything"), false, anns);
+  await shoot("found", (tab) => tab.role("combobox", "Find anything").fill("check"), false, anns);
   await shoot("past-alerts", visit("/alerts/past", "Acknowledged by"), false, anns);
   await shoot("timeline", visit("/on-call/timeline", "dana"), true, anns);
   await demo.type("kill 1");

@@ -128,6 +128,16 @@ export class Demo extends Child {
     return `/incidents/${incident}`;
   }
 
+  // Delivers one group of alerts for the demo's service, with an alert for each of `count` hosts.
+  fireGroup(alertname, count, summary) {
+    const alerts = Array.from({ length: count }, (_, index) => ({
+      labels: { alertname, instance: `node-${index + 1}`, service: "checkout", severity: "error" },
+      annotations: { summary, runbook_url: "https://runbooks.example.com/power" },
+      startsAt: new Date().toISOString(),
+    }));
+    return this.api(1, "POST", "/alerts/alertmanager", { groupKey: alertname, alerts });
+  }
+
   store(peer) {
     return join(this.folder, `peer-${peer}`, "store");
   }

@@ -3,7 +3,7 @@
 import { incidentPath, queryString } from "../../api/client.js";
 import { session } from "../../api/session.js";
 import { h } from "../../ui/dom.js";
-import { nearTime, nameList } from "../../ui/format.js";
+import { nameList, nearTime } from "../../ui/format.js";
 import { icon } from "../../ui/icons.js";
 import { timeAgo } from "../../ui/widgets.js";
 import { severityBadge } from "../incident/labels.js";
