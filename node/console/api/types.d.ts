@@ -38,11 +38,6 @@ export type Swap = NonNullable<Api.Schedule["swaps"]>[number];
 export type UnreadableBody = NonNullable<Api.Service["unreadable"]>;
 export type CurrentShift = { person?: string | null; people?: string[] }; // An older peer has no `people`.
 
-export type Duties = {
-  duties: { kind: string; text: string; start: string; end: string; away?: boolean; swap?: string }[];
-  away: { start: string; end: string }[];
-};
-
 export type Model = Api.Model & {
   progress?: { done: number; total: number };
   definition?: { description?: string; group_by?: string | string[] };

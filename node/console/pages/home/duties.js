@@ -1,5 +1,6 @@
 // The cards of the home screen about who is on call: the user's own duties, and everyone's now.
 
+import { asApiError, request } from "../../api/client.js";
 import { memberOf, ownTeams } from "../../api/directory.js";
 import { session } from "../../api/session.js";
 import { h } from "../../ui/dom.js";
@@ -8,10 +9,29 @@ import { badge } from "../../ui/widgets.js";
 import { peopleOn } from "../on_call/calendar.js";
 import { listView, moreLink } from "./cards.js";
 
-/** @import { Directory, Duties } from "../../api/types.js" */
+/** @import { Directory, Duties, PersonsDuties, Schedule } from "../../api/types.js" */
+/** @typedef {PersonsDuties & {schedules: Schedule[]}} OwnDuties With the duties' schedules. */
 
 const ROWS = 6;
+const SCHEDULES_READ = 4;
 const CLOCK_SLACK_S = 5;
+
+/**
+ * @param {AbortSignal} signal
+ * @returns {Promise<OwnDuties>}
+ */
+export async function loadDuties(signal) {
+  /** @type {PersonsDuties} */
+  const own = await request("GET", "/people/me/duties", { signal });
+  const names = [...new Set(own.duties.flatMap(({ schedule }) => schedule ?? []))];
+  // They only add the requests for cover, so the duties are shown without them too.
+  const read = (/** @type {string} */ name) =>
+    request("GET", `/schedules/${name}`, { signal }).catch((error) => asApiError(error) && []);
+  return {
+    ...own,
+    schedules: (await Promise.all(names.slice(0, SCHEDULES_READ).map(read))).flat(),
+  };
+}
 
 /** @param {{start: string}} span */
 const hasBegun = ({ start }) => secondsBetween(start, null) > -CLOCK_SLACK_S;
@@ -22,7 +42,7 @@ const spanText = (span) =>
     ? `Until ${dateTime(span.end)}`
     : `${dateTime(span.start)} to ${dateTime(span.end)}`;
 
-/** @param {Duties["duties"][number]} duty */
+/** @param {Duties[number]} duty */
 function dutyBadge(duty) {
   if (duty.kind === "step") return null;
   if (duty.swap) return badge("warning", "Cover asked for");
@@ -39,10 +59,32 @@ const lineView = (title, time, mark) =>
   h("li.row", h("div.grow", h("strong", h("bdi", title)), h("p.muted.small", time)), mark);
 
 /**
- * Duties and absences, by their start. Being named in a step has no start, and comes last.
- * @param {Duties} data
+ * Returns a row for each colleague who asks for cover.
+ * @param {OwnDuties} data
  */
-export function ownDutiesView({ duties, away }) {
+function requestRows({ person, schedules }) {
+  const open = schedules
+    .flatMap(({ swaps = [], names }) => swaps.map((swap) => ({ ...swap, names })))
+    .filter((swap) => !swap.taken_by && swap.person !== person)
+    .sort((a, b) => Date.parse(a.start) - Date.parse(b.start));
+  return open
+    .filter((swap) => swap === open.find((other) => other.person === swap.person))
+    .map((swap) =>
+      lineView(
+        `${swap.names[swap.person] ?? swap.person} asks for cover`,
+        spanText(swap),
+        h("a.button.compact", { href: "#/on-call/me" }, "Answer"),
+      ),
+    );
+}
+
+/**
+ * Duties and absences, by their start. Being named in a step has no start, and comes last.
+ * @param {OwnDuties} data
+ */
+export function ownDutiesView(data) {
+  const { duties, away } = data;
+  const requests = requestRows(data);
   const timed = [
     ...duties
       .filter(({ kind }) => kind !== "step")
@@ -54,10 +96,12 @@ export function ownDutiesView({ duties, away }) {
   ].sort((a, b) => Date.parse(a.start) - Date.parse(b.start));
   const steps = duties.filter(({ kind }) => kind === "step");
   const rows = [
-    ...timed.slice(0, ROWS - 1).map(({ row }) => row),
+    ...requests.slice(0, ROWS / 2),
+    ...timed.slice(0, ROWS - 2).map(({ row }) => row),
     ...steps.slice(0, ROWS / 2).map(({ text }) => lineView(text, "At any time", null)),
   ];
-  return listView(rows, "You have no duty in the next ten weeks.", timed.length + steps.length);
+  const total = requests.length + timed.length + steps.length;
+  return listView(rows, "You have no duty in the next ten weeks.", total);
 }
 
 /**

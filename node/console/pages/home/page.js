@@ -19,10 +19,11 @@ import { declareButton, pageSomeoneButton } from "../declare.js";
 import { loadSettings, severityBadge } from "../incident/labels.js";
 import { incidentTable } from "../incident_table.js";
 import { listView, moreLink, noneView, restView } from "./cards.js";
-import { onCallNowView, ownDutiesView } from "./duties.js";
+import { loadDuties, onCallNowView, ownDutiesView } from "./duties.js";
 
-/** @import { Alert, Directory, Duties, Firings, IncidentList } from "../../api/types.js" */
-/** @import { OwnAlerts, Shift, Summary, TaskPage } from "../../api/types.js" */
+/** @import { Alert, Directory, Firings, IncidentList } from "../../api/types.js" */
+/** @import { OwnAlerts, Summary, TaskPage } from "../../api/types.js" */
+/** @import { OwnDuties } from "./duties.js" */
 /**
  * The alerts whose pages wait for the user, and the others of their teams.
  * @typedef {{pages: OwnAlerts, teams: OwnAlerts}} HomeAlerts
@@ -86,7 +87,7 @@ export class HomePage {
   #tasks;
   /** @type {Resource<Directory>} */
   #directory;
-  /** @type {Resource<Duties>} */
+  /** @type {Resource<OwnDuties>} */
   #duties;
   /** @type {Resource<Firings>} */
   #recent;
@@ -100,15 +101,7 @@ export class HomePage {
     this.#incidents = resourceAt(signal, "/incidents", () => ({ state: "open", limit: ROWS }));
     this.#tasks = resourceAt(signal, "/tasks", () => ({ assignee: "me", limit: ROWS }));
     this.#directory = resourceAt(signal, "/directory");
-    this.#duties = new Resource(signal, async () => {
-      const { shifts } = await request("GET", "/people/me/shifts", { signal });
-      const duty = (/** @type {Shift} */ shift) => ({
-        ...shift,
-        kind: "shift",
-        text: shift.schedule,
-      });
-      return { duties: shifts.map(duty), away: [] };
-    });
+    this.#duties = new Resource(signal, () => loadDuties(signal));
     this.#recent = resourceAt(signal, "/firings", () => ({
       person: "me",
       state: "ended",
