@@ -86,6 +86,7 @@ test("a route that silences urgent alerts is questioned, and refused in CI", asy
   }));
   await first.call("POST", "/api/v1/alerts/alertmanager", { groupKey: "disks", alerts });
   await tab.go("/on-call/services/shop/edit");
+  await tab.page.getByText("Routes", { exact: true }).click();
   await tab.press("Add a route");
   await tab.fill("Labels to match", "env!=staging");
   await tab.role("checkbox", "Page nobody").check();
@@ -94,7 +95,7 @@ test("a route that silences urgent alerts is questioned, and refused in CI", asy
   assert.equal((await stored("services")).shop.routes, undefined);
   await tab.fill("Labels to match", "env=staging");
   await tab.fill("Display name", "Web shop");
-  await save("The service shop is saved.");
+  await save("The service Web shop is saved.");
   const { routes } = (await stored("services")).shop;
   assert.deepEqual(routes, [{ match: { env: "staging" }, notify: false }]);
 
@@ -116,9 +117,8 @@ test("a policy in use can be renamed, but not deleted", async () => {
 });
 
 test("a window is for a service, and counts its alerts", async () => {
-  await tab.go("/on-call");
+  await tab.go("/on-call/services/shop");
   await tab.press("Add a window");
-  await tab.role("combobox", "Service").selectOption("Web shop");
   await tab.fill("Labels to match", "env=prod");
   await tab.sees("It matches 600 firing alerts now.");
   await tab.press("Hold pages");

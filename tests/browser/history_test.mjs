@@ -124,6 +124,7 @@ test("he turns a notice off, and people page with a reason", async () => {
   await bob.sees(`with the server ${ntfy.url}`);
   await bob.press("Add a contact");
   assert.match(await bob.role("textbox", "Topic").last().inputValue(), /^muster-\w{24}$/);
+  await bob.role("heading", "Your notices").click();
   await bob.role("checkbox", "When I get a task").uncheck();
   await until(
     "the choice",

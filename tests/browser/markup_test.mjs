@@ -161,7 +161,7 @@ test("postmortem", async () => {
 for (const [path, text] of [
   ["/incidents?q=note%20onerror=alert(1)", `note ${TAG}`],
   ["/tasks", `task ${TAG}`],
-  ["/on-call", marked("comment")],
+  ["/on-call/services", marked("comment")],
   ["/settings/severities", "The most severe comes first."],
   ["/settings/playbooks", "Runs only by hand."],
   ["/settings/alerts/rules", "Labels to match"],

@@ -154,8 +154,9 @@ test("a peer that joins can page with the providers of the first", async (t) => 
 test("a responder on a phone sets a contact, takes a shift and acknowledges", async () => {
   const tab = await world.openAsUser("lee", 2, { viewport: { width: 390, height: 800 } });
   await tab.role("link", "On-call").click();
-  await tab.sees("is on call until", "Schedule");
-  await tab.sees("then wait 15s", "Escalation policies");
+  await tab.sees("is on call until", "primary");
+  await tab.role("link", "Policies").click();
+  await tab.sees("then wait 15s", "Policies");
   await tab.role("link", "You").click();
   await tab.fill("Topic", "not a topic");
   await tab.press("Save");
@@ -165,10 +166,10 @@ test("a responder on a phone sets a contact, takes a shift and acknowledges", as
   await tab.sees("ntfy lee-new", "Your contacts");
   assert.equal((await ntfy.events("lee-new"))[0].title, "Test page");
 
-  await tab.role("link", "Calendar").click();
-  await tab.press("Take or give a shift");
-  await tab.press("Add override");
-  await tab.role("button", /^End the override/).waitFor();
+  await tab.go("/on-call?schedule=primary");
+  await tab.role("list", "On call").getByRole("button").first().click();
+  await tab.press("Take it");
+  await tab.role("button", /^Delete the override/).waitFor();
   assert.equal((await demo.api(2, "GET", "/schedules/primary/on-call")).person, "U0LEE");
   assert.deepEqual(await tab.accessibilityFindings(), []);
 
@@ -188,17 +189,19 @@ test("two people share a shift, and a colleague takes one's part on a phone", as
   const phone = { viewport: { width: 390, height: 800 } };
   const lee = await world.openAsUser("lee", 2, phone);
   await lee.go("/on-call/me");
-  await lee.role("button", /^Ask for a swap of pair/).first().click();
-  await lee.sees("It stays yours until someone accepts");
+  await lee.role("button", /^Hand over: On call for pair/).first().click();
+  await lee.press("Ask for cover");
+  await lee.press("Ask colleagues");
+  await lee.sees("It stays yours until someone covers it");
 
   const bob = await world.openAsUser("bob", 2, phone);
   await bob.go("/on-call?schedule=pair");
-  await bob.sees(/ and .* are on call until/, "Schedule");
-  await bob.sees("asks someone to take their shifts of pair", "Swaps");
+  await bob.sees(/ and .* are on call until/, "pair");
+  await bob.sees("asks for cover in pair", "Requests for cover");
   assert.deepEqual(await bob.accessibilityFindings(), []);
   if (process.env.SHOT) await bob.page.screenshot({ path: process.env.SHOT, fullPage: true });
-  await bob.press("Accept");
-  await bob.sees("in place of", "Overrides");
+  await bob.press(/^Cover for/);
+  await bob.sees("in place of", "pair");
   const { people } = await demo.api(2, "GET", "/schedules/pair/on-call");
   assert.deepEqual(people.toSorted(), ["U0ANN", "U0BOB"]);
   assert.deepEqual(world.problems, []);
@@ -212,8 +215,10 @@ test("a responder on a phone holds pages for maintenance, and sees the heartbeat
   });
   await demo.api(2, "POST", "/alerts/heartbeats/backup");
   const tab = await world.openAsUser("lee", 2, { viewport: { width: 390, height: 800 } });
+  await tab.go("/on-call/policies");
+  await tab.sees("and the PagerDuty service shop", "Policies");
   await tab.go("/on-call");
-  await tab.sees("and the PagerDuty service shop", "Escalation policies");
+  await tab.role("link", "Maintenance and heartbeats").click();
   await tab.press("Add a window");
   await tab.fill("Labels to match", " ");
   await tab.press("Hold pages");
@@ -231,7 +236,7 @@ test("a responder on a phone holds pages for maintenance, and sees the heartbeat
   assert.deepEqual(await tab.accessibilityFindings(), []);
 
   await tab.role("link", "window").click();
-  await tab.sees(/^cron.*never arrived.*Missing.*backup.*Last arrived.*OK$/s, "Heartbeats");
+  await tab.sees(/^cron.*Missing.*never arrived.*backup.*OK.*Last arrived/s, "Heartbeats");
   assert.deepEqual(await tab.accessibilityFindings(), []);
   await tab.press("Show");
   assert.equal(await tab.page.locator(":focus").getAttribute("aria-label"), "Maintenance");

@@ -114,7 +114,6 @@ try {
   await shoot("menu", (tab) => tab.press("Find anything"), false, anns);
   await shoot("found", (tab) => tab.role("combobox", "Find anything").fill("check"), false, anns);
   await shoot("past-alerts", visit("/alerts/past", "Acknowledged by"), false, anns);
-  await shoot("timeline", visit("/on-call/timeline", "dana"), true, anns);
   await demo.type("kill 1");
   await shoot("offline", visit("/incidents", "Cannot reach peer-1."), false);
   console.log(`The screenshots are in ${folder}`);

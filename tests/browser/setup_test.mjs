@@ -101,8 +101,8 @@ test("two people are invited, and sign in", async () => {
   bob = await acceptInvitation("bob@example.com");
   await checkPage(ann);
 
-  await open(olga, "Teams");
-  await open(olga, "Add a team");
+  await open(olga, "People");
+  await open(olga, "Add an empty team");
   await olga.fill("Name", "Payments");
   await pick(olga, "Add a member", "Ann Lee");
   await pick(olga, "Add a manager", "Bob Ito");
@@ -116,10 +116,10 @@ test("the team's manager makes a rotation, a policy and a service", async () => 
   await pick(bob, "Add a person", "Ann Lee");
   await pick(bob, "Add a person", "Bob Ito");
   await bob.sees("Ann Lee will be on call until", "Preview");
-  await bob.role("list", "Calendar").getByText("Bob Ito").first().waitFor();
-  await save(bob, "then Bob Ito");
+  await bob.role("list", "On call").getByText("Bob Ito").first().waitFor();
+  await save(bob, "Ann Lee is on call until");
 
-  await open(bob, "Edit payments-primary");
+  await open(bob, "Edit Payments primary");
   await bob.press("Move Bob Ito forward");
   await bob.sees("Bob Ito takes over from Ann Lee");
   await bob.press("Keep the running turn");
@@ -129,18 +129,22 @@ test("the team's manager makes a rotation, a policy and a service", async () => 
   await open(bob, "Policies");
   await open(bob, "Add a policy");
   await bob.fill("Name", "payments");
-  await pick(bob, "Add", "On call for payments-primary");
+  await pick(bob, "Add", "On call for Payments primary");
   await bob.press("Add a step");
   await pick(bob, "Add", "Olga Berg");
   await bob.sees("After 5m", "Preview");
   await bob.sees("Olga Berg", "Preview");
+  await bob.page.getByText("More settings").click();
+  const lasts = bob.role("textbox", "An acknowledgement lasts");
+  assert.match(await lasts.getAttribute("placeholder"), /24h/);
   await save(bob, "The policy payments is saved.");
+  await bob.sees("Page whoever is on call for Payments primary, then wait 5m", "Policies");
 
   await open(bob, "Services");
   await open(bob, "Add a service");
   await bob.fill("Name", "checkout");
   await bob.role("combobox", "Pages").selectOption("payments");
-  await save(bob, "It pages payments. Its team is Payments.");
+  await save(bob, "It pages the policy payments. Its team is Payments.");
 });
 
 test("a test alert is acknowledged, and doctor only asks for a heartbeat", async () => {
@@ -195,6 +199,12 @@ test("Alertmanager pages with the snippet shown, and a phone answers", async () 
 });
 
 test("an unreadable body pages, and the suggested mapping then reads it", async () => {
+  await bob.sees("HighErrorRate", "Firing");
+  await bob.sees("Ann Lee", "Who is on call");
+  await bob.page.reload();
+  await bob.sees("HighErrorRate", "Firing");
+  assert.ok(await bob.role("combobox", "Monitor").isHidden(), "it has had an alert");
+  await bob.role("heading", "Connect a monitor").click();
   await bob.role("combobox", "Monitor").selectOption({ label: "Pingdom" });
   await bob.press("Create its token");
   await bob.sees("Copy it now.");
@@ -219,30 +229,58 @@ test("an unreadable body pages, and the suggested mapping then reads it", async 
 });
 
 test("a new heartbeat needs a service, and its command works", async () => {
-  await olga.go("/settings/heartbeats");
+  await olga.go("/on-call/services");
   await olga.press("Add a heartbeat");
   await olga.fill("Name", "backup");
-  await olga.fill("Every", "1d");
+  await olga.fill("Expected every", "1d");
   await olga.press("Save");
-  await olga.sees("choose the service to page");
+  await olga.sees("Choose the service to page");
   await olga.role("combobox", "Service").selectOption({ index: 1 });
+  await olga.press("Save");
   await olga.press("Create its token");
   await olga.sees("Copy it now.");
-  await save(olga, "Heartbeats saved.");
-  const command = await olga.role("group", "Command for backup").innerText();
+  await checkPage(olga);
+  const command = await olga.role("group", "Command").innerText();
   const [, authorization, url] = command.match(/(Bearer [^"]+)".*\s(http\S+)/s);
   assert.equal((await fetch(url, { headers: { authorization } })).status, 200);
+  await bob.page.reload();
+  await bob.sees(/backup.*OK.*Last arrived/, "Heartbeats");
 });
 
-test("a shift is handed over", async () => {
-  await ann.go("/on-call/me");
-  await ann.sees("On call now", "Your shifts");
-  await open(ann, "Calendar");
-  await ann.press("Take or give a shift");
-  await ann.choose("Person", "Bob Ito");
-  await ann.press("Add override");
-  await ann.sees("Bob Ito is on call until", "Schedule");
-  await checkPage(ann);
-  await bob.go("/on-call/me");
-  await bob.sees("On call now", "Your shifts");
+test("a heartbeat is changed and deleted on its service's page", async () => {
+  const stored = async () =>
+    (await peer.call("GET", "/api/v1/configuration?section=heartbeats")).value;
+  const backup = { every: "1d", service: "checkout", description: "See the wiki" };
+  await peer.call("POST", "/apply", { heartbeats: { backup } });
+  await olga.go("/on-call/services/checkout");
+  await olga.press("Edit the heartbeat backup");
+  await olga.fill("Expected every", "12h");
+  await save(olga, "Every 12h.");
+  assert.deepEqual(await stored(), { backup: { ...backup, every: "12h" } });
+  await olga.press("Edit the heartbeat backup");
+  await olga.press("Delete");
+  await olga
+    .role("dialog", "Delete the heartbeat backup?")
+    .getByText("Delete", { exact: true })
+    .click();
+  await olga.sees("None.", "Heartbeats");
+  assert.deepEqual(await stored(), {});
+});
+
+test("the addresses of former tabs lead to the tabs that show the same", async () => {
+  for (const [former, present, text] of [
+    ["/on-call/timeline", "/on-call", "Ann Lee is on call until"],
+    ["/on-call/teams", "/on-call/people", "2 members"],
+    ["/on-call/schedules", "/on-call", "Ann Lee is on call until"],
+    ["/on-call/teams/payments", "/on-call/teams/payments", "Edit Payments"],
+    ["/on-call/people/ann", "/on-call/people/ann", "Their contacts"],
+    ["/on-call/schedules/payments-primary", "/on-call/schedules/payments-primary", "Preview"],
+  ]) {
+    await olga.go(former);
+    await olga.sees(text);
+    assert.equal(new URL(olga.page.url()).hash, `#${present}`);
+    const tabs = olga.role("navigation", "On-call").getByRole("link");
+    assert.equal(await tabs.count(), 5);
+    assert.equal(await tabs.and(olga.page.locator("[aria-current]")).count(), 1);
+  }
 });

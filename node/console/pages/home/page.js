@@ -148,7 +148,7 @@ export class HomePage {
           !isNew &&
           card(
             "On call now",
-            moreLink("/on-call/timeline", "All schedules"),
+            moreLink("/on-call", "All schedules"),
             loaded(this.#directory, onCallNowView),
           ),
         session.isPerson &&

@@ -74,7 +74,7 @@ function heldView(store, held) {
     held.some(({ people }) => people.length > 0) ? ["ack"] : [],
     "Maintenance is holding the page.",
     "If the alert still fires when the ",
-    h("a", { href: "#/on-call" }, "window"),
+    h("a", { href: "#/on-call/services" }, "window"),
     " ends and this incident is open, Muster pages then.",
   );
 }

@@ -1,18 +1,12 @@
-// Two weeks of a schedule's shifts, by day in the browser's time zone.
+// Days, and who is on a shift.
 
 import { h } from "../../ui/dom.js";
-import { clock } from "../../ui/format.js";
+import { dateTime, nameList } from "../../ui/format.js";
 
-/** @import { CurrentShift, Names, Schedule, Shift } from "../../api/types.js" */
+/** @import { CurrentShift, Names, Shift } from "../../api/types.js" */
+/** @typedef {{start: string, end: string}} Period */
 
-export const DAYS_SHOWN = 14;
-const TONES = ["accent", "success", "info", "warning"];
-const LIST = new Intl.ListFormat("en");
-const WEEKDAY = new Intl.DateTimeFormat(undefined, {
-  weekday: "short",
-  month: "short",
-  day: "numeric",
-});
+const COLORS = 7; // The classes turn-0 to turn-6.
 
 /**
  * Returns the local midnight that begins a day.
@@ -29,58 +23,69 @@ export function dayStart(offset) {
  */
 export const nameIn = (names, id) => (id ? (names[id] ?? id) : "Nobody");
 
-/** @param {CurrentShift} duty */
+/** @param {CurrentShift} shift */
 export const peopleOn = ({ person, people }) => people ?? (person ? [person] : []);
 
 /**
  * @param {Names} names
- * @param {CurrentShift} duty
+ * @param {CurrentShift} shift
  */
-export const namesOn = (names, duty) =>
-  LIST.format(peopleOn(duty).map((id) => nameIn(names, id))) || "Nobody";
+export const namesOn = (names, shift) =>
+  nameList(peopleOn(shift).map((id) => nameIn(names, id))) || "Nobody";
 
 /**
  * @param {string[]} people Those of the schedule.
- * @param {CurrentShift} duty
+ * @param {CurrentShift} shift
  */
 export const toneOf = (people, { person }) =>
-  person ? TONES[people.indexOf(person) % TONES.length] : "danger";
+  person ? `turn-${Math.max(0, people.indexOf(person)) % COLORS}` : "danger";
 
 /**
- * @param {Pick<Schedule, "people" | "names" | "shifts">} schedule
- * @param {Shift} shift
- * @param {Date} day
+ * @param {Period} a
+ * @param {Period} b
  */
-function shiftView({ people, names }, shift, day) {
-  const { start } = shift;
-  return h(
-    "li.shift",
-    { class: toneOf(people, shift) },
-    new Date(start) > day && `${clock(start)} `,
-    h("bdi", namesOn(names, shift)),
-  );
-}
+export const overlap = (a, b) =>
+  Date.parse(a.start) < Date.parse(b.end) && Date.parse(b.start) < Date.parse(a.end);
+
+/** @param {Period} period */
+export const isOver = ({ end }) => Date.parse(end) <= Date.now();
 
 /**
- * @param {Pick<Schedule, "people" | "names" | "shifts">} schedule
- * @param {number} firstDay Days from today.
+ * Allows for a browser whose clock is a little behind the peer's.
+ * @param {Period} period
  */
-export function calendarView(schedule, firstDay) {
-  const days = Array.from({ length: DAYS_SHOWN }, (_, index) => {
-    const day = dayStart(firstDay + index);
-    const next = dayStart(firstDay + index + 1);
-    const shifts = schedule.shifts.filter(
-      ({ start, end }) => new Date(start) < next && new Date(end) > day,
-    );
-    return h(
-      "li",
-      { "aria-current": firstDay + index === 0 ? "date" : null },
-      h("h3", WEEKDAY.format(day)),
-      h(
-        "ul",
-        shifts.map((shift) => shiftView(schedule, shift, day)),
+export const isRunning = (period) =>
+  Date.parse(period.start) < Date.now() + 5000 && !isOver(period);
+
+/** @param {Period} period */
+export const periodText = (period) =>
+  `${isRunning(period) ? "Now" : dateTime(period.start)} to ${dateTime(period.end)}`;
+
+/**
+ * A list of shifts that cannot be pressed, as in a preview.
+ * @param {string} label
+ * @param {Shift[]} shifts
+ * @param {Names} names
+ * @param {(shift: Shift) => string} describe Returns its time.
+ */
+export const shiftList = (label, shifts, names, describe = periodText) =>
+  shifts.length > 0 &&
+  h(
+    "div.lane",
+    h("h3", label),
+    h(
+      "ol",
+      { "aria-label": label },
+      shifts.map((shift) =>
+        h(
+          "li",
+          h(
+            "div.shift",
+            { class: toneOf(Object.keys(names), shift) },
+            h("bdi", namesOn(names, shift)),
+            h("span.when", describe(shift)),
+          ),
+        ),
       ),
-    );
-  });
-  return h("ol.calendar", { "aria-label": "Calendar" }, days);
-}
+    ),
+  );

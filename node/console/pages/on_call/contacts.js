@@ -18,6 +18,7 @@ import {
   loaded,
   select,
 } from "../../ui/widgets.js";
+import { copyButton } from "../setup/copy.js";
 import { awaitsReports, statusLines } from "./contact_status.js";
 
 /** @import { Resource } from "../../api/resource.js" */
@@ -272,15 +273,16 @@ export class ContactsCard {
     const show = async () =>
       (this.#calendarUrl = (await write("POST", `${this.#path}/calendar`)).url);
     if (!this.#calendarUrl) {
-      return h("div", button("Add my shifts to a calendar", { onclick: () => this.#run(show) }));
+      return h("div", button("Add my duties to a calendar", { onclick: () => this.#run(show) }));
     }
+    const revoke = () => this.#run(() => this.#revokeCalendar());
     return h(
       "div.stack.tight",
       field(
         "Subscribe to this address, and keep it private",
         h("input.input", { readonly: true, value: this.#calendarUrl }),
       ),
-      h("div", button("Revoke", { onclick: () => this.#run(() => this.#revokeCalendar()) })),
+      h("div.row", copyButton(this.#calendarUrl), button("Revoke", { onclick: revoke })),
     );
   }
 }

@@ -1,11 +1,15 @@
 // The declared heartbeats, with the missing ones first.
 
+import { mayEdit } from "../../api/directory.js";
 import { resourceAt } from "../../api/resource.js";
+import { session } from "../../api/session.js";
 import { h } from "../../ui/dom.js";
-import { badge, button, card, loaded, timeAgo } from "../../ui/widgets.js";
+import { icon } from "../../ui/icons.js";
+import { badge, button, card, iconButton, loaded, timeAgo } from "../../ui/widgets.js";
+import { openHeartbeatForm, showCommand } from "./heartbeat_form.js";
 
 /** @import { Resource } from "../../api/resource.js" */
-/** @import { Heartbeat } from "../../api/types.js" */
+/** @import { Directory, Heartbeat } from "../../api/types.js" */
 /** @import { Tone } from "../../ui/widgets.js" */
 
 const POLL_MS = 10_000;
@@ -17,33 +21,62 @@ const STATES = { missing: ["danger", "Missing"], new: ["neutral", "New"], ok: ["
 /** @param {Heartbeat} heartbeat */
 const rank = ({ state }) => Object.keys(STATES).indexOf(state);
 
-/** @param {Heartbeat} heartbeat */
-function heartbeatView({ name, state, every, last_at }) {
-  const last = last_at ? ["Last arrived ", timeAgo(last_at), "."] : "It has never arrived.";
-  return h(
-    "li.row.entry-row",
-    { key: name },
-    h("div.grow", h("strong.prose", name), h("p.muted.small", `Expected every ${every}. `, last)),
-    badge(...STATES[state]),
-  );
-}
-
-/** @param {AbortSignal} signal */
-export function heartbeatsCard(signal) {
+export class Heartbeats {
   /** @type {Resource<{heartbeats: Heartbeat[]}>} */
-  const list = resourceAt(signal, "/heartbeats");
-  list.poll(POLL_MS);
-  let limit = SHOWN_AT_FIRST;
+  #list;
+  #limit = SHOWN_AT_FIRST;
+  #reload = () => this.#list.load();
 
-  /** @param {{heartbeats: Heartbeat[]}} data */
-  function listView({ heartbeats }) {
-    if (heartbeats.length === 0) {
-      return h("p.card-body.muted", "None. A heartbeat raises an alert when a job stops reporting.");
-    }
-    const shown = heartbeats.toSorted((a, b) => rank(a) - rank(b)).slice(0, limit);
-    const more = button(`Show all ${heartbeats.length}`, { onclick: () => (limit = Infinity) });
-    return h("ul.items", shown.map(heartbeatView), heartbeats.length > limit && h("li", more));
+  /** @param {AbortSignal} signal */
+  constructor(signal) {
+    this.#list = resourceAt(signal, "/heartbeats").poll(POLL_MS);
   }
 
-  return () => card("Heartbeats", null, loaded(list, listView));
+  /**
+   * @param {Heartbeat} heartbeat
+   * @param {Directory} directory
+   * @param {boolean} namesService
+   */
+  #row({ name, state, every, last_at, service }, directory, namesService) {
+    const last = last_at ? ["Last arrived ", timeAgo(last_at), "."] : "It has never arrived.";
+    const owner = directory.services.find((each) => each.name === service);
+    const link = owner && h("a", { href: `#/on-call/services/${owner.name}` }, owner.title);
+    const command = { class: "compact", "aria-label": `Command for ${name}` };
+    const edit = { onclick: () => openHeartbeatForm({ name }, directory, this.#reload) };
+    return h(
+      "li.row.entry-row",
+      { key: name },
+      h(
+        "div.grow",
+        h("div.row", h("strong.prose", name), badge(...STATES[state])),
+        h("p.muted.small", namesService && [link ?? "No service", ". "], `Every ${every}. `, last),
+      ),
+      owner &&
+        mayEdit(directory, owner) &&
+        button("Command", { ...command, onclick: () => showCommand(name, owner.name) }),
+      session.isOperator && iconButton("edit", `Edit the heartbeat ${name}`, edit),
+    );
+  }
+
+  /**
+   * @param {Directory} directory
+   * @param {string} [service] Leaves out the heartbeats of the others.
+   */
+  view(directory, service = "") {
+    const onclick = () => openHeartbeatForm({ service }, directory, this.#reload);
+    const canAdd = session.isOperator && directory.services.length > 0;
+    /** @param {{heartbeats: Heartbeat[]}} data */
+    const listView = ({ heartbeats }) => {
+      const all = heartbeats.filter((each) => !service || each.service === service);
+      if (all.length === 0) {
+        return h("p.card-body.muted", "None. One raises an alert when a job stops reporting.");
+      }
+      const shown = all.toSorted((a, b) => rank(a) - rank(b)).slice(0, this.#limit);
+      const more = button(`Show all ${all.length}`, { onclick: () => (this.#limit = Infinity) });
+      const rows = shown.map((each) => this.#row(each, directory, !service));
+      return h("ul.items", rows, all.length > shown.length && h("li", more));
+    };
+    const add = canAdd && button([icon("plus"), "Add a heartbeat"], { onclick });
+    return card("Heartbeats", add, loaded(this.#list, listView));
+  }
 }

@@ -12,28 +12,47 @@ import { openWindowForm } from "./window_form.js";
 
 /** @import { Resource } from "../../api/resource.js" */
 /** @import { MaintenanceWindow, MaintenanceWindows } from "../../api/types.js" */
+/** @import { Child } from "../../ui/dom.js" */
 
 const POLL_MS = 5000;
 
 export class Maintenance {
   /** @type {Resource<MaintenanceWindows>} */
   #list;
+  #service;
 
-  /** @param {AbortSignal} signal */
-  constructor(signal) {
+  /**
+   * @param {AbortSignal} signal
+   * @param {string} [service] Leaves out the windows that are only for others.
+   */
+  constructor(signal, service = "") {
+    this.#service = service;
     this.#list = resourceAt(signal, "/maintenance");
     this.#list.poll(POLL_MS);
   }
 
-  /** Returns a banner if a window is active. */
-  notice() {
-    const active = this.#list.data?.windows.filter((each) => each.active) ?? [];
+  /** A window that selects by other labels, or by a pattern, can hold any service's alerts. */
+  get #windows() {
+    /** @param {string[] | undefined} names */
+    const allows = (names) =>
+      !names?.length || names.some((name) => name === this.#service || /[*?]/.test(name));
+    return (this.#list.data?.windows ?? []).filter(
+      ({ services, match }) => !this.#service || (allows(services) && allows(match.service)),
+    );
+  }
+
+  /**
+   * Returns a banner if a window is active.
+   * @param {Child} [action] Replaces the button that goes to the card.
+   */
+  notice(action) {
+    const active = this.#windows.filter((each) => each.active);
     if (active.length === 0) return null;
     const text =
       active.length === 1
         ? `It covers ${active[0].scope} until ${dateTime(active[0].end)}.`
         : `${active.length} windows are active.`;
-    // On a phone, the card is below the whole calendar.
+    // On a phone, the card is far below.
     const onclick = () => {
       const section = document.querySelector("section[aria-label=Maintenance]");
       if (section instanceof HTMLElement) section.focus();
@@ -41,16 +60,17 @@ export class Maintenance {
     return h(
       "div.banner.warning.paging",
       h("p.grow", h("strong", "Maintenance is holding pages."), " ", h("span.prose", text)),
-      button("Show", { onclick }),
+      action ?? button("Show", { onclick }),
     );
   }
 
   view() {
-    const onclick = () => openWindowForm(() => this.#list.load());
+    const onclick = () => openWindowForm(() => this.#list.load(), undefined, this.#service);
+    const windows = this.#windows;
     return card(
       "Maintenance",
       this.#list.data?.may_change && button([icon("plus"), "Add a window"], { onclick }),
-      loaded(this.#list, ({ windows, may_change }) =>
+      loaded(this.#list, ({ may_change }) =>
         windows.length > 0
           ? h(
               "ul.items",

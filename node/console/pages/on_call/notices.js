@@ -3,14 +3,15 @@ import { asApiError, write } from "../../api/client.js";
 import { resourceAt } from "../../api/resource.js";
 import { h } from "../../ui/dom.js";
 import { toast } from "../../ui/toasts.js";
-import { card, checkbox, loaded } from "../../ui/widgets.js";
+import { checkbox, loaded } from "../../ui/widgets.js";
+import { foldedCard } from "./fold.js";
 
 const PATH = "/people/me/notices";
 const KINDS = [
   ["shift_ahead", "A day before my shift"],
   ["handoff", "When my shift begins or ends"],
-  ["swap", "When someone asks for a swap, or takes mine"],
-  ["override", "When an override changes my shifts"],
+  ["swap", "When someone asks for cover, or covers for me"],
+  ["override", "When my duties change"],
   ["role", "When I get a role"],
   ["task", "When I get a task"],
   ["update", "When one of my incidents has an update, or is resolved"],
@@ -39,5 +40,5 @@ export function noticesCard(signal) {
         }),
       ),
     );
-  return () => card("Your notices", null, loaded(chosen, view));
+  return () => foldedCard("Your notices", false, loaded(chosen, view));
 }

@@ -1,63 +1,78 @@
-// The signed-in person's next shifts, open swaps, contacts and notices.
+// The signed-in person's duties, absences, requests for cover, contacts, zone and notices.
 
 import { request } from "../../api/client.js";
-import { Resource, resourceAt } from "../../api/resource.js";
+import { ownTeams } from "../../api/directory.js";
+import { Resource } from "../../api/resource.js";
+import { replaceAddress } from "../../router.js";
 import { h } from "../../ui/dom.js";
-import { duration, secondsBetween, shiftTime } from "../../ui/format.js";
-import { badge, card, loaded } from "../../ui/widgets.js";
+import { dayStart } from "./calendar.js";
 import { ContactsCard } from "./contacts.js";
+import { requestsCard } from "./cover.js";
+import { DutiesCard } from "./duties.js";
 import { noticesCard } from "./notices.js";
-import { askButton, swapsView } from "./swaps.js";
+import { ZoneCard } from "./zone.js";
 
-/** @import { Schedule, Shift } from "../../api/types.js" */
-/** @typedef {Shift & {schedule: string}} OwnShift */
+/** @import { Directory } from "../../api/types.js" */
+/** @import { TitledSchedule } from "./cover.js" */
 
-const POLL_MS = 30_000;
-const SHIFTS_SHOWN = 12;
+const POLL_MS = 15_000;
+const DAYS_LOADED = 70;
+const SCHEDULES_MAX = 30; // Each takes a request.
 
-/** @param {OwnShift} shift */
-function shiftView(shift) {
-  const { schedule, start, end } = shift;
-  const isRunning = secondsBetween(start, null) > -5;
-  const length = duration(secondsBetween(start, end));
-  const time = isRunning ? `Until ${shiftTime(end)}` : `${shiftTime(start)}, for ${length}`;
-  return h(
-    "li.row",
-    h(
-      "div.grow",
-      h("a", { href: `#/on-call?schedule=${schedule}` }, schedule),
-      h("p.muted.small", time),
-    ),
-    isRunning && badge("success", "On call now"),
-    askButton(shift),
+/**
+ * Returns the schedules in which the user has a duty, and those of their teams.
+ * @param {DutiesCard} card
+ * @param {Resource<Directory>} list
+ * @param {AbortSignal} signal
+ * @returns {Promise<TitledSchedule[]>}
+ */
+async function loadOwnSchedules(card, list, signal) {
+  const [own, directory] = await Promise.all([card.duties.load(), list.data ?? list.load()]);
+  if (!directory) return [];
+  const query = { from: dayStart(0).toJSON(), to: dayStart(DAYS_LOADED).toJSON() };
+  const teams = ownTeams(directory).map(({ name }) => name);
+  const withDuty = directory.schedules.filter(({ name }) =>
+    own?.duties.some(({ schedule }) => schedule === name),
+  );
+  const ofTeams = directory.schedules.filter(({ team }) => team && teams.includes(team));
+  return Promise.all(
+    [...new Set([...withDuty, ...ofTeams])]
+      .slice(0, SCHEDULES_MAX)
+      .map(async ({ name, title = name }) => ({
+        ...(await request("GET", `/schedules/${name}`, { query, signal })),
+        title,
+      })),
   );
 }
 
-/** @param {{shifts: OwnShift[]}} data */
-const shiftsView = ({ shifts }) =>
-  shifts.length > 0
-    ? h("ul.items", shifts.slice(0, SHIFTS_SHOWN).map(shiftView))
-    : h("p.card-body.muted", "You have no shift in the next ten weeks.");
-
-/** @param {AbortSignal} signal */
-export function ownTab(signal) {
-  /** @type {Resource<{shifts: OwnShift[]}>} */
-  const shifts = resourceAt(signal, "/people/me/shifts");
-  /** @type {Resource<Schedule[]>} */
-  const schedules = new Resource(signal, async () => {
-    const names = new Set((await shifts.load())?.shifts.map(({ schedule }) => schedule));
-    return Promise.all([...names].map((name) => request("GET", `/schedules/${name}`, { signal })));
-  });
+/**
+ * @param {AbortSignal} signal
+ * @param {URLSearchParams} query With `away`, the form for an absence opens.
+ * @param {Resource<Directory>} list
+ */
+export function ownTab(signal, query, list) {
+  /** @type {Resource<TitledSchedule[]>} */
+  const schedules = new Resource(signal, () => loadOwnSchedules(duties, list, signal));
+  const reload = () => schedules.load();
+  const duties = new DutiesCard(signal, null, reload);
   schedules.poll(POLL_MS);
   const notices = noticesCard(signal);
   const contacts = new ContactsCard(signal);
-  return () => [
-    schedules.data?.map((one) => swapsView(one, () => schedules.load())),
+  const zone = new ZoneCard(reload);
+  if (query.has("away")) {
+    replaceAddress("/on-call/me");
+    // The page takes the focus once it is drawn, and the dialog must come after that.
+    queueMicrotask(() => signal.aborted || duties.openAwayForm());
+  }
+  return (/** @type {Directory} */ directory) =>
     h(
-      "div.card-grid",
-      { key: "own" },
-      h("div.stack", contacts.view(), notices()),
-      card("Your shifts", null, loaded(shifts, shiftsView)),
-    ),
-  ];
+      "div.card-grid.columns",
+      h("div.stack", duties.view(directory, true), requestsCard(schedules.data ?? [], reload)),
+      h(
+        "div.stack",
+        contacts.view(),
+        duties.duties.data && zone.view(duties.duties.data.zone),
+        notices(),
+      ),
+    );
 }

@@ -3,45 +3,50 @@
 import { request } from "../../api/client.js";
 import { Resource } from "../../api/resource.js";
 import { session } from "../../api/session.js";
+import { replaceAddress } from "../../router.js";
 import { h } from "../../ui/dom.js";
 import { TeamChoice } from "../../ui/team_choice.js";
 import { loaded, pageHead, tabs } from "../../ui/widgets.js";
 import { EntryEditor, NEW } from "../setup/editor.js";
-import { entryList } from "../setup/lists.js";
+import { peopleTab, policiesTab, servicesTab } from "../setup/lists.js";
 import { PERSON, SELF, TEAM } from "../setup/people.js";
-import { POLICY } from "../setup/policy.js";
+import { policyKind } from "../setup/policy.js";
 import { SCHEDULE } from "../setup/schedule.js";
 import { serviceKind } from "../setup/service.js";
-import { ServicePage } from "../setup/service_page.js";
+import { servicePage } from "../setup/service_page.js";
 import { teamForm } from "../setup/team_form.js";
 import { remainingSteps, teamReady } from "../setup/team_ready.js";
-import { ContactsCard } from "./contacts.js";
-import { overview } from "./overview.js";
 import { ownTab } from "./own.js";
-import { timelineTab } from "./timeline.js";
+import { personPage } from "./person_page.js";
+import { SchedulesTab } from "./schedules.js";
 
 /** @import { Directory } from "../../api/types.js" */
 /** @import { Page, Route } from "../../router.js" */
 /** @import { Child } from "../../ui/dom.js" */
+/** @typedef {(directory: Directory) => Child} View */
 
 const POLL_MS = 15_000; // The request reads every person and schedule.
 
+/** @type {Map<string, string>} The tab that shows what a former tab did, and has its editors. */
+const MOVED = new Map([
+  ["timeline", "/on-call"],
+  ["schedules", "/on-call"],
+  ["teams", "/on-call/people"],
+]);
+
 const links = () =>
   [
-    ["/on-call", "Calendar"],
-    ["/on-call/timeline", "Timeline"],
+    ["/on-call", "Schedules"],
     session.isPerson ? ["/on-call/me", "You"] : [],
-    ["/on-call/schedules", "Schedules"],
-    ["/on-call/policies", "Policies"],
     ["/on-call/services", "Services"],
+    ["/on-call/policies", "Policies"],
     ["/on-call/people", "People"],
-    ["/on-call/teams", "Teams"],
   ].filter((link) => link.length > 0);
 
 /**
  * @param {AbortSignal} signal
  * @param {string} [team] One that has been set up.
- * @returns {(directory: Directory) => Child}
+ * @returns {View}
  */
 function startTab(signal, team) {
   if (team) {
@@ -54,30 +59,46 @@ function startTab(signal, team) {
 }
 
 /**
+ * @param {{view: View}} screen
+ * @returns {View}
+ */
+const viewOf = (screen) => (directory) => screen.view(directory);
+
+/**
+ * Returns the page or the editor of one entry.
+ * @param {AbortSignal} signal
+ * @param {string[]} parts Of the address, from the section's name on.
+ * @returns {View | undefined}
+ */
+function openEntry(signal, [section, name, action]) {
+  const isEditing = name === NEW || action === "edit";
+  if (section === "people" && name === "+me") return viewOf(new EntryEditor(signal, SELF, NEW));
+  if (section === "people" && !isEditing) return personPage(signal, name);
+  if (section === "services" && !isEditing) return servicePage(signal, name);
+  const kind =
+    (section === "services" && serviceKind(signal)) ||
+    (section === "policies" && policyKind(signal)) ||
+    [PERSON, TEAM, SCHEDULE].find((each) => each.section === section);
+  return kind && viewOf(new EntryEditor(signal, kind, name));
+}
+
+/**
  * @param {AbortSignal} signal
  * @param {Route} route
  * @param {TeamChoice} team
  * @param {Resource<Directory>} directory
- * @returns {(directory: Directory) => Child}
+ * @returns {View}
  */
-function openTab(signal, route, team, directory) {
-  const [, tab, name, action] = route.parts;
-  if (tab === "me" && session.isPerson) return ownTab(signal);
-  if (tab === "timeline") return timelineTab(signal, team, directory);
+function openTab(signal, { parts, query }, team, directory) {
+  const [, tab, name] = parts;
+  if (tab === "me" && session.isPerson) return ownTab(signal, query, directory);
   if (tab === "start" && session.isOperator) return startTab(signal, name);
-  const kind =
-    tab === "services"
-      ? serviceKind(signal)
-      : [PERSON, TEAM, SCHEDULE, POLICY].find(({ section }) => section === tab);
-  if (!kind) return overview(signal, route, team, directory);
-  if (!name) return entryList(kind, team);
-  const isSelf = kind === PERSON && name === "+me";
-  const page =
-    tab === "services" && name !== NEW && action !== "edit"
-      ? new ServicePage(signal, name)
-      : new EntryEditor(signal, isSelf ? SELF : kind, isSelf ? NEW : name);
-  const contacts = kind === PERSON && !name.startsWith("+") ? new ContactsCard(signal, name) : null;
-  return (data) => [page.view(data), contacts?.view()];
+  const entry = name && openEntry(signal, parts.slice(1));
+  if (entry) return entry;
+  if (tab === "services") return servicesTab(signal, team);
+  if (tab === "policies") return policiesTab(signal, team);
+  if (tab === "people" || tab === "teams") return peopleTab(team);
+  return viewOf(new SchedulesTab(signal, query.get("schedule") ?? "", team, directory));
 }
 
 /**
@@ -94,8 +115,10 @@ export function onCallPage(signal, route) {
     return data;
   });
   directory.poll(POLL_MS);
+  const [, tab, name] = route.parts;
+  const path = MOVED.get(tab) ?? `/${route.parts.slice(0, 2).join("/")}`;
+  if (MOVED.has(tab) && !name) replaceAddress(path, Object.fromEntries(route.query));
   const content = openTab(signal, route, team, directory);
-  const path = `/${route.parts.slice(0, 2).join("/")}`;
   const view = () => [
     pageHead("On-call", "Who is paged, when, and how."),
     tabs("On-call", links(), path),

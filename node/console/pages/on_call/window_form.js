@@ -18,7 +18,7 @@ const EXACT = { autocapitalize: "off", spellcheck: "false" };
 class Scope {
   labels = draftOf("maintenance labels");
   #all = false;
-  #service = "";
+  #service;
   #counted = "";
   #timer = 0;
   /** @type {Resource<Directory>} */
@@ -26,8 +26,12 @@ class Scope {
   /** @type {Resource<{firing: number}>} */
   #count;
 
-  /** @param {AbortSignal} signal */
-  constructor(signal) {
+  /**
+   * @param {AbortSignal} signal
+   * @param {string} service
+   */
+  constructor(signal, service) {
+    this.#service = service;
     this.#directory = resourceAt(signal, "/directory");
     void this.#directory.load();
     this.#count = new Resource(signal, async () =>
@@ -80,10 +84,11 @@ class Scope {
 /**
  * @param {() => Promise<unknown>} reload
  * @param {{title: string, start: Date, end: Date}} [announced] Work that is on the status page.
+ * @param {string} [service] The one that is chosen at first.
  */
-export function openWindowForm(reload, announced) {
+export function openWindowForm(reload, announced, service = "") {
   const closed = new AbortController();
-  const scope = new Scope(closed.signal);
+  const scope = new Scope(closed.signal, service);
   const [length, comment] = ["length", "comment"].map((part) =>
     announced ? new Draft() : draftOf(`maintenance ${part}`),
   );

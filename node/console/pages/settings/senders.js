@@ -5,6 +5,7 @@ import { h } from "../../ui/dom.js";
 import { labelLines, labelObject } from "../../ui/label_lines.js";
 import { toast } from "../../ui/toasts.js";
 import { banner, button } from "../../ui/widgets.js";
+import { copyNow, heartbeatCommand, snippetView } from "../setup/connect.js";
 import { byName, editableList, linesField, menu, textField } from "./controls.js";
 
 /** @import { Resource } from "../../api/resource.js" */
@@ -83,6 +84,7 @@ export const SOURCES = {
 function curlView({ name, service }, tokens) {
   const url = addressOf("/alerts/heartbeats", name);
   const token = tokens.get(url);
+  const command = heartbeatCommand(url, token);
   const onclick = () =>
     request("POST", `/services/${service}/tokens`, { body: {} }).then(
       (granted) => tokens.set(url, granted.token),
@@ -90,13 +92,9 @@ function curlView({ name, service }, tokens) {
     );
   return [
     h("p.muted.small", "Let the job run this after a success, or with /fail after a failure:"),
-    h(
-      "pre.snippet.mono",
-      { tabindex: 0, role: "group", "aria-label": `Command for ${name}` },
-      `curl -fsS --retry 5 -H "Authorization: Bearer ${token ?? "TOKEN"}" \\\n  ${url}`,
-    ),
+    snippetView(`Command for ${name}`, command),
     token
-      ? banner("info", "lock", "Copy it now.", "The token is not shown again.")
+      ? copyNow(command)
       : service && h("div", button("Create its token", { class: "compact", onclick })),
   ];
 }

@@ -20,14 +20,20 @@ export function deliveryView(delivery) {
 }
 
 /**
- * A text that holds a token which cannot be read again.
+ * @param {string} url A heartbeat's.
+ * @param {string} [token]
+ */
+export const heartbeatCommand = (url, token) =>
+  `curl -fsS --retry 5 -H "Authorization: Bearer ${token || "TOKEN"}" \\\n  ${url}`;
+
+/**
  * @param {string} label
  * @param {string} text
  */
 export const snippetView = (label, text) =>
   h("pre.snippet.mono", { tabindex: 0, role: "group", "aria-label": label }, text);
 
-/** @param {string} text */
+/** @param {string} text It holds a token that cannot be read again. */
 export const copyNow = (text) =>
   h(
     "div.banner.info.paging",
@@ -52,11 +58,6 @@ export class ConnectCard {
     this.#monitors = knownMonitors(signal);
   }
 
-  /** Whether it shows a token that is not shown again. */
-  get hasToken() {
-    return this.#tokens.size > 0;
-  }
-
   async createToken() {
     if (this.#busy) return;
     this.#busy = true;
@@ -76,7 +77,6 @@ export class ConnectCard {
    * @param {boolean} mayGrant
    */
   view({ name: service, url, latest_delivery }, mayGrant, look = "") {
-    this.#service = service; // The page's address can have a former name.
     return loaded(this.#monitors, ({ monitors }) => {
       const monitor = monitors.find(({ name }) => name === this.#chosen) ?? monitors[0];
       const token = this.#tokens.get(this.#chosen);

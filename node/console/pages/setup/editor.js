@@ -10,6 +10,7 @@ import { capitalized } from "../../ui/format.js";
 import { icon } from "../../ui/icons.js";
 import { toast } from "../../ui/toasts.js";
 import { button, card, loaded } from "../../ui/widgets.js";
+import { fold } from "../on_call/fold.js";
 import { textField } from "../settings/controls.js";
 import { saveSettings } from "../settings/saving.js";
 import { concurrentEditView, storedFormView } from "../settings/stored_form.js";
@@ -36,12 +37,21 @@ import { concurrentEditView, storedFormView } from "../settings/stored_form.js";
  * @property {(stored: Value) => Value} [read] Returns the value as the form edits it.
  * @property {(value: Value) => Value} [write] Its inverse. Throws an ApiError.
  * @property {(form: Form) => string} [suggestName] If set, the user need not give a name.
- * @property {(preview: any, form: Form) => Child} [preview] Shows the answer of the preview route.
+ * @property {(preview: any, form: Form, directory: Directory) => Child} [preview] Shows the answer
+ *   of the preview route.
  * @property {(form: Form, name: string, directory: Directory) => Promise<string>} [saved] Returns
  *   the path to go on to.
  */
 
 export const NEW = "+new";
+/** The path and the title of the tab that lists each section. */
+const TABS = {
+  people: ["/people", "People"],
+  teams: ["/people", "People"],
+  schedules: ["", "Schedules"],
+  policies: ["/policies", "Policies"],
+  services: ["/services", "Services"],
+};
 const PREVIEW_DELAY_MS = 200;
 const NAME_RULE = "give it a short name that starts with a letter a to z";
 const ITEMS = { layers: "rotation", steps: "step", restrictions: "hours", routes: "route" };
@@ -56,7 +66,7 @@ const forms = new WeakMap();
 export function inPlainWords(message) {
   const [, path = "", rest] = /^(?:(\S+): )?(.*)$/s.exec(message) ?? [];
   const place = path
-    .replace(/^(\$\.)?((people|teams|schedules|policies|services)\.[^.]+\.?)?/i, "")
+    .replace(/^(\$\.)?((people|teams|schedules|policies|services|heartbeats)\.[^.]+\.?)?/i, "")
     .replace(/(\w+)\[(\d+)\]/g, (_, list, index) => {
       const noun = Reflect.get(ITEMS, list.toLowerCase());
       return noun ? `${noun} ${Number(index) + 1}` : list;
@@ -109,7 +119,7 @@ export class EntryEditor {
   }
 
   get #list() {
-    return `/on-call/${this.#kind.section}`;
+    return `/on-call${TABS[this.#kind.section][0]}`;
   }
 
   /** @param {Directory} directory */
@@ -120,8 +130,8 @@ export class EntryEditor {
     const known = form?.before.name ?? `the ${noun} ${this.#name}`;
     const title = this.#name === NEW ? `New ${noun}` : `Edit ${known}`;
     return [
-      h("a.back", { href: `#${this.#list}` }, icon("left"), capitalized(section)),
-      h("div.editor", card(title, null, content), form && this.#previewView(form)),
+      h("a.back", { href: `#${this.#list}` }, icon("left"), TABS[section][1]),
+      h("div.editor", card(title, null, content), form && this.#previewView(form, directory)),
     ];
   }
 
@@ -146,8 +156,11 @@ export class EntryEditor {
     return form;
   }
 
-  /** @param {Form} form */
-  #previewView(form) {
+  /**
+   * @param {Form} form
+   * @param {Directory} directory
+   */
+  #previewView(form, directory) {
     const { preview: view, section } = this.#kind;
     if (!view) return null;
     const path = `/${section}/${this.#name === NEW ? "-" : this.#name}/preview`;
@@ -161,7 +174,8 @@ export class EntryEditor {
       this.#previewTimer = setTimeout(() => preview.load(), PREVIEW_DELAY_MS);
     }
     const incomplete = preview.error && h("p.card-body.muted", inPlainWords(preview.error.message));
-    return card("Preview", null, incomplete || loaded(preview, (data) => view(data, form)));
+    const content = incomplete || loaded(preview, (data) => view(data, form, directory));
+    return card("Preview", null, content);
   }
 
   /**
@@ -189,7 +203,8 @@ export class EntryEditor {
       );
       if (warnings.length > 0) toast(warnings.map(inPlainWords).join(" "), { stays: true });
       this.#forget();
-      toast(`The ${noun} ${name} is ${value ? "saved" : "deleted"}.`, { topic: "saved" });
+      const known = (entry ?? form.before).name ?? name;
+      toast(`The ${noun} ${known} is ${value ? "saved" : "deleted"}.`, { topic: "saved" });
       location.hash = (value && (await saved?.(form, name, directory))) || this.#list;
     };
     return this.#draft.save(save, async ({ status, message }) => {
@@ -259,7 +274,7 @@ export class EntryEditor {
             ? nameField
             : textField("Display name", form.value, "name", { placeholder: this.#name })),
         fields(form, directory),
-        this.#name === NEW && suggestName && nameField,
+        this.#name === NEW && suggestName && fold("More settings", false, nameField),
         form.version !== stored.version && concurrentEditView(stored, choices),
       ],
       actions: [

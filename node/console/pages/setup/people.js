@@ -3,77 +3,62 @@
 import { mayEdit } from "../../api/directory.js";
 import { session } from "../../api/session.js";
 import { h } from "../../ui/dom.js";
-import { plural } from "../../ui/format.js";
+import { nameList, plural } from "../../ui/format.js";
 import { badge, checkbox, person, table } from "../../ui/widgets.js";
 import { channelTitle } from "../on_call/contacts.js";
 import { setKey, textField } from "../settings/controls.js";
 import { browserZone, peopleField, personAt, zoneField } from "./controls.js";
-import { continueAs, invitationButtons, sendInvitation } from "./invitations.js";
+import { continueAs, sendInvitation } from "./invitations.js";
 
-/** @import { Directory, Member } from "../../api/types.js" */
+/** @import { Directory, Member, Team } from "../../api/types.js" */
 /** @import { Kind } from "./editor.js" */
 
+/** @param {Member} who */
+export const personBadges = ({ operator, away, deactivated }) => [
+  operator && badge("accent", "Operator"),
+  deactivated ? badge("neutral", "Has left") : away && badge("warning", "Away"),
+];
+
 /**
- * @param {Member} who
+ * @param {Member[]} people
  * @param {Directory} directory
  */
-function personActions(who, directory) {
-  const { entry, name } = who;
-  const edit = { href: `#/on-call/people/${entry}`, "aria-label": `Edit ${name}` };
-  return h(
-    "div.row",
-    invitationButtons(who, directory),
-    session.isOperator && h("a.button.compact", edit, "Edit"),
-  );
+export function peopleTable(people, directory) {
+  /** @param {Member} who */
+  const cells = (who) => {
+    const teams = directory.teams.filter(({ members }) => members.includes(who.id));
+    const link = { href: `#/on-call/people/${who.entry}`, "data-row": true };
+    const usable = who.channels.filter((channel) => directory.channels.includes(channel));
+    return [
+      h("div.row", h("a.calm", link, person(who)), personBadges(who)),
+      teams.map(({ title }) => title).join(", ") || h("span.muted", "None"),
+      !who.deactivated &&
+        (usable.map(channelTitle).join(", ") || badge("danger", "Cannot be paged")),
+    ];
+  };
+  const rows = people.map((who) => ({ key: who.id, cells: cells(who) }));
+  return table("People", ["Person", "Teams", "Paged by"], rows);
 }
 
 /**
+ * @param {Team[]} teams
  * @param {Directory} directory
- * @param {string} team
- * @param {(text: string) => boolean} matches
  */
-export function peopleTable(directory, team, matches) {
-  const teamsOf = (/** @type {Member} */ { id }) =>
-    directory.teams.filter(({ members }) => members.includes(id));
-  const rows = directory.people
-    .filter((who) => matches(`${who.name} ${who.entry} ${who.email ?? ""}`))
-    .map((who) => ({ who, teams: teamsOf(who) }))
-    .filter(({ teams }) => !team || teams.length === 0 || teams.some(({ name }) => name === team))
-    .toSorted((a, b) => a.who.name.localeCompare(b.who.name))
-    .map(({ who, teams }) => ({
-      key: who.id,
-      cells: [
-        h("div.row", person(who), who.operator && badge("accent", "Operator")),
-        teams.map(({ title }) => title).join(", ") || h("span.muted", "None"),
-        who.deactivated
-          ? badge("neutral", "Has left")
-          : who.channels.map(channelTitle).join(", ") || badge("danger", "Cannot be paged"),
-        personActions(who, directory),
-      ],
-    }));
-  return { rows, view: table.bind(null, "People", ["Person", "Teams", "Paged by", "Actions"]) };
-}
-
-/**
- * @param {Directory} directory
- * @param {string} _
- * @param {(text: string) => boolean} matches
- */
-export function teamsTable(directory, _, matches) {
-  const rows = directory.teams
-    .filter(({ name, title }) => matches(`${name} ${title}`))
-    .map(({ name, title, members, managers }) => ({
-      key: name,
-      cells: [
-        mayEdit(directory, { team: name })
-          ? h("a", { href: `#/on-call/teams/${name}` }, title)
-          : title,
-        managers.map((id) => personAt(directory, id).name).join(", ") || h("span.muted", "None"),
-        plural(members.length, "member"),
-      ],
-    }));
-  return { rows, view: table.bind(null, "Teams", ["Team", "Managers", "Members"]) };
-}
+export const teamRows = (teams, directory) =>
+  teams.map(({ name, title, members, managers }) => {
+    const leads = nameList(managers.map((id) => personAt(directory, id).name));
+    const edit = { href: `#/on-call/teams/${name}`, "aria-label": `Edit ${title}` };
+    return h(
+      "li.row.entry-row",
+      { key: name },
+      h(
+        "div.grow",
+        h("strong.prose", title),
+        h("p.muted.small", plural(members.length, "member"), leads && `, managed by ${leads}`),
+      ),
+      mayEdit(directory, { team: name }) && h("a.button.compact", edit, "Edit"),
+    );
+  });
 
 /** @type {Kind["fields"]} */
 function personFields({ value, name, isNew }, directory) {
@@ -114,7 +99,7 @@ export const PERSON = {
   async saved({ value, isNew }, name, { channels }) {
     const who = { entry: name, name: value.name ?? name };
     if (isNew && value.email && channels.includes("email")) await sendInvitation(who);
-    return "";
+    return `/on-call/people/${name}`;
   },
 };
 

@@ -1,20 +1,26 @@
 // The form of an escalation policy, and whom it would page.
 
 import { titleOfTeam } from "../../api/directory.js";
+import { resourceAt } from "../../api/resource.js";
+import { session } from "../../api/session.js";
 import { h } from "../../ui/dom.js";
 import { duration, plural } from "../../ui/format.js";
 import { icon } from "../../ui/icons.js";
 import { badge, checkbox, person } from "../../ui/widgets.js";
 import { channelTitle } from "../on_call/contacts.js";
+import { fold } from "../on_call/fold.js";
+import { titleIn } from "../on_call/steps.js";
 import { editableList, setKey, textField } from "../settings/controls.js";
 import { addButton, chips, personAt, teamField } from "./controls.js";
 import { defaultOwner } from "./schedule.js";
 
-/** @import { Directory, PolicyPreview } from "../../api/types.js" */
+/** @import { Resource } from "../../api/resource.js" */
+/** @import { Directory, PolicyPreview, StoredSection } from "../../api/types.js" */
 /** @import { Child } from "../../ui/dom.js" */
 /** @import { Value } from "../settings/editor.js" */
 /** @import { Form, Kind } from "./editor.js" */
 
+const ACK_TIMEOUT = "24h"; // The default of `safeguards.ack_timeout`.
 const BLANK_STEP = { notify: [], wait: "5m" };
 
 /**
@@ -32,11 +38,12 @@ function describeTarget(target, directory) {
     return [title, h("span.person", title)];
   }
   if (target.next) {
-    const title = `Next in ${target.next}`;
+    const title = `Backup for ${titleIn(directory.schedules, target.next)}`;
     return [title, h("span.person", icon("calendar"), title)];
   }
   const other = target.room ? `The room ${target.room}` : `PagerDuty: ${target.pagerduty}`;
-  const name = target.schedule ? `On call for ${target.schedule}` : other;
+  const schedule = target.schedule && titleIn(directory.schedules, target.schedule);
+  const name = schedule ? `On call for ${schedule}` : other;
   return [name, h("span.person", icon(target.schedule ? "calendar" : "message"), name)];
 }
 
@@ -47,7 +54,7 @@ function describeTarget(target, directory) {
 function stepView(step, directory) {
   /** @param {Value} target */
   const choice = (target) => ({
-    key: Object.entries(target)[0].join(" "),
+    key: `${describeTarget(target, directory)[0]} ${Object.values(target)}`.toLowerCase(),
     label: describeTarget(target, directory)[0],
     choose: () => step.notify.push(target),
   });
@@ -72,8 +79,9 @@ function stepView(step, directory) {
 /**
  * @param {PolicyPreview} preview
  * @param {Form} form
+ * @param {Directory} directory
  */
-function previewView({ steps, round_seconds, fallback }, { value: { repeat = 0 } }) {
+function previewView({ steps, round_seconds, fallback }, { value: { repeat = 0 } }, directory) {
   /** @param {PolicyPreview["steps"][number]["people"][number]} who */
   const paged = (who) =>
     h("div.row", person(who), h("span.muted.small", who.by.map(channelTitle).join(", ")));
@@ -82,7 +90,8 @@ function previewView({ steps, round_seconds, fallback }, { value: { repeat = 0 }
     h("dd", people.length > 0 ? people.map(paged) : badge("warning", "Nobody; it is skipped")),
   ]);
   const end = steps[0].after_seconds + round_seconds * (1 + repeat);
-  const last = fallback ? `The fallback ${fallback} is paged.` : "The alert is unattended.";
+  const title = fallback && titleIn([...directory.policies, ...directory.schedules], fallback);
+  const last = title ? `The fallback is paged: ${title}.` : "The alert is unattended.";
   return [
     h("p.card-body.muted", "If an urgent alert fired now, and nobody answered:"),
     h(
@@ -95,20 +104,46 @@ function previewView({ steps, round_seconds, fallback }, { value: { repeat = 0 }
   ];
 }
 
-/** @type {Kind} */
-export const POLICY = {
-  section: "policies",
-  noun: "policy",
-  blank: (directory) => ({ ...defaultOwner(directory), steps: [structuredClone(BLANK_STEP)] }),
-  fields: ({ value }, directory) => [
-    teamField(value, directory),
-    editableList("step", value.steps, (step) => stepView(step, directory), { blank: BLANK_STEP }),
-    h(
-      "div.fields.wide",
-      textField("Times to repeat", value, "repeat", { type: "number", min: 0, placeholder: "0" }),
-      textField("Wait before the first step", value, "delay", { placeholder: "No wait" }),
-      textField("An acknowledgement lasts", value, "ack_timeout", { placeholder: "To the end" }),
-    ),
-  ],
-  preview: previewView,
-};
+/**
+ * Says how long an acknowledgement lasts if the policy does not. Only operators can read that.
+ * @param {AbortSignal} signal
+ */
+function usualAckTimeout(signal) {
+  /** @type {Resource<StoredSection>} */
+  const stored = resourceAt(signal, "/configuration", () => ({ section: "safeguards" }));
+  if (session.isOperator) void stored.load();
+  return () => {
+    if (!stored.data) return `The cluster's time, by default ${ACK_TIMEOUT}`;
+    const timeout = stored.data.value.ack_timeout ?? ACK_TIMEOUT;
+    return timeout === "never" ? "Until the alert ends" : `${timeout}`;
+  };
+}
+
+/**
+ * @param {AbortSignal} signal
+ * @returns {Kind}
+ */
+export function policyKind(signal) {
+  const usual = usualAckTimeout(signal);
+  const count = { type: "number", min: 0, placeholder: "0" };
+  return {
+    section: "policies",
+    noun: "policy",
+    blank: (directory) => ({ ...defaultOwner(directory), steps: [structuredClone(BLANK_STEP)] }),
+    fields: ({ value, before }, directory) => [
+      teamField(value, directory),
+      editableList("step", value.steps, (step) => stepView(step, directory), { blank: BLANK_STEP }),
+      fold(
+        "More settings",
+        before.repeat || before.delay || before.ack_timeout,
+        h(
+          "div.fields.wide",
+          textField("Times to repeat", value, "repeat", count),
+          textField("Wait before the first step", value, "delay", { placeholder: "No wait" }),
+        ),
+        textField("An acknowledgement lasts", value, "ack_timeout", { placeholder: usual() }),
+      ),
+    ],
+    preview: previewView,
+  };
+}

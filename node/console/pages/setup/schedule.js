@@ -1,15 +1,17 @@
-// The form of a schedule, and its calendar while it is edited.
+// The form of a schedule, and its shifts while it is edited.
 
 import { managedTeams } from "../../api/directory.js";
 import { session } from "../../api/session.js";
 import { h } from "../../ui/dom.js";
-import { localInputText, shiftTime } from "../../ui/format.js";
+import { dateTime, localInputText, nameList } from "../../ui/format.js";
 import { banner, button, checkbox, field, select } from "../../ui/widgets.js";
-import { calendarView, dayStart, namesOn, peopleOn } from "../on_call/calendar.js";
+import { dayStart, nameIn, namesOn, peopleOn, shiftList } from "../on_call/calendar.js";
+import { fold } from "../on_call/fold.js";
+import { timeWithin } from "../on_call/lanes.js";
 import { editableList, setKey, textField } from "../settings/controls.js";
 import { DAYS, browserZone, hoursFields, peopleField, teamField, zoneField } from "./controls.js";
 
-/** @import { Directory, SchedulePreview } from "../../api/types.js" */
+/** @import { Directory, SchedulePreview, Shift } from "../../api/types.js" */
 /** @import { Value } from "../settings/editor.js" */
 /** @import { Form, Kind } from "./editor.js" */
 
@@ -65,13 +67,13 @@ function layerView(layer, directory, isFirst) {
     planned && h("p.muted.small", "A later change of the people is planned, which saving keeps."),
     h(
       "div.fields.wide",
-      field("Hand over every", h("input.input", { ...number, oninput: count })),
+      field("Handoff every", h("input.input", { ...number, oninput: count })),
       field("Unit", select(UNITS, unit, setUnit)),
       textField("First turn begins", layer, "start", { type: "datetime-local", value: start }),
     ),
     !isFirst &&
-      checkbox("On call together with the rotation above", Boolean(layer.with_previous), (checked) =>
-        setKey(layer, "with_previous", checked),
+      checkbox("On call together with the rotation above", Boolean(layer.with_previous), (isOn) =>
+        setKey(layer, "with_previous", isOn),
       ),
     others.length > 0 && h("p.muted.small", `Saving keeps its ${others.join(", ")} from the file.`),
     checkbox("Only at certain hours", Boolean(layer.restrictions?.length), (checked) =>
@@ -121,7 +123,7 @@ function changeView({ on_call: duty, on_call_before: before, names }, form) {
   const { person, until } = duty;
   const name = namesOn(names, duty);
   const s = peopleOn(duty).length > 1 ? "" : "s";
-  const end = until ? ` until ${shiftTime(until)}` : "";
+  const end = until ? ` until ${dateTime(until)}` : "";
   if (!before || `${peopleOn(before).toSorted()}` === `${peopleOn(duty).toSorted()}`) {
     const text = `${name} ${before ? `stay${s}` : "will be"} on call${end}.`;
     return banner(person ? "info" : "warning", person ? "info" : "alert", "", text);
@@ -136,6 +138,33 @@ function changeView({ on_call: duty, on_call_before: before, names }, form) {
   );
 }
 
+/**
+ * @param {SchedulePreview} preview
+ * @param {Form} form
+ */
+function previewView(preview, form) {
+  const { shifts, backup = [], unreachable = [], names } = preview;
+  const loaded = { start: new Date(0).toJSON(), end: shifts[shifts.length - 1].end };
+  /** @param {Shift} shift */
+  const describe = (shift) => timeWithin(shift, loaded);
+  const lost = nameList(unreachable.map((id) => nameIn(names, id)));
+  const remedy = "They need a contact to which Muster can send.";
+  return [
+    h(
+      "div.card-body.stack.tight",
+      { role: "status" },
+      changeView(preview, form),
+      lost && banner("danger", "alert", `${lost} cannot be paged.`, remedy),
+    ),
+    h(
+      "div.lanes.cycle",
+      { role: "group", "aria-label": "A whole cycle", tabindex: 0 },
+      shiftList("On call", shifts, names, describe),
+      shiftList("Backup", backup, names, describe),
+    ),
+  ];
+}
+
 /** @type {Kind} */
 export const SCHEDULE = {
   section: "schedules",
@@ -145,7 +174,7 @@ export const SCHEDULE = {
     zone: browserZone(),
     layers: [blankLayer()],
   }),
-  fields: ({ value }, directory) => [
+  fields: ({ value, before }, directory) => [
     h("div.fields.wide", teamField(value, directory), zoneField(value)),
     editableList(
       "rotation",
@@ -156,10 +185,14 @@ export const SCHEDULE = {
     value.layers.length > 1 && h("p.muted.small", "Where rotations overlap, the later one wins."),
     session.hasSlack &&
       session.isOperator &&
-      textField("Slack user group that follows it", value, "slack_group", { placeholder: "None" }),
+      fold(
+        "More settings",
+        before.slack_group,
+        textField("Slack user group that follows it", value, "slack_group", {
+          placeholder: "None",
+        }),
+      ),
   ],
-  preview: (/** @type {SchedulePreview} */ preview, form) => [
-    h("div.card-body", { role: "status" }, changeView(preview, form)),
-    calendarView({ ...preview, people: Object.keys(preview.names) }, 0),
-  ],
+  preview: previewView,
+  saved: async (_, name) => `/on-call?schedule=${name}`,
 };

@@ -1,20 +1,33 @@
-// One service: how to connect a monitor, what has arrived, and a test alert.
+// One service: what fires, who is on call, its heartbeats and maintenance, and how to connect it.
 
 import { mayEdit, titleOfTeam } from "../../api/directory.js";
 import { resourceAt } from "../../api/resource.js";
 import { h } from "../../ui/dom.js";
+import { secondsBetween } from "../../ui/format.js";
 import { icon } from "../../ui/icons.js";
-import { banner, button, card, loaded, timeAgo } from "../../ui/widgets.js";
+import { badge, banner, button, card, loaded, timeAgo } from "../../ui/widgets.js";
 import { alertPath } from "../alerts/commands.js";
+import { alertTable } from "../alerts/table.js";
+import { loadSettings } from "../incident/labels.js";
+import { foldedCard } from "../on_call/fold.js";
+import { Heartbeats } from "../on_call/heartbeats.js";
+import { Maintenance } from "../on_call/maintenance.js";
+import { titleIn } from "../on_call/steps.js";
 import { revoke } from "../settings/tokens.js";
 import { ConnectCard, deliveryView } from "./connect.js";
+import { respondersCard } from "./responders.js";
 import { followService, testButton, testResult } from "./test_alert.js";
 import { UnreadableCard } from "./unreadable.js";
 
 /** @import { Resource } from "../../api/resource.js" */
-/** @import { Directory, ServiceStatus, Token } from "../../api/types.js" */
+/** @import { Alert, Directory, Firings, ServiceStatus, Token } from "../../api/types.js" */
+/** @import { TestedService } from "./test_alert.js" */
 
+const ALERTS_POLL_MS = 3000;
+const ALERTS_MAX = 200;
+const FIRINGS_READ = 20; // Enough to find one that is not a test.
 const TOKENS_POLL_MS = 15_000;
+const TEST_SHOWN_FOR_S = 3600;
 
 /** @param {NonNullable<ServiceStatus["unmatched"]>[number]} resolution */
 function unmatchedView({ at, token, key, title, firing }) {
@@ -33,7 +46,7 @@ function unmatchedView({ at, token, key, title, firing }) {
 function unmatchedCard(resolutions = []) {
   const advice =
     "A resolution ends only the alert with the same key. If the alert below has recovered, " +
-    "close it, and make its sender use one key for both.";
+    "close it, and make its monitor use one key for both.";
   return (
     resolutions.length > 0 &&
     card(
@@ -45,57 +58,93 @@ function unmatchedCard(resolutions = []) {
   );
 }
 
-export class ServicePage {
+/** The cards of a service whose present name is known. */
+class ServiceCards {
   #name;
-  #status;
+  #signal;
+  #settings;
+  /** @type {Resource<{alerts: Alert[], next: string | null}>} */
+  #alerts;
+  /** @type {Resource<Firings>} */
+  #firings;
+  #responders;
+  #heartbeats;
+  #maintenance;
   #connect;
+  /** @type {boolean | undefined} It is fixed at first, so that nothing folds while in use. */
+  #hadAlert;
   /** @type {UnreadableCard | undefined} It keeps its body while someone works on it. */
   #unreadable;
   /** @type {Resource<{admins: Token[]}> | null} */
   #granted = null;
-  #signal;
 
   /**
    * @param {AbortSignal} signal
-   * @param {string} name
+   * @param {ServiceStatus} status
    */
-  constructor(signal, name) {
-    this.#name = name;
+  constructor(signal, { name: service, policy }) {
+    this.#name = service;
     this.#signal = signal;
-    this.#connect = new ConnectCard(signal, name);
-    this.#status = followService(signal, name);
+    this.#settings = loadSettings(signal);
+    this.#alerts = resourceAt(signal, "/alerts", () => ({ service, limit: ALERTS_MAX }));
+    this.#alerts.poll(ALERTS_POLL_MS);
+    this.#firings = resourceAt(signal, "/firings", () => ({ service, limit: FIRINGS_READ }));
+    void this.#firings.load();
+    this.#responders = respondersCard(signal, policy);
+    this.#heartbeats = new Heartbeats(signal);
+    this.#maintenance = new Maintenance(signal, service);
+    this.#connect = new ConnectCard(signal, service);
   }
 
-  /** @param {Directory} directory */
-  view(directory) {
-    this.#name = this.#status.data?.name ?? this.#name; // The address can have a former name.
-    const service = directory.services.find(({ name }) => name === this.#name) ?? { team: null };
-    const editable = mayEdit(directory, service);
-    const team = titleOfTeam(directory, service.team);
+  /**
+   * @param {TestedService} status
+   * @param {Directory} directory
+   * @param {boolean} editable
+   */
+  view(status, directory, editable) {
+    const { test, trial, latest_delivery: delivery, unreadable } = status;
+    const { data, error } = this.#firings;
+    if (!data && !error) return loaded(this.#firings, () => null);
+    this.#hadAlert ??= Boolean(
+      (delivery && !delivery.error) || data?.firings.some(({ alert }) => alert.id !== test?.alert),
+    );
+    const isTested = test && secondsBetween(test.at, null) < TEST_SHOWN_FOR_S;
+    const connect = foldedCard(
+      "Connect a monitor",
+      !this.#hadAlert,
+      this.#connect.view(status, editable, this.#hadAlert ? "" : "primary"),
+      editable && this.#tokensView(),
+    );
     return [
-      h("a.back", { href: "#/on-call/services" }, icon("left"), "Services"),
-      loaded(this.#status, (status) => [
-        h(
-          "div.page-head",
-          h(
-            "div.grow",
-            h("h2", status.title ?? this.#name),
-            h("div.muted", `It pages ${status.policy}.`, team && ` Its team is ${team}.`),
-          ),
-          h("a.button", { href: `#/alerts?service=${this.#name}` }, "Its alerts"),
-          editable && h("a.button", { href: `#/on-call/services/${this.#name}/edit` }, "Edit"),
-        ),
-        status.trial &&
-          banner("warning", "alert", "On trial.", "It pages nobody. Each alert says whom it would."),
-        status.latest_delivery?.error && deliveryView(status.latest_delivery),
-        card("Test alert", testButton(this.#status), testResult(status)),
-        unmatchedCard(status.unmatched),
-        status.unreadable &&
-          (this.#unreadable ??= new UnreadableCard(this.#name, status.unreadable)).view(),
-        card("Connect a monitor", null, this.#connect.view(status, editable, "primary")),
-        editable && this.#tokensView(),
-      ]),
+      trial && banner("warning", "alert", "On trial.", "Its alerts only say whom they would page."),
+      this.#maintenance.notice(),
+      delivery?.error && deliveryView(delivery),
+      this.#firingCard(),
+      isTested && card("Test alert", null, testResult(status)),
+      unmatchedCard(status.unmatched),
+      unreadable && (this.#unreadable ??= new UnreadableCard(this.#name, unreadable)).view(),
+      h(
+        "div.card-grid.columns",
+        this.#responders(directory),
+        h("div.stack", this.#heartbeats.view(directory, this.#name), this.#maintenance.view()),
+      ),
+      connect,
     ];
+  }
+
+  #firingCard() {
+    const options = { settings: this.#settings.data, reload: () => this.#alerts.load() };
+    const all = h("a", { href: `#/alerts?service=${this.#name}` }, "Show all that fire");
+    return card(
+      "Firing",
+      h("a.small", { href: `#/alerts/past?service=${this.#name}` }, "Past alerts"),
+      loaded(this.#alerts, ({ alerts, next }) => [
+        alerts.length > 0 && alertTable(alerts, options),
+        next
+          ? h("p.card-foot", all)
+          : alerts.length === 0 && h("p.card-body", badge("success", "Nothing is firing")),
+      ]),
+    );
   }
 
   #tokensView() {
@@ -115,6 +164,43 @@ export class ServicePage {
     /** @type {Token[]} */
     const all = list.data?.admins ?? [];
     const rows = all.filter(({ state }) => state !== "revoked").map(row);
-    return rows.length > 0 && card("Tokens", null, h("ul.items", rows));
+    const head = h("h3.card-foot", "Tokens");
+    return rows.length > 0 && [head, h("ul.items", { "aria-label": "Tokens" }, rows)];
   }
+}
+
+/**
+ * @param {AbortSignal} signal
+ * @param {string} name It can be a former one.
+ */
+export function servicePage(signal, name) {
+  const service = followService(signal, name);
+  /** @type {ServiceCards | undefined} */
+  let cards;
+  /** @type {(status: TestedService, directory: Directory) => import("../../ui/dom.js").Child} */
+  const view = (status, directory) => {
+    const entry = directory.services.find((each) => each.name === status.name) ?? { team: null };
+    const editable = mayEdit(directory, entry);
+    const team = titleOfTeam(directory, entry.team);
+    const target = directory.policies.some((each) => each.name === status.policy)
+      ? `the policy ${titleIn(directory.policies, status.policy)}`
+      : `whoever is on call for ${titleIn(directory.schedules, status.policy)}`;
+    return [
+      h(
+        "div.row.wrapping",
+        h(
+          "div.grow",
+          h("h2.entry-title", status.title ?? status.name),
+          h("p.muted", `It pages ${target}.`, team && ` Its team is ${team}.`),
+        ),
+        testButton(service),
+        editable && h("a.button", { href: `#/on-call/services/${status.name}/edit` }, "Edit"),
+      ),
+      (cards ??= new ServiceCards(signal, status)).view(status, directory, editable),
+    ];
+  };
+  return (/** @type {Directory} */ directory) => [
+    h("a.back", { href: "#/on-call/services" }, icon("left"), "Services"),
+    loaded(service, (status) => view(status, directory)),
+  ];
 }

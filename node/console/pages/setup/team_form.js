@@ -92,18 +92,20 @@ const turnsView = (recruits) =>
   h(
     "ol.turns",
     { "aria-label": "Order of turns" },
-    recruits.slice(0, TURNS_MAX).map(({ name, email, isNew, hasLeft }, index) =>
-      h(
-        "li",
+    recruits
+      .slice(0, TURNS_MAX)
+      .map(({ name, email, isNew, hasLeft }, index) =>
         h(
-          "div.row",
-          h("bdi.prose", name),
-          h("span.muted.small.prose", email),
-          index === 0 && badge("success", "On call first"),
-          hasLeft ? badge("danger", "Has left") : !isNew && badge("neutral", "Already in Muster"),
+          "li",
+          h(
+            "div.row",
+            h("bdi.prose", name),
+            h("span.muted.small.prose", email),
+            index === 0 && badge("success", "On call first"),
+            hasLeft ? badge("danger", "Has left") : !isNew && badge("neutral", "Already in Muster"),
+          ),
         ),
       ),
-    ),
   );
 
 /**

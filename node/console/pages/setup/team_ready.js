@@ -68,7 +68,7 @@ function memberView(who, directory) {
   const isReachable = who.channels.some((channel) => directory.channels.includes(channel));
   const isUnderWay = invitation && !invitation.error;
   return h(
-    "li.row",
+    "li.row.wrapping",
     { key: who.id },
     h("div.grow", person(who), invitation?.error && h("p.problem", invitation.error)),
     !isReachable && badge("danger", "Cannot be paged"),

@@ -11,6 +11,6 @@ import { hasEnded } from "./view.js";
 export function holdAction(incident) {
   const { title, scheduled_for: start, scheduled_until: end } = incident;
   if (!start || !end || hasEnded(incident) || Date.parse(end) <= Date.now()) return null;
-  const confirm = async () => toast("The maintenance window is listed on the On-call page.");
+  const confirm = async () => toast("The maintenance window is listed under On-call > Services.");
   return () => openWindowForm(confirm, { title, start: new Date(start), end: new Date(end) });
 }
