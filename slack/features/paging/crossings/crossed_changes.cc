@@ -113,7 +113,7 @@ std::vector<Crossing> settle_windows(FeatureContext& context, const Decisions& a
     const auto outcome = [scope = escape(scope_text(*window))](const Addressee&) {
       return "That window for " + scope + " has ended.";
     };
-    crossings.push_back({{start, *end}, outcome, "/on-call"});
+    crossings.push_back({{start, *end}, outcome, "/on-call/services"});
   }
   return crossings;
 }

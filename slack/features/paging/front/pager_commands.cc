@@ -177,7 +177,7 @@ struct PagerDesk {
       out.line("There is no maintenance window. To start one, use `maintenance SERVICE 1h`.");
     for (std::size_t i = 0; i < std::min(windows.size(), kRepliedRowsMax); ++i)
       write_window(windows[i]);
-    if (windows.size() > kRepliedRowsMax) link_to("/on-call", "More windows");
+    if (windows.size() > kRepliedRowsMax) link_to("/on-call/services", "More windows");
   }
 };
 
