@@ -145,6 +145,18 @@ test("the form overwrites nothing, and helps while there is no mail server", asy
     await tab.sees(answer);
   };
   await tab.sees("Muster cannot send e-mail yet.");
+  for (const [text, names] of [
+    ["To: Ito, Bob <b@example.com>; Berg, Olga <o@example.com>", ["Ito, Bob", "Berg, Olga"]],
+    ["b@example.com (Bob Ito)\no@example.com\tOlga Berg", ["Bob Ito", "Olga Berg"]],
+    ["1. Bob Ito,b@example.com\n2. Seán O'Neil: mailto:s@example.com", ["Bob Ito", "Seán O'Neil"]],
+    ["bob.ito+ops@example.com cy@example.com and andy@example.com.", ["Bob Ito", "Cy", "Andy"]],
+  ]) {
+    await tab.fill(ADDRESSES, text);
+    assert.deepEqual(
+      await tab.role("list", "Order of turns").locator("bdi").allInnerTexts(),
+      names,
+    );
+  }
   await submit(" SEARCH ", "ann@example.com", "There is already a policy search.");
   await submit("24", "ann@example.com, bob, cy@example.com", "“bob” is not an e-mail address.");
   await submit("24", "ann@example.com cy@", "“cy@” is not an e-mail address.");
