@@ -25,7 +25,7 @@ const inDays = (days) => new Date(Date.now() + days * DAY_MS).toJSON();
 const SCREENS = [
   ["schedules", ""],
   ["all-schedules", "", (tab) => tab.role("combobox", "Team").selectOption("All teams")],
-  ["schedule", "?schedule=payments-core", (tab) => tab.press("4 weeks")],
+  ["schedule", "?schedule=payments-core", (tab) => tab.press("Earlier")],
   ["hand-over", "?schedule=payments-core", handOver],
   ["you", "/me"],
   ["away", "/me?away=1", (tab) => tab.page.getByLabel("Last day").fill(inDays(13).slice(0, 10))],

@@ -81,6 +81,12 @@ test("the link from setup works once, and its holder becomes a person", async ()
   olga = await world.visit(peer.signInUrl);
   await olga.sees("Team name", "Set up a team");
   await (await world.visit(peer.signInUrl)).sees("has expired or has been used");
+  for (const name of ["Schedules", "Services", "Policies", "People"]) {
+    await open(olga, name);
+    await olga.sees(/^There is no \w+ yet$/);
+    await checkPage(olga);
+    await open(olga, "Set up a team");
+  }
   await olga.go("/on-call/people/+me");
   await olga.fill("Full name", "Olga Berg");
   await olga.fill("E-mail address", "olga@example.com");
