@@ -74,7 +74,7 @@ function memberView(who, directory) {
     !isReachable && badge("danger", "Cannot be paged"),
     isUser && h("a.small", { href: "#/on-call/me" }, "Your contacts"),
     isUnderWay && (invitation.isSent ? badge("success", "Invited") : badge("neutral", "Inviting")),
-    !isUser && !isUnderWay && invitationButtons(who, directory),
+    !isUser && !isUnderWay && h("div.row", invitationButtons(who, directory)),
   );
 }
 
