@@ -2,7 +2,7 @@
 #
 #   muster apply playbooks.yaml
 #
-# The console offers the same playbooks under Settings > Playbooks.
+# The console offers the same playbooks under Settings > Incidents > Playbooks.
 
 # This section replaces the cluster's fields. If it has some already, add them here first.
 fields:

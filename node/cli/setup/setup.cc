@@ -99,7 +99,7 @@ void print_setup_steps(const SetupOptions& options, const SetupPlan& plan, const
   }
   step() << "Open the console, which leads you to a first page. This link signs you in as an\n"
          << "     operator, once within a day:\n       " << commands.sign_in_url << "\n";
-  step() << "Choose a fallback there, under Settings > Safeguards. It is paged when nobody\n"
+  step() << "Choose a fallback there, under Settings > Paging. It is paged when nobody\n"
          << "     answers an urgent alert.\n";
   step() << "Test " << (plan.has_slack ? "Slack, " : "")
          << "the public address and paging:\n       " << sudo << "muster selftest"

@@ -115,7 +115,7 @@ class RouteReview {
           {"no-fallback",
            "There is no fallback, so nobody else is paged when an urgent alert goes unanswered or "
            "has no route",
-           "Choose one under Settings > Safeguards, or set safeguards.fallback with `muster apply`",
+           "Choose one under Settings > Paging, or set safeguards.fallback with `muster apply`",
            false});
     }
   }
@@ -172,8 +172,7 @@ class RouteReview {
         {"severity-pages-nobody",
          "These heartbeats have no service, and no rule or severity pages for them: " +
              abridged_names(unrouted_heartbeats_) + ". " + consequence(config_),
-         "Give each a service, under Settings > Heartbeats or with `muster apply`",
-         needs_routes()});
+         "Give each a service, under Settings > Alerts or with `muster apply`", needs_routes()});
   }
 
   // False if the fallback takes the alerts without one, or if the team pages only by hand.

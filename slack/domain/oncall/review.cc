@@ -265,7 +265,7 @@ class OnCallReview {
         (provider.settings_in(peer_.settings).url.empty() || unusable_.contains(provider.name))) {
       add({"missing-provider",
            "People have " + name + " contacts, but this peer cannot send to them",
-           "Set it up under Settings > Providers, or with `muster providers set " +
+           "Set it up under Settings > Paging, or with `muster providers set " +
                std::string(provider.section->key) + '`'});
     }
     const auto ledger = peer_.document(provider.outbox_key());
@@ -297,8 +297,7 @@ class OnCallReview {
     for (const auto& [key, problem] : peer_.settings.of<PagingSettings>().shared.problems) {
       add({"broken-provider-settings",
            crdt::concat("The cluster's settings for ", key, " ", problem),
-           "Set them again under Settings > Providers, or with `muster providers set " + key +
-               '`'});
+           "Set them again under Settings > Paging, or with `muster providers set " + key + '`'});
     }
   }
 

@@ -230,7 +230,7 @@ Findings check_mailbox_status(const nlohmann::json& response) {
   if (error.empty() || !true_at(response, "configured")) return {};
   return {
       {"failing-mailbox", "The mailbox for alerts has a problem: " + escape_control(error),
-       "Check its server, and its settings under Settings > Providers or with `muster providers`"}};
+       "Check its server, and its settings under Settings > Paging or with `muster providers`"}};
 }
 
 }  // namespace slack::alerts
