@@ -41,9 +41,11 @@ async function oneRow() {
 async function partialAnswer() {
   await press(SUMMARY, "20 alerts");
   assert.deepEqual((await titles()).slice(1, 3), ["NodeDown on node-1", "NodeDown on node-2"]);
-  await press("NodeDown on node-2", "Acknowledge");
+  await press("NodeDown on node-2", "More");
+  await choose("Acknowledge only this");
   await maria.sees("Its page goes on for 19 other alerts");
   await shows(SUMMARY, "19 of 20 alerts still ring.");
+  await shows("NodeDown on node-2", "Acknowledged by you.");
   await checkScreen(maria);
   await press(SUMMARY, "20 alerts");
   await press(SUMMARY, "Acknowledge");
@@ -62,7 +64,8 @@ async function alertsOwnPage() {
   await maria.sees("These buttons answer all 20 alerts");
   assert.equal(await maria.page.locator("a[href*='runbooks.example.com']").count(), 1);
   await checkScreen(maria);
-  await maria.role("button", "Acknowledge").first().click();
+  await maria.role("heading", `${SUMMARY} (20 alerts)`).waitFor();
+  await maria.press("Acknowledge");
   await allAre("NodeDown", 20, "acknowledged");
 }
 
@@ -137,7 +140,6 @@ async function undelivered() {
 async function largeGroup() {
   rack.isDown = false;
   await rack.send("PodDown", 230, { summary: "The cluster is gone" });
-  await maria.go("/alerts");
   await press("The cluster is gone", "230 alerts");
   await maria.role("button", "Show more (180)").waitFor();
   await press("The cluster is gone", "Acknowledge");

@@ -32,8 +32,11 @@ export function runbookOf(links) {
   return /^https?:\/\//i.test(url) && URL.canParse(url) ? url : "";
 }
 
-/** @param {WholeAlert} alert */
-export function briefingView(alert) {
+/**
+ * @param {WholeAlert} alert
+ * @param {string} [groupTitle] Set if the heading is that of its group.
+ */
+export function briefingView(alert, groupTitle = "") {
   const { annotations, labels, links, started_at } = alert;
   const what = [...(annotations.summary || annotations.description || "")];
   const runbook = runbookOf(links);
@@ -42,7 +45,8 @@ export function briefingView(alert) {
   const where = PLACES.flatMap((label) => labels[label] ?? []).join(", ");
   /** @type {[string, Child][]} */
   const facts = [
-    ["What", shortened && verbatim(shortened)],
+    ["Alert", groupTitle && verbatim(alert.title)],
+    ["What", shortened && shortened !== groupTitle && verbatim(shortened)],
     ["Where", where && verbatim(where)],
     ["Since", [`${nearTime(started_at)}, `, timeAgo(started_at)]],
     ["Runbook", runbook && h("a", opens, new URL(runbook).host)],

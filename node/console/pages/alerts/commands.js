@@ -168,12 +168,15 @@ export class AlertActions {
 
   /**
    * A main button and a menu. Returns nothing for a reader, or if there is nothing to do.
-   * @param {boolean} isQuiet Whether no button may stand out.
+   * @param {boolean} isWhole False for one alert of a group. Its acknowledgement is in the menu,
+   *   so that nobody takes it for the answer to the page.
    */
-  rowButtons(isQuiet) {
+  rowButtons(isWhole) {
     if (!session.canWrite) return null;
+    const only = { key: "ack", label: "Acknowledge only this", choose: () => this.run("ack") };
     /** @param {Anchor} anchor */
     const choices = (anchor) => [
+      ...(!isWhole && this.allows("ack") ? [only] : []),
       ...menuAnswers(anchor, this.#verbs(), this.run),
       ...this.#renewal(),
       ...this.#moves(anchor),
@@ -181,11 +184,12 @@ export class AlertActions {
     /** @param {Event} event */
     const onclick = ({ currentTarget }) =>
       pick({ currentTarget }, "More", choices({ currentTarget }));
-    const stands = !isQuiet && this.#alerts.some((one) => needsSomeone(one) || waitsForUser(one));
+    const stands = this.#alerts.some((one) => needsSomeone(one) || waitsForUser(one));
     return [
-      this.allows("ack") &&
+      isWhole &&
+        this.allows("ack") &&
         button("Acknowledge", {
-          class: stands ? "primary" : isQuiet && "compact",
+          class: stands && "primary",
           onclick: firstClick(() => this.run("ack")),
         }),
       choices({ currentTarget: null }).length > 0 &&

@@ -9,7 +9,7 @@ import { banner, card, loaded, verbatim } from "../../ui/widgets.js";
 import { loadSettings } from "../incident/labels.js";
 import { briefingView, runbookOf } from "./briefing.js";
 import { AlertActions, alertPath } from "./commands.js";
-import { groupsOf, loadFiring, pollMsFor } from "./groups.js";
+import { groupsOf, headlineOf, loadFiring, pollMsFor } from "./groups.js";
 import { AlertHistory } from "./history.js";
 import { tableView } from "./rows.js";
 import { attentionView, byNeed, factsView } from "./status.js";
@@ -29,7 +29,7 @@ const pairsView = (pairs) =>
   );
 
 /**
- * The sender chooses the label, so the host is shown beside it.
+ * The monitor chooses the label, so the host is shown beside it.
  * @param {WholeAlert["links"][number]} link
  */
 function linkView({ label, url }) {
@@ -62,6 +62,12 @@ function reportView({ annotations, labels, links, source, reported_at }) {
   ];
 }
 
+/** @param {Alert[]} group */
+const headingOf = (group) =>
+  group.length > 1
+    ? `${headlineOf(group).title} (${plural(group.length, "alert")})`
+    : group[0].title;
+
 /**
  * @param {AbortSignal} signal
  * @param {string} id
@@ -90,7 +96,7 @@ export function alertPage(signal, id) {
 
   /** @type {(alert: WholeAlert, group?: Alert[]) => Child} */
   const alertView = (alert, group = groupOf(alert)) => [
-    h("div.stack.tight", h("h1.prose", alert.title), factsView(alert, settings.data)),
+    h("div.stack.tight", h("h1.prose", headingOf(group)), factsView(alert, settings.data)),
     live.error &&
       !session.outage &&
       banner("warning", "alert", "This page may be out of date.", live.error.message),
@@ -99,7 +105,7 @@ export function alertPage(signal, id) {
       { tabindex: -1 },
       h(
         "div.grow.stack.tight",
-        briefingView(alert),
+        briefingView(alert, group.length > 1 ? headlineOf(group).title : ""),
         h("div", { role: "status" }, attentionView(alert)),
         group.length > 1 &&
           h(
@@ -114,7 +120,9 @@ export function alertPage(signal, id) {
       card(
         "Its group",
         null,
-        tableView("Its group", [groupRow(group, { settings: settings.data, reload })]),
+        tableView("Its group", [
+          groupRow(group, { settings: settings.data, reload, hasOwnButtons: true }),
+        ]),
       ),
     history.view(),
     reportView(alert),

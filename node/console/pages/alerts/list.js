@@ -165,7 +165,7 @@ export class AlertListPage {
     return h(
       "div.card-foot.selection",
       { role: "group", "aria-label": "Selected alerts" },
-      h("strong.grow", { role: "status" }, `${plural(chosen.length, "alert")} selected`),
+      h("strong", { role: "status" }, `${plural(chosen.length, "alert")} selected`),
       answerButtons(["ack", "snooze"], run, undefined, button("Close", { onclick: close })),
     );
   }

@@ -28,6 +28,7 @@ const MEMBERS_PER_STEP = 50;
 
 /** @type {Map<string, number>} How many alerts each expanded row shows, by its key. */
 const expanded = new Map();
+window.addEventListener("hashchange", () => expanded.clear());
 
 /**
  * @param {string} label

@@ -12,6 +12,8 @@ import { severityBadge } from "../incident/labels.js";
 /** @import { IconName } from "../../ui/icons.js" */
 /** @import { Tone } from "../../ui/widgets.js" */
 
+const NAME_ORDER = new Intl.Collator("en", { numeric: true });
+
 /** @param {Person} who */
 export const isUser = ({ id }) => id === session.current?.user.id;
 
@@ -50,6 +52,9 @@ function stageOf(alert) {
   return alert.attention === "acknowledged" || alert.attention_by ? 3 : 2;
 }
 
+/** @type {(a: Alert, b: Alert) => number} */
+export const byName = (a, b) => NAME_ORDER.compare(a.title, b.title);
+
 /**
  * Sorts by need, then by urgency and severity, and then puts the newest first.
  * @param {Alert[]} alerts
@@ -64,7 +69,8 @@ export function byNeed(alerts, settings) {
       stageOf(a) - stageOf(b) ||
       Number(b.urgent) - Number(a.urgent) ||
       rank(a) - rank(b) ||
-      Date.parse(b.started_at) - Date.parse(a.started_at),
+      Date.parse(b.started_at) - Date.parse(a.started_at) ||
+      byName(a, b),
   );
 }
 
@@ -166,6 +172,12 @@ function trialText({ would_page: steps }) {
   return ` Its service is on trial, and would have paged ${texts.join(", then ") || "nobody"}.`;
 }
 
+/** @param {Alert} alert */
+const lookOf = (alert) => (alert.silence && silenceOf(alert.silence, alert)) ?? attentionOf(alert);
+
+/** @param {Alert} alert */
+export const attentionText = (alert) => lookOf(alert)[2];
+
 /**
  * Says how many alerts of a group still ring, unless all or none do.
  * @param {Alert[]} group
@@ -181,8 +193,7 @@ function partText(group) {
  * @param {Alert[]} [group] Of which it is the most pressing.
  */
 export function attentionView(alert, group = []) {
-  const [tone, name, text] =
-    (alert.silence && silenceOf(alert.silence, alert)) ?? attentionOf(alert);
+  const [tone, name, text] = lookOf(alert);
   const words = partText(group) + text + trialText(alert);
   return h("p.attention", { class: tone }, icon(name), h("span.prose", words));
 }

@@ -2,13 +2,21 @@
 
 import { session } from "../../api/session.js";
 import { h } from "../../ui/dom.js";
+import { ago } from "../../ui/format.js";
 import { isPlainPress } from "../../ui/shortcuts.js";
 import { toast } from "../../ui/toasts.js";
 import { timeAgo } from "../../ui/widgets.js";
 import { AlertActions, alertPath } from "./commands.js";
 import { groupsOf, headlineOf } from "./groups.js";
 import { placeView, rowView, tableView } from "./rows.js";
-import { attentionView, byNeed, isUnanswered, severityView } from "./status.js";
+import {
+  attentionText,
+  attentionView,
+  byName,
+  byNeed,
+  isUnanswered,
+  severityView,
+} from "./status.js";
 
 /** @import { Alert, Settings } from "../../api/types.js" */
 /** @import { Line } from "./rows.js" */
@@ -17,10 +25,9 @@ import { attentionView, byNeed, isUnanswered, severityView } from "./status.js";
  * @property {Settings | null} settings
  * @property {() => Promise<unknown>} reload Is called after an answer.
  * @property {string} [label]
+ * @property {boolean} [hasOwnButtons] Whether the screen has the buttons for the whole group.
  * @property {Set<string>} [selected] Gives the rows check boxes, which change this set of ids.
  */
-
-const BY_NAME = new Intl.Collator("en", { numeric: true });
 
 /**
  * @param {Alert[]} alerts
@@ -67,29 +74,27 @@ const rowKeys = (alerts, actions, selected) => (/** @type {KeyboardEvent} */ eve
 };
 
 /**
- * @param {Alert[]} alerts The most pressing first.
+ * A part of an expanded row. It shows only how it differs from the group's most pressing alert.
+ * @param {Alert} alert
+ * @param {Alert} first
+ * @param {boolean} sharesSummary
  * @param {TableOptions} options
- * @param {boolean} [isMember] Whether it is a part of an expanded row.
  * @returns {Line}
  */
-function lineOf(alerts, { settings, reload, selected }, isMember = false) {
-  const [first] = alerts;
-  const { title, detail } = isMember ? { title: first.title, detail: "" } : headlineOf(alerts);
-  const actions = new AlertActions(alerts, reload);
-  /** @type {(values: string[]) => string} */
-  const least = (values) => values.reduce((a, b) => (b < a ? b : a));
+function memberLine(alert, first, sharesSummary, { settings, reload, selected }) {
+  const { id, title, summary, severity, started_at } = alert;
+  const actions = new AlertActions([alert], reload);
   return {
-    key: isMember ? first.id : least(alerts.map(({ id, group }) => group ?? id)),
+    key: id,
     title,
-    path: alertPath(first.id),
-    isPressing: !isMember && isUnanswered(first),
-    selector: selected && selectorView(`Select ${title}`, alerts, selected),
-    details: !isMember && [detail && h("span.prose", detail), placeView(first, settings)],
-    severity: severityView(first.severity, settings),
-    state: attentionView(first, alerts),
-    time: timeAgo(least(alerts.map(({ started_at }) => started_at))),
-    actions: actions.rowButtons(isMember),
-    onkeydown: rowKeys(alerts, actions, selected),
+    path: alertPath(id),
+    selector: selected && selectorView(`Select ${title}`, [alert], selected),
+    details: !sharesSummary && summary && h("span.prose", summary),
+    severity: severity !== first.severity && severityView(severity, settings),
+    state: attentionText(alert) !== attentionText(first) && attentionView(alert),
+    time: ago(started_at) !== ago(first.started_at) && timeAgo(started_at),
+    actions: actions.rowButtons(false),
+    onkeydown: rowKeys([alert], actions, selected),
   };
 }
 
@@ -97,12 +102,31 @@ function lineOf(alerts, { settings, reload, selected }, isMember = false) {
  * @param {Alert[]} group The most pressing first.
  * @param {TableOptions} options
  */
-export const groupRow = (group, options) =>
-  rowView(
-    lineOf(group, options),
-    group.toSorted((a, b) => BY_NAME.compare(a.title, b.title)),
-    (alert) => lineOf([alert], options, true),
+export function groupRow(group, options) {
+  const { settings, reload, selected, hasOwnButtons } = options;
+  const [first] = group;
+  const { title, detail } = headlineOf(group);
+  const actions = new AlertActions(group, reload);
+  /** @type {(values: string[]) => string} */
+  const least = (values) => values.reduce((a, b) => (b < a ? b : a));
+  /** @type {Line} */
+  const line = {
+    key: least(group.map((alert) => alert.group ?? alert.id)),
+    title,
+    path: alertPath(first.id),
+    isPressing: isUnanswered(first),
+    selector: selected && selectorView(`Select ${title}`, group, selected),
+    details: [detail && h("span.prose", detail), placeView(first, settings)],
+    severity: severityView(first.severity, settings),
+    state: attentionView(first, group),
+    time: timeAgo(least(group.map(({ started_at }) => started_at))),
+    actions: !hasOwnButtons && actions.rowButtons(true),
+    onkeydown: rowKeys(group, actions, selected),
+  };
+  return rowView(line, group.toSorted(byName), (alert) =>
+    memberLine(alert, first, Boolean(detail), options),
   );
+}
 
 /**
  * Goes straight into a card. Those that need someone come first.

@@ -33,6 +33,7 @@ const POLL_MS = 4000;
 const SETUP_POLL_MS = 60_000; // These requests read every schedule.
 const ROWS = 6;
 const ALERTS_READ = 200; // A row can have many.
+const OWN_ALERTS_READ = 1000; // A row answers only those that it has.
 const RECENT_ROWS = 3;
 const RECENT_MS = 7 * 86_400_000;
 const RECENT_POLL_MS = 30_000;
@@ -67,11 +68,11 @@ const welcomeView = () =>
  * @returns {Promise<HomeAlerts>}
  */
 async function loadAlerts(signal) {
-  /** @param {string} mine */
-  const read = (mine) => request("GET", "/alerts", { query: { mine, limit: ALERTS_READ }, signal });
+  /** @type {(mine: string, limit: number) => Promise<OwnAlerts>} */
+  const read = (mine, limit) => request("GET", "/alerts", { query: { mine, limit }, signal });
   const [pages, teams] = await Promise.all([
-    session.isPerson ? read("pages") : { alerts: [], total: 0 },
-    read("teams"),
+    session.isPerson ? read("pages", OWN_ALERTS_READ) : { alerts: [], total: 0 },
+    read("teams", ALERTS_READ),
   ]);
   return { pages, teams };
 }
@@ -109,7 +110,7 @@ export class HomePage {
       limit: ALERTS_READ,
     }));
     this.#recentTable = new PastTable(signal);
-    this.#alerts.poll(() => pollMsFor(POLL_MS, this.#alerts.data?.teams.alerts));
+    this.#alerts.poll(() => pollMsFor(POLL_MS, this.#groups().flat(2)));
     this.#incidents.follow(async ({ partial, version }) => (partial ? null : { version }));
     this.#directory.poll(SETUP_POLL_MS);
     if (!session.isPerson) return;
@@ -144,15 +145,18 @@ export class HomePage {
             [moreLink("/on-call/me", "All duties"), away],
             loaded(this.#duties, ownDutiesView),
           ),
-        !isGuest &&
-          !isNew &&
-          card(
-            "On call now",
-            moreLink("/on-call", "All schedules"),
-            loaded(this.#directory, onCallNowView),
-          ),
-        session.isPerson &&
-          card("Your tasks", moreLink("/tasks", "All tasks"), loaded(this.#tasks, tasksView)),
+        h(
+          "div.stack",
+          !isGuest &&
+            !isNew &&
+            card(
+              "On call now",
+              moreLink("/on-call", "All schedules"),
+              loaded(this.#directory, onCallNowView),
+            ),
+          session.isPerson &&
+            card("Your tasks", moreLink("/tasks", "All tasks"), loaded(this.#tasks, tasksView)),
+        ),
       ),
       this.#recentPages(),
     ];
