@@ -9,6 +9,7 @@ import { Pager } from "../ui/pager.js";
 import {
   badge,
   banner,
+  button,
   empty,
   loaded,
   pageHead,
@@ -159,7 +160,15 @@ export function personasPage(signal) {
       paged && h("p.muted.small", "The figures and the search cover this page of users."),
       shown.length > 0
         ? h("ul.card-grid.personas", shown.map(userView))
-        : h("div.card", empty("search", "No users match", "Try another name or filter.")),
+        : h(
+            "div.card",
+            empty(
+              "search",
+              "No users match",
+              "Try another name or filter.",
+              button("Clear filters", { onclick: () => (search = filter = "") }),
+            ),
+          ),
     ];
   }
 

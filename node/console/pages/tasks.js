@@ -8,7 +8,17 @@ import { h } from "../ui/dom.js";
 import { dateTime, duration, secondsBetween } from "../ui/format.js";
 import { Pager } from "../ui/pager.js";
 import { toast } from "../ui/toasts.js";
-import { button, card, loaded, pageHead, person, prose, segments, table } from "../ui/widgets.js";
+import {
+  button,
+  card,
+  empty,
+  loaded,
+  pageHead,
+  person,
+  prose,
+  segments,
+  table,
+} from "../ui/widgets.js";
 import { indexingNotice, loadSettings } from "./incident/labels.js";
 import { assignButton, dueButton, dueLabel } from "./incident/task_controls.js";
 import { ticketView } from "./incident/ticket.js";
@@ -111,7 +121,7 @@ class TaskTable {
         loaded(this.list, ({ tasks }) =>
           tasks.length > 0
             ? h("div.task-table", table(title, headings, tasks.map(row)))
-            : h("p.card-body.muted", none),
+            : empty("ok", none, "", h("a.button", { href: "#/incidents" }, "See the incidents")),
         ),
       ),
       this.pager.view(this.list),
@@ -143,10 +153,10 @@ export function tasksPage(signal, route) {
   const view = () => [
     pageHead("Tasks", "A follow-up is an open task of a resolved incident."),
     followUps.list.data?.partial && indexingNotice(),
-    mine?.view({ title: "My tasks", none: "No open task is assigned to you.", ...shared() }),
+    mine?.view({ title: "My tasks", none: "No open task is assigned to you", ...shared() }),
     followUps.view({
       title: "Follow-ups",
-      none: overdue ? "No follow-up is overdue." : "No follow-up is open.",
+      none: overdue ? "No follow-up is overdue" : "No follow-up is open",
       controls: segments("Which follow-ups", FOLLOW_UPS, overdue, filter),
       ...shared(),
     }),

@@ -6,6 +6,7 @@ import { h } from "../../ui/dom.js";
 import { bytes, duration, sentence } from "../../ui/format.js";
 import { icon } from "../../ui/icons.js";
 import { badge, card, empty, loaded, pageHead, stats, table } from "../../ui/widgets.js";
+import { copyButton } from "../setup/copy.js";
 import { backlogsOf, backlogView, webhooksView } from "./deliveries.js";
 import { selftestSection } from "./selftest.js";
 import { signInsSection } from "./sign_ins.js";
@@ -15,6 +16,7 @@ import { isDrained, isUnreachable, lagText, linkOf, topologyView } from "./topol
 /** @import { Cluster, Finding, PeerHealth, PeerStatus } from "../../api/types.js" */
 /** @import { Status, Webhook } from "../../api/types.js" */
 
+const INVITE = "sudo muster invite";
 const STATUS_POLL_MS = 1500;
 const WEBHOOKS_POLL_MS = 5000;
 const HEALTH_POLL_MS = 10_000;
@@ -145,7 +147,16 @@ function clusterView(cluster, health) {
         "Links",
         h("span.muted.small", status.software),
         alone
-          ? empty("cluster", "This peer is alone", "Add peers so that Muster survives its failure.")
+          ? empty(
+              "cluster",
+              "This peer is alone",
+              [
+                "Add peers so that Muster survives its failure. Begin with ",
+                h("code", INVITE),
+                " on its machine.",
+              ],
+              copyButton(INVITE),
+            )
           : topologyView(status),
       ),
       session.hasSlack && backlogView(status),

@@ -45,6 +45,7 @@ export const notFoundView = () =>
     "search",
     "Incident not found",
     "It does not exist, it is private, or it has not reached this peer yet.",
+    h("a.button", { href: "#/incidents" }, "See the incidents"),
   );
 
 export const indexingNotice = () =>

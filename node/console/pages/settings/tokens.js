@@ -19,6 +19,7 @@ import {
   select,
   table,
 } from "../../ui/widgets.js";
+import { copyButton } from "../setup/copy.js";
 
 /** @import { Resource } from "../../api/resource.js" */
 /** @import { StoredSection, Token } from "../../api/types.js" */
@@ -68,7 +69,14 @@ export async function revoke(name, path = "/tokens") {
 
 /** @param {string} token */
 const secretView = (token) =>
-  banner("success", "lock", "Copy it now.", "It is not shown again.", h("p.secret.mono", token));
+  banner(
+    "success",
+    "lock",
+    "Copy it now.",
+    "It is not shown again.",
+    h("p.secret.mono", token),
+    h("div.row", copyButton(token, "compact")),
+  );
 
 /** @param {AbortSignal} signal */
 export function tokensSection(signal) {
@@ -123,7 +131,7 @@ export function tokensSection(signal) {
       "form.card-body.stack.tight",
       { onsubmit: draft.submit(grant) },
       h(
-        "div.fields",
+        "div.fields.wide",
         field("Name", h("input.input", { ...draft.input, required: true })),
         field(
           "Role",
