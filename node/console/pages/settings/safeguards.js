@@ -1,6 +1,7 @@
 // The form for what happens when the usual route of an alert fails.
 
 import { h } from "../../ui/dom.js";
+import { fold } from "../on_call/fold.js";
 import { everyoneIn, wholeTeamPolicy } from "../setup/team_file.js";
 import { menu, textField } from "./controls.js";
 import { saveSettings } from "./saving.js";
@@ -62,21 +63,25 @@ export const safeguardsLayout = (directory) => ({
         "Choose one with other people, such as the whole team.",
     ),
     menu("Fallback", form, "fallback", fallbackOptions(directory.data)),
-    h(
-      "div.fields",
-      textField("Repeat an unanswered policy after", form, "repeat_after", { placeholder: "1h" }),
-      textField("End an acknowledgement after", form, "ack_timeout", { placeholder: "24h" }),
-    ),
-    h("p.muted.small", "Enter a duration or ", h("code", "never"), "."),
-    h(
-      "div.fields",
-      textField("Mute a closed alert for", form, "mute_after_resolve", { placeholder: "10m" }),
-      textField("Keep ended alerts for", form, "keep_ended", { placeholder: "30d" }),
-      textField("New alerts per token and hour", form, "alerts_per_hour", {
-        type: "number",
-        min: 1,
-        placeholder: "50000",
-      }),
+    fold(
+      "Timeouts and limits",
+      false,
+      h(
+        "div.fields",
+        textField("Repeat an unanswered policy after", form, "repeat_after", { placeholder: "1h" }),
+        textField("End an acknowledgement after", form, "ack_timeout", { placeholder: "24h" }),
+      ),
+      h("p.muted.small", "Enter a duration or ", h("code", "never"), "."),
+      h(
+        "div.fields",
+        textField("Mute a closed alert for", form, "mute_after_resolve", { placeholder: "10m" }),
+        textField("Keep ended alerts for", form, "keep_ended", { placeholder: "30d" }),
+        textField("New alerts per token and hour", form, "alerts_per_hour", {
+          type: "number",
+          min: 1,
+          placeholder: "50000",
+        }),
+      ),
     ),
   ],
 });

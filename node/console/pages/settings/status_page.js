@@ -2,6 +2,7 @@
 
 import { h } from "../../ui/dom.js";
 import { checkbox } from "../../ui/widgets.js";
+import { fold } from "../on_call/fold.js";
 import { peopleField } from "../setup/controls.js";
 import { nameFrom } from "../setup/editor.js";
 import { editableList, textField } from "./controls.js";
@@ -80,16 +81,20 @@ const pageFields = (form, directory) => [
       "Another one needs status.listen in each peer's file, or a copy in S3.",
   ),
   editableList("component", form.components, componentView),
-  checkbox("Every responder can publish", form.anyone, (checked) => (form.anyone = checked)),
-  !form.anyone && [
-    checkbox("An incident's lead can publish", form.lead, (checked) => (form.lead = checked)),
-    directory && peopleField("Publishers", form, "people", directory, { add: "Add a publisher" }),
-  ],
-  h(
-    "div.fields.wide",
-    textField("Time zone", form.page, "zone", { placeholder: "UTC, or such as Asia/Tokyo" }),
-    textField("Remind of an update after", form.page, "remind_after", { placeholder: "Default" }),
-    textField("Keep a copy in S3", form.page, "s3", { placeholder: "Optional, as s3://bucket" }),
+  fold(
+    "Publishers, time zone, reminders and copies",
+    false,
+    checkbox("Every responder can publish", form.anyone, (checked) => (form.anyone = checked)),
+    !form.anyone && [
+      checkbox("An incident's lead can publish", form.lead, (checked) => (form.lead = checked)),
+      directory && peopleField("Publishers", form, "people", directory, { add: "Add a publisher" }),
+    ],
+    h(
+      "div.fields.wide",
+      textField("Time zone", form.page, "zone", { placeholder: "UTC, or such as Asia/Tokyo" }),
+      textField("Remind of an update after", form.page, "remind_after", { placeholder: "Default" }),
+      textField("Keep a copy in S3", form.page, "s3", { placeholder: "Optional, as s3://bucket" }),
+    ),
   ),
 ];
 
