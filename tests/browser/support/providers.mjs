@@ -22,9 +22,14 @@ export async function listen(handle) {
   return { address, url: `http://${address}`, close };
 }
 
+// The system can offer a port again before the program that it was meant for has taken it.
+const given = new Set();
+
 export async function freeAddress() {
   const { address, close } = await listen(() => {});
   await close();
+  if (given.has(address)) return freeAddress();
+  given.add(address);
   return address;
 }
 
