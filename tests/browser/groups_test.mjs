@@ -153,7 +153,7 @@ for (const [width, options] of Object.entries(WIDTHS)) {
       await rack.setUp();
       maria = await rack.signIn(world, "maria", options);
     });
-    after(() => maria.page.close().then(() => rack.stop()));
+    after(() => Promise.all([maria?.page.close(), rack?.stop()]));
 
     test("20 alerts are one row with their summary and one main button", oneRow);
     test("a partial answer says what still rings, and the main button ends it", partialAnswer);
