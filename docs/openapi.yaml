@@ -551,17 +551,29 @@ paths:
       parameters:
         - $ref: '#/components/parameters/Name'
         - $ref: '#/components/parameters/IdempotencyKey'
-        - {name: dry_run, in: query, description: Stores nothing., schema: {type: boolean}}
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/NewOverride'}}}
+      responses:
+        '201':
+          description: It wins over the earlier overrides.
+          content: {application/json: {schema: {$ref: '#/components/schemas/Id'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+  /schedules/{name}/overrides/preview:
+    post:
+      operationId: previewOverride
+      summary: Show the shifts that an override would leave
+      x-roles: [responder, operator]
+      parameters:
+        - $ref: '#/components/parameters/Name'
       requestBody:
         required: true
         content: {application/json: {schema: {$ref: '#/components/schemas/NewOverride'}}}
       responses:
         '200':
-          description: The result of a dry run, for up to 100 days of the override's time.
+          description: Up to 100 days of the override's time. Nothing is stored.
           content: {application/json: {schema: {$ref: '#/components/schemas/OverridePreview'}}}
-        '201':
-          description: It wins over the earlier overrides.
-          content: {application/json: {schema: {$ref: '#/components/schemas/Id'}}}
         4XX: {$ref: '#/components/responses/Error'}
         '503': {$ref: '#/components/responses/Error'}
   /schedules/{name}/overrides/{id}:

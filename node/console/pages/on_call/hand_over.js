@@ -109,16 +109,9 @@ class HandOver {
   }
 
   async #preview() {
-    const path = `/schedules/${this.#offer.schedule}/overrides`;
+    const path = `/schedules/${this.#offer.schedule}/overrides/preview`;
     const asked = this.#state;
-    const outcome = await request("POST", path, {
-      query: { dry_run: "true" },
-      body: this.#override,
-    });
-    if (outcome.shifts) return { ...outcome, asked };
-    // Behind a load balancer, a peer of release 0.5.0 ignores `dry_run` and stores the override.
-    await write("DELETE", `${path}/${outcome.id}`);
-    throw new ApiError(400, "the peer is too old to show the result");
+    return { ...(await request("POST", path, { body: this.#override })), asked };
   }
 
   async send() {

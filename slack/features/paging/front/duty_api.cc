@@ -4,6 +4,7 @@
 #include <nlohmann/json.hpp>
 
 #include "slack/base/json/json_reader.h"
+#include "slack/base/text/ascii.h"
 #include "slack/base/text/calendar.h"
 #include "slack/base/text/typed_text.h"
 #include "slack/domain/incident/render/phrases.h"
@@ -83,6 +84,13 @@ nlohmann::json absence_json(const Absence& absence) {
   return {{"id", text_or_null(absence.is_in_entry ? "" : absence.id)},
           {"start", timestamp_text(absence.start)},
           {"end", timestamp_text(absence.end)}};
+}
+
+crdt::Result<bool> is_dry_run(const OnCallRequest& call) {
+  const std::string value = to_lower(trim_typed(call.request.query.at("dry_run")));
+  if (value == "true" || value == "1") return true;
+  if (value.empty() || value == "false" || value == "0") return false;
+  return crdt::Error("dry_run: expected true or false");
 }
 
 std::string zone_or_utc(OnCallSetup& setup, const std::string& user) {

@@ -7,7 +7,6 @@
 #include "crdt/base/duration.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/base/json/read_value.h"
-#include "slack/base/text/ascii.h"
 #include "slack/base/text/calendar.h"
 #include "slack/base/text/typed_text.h"
 #include "slack/domain/alert/coverage.h"
@@ -61,13 +60,6 @@ crdt::Result<Interval> range_in_query(const OnCallRequest& call, std::chrono::da
   if (*to <= *from || *to - *from > kCalendarSpanMax)
     return crdt::Error("to: expected a time within 100 days after `from`");
   return Interval(*from, *to);
-}
-
-crdt::Result<bool> is_dry_run(const OnCallRequest& call) {
-  const std::string value = to_lower(trim_typed(call.request.query.at("dry_run")));
-  if (value == "true" || value == "1") return true;
-  if (value.empty() || value == "false" || value == "0") return false;
-  return crdt::Error("dry_run: expected true or false");
 }
 
 std::string schedule_name_in(const OnCallRequest& call) {
@@ -196,23 +188,33 @@ std::vector<std::string> unreachable_in(const OnCallRequest& call, const Schedul
   return people;
 }
 
-RouteResponse preview_override(const OnCallRequest& call, Schedule schedule, Override added) {
-  const PeerView& peer = call.setup.peer();
-  added.start =
-      std::max<crdt::WallTime>(added.start, std::chrono::floor<std::chrono::seconds>(peer.now));
-  if (added.end <= added.start)
-    return error_response(422, "the end must be after the start, and in the future");
-  added.order = UINT64_MAX;
-  const Interval range{added.start,
-                       std::min<crdt::WallTime>(added.end, added.start + kCalendarSpanMax)};
-  schedule.overrides.push_back(std::move(added));
-  return json_response(
-      {{"shifts",
-        shifts_json(shifts_between(schedule, peer.utc_offset, range.first, range.second))},
-       {"backup", shifts_json(backup_shifts(call.setup, schedule_name_in(call), schedule, range))},
-       {"away", away_json(call.setup, schedule, range)},
-       {"unreachable", unreachable_in(call, schedule)},
-       {"names", names_json(call.context, schedule.people())}});
+crdt::Result<Override> override_in(const OnCallRequest& call) {
+  const auto body = parse_json(call.request.body);
+  if (!body || !body->is_object()) return crdt::Error("the body must be a JSON object");
+  std::optional<crdt::Error> error;
+  const ValueReader in(*body, error, "");
+  in.expect_keys({"adds", "end", "person", "replaces", "start"});
+  if (!body->contains("person")) in.fail("person", "expected a person, or null for nobody");
+  const std::string actor = call.caller.actor();
+  const std::string_view key = call.request.idempotency_key;
+  const auto person_at = [&](const char* name) -> std::string {
+    if (!in[name].present()) return "";
+    const auto found = call.setup.people().find(in[name].text(1, 254));
+    if (!found) in[name].fail(found.error().message);
+    return found ? *found : "";
+  };
+  Override added{
+      .person = person_at("person"),
+      .start = in["start"].present() ? read_instant(in["start"]) : crdt::WallTime(),
+      .end = read_instant(in["end"]),
+      .replaces = person_at("replaces"),
+      .by = actor,
+      .id = to_string(key.empty() ? call.context.unique_id()
+                                  : crdt::request_id_of({actor, key, call.request.body})),
+      .adds = in["adds"].present() && in["adds"].boolean()};
+  if (added.adds && !added.replaces.empty()) in.fail("adds", "cannot be combined with `replaces`");
+  if (error) return *error;
+  return added;
 }
 
 // Returns a schedule in the spelling that `muster apply` would store.
@@ -318,41 +320,39 @@ RouteResponse get_on_call(const OnCallRequest& call) {
   return json_response(duty_json(shift_at(*schedule, call.setup.peer().utc_offset, *at)));
 }
 
+RouteResponse preview_override(const OnCallRequest& call) {
+  auto schedule = call.setup.schedule(schedule_name_in(call));
+  if (!schedule) return missing_schedule(call);
+  if (!may_change(call, *schedule)) return not_set_up_for_on_call();
+  auto added = override_in(call);
+  if (!added) return error_response(400, added.error().message);
+  const PeerView& peer = call.setup.peer();
+  added->start =
+      std::max<crdt::WallTime>(added->start, std::chrono::floor<std::chrono::seconds>(peer.now));
+  if (added->end <= added->start)
+    return error_response(422, "the end must be after the start, and in the future");
+  added->order = UINT64_MAX;
+  const Interval range{added->start,
+                       std::min<crdt::WallTime>(added->end, added->start + kCalendarSpanMax)};
+  schedule->overrides.push_back(*std::move(added));
+  return json_response(
+      {{"shifts",
+        shifts_json(shifts_between(*schedule, peer.utc_offset, range.first, range.second))},
+       {"backup", shifts_json(backup_shifts(call.setup, schedule_name_in(call), *schedule, range))},
+       {"away", away_json(call.setup, *schedule, range)},
+       {"unreachable", unreachable_in(call, *schedule)},
+       {"names", names_json(call.context, schedule->people())}});
+}
+
 RouteResponse post_override(const OnCallRequest& call) {
   const auto schedule = call.setup.schedule(schedule_name_in(call));
   if (!schedule) return missing_schedule(call);
   if (!may_change(call, *schedule)) return not_set_up_for_on_call();
-  const auto body = parse_json(call.request.body);
-  if (!body || !body->is_object()) return error_response(400, "the body must be a JSON object");
-  std::optional<crdt::Error> error;
-  const ValueReader in(*body, error, "");
-  in.expect_keys({"adds", "end", "person", "replaces", "start"});
-  if (!body->contains("person")) in.fail("person", "expected a person, or null for nobody");
-  const std::string actor = call.caller.actor();
-  const std::string_view key = call.request.idempotency_key;
-  const auto person_at = [&](const char* name) -> std::string {
-    if (!in[name].present()) return "";
-    const auto found = call.setup.people().find(in[name].text(1, 254));
-    if (!found) in[name].fail(found.error().message);
-    return found ? *found : "";
-  };
-  const Override added{
-      .person = person_at("person"),
-      .start = in["start"].present() ? read_instant(in["start"]) : crdt::WallTime(),
-      .end = read_instant(in["end"]),
-      .replaces = person_at("replaces"),
-      .by = actor,
-      .id = to_string(key.empty() ? call.context.unique_id()
-                                  : crdt::request_id_of({actor, key, call.request.body})),
-      .adds = in["adds"].present() && in["adds"].boolean()};
-  if (added.adds && !added.replaces.empty()) in.fail("adds", "cannot be combined with `replaces`");
-  if (error) return error_response(400, error->message);
-  const auto is_dry = is_dry_run(call);
-  if (!is_dry) return error_response(400, is_dry.error().message);
-  if (*is_dry) return preview_override(call, *schedule, added);
-  const auto stored = add_override(call.context, schedule_name_in(call), added);
+  auto added = override_in(call);
+  if (!added) return error_response(400, added.error().message);
+  const auto stored = add_override(call.context, schedule_name_in(call), *added);
   if (!stored) return error_response(422, stored.error().message);
-  return json_response({{"id", added.id}}, 201);
+  return json_response({{"id", added->id}}, 201);
 }
 
 RouteResponse delete_override(const OnCallRequest& call) {

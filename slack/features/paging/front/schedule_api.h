@@ -21,7 +21,7 @@ inline constexpr std::chrono::days kCalendarSpanMax{100};
 // Reads "from" and "to". By default, the range begins now and has this length.
 [[nodiscard]] crdt::Result<Interval> range_in_query(const OnCallRequest& call,
                                                     std::chrono::days length);
-[[nodiscard]] crdt::Result<bool> is_dry_run(const OnCallRequest& call);
+
 // Returns the first part of the path, and the response if there is no such schedule.
 [[nodiscard]] std::string schedule_name_in(const OnCallRequest& call);
 [[nodiscard]] RouteResponse missing_schedule(const OnCallRequest& call);
@@ -31,7 +31,8 @@ inline constexpr std::string_view kOnCallWarningsPath = "/api/v1/on-call/warning
 [[nodiscard]] RouteResponse get_schedules(const OnCallRequest& call);
 [[nodiscard]] RouteResponse get_schedule(const OnCallRequest& call);
 
-// These two take a value that is being edited, and store nothing.
+// These three take a value that is being edited, and store nothing.
+[[nodiscard]] RouteResponse preview_override(const OnCallRequest& call);
 [[nodiscard]] RouteResponse preview_schedule(const OnCallRequest& call);
 [[nodiscard]] RouteResponse preview_policy(const OnCallRequest& call);
 
