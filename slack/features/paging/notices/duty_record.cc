@@ -30,7 +30,7 @@ std::vector<Interval> intervals_under(const DutyTimes& all, const std::string& k
 DutyTimes duty_times(OnCallSetup& setup, const Duties& duties, Interval range) {
   constexpr std::size_t kBytesPerDuty = 10;
   constexpr std::size_t kBytesMax = crdt::kValueBytesMax - 1024;
-  DutyTimes all{range.second};
+  DutyTimes all{.until = range.second, .since = range.first};
   std::size_t bytes = 0;
   for (const Duty& duty : duties) {
     const std::string key =
@@ -59,11 +59,13 @@ Duties duties_beyond(OnCallSetup& setup, const DutyTimes& one, const DutyTimes& 
                      crdt::WallTime now) {
   Duties duties;
   const crdt::WallTime until = std::min(one.until, other.until);
-  if (until <= now) return duties;
+  // This peer's clock can be behind that of the one that has stored them.
+  const crdt::WallTime since = std::max({now, one.since, other.since});
+  if (until <= since) return duties;
   for (const auto& [key, times] : one.times) {
     auto duty = unpack<Duty>(key);
     duty.entry = present_name(setup.reader(), duty.family(), duty.entry);
-    const auto own = common_times(intervals_under(one, key), {{now, until}});
+    const auto own = common_times(intervals_under(one, key), {{since, until}});
     for (const Interval& part : times_without(own, intervals_under(other, key))) {
       std::tie(duty.start, duty.end) = part;
       if (duty.end == until) duty.end = {};

@@ -24,14 +24,17 @@ inline constexpr std::string_view kDutyDocuments = "paging/duties/";
 inline constexpr std::chrono::days kDutiesRecordedFor{366};
 inline constexpr std::chrono::hours kDutyNewsFor{20};  // Less than an outbox keeps a message.
 
-// One person's duties up to `until`.
+// One person's duties from `since` to `until`.
 struct DutyTimes {
   crdt::WallTime until{};
-  // By the kind, the entry's first name and the step. Each has starts and ends in turn, in seconds.
+  // By the kind, the entry's first name and the step. Starts and ends alternate, in seconds.
   std::map<std::string, std::vector<std::uint64_t>> times{};
   crdt::WallTime renew_at{};  // After that, `until` is too near.
+  crdt::WallTime since{};
 
-  static auto fields(auto& self) { return std::tie(self.until, self.times, self.renew_at); }
+  static auto fields(auto& self) {
+    return std::tie(self.until, self.times, self.renew_at, self.since);
+  }
 };
 
 // It ends before the range does if more would not fit into a value.

@@ -99,6 +99,7 @@ void DutyWatch::changed(std::string_view key) {
     return key.starts_with(users::config_key_of(family, ""));
   };
   if (key.starts_with(kDutyDocuments)) {
+    has_records_ = true;
     unsent_.wait_until(name, context_.now().steady);
   } else if (is_in(kScheduleKeys) || key.starts_with(kScheduleDocuments)) {
     entry_changed({kScheduleKeys, name});
@@ -143,6 +144,7 @@ std::optional<crdt::Instant> DutyWatch::tick() {
   for (const std::string& key : policy_scan_.next(context_))
     unread_.wait_until({kPolicyKeys, name_in(key)}, now);
   for (const std::string& key : record_scan_.next(context_)) {
+    has_records_ = true;
     unsent_.wait_until(name_in(key), now);
     examine_later(name_in(key), kDutiesSettleIn);
   }
@@ -188,7 +190,7 @@ void DutyWatch::read_entry(const EntryId& id, bool has_changed) {
       const auto same = other->steps.find(user);
       const bool is_same = step != 0 && same != other->steps.end() && same->second == step;
       if (!PersonId(user).is_person() || (is_same && setup.absences(user).empty())) continue;
-      if (has_changed) concerned_.insert(user);
+      if (has_changed && has_records_) concerned_.insert(user);
       examine_later(user, kDutiesSettleIn * 2 / 3);
     }
   }

@@ -59,8 +59,10 @@ class DutyWatch {
   work::Queue<std::string> unsent_;
   std::map<EntryId, Entry> entries_;
   std::map<std::string, std::set<EntryId>> entries_of_;  // By person.
-  // Whom a change has concerned. Anyone else without a record had their duties before an upgrade.
+  // Whom a change has concerned since the first record was stored. Anyone else without a record has
+  // had their duties since the cluster's first setup, or since before an upgrade.
   std::set<std::string> concerned_;
+  bool has_records_ = false;
 };
 
 }  // namespace slack::paging

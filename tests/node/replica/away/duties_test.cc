@@ -46,14 +46,19 @@ TEST_F(DutyLists, APreviewHasAWholeCycleAndNamesWhoCannotBePaged) {
 
 TEST_F(DutyLists, APreviewOfAnOverrideStoresNothing) {
   const json change{{"person", "oli"}, {"replaces", "mia"}, {"start", day(6)}, {"end", day(8)}};
-  const json preview = team.write("POST", "/schedules/days/overrides?dry_run=true", change);
+  const json preview = team.write("POST", "/schedules/days/overrides/preview", change);
   EXPECT_EQ(preview["shifts"][1]["person"], "P-oli");
   EXPECT_EQ(preview["backup"][0]["person"], "P-oli");
   EXPECT_THAT(team.read("/schedules/days")["overrides"], IsEmpty());
 }
 
 TEST_F(DutyNotices, NewPeopleHearOfTheirDutiesOnce) {
-  EXPECT_THAT(first_notices, Contains(to("oli", "You are now on call for Payments from")).Times(1));
+  EXPECT_THAT(first_notices, IsEmpty());
+  json file = rotation({"lou", "mia", "ned", "pam"});
+  file["people"]["pam"]["contacts"] = {{{"ntfy", "pam"}}};
+  team.apply(file);
+  EXPECT_THAT(told(), UnorderedElementsAre(to("pam", "You are now on call for Payments from"),
+                                           to("oli", ". pam is.")));
   team.stop_until(team.now() + 1h);
   EXPECT_THAT(told(), IsEmpty());
 }

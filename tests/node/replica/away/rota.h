@@ -8,8 +8,8 @@
 
 namespace tests::paging {
 
-// Lou's week began on the hour a day ago. Mia follows, and then Ned and Oli. Each has the ntfy topic
-// of their name. The service pages whoever is on call, and after a minute the backup.
+// Lou's week began on the hour a day ago. Mia follows, and then Ned and Oli. Each has an ntfy
+// topic. The service pages whoever is on call, and after a minute the backup.
 struct RotaOfFour : testing::Test {
   RotaOfFour() {
     json file = json::parse(R"({

@@ -42,14 +42,14 @@ TEST(Schedules, ASwapChangesNothingUntilAColleagueAccepts) {
   EXPECT_THAT(team.ir("oncall swap"), HasSubstr("stays yours"));
   team.wait(20s);
   EXPECT_EQ(on_duty(team), json::array({"U1"}));
-  EXPECT_THAT(told("U2"), HasSubstr("<@U1> asks who can take"));
+  EXPECT_THAT(told("U2"), HasSubstr("<@U1> asks who can cover"));
   EXPECT_THAT(team.ir("oncall accept"), HasSubstr("no such open request"));
   EXPECT_THAT(team.ir("oncall accept", "U3"), HasSubstr("Done"));
   EXPECT_THAT(team.ir("oncall accept", "U2"), HasSubstr("no such open request"));
   team.trigger("Disk");
   EXPECT_THAT(team.news(), ElementsAre("ntfy cy"));
   team.wait(20s);
-  EXPECT_THAT(told("U1"), HasSubstr("<@U3> has taken your shifts"));
+  EXPECT_THAT(told("U1"), HasSubstr("<@U3> is on call now"));
 }
 
 TEST(Schedules, OnlyItsOwnerWithdrawsASwap) {

@@ -128,7 +128,7 @@ TEST(ApiNextPerson, IsSomeoneWhoIsPresentAndNotOnCall) {
   team.trigger("Disk");
   team.wait(6s);
   EXPECT_THAT(team.news(), ElementsAre("ntfy ann", "ntfy bob"));
-  EXPECT_THAT(team.last("ntfy").text(), HasSubstr("next in the rotation"));
+  EXPECT_THAT(team.last("ntfy").text(), HasSubstr("You are backup for rota"));
   EXPECT_EQ(team.read("/policies")["policies"][0]["steps"][1]["next"], json{"rota"});
   const auto next = [&] { return team.read("/schedules/rota?next=true")["shifts"][0]["people"]; };
   team.apply({{"people", {{"U2", {{"deactivated", "2026-01-02T00:00:00Z"}}}}}});
