@@ -10,6 +10,7 @@
 #include "simulation/long_run/actors/operator.h"
 #include "simulation/long_run/actors/shifts.h"
 #include "simulation/long_run/check/api_checker.h"
+#include "simulation/long_run/check/duty_checker.h"
 #include "simulation/long_run/check/history_checker.h"
 #include "simulation/long_run/check/preview_checker.h"
 #include "simulation/long_run/check/reach_checker.h"
@@ -75,6 +76,7 @@ class LongRun {
     }
     monitors_.send_due();
     rota_.update();
+    duties_.look(providers_.take_duty_notices());
     take_messages();
     look();
     take_messages();
@@ -98,6 +100,10 @@ class LongRun {
       case Verb::kOverride:
       case Verb::kSwap:
         return change_shift(event, console_, ledger_, peer_.now());
+      case Verb::kGoAway:
+        return go_away(event, console_, ledger_, peer_.now());
+      case Verb::kComeBack:
+        return come_back(event, peer_, ledger_);
       case Verb::kMaintain:
         return start_window(event, console_, ledger_, peer_.now());
       case Verb::kApply:
@@ -179,6 +185,7 @@ class LongRun {
       if (!is_from_person) history_.note(message);
       if (is_from_person || is_self_page(message)) {
         rings_.check(message, {});
+        duties_.check(message, {});
         continue;
       }
       const std::string recipient = ledger_.staff.owner_of(message.contact());
@@ -186,6 +193,7 @@ class LongRun {
         if (!is_notice_for(recipient, message)) ledger_.note_round(problem, message.at);
       }
       rings_.check(message, named);
+      duties_.check(message, named);
       for (const std::string& problem : ledger_.note_message(message, recipient, named)) {
         silence_.note(problem, message);
         reach_.note(problem, message);
@@ -229,6 +237,7 @@ class LongRun {
   SilenceChecker silence_{ledger_, peer_, rota_, verdict_};
   ReachChecker reach_{ledger_, providers_, rota_, verdict_};
   RingChecker rings_{ledger_, rota_, verdict_};
+  DutyChecker duties_{ledger_, peer_, rota_, verdict_};
   HistoryChecker history_{ledger_, peer_, verdict_};
   SelfChecker self_{ledger_, peer_, rota_, verdict_};
   PageChecker pages_{ledger_, rota_, verdict_};

@@ -235,6 +235,7 @@ void Onlooker::read_schedules() {
     for (const nlohmann::json& swap : child(schedule, "swaps")) {
       if (child(swap, "taken_by").is_null()) add_turn("offered shift", swap);
     }
+    for (const nlohmann::json& absence : child(schedule, "away")) add_turn("absence", absence);
   }
 }
 

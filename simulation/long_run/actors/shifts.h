@@ -1,4 +1,4 @@
-// Overrides, swaps and the maintenance windows that people start.
+// Overrides, cover, absences and the maintenance windows that people start.
 #pragma once
 
 #include <string>
@@ -12,6 +12,8 @@ namespace simulation::long_run {
 
 // Takes the verbs kOverride and kSwap.
 std::string change_shift(const Event& event, Console& console, Ledger& ledger, Time now);
+std::string go_away(const Event& event, Console& console, Ledger& ledger, Time now);
+std::string come_back(const Event& event, Peer& peer, Ledger& ledger);
 std::string start_window(const Event& event, Console& console, Ledger& ledger, Time now);
 
 }  // namespace simulation::long_run

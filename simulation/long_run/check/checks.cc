@@ -52,12 +52,18 @@ constexpr PromiseInfo kPromises[] = {
     {Promise::kStepRingsOnce, "step-rings-once", "A contact is not rung twice within one wait."},
     {Promise::kRingGoesToTheResponsible, "ring-goes-to-the-responsible",
      "Only people whom the alert's policies or the fallback name are rung."},
+    {Promise::kAbsentAreSpared, "absent-are-spared",
+     "Someone who is away is rung only if nobody else can be."},
     {Promise::kHistoryIsTrue, "history-is-true",
      "The histories name exactly the pages' messages that providers received."},
     {Promise::kInsightsAreTrue, "insights-are-true",
      "Insights agrees with a count of those messages' pages."},
     {Promise::kSelfAlertHasACause, "self-alert-has-a-cause",
      "Muster raises no alert about itself without a cause, and rings only for lost pages."},
+    {Promise::kDutyWasListed, "duty-was-listed",
+     "Whoever is rung had that duty in their list beforehand."},
+    {Promise::kChangeOfDutyIsTold, "change-of-duty-is-told",
+     "Whoever's future duties change is told, and nobody is told without a change."},
 };
 
 }  // namespace

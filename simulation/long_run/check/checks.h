@@ -37,10 +37,13 @@ enum class Promise {
   kAnswerOutlastsFlap,
   kStepRingsOnce,
   kRingGoesToTheResponsible,
+  kAbsentAreSpared,
   // Every page can say why it came.
   kHistoryIsTrue,
   kInsightsAreTrue,
   kSelfAlertHasACause,
+  kDutyWasListed,
+  kChangeOfDutyIsTold,
 };
 
 struct PromiseInfo {

@@ -36,7 +36,7 @@ void HistoryChecker::note(const Message& message) {
   const bool has_no_link =
       message.provider == "slack" || message.provider == "voice" || message.provider == "pagerduty";
   const bool is_accepted = message.result == Message::Result::kDelivered || message.is_lost;
-  if (!is_accepted || (message.link.empty() && !has_no_link)) return;
+  if (!is_accepted || (!message.offers_answer() && !has_no_link)) return;
   const auto owner = ledger_.staff.responders.find(ledger_.staff.owner_of(message.contact()));
   received_.emplace(std::chrono::floor<std::chrono::seconds>(message.at), message.provider,
                     owner == ledger_.staff.responders.end() ? "" : owner->second.id);

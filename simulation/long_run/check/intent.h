@@ -70,8 +70,9 @@ class Intent {
   Duration mute_after_resolve{0};
   Duration ack_timeout{0};  // "never" outlasts any run.
 
- private:
   [[nodiscard]] std::string present(const std::string& name) const;
+
+ private:
   [[nodiscard]] const nlohmann::json& rule_for(const slack::Labels& labels) const;
 
   nlohmann::json file_;

@@ -139,6 +139,7 @@ struct Knowledge {
   std::map<std::string, AlertFacts> alerts;  // By problem.
   std::vector<Window> windows;               // That people have started.
   std::vector<Cover> covers;
+  std::map<std::string, std::vector<Absence>> absences;  // That people have entered, by handle.
   Intent::Names present_names;
 };
 

@@ -123,7 +123,7 @@ void ReachChecker::check_refusal(const std::string& problem, const AlertFacts& a
   std::set<std::string> chain = alert.route.policies;
   chain.insert(ledger_.intent.fallback);
   for (const std::string& name : chain) {
-    for (const Duty& duty : rota_.duties(name, false)) {
+    for (const Duty& duty : rota_.duties(name, false, Rota::Absent::kIncluded)) {
       const bool works = std::ranges::any_of(duty.contacts, [&](const Contact& one) {
         return !providers_.fails(one.key(), refused.at) && !providers_.fails(one.key(), now) &&
                !may_be_capped(one, now);

@@ -29,8 +29,32 @@ void Rota::read_shifts() {
       shifts_[name].push_back(std::move(shift));
     }
   }
-  for (const auto& [name, responder] : ledger_.staff.responders)
+  for (const auto& [name, responder] : ledger_.staff.responders) {
     boundaries_.insert(responder.leaves_at);
+    for (const Absence& one : absences_of(name)) boundaries_.insert({one.start, one.end});
+  }
+}
+
+std::vector<Absence> Rota::absences_of(const std::string& name) const {
+  const auto listed = ledger_.staff.responders.find(name);
+  if (listed == ledger_.staff.responders.end()) return {};
+  std::vector<Absence> all = listed->second.absences;
+  if (const auto own = ledger_.known.absences.find(name); own != ledger_.known.absences.end())
+    all.insert(all.end(), own->second.begin(), own->second.end());
+  return all;
+}
+
+bool Rota::is_away(const std::string& name, Time at) const {
+  return std::ranges::any_of(absences_of(name),
+                             [&](const Absence& one) { return one.start <= at && at < one.end; });
+}
+
+bool Rota::has_someone_present(const std::string& policy) const {
+  const Time now = peer_.now();
+  return std::ranges::any_of(named_by(policy, now, now), [&](const std::string& name) {
+    return !name.starts_with("room/") && !is_away(name, now) &&
+           !ledger_.staff.responders.at(name).contacts.empty();
+  });
 }
 
 void Rota::update() {
@@ -69,14 +93,18 @@ std::set<std::string> Rota::named_by(const std::string& policy, Time from, Time 
   return named;
 }
 
-const std::vector<Duty>& Rota::duties(const std::string& policy, bool by_step) {
-  const auto [cached, is_new] = duties_.try_emplace({policy, by_step});
+const std::vector<Duty>& Rota::duties(const std::string& policy, bool by_step, Absent absent) {
+  const auto [cached, is_new] = duties_.try_emplace({policy, by_step, absent});
   std::vector<Duty>& duties = cached->second;
   const Policy* found = ledger_.staff.policy(policy);
+  const bool excuses =
+      is_new && absent == Absent::kExcused &&
+      (has_someone_present(policy) || has_someone_present(ledger_.intent.fallback));
   for (std::size_t i = 0; is_new && found != nullptr && i < found->steps.size(); ++i) {
     const Step& step = found->steps[i];
     Duty shared{"step " + std::to_string(i + 1) + " of " + policy, {}};
     for (const std::string& name : named_by(step, peer_.now(), peer_.now())) {
+      if (excuses && is_away(name, peer_.now())) continue;
       // A room beside people is only told.
       if (name.starts_with("room/") && step.responders.size() + step.schedules.size() > 1) continue;
       for (const Contact& contact : ledger_.staff.responders.at(name).contacts) {

@@ -4,6 +4,7 @@
 #include <map>
 #include <set>
 #include <string>
+#include <tuple>
 #include <vector>
 
 #include "simulation/long_run/check/ledger.h"
@@ -33,9 +34,17 @@ class Rota {
   // Everyone whom the policy's steps name in that time.
   [[nodiscard]] std::set<std::string> named_by(const std::string& policy, Time from, Time to) const;
 
+  [[nodiscard]] bool is_away(const std::string& name, Time at) const;
+  // Whether a step of the policy names someone, other than a room, who is not away now.
+  [[nodiscard]] bool has_someone_present(const std::string& policy) const;
+
+  // Whether those who are away count, although someone else in the policy or the fallback is not.
+  enum class Absent { kExcused, kIncluded };
+
   // One for each contact of each responder now. A step that takes turns has one in all, and with
   // `by_step` every step has. The result is valid until the next call of update().
-  [[nodiscard]] const std::vector<Duty>& duties(const std::string& policy, bool by_step);
+  [[nodiscard]] const std::vector<Duty>& duties(const std::string& policy, bool by_step,
+                                                Absent absent = Absent::kExcused);
 
  private:
   struct Shift {
@@ -45,6 +54,7 @@ class Rota {
   };
 
   [[nodiscard]] std::set<std::string> named_by(const Step& step, Time from, Time to) const;
+  [[nodiscard]] std::vector<Absence> absences_of(const std::string& name) const;
   void read_shifts();
 
   const Ledger& ledger_;
@@ -53,7 +63,7 @@ class Rota {
   Time changed_at_ = kLongAgo;
   std::map<std::string, std::vector<Shift>> shifts_;
   std::set<Time> boundaries_;  // At which someone's duty begins or ends.
-  std::map<std::pair<std::string, bool>, std::vector<Duty>> duties_;
+  std::map<std::tuple<std::string, bool, Absent>, std::vector<Duty>> duties_;
 };
 
 }  // namespace simulation::long_run

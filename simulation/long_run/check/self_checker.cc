@@ -41,7 +41,7 @@ void SelfChecker::note(const Message& message) {
 void SelfChecker::look(bool has_warning) {
   const Time now = peer_.now();
   const auto is_empty = [&](const auto& policy) {
-    return rota_.duties(policy.first, true).empty();
+    return rota_.duties(policy.first, true, Rota::Absent::kIncluded).empty();
   };
   const auto leaves = [](const auto& one) { return one.second.leaves_at != Time::max(); };
   const bool has_fallback = !rota_.duties(ledger_.intent.fallback, true).empty();

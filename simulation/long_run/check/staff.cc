@@ -25,10 +25,24 @@ Contact read_listed_contact(const json& item, const std::string& id) {
   return contact;
 }
 
+// A date is in the person's zone, and as the end it includes that day.
+Time read_absence_bound(const json& absence, const char* key, const std::string& zone) {
+  const std::string text = string_at(absence, key);
+  const Time written = parse_instant(text).value();
+  if (text.find('T') != std::string::npos) return written;
+  const Time local = written + (std::string_view(key) == "end" ? 24h : 0h);
+  const auto offset = [&](Time at) { return zone_offset(zone, wall_time(at)).value_or(0s); };
+  return local - offset(local - offset(local));
+}
+
 Responder read_listed_person(const std::string& handle, const json& entry) {
   const std::string account = string_at(entry, "slack");
   Responder person{account.empty() ? "P-" + handle : account};
   person.leaves_at = parse_instant(string_at(entry, "deactivated")).value_or(Time::max());
+  const std::string zone = string_at(entry, "zone");
+  for (const json& item : child(entry, "away"))
+    person.absences.push_back(
+        {read_absence_bound(item, "start", zone), read_absence_bound(item, "end", zone)});
   for (const json& item : child(entry, "contacts"))
     person.contacts.push_back(read_listed_contact(item, person.id));
   if (person.contacts.empty() && entry.contains("email"))

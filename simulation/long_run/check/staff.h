@@ -28,11 +28,18 @@ struct Contact {
   [[nodiscard]] bool has_cap() const { return provider == "sms" || provider == "voice"; }
 };
 
+struct Absence {
+  Time start;
+  Time end;
+  std::string id{};  // Empty in the configuration.
+};
+
 // A person, a room or a service in PagerDuty.
 struct Responder {
   std::string id{};  // Of a person.
   std::vector<Contact> contacts{};
   Time leaves_at = Time::max();
+  std::vector<Absence> absences{};
 };
 
 // Follows the name of a schedule whose next people a step notifies.

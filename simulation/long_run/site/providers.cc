@@ -3,6 +3,9 @@
 #include "simulation/long_run/story/calendar.h"
 #include "slack/base/json/json_reader.h"
 
+#include <algorithm>
+#include <array>
+
 namespace simulation::long_run {
 namespace {
 
@@ -34,6 +37,12 @@ bool is_reminder(const std::string& text) {
   return text.find("Missed: ") != std::string::npos ||
          text.find("you acknowledged ") != std::string::npos ||
          text.find(" stale alert") != std::string::npos;
+}
+
+bool is_about_duties(const std::string& text) {
+  return std::ranges::any_of(
+      std::array{"You are now ", "You are no longer ", " You are on call for ", "Your shift for "},
+      [&](const char* words) { return text.find(words) != std::string::npos; });
 }
 
 Volume volume_of(const ProviderRequest& request) {
@@ -105,7 +114,8 @@ node::PostAnswer Providers::answer(const node::PostCall& call, Time now) {
   } else {
     plan_report(request, message);
   }
-  const bool is_notice_by_text = message.provider == "sms" && message.link.empty() &&
+  if (request.is_personal_notice() && is_about_duties(text)) duty_notices_.push_back(message);
+  const bool is_notice_by_text = message.provider == "sms" && !message.offers_answer() &&
                                  text.find(" unattended") == std::string::npos;
   if (!(is_reminder(text) || request.is_personal_notice() || is_notice_by_text) ||
       message.volume == Volume::kRing)
@@ -122,6 +132,8 @@ node::ApiAnswer Providers::answer(const node::ApiCall& call, Time now) {
     const std::string channel = slack::string_at(body, "channel");
     const bool is_page =
         channel.starts_with('U') && call.body.find("\"Acknowledge\"") != std::string::npos;
+    if (!is_page && is_about_duties(call.body))
+      duty_notices_.push_back({now, "slack", channel, call.body});
     if (is_page || channel == announcements_) {
       messages_.push_back({now, is_page ? "slack" : kAnnouncement, channel,
                            without_links(slack::string_at(body, "text") + '\n' + call.body)});

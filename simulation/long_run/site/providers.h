@@ -28,6 +28,10 @@ struct Message {
   Result result = Result::kDelivered;
   bool is_lost = false;  // The provider accepts it, and reports the refusal later.
 
+  // A text about many pages has no room for the link.
+  [[nodiscard]] bool offers_answer() const {
+    return !link.empty() || text.find("Reply ACK") != std::string::npos;
+  }
   [[nodiscard]] std::string contact() const { return provider + ' ' + address; }
 };
 
@@ -63,6 +67,10 @@ class Providers {
   }
 
   [[nodiscard]] std::vector<Message> take_messages() { return std::exchange(messages_, {}); }
+  // Returns the attempts to tell someone of their duties or of a handoff.
+  [[nodiscard]] std::vector<Message> take_duty_notices() {
+    return std::exchange(duty_notices_, {});
+  }
   [[nodiscard]] slack::fake::SlackWebApi& slack() { return slack_; }
 
  private:
@@ -75,6 +83,7 @@ class Providers {
   std::map<std::string, Time> losses_;
   std::multimap<Time, DeliveryReport> reports_;
   std::vector<Message> messages_;
+  std::vector<Message> duty_notices_;
 };
 
 }  // namespace simulation::long_run

@@ -8,6 +8,8 @@
 namespace simulation::long_run {
 namespace {
 
+constexpr std::size_t kDateChars = 10;
+
 using nlohmann::json;
 
 json some_zones() { return {"Europe/Berlin", "America/New_York", "Asia/Kolkata"}; }
@@ -281,6 +283,14 @@ json SetupDrawer::further_route(const json& setup) {
   return route;
 }
 
+void SetupDrawer::add_holidays(json& value) {
+  if (!value.is_structured()) return;
+  for (json& part : value) add_holidays(part);
+  if (!value.contains("/hours/zone"_json_pointer) || !sets(2)) return;
+  for (std::uint64_t left = random_.between(1, 8); left > 0; --left)
+    value["hours"]["holidays"].push_back(some_time(0h, length_).substr(0, kDateChars));
+}
+
 void SetupDrawer::add_rarer_keys(json& setup) {
   for (json& policy : setup["policies"]) {
     if (sets(4))
@@ -298,6 +308,14 @@ void SetupDrawer::add_rarer_keys(json& setup) {
   if (setup.contains("heartbeats") && sets(2))
     setup["heartbeats"].front().update(
         {{"days", {"mon", "wed", "thu"}}, {"zone", one_of(some_zones())}});
+  for (json& person : setup["people"]) {
+    if (!sets(4)) continue;
+    const Time start = random_.between(0h, length_);
+    const std::size_t chars = sets(2) ? kDateChars : std::string::npos;
+    person["away"].push_back({{"start", some_time(start, start).substr(0, chars)},
+                              {"end", some_time(start + 2h, start + 14 * 24h).substr(0, chars)}});
+  }
+  add_holidays(setup);
 }
 
 json SetupDrawer::setup() {

@@ -61,6 +61,7 @@ class SetupDrawer {
   [[nodiscard]] Json settings(const Json& setup);
 
   [[nodiscard]] Json further_route(const Json& setup);
+  void add_holidays(Json& value);
   void add_rarer_keys(Json& setup);
 
   RandomStream random_;

@@ -37,6 +37,7 @@ class StoryDrawer {
     add_mishaps();
     add_lost_messages();
     add_pages();
+    add_absences();
     std::erase_if(story_.events, [&](const Event& one) { return one.at > story_.length; });
     std::ranges::stable_sort(story_.events, {}, &Event::at);
     return std::move(story_);
@@ -268,6 +269,15 @@ class StoryDrawer {
       add({at, Verb::kPage, random_.pick(people_), random_.pick(services),
            "Help" + std::to_string(number++), "", span(5min, 8h)});
       free_at = at + story_.events.back().length + 1h;
+    }
+  }
+
+  void add_absences() {
+    for (const Time at : times_near_outages(12)) {
+      const std::string person = random_.pick(people_);
+      const std::string colleague = random_.chance(1, 2) ? random_.pick(people_) : "";
+      add({at, Verb::kGoAway, person, "", colleague, "", span(1h, 14 * 24h)});
+      if (random_.chance(1, 4)) add({at + span(1min, 72h), Verb::kComeBack, person});
     }
   }
 

@@ -25,10 +25,11 @@ constexpr std::size_t kStoryWordMax = 200;
 constexpr std::array<std::string_view, 7> kFormatNames{
     "alertmanager", "alertmanager-to-pagerduty", "generic", "pagerduty", "opsgenie", "uptime-kuma",
     "heartbeat"};
-constexpr std::array<std::string_view, 18> kVerbNames{
-    "break",   "recover",  "silence",       "stall",          "say",           "override",
-    "swap",    "maintain", "apply",         "rename",         "replace-token", "back-up",
-    "restore", "restart",  "fail-provider", "refuse-address", "lose-messages", "page"};
+constexpr std::array<std::string_view, 20> kVerbNames{
+    "break",          "recover",       "silence",  "stall",     "say",
+    "override",       "swap",          "maintain", "apply",     "rename",
+    "replace-token",  "back-up",       "restore",  "restart",   "fail-provider",
+    "refuse-address", "lose-messages", "go-away",  "come-back", "page"};
 constexpr std::array<std::string_view, 6> kWaysToSay{"alert", "incident", "link",
                                                      "own",   "slack",    "text"};
 
@@ -58,6 +59,10 @@ VerbKeys keys_of(Verb verb) {
     case Verb::kSwap:
     case Verb::kPage:
       return {{"who", "what", "with", "for"}};
+    case Verb::kGoAway:
+      return {{"who", "for"}, {"with"}};
+    case Verb::kComeBack:
+      return {{"who"}};
     case Verb::kMaintain:
       return {{"who", "value", "for"}};
     case Verb::kApply:

@@ -78,6 +78,8 @@ enum class Verb {
   kFailProvider,
   kRefuseAddress,
   kLoseMessages,
+  kGoAway,
+  kComeBack,
   kPage,
 };
 

@@ -1,0 +1,12 @@
+# Ann is away, and Bob's address is refused.
+length: 6h
+setup:
+  people: {ann: {contacts: [{ntfy: ann}]}, bob: {contacts: [{ntfy: bob}]}}
+  policies: {web: {steps: [{notify: [{person: ann}]}, {notify: [{person: bob}]}]}}
+  services: {shop: {policy: web}}
+senders: {mon: {format: generic, repeat: 15m, service: shop}}
+problems: {Disk: {sender: mon}}
+events:
+  - {at: 1m, do: go-away, who: ann, for: 1d}
+  - {at: 2m, do: refuse-address, who: bob, what: ntfy, for: 1d}
+  - {at: 5h, do: break, what: Disk, with: error}
