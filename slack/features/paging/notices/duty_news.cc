@@ -52,8 +52,8 @@ std::string change_lines(OnCallSetup& setup, const Addressee& to, const DutyNews
       text += "\n• You are now " + what +
               (other.empty() ? "" : ", set by " + alerts::party_text(other)) + '.';
     } else {
-      text +=
-          "\n• You are no longer " + what + (other.empty() ? "." : ". " + mention(other) + " is.");
+      text += "\n• You are no longer " + what +
+              (other.empty() ? "." : ". " + mention(other) + " has it.");
     }
   }
   const std::size_t rest = news.count - std::min<std::size_t>(news.count, news.changes.size());

@@ -36,7 +36,8 @@ TEST_F(Absences, TwoWeeksAwayWithCoverBringNoPage) {
                                                    HasSubstr("Backup for Payments from")))));
   team.write("POST", "/schedules/days/swaps/" + added["id"].get<std::string>() + "/accept",
              json::object(), as("oli"));
-  EXPECT_THAT(told(), UnorderedElementsAre(to("mia", "Oli is."), to("oli", "You are now backup")));
+  EXPECT_THAT(told(),
+              UnorderedElementsAre(to("mia", "Oli has it."), to("oli", "You are now backup")));
   EXPECT_THAT(duties("mia", 2), ElementsAre("Backup for Payments 1-2"));
   for (const int days : {3, 9}) {
     team.stop_until(time_of(days));

@@ -58,7 +58,7 @@ TEST_F(DutyNotices, NewPeopleHearOfTheirDutiesOnce) {
   file["people"]["pam"]["contacts"] = {{{"ntfy", "pam"}}};
   team.apply(file);
   EXPECT_THAT(told(), UnorderedElementsAre(to("pam", "You are now on call for Payments from"),
-                                           to("oli", ". pam is.")));
+                                           to("oli", "pam has it.")));
   team.stop_until(team.now() + 1h);
   EXPECT_THAT(told(), IsEmpty());
 }
@@ -68,7 +68,7 @@ TEST_F(DutyNotices, AReorderedRotationTellsOnlyThoseWhoseDutiesMove) {
       json::parse(R"({"policies": {"pay": {"steps": [{"notify": [{"schedule": "days"}]}]}}})"));
   EXPECT_THAT(told(), AllOf(SizeIs(4), testing::Each(HasSubstr("no longer backup for Payments"))));
   team.apply(rotation({"lou", "mia", "oli", "ned"}));
-  EXPECT_THAT(told(), UnorderedElementsAre(to("ned", ". Oli is."), to("oli", ". Ned is.")));
+  EXPECT_THAT(told(), UnorderedElementsAre(to("ned", ". Oli has it."), to("oli", ". Ned has it.")));
 }
 
 TEST_F(DutyNotices, AnEditThatIsTakenBackAtOnceTellsNobody) {
@@ -87,7 +87,7 @@ TEST_F(DutyNotices, DeletingAnAcceptedRequestTellsBoth) {
   const std::string override = team.read("/schedules/days")["overrides"][0]["id"];
   team.write("DELETE", "/schedules/days/overrides/" + override, nullptr);
   EXPECT_THAT(told(),
-              UnorderedElementsAre(to("mia", "You are now on call"), to("lou", ". Mia is.")));
+              UnorderedElementsAre(to("mia", "You are now on call"), to("lou", ". Mia has it.")));
 }
 
 TEST_F(DutyNotices, JoiningATeamThatAStepNamesIsTold) {

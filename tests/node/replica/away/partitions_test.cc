@@ -12,7 +12,7 @@ TEST_F(SplitDuties, AChangeOnEitherSideIsToldOnce) {
     const int first = 7 + 2 * static_cast<int>(peer);
     team.write("POST", "/schedules/days/overrides",
                {{"person", "oli"}, {"start", day(first)}, {"end", day(first + 1)}}, {.peer = peer});
-    EXPECT_THAT(told(), UnorderedElementsAre(to("mia", "Oli is."), to("oli", "now on call")));
+    EXPECT_THAT(told(), UnorderedElementsAre(to("mia", "Oli has it."), to("oli", "now on call")));
     team.cluster.heal();
     EXPECT_THAT(told(2min), IsEmpty());
   }
@@ -26,7 +26,7 @@ TEST_F(SplitDuties, WhoeverLosesToTheOtherSideIsToldAfterHealing) {
              {{"person", "lou"}, {"start", day(7)}, {"end", day(14)}}, {.peer = 2});
   EXPECT_THAT(told(), Not(Contains(to("oli", "no longer on call"))));
   team.cluster.heal();
-  EXPECT_THAT(told(2min), Contains(to("oli", "Lou is.")).Times(1));
+  EXPECT_THAT(told(2min), Contains(to("oli", "Lou has it.")).Times(1));
   EXPECT_THAT(told(2min), IsEmpty());
 }
 

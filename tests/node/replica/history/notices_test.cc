@@ -53,7 +53,7 @@ TEST_F(ApiNotices, ASwapAnOverrideAndAShiftReachQuietContactsOnce) {
               ElementsAre(AllOf(to("mia", "Lou asks who can cover"), HasSubstr("(Asia/Tokyo)"))));
   team.write("POST", "/schedules/days/swaps/" + swap + "/accept", json::object(), as("mia"));
   EXPECT_THAT(told(20s),
-              UnorderedElementsAre(to("lou", "Mia is."), to("mia", "You are now on call")));
+              UnorderedElementsAre(to("lou", "Mia has it."), to("mia", "You are now on call")));
   team.write("POST", "/schedules/days/overrides",
              {{"person", "mia"}, {"start", in(30h)}, {"end", in(40h)}});
   EXPECT_THAT(told(20s),
