@@ -281,7 +281,7 @@ test("charts follow a model's grouping", async () => {
   );
   assert.deepEqual(
     await plot(["week", "p90_duration"], ["2026-03-02", 5], ["2026-03-09", 6], ["(other)", 7]),
-    ["lines", ["Mar 2", "Mar 9"], [["P90 duration", 5, 6]], true],
+    ["lines", ["2 Mar", "9 Mar"], [["P90 duration", 5, 6]], true],
   );
   const people = Array.from({ length: 13 }, (_, i) => [`U${i}`, i]);
   assert.deepEqual(await plot(["person", "count"], ...people), [
