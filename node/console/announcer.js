@@ -4,6 +4,7 @@ import { asApiError, incidentPath, request } from "./api/client.js";
 import { session } from "./api/session.js";
 import { sleep } from "./api/timing.js";
 import { redraw } from "./ui/dom.js";
+import { nameList } from "./ui/format.js";
 
 /** @import { IncidentList, OwnAlerts, Summary } from "./api/types.js" */
 /** @typedef {{path: string, title: string}} Subject */
@@ -59,7 +60,7 @@ export const isShown = ({ path }) => location.hash.split("?")[0] === `#${path}`;
 function newsOf(incident) {
   const { id, severity, paging = [], paging_since: since } = incident;
   const news = [{ key: id, text: severity ? `New ${severity.label} incident` : "New incident" }];
-  const names = paging.map(({ name }) => name).join(", ");
+  const names = nameList(paging.map(({ name }) => name));
   if (since) news.unshift({ key: `${id} ${since}`, text: `Paging ${names}` });
   if (pagesUser(incident)) news.unshift({ key: `${id} ${since} me`, text: PAGED });
   return news.map((one) => ({ ...one, path: incidentPath(id), title: incident.title }));

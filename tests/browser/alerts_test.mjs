@@ -100,20 +100,20 @@ test("an alert's text stays text, and a reader gets no buttons", async () => {
 test("an alert becomes an incident, whose page takes the same answers", async () => {
   await press(MARKUP, "More");
   await choose("Declare incident");
-  await ann.sees("Notified so far: ann.");
+  await ann.sees("Notified so far: you.");
   await ann.press("Snooze");
   await choose("1 hour");
   await ann.sees("ann snoozed the page.");
   await checkPage(ann);
   await ann.press("More");
   await choose("Take back");
-  await ann.sees("Notified so far: ann.");
+  await ann.sees("Notified so far: you.");
   await ann.press("Escalate");
   await ann.sees("Notified so far: bob.");
   await ann.press("More");
   await choose("Reassign");
   await choose("On call for primary");
-  await ann.sees("Notified so far: ann.");
+  await ann.sees("Notified so far: you.");
   await ann.press("Acknowledge");
   await ann.sees("ann acknowledged the page");
 

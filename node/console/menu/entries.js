@@ -10,7 +10,7 @@ import { openDeclareForm } from "../pages/declare.js";
 import { peopleOn } from "../pages/on_call/calendar.js";
 import { SETTINGS_TABS, settingsPath } from "../pages/settings/parts.js";
 import { sectionsOf } from "../sections.js";
-import { plural, titleOf } from "../ui/format.js";
+import { nameList, plural, titleOf } from "../ui/format.js";
 import { showShortcuts } from "./keys.js";
 
 /** @import { Resource } from "../api/resource.js" */
@@ -112,7 +112,7 @@ export function directoryEntries(directory) {
     ...services.map((one) => entry("Service", "cluster", one, `/on-call/services/${one.name}`)),
     ...schedules.map((one) => ({
       ...entry("Schedule", "calendar", one, `/on-call?schedule=${one.name}`),
-      detail: `On call: ${peopleOn(one).map(nameOf).join(", ") || "nobody"}`,
+      detail: `On call: ${nameList(peopleOn(one).map(nameOf)) || "nobody"}`,
     })),
     ...people.map(({ entry: name, name: title, email }) => ({
       ...entry("Person", "person", { name, title }, pathOf("people", `people/${name}`, null)),

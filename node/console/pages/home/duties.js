@@ -4,7 +4,7 @@ import { asApiError, request } from "../../api/client.js";
 import { memberOf, ownTeams } from "../../api/directory.js";
 import { session } from "../../api/session.js";
 import { h } from "../../ui/dom.js";
-import { dateTime, secondsBetween } from "../../ui/format.js";
+import { dateTime, nameList, secondsBetween } from "../../ui/format.js";
 import { badge } from "../../ui/widgets.js";
 import { peopleOn } from "../on_call/calendar.js";
 import { listView, moreLink } from "./cards.js";
@@ -117,7 +117,7 @@ export function onCallNowView(directory) {
     const names = peopleOn(duty).map((id) => memberOf(directory, id)?.name ?? id);
     return h(
       "li",
-      h("strong", h("bdi", names.join(", ") || "Nobody")),
+      h("strong", h("bdi", nameList(names) || "Nobody")),
       h(
         "p.muted.small",
         moreLink(`/on-call?schedule=${name}`, title ?? name),

@@ -5,6 +5,7 @@ import { answerButtons } from "../../ui/answers.js";
 import { h } from "../../ui/dom.js";
 import { nearTime } from "../../ui/format.js";
 import { timeAgo } from "../../ui/widgets.js";
+import { peopleText } from "../alerts/status.js";
 
 /** @import { Incident, IncidentPage } from "../../api/types.js" */
 /** @import { Verb } from "../../ui/answers.js" */
@@ -45,7 +46,7 @@ function silencingVerbs(pages) {
  */
 function waitingView(store, waiting) {
   const people = waiting.flatMap((page) => page.people);
-  const names = new Set(people.map(({ name }) => name));
+  const notified = [...new Map(people.map((who) => [who.id, who])).values()];
   const me = session.current?.user.id ?? "";
   // Nobody can acknowledge their own call for help.
   const isOwnCall =
@@ -58,7 +59,7 @@ function waitingView(store, waiting) {
     "danger",
     [...(isOwnCall ? [] : silencingVerbs(waiting)), "escalate", "cancel"],
     over ? "Nobody has answered the page." : "Paging.",
-    names.size > 0 && `Notified so far: ${[...names].join(", ")}.`,
+    notified.length > 0 && `Notified so far: ${peopleText(notified)}.`,
   );
 }
 
