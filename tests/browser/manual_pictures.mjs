@@ -38,8 +38,9 @@ await withDemo({}, async (world, tab) => {
   const bob = await world.openAsUser("bob", 1, DESKTOP);
   await bob.go(`/alerts/${id}`);
   await shoot(bob, "guides/why-paged", /Step 2/i);
+  await world.demo.fireGroup("NodeDown", 20, "Rack 4 has lost power");
   await bob.go("/alerts");
-  await shoot(bob, "guides/alerts", "HighErrorRate");
+  await shoot(bob, "guides/alerts", "Rack 4");
   await bob.go("/on-call");
   await shoot(bob, "guides/schedules", "dana");
 });
