@@ -1232,7 +1232,6 @@ paths:
       x-roles: [responder, operator]
       parameters:
         - $ref: '#/components/parameters/User'
-        - $ref: '#/components/parameters/IdempotencyKey'
         - {name: dry_run, in: query, description: Stores nothing., schema: {type: boolean}}
       requestBody:
         required: true

@@ -5,8 +5,10 @@
 #include "crdt/document/path.h"
 #include "slack/base/ids/person_id.h"
 #include "slack/base/text/calendar.h"
-#include "slack/domain/oncall/setup.h"
+#include "slack/domain/oncall/duties.h"
+#include "slack/domain/oncall/overrides.h"
 #include "slack/domain/people/decoded_entries.h"
+#include "slack/runtime/feature/decisions.h"
 #include "slack/runtime/feature/packed.h"
 #include "slack/runtime/feature/route.h"
 
@@ -28,6 +30,31 @@ std::vector<Absence> read_own_absences(const crdt::Document& person) {
 std::vector<WrittenAbsence> parse_listed_absences(const std::string& entry) {
   const auto person = parse_stored(entry, read_pageable);
   return person ? person->away : std::vector<WrittenAbsence>();
+}
+
+// The same absence is one, also if it is entered on both sides of a partition.
+std::string absence_id(const std::string& entry, Interval time) {
+  return to_string(crdt::request_id_of({entry, pack(time.first), pack(time.second)}));
+}
+
+enum class AbsenceCommand { kAdd, kRepeat, kEnd };
+
+// It can cross with a change to a shift on another peer.
+void note_in_schedules(FeatureContext& context, const std::string& user, const Absence& absence,
+                       const std::string& actor, AbsenceCommand command) {
+  OnCallSetup setup(context);
+  const std::string whose =
+      actor == user ? "their absence" : "the absence of " + PersonId(user).mention();
+  const Decision decision{.at = setup.peer().now,
+                          .by = actor,
+                          .text = (command == AbsenceCommand::kEnd ? "ended " : "entered ") + whose,
+                          .parts = {absence.id},
+                          .detail = pack(ShiftDecision{absence.start, absence.end, "", user}),
+                          .is_idle = command == AbsenceCommand::kRepeat};
+  for (const std::string& name : schedules_naming(setup, user)) {
+    context.update(schedule_key(setup.reader(), name), decision.at,
+                   [&](crdt::Edit& edit) { write_decision(edit, decision); });
+  }
 }
 
 void audit_absence(FeatureContext& context, const char* action, const std::string& user,
@@ -53,8 +80,7 @@ const std::vector<Absence>& OnCallSetup::absences(const std::string& user) {
   for (const WrittenAbsence& one : *listed) {
     Zone zone(users::home_zone(people_, user), peer().utc_offset);
     const auto [start, end] = one.in(zone);
-    const std::string id = to_string(crdt::request_id_of({entry, pack(start), pack(end)}));
-    if (start < end) all.push_back({start, end, {}, id, true});
+    if (start < end) all.push_back({start, end, {}, absence_id(entry, {start, end}), true});
   }
   std::ranges::stable_sort(all, {}, &Absence::start);
   return all;
@@ -82,10 +108,10 @@ crdt::Result<Absence> check_absence(FeatureContext& context, const std::string& 
     return crdt::Error("an absence must end within two years");
   std::size_t coming = 0;
   for (const Absence& other : setup.absences(user)) {
-    if (other.id == absence.id || (other.start == absence.start && other.end == absence.end))
-      return other;
+    if (other.start == absence.start && other.end == absence.end) return other;
     coming += !other.is_in_entry && other.end > now ? 1U : 0U;
   }
+  absence.id = absence_id(setup.people().entry_of(user), {absence.start, absence.end});
   if (coming < kAbsencesMax) return absence;
   return crdt::Error("a person can have " + std::to_string(kAbsencesMax) +
                      " absences that have not ended");
@@ -94,7 +120,10 @@ crdt::Result<Absence> check_absence(FeatureContext& context, const std::string& 
 crdt::Result<void> add_absence(FeatureContext& context, const std::string& user,
                                const Absence& absence, const std::string& actor) {
   OnCallSetup setup(context);
-  if (std::ranges::count(setup.absences(user), absence.id, &Absence::id) > 0) return {};
+  if (std::ranges::count(setup.absences(user), absence.id, &Absence::id) > 0) {
+    note_in_schedules(context, user, absence, actor, AbsenceCommand::kRepeat);
+    return {};
+  }
   const crdt::WallTime now = setup.peer().now;
   // A peer that is cut off has no majority to correct its clock, so it removes nothing.
   const bool expires = !context.cluster().partitioned();
@@ -105,6 +134,7 @@ crdt::Result<void> add_absence(FeatureContext& context, const std::string& user,
     edit.write(crdt::child_path(kAbsencesPath, absence.id), pack(absence));
   });
   if (!is_stored) return crdt::Error(kAbsenceNotStored);
+  note_in_schedules(context, user, absence, actor, AbsenceCommand::kAdd);
   audit_absence(context, "away.add", user, absence, actor);
   return {};
 }
@@ -121,6 +151,7 @@ crdt::Result<void> end_absence(FeatureContext& context, const std::string& user,
         });
     if (!is_stored) return crdt::Error(kAbsenceNotStored);
   }
+  note_in_schedules(context, user, absence, actor, AbsenceCommand::kEnd);
   audit_absence(context, "away.end", user, absence, actor);
   return {};
 }

@@ -59,6 +59,14 @@ std::string duty_text(OnCallSetup& setup, const Duty& duty) {
   return crdt::concat("in step ", std::to_string(duty.step), " of ", name);
 }
 
+std::vector<std::string> schedules_naming(OnCallSetup& setup, const std::string& user) {
+  const std::set<std::string> ids = setup.people().ids_of(user);
+  std::vector<std::string> names = setup.names(kScheduleKeys);
+  std::erase_if(names,
+                [&](const std::string& name) { return !schedule_names_any(setup, name, ids); });
+  return names;
+}
+
 std::vector<Shift> backup_shifts(OnCallSetup& setup, const std::string& name, Schedule schedule,
                                  Interval range) {
   if (!setup.has_backup(name) || crdt::injected(crdt::Bug::kBackupIsNoDuty)) return {};
@@ -102,11 +110,8 @@ Duties duties_of(OnCallSetup& setup, const std::string& user, Interval range) {
     std::ranges::copy_if(all, std::back_inserter(duties),
                          [&](const Duty& one) { return one.person == user; });
   };
-  const std::set<std::string> ids = setup.people().ids_of(user);
-  for (const std::string& name : setup.names(kScheduleKeys)) {
-    if (schedule_names_any(setup, name, ids))
-      add_own(duties_in_schedule(setup, name, setup.schedule(name).value_or(Schedule()), range));
-  }
+  for (const std::string& name : schedules_naming(setup, user))
+    add_own(duties_in_schedule(setup, name, setup.schedule(name).value_or(Schedule()), range));
   for (const std::string& name : setup.names(kPolicyKeys)) {
     const auto names_user = [&](const PolicyStep& step) {
       return std::ranges::count(step.people, user) > 0;

@@ -38,6 +38,8 @@ using Duties = std::vector<Duty>;
 // Returns plain text that follows "you are", such as "backup for Payments".
 [[nodiscard]] std::string duty_text(OnCallSetup& setup, const Duty& duty);
 
+[[nodiscard]] std::vector<std::string> schedules_naming(OnCallSetup& setup,
+                                                        const std::string& user);
 // Returns the shifts of the schedule's backups, or none if no policy notifies them.
 [[nodiscard]] std::vector<Shift> backup_shifts(OnCallSetup& setup, const std::string& name,
                                                Schedule schedule, Interval range);

@@ -87,7 +87,7 @@ struct DutyDesk {
     if (all.size() > kRepliedAbsencesMax) out.last_line("The console's On-call page has the rest.");
   }
 
-  void add(const DueDay& first, const DueDay& last, const std::string& id) {
+  void add(const DueDay& first, const DueDay& last) {
     using std::chrono::days;
     Zone zone(users::home_zone(setup.people(), user), setup.peer().utc_offset);
     const std::chrono::sys_days today(
@@ -101,7 +101,7 @@ struct DutyDesk {
     const auto absence = check_absence(
         call.context, user,
         {zone.instant(LocalTime(start.time_since_epoch())),
-         zone.instant(LocalTime(end.time_since_epoch() + days(1))), setup.peer().now, id});
+         zone.instant(LocalTime(end.time_since_epoch() + days(1))), setup.peer().now});
     if (!absence) return refuse(absence.error());
     if (const auto added = add_absence(call.context, user, *absence, user); !added)
       return refuse(added.error());
@@ -131,8 +131,7 @@ struct DutyDesk {
 
 }  // namespace
 
-Reply run_duty_command(const OnCallScope& call, const PagerCommand& command,
-                       const std::string& id) {
+Reply run_duty_command(const OnCallScope& call, const PagerCommand& command) {
   const auto admitted = admit_member(call);
   const auto user = admitted ? own_user(call, "me") : admitted.error();
   DutyDesk desk{call, user ? *user : ""};
@@ -143,7 +142,7 @@ Reply run_duty_command(const OnCallScope& call, const PagerCommand& command,
   } else if (command.kind == PagerCommand::Kind::kEndAway) {
     desk.end(command.name);
   } else if (command.days) {
-    desk.add(command.days->first, command.days->second, id);
+    desk.add(command.days->first, command.days->second);
   } else {
     desk.list_absences();
   }

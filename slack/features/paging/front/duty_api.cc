@@ -152,12 +152,8 @@ RouteResponse post_absence(const OnCallRequest& call) {
   const std::string zone_name = zone_or_utc(call.setup, *user);
   Zone zone(zone_name, peer.utc_offset);
   const auto [start, end] = asked->first.in(zone);
-  const std::string_view key = call.request.idempotency_key;
-  const auto absence = check_absence(
-      call.context, *user,
-      {start, end, asked->second ? peer.now : crdt::WallTime(),
-       to_string(key.empty() ? call.context.unique_id()
-                             : crdt::request_id_of({*user, key, call.request.body}))});
+  const auto absence =
+      check_absence(call.context, *user, {start, end, asked->second ? peer.now : crdt::WallTime()});
   if (!absence) return error_response(422, absence.error().message);
   const auto added = *is_dry ? crdt::Result<void>()
                              : add_absence(call.context, *user, *absence, call.caller.actor());

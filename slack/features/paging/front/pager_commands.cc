@@ -202,7 +202,7 @@ Reply run_pager_command(const OnCallScope& call, const PagerCommand& command,
   } else if (command.kind == Kind::kEndMaintenance) {
     desk.end_maintenance(command.name);
   } else {
-    return run_duty_command(call, command, desk.id);
+    return run_duty_command(call, command);
   }
   return desk.out.finish();
 }
