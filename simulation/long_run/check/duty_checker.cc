@@ -69,6 +69,11 @@ bool DutyChecker::takes_notices(const std::string& name) const {
 
 void DutyChecker::look(const std::vector<Message>& notices) {
   const Time now = peer_.now();
+  if (peer_.is_running() && std::exchange(read_for_, ledger_.changed_at) != ledger_.changed_at) {
+    for (const auto& [name, responder] : ledger_.staff.responders) {
+      if (!responder.id.empty()) read_list(name, responder.id);
+    }
+  }
   for (const Message& notice : notices) {
     const std::string name = ledger_.staff.owner_of(notice.contact());
     untold_.erase(name);
@@ -76,11 +81,6 @@ void DutyChecker::look(const std::vector<Message>& notices) {
         notice.at > std::max(ledger_.changed_at, ledger_.impaired_until) + kNoticeRetriedFor)
       verdict_.add({Promise::kChangeOfDutyIsTold, now, "",
                     name + " is told of a change, although there was none."});
-  }
-  if (peer_.is_running() && std::exchange(read_for_, ledger_.changed_at) != ledger_.changed_at) {
-    for (const auto& [name, responder] : ledger_.staff.responders) {
-      if (!responder.id.empty()) read_list(name, responder.id);
-    }
   }
   std::erase_if(untold_, [&](const auto& one) {
     if (now < one.second + kTolerance) return false;
