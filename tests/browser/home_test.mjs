@@ -45,11 +45,11 @@ after(async () => {
   assert.deepEqual(world.problems, []);
 });
 
-test("the home screen has her shifts, and leads to the timeline", async () => {
+test("the home screen has her duties, and leads to the schedules", async () => {
   await ann.sees("Until", "Your duties");
   await ann.sees("Ann Lee", "On call now");
   await ann.role("link", "All schedules").click();
-  await ann.role("img", /^Ann Lee from .*; Bob Roy from/).waitFor();
+  await ann.sees("Bob", "Day shift");
   await checkPage();
 });
 
