@@ -114,10 +114,12 @@ node::PostAnswer Providers::answer(const node::PostCall& call, Time now) {
   } else {
     plan_report(request, message);
   }
-  if (request.is_personal_notice() && is_about_duties(text)) duty_notices_.push_back(message);
+  // A long push lacks the footer of a personal notice.
+  const bool is_duty_notice = message.link.empty() && is_about_duties(text);
+  if (is_duty_notice) duty_notices_.push_back(message);
   const bool is_notice_by_text = message.provider == "sms" && !message.offers_answer() &&
                                  text.find(" unattended") == std::string::npos;
-  if (!(is_reminder(text) || request.is_personal_notice() || is_notice_by_text) ||
+  if (!(is_reminder(text) || request.is_personal_notice() || is_notice_by_text || is_duty_notice) ||
       message.volume == Volume::kRing)
     messages_.push_back(std::move(message));
   return {call.call, std::move(result)};

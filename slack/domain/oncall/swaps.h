@@ -55,9 +55,9 @@ class Swaps {
 
   // Returns what the person still has in that time, up to 100 days of it.
   [[nodiscard]] Duties duties_in(const Swap& swap) const;
-  [[nodiscard]] bool is_away_for(const Duties& duties, const std::string& colleague) const;
 
  private:
+  [[nodiscard]] bool is_away_for(const Duties& duties, const std::string& colleague) const;
   void add_acceptances(Swap& swap) const;
 
   FeatureContext& context_;

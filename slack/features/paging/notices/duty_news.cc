@@ -13,7 +13,7 @@
 namespace slack::paging {
 namespace {
 
-constexpr std::size_t kChangesNamedMax = 8;
+constexpr std::size_t kChangesNamedMax = 5;  // They usually fit into a push.
 
 // Returns whether a colleague has the duty because they have accepted a request for cover.
 bool find_other_party(OnCallSetup& setup, DutyChange& change) {

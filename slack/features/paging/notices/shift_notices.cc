@@ -15,7 +15,7 @@ namespace {
 
 constexpr std::chrono::hours kShiftNoticeAhead{24};
 constexpr std::chrono::hours kShiftAheadNewsFor{3};
-constexpr std::size_t kAskedDutiesNamedMax = 6;
+constexpr std::size_t kAskedDutiesNamedMax = 5;
 
 crdt::WallTime added_at(const Override& one) {
   return crdt::WallTime(std::chrono::microseconds(one.order));
@@ -51,6 +51,13 @@ struct ShiftNews {
     }
   }
 
+  [[nodiscard]] bool is_away_throughout(const Duties& duties, const std::string& user) const {
+    const std::vector<Interval> away = times_of(setup.absences(user));
+    return !duties.empty() && std::ranges::all_of(duties, [&](const Duty& one) {
+      return times_without({{one.start, one.end}}, away).empty();
+    });
+  }
+
   void tell_of_swap(const Swaps& swaps, const Swap& swap) const {
     const auto shifts = [&](const Addressee& to) {
       return " in " + to.bold(name) + to.span(swap.start, swap.end);
@@ -59,7 +66,7 @@ struct ShiftNews {
     const Duties duties = asks ? swaps.duties_in(swap) : Duties();
     for (const std::string& user : asks ? schedule.people() : People()) {
       if (user == swap.person || !setup.may_override(user, schedule) ||
-          swaps.is_away_for(duties, user))
+          is_away_throughout(duties, user))
         continue;
       const Addressee to(context, outboxes, user);
       std::string text =

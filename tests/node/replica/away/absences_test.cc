@@ -49,6 +49,13 @@ TEST_F(Absences, TwoWeeksAwayWithCoverBringNoPage) {
   EXPECT_THAT(told(), Not(Contains(HasSubstr("nobody has taken"))));
 }
 
+TEST_F(Absences, AColleagueIsAskedUnlessTheyAreAwayForAllOfIt) {
+  away("ned", 9, 10);
+  away("oli", 7, 14);
+  away("mia", 8, 12, true);
+  EXPECT_THAT(told(), UnorderedElementsAre(to("lou", "asks who can"), to("ned", "asks who can")));
+}
+
 TEST_F(Absences, AStepSkipsSomeoneWhoIsAwayAndTheHistorySaysSo) {
   away("lou", 0, 3);
   team.trigger("Disk");
