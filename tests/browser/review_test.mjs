@@ -111,7 +111,7 @@ test("follow-ups get an owner and a date, and are finished", async () => {
   await ann.press("Choose a date…");
   await ann.page.getByLabel("Date", { exact: true }).fill("2099-03-01");
   await ann.press("Save");
-  await ann.sees("Due Mar 1", "My tasks");
+  await ann.sees("Due 1 Mar", "My tasks");
   await mine.getByRole("button", { name: "Done: Write a runbook" }).click();
   await ann.sees("1 open", "Follow-ups");
   await ann.press("Undo");
