@@ -3,6 +3,7 @@
 #include <absl/time/time.h>
 
 #include <algorithm>
+#include <ctime>
 
 #include "slack/base/text/ascii.h"
 
@@ -21,6 +22,15 @@ std::optional<std::chrono::seconds> utc_offset_of(const std::string& zone, crdt:
   }
   const auto micros = time.time_since_epoch().count();
   return std::chrono::seconds(rules.At(absl::FromUnixMicros(micros)).offset);
+}
+
+std::chrono::seconds machine_utc_offset(crdt::WallTime time) {
+  // Unlike Abseil, the C library also reads a rule in TZ, such as "CET-1CEST".
+  const std::time_t seconds =
+      std::chrono::floor<std::chrono::seconds>(time.time_since_epoch()).count();
+  std::tm local{};
+  ::tzset();
+  return std::chrono::seconds(::localtime_r(&seconds, &local) == nullptr ? 0 : local.tm_gmtoff);
 }
 
 }  // namespace node

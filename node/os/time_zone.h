@@ -12,5 +12,7 @@ namespace node {
 // Returns the offset from UTC of a zone such as "Europe/Berlin", or nothing for an unknown name.
 [[nodiscard]] std::optional<std::chrono::seconds> utc_offset_of(const std::string& zone,
                                                                 crdt::WallTime time);
+// The same for this machine's zone.
+[[nodiscard]] std::chrono::seconds machine_utc_offset(crdt::WallTime time);
 
 }  // namespace node

@@ -1,7 +1,8 @@
-// Slack's text format, the markup that is stored, and the Markdown of postmortems.
+// Slack's text format, the markup that is stored, the Markdown of postmortems, and times.
 #include "slack/base/markup/mrkdwn.h"
 
 #include "slack/base/markup/markup.h"
+#include "slack/base/text/shown_time.h"
 #include "slack/base/text/utf8.h"
 #include "tests/slack/base/text/markdown_laws.h"
 #include "tests/support/fuzz_target.h"
@@ -24,4 +25,10 @@ FUZZ_TARGET(mrkdwn) {
   CHECK(slack::to_markup(edited) == edited);
   CHECK(slack::to_markdown(markup, {}).find('\n') == std::string::npos);
   CHECK(tests::broken_markdown_law(bytes).empty());
+
+  CHECK(slack::with_reader_times(bytes, {}) == bytes);
+  if (const auto typed = slack::parse_shown_time(bytes)) {
+    const auto time = slack::instant_of(*typed, {crdt::WallTime()}, {});
+    CHECK(time || typed->weekday || !typed->year || !typed->zone.empty());
+  }
 }

@@ -3,6 +3,7 @@
 #include <iostream>
 #include <memory>
 #include "node/cli/cluster/commands.h"
+#include "node/cli/common/machine_time.h"
 #include "node/cli/common/peer_action.h"
 #include "node/cli/common/status_table.h"
 #include "node/findings/fields.h"
@@ -47,11 +48,12 @@ crdt::Result<nlohmann::json> window_request(const MaintenanceOptions& options) {
     body["match"][std::string(slack::trim(word.substr(0, equals)))].push_back(
         word.substr(equals + 1));
   }
-  for (const auto& [key, value] : {std::pair("duration", options.duration),
-                                   {"start", options.start},
-                                   {"end", options.end},
-                                   {"comment", options.comment}}) {
-    if (!value.empty()) body[key] = value;
+  if (!options.duration.empty()) body["duration"] = options.duration;
+  if (!options.comment.empty()) body["comment"] = options.comment;
+  for (const auto& [key, typed] : {std::pair("start", options.start), {"end", options.end}}) {
+    const auto time = typed_instant(typed);
+    if (!time) return time.error();
+    if (!typed.empty()) body[key] = *time;
   }
   return body;
 }
@@ -69,8 +71,7 @@ int start_window(const MaintenanceOptions& options, AdminClient& client) {
   if (!window) return failed(window.error(), client.failure());
   if (!options.json) {
     std::cerr << "The pages of " << fields::text_at(*window, "scope") << " are held from "
-              << fields::text_at(*window, "start") << " until " << fields::text_at(*window, "end")
-              << ".\n";
+              << time_at(*window, "start") << " until " << time_at(*window, "end") << ".\n";
   }
   return print_maintenance(options, *window, fields::text_at(*window, "id") + '\n');
 }
@@ -80,10 +81,9 @@ int list_windows(const MaintenanceOptions& options, AdminClient& client) {
   if (!answer) return failed(answer.error(), client.failure());
   std::vector<std::vector<std::string>> rows{{"id", "start", "end", "scope", "comment", "by"}};
   for (const nlohmann::json& window : slack::child(*answer, "windows")) {
-    std::vector<std::string>& row = rows.emplace_back();
-    for (const char* key : {"id", "start", "end", "scope", "comment"})
-      row.push_back(fields::text_at(window, key));
-    row.push_back(fields::text_at(slack::child(window, "by"), "name"));
+    rows.push_back({fields::text_at(window, "id"), time_at(window, "start"), time_at(window, "end"),
+                    fields::text_at(window, "scope"), fields::text_at(window, "comment"),
+                    fields::text_at(slack::child(window, "by"), "name")});
   }
   return print_maintenance(
       options, *answer, rows.size() > 1 ? draw_rows(rows) : "There are no maintenance windows.\n");
@@ -131,7 +131,7 @@ void add_maintenance(CLI::App& app, Action& action) {
   start->add_flag("--all", starting->all, "Hold the pages of all alerts")
       ->excludes(labels, services);
   CLI::Option* duration = start->add_option("--for", starting->duration, "The length, such as 90m");
-  start->add_option("--until", starting->end, "The end, such as 2026-03-29T04:00:00Z")
+  start->add_option("--until", starting->end, std::string("The end, such as ") + kTimeForms)
       ->excludes(duration);
   start->add_option("--from", starting->start, "The start (default: now)");
   start->add_option("--comment", starting->comment, "The reason");

@@ -2,13 +2,13 @@
 
 #include <iostream>
 
-#include "node/os/log.h"
+#include "node/cli/common/machine_time.h"
 
 namespace node::cli {
 
 int failed(const crdt::Error& error, int code) {
   // The message may quote a peer's response.
-  std::cerr << "muster: " << escape_control(error.message) << "\n";
+  std::cerr << "muster: " << shown_sentence(error.message) << "\n";
   return code;
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <iostream>
 #include <memory>
+#include "node/cli/common/machine_time.h"
 #include "node/cli/common/peer_action.h"
 #include "node/cli/common/since_option.h"
 #include "node/cli/common/status_table.h"
@@ -89,11 +90,11 @@ std::string names_at(const nlohmann::json& object, std::string_view key) {
 
 std::string alert_status_text(const nlohmann::json& alert) {
   if (const std::string state = fields::text_at(alert, "state"); state != "firing")
-    return state + " at " + fields::text_at(alert, "resolved_at");
+    return state + " at " + time_at(alert, "resolved_at");
   if (const nlohmann::json& silence = slack::child(alert, "silence"); silence.is_object()) {
     std::string reason = fields::text_at(silence, "reason");
     std::ranges::replace(reason, '_', ' ');
-    const std::string until = fields::text_at(silence, "until");
+    const std::string until = time_at(silence, "until");
     return reason + " (" + fields::text_at(slack::child(silence, "by"), "name") + ')' +
            (until.empty() ? "" : " until " + until);
   }
@@ -110,7 +111,7 @@ int list_alerts(const AlertAnswerOptions& options, AdminClient& client) {
   std::vector<std::vector<std::string>> rows{{"id", "started", "service", "title", "status"}};
   for (const nlohmann::json& alert : *alerts) {
     rows.push_back({fields::text_at(alert, "id").substr(0, kShownIdChars),
-                    fields::text_at(alert, "started_at"), fields::text_at(alert, "service"),
+                    time_at(alert, "started_at"), fields::text_at(alert, "service"),
                     fields::text_at(alert, "title"), alert_status_text(alert)});
   }
   const std::string text = alerts->empty() ? "There are no such alerts.\n" : draw_rows(rows);
@@ -137,7 +138,7 @@ int search_firings(const AlertAnswerOptions& options, AdminClient& client) {
   for (const nlohmann::json& firing : slack::child(*found, "firings")) {
     const nlohmann::json& alert = slack::child(firing, "alert");
     rows.push_back({fields::text_at(alert, "id").substr(0, kShownIdChars),
-                    fields::text_at(firing, "started_at"), fields::text_at(firing, "ended_at"),
+                    time_at(firing, "started_at"), time_at(firing, "ended_at"),
                     fields::text_at(alert, "service"), fields::text_at(alert, "title"),
                     names_at(firing, "paged")});
   }
@@ -152,22 +153,25 @@ int search_firings(const AlertAnswerOptions& options, AdminClient& client) {
 std::string whole_alert_text(const nlohmann::json& alert) {
   std::vector<std::vector<std::string>> rows{{"status", alert_status_text(alert)}};
   if (const nlohmann::json& next = slack::child(alert, "next"); next.is_object())
-    rows.push_back({"next", names_at(next, "people") + " at " + fields::text_at(next, "at")});
-  for (const char* key : {"id", "service", "severity", "incident", "started_at", "reported_at"}) {
+    rows.push_back({"next", names_at(next, "people") + " at " + time_at(next, "at")});
+  for (const char* key : {"id", "service", "severity", "incident"}) {
     if (!fields::text_at(alert, key).empty()) rows.push_back({key, fields::text_at(alert, key)});
+  }
+  for (const char* key : {"started_at", "reported_at"}) {
+    if (!time_at(alert, key).empty()) rows.push_back({key, time_at(alert, key)});
   }
   for (const char* key : {"annotations", "labels"}) {
     const nlohmann::json& pairs = slack::child(alert, key);
     for (const auto& pair : pairs.items())
       rows.push_back({crdt::concat(key, ".", slack::escape_control(pair.key())),
-                      fields::text_at(pairs, pair.key())});
+                      shown_sentence(slack::string_at(pairs, pair.key()))});
   }
   for (const nlohmann::json& link : slack::child(alert, "links"))
     rows.push_back({fields::text_at(link, "label"), fields::text_at(link, "url")});
   std::string text = fields::text_at(alert, "title") + '\n' + draw_rows(rows) + '\n';
   for (const nlohmann::json& event : slack::child(alert, "history"))
-    text +=
-        crdt::concat(fields::text_at(event, "time"), "  ", fields::text_at(event, "text"), "\n");
+    text += crdt::concat(time_at(event, "time"), "  ",
+                         shown_sentence(slack::string_at(event, "text")), "\n");
   return text;
 }
 
@@ -189,7 +193,8 @@ int answer_alert(const AlertAnswerOptions& options, AdminClient& client) {
   const auto answer =
       client.ask("POST", *path + "/commands", {{"text", options.verb + ' ' + options.argument}});
   if (!answer) return failed(answer.error(), client.failure());
-  std::cout << (options.json ? slack::json_text(*answer) : fields::text_at(*answer, "reply"))
+  std::cout << (options.json ? slack::json_text(*answer)
+                             : shown_sentence(slack::string_at(*answer, "reply")))
             << "\n";
   return kDone;
 }

@@ -5,6 +5,7 @@
 #include <memory>
 #include <vector>
 #include "node/cli/common/admin_client.h"
+#include "node/cli/common/machine_time.h"
 #include "node/cli/common/peer_action.h"
 #include "node/cli/common/status_table.h"
 #include "node/cli/data/commands.h"
@@ -157,8 +158,9 @@ int print_heartbeats(const HeartbeatListOptions& options, AdminClient& client) {
       {"name", "state", "every", "grace", "last beat", "due"}};
   for (const nlohmann::json& one : slack::child(*answer, "heartbeats")) {
     std::vector<std::string>& row = rows.emplace_back();
-    for (const char* key : {"name", "state", "every", "grace", "last_at", "due_at"})
+    for (const char* key : {"name", "state", "every", "grace"})
       row.push_back(fields::text_at(one, key));
+    row.insert(row.end(), {time_at(one, "last_at"), time_at(one, "due_at")});
   }
   std::cout << (rows.size() > 1 ? draw_rows(rows)
                                 : "There are no heartbeats. Declare one with `muster apply`.\n");

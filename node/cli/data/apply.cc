@@ -7,6 +7,7 @@
 #include "node/cli/cluster/prompt.h"
 #include "node/cli/common/admin_client.h"
 #include "node/cli/common/invoking_user.h"
+#include "node/cli/common/machine_time.h"
 #include "node/cli/common/wait_options.h"
 #include "node/cli/data/commands.h"
 #include "node/core/display_text.h"
@@ -80,7 +81,7 @@ void print_plan(const nlohmann::json& plan) {
     std::cout << "  " << shown_path(path) << " is not in the file and stays; --prune deletes it\n";
   }
   for (const nlohmann::json& warning : plan["warnings"]) {
-    std::cerr << "Warning: " << escape_control(warning.get<std::string>()) << "\n";
+    std::cerr << "Warning: " << shown_sentence(warning.get<std::string>()) << "\n";
   }
   print_effects(plan);
   const std::size_t count = plan["changes"].size();

@@ -13,6 +13,7 @@
 #include "node/backup/s3/catalog.h"
 #include "node/backup/s3/scheduler.h"
 #include "node/backup/s3/transfer.h"
+#include "node/cli/common/machine_time.h"
 #include "node/cli/common/progress.h"
 #include "node/cli/common/status_table.h"
 #include "node/cli/common/store_location.h"
@@ -59,10 +60,10 @@ void print(const BackupReport& report, const std::string& destination,
         << "\n";
     return;
   }
-  out << "backed up " << header.node << " of " << header.cluster << " as of " << header.made_at
-      << ": " << plural(header.digest.documents, "document") << ", "
-      << plural(header.digest.records, "record") << ", " << size_text(report.bytes) << " to "
-      << (destination == "-" ? "standard output" : destination)
+  out << "backed up " << header.node << " of " << header.cluster << " as of "
+      << shown_instant(header.made_at) << ": " << plural(header.digest.documents, "document")
+      << ", " << plural(header.digest.records, "record") << ", " << size_text(report.bytes)
+      << " to " << (destination == "-" ? "standard output" : destination)
       << "\nThe backup excludes the peer's key, secrets and configuration. Save them separately.\n";
 }
 

@@ -7,6 +7,7 @@
 #include <optional>
 #include <string>
 #include "node/cli/common/admin_client.h"
+#include "node/cli/common/machine_time.h"
 #include "node/cli/common/wait_options.h"
 #include "node/cli/data/commands.h"
 #include "node/cli/data/config_text.h"
@@ -54,7 +55,7 @@ int show(const ConfigOptions& options, const AdminClient& client,
   if (!answer) return failed(answer.error(), client.failure());
   const json wait = answer->value("wait", json());
   for (const json& warning : slack::child(*answer, "warnings")) {
-    std::cerr << "Warning: " << escape_control(warning.get<std::string>()) << "\n";
+    std::cerr << "Warning: " << shown_sentence(warning.get<std::string>()) << "\n";
   }
   if (options.json) {
     std::cout << slack::exact_json_text(*answer) << "\n";

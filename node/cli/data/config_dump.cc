@@ -8,6 +8,7 @@
 #include "node/backup/s3/transfer.h"
 #include "node/backup/stored_settings.h"
 #include "node/cli/common/admin_client.h"
+#include "node/cli/common/machine_time.h"
 #include "node/cli/common/store_location.h"
 #include "node/cli/data/backup_bucket.h"
 #include "node/cli/data/commands.h"
@@ -71,7 +72,7 @@ crdt::Result<NamedFile> open_backup_to_dump(const DumpOptions& options) {
 crdt::Result<nlohmann::json> sections_in_backup(const NamedFile& backup) {
   const auto read = read_settings_in_backup(backup);
   if (!read) return read.error();
-  std::cerr << "These are the settings as of " << escape_control(read->made_at) << ".\n";
+  std::cerr << "These are the settings as of " << shown_instant(read->made_at) << ".\n";
   nlohmann::json file{{"version", 1}};
   for (const auto& [key, setting] : read->settings) {
     const slack::SharedKey& shared = *slack::app_hooks().find(key);

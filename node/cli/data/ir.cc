@@ -2,6 +2,7 @@
 #include <boost/algorithm/string/join.hpp>
 #include <iostream>
 #include <map>
+#include "node/cli/common/machine_time.h"
 #include "node/cli/common/peer_action.h"
 #include "node/cli/common/since_option.h"
 #include "node/cli/data/commands.h"
@@ -79,7 +80,13 @@ int list_incidents(const IrOptions& given, AdminClient& client) {
   return kDone;
 }
 
-int show_incident(const IrOptions& options, AdminClient& client) {
+int show_incident(const IrOptions& given, AdminClient& client) {
+  IrOptions options = given;
+  if (options.fields.contains("at")) {
+    const auto time = typed_instant(options.fields["at"]);
+    if (!time) return failed(time.error(), kUnusable);
+    options.fields["at"] = *time;
+  }
   return print_response(options, client, client.ask("GET", options.path(options.query())),
                         incident_text);
 }
@@ -198,7 +205,7 @@ void add_ir(CLI::App& app, Action& action) {
 
   IrCommand(ir, action, "show", "Show an incident and its tasks", "T012AB/C034CD", show_incident)
       .incident()
-      .field("at", "Show it as it was at this time, such as 2026-03-01T14:05:00Z");
+      .field("at", "Show it as it was at this time, such as 'Mon 4 Jan 09:00'");
   IrCommand(ir, action, "run", "Run an /ir command, as a token would", "T012AB/C034CD 'done 3'",
             run_ir_command)
       .incident()

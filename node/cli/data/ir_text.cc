@@ -3,6 +3,7 @@
 #include <nlohmann/json.hpp>
 #include <vector>
 
+#include "node/cli/common/machine_time.h"
 #include "node/cli/common/status_table.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/comma_list.h"
@@ -39,7 +40,7 @@ std::string incident_list_text(const nlohmann::json& incidents) {
   if (incidents.empty()) return "No incident matches.\n";
   TextRows rows{{"id", "started", "severity", "phase", "lead", "open tasks", "title"}};
   for (const nlohmann::json& one : incidents) {
-    rows.push_back({shown_at(one, "id"), shown_at(one, "started_at"),
+    rows.push_back({shown_at(one, "id"), time_at(one, "started_at"),
                     shown_at(slack::child(one, "severity"), "label"), phase_text(one),
                     person_text(slack::child(one, "lead")), slack::child(one, "open_tasks").dump(),
                     shown_at(one, "title")});
@@ -49,7 +50,7 @@ std::string incident_list_text(const nlohmann::json& incidents) {
 
 std::string incident_text(const nlohmann::json& incident) {
   TextRows facts{{"id", shown_at(incident, "id")},
-                 {"started", shown_at(incident, "started_at")},
+                 {"started", time_at(incident, "started_at")},
                  {"severity", shown_at(slack::child(incident, "severity"), "label")},
                  {"phase", phase_text(incident)},
                  {"lead", person_text(slack::child(incident, "lead"))},
@@ -81,7 +82,7 @@ std::string incident_text(const nlohmann::json& incident) {
 std::string timeline_text(const nlohmann::json& timeline) {
   std::string out;
   for (const nlohmann::json& entry : timeline) {
-    out += shown_at(entry, "at") + "  " + shown_at(entry, "text") + '\n';
+    out += time_at(entry, "at") + "  " + shown_sentence(slack::string_at(entry, "text")) + '\n';
   }
   return out;
 }
@@ -90,7 +91,7 @@ std::string terminal_lines(std::string_view text) {
   std::string out;
   while (!text.empty()) {
     const std::string_view line = text.substr(0, text.find('\n'));
-    out += escape_control(line) + '\n';
+    out += shown_sentence(line) + '\n';
     text.remove_prefix(std::min(line.size() + 1, text.size()));
   }
   return out;

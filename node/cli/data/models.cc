@@ -4,6 +4,7 @@
 #include <memory>
 #include <thread>
 #include "node/cli/common/admin_client.h"
+#include "node/cli/common/machine_time.h"
 #include "node/cli/common/peer_action.h"
 #include "node/cli/common/progress.h"
 #include "node/cli/common/status_table.h"
@@ -89,7 +90,7 @@ int list_models(const ModelOptions& options, AdminClient& client) {
     std::cout << to_csv(slack::models::model_list_table(models));
   } else {
     for (nlohmann::json& model : models) model["state"] = state_phrase(model);
-    print_model_table(slack::models::model_list_table(models));
+    print_model_table(slack::models::model_list_table(models, machine_clock()));
   }
   return kDone;
 }

@@ -2,6 +2,7 @@
 #include <CLI/CLI.hpp>
 #include <iostream>
 #include <memory>
+#include "node/cli/common/machine_time.h"
 #include "node/cli/common/peer_action.h"
 #include "node/cli/common/status_table.h"
 #include "node/cli/data/commands.h"
@@ -36,7 +37,7 @@ int print_shifts(const OnCallOptions& options, AdminClient& client) {
   if (!schedule) return failed(schedule.error(), client.failure());
   std::vector<std::vector<std::string>> rows{{"start", "end", "on call"}};
   for (const nlohmann::json& shift : slack::child(*schedule, "shifts")) {
-    rows.push_back({fields::text_at(shift, "start"), fields::text_at(shift, "end"),
+    rows.push_back({time_at(shift, "start"), time_at(shift, "end"),
                     duty_text(shift, slack::child(*schedule, "names"))});
   }
   std::cout << (options.json ? slack::json_text(*schedule) + '\n' : draw_rows(rows));
@@ -53,8 +54,7 @@ int print_on_call(const OnCallOptions& options, AdminClient& client) {
   const nlohmann::json& schedules = slack::child(*directory, "schedules");
   std::vector<std::vector<std::string>> rows{{"schedule", "on call", "until", "next"}};
   for (const nlohmann::json& one : schedules) {
-    rows.push_back({fields::text_at(one, "name"), duty_text(one, names),
-                    fields::text_at(one, "until"),
+    rows.push_back({fields::text_at(one, "name"), duty_text(one, names), time_at(one, "until"),
                     fields::text_at(names, slack::string_at(one, "next"))});
   }
   const std::string text = schedules.empty() ? "There are no schedules.\n" : draw_rows(rows);

@@ -11,6 +11,7 @@
 #include "node/backup/backup.h"
 #include "node/backup/s3/catalog.h"
 #include "node/backup/s3/transfer.h"
+#include "node/cli/common/machine_time.h"
 #include "node/cli/common/progress.h"
 #include "node/cli/common/store_location.h"
 #include "node/cli/data/backup_bucket.h"
@@ -58,9 +59,9 @@ void print(const RestoreReport& report, const std::string& source, const std::st
     return;
   }
   std::cout << "restored " << report.node << " of " << header.cluster << " to " << dir << " as of "
-            << header.made_at << ": " << plural(header.digest.documents, "document") << ", "
-            << plural(header.digest.records, "record") << "\nsource: " << escape_control(source)
-            << "\n\n"
+            << shown_instant(header.made_at) << ": " << plural(header.digest.documents, "document")
+            << ", " << plural(header.digest.records, "record")
+            << "\nsource: " << escape_control(source) << "\n\n"
             << (options.place.config.empty()
                     ? "To serve this store, start a peer with \"data_dir\": \"" + dir + "\".\n"
                     : "Next, start the peer.\n");
@@ -95,7 +96,7 @@ int list_restorable(const RestoreOptions& options, const AwsVariables& variables
     json.push_back(
         {{"file", url}, {"made_at", slack::timestamp_text(backup.time)}, {"bytes", backup.bytes}});
     if (options.json) continue;
-    std::cout << slack::timestamp_text(backup.time) << "  " << std::setw(9)
+    std::cout << slack::shown_time(backup.time, machine_clock()) << "  " << std::setw(9)
               << size_text(backup.bytes) << "  " << url << "\n";
   }
   if (options.json) std::cout << json.dump() << "\n";

@@ -8,6 +8,7 @@
 #include <sstream>
 #include <utility>
 
+#include "node/cli/common/machine_time.h"
 #include "node/core/display_text.h"
 #include "node/findings/fields.h"
 #include "node/findings/report.h"
@@ -25,7 +26,7 @@ Findings problems_first(Findings findings) {
 std::string labelled_sentence(const std::string& label, const std::string& text,
                               std::size_t columns) {
   const bool ended = text.ends_with('.') || text.ends_with('?');
-  const std::string sentence = escape_control(text) + (ended ? "" : ".");
+  const std::string sentence = shown_sentence(text) + (ended ? "" : ".");
   if (columns == 0) return label + sentence + "\n";
   std::string out = label;
   std::size_t used = 0;  // On the current line, after the label or indent.

@@ -4,6 +4,7 @@
 #include <iostream>
 #include <memory>
 #include "node/cli/common/admin_client.h"
+#include "node/cli/common/machine_time.h"
 #include "node/cli/common/peer_action.h"
 #include "node/cli/common/status_table.h"
 #include "node/cli/common/wait_options.h"
@@ -43,12 +44,12 @@ int list_sign_ins(const SignInOptions& options, AdminClient& client) {
     const nlohmann::json& user = slack::child(one, "user");
     rows.push_back({slack::string_at(one, "subject"),
                     escape_control(slack::string_at(user, "name")), slack::string_at(user, "role"),
-                    slack::child(one, "sessions").dump(), slack::string_at(one, "expires_at")});
+                    slack::child(one, "sessions").dump(), time_at(one, "expires_at")});
   }
   std::cout << (all.empty() ? "Nobody is signed in.\n" : draw_rows(rows));
   for (const nlohmann::json& one : invitations) {
     std::cout << slack::string_at(one, "subject") << " has an unused invitation until "
-              << slack::string_at(one, "expires_at") << ".\n";
+              << time_at(one, "expires_at") << ".\n";
   }
   return kDone;
 }
@@ -80,7 +81,7 @@ int print_sign_in_link(const SignInOptions& options, AdminClient& client) {
   std::cout << slack::string_at(*answer, "url") << "\n";
   std::cerr << "This link signs in " << escape_control(slack::string_at(user, "name")) << " ("
             << slack::string_at(user, "id") << "). It works once, until "
-            << slack::string_at(*answer, "expires_at") << ".\n";
+            << time_at(*answer, "expires_at") << ".\n";
   if (slack::true_at(user, "guest")) {
     std::cerr << "Slack has not confirmed that they are a full member, so they will see only the "
                  "incidents that they take part in.\n";

@@ -2,6 +2,8 @@
 
 #include <array>
 
+#include "crdt/base/parse_integer.h"
+#include "slack/base/text/ascii.h"
 #include "slack/base/text/calendar.h"
 
 namespace slack {
@@ -11,6 +13,20 @@ std::string_view month_name(std::chrono::month month) {
       "January", "February", "March",     "April",   "May",      "June",
       "July",    "August",   "September", "October", "November", "December"};
   return kMonths.at(static_cast<unsigned>(month) - 1);
+}
+
+std::optional<std::chrono::month_day> parse_month_day(std::string_view month,
+                                                      std::string_view day) {
+  for (const std::string_view ending : {"st", "nd", "rd", "th"}) {
+    if (to_lower(day).ends_with(ending)) day.remove_suffix(ending.size());
+  }
+  const auto number = crdt::parse_integer<std::uint8_t>(day);
+  for (unsigned i = 1; number && month.size() >= 3 && i <= 12; ++i) {
+    const std::chrono::month_day found = std::chrono::month(i) / *number;
+    if (to_lower(month_name(found.month())).starts_with(to_lower(month)) && found.ok())
+      return found;
+  }
+  return std::nullopt;
 }
 
 std::string day_month_year(crdt::WallTime time, char separator) {

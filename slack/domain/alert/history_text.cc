@@ -9,7 +9,6 @@
 #include "slack/base/text/calendar.h"
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/domain/incident/vocabulary/alert_source.h"
-#include "slack/domain/people/local_time.h"
 #include "slack/domain/people/people.h"
 
 namespace slack::alerts {
@@ -159,25 +158,23 @@ std::string why_chosen(const HistoryEvent& step, std::string_view verb) {
   return crdt::concat(step.reason, step.reason.empty() ? "You " : " You ", verb, " ", role, ".");
 }
 
-HistoryNarrator::HistoryNarrator()
-    : name_of_([](std::string_view) { return ""; }), time_text_(timestamp_text) {}
+HistoryNarrator::HistoryNarrator() : name_of_([](std::string_view) { return ""; }) {}
 
-HistoryNarrator::HistoryNarrator(FeatureContext& context, const std::string& reader)
+HistoryNarrator::HistoryNarrator(FeatureContext& context, ReaderClock reader)
     : name_of_([names = std::make_shared<users::NameCache>(context)](std::string_view id) {
         return (*names)(id);
       }),
-      time_text_(std::bind_front(users::zoned_text, std::cref(context),
-                                 reader.empty() ? "" : users::zone_of(context, reader))) {}
+      reader_(std::move(reader)) {}
 
 std::string HistoryNarrator::markup_of(const HistoryEvent& event) const {
   const std::string text =
-      capitalized(event_sentence(event, event.time ? " until " + time_text_(*event.time) : ""));
+      capitalized(event_sentence(event, event.time ? " until " + absolute_time(*event.time) : ""));
   if (event.reason.empty()) return text;
   return event.page.empty() ? text + ' ' + event.reason : event.reason + ' ' + text;
 }
 
 std::string HistoryNarrator::plain(std::string_view markup) const {
-  return to_prose(markup, name_of_);
+  return with_reader_times(to_prose(markup, name_of_), reader_);
 }
 
 nlohmann::json HistoryNarrator::json_of(const std::string& alert, const HistoryEvent& event) const {

@@ -6,6 +6,7 @@
 #include <string>
 
 #include "slack/base/markup/markup.h"
+#include "slack/base/text/shown_time.h"
 #include "slack/domain/alert/firings.h"
 
 namespace slack::alerts {
@@ -23,10 +24,10 @@ namespace slack::alerts {
 
 class HistoryNarrator {
  public:
-  // Leaves people's ids as they are, and gives times in UTC.
+  // Leaves people's ids as they are.
   HistoryNarrator();
-  // Gives times in the zone of `reader`, which may be empty. The context must outlive the narrator.
-  HistoryNarrator(FeatureContext& context, const std::string& reader);
+  // The context must outlive the narrator. plain() gives times by the clock of `reader`.
+  explicit HistoryNarrator(FeatureContext& context, ReaderClock reader = {});
 
   [[nodiscard]] std::string markup_of(const HistoryEvent& event) const;
   // Shows mentions as bare names.
@@ -37,7 +38,7 @@ class HistoryNarrator {
 
  private:
   NameOf name_of_;
-  std::function<std::string(crdt::WallTime)> time_text_;
+  ReaderClock reader_;
 };
 
 // Returns {"id", "title", "service", "severity", "incident"}.

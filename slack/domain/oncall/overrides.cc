@@ -35,7 +35,8 @@ void report_override(FeatureContext& context, OnCallSetup& setup, const std::str
              {setup.peer().now, actor,
               crdt::concat(ends ? "has ended the override that put " : "has put ",
                            one.person.empty() ? "nobody" : setup.label(one.person), " on call for ",
-                           schedule, " from ", start, " until ", end, "."),
+                           schedule, " from ", absolute_time(one.start), " until ",
+                           absolute_time(one.end), "."),
               teams_to_tell(setup, actor, {Teams(setup).owner_of(kScheduleKeys, schedule)})});
 }
 
@@ -47,7 +48,7 @@ crdt::Result<void> require_active(OnCallSetup& setup, const std::string& schedul
   const auto in_schedule = setup.schedule(schedule).value_or(Schedule()).deactivated;
   if (in_schedule.contains(one.person)) leaves = std::min(leaves, in_schedule.at(one.person));
   if (one.start < leaves) return {};
-  return crdt::Error("that person is deactivated from " + timestamp_text(leaves) +
+  return crdt::Error("that person is deactivated from " + absolute_time(leaves) +
                      ", and cannot be on call after that");
 }
 

@@ -7,8 +7,8 @@
 #include "crdt/base/hash64.h"
 #include "crdt/document/path.h"
 #include "slack/base/ids/person_id.h"
-#include "slack/base/text/calendar.h"
 #include "slack/base/text/comma_list.h"
+#include "slack/base/text/shown_time.h"
 #include "slack/base/text/typed_text.h"
 #include "slack/domain/oncall/contact_status.h"
 #include "slack/domain/oncall/contacts/provider.h"
@@ -124,7 +124,7 @@ class OnCallReview {
     if (gaps.empty()) return;
     add({"schedule-gap",
          "The schedule " + name + " has a gap: nobody is on call from " +
-             timestamp_text(gaps.front().start) + " to " + timestamp_text(gaps.front().end) +
+             absolute_time(gaps.front().start) + " to " + absolute_time(gaps.front().end) +
              (gaps.size() > 1
                   ? ", and " + std::to_string(gaps.size() - 1) + " more in the next two weeks"
                   : ""),
@@ -157,7 +157,7 @@ class OnCallReview {
       if (hole == turns.end()) continue;
       add({"deactivated-person",
            setup_.label(user).append(" is deactivated, so nobody is on call for ").append(name) +
-               " from " + timestamp_text(hole->start) + " to " + timestamp_text(hole->end),
+               " from " + absolute_time(hole->start) + " to " + absolute_time(hole->end),
            "Take them out of the rotation with an entry under `edits`, or add overrides"});
     }
   }
@@ -241,7 +241,7 @@ class OnCallReview {
       if (!status || status->state != DeliveryState::kFailed) continue;
       add({"failing-contact",
            "The last message to " + setup_.label(user) + " by " +
-               std::string(contact.provider->name) + ", at " + timestamp_text(status->sent_at) +
+               std::string(contact.provider->name) + ", at " + absolute_time(status->sent_at) +
                ", did not arrive: " + escape_control(status->error),
            "Correct or remove the contact, then send a test page"});
     }
@@ -282,7 +282,7 @@ class OnCallReview {
     const bool is_unused = provider.section != nullptr && !used_.contains(provider.name);
     if (status.failed_at <= status.succeeded_at || is_unused) return;
     add({"failing-provider",
-         "The last attempt to page by " + name + ", at " + timestamp_text(status.failed_at) +
+         "The last attempt to page by " + name + ", at " + absolute_time(status.failed_at) +
              ", failed: " + escape_control(status.error),
          std::string(provider.failure_advice)});
   }
@@ -326,7 +326,7 @@ class OnCallReview {
       if (!window.is_active(peer_.now)) continue;
       add({"in-maintenance",
            "A maintenance window holds the pages of " + escape_control(scope_text(window)) +
-               " until " + timestamp_text(window.end),
+               " until " + absolute_time(window.end),
            "If the work is done, run `muster maintenance end " + window.id + '`', false});
     }
   }

@@ -1,6 +1,5 @@
 #include "slack/domain/people/local_time.h"
 
-#include "slack/base/text/calendar.h"
 #include "slack/domain/people/home_zone.h"
 
 namespace slack::users {
@@ -33,15 +32,19 @@ std::string zone_of(FeatureContext& context, const std::string& user) {
   return home_zone(people, user);
 }
 
+ReaderClock clock_in(const FeatureContext& context, const std::string& zone) {
+  const crdt::WallTime now = context.cluster_time();
+  const bool is_known = !zone.empty() && zone != "Etc/UTC" && context.utc_offset(zone, now);
+  return is_known ? ReaderClock{now, zone_offset(context, zone), zone} : ReaderClock{now};
+}
+
+ReaderClock clock_of(FeatureContext& context, const std::string& user) {
+  return clock_in(context, zone_of(context, user));
+}
+
 std::string zoned_text(const FeatureContext& context, const std::string& zone,
                        crdt::WallTime time) {
-  const auto offset = zone.empty() || zone == "UTC" ? std::nullopt : context.utc_offset(zone, time);
-  const auto local =
-      std::chrono::floor<std::chrono::seconds>(time + offset.value_or(std::chrono::seconds()))
-          .time_since_epoch();
-  const std::chrono::sys_days day(std::chrono::floor<std::chrono::days>(local));
-  return crdt::concat(date_text(day), " ", clock_text(local - day.time_since_epoch()).substr(0, 5),
-                      offset ? " (" + zone + ')' : " UTC");
+  return shown_time(time, clock_in(context, zone));
 }
 
 crdt::WallTime LocalClocks::local(const std::string& user, crdt::WallTime time) {

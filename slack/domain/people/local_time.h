@@ -7,6 +7,7 @@
 #include <optional>
 #include <string>
 
+#include "slack/base/text/shown_time.h"
 #include "slack/runtime/feature/context.h"
 
 namespace slack::users {
@@ -23,7 +24,10 @@ namespace slack::users {
 // See home_zone().
 [[nodiscard]] std::string zone_of(FeatureContext& context, const std::string& user);
 
-// "2026-03-02 09:14 (Europe/Berlin)". An empty or unknown zone counts as UTC.
+// An empty or unknown zone counts as UTC. The context must outlive the result.
+[[nodiscard]] ReaderClock clock_in(const FeatureContext& context, const std::string& zone);
+[[nodiscard]] ReaderClock clock_of(FeatureContext& context, const std::string& user);
+// "Mon 2 Mar 09:14 (Europe/Berlin)". It names the zone, since someone else may have chosen it.
 [[nodiscard]] std::string zoned_text(const FeatureContext& context, const std::string& zone,
                                      crdt::WallTime time);
 

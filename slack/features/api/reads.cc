@@ -34,7 +34,7 @@ RouteResponse get_incident(const ApiRequest& call) {
     const auto history = history_for(call, *incident);
     if (!history) return history.error();
     if (const auto start = history_start(call.context, incident->id, *history); *at < start) {
-      return error_response(422, "the history begins at " + timestamp_text(start));
+      return error_response(422, "the history begins at " + absolute_time(start));
     }
     const crdt::WallTime started = incident->summary.started;
     incident->document = rewind(incident->document, *history, *at);

@@ -30,7 +30,7 @@ RouteResponse serve_history(FeatureContext& context, const RouteRequest& request
     return error_response(404, "there is no such alert, or you may not see it");
 
   const std::string& reader = request.caller.user;
-  const alerts::HistoryNarrator narrator(context, reader);
+  const alerts::HistoryNarrator narrator(context);
   nlohmann::json body{{"events", narrator.json_of(*history)}, {"why", nullptr}};
   const auto ids =
       reader.empty() ? std::set<std::string>() : users::PeopleList(context).ids_of(reader);

@@ -135,7 +135,11 @@ RouteHandler with_model(
 
 }  // namespace
 
-Table model_list_table(const nlohmann::json& models) {
+Table model_list_table(const nlohmann::json& models, const std::optional<ReaderClock>& reader) {
+  const auto time_text = [&](std::int64_t seconds) {
+    const crdt::WallTime time{std::chrono::seconds(seconds)};
+    return reader ? shown_time(time, *reader) : utc_text(time) + " UTC";
+  };
   Table table{{"name", "state", "set_by", "set_at", "description"}};
   for (const nlohmann::json& model : models) {
     const auto set_at = number_at(model, "set_at");
@@ -143,8 +147,7 @@ Table model_list_table(const nlohmann::json& models) {
         model.contains("error") ? model["error"] : child(child(model, "definition"), "description");
     table.rows.push_back(
         {child(model, "name"), child(model, "state"), child(model, "set_by"),
-         set_at ? nlohmann::json(utc_text(crdt::WallTime(std::chrono::seconds(*set_at))) + " UTC")
-                : nlohmann::json(),
+         set_at ? nlohmann::json(time_text(*set_at)) : nlohmann::json(),
          true_at(model, "built_in") ? "Built in: incidents by severity" : description});
   }
   return table;

@@ -3,6 +3,7 @@
 
 #include <vector>
 
+#include "slack/base/text/shown_time.h"
 #include "slack/features/models/read_models.h"
 #include "slack/runtime/feature/route.h"
 
@@ -11,6 +12,8 @@ namespace slack::models {
 [[nodiscard]] std::vector<Route> model_routes(ReadModels& models);
 
 // One row for each item of the "models" that GET /models returns.
-[[nodiscard]] Table model_list_table(const nlohmann::json& models);
+// Without a `reader`, its times are those of the CSV.
+[[nodiscard]] Table model_list_table(const nlohmann::json& models,
+                                     const std::optional<ReaderClock>& reader = {});
 
 }  // namespace slack::models

@@ -6,7 +6,6 @@
 #include "slack/base/ids/person_id.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/ascii.h"
-#include "slack/base/text/calendar.h"
 #include "slack/base/text/comma_list.h"
 #include "slack/base/text/typed_text.h"
 #include "slack/domain/oncall/contacts/provider.h"
@@ -59,7 +58,7 @@ void warn_of_changed_duty(OnCallSetup& applied, std::vector<std::string>& warnin
     if (std::ranges::is_permutation(was.people, is.people)) continue;
     std::string text = "$.schedules." + name + ": this changes who is on call now, from ";
     text += name_of(was) + " to " + name_of(is);
-    if (is.until) text += " until " + timestamp_text(*is.until);
+    if (is.until) text += " until " + absolute_time(*is.until);
     if (before->layers.size() == after->layers.size() &&
         !std::ranges::equal(before->layers, after->layers, {}, &Layer::participants,
                             &Layer::participants)) {

@@ -57,7 +57,7 @@ class AlertEventPost final : public work::Message {
             OnAnswer on_answer) {
     FeatureContext& context = pipeline_.context;
     nlohmann::json data{{"alert", heading_json(alert_, heading)},
-                        {"event", alerts::HistoryNarrator(context, "").json_of(alert_, event)}};
+                        {"event", alerts::HistoryNarrator(context).json_of(alert_, event)}};
     data["alert"]["url"] = context.settings().console_url + "/ui/#/alerts/" + alert_;
     std::string body = json_text(
         {{"type", name_of(event.type)}, {"timestamp", timestamp_text(event.at)}, {"data", data}});

@@ -19,6 +19,7 @@
 #include "crdt/base/instant.h"
 #include "crdt/base/result.h"
 #include "slack/base/json/read_value.h"
+#include "slack/base/text/shown_time.h"
 #include "slack/runtime/hooks/finding.h"
 
 namespace crdt {
@@ -32,10 +33,6 @@ namespace slack {
 class FeatureContext;
 
 struct AppSettings;
-
-// Returns the offset from UTC of an IANA time zone, or nothing for an unknown name.
-using ZoneLookup =
-    std::function<std::optional<std::chrono::seconds>(const std::string& zone, crdt::WallTime)>;
 
 using ReadDocument = std::function<crdt::Result<crdt::Document>(const std::string& key)>;
 

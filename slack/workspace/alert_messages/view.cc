@@ -132,7 +132,8 @@ void write_incidents(ReplyBuilder& out, FeatureContext& context, const alerts::M
 void write_alerts(ReplyBuilder& out, const AssessedAlerts& firing, const Settings& settings) {
   if (firing.size() == 1) {
     const std::string& text = firing.front().alert->text;  // Its first line is the name.
-    if (const std::size_t end = text.find('\n'); end != text.npos) out.line(text.substr(end + 1));
+    if (const std::size_t end = text.find('\n'); end != text.npos)
+      out.line(with_slack_times(text.substr(end + 1)));
     return;
   }
   const std::vector<std::string> names = headline_of(firing).names;

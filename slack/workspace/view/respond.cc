@@ -52,11 +52,12 @@ void ask_about_distant_time(Draft& draft, const std::vector<Command>& commands) 
     if (!time || *time + kPlausibleWithin >= began || (note != nullptr && !note->unsplit.empty()))
       continue;
     const auto days = std::chrono::floor<std::chrono::days>(began - *time).count();
-    draft.refuse({crdt::concat(utc_text(*time), " UTC is ", std::to_string(days),
-                               " days before this incident was declared. If that is a mistake, "
-                               "send it again with the right date."),
-                  {{"Use that time anyway",
-                    {.action = RunText{text_of_commands(commands)}, .is_confirmed = true}}}});
+    draft.refuse(
+        {crdt::concat(local_time(*time, "{date_short} {time}"), " is ", std::to_string(days),
+                      " days before this incident was declared. If that is a mistake, "
+                      "send it again with the right date."),
+         {{"Use that time anyway",
+           {.action = RunText{text_of_commands(commands)}, .is_confirmed = true}}}});
   }
 }
 

@@ -179,7 +179,7 @@ std::string alert_name(const Alert& alert) {
 std::string alert_text(const Alert& alert, std::string_view token) {
   std::string text = alert_name(alert);
   append_part(text, "\n", described(alert));
-  append_part(text, "\n", "since " + utc_text(alert.since.value_or(alert.id.start)) + " UTC");
+  append_part(text, "\n", "since " + absolute_time(alert.since.value_or(alert.id.start)));
   append_part(text, "\n", label_line(alert, {"alertname"}));
   for (const AlertLink& link : alert.links) append_part(text, "\n", link_markup(link));
   if (token != "operator") add_labeled(text, "sent by ", token);

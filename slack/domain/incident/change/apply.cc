@@ -99,6 +99,7 @@ Situation situation_of(FeatureContext& context, ChannelId id, const Settings& se
       .people_of = [&context](const Party& party) { return people_in(context, party); },
       .fields = [&context] { return fields_of(context); },
       .privacy = [&context, id] { return privacy_of(context, id); }};
+  situation.zones = std::bind_front(&FeatureContext::utc_offset, &context);
   if (cluster.peers == 1) return situation;
   situation.has_later_incident = [&context, id] { return is_superseded(context, id); };
   if (context.read_only()) return situation;

@@ -41,9 +41,13 @@ const RecordedNote* find_note(const std::vector<RecordedNote>& notes, const std:
 
 }  // namespace
 
+OffsetAt offset_for(const Situation& situation, const TypedTime& time) {
+  return time.zone.empty() ? situation.sender_offset : offset_of_zone(time.zone, situation.zones);
+}
+
 std::optional<crdt::WallTime> read_typed_time(const Draft& draft, const TypedTime& time) {
-  const OffsetAt& offset = draft.situation().sender_offset;
-  if (time.needs_zone() && !offset) return std::nullopt;
+  const OffsetAt offset = offset_for(draft.situation(), time);
+  if (time.clock && !time.utc && !offset) return std::nullopt;
   const crdt::WallTime now = draft.activity().time;
   const Incident incident = read_incident(draft.document(), draft.situation().id);
   crdt::WallTime latest = now + kMistakenWithin;

@@ -8,6 +8,8 @@
 
 namespace slack::incident {
 
+// Returns the offset of the zone that the time names, or else the sender's. It can be empty.
+[[nodiscard]] OffsetAt offset_for(const Situation& situation, const TypedTime& time);
 // Reads the time in the sender's zone. One without a day is taken to be near the incident. Returns
 // nothing if the zone is needed and unknown.
 [[nodiscard]] std::optional<crdt::WallTime> read_typed_time(const Draft& draft,

@@ -75,6 +75,7 @@ struct Situation {
   std::function<std::vector<LabelField>()> fields = [] { return std::vector<LabelField>(); };
   std::function<Privacy()> privacy = [] { return Privacy::kUnknown; };
   OffsetAt sender_offset{};  // Empty if the sender's time zone is unknown.
+  ZoneLookup zones{};
   // Takes SetMark::original. Returns nothing for an incident that the sender may not see.
   std::function<std::optional<Original>(const std::string&)> find_original = [](const auto&) {
     return std::nullopt;

@@ -24,10 +24,13 @@ crdt::WallTime resolve_time(const TypedTime& time, crdt::WallTime now, crdt::Wal
   const auto day_of = [&](crdt::WallTime at) {
     return std::chrono::floor<days>(at.time_since_epoch() + offset(at));
   };
-  const auto on = [&](days day) {
-    const crdt::WallTime local(day + *time.clock);
-    return local - offset(local - offset(local));
-  };
+  const auto on = [&](days day) { return instant_of(crdt::WallTime(day + *time.clock), offset); };
+  if (time.in_year) {
+    const std::chrono::sys_days tomorrow(day_of(now) + days(1));
+    auto date = std::chrono::year_month_day(tomorrow).year() / *time.in_year;
+    while (!date.ok() || std::chrono::sys_days(date) > tomorrow) date -= std::chrono::years(1);
+    return on(std::chrono::sys_days(date).time_since_epoch());
+  }
   if (time.date) return on(time.date->time_since_epoch());
   if (time.days_back) return on(day_of(now) - days(*time.days_back));
   const crdt::WallTime same_day = on(day_of(latest));

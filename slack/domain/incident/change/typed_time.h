@@ -2,17 +2,15 @@
 #pragma once
 
 #include <chrono>
-#include <functional>
 
 #include "crdt/base/instant.h"
+#include "slack/base/text/shown_time.h"
 #include "slack/domain/incident/grammar/command.h"
 
 namespace slack::incident {
 
-// The offset of a time zone from UTC at an instant.
-using OffsetAt = std::function<std::chrono::seconds(crdt::WallTime)>;
-
-// A time without a day is its last occurrence up to `latest`. An empty `offset_at` means UTC.
+// A time without a day is its last occurrence up to `latest`, and one without a year its last
+// up to tomorrow. An empty `offset_at` means UTC.
 [[nodiscard]] crdt::WallTime resolve_time(const TypedTime& time, crdt::WallTime now,
                                           crdt::WallTime latest, const OffsetAt& offset_at);
 

@@ -7,6 +7,7 @@
 #include "crdt/document/path.h"
 #include "slack/base/ids/person_id.h"
 #include "slack/base/markup/mrkdwn.h"
+#include "slack/base/text/shown_time.h"
 #include "slack/domain/incident/change/answer_changes.h"
 #include "slack/domain/incident/change/lifecycle.h"
 #include "slack/domain/incident/model/note_versions.h"
@@ -180,7 +181,8 @@ Question confirm_undo(const Activity& activity) {
   const std::string at = std::to_string(unix_seconds(activity.time));
   return {"Your latest change that I can see here was to " +
               (first.label.empty() ? "the incident" : '#' + first.label) + ", at <!date^" + at +
-              "^{time_secs}|an earlier time>. Do you want to undo it?",
+              "^{time_secs}|" + absolute_time(activity.time, TimePrecision::kSeconds) +
+              ">. Do you want to undo it?",
           {{"Undo it", {UndoRequest{activity.request, activity.time}}}}};
 }
 

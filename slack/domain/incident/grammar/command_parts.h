@@ -52,10 +52,12 @@ struct TypedTime {
   std::optional<std::chrono::minutes> ago{};
   std::optional<std::chrono::seconds> clock{};  // Since midnight.
   std::optional<std::chrono::sys_days> date{};
-  std::optional<int> days_back{};  // 0 for "today" and 1 for "yesterday".
-  bool utc = false;                // Otherwise the time is in the sender's zone.
+  std::optional<int> days_back{};                   // 0 for "today" and 1 for "yesterday".
+  bool utc = false;                                 // Otherwise the time is in the sender's zone.
+  std::optional<std::chrono::month_day> in_year{};  // A date without its year.
+  std::string zone{};  // Another zone than UTC or the sender's, as in ReaderClock.
 
-  [[nodiscard]] bool needs_zone() const { return clock && !utc; }
+  [[nodiscard]] bool needs_zone() const { return clock && !utc && zone.empty(); }
   bool operator==(const TypedTime&) const = default;
 };
 

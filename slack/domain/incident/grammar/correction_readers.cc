@@ -11,7 +11,7 @@
 namespace slack::incident::grammar {
 namespace {
 
-constexpr std::size_t kTimeTokensMax = 10;  // "yesterday at 9:05:30 pm UTC"
+constexpr std::size_t kTimeTokensMax = 12;  // "at Mon 4 Jan 2027 11:54:09 UTC", with its colons.
 constexpr std::size_t kNoteIdChars = 16;
 
 // In "13:50: text", the first colon is part of the time.
@@ -35,7 +35,7 @@ Match read_key_time(const Input& input, Tokens tokens) {
   if (verb == std::end(words) || when.empty()) return std::nullopt;
   if (is(rest[0], "resolve") && rest[1].kind == Kind::kColon) return std::nullopt;  // An update.
   const auto which = static_cast<KeyTime>(verb - std::begin(words));
-  if (const auto time = time_in(when)) {
+  if (const auto time = time_in(input, when)) {
     const SetTime timed{which, *time};
     if (is_question(tokens)) return ask_or_add(input, {Show{}, timed});
     // "start at 14:00" can be an instruction.
@@ -149,7 +149,7 @@ Match split_past_note(const Input& input, std::optional<TaskRef> task, Tokens re
     if (is(last, "at on about around") || is(last, kCourtesies)) continue;
     const bool marked = ends_head(rest, size) && size + 1 < rest.size();
     if (!marked && !(input.from_person() && rest[size].starts_word)) continue;
-    const auto time = time_in(rest.first(size));
+    const auto time = time_in(input, rest.first(size));
     if (!time) continue;
     return Reading{Note{task, std::string(text_of(rest.subspan(marked ? size + 1 : size))), time,
                         std::string(marked ? "" : text_of(rest))}};

@@ -5,6 +5,7 @@
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/calendar.h"
 #include "slack/base/text/english_date.h"
+#include "slack/base/text/shown_time.h"
 #include "slack/domain/incident/english/words.h"
 #include "slack/domain/incident/grammar/readers.h"
 
@@ -34,19 +35,6 @@ bool take_task_numbers(const Input& input, Tokens& tokens, std::vector<TaskRef>&
   tasks.insert(tasks.end(), more.begin(), more.end());
   tokens = rest.subspan(1);
   return true;
-}
-
-// "march 3" or "3rd march".
-std::optional<std::chrono::month_day> month_and_day(std::string_view month, std::string_view day) {
-  for (const std::string_view ending : {"st", "nd", "rd", "th"}) {
-    if (day.ends_with(ending)) day.remove_suffix(ending.size());
-  }
-  const auto number = crdt::parse_integer<std::uint8_t>(day);
-  for (unsigned i = 1; number && month.size() >= 3 && i <= 12; ++i) {
-    const std::chrono::month_day found = std::chrono::month(i) / *number;
-    if (to_lower(month_name(found.month())).starts_with(month) && found.ok()) return found;
-  }
-  return std::nullopt;
 }
 
 // "3 due friday", "due 3 friday"
@@ -109,6 +97,13 @@ std::optional<DueDay> due_day_in(Tokens tokens) {
   if (words.size() == 2 && words[0] == "next" && words[1] == "week")
     return DueDay{.ahead = days(7)};
   if (words.size() == 2 && words[0] == "next") words.erase(words.begin());
+  if (const auto shown = words.size() > 2 ? parse_shown_time(text_of(tokens)) : std::nullopt) {
+    if (shown->clock) return std::nullopt;
+    if (!shown->year) return DueDay{.in_year = shown->day};
+    const std::chrono::sys_days date(*shown->year / shown->day);
+    if (shown->weekday && *shown->weekday != std::chrono::weekday(date)) return std::nullopt;
+    return DueDay{.date = date};
+  }
   if (words.size() == 1) {
     if (words[0] == "today") return DueDay{};
     if (words[0] == "tomorrow") return DueDay{.ahead = days(1)};
@@ -116,8 +111,8 @@ std::optional<DueDay> due_day_in(Tokens tokens) {
     if (const auto weekday = parse_weekday(words[0])) return DueDay{.weekday = weekday};
   }
   if (words.size() == 2) {
-    auto in_year = month_and_day(words[0], words[1]);
-    if (!in_year) in_year = month_and_day(words[1], words[0]);
+    auto in_year = parse_month_day(words[0], words[1]);
+    if (!in_year) in_year = parse_month_day(words[1], words[0]);
     if (in_year) return DueDay{.in_year = in_year};
   }
   const auto span = duration_in(skip(tokens, "in"));

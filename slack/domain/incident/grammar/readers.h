@@ -36,8 +36,9 @@ struct Call {
 [[nodiscard]] Match read_moment(const Call& call);
 // Reads tokens such as "for 2 hours".
 [[nodiscard]] std::optional<std::chrono::minutes> duration_in(Tokens tokens);
-// Reads tokens such as "13:50", "yesterday at 9pm UTC" or "20 minutes ago".
-[[nodiscard]] std::optional<TypedTime> time_in(Tokens tokens);
+// Reads tokens such as "13:50", "yesterday at 9pm UTC" or "20 minutes ago". A person can also type
+// a shown_time().
+[[nodiscard]] std::optional<TypedTime> time_in(const Input& input, Tokens tokens);
 // Whether all words could belong to a time. "at 14:05 restart the database" is a task.
 [[nodiscard]] bool is_about_time(Tokens tokens);
 

@@ -4,6 +4,7 @@
 #include "crdt/base/duration.h"
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/calendar.h"
+#include "slack/base/text/shown_time.h"
 #include "slack/domain/incident/english/words.h"
 #include "slack/domain/incident/grammar/readers.h"
 #include "slack/domain/incident/grammar/verbs.h"
@@ -89,6 +90,22 @@ std::string take_day_and_zone(std::string_view text, TypedTime& time) {
   return rest;
 }
 
+// Without a year, the weekday cannot be checked here.
+std::optional<TypedTime> typed_time_of(const ShownTime& shown) {
+  if (!shown.clock) return std::nullopt;
+  TypedTime time{.clock = *shown.clock +
+                          std::chrono::seconds(shown.precision == TimePrecision::kMinutes ? 59 : 0),
+                 .utc = shown.zone == "UTC"};
+  if (!time.utc) time.zone = shown.zone;
+  if (!shown.year) {
+    time.in_year = shown.day;
+    return time;
+  }
+  time.date = *shown.year / shown.day;
+  if (shown.weekday && *shown.weekday != std::chrono::weekday(*time.date)) return std::nullopt;
+  return time;
+}
+
 }  // namespace
 
 bool is_about_time(Tokens tokens) {
@@ -113,7 +130,9 @@ std::optional<std::chrono::minutes> duration_in(Tokens tokens) {
   return text ? parse_minutes(*text) : std::nullopt;
 }
 
-std::optional<TypedTime> time_in(Tokens tokens) {
+std::optional<TypedTime> time_in(const Input& input, Tokens tokens) {
+  if (const auto shown = input.from_person() ? parse_shown_time(text_of(tokens)) : std::nullopt)
+    return typed_time_of(*shown);
   TypedTime time;
   std::string rest = take_day_and_zone(to_lower(text_of(tokens)), time);
   if (rest.ends_with("ago") && time == TypedTime{}) {
@@ -196,7 +215,7 @@ Match read_period(const Call& call) {
 Match read_moment(const Call& call) {
   const std::string_view how =
       "Give a time such as `at 14:05`, `at yesterday 9pm` or `at 20m ago`.";
-  if (const auto time = time_in(call.arguments)) return Reading{ShowPast{*time}};
+  if (const auto time = time_in(call.input, call.arguments)) return Reading{ShowPast{*time}};
   TypedTime hour;
   const std::string rest = take_day_and_zone(to_lower(text_of(call.arguments)), hour);
   if (rest.empty()) return ask(std::string(how), {ShowTimeline{}});

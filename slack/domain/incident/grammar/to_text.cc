@@ -8,6 +8,7 @@
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/calendar.h"
 #include "slack/base/text/english_date.h"
+#include "slack/base/text/shown_time.h"
 #include "slack/domain/incident/english/words.h"
 #include "slack/domain/incident/grammar/message.h"
 #include "slack/domain/incident/grammar/readers.h"
@@ -317,8 +318,12 @@ struct CommandWriter {
 std::string to_text(const TypedTime& time) {
   if (time.ago) return std::to_string(time.ago->count()) + "m ago";
   std::string out = time.date ? date_text(*time.date) + ' ' : "";
+  if (time.in_year) out = grammar::written_day({.in_year = time.in_year}) + ' ';
+  if (time.date && !time.zone.empty()) out = shown_day(*time.date) + ' ';
   if (time.days_back) out += *time.days_back == 0 ? "today " : "yesterday ";
-  return out + clock_text(time.clock.value_or(std::chrono::seconds(0))) + (time.utc ? " UTC" : "");
+  out += clock_text(time.clock.value_or(std::chrono::seconds(0)));
+  if (time.zone.empty()) return out + (time.utc ? " UTC" : "");
+  return out + (time.zone.starts_with("UTC") ? ' ' + time.zone : " (" + time.zone + ')');
 }
 
 std::string to_text(const Command& command) {

@@ -219,6 +219,7 @@ class DeedWriter {
     for (const char c : event.after.substr(name_end + 1)) {
       c == '\n' ? details.append(" · ") : details.append(1, c);
     }
+    if (narrator_.local_times) details = with_slack_times(details);
     const std::size_t chars_max = std::max(kDetailCharsMax, narrator_.note_chars_max);
     return "reported " + name + " as firing: " + shorten(details, chars_max, chars_max);
   }

@@ -88,9 +88,24 @@ std::string utc_text(crdt::WallTime time) {
 }
 
 std::string local_time(crdt::WallTime time, std::string_view format) {
-  const std::string utc = utc_text(time);
-  return "<!date^" + std::to_string(unix_seconds(time)) + '^' + std::string(format) + '|' +
-         (format.starts_with("{date") ? utc : utc.substr(utc.find(' ') + 1)) + " UTC>";
+  const TimePrecision precision =
+      format.ends_with("_secs}") ? TimePrecision::kSeconds : TimePrecision::kMinutes;
+  return crdt::concat("<!date^", std::to_string(unix_seconds(time)), "^", format, "|",
+                      absolute_time(time, precision), ">");
+}
+
+std::string with_slack_times(std::string_view markup) {
+  std::string out;
+  while (!markup.empty()) {
+    // A link's label cannot hold a time of Slack's.
+    const std::size_t open = std::min(markup.find('<'), markup.size());
+    const std::size_t end = std::min(markup.find('>', open), markup.size() - 1) + 1;
+    out += rewrite_times(markup.substr(0, open),
+                         [](crdt::WallTime time, TimePrecision) { return local_time(time); });
+    out += markup.substr(open, end - open);
+    markup.remove_prefix(end);
+  }
+  return out;
 }
 
 std::string mark_phrase(std::string_view value) {
@@ -113,8 +128,7 @@ std::string value_phrase(const FieldId& id, std::string_view value, const Settin
   if (id.kind == kMark) return mark_phrase(value);
   if (value.empty()) return "none";
   if (id.kind == kCall) return is_web_address(value) ? '<' + escape(value) + '>' : "none";
-  if (is_correction(id.kind))
-    return utc_text(parse_rfc3339(value).value_or(crdt::WallTime())) + " UTC";
+  if (is_correction(id.kind)) return absolute_time(parse_rfc3339(value).value_or(crdt::WallTime()));
   if (id.kind == kSeverity) return escaped(settings.severity_label(value), kWordCharsMax);
   if (id.kind == kLabel) return excerpt(value, kWordCharsMax);
   if (id.kind == kReview && value == kInReview) return "in review";

@@ -9,6 +9,7 @@
 
 #include "crdt/base/duration.h"
 #include "crdt/base/instant.h"
+#include "slack/base/text/shown_time.h"
 #include "slack/domain/incident/model/field.h"
 #include "slack/domain/incident/settings/settings.h"
 
@@ -38,11 +39,13 @@ namespace slack::incident {
 [[nodiscard]] std::string typed(std::string_view command_name, std::string_view text);
 
 using crdt::duration_text;
-// "2026-03-01 14:05:09", in UTC. Plain text.
+// "2026-03-01 14:05:09", in UTC, for programs. People get a shown_time().
 [[nodiscard]] std::string utc_text(crdt::WallTime time);
 // A time that Slack shows in each reader's zone. This is mrkdwn, but not markup.
 [[nodiscard]] std::string local_time(crdt::WallTime time,
                                      std::string_view format = "{date_short_pretty} {time}");
+// Turns each absolute_time() in markup into a local_time().
+[[nodiscard]] std::string with_slack_times(std::string_view markup);
 
 // "a drill", "a duplicate of an incident in <#C2>". `value` is that of FieldKind::kMark.
 [[nodiscard]] std::string mark_phrase(std::string_view value);

@@ -33,6 +33,10 @@ class MarkdownWriter {
   }
 
  private:
+  static std::string exact_time(crdt::WallTime time) {
+    return absolute_time(time, TimePrecision::kSeconds);
+  }
+
   std::string text(std::string_view markup) const { return to_markdown(markup, source_.name_of); }
 
   std::string channel() const {
@@ -84,12 +88,12 @@ class MarkdownWriter {
     }
     if (!incident_.mark.kind.empty()) fact("Marked as", text(mark_phrase(incident_.mark.value())));
     if (incident_.started_at != incident_.declared_at)
-      fact("Started", utc_text(incident_.started_at) + " UTC");
-    if (incident_.detected_at) fact("Detected", utc_text(*incident_.detected_at) + " UTC");
+      fact("Started", exact_time(incident_.started_at));
+    if (incident_.detected_at) fact("Detected", exact_time(*incident_.detected_at));
     fact("Declared",
-         utc_text(incident_.declared_at) + " UTC by " + text(mention(incident_.declared_by)));
+         exact_time(incident_.declared_at) + " by " + text(mention(incident_.declared_by)));
     if (incident_.resolved()) {
-      fact("Resolved", utc_text(incident_.resolved_at) + " UTC by " +
+      fact("Resolved", exact_time(incident_.resolved_at) + " by " +
                            text(mention(incident_.phase.shown->origin.author)));
     }
     const auto durations = phase_durations(incident_, source_.timeline.history, source_.now);
@@ -121,12 +125,12 @@ class MarkdownWriter {
 
   void write_moments(std::string_view heading, const std::vector<Moment>& moments) {
     if (moments.empty()) return;
-    table(heading, {"Time (UTC)", "Elapsed", "Event"});
+    table(heading, {"Time", "Elapsed", "Event"});
     const std::int64_t start =
         unix_seconds(incident_.declared ? incident_.started_at : moments.front().time);
     for (const Moment& moment : moments) {
       const std::chrono::seconds elapsed(unix_seconds(moment.time) - start);
-      row({utc_text(moment.time),
+      row({exact_time(moment.time),
            (elapsed.count() < 0 ? "-" : "") + duration_text(std::chrono::abs(elapsed)),
            text(moment.text)});
     }

@@ -114,16 +114,16 @@ AlertEvent HeartbeatMonitor::missing_event(const std::string& name,
   std::string text =
       "It is expected every " + crdt::compact_duration(heartbeat.every) +
       (state.beat == crdt::WallTime() ? ", and has never arrived."
-                                      : ", and last arrived at " + utc_text(state.beat) + " UTC.");
+                                      : ", and last arrived at " + absolute_time(state.beat) + '.');
   if (state.has_failed) {
-    text = "Its job reported a failure at " + utc_text(state.beat) + " UTC" +
+    text = "Its job reported a failure at " + absolute_time(state.beat) +
            (state.output.empty() ? "." : ": " + state.output);
   } else if (const auto back = came_back_at();
              back && state.beat != crdt::WallTime() &&
              *back >
                  state.beat + heartbeat.every - std::min(heartbeat.grace, heartbeat.every / 10)) {
-    text += " Muster itself was down until " + utc_text(*back) +
-            " UTC, so the job may have run, and its beat was lost.";
+    text += " Muster itself was down until " + absolute_time(*back) +
+            ", so the job may have run, and its beat was lost.";
   } else if (const ClusterView cluster = context_.cluster(); cluster.partitioned()) {
     text += " It may have gone to a peer that is out of reach (" +
             std::to_string(cluster.peers - cluster.reachable) + " of " +

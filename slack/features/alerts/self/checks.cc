@@ -42,8 +42,8 @@ bool quiet_self_alerts_arrive(FeatureContext& context, const AlertConfig& config
 Finding outage_finding(FeatureContext& context, const Downtime& outage) {
   const bool is_watched = sends_own_heartbeat(context);
   return {"recent-outage",
-          crdt::concat("Muster was down from about ", utc_text(outage.from), " to ",
-                       utc_text(outage.until), " UTC. No peer took alerts in that time"),
+          crdt::concat("Muster was down from about ", absolute_time(outage.from), " to ",
+                       absolute_time(outage.until), ". No peer took alerts in that time"),
           crdt::concat("Check your monitors for what was missed", is_watched ? "" : ". ",
                        is_watched ? "" : kSetOwnHeartbeat),
           !is_watched};

@@ -14,6 +14,7 @@
 #include "slack/domain/incident/settings/store.h"
 #include "slack/domain/oncall/contacts/notification.h"
 #include "slack/domain/oncall/test_answers.h"
+#include "slack/domain/people/local_time.h"
 #include "slack/domain/people/people.h"
 #include "slack/features/paging/front/page_facts.h"
 #include "slack/features/paging/pages/steps.h"
@@ -224,16 +225,16 @@ RouteResponse serve_link(PageStore& store, AlertWatch& watch, const RouteRequest
                                                {"peer", std::string(request.query.at("peer"))}});
   if (!answers) return web_page(200, page_for_ticket(store, watch, *ticket, query));
 
+  const alerts::HistoryNarrator narrator(context, users::clock_of(context, ticket->user));
   std::optional<std::string> reply;
   if (const std::string_view verb = request.query.at("do"); verb.empty()) {
     reply = answer_ticket(store, *ticket);
   } else if (verb == "close" && PersonId(ticket->user).is_person()) {
-    reply = alerts::HistoryNarrator(context, "").plain(close_ticket_alerts(watch, *ticket));
+    reply = narrator.plain(close_ticket_alerts(watch, *ticket));
   } else if (!ticket->pages.empty() && PersonId(ticket->user).is_person() &&
              (verb == "snooze" || verb == "escalate")) {
-    reply = alerts::HistoryNarrator(context, "")
-                .plain(steer_ticket(context, *ticket, verb == "snooze" ? "snooze 30m" : verb,
-                                    context.unique_id()));
+    reply = narrator.plain(steer_ticket(context, *ticket, verb == "snooze" ? "snooze 30m" : verb,
+                                        context.unique_id()));
   } else {
     return web_page(400, "This link does not work", kInvalidTicket);
   }

@@ -81,12 +81,12 @@ void tell_owners(const OnCallScope& call, const Window& window) {
   }
   std::set<std::string> owners;
   for (const std::string& name : services) owners.insert(teams.owner_of(kServiceKeys, name));
-  store_news(call.context,
-             {call.context.cluster_time(), window.by,
-              crdt::concat("has added a maintenance window from ", timestamp_text(window.start),
-                           " until ", timestamp_text(window.end), ". It holds the pages of ",
-                           scope_text(window), "."),
-              teams_to_tell(call.setup, window.by, owners)});
+  store_news(
+      call.context,
+      {call.context.cluster_time(), window.by,
+       crdt::concat("has added a maintenance window from ", absolute_time(window.start), " until ",
+                    absolute_time(window.end), ". It holds the pages of ", scope_text(window), "."),
+       teams_to_tell(call.setup, window.by, owners)});
 }
 
 // Gives the services their present names.

@@ -100,6 +100,7 @@ class Briefer {
         return setup_.people().name_of(std::string(user));
       });
     }
+    shown_.text = with_reader_times(shown_.text, clock_);
     if (!found_.call.empty()) shown_.facts.push_back({"Call", "Join the call", found_.call});
     shown_.facts.push_back({"Since", time_text(since)});
     shown_.facts.push_back({"Why", narrator_.plain(why_paged(context_, page_, reader_, "were"))});
@@ -111,7 +112,7 @@ class Briefer {
   using Tone = PageBanner::Tone;
 
   [[nodiscard]] std::string time_text(crdt::WallTime time) const {
-    return users::zoned_text(context_, users::zone_of(context_, reader_), time);
+    return shown_time(time, clock_);
   }
 
   [[nodiscard]] std::string by_text(const std::string& user) const {
@@ -229,7 +230,8 @@ class Briefer {
   const std::string& reader_;
   crdt::WallTime now_ = context_.cluster_time();
   OnCallSetup setup_{context_};
-  alerts::HistoryNarrator narrator_{context_, reader_};
+  ReaderClock clock_ = users::clock_of(context_, reader_);
+  alerts::HistoryNarrator narrator_{context_, clock_};
   PageBriefing briefing_;
   WebPage& shown_ = briefing_.page;
 };

@@ -125,10 +125,11 @@ struct PagerDesk {
     const alerts::AlertFiring& firing = history->firings.back();
     out.line("📟 " + firing.heading.title);
     if (const auto step = latest_step_for(firing.events, ids)) out.line(why_chosen(*step, "were"));
-    const alerts::HistoryNarrator narrator(context, call.caller.user);
+    const alerts::HistoryNarrator narrator(context);
     for (const auto& event :
          std::span(firing.events).last(std::min(firing.events.size(), kRepliedEventsMax)))
-      out.line(crdt::concat("• ", local_time(event.at), ": ", narrator.markup_of(event)));
+      out.line(crdt::concat("• ", local_time(event.at), ": ",
+                            with_slack_times(narrator.markup_of(event))));
     link_to("/alerts/" + alert, "The whole history");
     if (wants_own)
       out.footer("This covers alerts. A page from a person is on its incident's timeline.");

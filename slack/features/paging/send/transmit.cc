@@ -46,8 +46,7 @@ std::vector<PagedAlert> alerts_of(const std::vector<FoundPage>& pages) {
   return alerts;
 }
 
-std::vector<std::string> age_lines(FeatureContext& context, const MessageContent& content,
-                                   const std::string& user) {
+std::vector<std::string> age_lines(FeatureContext& context, const MessageContent& content) {
   const crdt::WallTime now = context.cluster_time();
   const FoundPage& first = content.pages.front();
   const auto is_old = [&](crdt::WallTime time) {
@@ -57,8 +56,7 @@ std::vector<std::string> age_lines(FeatureContext& context, const MessageContent
   if (is_old(first.began)) {
     lines.push_back("This began " + duration_text(now - first.began) + " ago.");
   } else if (!first.alerts.empty()) {
-    lines.push_back("Since " +
-                    users::zoned_text(context, users::zone_of(context, user), first.began) + '.');
+    lines.push_back("Since " + absolute_time(first.began) + '.');
   }
   if (content.pages.size() == 1 && is_old(first.reported))
     lines.push_back("It was last reported " + duration_text(now - first.reported) + " ago.");
@@ -74,7 +72,7 @@ PageWording wording_of(FeatureContext& context, const MessageContent& content,
   const FoundPage& first = pages.front();
   PageWording wording{first.title, {}};
   std::vector<std::string>& lines = wording.lines;
-  std::vector<std::string> background = age_lines(context, content, user);
+  std::vector<std::string> background = age_lines(context, content);
   if (first.page)
     background.insert(background.begin(), why_paged(context, *first.page, user,
                                                     content.endings.empty() ? "are" : "were"));
@@ -137,8 +135,13 @@ void say_cut_off(FeatureContext& context, Notification& notification) {
   notification.markup.insert(notification.markup.begin() + 1, std::move(line));
 }
 
-// Sets the title and the text from the markup.
-void derive_plain_text(Notification& notification, const NameOf& name_of) {
+// Puts the markup's times into the reader's zone, and sets the title and the text from it.
+void derive_plain_text(FeatureContext& context, Notification& notification, const NameOf& name_of) {
+  const ReaderClock reader = users::clock_of(context, notification.user);
+  for (std::string& line : notification.markup) {
+    line = notification.contact.provider->name == kDirectMessages ? with_slack_times(line)
+                                                                  : with_reader_times(line, reader);
+  }
   notification.title = to_prose(notification.markup.at(0), name_of);
   std::ranges::replace_if(
       notification.title, [](char c) { return is_control(c); }, ' ');
@@ -209,7 +212,7 @@ Notification notification_of(FeatureContext& context, const std::string& id,
   notification.markup.insert(notification.markup.begin(), wording.title);
   if (!pages.empty() && content.endings.empty() && context.isolation().is_cut_off)
     say_cut_off(context, notification);
-  derive_plain_text(notification, name_of);
+  derive_plain_text(context, notification, name_of);
   return notification;
 }
 
@@ -266,7 +269,7 @@ void transmit_notice(FeatureContext& context, const std::string& id, const Recip
   if (!content.renews.empty())
     notification.token = issue_token(context, {recipient.user, content.renews});
   users::NameCache names(context);
-  derive_plain_text(notification, [&names](std::string_view user) { return names(user); });
+  derive_plain_text(context, notification, [&names](std::string_view user) { return names(user); });
   recipient.contact.provider->send(context, notification, std::move(on_result));
 }
 

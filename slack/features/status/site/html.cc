@@ -7,6 +7,7 @@
 
 #include "slack/base/text/calendar.h"
 #include "slack/base/text/english_date.h"
+#include "slack/base/text/shown_time.h"
 #include "slack/base/text/typed_text.h"
 
 namespace slack::status_page {
@@ -17,14 +18,6 @@ using crdt::concat;
 constexpr std::chrono::days kRecentWithin{14};
 constexpr std::size_t kRecentIncidentsMax = 20;
 
-// "Mar 1, 2026".
-std::string day_phrase(std::chrono::sys_days day) {
-  const std::chrono::year_month_day date(day);
-  return concat(month_name(date.month()).substr(0, 3), " ",
-                std::to_string(static_cast<unsigned>(date.day())), ", ",
-                std::to_string(static_cast<int>(date.year())));
-}
-
 // "UTC", "UTC+11" or "UTC-3:30".
 std::string offset_label(std::chrono::minutes offset) {
   const auto size = std::chrono::abs(offset).count();
@@ -34,13 +27,12 @@ std::string offset_label(std::chrono::minutes offset) {
 }
 
 std::string time_element(const Snapshot& page, crdt::WallTime time) {
-  const std::chrono::seconds local = page.zone.local_time(time).time_since_epoch();
-  const std::chrono::sys_days day = page.day_of(time);
-  return concat(
-      R"(<time datetime=")", timestamp_text(time), R"(">)", day_phrase(day), ", ",
-      clock_text(local - day.time_since_epoch()).substr(0, 5), " ",
-      offset_label(std::chrono::round<std::chrono::minutes>(local - time.time_since_epoch())),
-      "</time>");
+  const auto offset = std::chrono::round<std::chrono::minutes>(
+      page.zone.local_time(time).time_since_epoch() - time.time_since_epoch());
+  // A copy of the page can outlast the year.
+  const ReaderClock reader{{}, [offset](crdt::WallTime) { return offset; }, offset_label(offset)};
+  return concat(R"(<time datetime=")", timestamp_text(time), R"(">)", shown_time(time, reader),
+                "</time>");
 }
 
 std::string link_element(std::string_view path, std::string_view html) {
@@ -163,16 +155,16 @@ std::string incident_row(const Snapshot& page, const PublicIncident& incident) {
 std::string uptime_phrase(const ComponentHistory& history, std::chrono::sys_days first) {
   if (history.uptime.empty()) return "No data yet";
   return history.uptime + "% uptime " +
-         (first > history.days.front().date ? "since " + day_phrase(first) : "in 90 days");
+         (first > history.days.front().date ? "since " + shown_day(first) : "in 90 days");
 }
 
 std::string day_bar(const ComponentDay& day, std::chrono::sys_days first) {
   if (day.date < first)
-    return concat(R"(<i class="unknown" title=")", day_phrase(day.date), R"(: no data"></i>)");
+    return concat(R"(<i class="unknown" title=")", shown_day(day.date), R"(: no data"></i>)");
   if (day.cause == nullptr)
-    return concat(R"(<i title=")", day_phrase(day.date), R"(: no incident"></i>)");
+    return concat(R"(<i title=")", shown_day(day.date), R"(: no incident"></i>)");
   return concat(R"(<a tabindex="-1" class=")", tone_of(day.worst), R"(" href=")",
-                incident_page_path(day.cause->id), R"(" title=")", day_phrase(day.date), ": ",
+                incident_page_path(day.cause->id), R"(" title=")", shown_day(day.date), ": ",
                 label_of(name_of(day.worst)), R"("></a>)");
 }
 

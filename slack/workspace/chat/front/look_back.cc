@@ -1,6 +1,7 @@
 #include "slack/workspace/chat/front/look_back.h"
 
 #include "slack/base/markup/reply_phrases.h"
+#include "slack/domain/incident/change/corrections.h"
 #include "slack/domain/incident/fold/rewind.h"
 #include "slack/domain/incident/model/audience.h"
 #include "slack/domain/incident/render/past_board.h"
@@ -19,7 +20,9 @@ constexpr std::chrono::milliseconds kStatsPatience{400};
 
 Outcome show_past(Session& session, const ShowPast& show) {
   FeatureContext& context = session.context();
-  const OffsetAt& offset_at = session.situation().sender_offset;
+  const OffsetAt offset_at = offset_for(session.situation(), show.time);
+  if (!offset_at && !show.time.zone.empty())
+    return reply_with("There is no time zone " + show.time.zone + '.');
   ReplyBuilder out;
   if (show.time.needs_zone() && !offset_at) {
     out.footer("Slack did not tell me your time zone, so I read the time as UTC.");

@@ -140,7 +140,8 @@ bool write_for_channel(ReplyBuilder& out, const Turn& turn, Activity activity) {
     if (added) task = find_task(turn.document, id);
     return task ? &*task : nullptr;
   };
-  for (const std::string& deed : Narrator{turn.settings, find, 2000}.deeds(activity)) {
+  for (const std::string& deed :
+       Narrator{turn.settings, find, 2000, /*local_times=*/true}.deeds(activity)) {
     if (!out.line(std::string(emoji) + ' ' + mention(activity.actor) + ' ' + deed + '.'))
       return false;
   }

@@ -43,7 +43,7 @@ TEST(AlertIntake, OpensOneIncidentForAlertmanagersBodyAndNotesItsResolution) {
       ElementsAre(
           AllOf(HasSubstr("@alertmanager declared"), HasSubstr("as SEV1")), HasSubstr("web-2:8080"),
           "@alertmanager reported “HighErrorRate on web-1:8080” as firing: Checkout fails for more "
-          "than 5% of requests · since 2026-12-25 05:07:35 UTC · instance=web-1:8080, "
+          "than 5% of requests · since Fri 25 Dec 2026 05:07 UTC · instance=web-1:8080, "
           "service=checkout, severity=critical · <https://runbooks.example.com/checkout|Runbook> · "
           "<http://prometheus.example.com:9090/graph|Source>",
           HasSubstr("web-2:8080” as resolved"), HasSubstr("web-1:8080” as resolved")));

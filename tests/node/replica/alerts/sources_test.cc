@@ -130,7 +130,7 @@ TEST(AlertSources, CloudWatchWithAndWithoutTheEnvelopeOfSns) {
   const SeenIncident incident = fire_and_resolve(desk, "cloudwatch", "cloudwatch", raw);
   EXPECT_EQ(std::tie(incident.title, incident.severity), std::tuple("db-1 CPU", "2"));
   EXPECT_THAT(incident.timeline.at(1),
-              AllOf(HasSubstr("Threshold Crossed"), HasSubstr("since 2020-03-01 14:05:09 UTC"),
+              AllOf(HasSubstr("Threshold Crossed"), HasSubstr("since Sun 1 Mar 2020 14:05 UTC"),
                     HasSubstr("DBInstanceIdentifier=db-1"), Not(HasSubstr("Unsubscribe"))));
 }
 

@@ -29,7 +29,7 @@ TEST(ApplyWarnings, SayWhoseShiftChangesWhenAColleagueIsAppended) {
   json appended = before;
   appended["schedules"]["primary"]["layers"][0]["participants"].push_back("U3");
   EXPECT_THAT(warnings_under("$.schedules.primary", team.apply(appended)),
-              ElementsAre(AllOf(HasSubstr("from Ann to Cy until 2026-09-28T07:00:00Z"),
+              ElementsAre(AllOf(HasSubstr("from Ann to Cy until Mon 28 Sep 2026 07:00 UTC"),
                                 HasSubstr("`edits`"))));
   EXPECT_THAT(warnings_under("$.schedules", team.apply(appended)), IsEmpty());
 }

@@ -132,7 +132,7 @@ TEST(Leavers, AreAnnouncedOnceAndAreAProblemUntilTheirTurnsAreCovered) {
   for (std::size_t peer = 0; peer < 3; ++peer) team.cluster.crash(peer);
   for (std::size_t peer = 0; peer < 3; ++peer) team.cluster.start(peer);
   team.skip(2h);
-  EXPECT_THAT(leaver_problems(team), HasSubstr("from 2026-10-05T07:00:00Z to 2026-10-12"));
+  EXPECT_THAT(leaver_problems(team), HasSubstr("from Mon 5 Oct 2026 07:00 UTC to Mon 12 Oct"));
   json file = rota_of({"U2", "U3", "U1"});
   file["schedules"]["primary"]["layers"][0]["edits"] =
       json::parse(R"([{"at": "2026-09-22T00:00:00Z", "participants": ["U2", "U3"]}])");

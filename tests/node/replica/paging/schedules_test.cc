@@ -57,7 +57,7 @@ TEST(Schedules, RefuseWhatCannotWorkAndWarnOfTheRest) {
   json gappy = kPrimary;
   gappy["schedules"]["primary"]["layers"][0]["participants"] = {"U3", nullptr};
   EXPECT_THAT(team.apply(gappy)["warnings"].dump(),
-              AllOf(HasSubstr("nobody is on call from 2026-09-28T07:00:00Z"),
+              AllOf(HasSubstr("nobody is on call from Mon 28 Sep 2026 07:00 UTC"),
                     HasSubstr("Cy has no contact besides Slack")));
   EXPECT_THAT(team.read("/on-call/warnings", {kReader}).dump(),
               AllOf(HasSubstr("schedule-gap"), HasSubstr("slack-only-contact")));

@@ -129,7 +129,7 @@ TEST(StatusPage, ClaimsNothingAboutTheTimeBeforeAComponentExisted) {
   const json later = team.statuspage("components", 2)["components"];
   EXPECT_EQ(later[0]["created_at"], first["created_at"]);
   EXPECT_GT(later[2]["created_at"], first["created_at"]);
-  EXPECT_THAT(team.visit("/", 2).body, HasSubstr("100.00% uptime since Sep 21, 2026"));
+  EXPECT_THAT(team.visit("/", 2).body, HasSubstr("100.00% uptime since Mon 21 Sep 2026"));
 }
 
 TEST(StatusPage, ACorrectionChangesOnlyWords) {
@@ -202,8 +202,8 @@ TEST(StatusPage, ShowsDaysAndTimesInItsZone) {
   const std::string incident = team.publish({{"at", "2026-09-10T08:00:00+10:00"}});
   team.update(incident,
               {{"at", "2026-09-10T09:00:00+10:00"}, {"status", "resolved"}, {"body", "Over."}});
-  EXPECT_THAT(team.visit("/").body, AllOf(HasSubstr("Sep 10, 2026: Major outage"),
-                                          HasSubstr("Sep 10, 2026, 08:00 UTC+10")));
+  EXPECT_THAT(team.visit("/").body, AllOf(HasSubstr("Thu 10 Sep 2026: Major outage"),
+                                          HasSubstr("Thu 10 Sep 2026 08:00 UTC+10")));
   const json page{{"title", "a"}, {"url", "https://status.test"}, {"zone", "Sydney"}};
   EXPECT_THAT(team.call("POST", "//apply", {{"status_page", page}}).body.dump(),
               HasSubstr("does not know the time zone"));

@@ -37,7 +37,8 @@ TEST(Board, ShowsUnfinishedTasksWithTheirButtonsAndHowFreshItIs) {
   EXPECT_THAT(board.text.blocks, HasSubstr("disk full on db-3"));
   EXPECT_THAT(board.text.blocks, HasSubstr("\"value\":\"take 1\""));
   EXPECT_THAT(board.text.blocks, HasSubstr("\"value\":\"done 1\""));
-  EXPECT_THAT(board.text.blocks, HasSubstr("3 of 3 peers · <!date^0^{time_secs}|00:00:00 UTC>"));
+  EXPECT_THAT(board.text.blocks,
+              HasSubstr("3 of 3 peers · <!date^0^{time_secs}|Thu 1 Jan 1970 00:00:00 UTC>"));
   EXPECT_THAT(board.text.blocks, Not(HasSubstr("restart the proxy")));
 }
 
