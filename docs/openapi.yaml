@@ -744,7 +744,13 @@ paths:
         - $ref: '#/components/parameters/Wait'
         - $ref: '#/components/parameters/Timeout'
       requestBody:
-        content: {application/json: {schema: {type: object, properties: {routing_key: {type: boolean}}}}}
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                monitor: {type: string, description: 'Becomes part of the token''s name, such as grafana'}
+                routing_key: {type: boolean}
       responses:
         '200':
           description: The token. It cannot be read again.

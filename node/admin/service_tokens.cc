@@ -5,10 +5,13 @@
 #include "node/admin/apply.h"
 #include "node/admin/grants.h"
 #include "slack/base/json/json_reader.h"
+#include "slack/base/text/typed_text.h"
 #include "slack/domain/oncall/teams.h"
 
 namespace node {
 namespace {
+
+constexpr std::size_t kTokenStemCharsMax = 57;  // Leaves room for the random part of a name.
 
 // A token's name is never freed, so managers must not be able to use them all.
 constexpr std::size_t kGrantsPerManagerMax = 100;
@@ -76,12 +79,17 @@ void serve_new_service_token(AdminContext& context, const AdminRequest& request)
     if (const std::string why = why_no_more_grants(**grants, request.caller.user); !why.empty())
       return refuse(context, request, 409, why + "; use a token that you have, or ask an operator");
   }
+  const std::string monitor = text_in(request.body, "monitor");
+  if (!monitor.empty() && !slack::is_name(monitor))
+    return refuse(context, request, 400, "monitor: expected a name such as grafana");
+  const std::string stem = monitor.empty() ? service : service + '-' + monitor;
   // Another peer may be granting one at the same time, so the name is random.
-  grant_new_token(context, request,
-                  {{"name", service + '-' + context.draw_secret().substr(0, 6)},
-                   {"role", "alerts"},
-                   {"service", service},
-                   {"routing_key", slack::true_at(request.body, "routing_key")}});
+  grant_new_token(
+      context, request,
+      {{"name", stem.substr(0, kTokenStemCharsMax) + '-' + context.draw_secret().substr(0, 6)},
+       {"role", "alerts"},
+       {"service", service},
+       {"routing_key", slack::true_at(request.body, "routing_key")}});
 }
 
 void serve_revoke_service_token(AdminContext& context, const AdminRequest& request) {

@@ -125,7 +125,7 @@ std::span<const slack::Route> web_routes() {
       {"POST", "/api/v1/tokens", Access::kOperator, "Grant a new token: {name, role}",
        on_node(serve_new_token), lenient({"wait", "timeout"})},
       {"POST", "/api/v1/services/{}/tokens", Access::kResponder,
-       "Grant a monitor's token, as an operator or a manager: {routing_key}",
+       "Grant a monitor's token, as an operator or a manager: {monitor, routing_key}",
        on_node(serve_new_service_token), lenient({"wait", "timeout"})},
       {"GET", "/api/v1/services/{}/tokens", Access::kResponder,
        "List a service's tokens, as an operator or a manager", on_node(serve_service_tokens),

@@ -58,7 +58,7 @@ std::string answer_state_text(const incident::Answer& answer) {
 
 void add_page_facts(const std::string& place, const crdt::Document& document, VisibleFacts& to) {
   for (const incident::Page& page : incident::read_pages(document)) {
-    std::string subject = "Page for " + incident::page_target(page.start.target);
+    std::string subject = "Page for " + incident::EntryNames().target(page.start.target);
     if (!page.start.text.empty()) subject.append(" ").append(incident::in_quotes(page.start.text));
     std::string state = page.waiting() ? "unanswered" : "stopped";
     if (const auto answer = page.latest_answer()) state = answer_state_text(*answer);

@@ -235,6 +235,46 @@ std::string named_text(const Piece& piece, const NameOf& name_of) {
   return (piece.target.starts_with('#') ? "#" : "@") + plain_text(escape(name));
 }
 
+// A person without a Slack account is mentioned as "@handle".
+std::string with_names_for_handles(std::string text, const NameOf& name_of) {
+  for (std::size_t at = 0; (at = text.find('@', at)) != text.npos; ++at) {
+    std::string handle = text.substr(at + 1, text.find_first_of(" ,:;)?*", at) - at - 1);
+    if (handle.ends_with('.')) handle.pop_back();
+    const std::string id = PersonId::of_handle(handle);
+    const bool is_code = std::ranges::count(std::string_view(text).substr(0, at), '`') % 2 == 1;
+    if ((at > 0 && text[at - 1] != ' ') || is_code || !is_slack_id(id)) continue;
+    const std::string name = plain_text(escape(name_of(id)));
+    if (name.empty() || name == handle) continue;
+    text.replace(at, handle.size() + 1, name);
+    at += name.size() - 1;
+  }
+  return text;
+}
+
+// Writes a person's name without its "@".
+std::string prose_text(const Piece& piece, const NameOf& name_of) {
+  std::string text = named_text(piece, name_of);
+  if (!name_of) return text;
+  if (piece.kind == Piece::Kind::kText) return with_names_for_handles(std::move(text), name_of);
+  const bool is_named = piece.kind == Piece::Kind::kMention && piece.target.starts_with('@') &&
+                        !name_of(piece.id).empty();
+  return is_named ? text.substr(1) : text;
+}
+
+// Slack's rule: the asterisks stand at the edges of words, and touch the text between them.
+std::string prose_without_bold(std::string_view markup, const NameOf& name_of) {
+  std::string line(markup);
+  for (std::size_t open = 0; (open = line.find('*', open)) != line.npos; ++open) {
+    const std::size_t close = line.find('*', open + 1);
+    if (close == line.npos) break;
+    const bool is_bold = close > open + 1 && (open == 0 || line[open - 1] == ' ') &&
+                         line[open + 1] != ' ' && line[close - 1] != ' ' &&
+                         (close + 1 == line.size() || !is_word_byte(line[close + 1]));
+    if (is_bold) line.erase(close, 1).erase(open, 1);
+  }
+  return to_prose(line, name_of);
+}
+
 void append_markdown_text(std::string& out, std::string_view plain) {
   const auto alphanumeric = [&](std::size_t i) {
     return i < plain.size() && (is_letter(plain[i]) || is_digit(plain[i]));
@@ -281,7 +321,7 @@ std::string markdown_line(std::string_view markup, const NameOf& name_of) {
     if (piece.kind == Piece::Kind::kLink) {
       append_markdown_link(out, piece);
     } else {
-      append_markdown_text(out, named_text(piece, name_of));
+      append_markdown_text(out, prose_text(piece, name_of));
     }
   }
   out.erase(out.find_last_not_of(' ') + 1);  // Two trailing spaces would be a line break.
@@ -371,35 +411,19 @@ std::string to_markdown(std::string_view markup, const NameOf& name_of) {
   return markup_detail::convert_lines(markup, name_of, markup_detail::markdown_line, "<br>");
 }
 
-namespace {
-
-// A person without a Slack account is mentioned as "@handle".
-std::string with_names_for_handles(std::string text, const NameOf& name_of) {
-  for (std::size_t at = 0; (at = text.find('@', at)) != text.npos; ++at) {
-    std::string handle = text.substr(at + 1, text.find_first_of(" ,:)", at) - at - 1);
-    if (handle.ends_with('.')) handle.pop_back();
-    const std::string id = PersonId::of_handle(handle);
-    if ((at > 0 && text[at - 1] != ' ') || !is_slack_id(id)) continue;
-    const std::string name = plain_text(escape(name_of(id)));
-    if (name.empty() || name == handle) continue;
-    text.replace(at, handle.size() + 1, name);
-    at += name.size() - 1;
-  }
-  return text;
-}
-
-}  // namespace
-
 std::string to_prose(std::string_view markup, const NameOf& name_of) {
   using namespace markup_detail;
   std::string out;
-  while (!markup.empty()) {
-    const Piece piece = take_piece(markup);
-    const bool is_named = piece.kind == Piece::Kind::kMention && piece.target.starts_with('@') &&
-                          !name_of(piece.id).empty();
-    out += named_text(piece, name_of).substr(is_named ? 1 : 0);
-  }
-  return with_names_for_handles(std::move(out), name_of);
+  while (!markup.empty()) out += prose_text(take_piece(markup), name_of);
+  return out;
+}
+
+std::string to_prose_lines(std::string_view markup, const NameOf& name_of) {
+  return markup_detail::convert_lines(markup, name_of, to_prose, "\n");
+}
+
+std::string to_plain_reply(std::string_view markup, const NameOf& name_of) {
+  return markup_detail::convert_lines(markup, name_of, markup_detail::prose_without_bold, "\n");
 }
 
 std::string to_named_lines(std::string_view markup, const NameOf& name_of) {

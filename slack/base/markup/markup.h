@@ -43,7 +43,11 @@ using NameOf = std::function<std::string(std::string_view id)>;
 [[nodiscard]] std::string to_named_text(std::string_view markup, const NameOf& name_of);
 // The same, without the "@" before a known name.
 [[nodiscard]] std::string to_prose(std::string_view markup, const NameOf& name_of);
-// The same, but it keeps line breaks.
+// Like to_prose(), but it keeps line breaks.
+[[nodiscard]] std::string to_prose_lines(std::string_view markup, const NameOf& name_of);
+// Also drops the asterisks of bold text. For replies that Slack does not show.
+[[nodiscard]] std::string to_plain_reply(std::string_view markup, const NameOf& name_of);
+// Like to_named_text(), but it keeps line breaks.
 [[nodiscard]] std::string to_named_lines(std::string_view markup, const NameOf& name_of);
 
 }  // namespace slack

@@ -18,6 +18,7 @@
 #include "slack/domain/incident/model/audience.h"
 #include "slack/domain/incident/on_call_command.h"
 #include "slack/domain/incident/render/phrases.h"
+#include "slack/domain/incident/shown_names.h"
 
 namespace slack::alerts {
 namespace {
@@ -302,7 +303,8 @@ class AlertCommand {
   [[nodiscard]] std::string confirmation_for(const FiringAlert& alert, const Answer& given) const {
     if (takes_over(alert, given)) return "Acknowledged. " + takeover_text(alert.assessment.by);
     const bool is_partial = given.kind == Answer::Kind::kAcknowledge && !still_rings_.empty();
-    return with_what_still_rings(is_partial ? "Acknowledged." : confirmation_of(given));
+    return with_what_still_rings(is_partial ? "Acknowledged."
+                                            : confirmation_of(given, {}, EntryNames(context_)));
   }
 
   AlertReply answer(const Command& command) {
@@ -386,7 +388,8 @@ class AlertCommand {
 
 }  // namespace
 
-std::string confirmation_of(const Answer& answer, const std::vector<Page>& pages) {
+std::string confirmation_of(const Answer& answer, const std::vector<Page>& pages,
+                            const EntryNames& entries) {
   const std::string length = duration_text(answer.duration);
   switch (answer.kind) {
     case Answer::Kind::kAcknowledge:
@@ -398,7 +401,7 @@ std::string confirmation_of(const Answer& answer, const std::vector<Page>& pages
     case Answer::Kind::kUnacknowledge:
       return "The answer is taken back, and paging begins again.";
     default:
-      return "Paging " + (answer.target.empty() ? "the next step" : page_target(answer.target)) +
+      return "Paging " + (answer.target.empty() ? "the next step" : entries.target(answer.target)) +
              " now.";
   }
 }
@@ -407,6 +410,7 @@ Command parse_answer(const AlertRequest& request, std::string_view text) {
   if (equal_ignoring_case(trim(text), "cancel")) return SteerPage{SteerPage::Kind::kCancel};
   Vocabulary vocabulary{request.settings.statuses, request.settings.severities};
   vocabulary.on_call_names = on_call_names_for(request.context, request.actor);
+  vocabulary.shown_names = shown_names_for(request.context, request.actor);
   const auto parse_from = [&](Source source) {
     vocabulary.source = source;
     const std::vector<Command> commands = parse(text, vocabulary);

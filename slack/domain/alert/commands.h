@@ -9,6 +9,7 @@
 
 #include "slack/domain/alert/attachment.h"
 #include "slack/domain/alert/moment.h"
+#include "slack/domain/incident/model/entry_names.h"
 
 namespace slack::alerts {
 
@@ -32,8 +33,8 @@ using IncidentFinder = std::function<std::optional<ChannelId>(std::string_view n
                                            std::string_view still_rings = {});
 
 // Says what follows from the answer, in markup. `pages` are those that it was given to, if any.
-[[nodiscard]] std::string confirmation_of(const Answer& answer,
-                                          const std::vector<Page>& pages = {});
+[[nodiscard]] std::string confirmation_of(const Answer& answer, const std::vector<Page>& pages = {},
+                                          const incident::EntryNames& entries = {});
 
 // Parses a command that is not meant for one incident.
 [[nodiscard]] Command parse_answer(const AlertRequest& request, std::string_view text);

@@ -30,14 +30,14 @@ std::string matched_labels(const oncall::Matcher& matcher, const Labels& labels)
   return names.empty() ? "" : " (" + escaped(text, 200) + ')';
 }
 
-std::string service_sentences(const AlertConfig& config, const AlertDetails& details,
-                              const Routing& routing) {
+std::string service_sentences(const EntryNames& entries, const AlertConfig& config,
+                              const AlertDetails& details, const Routing& routing) {
   const oncall::Service* service = config.service(routing.service);
   if (service == nullptr) return "";
   std::string text = crdt::concat(details.token_service.empty() ? "It" : "Its token",
-                                  " belongs to the service ", routing.passed_on_by,
+                                  " belongs to the service ", entries.service(routing.passed_on_by),
                                   routing.passed_on_by.empty() ? "" : ", which passed it on to ",
-                                  routing.service, ". ");
+                                  entries.service(routing.service), ". ");
   if (!routing.route) return text;
   const oncall::ServiceRoute& route = service->routes.at(*routing.route);
   return crdt::concat(text, "Route ", std::to_string(*routing.route + 1), " matched",
@@ -45,8 +45,8 @@ std::string service_sentences(const AlertConfig& config, const AlertDetails& det
                       route.hours ? " within its hours. " : ". ");
 }
 
-std::string explain_route(const AlertConfig& config, const AlertDetails& details,
-                          const Routing& routing) {
+std::string explain_route(const EntryNames& entries, const AlertConfig& config,
+                          const AlertDetails& details, const Routing& routing) {
   const Labels& labels = details.alert.labels;
   std::string text;
   if (is_self_alert(routing)) {
@@ -55,17 +55,17 @@ std::string explain_route(const AlertConfig& config, const AlertDetails& details
     text = crdt::concat("Rule ", std::to_string(*rule + 1), " matched",
                         matched_labels(config.rules.rules.at(*rule).match, labels), ". ");
   }
-  text += service_sentences(config, details, routing);
+  text += service_sentences(entries, config, details, routing);
   text += routing.severity.empty()
               ? "Without a severity"
               : "At " + escape(config.settings.severity_label(routing.severity));
   if (routing.silence) return text + ", it pages nobody.";
   if (routing.policies.empty()) return text + ", it has no policy, and goes to the fallback.";
-  return crdt::concat(
-      text,
-      routing.is_urgent ? ", it is urgent, and pages "
-                        : ", it is not urgent, and quietly notifies ",
-      comma_list(routing.policies, [](const std::string& one) { return page_target(one); }), ".");
+  return crdt::concat(text,
+                      routing.is_urgent ? ", it is urgent, and pages "
+                                        : ", it is not urgent, and quietly notifies ",
+                      comma_list(routing.policies, std::bind_front(&EntryNames::target, entries)),
+                      ".");
 }
 
 // A repeat or an end must not bring back what `muster forget` has removed.
@@ -149,15 +149,16 @@ void note_report(FeatureContext& context, const AlertConfig& config, const Alert
     events.push_back(end_event(before));
   if (fires || details.alert.labels != before.details.value().alert.labels) {
     const Routing routing = routing_of(details, config, listing.routed_at());
+    const EntryNames entries(context);
     HistoryEvent event{.type = fires ? HistoryType::kFired : HistoryType::kChanged,
                        .id = history_id({before.key, pack(fires ? listing.start : now)}),
                        .at = now,
                        .actor = listing.actor,
-                       .reason = explain_route(config, details, routing),
+                       .reason = explain_route(entries, config, details, routing),
                        .heading = heading_for(details, listing)};
     event.heading.severity = routing.severity;
-    if (fires ||
-        event.reason != explain_route(config, before.details.value(), routing_of(before, config)))
+    if (fires || event.reason != explain_route(entries, config, before.details.value(),
+                                               routing_of(before, config)))
       events.push_back(std::move(event));
   }
   if (!fires && listing.incident != before.current().incident)

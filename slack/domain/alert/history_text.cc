@@ -52,9 +52,11 @@ std::string end_sentence(const HistoryEvent& event) {
 }
 
 // `until` is empty, or such as " until 09:14".
-std::string answer_sentence(const HistoryEvent& event, const std::string& until) {
+std::string answer_sentence(const HistoryEvent& event, const std::string& until,
+                            const EntryNames& entries) {
   const std::string actor = party_text(event.actor);
-  const std::string target = event.subject.empty() ? "the next step" : page_target(event.subject);
+  const std::string target =
+      event.subject.empty() ? "the next step" : entries.target(event.subject);
   switch (event.type) {
     case HistoryType::kAcknowledged:
       return actor + " acknowledged it.";
@@ -73,9 +75,10 @@ std::string answer_sentence(const HistoryEvent& event, const std::string& until)
   }
 }
 
-std::string event_sentence(const HistoryEvent& event, const std::string& until) {
+std::string event_sentence(const HistoryEvent& event, const std::string& until,
+                           const EntryNames& entries) {
   const std::string step =
-      "Step " + std::to_string(event.number) + " of " + page_target(event.value);
+      "Step " + std::to_string(event.number) + " of " + entries.target(event.value);
   const std::string route = party_text(event.subject) + " by " + escape(event.value);
   const bool has_incident = !Home::from_name(event.heading.home).value_or(Home()).is_service();
   switch (event.type) {
@@ -84,12 +87,13 @@ std::string event_sentence(const HistoryEvent& event, const std::string& until) 
     case HistoryType::kChanged:
       return "A report changed it.";
     case HistoryType::kAttached:
-      if (!has_incident) return "It moved to the service " + escape(event.heading.service) + '.';
+      if (!has_incident)
+        return "It moved to the service " + entries.service(event.heading.service) + '.';
       return event.actor.empty() ? "It moved to an incident."
                                  : party_text(event.actor) + " attached it to an incident.";
     case HistoryType::kPageStarted:
       return crdt::concat(
-          event.is_quiet ? "A quiet page for " : "A page for ", page_target(event.subject),
+          event.is_quiet ? "A quiet page for " : "A page for ", entries.target(event.subject),
           " began", event.number > 1 ? ", with " + count_of(event.number - 1, "other alert") : "",
           ".");
     case HistoryType::kStep:
@@ -117,7 +121,7 @@ std::string event_sentence(const HistoryEvent& event, const std::string& until) 
     case HistoryType::kEnded:
       return end_sentence(event);
     default:
-      return answer_sentence(event, until);
+      return answer_sentence(event, until, entries);
   }
 }
 
@@ -150,11 +154,11 @@ std::optional<HistoryEvent> latest_step_for(const HistoryEvents& events,
   return step;
 }
 
-std::string why_chosen(const HistoryEvent& step, std::string_view verb) {
+std::string HistoryNarrator::why_chosen(const HistoryEvent& step, std::string_view verb) const {
   const std::string role = PersonId(step.value).is_person()
                                ? "paged by name"
                                : crdt::concat(step.text, " (step ", std::to_string(step.number),
-                                              " of ", page_target(step.value), ")");
+                                              " of ", entries_.target(step.value), ")");
   return crdt::concat(step.reason, step.reason.empty() ? "You " : " You ", verb, " ", role, ".");
 }
 
@@ -164,11 +168,12 @@ HistoryNarrator::HistoryNarrator(FeatureContext& context, ReaderClock reader)
     : name_of_([names = std::make_shared<users::NameCache>(context)](std::string_view id) {
         return (*names)(id);
       }),
-      reader_(std::move(reader)) {}
+      reader_(std::move(reader)),
+      entries_(context) {}
 
 std::string HistoryNarrator::markup_of(const HistoryEvent& event) const {
-  const std::string text =
-      capitalized(event_sentence(event, event.time ? " until " + absolute_time(*event.time) : ""));
+  const std::string text = capitalized(
+      event_sentence(event, event.time ? " until " + absolute_time(*event.time) : "", entries_));
   if (event.reason.empty()) return text;
   return event.page.empty() ? text + ' ' + event.reason : event.reason + ' ' + text;
 }

@@ -8,6 +8,7 @@
 #include "slack/base/markup/markup.h"
 #include "slack/base/text/shown_time.h"
 #include "slack/domain/alert/firings.h"
+#include "slack/domain/incident/model/entry_names.h"
 
 namespace slack::alerts {
 
@@ -18,18 +19,17 @@ namespace slack::alerts {
 [[nodiscard]] std::optional<HistoryEvent> latest_step_for(const HistoryEvents& events,
                                                           const std::set<std::string>& ids);
 
-// "Ann did not answer for 5m. You were on call for secondary (step 2 of payments)." `verb` is
-// "are" or "were". The result is markup. REQUIRES a kStep.
-[[nodiscard]] std::string why_chosen(const HistoryEvent& step, std::string_view verb);
-
 class HistoryNarrator {
  public:
-  // Leaves people's ids as they are.
+  // Leaves ids and keys as they are.
   HistoryNarrator();
   // The context must outlive the narrator. plain() gives times by the clock of `reader`.
   explicit HistoryNarrator(FeatureContext& context, ReaderClock reader = {});
 
   [[nodiscard]] std::string markup_of(const HistoryEvent& event) const;
+  // "Ann did not answer for 5m. You were on call for Secondary (step 2 of Payments)." `verb` is
+  // "are" or "were". The result is markup. REQUIRES a kStep.
+  [[nodiscard]] std::string why_chosen(const HistoryEvent& step, std::string_view verb) const;
   // Shows mentions as bare names.
   [[nodiscard]] std::string plain(std::string_view markup) const;
   [[nodiscard]] nlohmann::json json_of(const std::string& alert, const HistoryEvent& event) const;
@@ -39,6 +39,7 @@ class HistoryNarrator {
  private:
   NameOf name_of_;
   ReaderClock reader_;
+  incident::EntryNames entries_;
 };
 
 // Returns {"id", "title", "service", "severity", "incident"}.

@@ -84,8 +84,8 @@ class OwnPageAnswers {
       return is_repeated_ ? std::optional(AlertReply{"I have already done that."}) : std::nullopt;
     std::vector<std::string> names(names_.begin(), names_.end());
     names.resize(std::min(names.size(), kAnsweredNamesMax));
-    std::string text = confirmation_of(answer_, answered_) + "\nThis covers " +
-                       listed_some(names, names_.size() + unnamed_) + '.';
+    std::string text = confirmation_of(answer_, answered_, EntryNames(context_)) +
+                       "\nThis covers " + listed_some(names, names_.size() + unnamed_) + '.';
     if (!caveat_.empty()) text.append("\n").append(caveat_);
     if (!refusal_.empty()) text += "\nSome of your pages go on as before. " + refusal_;
     if (context_.cluster().partitioned()) text.append("\n").append(kPeerOutOfReach);

@@ -25,7 +25,9 @@ std::string duty_line(oncall::OnCallSetup& setup, const std::string& name) {
                ? "nobody"
                : comma_list(people, [](const std::string& user) { return mention(user); });
   };
-  std::string line = '*' + name + "*: " + who(duty.people);
+  std::string line = '*' +
+                     escape(oncall::display_name(setup.reader(), oncall::kScheduleKeys, name)) +
+                     "*: " + who(duty.people);
   if (duty.until) line += " until " + local_time(*duty.until) + ", then " + who(duty.next);
   return line;
 }
@@ -44,7 +46,8 @@ OnCallAnswer list_duties(oncall::OnCallSetup& setup, const std::vector<std::stri
 }
 
 // `name` is that of a policy or a service.
-OnCallAnswer show_first_step(oncall::OnCallSetup& setup, const std::string& name) {
+OnCallAnswer show_first_step(oncall::OnCallSetup& setup, const EntryNames& entries,
+                             const std::string& name) {
   const std::optional<oncall::Policy> policy = setup.policy_for(name);
   if (!policy || policy->steps.empty())
     return refuse_on_call("There is no schedule or policy for " + escape(name) + '.');
@@ -52,9 +55,9 @@ OnCallAnswer show_first_step(oncall::OnCallSetup& setup, const std::string& name
   const std::set<std::string> people = setup.people_to_notify(step, setup.peer().now);
   std::string line;
   for (const std::string& person : people)
-    line.append(line.empty() ? "" : ", ").append(page_target(person));
+    line.append(line.empty() ? "" : ", ").append(entries.target(person));
   ReplyBuilder out;
-  out.line('*' + escape(name) + "*: its first step would page " +
+  out.line('*' + entries.target(name) + "*: its first step would page " +
            (people.empty() ? "nobody" : line) + " now.");
   for (const std::string& schedule : step.schedules) out.line(duty_line(setup, schedule));
   return {out.finish()};
@@ -102,16 +105,19 @@ OnCallAnswer run_on_call(FeatureContext& context, const OnCall& command, const s
   }
   if (command.swap != OnCall::Swap::kNone) return run_swap(context, command, names, actor, request);
   if (!command.user && !command.schedule.empty() && !setup.schedule(command.schedule))
-    return show_first_step(setup, command.schedule);
+    return show_first_step(setup, EntryNames(context), command.schedule);
   if (!command.user) return list_duties(setup, names);
   if (names.size() > 1) return ask_which_schedule(command, names);
 
   const oncall::Schedule schedule = setup.schedule(names.front()).value_or(oncall::Schedule());
-  const auto found = setup.people().find(*command.user == kMe ? actor : *command.user);
+  const auto found = setup.people().find(*command.user == kMe ? actor : *command.user,
+                                         users::name_match_for(actor));
   if (!found) {
-    return refuse_on_call(setup.people().nearest(*command.user).empty()
-                              ? "Pick one person from the list that `@` opens."
-                              : escape(capitalized(found.error().message)));
+    return refuse_on_call(
+        setup.people().nearest(*command.user).empty() &&
+                setup.people().find_by_name(*command.user, users::name_match_for(actor))
+            ? "Pick one person from the list that `@` opens."
+            : escape(capitalized(found.error().message)));
   }
   const std::string& user = *found;
   if (PersonId(actor).is_person() && !setup.may_override(actor, schedule)) {

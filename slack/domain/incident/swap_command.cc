@@ -18,9 +18,9 @@ struct SwapChoice {
   std::string schedule;
   oncall::Swap swap;
 
-  [[nodiscard]] std::string time() const {
-    return " of *" + schedule + "* from " + local_time(swap.start) + " until " +
-           local_time(swap.end);
+  [[nodiscard]] std::string time(FeatureContext& context) const {
+    return " of *" + EntryNames(context).schedule(schedule) + "* from " + local_time(swap.start) +
+           " until " + local_time(swap.end);
   }
 };
 
@@ -50,17 +50,19 @@ std::vector<SwapChoice> swap_choices(FeatureContext& context, oncall::OnCallSetu
   return choices;
 }
 
-OnCallAnswer ask_which_swap(OnCall command, const std::vector<SwapChoice>& choices,
-                            oncall::OnCallSetup& setup) {
+OnCallAnswer ask_which_swap(FeatureContext& context, OnCall command,
+                            const std::vector<SwapChoice>& choices, oncall::OnCallSetup& setup) {
   std::string text = "Which one?";
   std::vector<Offer> offers;
   for (std::size_t i = 0; i < std::min(choices.size(), kSwapsOfferedMax); ++i) {
     const SwapChoice& one = choices[i];
     command.schedule = one.schedule;
     if (command.swap == OnCall::Swap::kAccept) command.user = one.swap.person;
-    text += crdt::concat("\n• ", mention(one.swap.person), ": the shifts", one.time());
+    text += crdt::concat("\n• ", mention(one.swap.person), ": the shifts", one.time(context));
     offers.push_back(
-        offer_command(one.schedule + ": " + setup.label(one.swap.person), to_text(command)));
+        offer_command(oncall::display_name(setup.reader(), oncall::kScheduleKeys, one.schedule) +
+                          ": " + setup.label(one.swap.person),
+                      to_text(command)));
   }
   return refuse_on_call(std::move(text), offers);
 }
@@ -83,7 +85,7 @@ OnCallAnswer run_swap(FeatureContext& context, const OnCall& command,
                               : "There is no such open request. Someone may have accepted it; "
                                 "`oncall` shows who is on call.");
   }
-  if (choices.size() > 1) return ask_which_swap(command, choices, setup);
+  if (choices.size() > 1) return ask_which_swap(context, command, choices, setup);
   SwapChoice& chosen = choices.front();
   const oncall::Schedule schedule = setup.schedule(chosen.schedule).value_or(oncall::Schedule());
   oncall::Swaps swaps(context, setup, chosen.schedule, schedule);
@@ -92,16 +94,16 @@ OnCallAnswer run_swap(FeatureContext& context, const OnCall& command,
   if (command.swap == OnCall::Swap::kAsk) {
     chosen.swap.id = to_string(request);
     done = swaps.ask(chosen.swap);
-    out.line("I'm asking your colleagues to take your shift" + chosen.time() +
+    out.line("I'm asking your colleagues to take your shift" + chosen.time(context) +
              ". *It stays yours until someone accepts.*");
     out.footer("To take the request back, use `oncall withdraw`.");
   } else if (command.swap == OnCall::Swap::kAccept) {
     done = swaps.accept(chosen.swap, actor);
-    out.line("Done. You have the shifts" + chosen.time() + ", in place of " +
+    out.line("Done. You have the shifts" + chosen.time(context) + ", in place of " +
              mention(chosen.swap.person) + '.');
   } else {
     done = swaps.withdraw(chosen.swap);
-    out.line("Withdrawn. You keep your shifts" + chosen.time() + '.');
+    out.line("Withdrawn. You keep your shifts" + chosen.time(context) + '.');
   }
   if (!done) return refuse_on_call(escape(capitalized(done.error().message)) + '.');
   return {.reply = out.finish(), .changed = true};

@@ -203,6 +203,12 @@ std::string scope_text(const Window& window) {
   return window.services.empty() ? text : text + " of " + comma_list(window.services);
 }
 
+std::string shown_scope(users::SharedReader& reader, Window window) {
+  for (std::string& service : window.services)
+    service = display_name(reader, kServiceKeys, service);
+  return scope_text(window);
+}
+
 Maintenance::Maintenance(const PeerView& peer, const std::vector<DeclaredWindow>& declared,
                          const Renames& renames) {
   const auto document = peer.document(std::string(kMaintenanceKey));

@@ -51,6 +51,8 @@ struct DeclaredWindow {
 
 // "all alerts", or "alerts with env=staging, host=db-1|db-2". Plain text.
 [[nodiscard]] std::string scope_text(const Window& window);
+// The same with the services' shown names.
+[[nodiscard]] std::string shown_scope(users::SharedReader& reader, Window window);
 
 class Maintenance {
  public:

@@ -35,8 +35,8 @@ void report_override(FeatureContext& context, OnCallSetup& setup, const std::str
              {setup.peer().now, actor,
               crdt::concat(ends ? "has ended the override that put " : "has put ",
                            one.person.empty() ? "nobody" : setup.label(one.person), " on call for ",
-                           schedule, " from ", absolute_time(one.start), " until ",
-                           absolute_time(one.end), "."),
+                           display_name(setup.reader(), kScheduleKeys, schedule), " from ",
+                           absolute_time(one.start), " until ", absolute_time(one.end), "."),
               teams_to_tell(setup, actor, {Teams(setup).owner_of(kScheduleKeys, schedule)})});
 }
 

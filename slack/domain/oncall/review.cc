@@ -123,8 +123,9 @@ class OnCallReview {
     }
     if (gaps.empty()) return;
     add({"schedule-gap",
-         "The schedule " + name + " has a gap: nobody is on call from " +
-             absolute_time(gaps.front().start) + " to " + absolute_time(gaps.front().end) +
+         "The schedule " + escape_control(display_name(setup_.reader(), kScheduleKeys, name)) +
+             " has a gap: nobody is on call from " + absolute_time(gaps.front().start) + " to " +
+             absolute_time(gaps.front().end) +
              (gaps.size() > 1
                   ? ", and " + std::to_string(gaps.size() - 1) + " more in the next two weeks"
                   : ""),
@@ -142,7 +143,7 @@ class OnCallReview {
       add({"uncovered-duty",
            crdt::concat(setup_.label(duty.person), " is away, but still ",
                         escape_control(duty_text(setup_, duty)), " from ",
-                        timestamp_text(duty.start), " to ", timestamp_text(duty.end)),
+                        absolute_time(duty.start), " to ", absolute_time(duty.end)),
            duty.kind == Duty::Kind::kStep ? "Add someone else to that step"
                                           : "Hand it over on the console's On-call page",
            false});
@@ -325,8 +326,9 @@ class OnCallReview {
     for (const Window& window : maintenance.windows()) {
       if (!window.is_active(peer_.now)) continue;
       add({"in-maintenance",
-           "A maintenance window holds the pages of " + escape_control(scope_text(window)) +
-               " until " + absolute_time(window.end),
+           "A maintenance window holds the pages of " +
+               escape_control(shown_scope(setup_.reader(), window)) + " until " +
+               absolute_time(window.end),
            "If the work is done, run `muster maintenance end " + window.id + '`', false});
     }
   }

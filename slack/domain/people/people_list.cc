@@ -30,6 +30,11 @@ bool is_surely_slack_id(std::string_view text) {
          (text.size() >= kSlackIdCharsMin || std::ranges::any_of(text, is_digit));
 }
 
+std::string_view without_at_sign(std::string_view typed) {
+  typed = trim_typed(typed);
+  return typed.substr(typed.starts_with('@') ? 1 : 0);
+}
+
 Profile parse_profile(const std::string& text) {
   if (text == "null") return {};
   const nlohmann::json stored = parse_json(text).value_or(nullptr);
@@ -297,25 +302,49 @@ crdt::Error PeopleList::unknown(std::string_view typed) {
                                       : "; did you mean " + nearest + '?'));
 }
 
-crdt::Result<std::string> PeopleList::find(std::string_view typed) {
-  typed = trim_typed(typed);
-  if (typed.starts_with('@')) typed.remove_prefix(1);
+crdt::Result<std::string> PeopleList::find_by_key(std::string_view typed) {
   const PersonId given(typed);
   const std::string handle = to_lower(given.is_local() ? given.name() : typed);
   if (is_handle(handle) && entry(handle).is_listed && !is_surely_slack_id(typed))
     return id_of(handle);
   if (given.is_slack_user() && has_shape_of_slack_id(typed)) return std::string(typed);
-  if (typed.find('@') == std::string_view::npos) return unknown(given.is_local() ? handle : typed);
+  if (typed.find('@') == std::string_view::npos) return "";
   const std::vector<std::string> owners = entries_with(typed);
   if (owners.size() > 1)
     return crdt::Error("several people have the address " + quote_typed(typed) + "; give a handle");
-  if (owners.empty()) return unknown(typed);
-  return id_of(owners.front());
+  return owners.empty() ? "" : id_of(owners.front());
+}
+
+KnownNames PeopleList::known_names() {
+  KnownNames known;
+  for (const std::string& name : reader_.names(kPeopleKeys)) {
+    const std::string shown = name_of(id_of(name));
+    known.push_back({name, shown.empty() ? name : shown});
+  }
+  return known;
+}
+
+crdt::Result<std::string> PeopleList::find_by_name(std::string_view typed, NameMatch match) {
+  const auto name = key_meant_by(without_at_sign(typed), known_names(), match);
+  return name && !name->empty() ? id_of(*name) : name;
+}
+
+crdt::Result<std::string> PeopleList::find(std::string_view typed, NameMatch match) {
+  typed = without_at_sign(typed);
+  const PersonId given(typed);
+  auto id = find_by_key(typed);
+  if (id && id->empty() && !given.is_local()) id = find_by_name(typed, match);
+  if (id && id->empty()) return unknown(given.is_local() ? given.name() : typed);
+  return id;
 }
 
 std::string PeopleList::find_listed(std::string_view typed) {
-  const auto id = find(typed);
-  return id && profile(*id).is_listed ? *id : "";
+  const auto id = find_by_key(without_at_sign(typed));
+  return id && !id->empty() && profile(*id).is_listed ? *id : "";
+}
+
+NameMatch name_match_for(std::string_view actor) {
+  return PersonId(actor).is_person() ? NameMatch::kBeginning : NameMatch::kWhole;
 }
 
 crdt::Result<void> resolve_to_handles(const ApplyPreview& preview, const std::string& path,

@@ -16,6 +16,7 @@
 #include <utility>
 #include <vector>
 
+#include "slack/base/text/known_names.h"
 #include "slack/runtime/feature/context.h"
 #include "slack/runtime/hooks/hooks.h"
 #include "slack/runtime/work/steps.h"
@@ -103,10 +104,15 @@ class PeopleList {
 
   [[nodiscard]] std::vector<std::string> operator_ids();
 
-  // Returns the id for a handle, an e-mail address or an id. Any Slack id is accepted. An error
-  // names the nearest handle.
-  [[nodiscard]] crdt::Result<std::string> find(std::string_view typed);
-  // Like find(), but only for those in `people`. Returns "" for anyone else.
+  // Returns the id for a handle, an e-mail address, an id or a name. Any Slack id is accepted. An
+  // error names the nearest handle, or the people who fit.
+  [[nodiscard]] crdt::Result<std::string> find(std::string_view typed,
+                                               NameMatch match = NameMatch::kWhole);
+  // Takes only a name. Returns "" if nobody in `people` has it, and fails if several do.
+  [[nodiscard]] crdt::Result<std::string> find_by_name(std::string_view typed, NameMatch match);
+  // The entries of `people`.
+  [[nodiscard]] KnownNames known_names();
+  // Like find(), but it takes no name, and only those in `people`. Returns "" for anyone else.
   [[nodiscard]] std::string find_listed(std::string_view typed);
   // Returns the id of an entry with this name_of(), or "".
   [[nodiscard]] std::string id_named(const std::string& name);
@@ -123,6 +129,8 @@ class PeopleList {
 
   const Profile& entry(const std::string& name);
   [[nodiscard]] crdt::Error unknown(std::string_view typed);
+  // Returns "" if the text is no known handle, address or id.
+  [[nodiscard]] crdt::Result<std::string> find_by_key(std::string_view typed);
 
   SharedReader reader_;
   std::map<std::string, Profile> entries_;
@@ -134,6 +142,9 @@ class PeopleList {
   Addresses own_addresses_;
   Addresses contact_addresses_;
 };
+
+// A name is completed only for a person. In a script, it could later come to mean someone else.
+[[nodiscard]] NameMatch name_match_for(std::string_view actor);
 
 // Two functions for SharedKey::resolve, which refuse an unknown person. The first is for on-call
 // values, and writes handles. The second is for all others, and writes ids.

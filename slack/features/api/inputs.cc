@@ -6,13 +6,16 @@
 #include "slack/base/ids/person_id.h"
 #include "slack/base/json/json_file.h"
 #include "slack/base/markup/markup.h"
+#include "slack/base/markup/mrkdwn.h"
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/calendar.h"
 #include "slack/base/text/comma_list.h"
 #include "slack/base/text/typed_text.h"
 #include "slack/base/text/unicode.h"
 #include "slack/domain/incident/grammar/command.h"
+#include "slack/domain/incident/model/entry_names.h"
 #include "slack/domain/oncall/teams.h"
+#include "slack/domain/oncall/typed_names.h"
 
 namespace slack::api {
 namespace {
@@ -27,7 +30,20 @@ bool is_token_actor(std::string_view text) {
          });
 }
 
+// A guest could list the team by trying beginnings.
+NameMatch name_match_of(const Caller& caller) {
+  return caller.guest ? NameMatch::kWhole : users::name_match_for(caller.actor());
+}
+
 }  // namespace
+
+std::string entry_in(const ApiRequest& call, std::string_view family, const ValueReader& value) {
+  const std::string typed = value.present() ? value.text(0, kLabelValueCharsMax) : "";
+  if (call.request.caller.guest) return to_lower(typed);
+  const auto key = oncall::entry_key(call.context, family, typed);
+  if (!key) value.fail(key.error().message);
+  return key ? *key : "";
+}
 
 Inputs::Inputs(const ApiRequest& call) : call_(call), is_query_(true) {
   for (const auto& [name, value] : call.request.query.fields()) {
@@ -127,11 +143,13 @@ Inputs::Text Inputs::person(const ValueReader& value) const {
   if (to_lower(word) == kMe) return call_.request.caller.actor();
   if (is_token_actor(word) && word.size() <= kInputWordCharsMax) return word;
   users::PeopleList people(call_.context);
-  const auto found = people.find(word);
+  const NameMatch match = name_match_of(call_.request.caller);
+  const auto found = people.find(word, match);
   if (found) return *found;
-  if (!people.nearest(word).empty()) value.fail(found.error().message);
+  if (!people.nearest(word).empty() || !people.find_by_name(word, match))
+    value.fail(found.error().message);
   return read_person_or_group_id(
-      value, R"("me", a handle, a Slack user id, or "@" and the name of a token)");
+      value, R"("me", a name, a handle, a Slack user id, or "@" and the name of a token)");
 }
 
 std::vector<std::string> Inputs::people(const ValueReader& value) const {
@@ -149,21 +167,33 @@ std::optional<StartPage> Inputs::page(const ValueReader& value) const {
   const Text typed = text(value, kTitleCharsMax);
   if (!typed) return std::nullopt;
   oncall::OnCallSetup setup(call_.context);
-  const std::string name = to_lower(trim(*typed));
+  // A handle precedes an entry's shown name.
+  const auto key = setup.people().find_listed(*typed).empty()
+                       ? oncall::entry_key(setup.reader(), oncall::kPageableKeys, *typed)
+                       : to_lower(trim(*typed));
+  if (!key) {
+    value.fail(key.error().message);
+    return std::nullopt;
+  }
+  const std::string& name = *key;
+  const EntryNames entries(call_.context);
   const bool is_target = is_name(name) && setup.policy_for(name);
   if (!is_target && is_name(name) && oncall::Teams(setup).find(name)) {
     const auto is_reached = [&](const std::string& one) { return setup.reaches_anyone(one); };
     if (std::ranges::none_of(oncall::Teams(setup).targets_of(name), is_reached))
-      value.fail("nobody in the team " + name + " can be paged right now");
+      value.fail("nobody in the team " + unescape(entries.team(name)) + " can be paged right now");
     return StartPage{.name = name};
   }
-  const auto target = is_target ? name : setup.people().find(*typed);
+  const NameMatch match = name_match_of(call_.request.caller);
+  const auto target = is_target ? name : setup.people().find(*typed, match);
   if (!target) {
-    value.fail("there is no person, team, service, policy or schedule " + quote_typed(*typed));
+    value.fail(setup.people().find_by_name(*typed, match)
+                   ? "there is no person, team, service, policy or schedule " + quote_typed(*typed)
+                   : target.error().message);
     return std::nullopt;
   }
   if (!setup.reaches_anyone(*target))
-    value.fail(is_target ? "nobody is on call for " + name + " right now"
+    value.fail(is_target ? "nobody is on call for " + unescape(entries.target(name)) + " right now"
                          : "this person has no contact, or has left");
   return is_target ? StartPage{.name = name} : StartPage{{*target}};
 }
@@ -172,7 +202,7 @@ std::optional<TeamFilter> Inputs::team(const ValueReader& value) const {
   if (!value.present()) return std::nullopt;
   oncall::OnCallSetup setup(call_.context);
   oncall::Teams teams(setup);
-  const std::string name = to_lower(value.text(1, kInputWordCharsMax));
+  const std::string name = entry_in(call_, oncall::kTeamKeys, value);
   auto team = call_.request.caller.guest ? std::nullopt : teams.find(name);
   if (team) return TeamFilter{std::move(team->members), teams.owned_by(name)};
   value.fail("there is no such team");

@@ -62,4 +62,8 @@ class Inputs {
   ValueReader root_{json_, error_};
 };
 
+// Takes the key or the shown name of an entry. Returns the key, or "" for an absent value.
+[[nodiscard]] std::string entry_in(const ApiRequest& call, std::string_view family,
+                                   const ValueReader& value);
+
 }  // namespace slack::api

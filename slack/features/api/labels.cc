@@ -13,8 +13,8 @@
 
 namespace slack::api {
 
-std::string service_in(const ValueReader& value) {
-  return value.present() ? to_lower(value.text(0, kLabelValueCharsMax)) : "";
+std::string service_in(const ApiRequest& call, const ValueReader& value) {
+  return entry_in(call, oncall::kServiceKeys, value);
 }
 
 LabelValues labels_in(const ApiRequest& call, const ValueReader& value) {
@@ -37,7 +37,7 @@ LabelValues labels_in(const ApiRequest& call, const ValueReader& value) {
 }
 
 LabelFilter::LabelFilter(const ApiRequest& call, const Inputs& in) {
-  if (const std::string typed = service_in(in["service"]); !typed.empty()) {
+  if (const std::string typed = service_in(call, in["service"]); !typed.empty()) {
     users::SharedReader reader(users::view_of(call.context));
     const std::string name = oncall::present_name(reader, oncall::kServiceKeys, typed);
     service_names_ = oncall::history_of(reader, oncall::kServiceKeys, name).was;
@@ -65,17 +65,18 @@ RouteResponse post_declaration_preview(const ApiRequest& call) {
     return error_response(403, "on-call is only for members of the team");
   const Inputs in(call, {"severity", "service", "labels"});
   const std::string severity = in.severity(in["severity"]).value_or("");
-  const DeclarationExtras extras{service_in(in["service"]), labels_in(call, in["labels"]), true};
+  const DeclarationExtras extras{service_in(call, in["service"]), labels_in(call, in["labels"]),
+                                 true};
   if (auto refusal = in.refusal()) return *refusal;
 
   const DeclarationPreview preview =
       preview_declaration(call.context, caller.actor(), severity, extras);
   Renderer render(call.context, call.settings);
-  if (preview.refusal) return error_response(422, render.text(preview.refusal->message));
+  if (preview.refusal) return error_response(422, render.reply(preview.refusal->message));
   nlohmann::json pages = nlohmann::json::array();
   for (const DeclarationPreview::Page& page : preview.pages) {
     pages.push_back({{"target", page.target},
-                     {"reason", render.text(page.reason)},
+                     {"reason", render.reply(page.reason)},
                      {"people", render.people(join_names(page.people))}});
   }
   return json_response({{"pages", std::move(pages)},

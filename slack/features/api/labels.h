@@ -9,7 +9,7 @@
 namespace slack::api {
 
 // Both take an absent or null value. For a label, null gives an empty value.
-[[nodiscard]] std::string service_in(const ValueReader& value);
+[[nodiscard]] std::string service_in(const ApiRequest& call, const ValueReader& value);
 [[nodiscard]] LabelValues labels_in(const ApiRequest& call, const ValueReader& value);
 
 // Selects incidents by the parameters `service` and `label`.

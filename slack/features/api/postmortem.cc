@@ -148,7 +148,8 @@ RouteResponse get_postmortem(const ApiRequest& call) {
   const PostmortemSource source{{loaded->document, incident, *history},
                                 call.settings,
                                 call.context.slack_time(),
-                                render.names_in(loaded->summary)};
+                                render.names_in(loaded->summary),
+                                EntryNames(call.context)};
   const std::string file = "postmortem-" + timestamp_text(loaded->summary.started).substr(0, 10) +
                            '-' + loaded->id.channel + '.' + format;
   const bool json = format == "json";

@@ -62,13 +62,17 @@ RouteResponse get_timeline(const ApiRequest& call) {
   const Incident incident = read_incident(loaded->document, loaded->id);
   const TaskList tasks = read_tasks(loaded->document);
   Renderer render(call.context, call.settings);
+  const NameOf names = render.names_in(loaded->summary);
   nlohmann::json timeline = nlohmann::json::array();
-  for (const Moment& moment : moments_of({loaded->document, incident, *history},
-                                         {call.settings, task_lookup(tasks), kTextCharsMax})) {
+  for (const Moment& moment :
+       moments_of({loaded->document, incident, *history}, {.settings = call.settings,
+                                                          .task = task_lookup(tasks),
+                                                          .note_chars_max = kTextCharsMax,
+                                                          .entries = EntryNames(call.context)})) {
     timeline.push_back({{"id", moment.id},
                         {"key_event", is_key_event(loaded->document, moment)},
                         {"at", timestamp_text(moment.time)},
-                        {"text", render.text(moment.text)},
+                        {"text", to_prose_lines(moment.text, names_in_moment(moment, names))},
                         {"type", name_of(moment.type)},
                         {"actor", render.person(moment.actor)}});
     if (moment.note_id.empty()) continue;

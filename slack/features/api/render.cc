@@ -74,6 +74,10 @@ std::string Renderer::text(std::string_view markup) {
   return to_named_lines(markup, std::ref(names_));
 }
 
+std::string Renderer::reply(std::string_view markup) {
+  return to_plain_reply(markup, std::ref(names_));
+}
+
 std::string Renderer::edited_markup(std::string_view plain, std::string_view stored) {
   return markup_from_plain(plain, stored, std::ref(names_));
 }

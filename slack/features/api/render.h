@@ -32,6 +32,8 @@ class Renderer {
   [[nodiscard]] std::string line(std::string_view markup);
   // Keeps line feeds.
   [[nodiscard]] std::string text(std::string_view markup);
+  // For Muster's own sentences, which nobody edits. See to_plain_reply().
+  [[nodiscard]] std::string reply(std::string_view markup);
   // Reverses text() for an edit of `stored`, so that its remaining mentions and links are kept.
   [[nodiscard]] std::string edited_markup(std::string_view plain, std::string_view stored);
 

@@ -84,14 +84,14 @@ std::optional<RouteResponse> ApiTransaction::check_and_commit(Draft& draft) {
   Renderer render(call_.context, call_.settings);
   if (draft.refusal()) {
     record_for_other_peers(draft);
-    return error_response(422, render.text(draft.refusal()->message));
+    return error_response(422, render.reply(draft.refusal()->message));
   }
   for (const Remark& remark : draft.remarks()) {
     const Task* task = draft.task(remark.field.task);
     const std::string label = task == nullptr ? "" : task->label();
     remarks_.push_back(remark_sentence(remark, label, draft.settings(), draft.actor()));
     if (remark.kind == Remark::Kind::kStale)
-      return error_response(409, render.text(remarks_.back()));
+      return error_response(409, render.reply(remarks_.back()));
   }
   ReplyBuilder out;
   write_result(out, draft);
@@ -108,7 +108,7 @@ RouteResponse ApiTransaction::result(int status, std::string_view task) const {
   Renderer render(call_.context, call_.settings);
   const auto found = task.empty() ? std::nullopt : find_task(incident->document, task);
   nlohmann::json remarks = nlohmann::json::array();
-  for (const std::string& remark : remarks_) remarks.push_back(render.text(remark));
+  for (const std::string& remark : remarks_) remarks.push_back(render.reply(remark));
   return finish(
       json_response({{"incident", render.incident(*incident)},
                      {"task", found ? render.task(incident->document, *found) : nlohmann::json()},

@@ -5,6 +5,7 @@
 #include "slack/domain/incident/answer.h"
 #include "slack/domain/incident/change/apply.h"
 #include "slack/domain/incident/on_call_command.h"
+#include "slack/domain/incident/shown_names.h"
 #include "slack/domain/people/local_time.h"
 #include "slack/domain/people/people.h"
 #include "slack/features/api/inputs.h"
@@ -41,7 +42,7 @@ bool concerns_on_call(const Command& command) {
 }
 
 std::string plain_reply(const ApiRequest& call, const Reply& reply) {
-  return Renderer(call.context, call.settings).text(reply.text());
+  return Renderer(call.context, call.settings).reply(reply.text());
 }
 
 // A token has no time zone, so its times are in UTC.
@@ -64,6 +65,7 @@ RouteResponse post_command(const ApiRequest& call) {
   Vocabulary vocabulary = vocabulary_of(kApiCommandName, call.settings, incident->document);
   const bool is_guest = call.request.caller.guest;
   if (!is_guest) vocabulary.on_call_names = on_call_names_for(call.context, actor);
+  if (!is_guest) vocabulary.shown_names = shown_names_for(call.context, actor);
   const std::vector<Command> commands = parse(text, vocabulary);
   if (is_guest && std::ranges::any_of(commands, concerns_on_call))
     return error_response(403, "on-call is only for members of the team");

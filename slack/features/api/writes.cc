@@ -158,7 +158,7 @@ RouteResponse post_incident(const ApiRequest& call) {
   if (call.request.caller.guest) return error_response(403, "a guest cannot declare an incident");
   const Inputs in(call, {"title", "severity", "lead", "private", "workspace", "page", "reason",
                          "service", "labels", "wake"});
-  DeclarationExtras extras{service_in(in["service"]), labels_in(call, in["labels"])};
+  DeclarationExtras extras{service_in(call, in["service"]), labels_in(call, in["labels"])};
   if (in["wake"].present()) extras.wakes = in["wake"].boolean();
   std::optional<StartPage> page = in.page(in["page"]);
   if (page) page->text = reason_in(in);
@@ -217,7 +217,7 @@ RouteResponse patch_incident(const ApiRequest& call) {
   if (in.has("call_url")) writes.push_back({{FieldKind::kCall}, call_url_in(in["call_url"])});
   add("phase", FieldKind::kPhase, Inputs::phase(in["phase"]));
   const auto correct = read_corrections(in);
-  const std::string service = service_in(in["service"]);
+  const std::string service = service_in(call, in["service"]);
   const LabelValues labels = labels_in(call, in["labels"]);
   if (auto refusal = in.refusal()) return *refusal;
   ApiTransaction transaction(call);

@@ -37,7 +37,7 @@ RouteResponse serve_history(FeatureContext& context, const RouteRequest& request
   for (const alerts::AlertFiring& firing : history->firings) {
     if (const auto step = latest_step_for(firing.events, ids))
       body["why"] = {{"time", timestamp_text(step->at)},
-                     {"text", narrator.plain(why_chosen(*step, "were"))}};
+                     {"text", narrator.plain(narrator.why_chosen(*step, "were"))}};
   }
   return json_response(body);
 }

@@ -7,6 +7,7 @@
 #include "slack/base/text/typed_text.h"
 #include "slack/domain/incident/model/audience.h"
 #include "slack/domain/oncall/teams.h"
+#include "slack/domain/oncall/typed_names.h"
 
 namespace slack::history {
 
@@ -17,6 +18,12 @@ crdt::Result<void> FiringQuery::read_parameters(const Form& form) {
     const std::string name(field.name);
     std::string value(trim(field.value));
     if (value.empty()) continue;
+    if ((name == "service" || name == "team") && !caller.guest) {
+      const auto key = oncall::entry_key(
+          context, name == "team" ? oncall::kTeamKeys : oncall::kServiceKeys, value);
+      if (!key) return crdt::Error(name + ": " + key.error().message);
+      value = *key;
+    }
     if (name == "service") {
       service_ = present_service_(to_lower(value));
     } else if (name == "team") {

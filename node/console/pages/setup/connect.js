@@ -63,7 +63,7 @@ export class ConnectCard {
     this.#busy = true;
     const chosen = this.#chosen;
     const monitor = this.#monitors.data?.monitors.find(({ name }) => name === chosen);
-    const body = { routing_key: monitor?.routing_key };
+    const body = { monitor: monitor?.name, routing_key: monitor?.routing_key };
     await request("POST", `/services/${this.#service}/tokens`, { body }).then(
       ({ token }) => this.#tokens.set(chosen, token),
       (error) => toast(asApiError(error).message, { failed: true }),

@@ -39,6 +39,13 @@ KnownService known_service(FeatureContext& context, const std::string& name) {
   return known;
 }
 
+crdt::Result<std::string> complete_person(FeatureContext& context, const std::string& actor,
+                                          std::string_view typed) {
+  oncall::OnCallSetup setup(context);
+  if (!PersonId(actor).is_person() || !setup.admits(actor)) return "";
+  return setup.people().find_by_name(typed, NameMatch::kBeginning);
+}
+
 std::set<std::string> people_in(FeatureContext& context, const Party& party) {
   oncall::OnCallSetup setup(context);
   std::set<std::string> people;
@@ -99,6 +106,8 @@ Situation situation_of(FeatureContext& context, ChannelId id, const Settings& se
       .people_of = [&context](const Party& party) { return people_in(context, party); },
       .fields = [&context] { return fields_of(context); },
       .privacy = [&context, id] { return privacy_of(context, id); }};
+  situation.complete_person = std::bind_front(complete_person, std::ref(context));
+  situation.entries = EntryNames(context);
   situation.zones = std::bind_front(&FeatureContext::utc_offset, &context);
   if (cluster.peers == 1) return situation;
   situation.has_later_incident = [&context, id] { return is_superseded(context, id); };

@@ -18,6 +18,7 @@
 #include "slack/domain/incident/change/typed_time.h"
 #include "slack/domain/incident/links/original.h"
 #include "slack/domain/incident/model/audience.h"
+#include "slack/domain/incident/model/entry_names.h"
 #include "slack/domain/incident/model/history.h"
 #include "slack/domain/incident/model/playbook_runs.h"
 #include "slack/domain/incident/model/restatements.h"
@@ -55,6 +56,9 @@ struct Situation {
   // See PeopleList::find_listed() and PeopleList::nearest().
   std::function<std::string(std::string_view)> find_person = [](std::string_view) { return ""; };
   std::function<std::string(std::string_view)> nearest_person = [](std::string_view) { return ""; };
+  // See PeopleList::find_by_name(). It finds nobody for a token or a workflow.
+  std::function<crdt::Result<std::string>(const std::string& actor, std::string_view typed)>
+      complete_person = [](const std::string&, std::string_view) { return std::string(); };
   // Returns the name itself, unless only a team has it. See Teams::targets_of().
   std::function<std::set<std::string>(const std::string& name)> page_targets =
       [](const std::string& name) { return std::set{name}; };
@@ -76,6 +80,7 @@ struct Situation {
   std::function<Privacy()> privacy = [] { return Privacy::kUnknown; };
   OffsetAt sender_offset{};  // Empty if the sender's time zone is unknown.
   ZoneLookup zones{};
+  EntryNames entries{};
   // Takes SetMark::original. Returns nothing for an incident that the sender may not see.
   std::function<std::optional<Original>(const std::string&)> find_original = [](const auto&) {
     return std::nullopt;

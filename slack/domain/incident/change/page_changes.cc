@@ -5,6 +5,7 @@
 #include "crdt/document/path.h"
 #include "slack/base/ids/person_id.h"
 #include "slack/base/markup/markup.h"
+#include "slack/base/markup/mrkdwn.h"
 #include "slack/base/text/comma_list.h"
 #include "slack/domain/incident/change/lifecycle.h"
 #include "slack/domain/incident/change/task_commands.h"
@@ -31,15 +32,18 @@ bool is_open_in(const Draft& draft) { return draft.value({FieldKind::kPhase}) !=
 void page_by_name(Draft& draft, StartPage command) {
   const std::string name = command.name;
   const std::set<std::string> targets = draft.situation().page_targets(name);
+  const EntryNames& entries = draft.situation().entries;
+  const auto shown = std::bind_front(&EntryNames::target, entries);
   const bool are_members = targets.empty() || PersonId(*targets.begin()).is_person();
   if (are_members && (targets.empty() || targets.size() > kUsersMax))
     return draft.refuse(
-        {"The team " + name + " has no policy or schedule. Page a person instead."});
+        {"The team " + entries.team(name) + " has no policy or schedule. Page a person instead."});
   if (!are_members && targets.size() > 1) {
-    Question question{"The team " + name + " has " + comma_list(targets) + ". Page one of those."};
+    Question question{"The team " + entries.team(name) + " has " + comma_list(targets, shown) +
+                      ". Page one of those."};
     for (const std::string& target : targets) {
       command.name = target;
-      question.offers.push_back(offer_command("Page " + target, to_text(command)));
+      question.offers.push_back(offer_command("Page " + unescape(shown(target)), to_text(command)));
     }
     return draft.refuse(std::move(question));
   }
@@ -47,7 +51,7 @@ void page_by_name(Draft& draft, StartPage command) {
     start_page(draft, {.target = target, .text = command.text, .is_by_command = true});
     if (draft.situation().reaches_anyone(target)) continue;
     draft.tell(are_members ? PersonId(target).mention() + " cannot be reached."
-                           : crdt::concat("Nobody is on call for ", name,
+                           : crdt::concat("Nobody is on call for ", shown(name),
                                           " right now. Page a person instead."));
   }
 }

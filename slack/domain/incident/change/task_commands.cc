@@ -16,6 +16,8 @@ namespace slack::incident {
 namespace {
 
 std::string unknown_name_sentence(const Draft& draft, const std::string& name) {
+  if (const auto found = draft.situation().complete_person(draft.actor(), name); !found)
+    return escape(found.error().message) + ". Type more of the name.";
   const std::string nearest = draft.situation().nearest_person(name.substr(1));
   return "I don't know who " + shorten(escape(name), 80, 400) + " is. " +
          (nearest.empty() ? "Type @ and their handle, or pick them from Slack's list."
@@ -117,6 +119,10 @@ std::optional<std::string> user_id_of(const Draft& draft, const std::string& use
   if (!PersonId(user).is_token()) return user;
   if (user.substr(1) == draft.situation().user_name) return draft.actor();
   std::string id = draft.situation().find_person(user.substr(1));
+  if (id.empty()) {
+    const auto completed = draft.situation().complete_person(draft.actor(), user);
+    if (completed) id = *completed;
+  }
   return id.empty() ? std::nullopt : std::optional(std::move(id));
 }
 

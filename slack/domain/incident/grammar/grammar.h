@@ -8,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "slack/base/text/known_names.h"
 #include "slack/domain/incident/grammar/command.h"
 #include "slack/domain/incident/vocabulary/severity.h"
 #include "slack/domain/incident/vocabulary/status_set.h"
@@ -25,6 +26,8 @@ struct OnCallNames {
   // The schedules, policies and services, in that order and each name once.
   [[nodiscard]] std::vector<std::string> all() const;
 };
+
+enum class NameKind { kPerson, kService, kPolicy, kSchedule, kTeam };
 
 struct OpenTask {
   TaskRef ref;
@@ -51,6 +54,8 @@ struct Vocabulary {
   std::function<std::map<std::string, std::vector<std::string>>()> label_choices = [] {
     return std::map<std::string, std::vector<std::string>>();
   };
+  // Set only if a person has typed the text, who can then write "Checkout API" for `checkout`.
+  std::function<KnownNames(NameKind)> shown_names{};
 };
 
 // Accepts any bytes. Returns 1 to kCommandsMax commands, to be run in order. If there are several,

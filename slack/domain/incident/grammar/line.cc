@@ -1,6 +1,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "slack/base/markup/mrkdwn.h"
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/unicode.h"
 #include "slack/domain/incident/english/words.h"
@@ -218,8 +219,11 @@ Line read_unwrapped(std::string_view markup, const Vocabulary& vocabulary, bool 
   }
   if (first == tokens.size()) return line;
   split_glued_verb(tokens, first);
-  Tokens body = Tokens(tokens).subspan(first);
-  if (const std::size_t size = add_verb_size(body); size > 0) {
+  const auto joined = join_names(Tokens(tokens).subspan(first), vocabulary);
+  Tokens body = joined ? Tokens(*joined) : Tokens(tokens).subspan(first);
+  if (!joined) {
+    line.reading = ask_or_add({body, vocabulary}, {}, escape(joined.error().message) + '.');
+  } else if (const std::size_t size = add_verb_size(body); size > 0) {
     line.adds = true;
     body = body.subspan(size);
     if (is_bullet(body) && body[0].raw != "&gt;") {

@@ -114,7 +114,8 @@ Match read_steering_of_program(std::string_view markup, const Vocabulary& vocabu
     return std::nullopt;
   const std::vector<Token> tokens = tokenize(markup);
   if (tokens.empty() || tokens[0].literal) return std::nullopt;
-  return read_steering({tokens, vocabulary}, tokens);
+  const auto joined = join_names(tokens, vocabulary);
+  return joined ? read_steering({*joined, vocabulary}, *joined) : std::nullopt;
 }
 
 class MessageReader {

@@ -114,6 +114,13 @@ struct Call {
 
 [[nodiscard]] Match read_publication(const Call& call);
 
+// --- name_joiner.cc ---
+
+// Makes one token of each shown name, such as "Checkout API" or "@Priya Nair", so that the readers
+// see a key or a user. Its raw text stays. Fails if several entries have the name.
+[[nodiscard]] crdt::Result<std::vector<Token>> join_names(Tokens line,
+                                                          const Vocabulary& vocabulary);
+
 // --- line.cc ---
 
 [[nodiscard]] Match read_command(const Input& input, Tokens tokens);

@@ -81,7 +81,8 @@ void write_deeds(ReplyBuilder& out, Draft& draft) {
     std::erase_if(rest.events, [&](const Event& other) { return other.task == event.task; });
   }
   if (!added.empty()) out.line(phrase::kAdded + listed(added));
-  const Narrator narrator{.settings = draft.settings(), .local_times = true};
+  const Narrator narrator{
+      .settings = draft.settings(), .local_times = true, .entries = draft.situation().entries};
   for (const std::string& deed : narrator.deeds(rest)) {
     out.line((draft.undoing() ? "Reverted. You " : "You ") + deed + '.');
   }

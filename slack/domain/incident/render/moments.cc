@@ -4,6 +4,7 @@
 #include <map>
 
 #include "crdt/base/byte_io.h"
+#include "slack/base/ids/person_id.h"
 #include "slack/base/markup/mrkdwn.h"
 #include "slack/domain/incident/model/messages.h"
 #include "slack/domain/incident/model/notes.h"
@@ -142,6 +143,14 @@ std::vector<Moment> moments_of(const TimelineSource& source, const Narrator& nar
   }
   std::move(next, dated.end(), std::back_inserter(moments));
   return moments;
+}
+
+NameOf names_in_moment(const Moment& moment, NameOf name_of) {
+  const PersonId actor(moment.actor);
+  if (!actor.is_token() || !name_of) return name_of;
+  return [namesake = PersonId::of_handle(actor.name()), name_of](std::string_view id) {
+    return id == namesake ? "" : name_of(id);
+  };
 }
 
 }  // namespace slack::incident

@@ -6,6 +6,7 @@
 #include <string_view>
 #include <vector>
 
+#include "slack/base/markup/markup.h"
 #include "slack/domain/incident/model/history.h"
 #include "slack/domain/incident/model/incident.h"
 #include "slack/domain/incident/render/narrate.h"
@@ -45,5 +46,8 @@ struct TimelineSource {
 // Returns the address of the incident's channel or, with `ts`, of a message in it.
 [[nodiscard]] std::string permalink(const TimelineSource& source, std::string_view ts = {},
                                     std::string_view thread_ts = {});
+
+// Returns `name_of`, except that an acting token is not taken for the person with that handle.
+[[nodiscard]] NameOf names_in_moment(const Moment& moment, NameOf name_of);
 
 }  // namespace slack::incident

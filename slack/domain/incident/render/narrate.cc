@@ -47,6 +47,7 @@ class DeedWriter {
   }
 
   std::string value(FieldKind kind, std::string_view text) const {
+    if (kind == FieldKind::kService) return narrator_.entries.service(text);
     return value_phrase({kind}, text, narrator_.settings);
   }
 
@@ -227,7 +228,7 @@ class DeedWriter {
   // An alert's own event has its text.
   std::string page_phrase(const Event& event) const {
     using enum EventType;
-    const std::string whom = page_target(event.subject);
+    const std::string whom = narrator_.entries.target(event.subject);
     switch (event.type) {
       case kPageStarted:
         if (event.after.empty() || is_alert_source(activity_.actor)) return "paged " + whom;
@@ -249,9 +250,9 @@ class DeedWriter {
         return "snoozed the page for " + whom + " until " + time_phrase(event.after);
       case kPageEscalated:
         return "escalated the page for " + whom + " to " +
-               (event.after.empty() ? "its next step" : page_target(event.after));
+               (event.after.empty() ? "its next step" : narrator_.entries.target(event.after));
       case kPageReassigned:
-        return "reassigned the page for " + whom + " to " + page_target(event.after);
+        return "reassigned the page for " + whom + " to " + narrator_.entries.target(event.after);
       case kPageUnacknowledged:
         return "took back the answer to the page for " + whom + ", which begins again";
       case kPageCanceled:

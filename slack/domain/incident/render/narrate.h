@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "slack/domain/incident/model/entry_names.h"
 #include "slack/domain/incident/model/events.h"
 #include "slack/domain/incident/model/tasks.h"
 #include "slack/domain/incident/settings/settings.h"
@@ -20,6 +21,7 @@ struct Narrator {
   std::size_t note_chars_max = 500;  // Of a note or a status update.
   bool local_times = false;          // Uses local_time(), so the result is for Slack only.
   bool names_presets = false;        // Quotes the first tasks of a playbook.
+  EntryNames entries{};
 
   // Returns sentences without a subject, such as "finished #3 “fix dns” and set the severity to
   // SEV2", in markup. Each has at most 2,400 characters, unless note_chars_max is raised.

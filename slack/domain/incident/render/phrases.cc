@@ -68,10 +68,6 @@ std::string mention(std::string_view user) {
   return is_slack_id(user) ? PersonId(user).mention() : escaped(user, kWordCharsMax);
 }
 
-std::string page_target(std::string_view target) {
-  return PersonId(target).is_person() ? mention(target) : escape(target);
-}
-
 std::string channel_mention(std::string_view channel) {
   return is_slack_id(channel) ? "<#" + std::string(channel) + '>' : "its channel";
 }

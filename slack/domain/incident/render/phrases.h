@@ -10,6 +10,7 @@
 #include "crdt/base/duration.h"
 #include "crdt/base/instant.h"
 #include "slack/base/text/shown_time.h"
+#include "slack/domain/incident/model/entry_names.h"
 #include "slack/domain/incident/model/field.h"
 #include "slack/domain/incident/settings/settings.h"
 
@@ -32,8 +33,6 @@ namespace slack::incident {
 
 // A user, a group or a raw "@name". The empty user is "someone".
 [[nodiscard]] std::string mention(std::string_view user);
-// A user, or the name of a policy or a schedule.
-[[nodiscard]] std::string page_target(std::string_view target);
 [[nodiscard]] std::string channel_mention(std::string_view channel);
 // "`/ir list all`".
 [[nodiscard]] std::string typed(std::string_view command_name, std::string_view text);

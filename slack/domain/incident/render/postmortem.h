@@ -13,6 +13,7 @@ struct PostmortemSource {
   const Settings& settings;
   crdt::WallTime now;
   NameOf name_of;
+  EntryNames entries{};
 };
 
 // The address of the console's page on which the postmortem is written.

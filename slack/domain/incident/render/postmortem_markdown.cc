@@ -20,7 +20,10 @@ class MarkdownWriter {
     out_ = "# " + (title.empty() ? "Incident in " + channel() : text(title)) + '\n';
     write_summary();
     write_sections();
-    const Narrator narrator{source_.settings, task_lookup(tasks_), kTextCharsMax};
+    const Narrator narrator{.settings = source_.settings,
+                            .task = task_lookup(tasks_),
+                            .note_chars_max = kTextCharsMax,
+                            .entries = source_.entries};
     const std::vector<Moment> moments = moments_of(source_.timeline, narrator);
     std::vector<Moment> chosen = moments;
     std::erase_if(chosen,
@@ -77,7 +80,8 @@ class MarkdownWriter {
     };
     fact("Severity", shown(FieldKind::kSeverity, incident_.severity.value()));
     fact("Phase", shown(FieldKind::kPhase, incident_.phase_name()));
-    if (!incident_.service.empty()) fact("Service", shown(FieldKind::kService, incident_.service));
+    if (!incident_.service.empty())
+      fact("Service", text(source_.entries.service(incident_.service)));
     std::string labels;
     for (const auto& [name, value] : read_labels(source_.timeline.document))
       labels += crdt::concat(labels.empty() ? "" : ", ", name, "=", value);
@@ -132,7 +136,7 @@ class MarkdownWriter {
       const std::chrono::seconds elapsed(unix_seconds(moment.time) - start);
       row({exact_time(moment.time),
            (elapsed.count() < 0 ? "-" : "") + duration_text(std::chrono::abs(elapsed)),
-           text(moment.text)});
+           to_markdown(moment.text, names_in_moment(moment, source_.name_of))});
     }
   }
 

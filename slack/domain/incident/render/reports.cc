@@ -118,7 +118,8 @@ std::vector<std::string> timeline_lines(Draft& draft, std::string_view task) {
   if (!history) return {};
   const Incident incident = read_incident(draft.document(), draft.situation().id);
   const TaskList tasks = read_tasks(draft.document());
-  Narrator narrator{.settings = draft.settings(), .local_times = true};
+  Narrator narrator{
+      .settings = draft.settings(), .local_times = true, .entries = draft.situation().entries};
   if (task.empty()) narrator.task = task_lookup(tasks);
   std::vector<std::string> lines;
   for (const Moment& moment : moments_of({draft.document(), incident, *history}, narrator, task)) {

@@ -4,11 +4,14 @@
 #include <nlohmann/json.hpp>
 
 #include "slack/base/json/json_reader.h"
+#include "slack/base/markup/mrkdwn.h"
 #include "slack/base/text/calendar.h"
 #include "slack/base/text/utf8.h"
 #include "slack/domain/alert/service_status.h"
+#include "slack/domain/incident/model/entry_names.h"
 #include "slack/domain/incident/vocabulary/alert_source.h"
 #include "slack/domain/oncall/teams.h"
+#include "slack/domain/oncall/typed_names.h"
 #include "slack/features/alerts/formats/monitors.h"
 #include "slack/features/alerts/front/dry_run.h"
 #include "slack/features/alerts/store/events.h"
@@ -63,8 +66,10 @@ RouteResponse ServiceDesk::serve(Action action, const RouteRequest& request) {
   if (caller.guest || !on_call.admits(caller.actor()))
     return error_response(403, "on-call is only for members of the team");
   users::SharedReader& reader = on_call.reader();
-  const std::string name =
-      oncall::present_name(reader, oncall::kServiceKeys, std::string(request.parts.at(0)));
+  const auto key = oncall::entry_key(context_, oncall::kServiceKeys,
+                                     decode_path_part(request.parts.at(0)).value_or(""));
+  if (!key) return error_response(404, key.error().message);
+  const std::string name = oncall::present_name(reader, oncall::kServiceKeys, *key);
   const std::string first = oncall::first_name(reader, oncall::kServiceKeys, name);
   const auto service = on_call.service(name);
   if (!service) return error_response(404, "there is no such service");
@@ -108,7 +113,7 @@ RouteResponse ServiceDesk::send_test(const std::string& service, const Caller& c
   AlertEvent event{
       .action = EventAction::kResolve,
       .key = first,
-      .title = "Test alert for " + service,
+      .title = "Test alert for " + unescape(EntryNames(context_).service(service)),
       .description = caller.name + " is testing the pager. Acknowledge this alert to end it."};
   auto receipt = receive_event(intake, event);
   event.action = EventAction::kTrigger;

@@ -54,8 +54,8 @@ std::string answered_state_text(const Answer& answer) {
 std::string assessed_state_text(const alerts::Assessment& now) {
   if (now.state != alerts::AlertState::kFiring) return "has ended";
   if (now.silence) return now.answer ? answered_state_text(*now.answer) : "pages nobody";
-  const std::string paged =
-      comma_list(people_paged(now), [](const std::string& one) { return page_target(one); });
+  const std::string paged = comma_list(
+      people_paged(now), [](const std::string& one) { return EntryNames().target(one); });
   return paged.empty() ? "is not acknowledged" : "is not acknowledged, and pages " + paged;
 }
 
@@ -223,7 +223,7 @@ class CrossedAnswers {
     std::string state = page->waiting() ? "is not acknowledged" : "has ended";
     if (answer && (answer->mutes() || answer->kind == Answer::Kind::kAcknowledge))
       state = answered_state_text(*answer);
-    return crdt::concat("The page for ", page_target(target), " ", state, ". ");
+    return crdt::concat("The page for ", EntryNames(context_).target(target), " ", state, ". ");
   }
 
   AlertWatch& watch_;

@@ -49,8 +49,9 @@ std::vector<Crossing> crossed_steps(FeatureContext& context, const Home& home) {
     }
     for (const Decision& missed : overrides_missed_by(page, context, setup)) {
       const std::string person = unpack<ShiftDecision>(missed.detail).person;
-      const std::string paged = comma_list(page.steps.back().responders(),
-                                           [](const std::string& one) { return page_target(one); });
+      const std::string paged =
+          comma_list(page.steps.back().responders(),
+                     [](const std::string& one) { return EntryNames().target(one); });
       const Decision step{
           .at = page.steps.back().at,
           .by = std::string(kPagerActor),

@@ -19,6 +19,7 @@
 #include "slack/domain/incident/change/answer_changes.h"
 #include "slack/domain/incident/links/links.h"
 #include "slack/domain/incident/model/audience.h"
+#include "slack/domain/oncall/typed_names.h"
 #include "slack/domain/people/person_json.h"
 #include "slack/features/paging/front/command_api.h"
 #include "slack/features/paging/pages/page_text.h"
@@ -51,7 +52,9 @@ struct AlertQuery {
 
 crdt::Result<AlertQuery> read_alert_query(FeatureContext& context, const Form& form) {
   AlertQuery query{to_lower(trim(form.at("state"))), alerts::record_key(form.at("after"))};
-  query.service = to_lower(trim(form.at("service")));
+  const auto service = entry_key(context, kServiceKeys, form.at("service"));
+  if (!service) return crdt::Error("service: " + service.error().message);
+  query.service = *service;
   if (query.state.empty()) query.state = "firing";
   if (query.state == "all") {
     query.state.clear();

@@ -95,7 +95,7 @@ TicketState state_of(PageStore& store, const Ticket& ticket) {
     if (!is_hidden && (!state.shown || (!state.shown->waiting() && found->waiting())))
       state.shown = *found;
     if (const auto& answers = found->page->acknowledgements; !answers.empty()) {
-      state.heading = "Acknowledged by " + to_named_text(mention(answers.front().by), name_of);
+      state.heading = "Acknowledged by " + to_prose(mention(answers.front().by), name_of);
     }
   }
   return state;

@@ -41,7 +41,7 @@ alerts::AlertRequest request_of(const OnCallScope& call, const Settings& setting
 
 std::string named_reply(FeatureContext& context, const alerts::AlertReply& reply) {
   users::NameCache names(context);
-  return to_named_text(reply.text, [&names](std::string_view user) { return names(user); });
+  return to_plain_reply(reply.text, [&names](std::string_view user) { return names(user); });
 }
 
 RouteResponse reply_response(FeatureContext& context, const alerts::AlertReply& reply) {

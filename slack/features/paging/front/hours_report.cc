@@ -8,6 +8,7 @@
 #include "slack/base/text/comma_list.h"
 #include "slack/base/text/csv.h"
 #include "slack/base/text/typed_text.h"
+#include "slack/domain/oncall/typed_names.h"
 #include "slack/features/paging/front/schedule_api.h"
 
 namespace slack::paging {
@@ -76,7 +77,9 @@ RouteResponse get_on_call_hours(const OnCallRequest& call) {
   if (!to) return error_response(400, to.error().message);
   if (*to <= *from || *to - *from > kCalendarSpanMax)
     return error_response(400, "to: expected a time within 100 days after `from`");
-  const std::string only(call.request.query.at("schedule"));
+  const auto key = entry_key(call.context, kScheduleKeys, call.request.query.at("schedule"));
+  if (!key) return error_response(400, "schedule: " + key.error().message);
+  const std::string& only = *key;
   std::map<std::string, PersonHours> people;
   for (const std::string& name :
        only.empty() ? call.setup.names(kScheduleKeys) : std::vector{only}) {

@@ -10,6 +10,7 @@
 #include "slack/domain/incident/model/audience.h"
 #include "slack/domain/oncall/team_news.h"
 #include "slack/domain/oncall/teams.h"
+#include "slack/domain/oncall/typed_names.h"
 #include "slack/domain/people/people.h"
 #include "slack/runtime/hooks/release.h"
 
@@ -30,6 +31,7 @@ Denial refuse_window_change() {
 }
 
 nlohmann::json window_json(FeatureContext& context, const Window& window) {
+  users::SharedReader reader(users::view_of(context));
   const std::string name(users::NameCache{context}(window.by));
   return {{"id", window.id},
           {"start", timestamp_text(window.start)},
@@ -37,7 +39,7 @@ nlohmann::json window_json(FeatureContext& context, const Window& window) {
           {"active", window.is_active(context.cluster_time())},
           {"match", window.match},
           {"services", window.services},
-          {"scope", scope_text(window)},
+          {"scope", shown_scope(reader, window)},
           {"comment", window.comment},
           {"by", {{"id", window.by}, {"name", name.empty() ? window.by : name}}}};
 }
@@ -81,12 +83,26 @@ void tell_owners(const OnCallScope& call, const Window& window) {
   }
   std::set<std::string> owners;
   for (const std::string& name : services) owners.insert(teams.owner_of(kServiceKeys, name));
-  store_news(
-      call.context,
-      {call.context.cluster_time(), window.by,
-       crdt::concat("has added a maintenance window from ", absolute_time(window.start), " until ",
-                    absolute_time(window.end), ". It holds the pages of ", scope_text(window), "."),
-       teams_to_tell(call.setup, window.by, owners)});
+  store_news(call.context,
+             {call.context.cluster_time(), window.by,
+              crdt::concat("has added a maintenance window from ", absolute_time(window.start),
+                           " until ", absolute_time(window.end), ". It holds the pages of ",
+                           shown_scope(call.setup.reader(), window), "."),
+              teams_to_tell(call.setup, window.by, owners)});
+}
+
+// Replaces the shown names in a request. read_window() refuses whatever is not a name.
+crdt::Result<void> use_service_keys(FeatureContext& context, nlohmann::json& body) {
+  if (!body.is_object() || !body.contains("services")) return {};
+  for (nlohmann::json& service : body["services"]) {
+    if (!service.is_string()) continue;
+    const auto key = entry_key(context, kServiceKeys, service.get_ref<const std::string&>());
+    if (!key) return key.error();
+    if (!is_name(*key))
+      return crdt::Error("there is no service " + quote_typed(service.get<std::string>()));
+    service = *key;
+  }
+  return {};
 }
 
 // Gives the services their present names.
@@ -126,15 +142,17 @@ OrDenial<Window> start_window(const OnCallScope& call, Window window, std::strin
 
 RouteResponse serve_new_window(const OnCallRequest& call, bool is_preview) {
   if (!may_change_windows(call)) return refuse_window_change();
-  const auto body = parse_json_file(call.request.body);
+  auto body = parse_json_file(call.request.body);
   if (!body) return error_response(400, "the body: " + body.error().message);
+  if (const auto keyed = use_service_keys(call.context, *body); !keyed)
+    return error_response(400, "services: " + keyed.error().message);
   std::optional<crdt::Error> error;
   Window window = read_window(ValueReader(*body, error, ""), call.context.cluster_time());
   if (error) return error_response(400, error->message);
   if (const auto known = resolve_services(call, window); !known) return known.error();
   if (is_preview) {
     const bool is_operator = call.caller.role == Role::kOperator;
-    return json_response({{"scope", scope_text(window)},
+    return json_response({{"scope", shown_scope(call.setup.reader(), window)},
                           {"firing", firing_in_scope(call, window, is_operator).size()}});
   }
   const auto started = start_window(call, window, call.request.idempotency_key, call.request.body);

@@ -96,7 +96,7 @@ class Briefer {
       if (watch_.config() != nullptr) show_state_of(*record);
       since = start_of_firing(*record);
     } else if (!page_.has_alerts && !found_.title.ends_with(found_.text)) {
-      shown_.text = to_named_lines(found_.text, [&](std::string_view user) {
+      shown_.text = to_prose_lines(found_.text, [&](std::string_view user) {
         return setup_.people().name_of(std::string(user));
       });
     }

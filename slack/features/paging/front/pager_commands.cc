@@ -42,6 +42,7 @@ struct PagerDesk {
   const OnCallScope& call;
   std::string id;
   FeatureContext& context = call.context;
+  EntryNames entries{context};
   ReplyBuilder out{};
 
   // Puts a denial into the reply.
@@ -68,8 +69,8 @@ struct PagerDesk {
     const std::string start = alerts::alert_id(record.key).substr(0, kRepliedIdChars);
     const std::string title = plain_text(alerts::alert_name(record.details.value().alert));
     out.line(crdt::concat("`", start, "` ", replied_markup(title),
-                          one.service.empty() ? "" : " (" + replied_markup(one.service) + ')', ": ",
-                          alert_state_markup(context, one.assessment)));
+                          one.service.empty() ? "" : " (" + entries.service(one.service) + ')',
+                          ": ", alert_state_markup(context, one.assessment)));
     std::vector<Offer> offers;
     const alerts::Attention attention = one.assessment.attention;
     if (attention != alerts::Attention::kNone && attention != alerts::Attention::kAcknowledged)
@@ -95,7 +96,8 @@ struct PagerDesk {
       for (const VisibleAlert& alert : found->first) write_alert(alert);
     }
     if (total == 0)
-      out.line("No alert is firing for " + (service.empty() ? "you or your teams" : service) + '.');
+      out.line("No alert is firing for " +
+               (service.empty() ? "you or your teams" : entries.service(service)) + '.');
     link_to("/alerts", total > kRepliedRowsMax ? count_of(total - kRepliedRowsMax, "more alert")
                                                : "All alerts");
   }
@@ -124,8 +126,9 @@ struct PagerDesk {
     }
     const alerts::AlertFiring& firing = history->firings.back();
     out.line("📟 " + firing.heading.title);
-    if (const auto step = latest_step_for(firing.events, ids)) out.line(why_chosen(*step, "were"));
     const alerts::HistoryNarrator narrator(context);
+    if (const auto step = latest_step_for(firing.events, ids))
+      out.line(narrator.why_chosen(*step, "were"));
     for (const auto& event :
          std::span(firing.events).last(std::min(firing.events.size(), kRepliedEventsMax)))
       out.line(crdt::concat("• ", local_time(event.at), ": ",
@@ -136,9 +139,9 @@ struct PagerDesk {
   }
 
   void write_window(const Window& window) {
-    out.line(crdt::concat("Maintenance holds the pages of ", replied_markup(scope_text(window)),
-                          " from ", local_time(window.start), " until ", local_time(window.end),
-                          "."));
+    out.line(crdt::concat("Maintenance holds the pages of ",
+                          replied_markup(shown_scope(call.setup.reader(), window)), " from ",
+                          local_time(window.start), " until ", local_time(window.end), "."));
     out.offer({offer_command("End it", "maintenance end " + window.id)});
   }
 

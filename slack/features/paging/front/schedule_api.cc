@@ -20,6 +20,7 @@
 #include "slack/domain/oncall/references.h"
 #include "slack/domain/oncall/review.h"
 #include "slack/domain/oncall/teams.h"
+#include "slack/domain/oncall/typed_names.h"
 #include "slack/domain/people/people.h"
 #include "slack/domain/people/person_json.h"
 #include "slack/features/paging/front/contact_api.h"
@@ -63,13 +64,17 @@ crdt::Result<Interval> range_in_query(const OnCallRequest& call, std::chrono::da
 }
 
 std::string schedule_name_in(const OnCallRequest& call) {
-  return present_name(call.setup.reader(), kScheduleKeys, std::string(call.request.parts.at(0)));
+  const std::string typed = decode_path_part(call.request.parts.at(0)).value_or("");
+  const auto key = entry_key(call.context, kScheduleKeys, typed);
+  return present_name(call.setup.reader(), kScheduleKeys, key ? *key : typed);
 }
 
 RouteResponse missing_schedule(const OnCallRequest& call) {
   if (call.setup.incomplete()) {
     return error_response(503, "this peer is repairing the schedule; try another peer");
   }
+  if (const auto key = entry_key(call.context, kScheduleKeys, schedule_name_in(call)); !key)
+    return error_response(404, key.error().message);
   return error_response(404, "there is no schedule " + quote_typed(schedule_name_in(call)));
 }
 

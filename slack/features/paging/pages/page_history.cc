@@ -36,11 +36,12 @@ std::string why_after_answer(const alerts::AlertRecord& record, const Answer& an
 }
 
 // Returns "" for the first page of a firing, whose route says why.
-std::string why_page_begins(const alerts::AlertRecord& record, const alerts::PageNeed& need) {
+std::string why_page_begins(FeatureContext& context, const alerts::AlertRecord& record,
+                            const alerts::PageNeed& need) {
   if (need.is_fallback) {
-    return need.policy.empty()
-               ? "The alert has no policy, so this is the fallback."
-               : "Nobody answered for " + page_target(need.policy) + ", so this is the fallback.";
+    return need.policy.empty() ? "The alert has no policy, so this is the fallback."
+                               : "Nobody answered for " + EntryNames(context).target(need.policy) +
+                                     ", so this is the fallback.";
   }
   const alerts::PageEntry& entry = record.pages.back();
   const auto last = std::find_if(
@@ -136,7 +137,8 @@ std::map<std::string, std::string> roles_in(const PolicyStep& step, OnCallSetup&
   for (const std::string& name : step.teams) {
     const Team team = Teams(setup).find(name).value_or(Team());
     for (const std::string& user : team.members)
-      roles.try_emplace(user, "a member of the team " + name);
+      roles.try_emplace(
+          user, "a member of the team " + escape(display_name(setup.reader(), kTeamKeys, name)));
   }
   for (const std::string& user : step.people) roles.try_emplace(user, "named in the policy");
   return roles;
@@ -190,7 +192,7 @@ void note_page_start(FeatureContext& context, const alerts::AlertRecord& record,
   const std::string alert = alerts::alert_id(record.key);
   const std::string& page = record.pages.back().page;
   const std::string& first = named.first.at(0).id;
-  std::string reason = why_page_begins(record, need);
+  std::string reason = why_page_begins(context, record, need);
   if (reason.starts_with("Nobody answered"))
     reason += why_answer_may_be_lost(context, context.cluster_time());
   alerts::append_history(context, alert,
@@ -207,8 +209,9 @@ void note_page_start(FeatureContext& context, const alerts::AlertRecord& record,
 
 std::string why_paged(FeatureContext& context, const Page& page, const std::string& reader,
                       std::string_view verb) {
-  const std::string through =
-      PersonId(page.start.target).is_person() ? "" : " through " + page_target(page.start.target);
+  const std::string through = PersonId(page.start.target).is_person()
+                                  ? ""
+                                  : " through " + EntryNames(context).target(page.start.target);
   if (page.alerts.first.empty())
     return "Paged by " + alerts::party_text(page.start.by) + through + '.';
   const auto document = context.copy_of(alerts::history_key(page.alerts.first.front().id));
@@ -217,8 +220,8 @@ std::string why_paged(FeatureContext& context, const Page& page, const std::stri
   std::erase_if(events, [&](const alerts::HistoryEvent& one) { return one.page != page.id; });
   const auto step = latest_step_for(events, {reader});
   return step && PersonId(reader).is_person()
-             ? why_chosen(*step, verb)
-             : "This page is for " + page_target(page.start.target) + '.';
+             ? alerts::HistoryNarrator(context).why_chosen(*step, verb)
+             : "This page is for " + EntryNames(context).target(page.start.target) + '.';
 }
 
 }  // namespace slack::paging

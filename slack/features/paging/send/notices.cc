@@ -6,6 +6,7 @@
 
 #include "slack/base/markup/mrkdwn.h"
 #include "slack/domain/incident/grammar/verbs.h"
+#include "slack/domain/incident/model/entry_names.h"
 #include "slack/domain/oncall/setup.h"
 #include "slack/domain/oncall/team_news.h"
 #include "slack/domain/people/local_time.h"
@@ -166,6 +167,11 @@ Addressee::Addressee(FeatureContext& context, Outboxes& outboxes, std::string us
 std::string Addressee::time(crdt::WallTime time) const {
   return is_in_slack_ ? local_time(time)
                       : users::zoned_text(context_, users::zone_of(context_, user_), time);
+}
+
+std::string Addressee::bold(const std::string& schedule) const {
+  const std::string name = EntryNames(context_).schedule(schedule);
+  return is_in_slack_ ? '*' + name + '*' : name;
 }
 
 void Addressee::tell(const PersonalNotice& notice) const {

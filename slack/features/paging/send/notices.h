@@ -80,9 +80,8 @@ class Addressee {
   [[nodiscard]] std::string span(crdt::WallTime start, crdt::WallTime end) const {
     return " from " + time(start) + " until " + time(end);
   }
-  [[nodiscard]] std::string bold(const std::string& name) const {
-    return is_in_slack_ ? '*' + name + '*' : name;
-  }
+  // Writes a schedule's shown name, which is bold in Slack.
+  [[nodiscard]] std::string bold(const std::string& schedule) const;
   // Does nothing if the person has turned that kind off.
   void tell(const PersonalNotice& notice) const;
 

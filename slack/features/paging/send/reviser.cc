@@ -35,7 +35,7 @@ std::optional<crdt::WallTime> last_ending_of(const Page& page) {
   return time;
 }
 
-std::string ending_by(const Answer& answer) {
+std::string ending_by(FeatureContext& context, const Answer& answer) {
   const std::string by = mention(answer.by);
   switch (answer.kind) {
     case Answer::Kind::kAcknowledge:
@@ -48,8 +48,8 @@ std::string ending_by(const Answer& answer) {
       return by + " took the answer back, so paging begins again.";
     default:
       return "Passed on to " +
-             (answer.target.empty() ? "the next step" : page_target(answer.target)) + " by " + by +
-             '.';
+             (answer.target.empty() ? "the next step" : EntryNames(context).target(answer.target)) +
+             " by " + by + '.';
   }
 }
 
@@ -150,7 +150,7 @@ class Reviser::Revision final : public work::Message {
   std::string ending_of(FoundPage& found) {
     if (!found.page || !last_ending_of(*found.page)) return "";
     const Page& page = *found.page;
-    if (const auto answer = page.latest_answer()) return ending_by(*answer);
+    if (const auto answer = page.latest_answer()) return ending_by(context_, *answer);
     if (!page.has_alerts) return "This page has ended.";
     const alerts::Moment moment = reviser_.watch_.moment();
     std::string ending;
@@ -171,7 +171,7 @@ class Reviser::Revision final : public work::Message {
       if (!answer && is_latest && !page.acknowledgements.empty())
         answer = {.at = page.acknowledgements.front().at, .by = page.acknowledgements.front().by};
       if (!answer) return "";
-      ending = ending_by(*answer);
+      ending = ending_by(context_, *answer);
     }
     if (!ending.empty()) return ending;
     if (page.alerts.count > page.alerts.first.size()) return "This page has ended.";

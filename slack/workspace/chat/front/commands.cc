@@ -8,6 +8,7 @@
 #include "slack/domain/incident/render/settings_report.h"
 #include "slack/domain/incident/render/task_lines.h"
 #include "slack/domain/incident/settings/store.h"
+#include "slack/domain/incident/shown_names.h"
 #include "slack/domain/people/people_list.h"
 #include "slack/workspace/chat/front/look_back.h"
 #include "slack/workspace/chat/front/modals.h"
@@ -140,6 +141,8 @@ Outcome run_text(Session& session, std::string_view text, Source source, bool qu
   const Situation& situation = session.situation();
   Vocabulary vocabulary = vocabulary_of(sender.command, situation.settings, session.document());
   vocabulary.on_call_names = on_call_names_for(session.context(), sender.user_id);
+  if (source != Source::kProgram)
+    vocabulary.shown_names = shown_names_for(session.context(), sender.user_id);
   vocabulary.source = source;
   vocabulary.label_choices = [&session] {
     std::map<std::string, std::vector<std::string>> choices;

@@ -48,7 +48,8 @@ crdt::Result<std::string> Exporter::render(Job& job) {
   const PostmortemSource source{{*document, incident, *history, job.workspace_url},
                                 settings_of(context_),
                                 context_.slack_time(),
-                                name_of};
+                                name_of,
+                                EntryNames(context_)};
   return job.request.format == ExportFormat::kJson ? postmortem_json(source)
                                                    : postmortem_markdown(source);
 }

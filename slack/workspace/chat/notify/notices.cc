@@ -59,7 +59,8 @@ bool write_for_thread(ReplyBuilder& out, const Turn& turn, const Activity& activ
     } else if (event.type == EventType::kUpdatePosted) {
       line = "📣 Update from " + mention(activity.actor) + ": " + passage(event.after, 1000);
     } else if (event.type == EventType::kPageUnanswered) {
-      line = "⚠️ Nobody has answered the page for " + page_target(event.subject) +
+      line = "⚠️ Nobody has answered the page for " +
+             EntryNames(turn.handle.context).target(event.subject) +
              ". The incident is unattended.";
     }
     if (!out.line(std::move(line))) return false;
@@ -140,8 +141,12 @@ bool write_for_channel(ReplyBuilder& out, const Turn& turn, Activity activity) {
     if (added) task = find_task(turn.document, id);
     return task ? &*task : nullptr;
   };
-  for (const std::string& deed :
-       Narrator{turn.settings, find, 2000, /*local_times=*/true}.deeds(activity)) {
+  for (const std::string& deed : Narrator{.settings = turn.settings,
+                                 .task = find,
+                                 .note_chars_max = 2000,
+                                 .local_times = true,
+                                 .entries = EntryNames(turn.handle.context)}
+                                     .deeds(activity)) {
     if (!out.line(std::string(emoji) + ' ' + mention(activity.actor) + ' ' + deed + '.'))
       return false;
   }

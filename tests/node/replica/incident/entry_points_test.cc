@@ -173,9 +173,9 @@ TEST(IncidentExport, HasNamesDurationsAndLinksAndKeepsTextAsText) {
   team.ir("done 1", "U3");
   team.ir("resolve", "U2");
   EXPECT_THAT(team.exported(),
-              AllOf(HasSubstr("- **Lead:** @User U2"),
+              AllOf(HasSubstr("- **Lead:** User U2"),
                     HasSubstr("- **Duration:** 2 min (investigating 2 min)"),
-                    HasSubstr("[the graph](https://g.example/d)"), HasSubstr("@User U3 finished"),
+                    HasSubstr("[the graph](https://g.example/d)"), HasSubstr("User U3 finished"),
                     HasSubstr("- [ ] Task 2: two (unassigned)"), Not(HasSubstr(" <img")),
                     Not(HasSubstr("Down |"))));
   const auto json = nlohmann::json::parse(team.exported("json"));

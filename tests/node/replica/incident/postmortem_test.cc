@@ -186,8 +186,8 @@ TEST_F(ApiPostmortem, EditsAcrossAPartitionAreBothKeptUntilSomeoneCombinesThem) 
     EXPECT_THAT(texts("cause", peer), ElementsAre("Intro\n\nDNS", "Intro\n\nBGP"));
   EXPECT_EQ(section("cause")["text"], "Intro\n\nDNS\n\nBGP");
   EXPECT_EQ(team.read(incident)["postmortem"]["conflicts"], json({"cause"}));
-  EXPECT_THAT(markdown(), AllOf(HasSubstr("*Version by @Ann:*\n\nIntro\n\nDNS\n"),
-                                HasSubstr("*Version by @Bob:*\n\nIntro\n\nBGP\n")));
+  EXPECT_THAT(markdown(), AllOf(HasSubstr("*Version by Ann:*\n\nIntro\n\nDNS\n"),
+                                HasSubstr("*Version by Bob:*\n\nIntro\n\nBGP\n")));
   EXPECT_THAT(refusal({{"cause", "blind"}}, 409), HasSubstr("several versions"));
   EXPECT_THAT(team.ir("undo"), HasSubstr("edited that section too"));
 

@@ -158,7 +158,7 @@ TEST(Escalation, PageLoadsSlowlyStaysATask) {
 TEST(Escalation, ANearMissOfACommandGetsAQuestionAndAddsNoTask) {
   Pager team({{"schedules", {{"primary", {{"layers", json::array()}}}}}});
   team.ir("declare Checkout is down");
-  for (const char* text : {"page ann", "page payments", "page bob please", "page chekout: help"}) {
+  for (const char* text : {"page anne", "page payments", "page rob please", "page chekout: help"}) {
     EXPECT_THAT(team.ir(text), HasSubstr("Whom should I page?")) << text;
   }
   for (const char* text : {"ack, looking", "ack 1234"}) {

@@ -93,7 +93,7 @@ TEST(IncidentLabels, ListsSearchInsightsModelsAndThePostmortemUseThem) {
   EXPECT_THAT(team.get("/models/kinds").dump(),
               AllOf(HasSubstr("label.type"), HasSubstr("Outage"), Not(HasSubstr("Security"))));
   EXPECT_THAT(team.call("GET", path + "/postmortem?format=md").reply.body,
-              AllOf(HasSubstr("**Service:** shop"), HasSubstr("type=Outage")));
+              AllOf(HasSubstr("**Service:** store"), HasSubstr("type=Outage")));
   EXPECT_EQ(team.read(path + "/postmortem?format=json")["incident"]["labels"]["region"], "eu");
 }
 

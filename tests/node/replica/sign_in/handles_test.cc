@@ -48,8 +48,8 @@ TEST(ApiHandles, AnUnknownPersonIsRefusedWithTheNearestName) {
       HasSubstr(R"($.policies.x.steps[0].notify[0].person: there is no person "mai")"));
   EXPECT_THAT(team.refusal_of(R"({"teams": {"x": {"members": ["lou@exampel.com"]}}})"),
               HasSubstr("did you mean lou?"));
-  EXPECT_THAT(team.refusal_of(R"({"alerts": {"rules": [{"lead": "Lou Kim"}]}})"),
-              HasSubstr("did you mean lou?"));
+  EXPECT_THAT(team.refusal_of(R"({"alerts": {"rules": [{"lead": "Lou Kim"}, {"lead": "Lo"}]}})"),
+              HasSubstr(R"(rules[1].lead: there is no person "Lo")"));
   EXPECT_THAT(team.refusal_of(R"({"services": {"x": {"policy": "pay", "team": "payy"}}})"),
               HasSubstr("did you mean pay?"));
   json shift{{"person", "loui"}, {"end", "2099-01-01T00:00:00Z"}};
@@ -121,7 +121,7 @@ TEST(ApiHandles, APageTakesAnAddressAndATypoGetsTheNearestHandle) {
   Company team;
   const std::string path = team.declare({{"title", "Outage"}}) + "/commands";
   EXPECT_THAT(team.call("POST", path, {{"text", "page @loui"}}).reply.body,
-              HasSubstr("Did you mean @lou?"));
+              HasSubstr("Did you mean Lou Kim?"));
   team.write("POST", path, {{"text", "page mia@example.com: it is down"}});
   team.wait(2s);
   EXPECT_THAT(team.received(), ElementsAre("email mia@example.com"));

@@ -90,7 +90,7 @@ TEST(ApiTeams, AGuestInAnIncidentCannotSeeSchedulesOrPage) {
        {"oncall", "oncall pay", "oncall pay @lou", "page pay", "page @lou", "escalate to @lou",
         "reassign @lou", "escalate", "cancel page", "add a task\npage @lou"}) {
     const api::Answer answer = team.call("POST", path, {{"text", text}}, guest);
-    EXPECT_THAT(answer.reply.body, Not(HasSubstr("*pay*"))) << text;
+    EXPECT_THAT(answer.reply.body, Not(HasSubstr("pay: Lou Kim"))) << text;
     EXPECT_THAT(team.ir(text, "U4"), Not(HasSubstr("*pay*"))) << text;
   }
   team.wait(5s);
@@ -98,7 +98,7 @@ TEST(ApiTeams, AGuestInAnIncidentCannotSeeSchedulesOrPage) {
   for (const char* text : {"add check the logs", "list", "ack"})
     EXPECT_EQ(team.call("POST", path, {{"text", text}}, guest).status, 200) << text;
   EXPECT_THAT(team.write("POST", path, {{"text", "oncall"}}, team.as("max")).dump(),
-              HasSubstr("*pay*"));
+              HasSubstr("pay: Lou Kim"));
   team.write("POST", path, {{"text", "page @lou"}}, team.as("max"));
   team.wait(2s);
   EXPECT_THAT(team.received(), ElementsAre("email lou@example.com"));

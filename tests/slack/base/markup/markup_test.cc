@@ -77,7 +77,7 @@ TEST(Markup, ShortensWithoutBreakingReferences) {
 }
 
 TEST(Markup, ConvertsToMarkdown) {
-  EXPECT_EQ(to_markdown("<@U1> in <#C1>, <@U2|bob>", name_in_test), "@Ann \\*Lee\\* in #ops, @bob");
+  EXPECT_EQ(to_markdown("<@U1> in <#C1>, <@U2|bob>", name_in_test), "Ann \\*Lee\\* in #ops, @bob");
   EXPECT_EQ(to_markdown("see!<https://a.example/(x)?a&amp;b|a [b]>", name_in_test),
             "see\\![a \\[b\\]](https://a.example/%28x%29?a&b)");
   EXPECT_EQ(to_markdown("# a|b\n&lt;i&gt; _x_ max_conns `c`", name_in_test),

@@ -33,6 +33,16 @@ inline slack::incident::Vocabulary with_paging(slack::incident::Source source) {
                                         {"primary", "secondary"},
                                         {"billing", "checkout", "search"}};
   };
+  if (source == slack::incident::Source::kProgram) return vocabulary;
+  vocabulary.shown_names = [](slack::incident::NameKind kind) -> slack::KnownNames {
+    using enum slack::incident::NameKind;
+    if (kind == kPerson) return {{"priya-nair", "Priya Nair"}, {"U0TOM0001", "Tom de Vries"}};
+    if (kind == kService)
+      return {{"billing", "Invoices: EU"}, {"checkout", "Checkout API"}, {"search", "Web & App"}};
+    if (kind == kSchedule) return {{"primary", "First line"}, {"secondary", "secondary"}};
+    if (kind == kTeam) return {};
+    return {{"database", "Third line"}, {"managers", "Third line"}, {"payments", "First line"}};
+  };
   return vocabulary;
 }
 

@@ -1,0 +1,82 @@
+#include "slack/base/text/known_names.h"
+
+#include <algorithm>
+#include <optional>
+
+#include "slack/base/text/typed_text.h"
+#include "slack/base/text/unicode.h"
+#include "slack/base/text/utf8.h"
+
+namespace slack {
+namespace {
+
+constexpr std::size_t kNameBeginningBytesMin = 3;
+constexpr std::size_t kNameCandidatesMax = 5;
+
+// Returns nothing if the name does not fit at all.
+std::optional<NameMatch> fit_of_name(const std::string& folded, const std::string& words,
+                                     const KnownName& name) {
+  if (casefold(name.shown) == folded) return NameMatch::kExact;
+  if (words.empty()) return std::nullopt;
+  const std::string shown = name_words(name.shown);
+  if (shown == words) return NameMatch::kWhole;
+  const std::string key = name_words(name.key);
+  const auto begins = [&](const std::string& start) {
+    return (shown + ' ').starts_with(start) || (key + ' ').starts_with(start);
+  };
+  if (words.find(' ') == words.npos && begins(words + ' ')) return NameMatch::kFirstWord;
+  if (words.size() >= kNameBeginningBytesMin && begins(words)) return NameMatch::kBeginning;
+  return std::nullopt;
+}
+
+}  // namespace
+
+std::string name_words(std::string_view name) {
+  const std::string folded = casefold(name);
+  std::string words;
+  for (std::string_view rest = folded; !rest.empty();) {
+    const CodePoint point = first_code_point(rest);
+    if (point.valid && is_word_char(point.value)) {
+      words += rest.substr(0, point.bytes);
+    } else if (!words.empty() && !words.ends_with(' ')) {
+      words += ' ';
+    }
+    rest.remove_prefix(point.bytes);
+  }
+  if (words.ends_with(' ')) words.pop_back();
+  return words;
+}
+
+KnownNames names_meant_by(std::string_view typed, std::span<const KnownName> known,
+                          NameMatch match) {
+  const std::string folded = casefold(trim_typed(typed));
+  const std::string words = name_words(typed);
+  KnownNames best;
+  if (folded.empty()) return best;
+  for (const KnownName& name : known) {
+    if (casefold(name.key) == folded) return {name};
+    const std::optional<NameMatch> fit = fit_of_name(folded, words, name);
+    if (!fit || *fit > match) continue;
+    if (*fit < match) best.clear();
+    match = *fit;
+    best.push_back(name);
+  }
+  return best;
+}
+
+crdt::Result<std::string> key_meant_by(std::string_view typed, std::span<const KnownName> known,
+                                       NameMatch match) {
+  const KnownNames found = names_meant_by(typed, known, match);
+  if (found.size() <= 1) return found.empty() ? "" : found.front().key;
+  std::string message = quote_typed(typed) + " could be ";
+  const std::size_t named = std::min(found.size(), kNameCandidatesMax);
+  for (std::size_t i = 0; i < named; ++i) {
+    if (i > 0) message += i + 1 == found.size() ? " or " : ", ";
+    message += escape_control(found[i].shown);
+    if (found[i].shown != found[i].key) message += " (" + found[i].key + ')';
+  }
+  if (named < found.size()) message += " or " + std::to_string(found.size() - named) + " more";
+  return crdt::Error(message);
+}
+
+}  // namespace slack

@@ -1,0 +1,22 @@
+#include "slack/domain/incident/shown_names.h"
+
+#include "slack/base/ids/person_id.h"
+#include "slack/domain/oncall/setup.h"
+#include "slack/domain/oncall/typed_names.h"
+
+namespace slack::incident {
+
+std::function<KnownNames(NameKind)> shown_names_for(FeatureContext& context,
+                                                    const std::string& actor) {
+  if (!PersonId(actor).is_person()) return {};
+  return [&context, actor](NameKind kind) {
+    oncall::OnCallSetup setup(context);
+    if (!setup.admits(actor)) return KnownNames();
+    if (kind == NameKind::kPerson) return setup.people().known_names();
+    // The other kinds are in the order of their families.
+    return oncall::known_names(setup.reader(),
+                               oncall::kPageableKeys.at(static_cast<std::size_t>(kind) - 1));
+  };
+}
+
+}  // namespace slack::incident
