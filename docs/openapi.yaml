@@ -666,6 +666,20 @@ paths:
           content: {application/json: {schema: {$ref: '#/components/schemas/SchedulePreview'}}}
         4XX: {$ref: '#/components/responses/Error'}
         '503': {$ref: '#/components/responses/Error'}
+  /policies/{name}/on-call:
+    get:
+      operationId: getPolicyOnCall
+      summary: Show whom a stored policy would page now
+      description: The name can also be that of a schedule or a service.
+      x-roles: [reader, responder, operator]
+      parameters:
+        - $ref: '#/components/parameters/Name'
+      responses:
+        '200':
+          description: One round of its steps.
+          content: {application/json: {schema: {$ref: '#/components/schemas/PolicyPreview'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
   /policies/{name}/preview:
     post:
       operationId: previewPolicy

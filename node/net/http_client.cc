@@ -56,12 +56,20 @@ crdt::Result<Url> parse_url(std::string_view text) {
 }
 
 struct HttpClient::Loop {
+  explicit Loop(TlsTrust trust) : client(io, {.trust = std::move(trust), .active_max = 1}) {}
+
   boost::asio::io_context io{1};
-  WebClient client{io, {.active_max = 1}};
+  WebClient client;
 };
 
 HttpClient::HttpClient(std::string host, std::uint16_t port, std::chrono::milliseconds timeout)
-    : address_(to_string(HostPort{std::move(host), port})), timeout_(timeout) {}
+    : address_(to_string(HostPort{std::move(host), port})),
+      // Any of these would change the host or port of the URL.
+      base_url_(address_.find_first_of("/?#") == std::string::npos ? "http://" + address_ : ""),
+      timeout_(timeout) {}
+
+HttpClient::HttpClient(std::string base_url, std::chrono::milliseconds timeout)
+    : address_(base_url), base_url_(std::move(base_url)), timeout_(timeout) {}
 
 HttpClient::~HttpClient() = default;
 HttpClient::HttpClient(HttpClient&& other) noexcept = default;
@@ -70,14 +78,16 @@ HttpClient& HttpClient::operator=(HttpClient&& other) noexcept = default;
 crdt::Result<HttpAnswer> HttpClient::call(const HttpCall& call) { return stream(call, nullptr); }
 
 crdt::Result<HttpAnswer> HttpClient::stream(const HttpCall& call, const OnPart& on_part) {
-  // Either mistake would change the host or port of the URL.
-  if (!call.target.starts_with('/') || address_.find_first_of("/?#") != std::string::npos) {
+  if (!call.target.starts_with('/') || base_url_.empty())
     return crdt::Error(address_ + ": invalid URL");
+  if (loop_ == nullptr) {
+    const auto trust = base_url_.starts_with("https:") ? TlsTrust::load() : TlsTrust();
+    if (!trust) return trust.error();
+    loop_ = std::make_unique<Loop>(*trust);
   }
-  if (loop_ == nullptr) loop_ = std::make_unique<Loop>();
   std::optional<WebResult> result;
   loop_->client.send({.method = call.method,
-                      .url = "http://" + address_ + call.target,
+                      .url = base_url_ + call.target,
                       .headers = call.headers,
                       .body = call.body,
                       .timeout = timeout_,

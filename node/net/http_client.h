@@ -1,4 +1,4 @@
-// A blocking wrapper around WebClient for plain HTTP calls to one peer, used by the command line
+// A blocking wrapper around WebClient for calls to one peer, used by the command line
 // and the tests. It reuses its connection, never resends a request and never uses a proxy. Errors
 // name the address.
 //
@@ -38,6 +38,8 @@ class HttpClient {
   static constexpr std::size_t kAnswerBytesMax = 16 << 20;  // Far above any answer of a peer.
 
   HttpClient(std::string host, std::uint16_t port, std::chrono::milliseconds timeout);
+  // Takes a BaseUrl::text. HTTPS trusts the system's authorities, or those in SSL_CERT_FILE.
+  HttpClient(std::string base_url, std::chrono::milliseconds timeout);
   ~HttpClient();
 
   HttpClient(HttpClient&& other) noexcept;
@@ -53,7 +55,8 @@ class HttpClient {
  private:
   struct Loop;
 
-  std::string address_;  // "host:port"
+  std::string address_;   // "host:port" or a URL, for errors.
+  std::string base_url_;  // Empty if the address is invalid.
   std::chrono::milliseconds timeout_;
   std::unique_ptr<Loop> loop_;  // Created by the first call.
 };

@@ -96,7 +96,7 @@ test("a second visit loads no script or style, and another version is not kept",
 });
 
 test("the command line shows shifts, and answers an alert by the start of its id", async () => {
-  assert.match(await command("oncall"), /days +Ann Lee +\S+Z +Bob Roy/);
+  assert.match(await command("oncall"), /Day shift +Ann Lee +.* \d\d:\d\d.* Bob Roy/);
   assert.deepEqual(JSON.parse(await command("oncall", "Days", "--json")).shifts[1].people, [
     "P-bob",
   ]);

@@ -5,6 +5,7 @@
 #include "node/cli/common/default_config.h"
 #include "node/cli/common/invoking_user.h"
 #include "node/cli/common/store_location.h"
+#include "node/config/base_url.h"
 #include "node/config/config.h"
 #include "node/config/local_access.h"
 #include "node/net/host_port.h"
@@ -19,6 +20,13 @@ crdt::Result<HostPort> address_of(const AdminOptions& options, const std::string
   if (!options.address.empty()) return parse_host_port(options.address);
   if (!data_dir.empty()) return read_admin_address(data_dir);
   return crdt::Error("name a peer with --config, --data or --address");
+}
+
+// Also takes an address that was copied from the browser.
+crdt::Result<std::string> console_url_in(std::string_view typed) {
+  const auto url = parse_base_url(typed.substr(0, typed.find("/ui/")));
+  if (!url) return crdt::Error("--address: " + url.error().message);
+  return url->text;
 }
 
 // Returns the first word of the file.
@@ -49,7 +57,8 @@ crdt::Result<std::string> token_of(const AdminOptions& options, const std::strin
 void add_admin_options(CLI::App& command, AdminOptions& options) {
   CLI::Option* config = command.add_option("--config", options.config, kConfigOptionHelp);
   command.add_option("--data", options.data, kDataOptionHelp)->excludes(config);
-  command.add_option("--address", options.address, "The admin address of a peer, as host:port");
+  command.add_option("--address", options.address,
+                     "A peer's admin address, as host:port, or the console's https:// URL");
   command.add_option_function<std::string>(
       "--token-file", [&options](const std::string& file) { options.token = named_token(file); },
       "A file with the admin token, or - for standard input (default: operator.token in data_dir)");
@@ -72,6 +81,13 @@ crdt::Result<AdminClient> AdminClient::open(const AdminOptions& options,
                                             std::chrono::milliseconds timeout) {
   const auto data_dir = data_dir_of(options);
   if (!data_dir) return data_dir.error();
+  if (options.address.find("://") != std::string::npos) {
+    const auto url = console_url_in(options.address);
+    if (!url) return url.error();
+    auto token = token_of(options, *data_dir);
+    if (!token) return token.error();
+    return AdminClient(HttpClient(*url, timeout), *url, std::move(*token));
+  }
   const auto address = address_of(options, *data_dir);
   if (!address) return address.error();
   auto token = token_of(options, *data_dir);

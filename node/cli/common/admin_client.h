@@ -21,7 +21,7 @@ namespace node::cli {
 struct AdminOptions {
   std::string data;     // The peer's data_dir.
   std::string config;   // The peer's configuration file, which names data_dir.
-  std::string address;  // "host:port"
+  std::string address;  // "host:port", or a URL.
   std::string token;    // Read from --token-file during parsing, before privileges are dropped.
 
   [[nodiscard]] bool names_peer() const {

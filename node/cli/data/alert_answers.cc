@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <iostream>
 #include <memory>
+#include "node/cli/common/directory.h"
 #include "node/cli/common/machine_time.h"
 #include "node/cli/common/peer_action.h"
 #include "node/cli/common/since_option.h"
@@ -88,6 +89,10 @@ std::string names_at(const nlohmann::json& object, std::string_view key) {
   return fields::comma_list(names);
 }
 
+std::string service_of(const Directory& directory, const nlohmann::json& alert) {
+  return directory.shown({"services"}, slack::string_at(alert, "service"));
+}
+
 std::string alert_status_text(const nlohmann::json& alert) {
   if (const std::string state = fields::text_at(alert, "state"); state != "firing")
     return state + " at " + time_at(alert, "resolved_at");
@@ -108,10 +113,11 @@ int list_alerts(const AlertAnswerOptions& options, AdminClient& client) {
   std::ranges::stable_sort(*alerts, {}, [](const nlohmann::json& alert) {
     return slack::string_at(alert, "started_at");
   });
+  const Directory directory = Directory::load_or_empty(client);
   std::vector<std::vector<std::string>> rows{{"id", "started", "service", "title", "status"}};
   for (const nlohmann::json& alert : *alerts) {
     rows.push_back({fields::text_at(alert, "id").substr(0, kShownIdChars),
-                    time_at(alert, "started_at"), fields::text_at(alert, "service"),
+                    time_at(alert, "started_at"), service_of(directory, alert),
                     fields::text_at(alert, "title"), alert_status_text(alert)});
   }
   const std::string text = alerts->empty() ? "There are no such alerts.\n" : draw_rows(rows);
@@ -133,13 +139,14 @@ int search_firings(const AlertAnswerOptions& options, AdminClient& client) {
   }
   const auto found = client.ask("GET", "/api/v1/firings?" + query);
   if (!found) return failed(found.error(), client.failure());
+  const Directory directory = Directory::load_or_empty(client);
   std::vector<std::vector<std::string>> rows{
       {"id", "started", "ended", "service", "title", "paged"}};
   for (const nlohmann::json& firing : slack::child(*found, "firings")) {
     const nlohmann::json& alert = slack::child(firing, "alert");
     rows.push_back({fields::text_at(alert, "id").substr(0, kShownIdChars),
                     time_at(firing, "started_at"), time_at(firing, "ended_at"),
-                    fields::text_at(alert, "service"), fields::text_at(alert, "title"),
+                    service_of(directory, alert), fields::text_at(alert, "title"),
                     names_at(firing, "paged")});
   }
   std::string text = rows.size() == 1 ? "There are no such alerts.\n" : draw_rows(rows);
@@ -150,12 +157,14 @@ int search_firings(const AlertAnswerOptions& options, AdminClient& client) {
   return kDone;
 }
 
-std::string whole_alert_text(const nlohmann::json& alert) {
+std::string whole_alert_text(const Directory& directory, const nlohmann::json& alert) {
   std::vector<std::vector<std::string>> rows{{"status", alert_status_text(alert)}};
   if (const nlohmann::json& next = slack::child(alert, "next"); next.is_object())
     rows.push_back({"next", names_at(next, "people") + " at " + time_at(next, "at")});
   for (const char* key : {"id", "service", "severity", "incident"}) {
-    if (!fields::text_at(alert, key).empty()) rows.push_back({key, fields::text_at(alert, key)});
+    const std::string text = key == std::string_view("service") ? service_of(directory, alert)
+                                                                : fields::text_at(alert, key);
+    if (!text.empty()) rows.push_back({key, text});
   }
   for (const char* key : {"started_at", "reported_at"}) {
     if (!time_at(alert, key).empty()) rows.push_back({key, time_at(alert, key)});
@@ -183,7 +192,8 @@ int show_alert(const AlertAnswerOptions& options, AdminClient& client) {
   // A peer of an earlier release has none.
   if (const auto history = client.ask("GET", *path + "/history"))
     (*alert)["history"] = slack::child(*history, "events");
-  std::cout << (options.json ? slack::json_text(*alert) + '\n' : whole_alert_text(*alert));
+  std::cout << (options.json ? slack::json_text(*alert) + '\n'
+                             : whole_alert_text(Directory::load_or_empty(client), *alert));
   return kDone;
 }
 

@@ -3,13 +3,14 @@
 #include <iostream>
 #include <memory>
 
+#include "node/cli/common/directory.h"
+#include "node/cli/common/machine_time.h"
 #include "node/cli/common/peer_action.h"
 #include "node/cli/common/status_table.h"
 #include "node/cli/data/commands.h"
 #include "node/findings/fields.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/ascii.h"
-#include "slack/base/text/form.h"
 
 namespace node::cli {
 namespace {
@@ -31,14 +32,14 @@ std::string duties_table(const nlohmann::json& duties) {
     const bool is_step = slack::string_at(duty, "kind") == "step";
     std::string cover = slack::true_at(duty, "away") ? "needed" : "";
     if (is_step && !cover.empty()) cover = "skipped while away";
-    rows.push_back({fields::text_at(duty, "text"), is_step ? "" : fields::text_at(duty, "start"),
-                    is_step ? "" : fields::text_at(duty, "end"), cover});
+    rows.push_back({fields::text_at(duty, "text"), is_step ? "" : time_at(duty, "start"),
+                    is_step ? "" : time_at(duty, "end"), cover});
   }
   return duties.empty() ? "There are no duties in that time.\n" : draw_rows(rows);
 }
 
 std::string absence_span(const nlohmann::json& absence) {
-  return "from " + fields::text_at(absence, "start") + " until " + fields::text_at(absence, "end");
+  return "from " + time_at(absence, "start") + " until " + time_at(absence, "end");
 }
 
 std::string duties_and_absences(const nlohmann::json& listed) {
@@ -64,24 +65,16 @@ std::string added_absence(const AwayOptions& options, const nlohmann::json& adde
   return text;
 }
 
-std::string away_path_part(std::string_view typed) {
-  std::string part;
-  for (const char c : slack::form_encode("", slack::trim(typed)).substr(1))
-    part += c == '+' ? std::string("%20") : std::string(1, c);
-  return part;
-}
-
 int run_away(const AwayOptions& options, AdminClient& client) {
-  const std::string path = "/api/v1/people/" + away_path_part(options.person);
+  const std::string path = "/api/v1/people/" + path_part(options.person);
   const bool adds = !options.first.empty();
   const auto result =
       adds ? client.ask("POST", path + (options.is_dry_run ? "/away?dry_run=true" : "/away"),
                         {{"start", options.first},
                          {"end", options.last.empty() ? options.first : options.last},
                          {"ask_for_cover", !options.asks_nobody}})
-      : options.ended.empty()
-          ? client.ask("GET", path + "/duties")
-          : client.ask("DELETE", path + "/away/" + away_path_part(options.ended));
+      : options.ended.empty() ? client.ask("GET", path + "/duties")
+                              : client.ask("DELETE", path + "/away/" + path_part(options.ended));
   if (!result) return failed(result.error(), client.failure());
   if (options.json) {
     std::cout << slack::json_text(*result) << '\n';

@@ -20,6 +20,7 @@ void add_models(CLI::App& app, Action& action);
 void add_replay(CLI::App& app, Action& action);
 void add_on_call(CLI::App& app, Action& action);
 void add_away(CLI::App& app, Action& action);
+void add_overrides(CLI::App& app, Action& action);
 void add_page(CLI::App& app, Action& action);
 void add_restore(CLI::App& app, Action& action);
 

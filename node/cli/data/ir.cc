@@ -141,16 +141,9 @@ struct IrCommand {
   }
 
   IrCommand& incident() {
-    const auto check = [](const std::string& id) {
-      const bool plain = std::ranges::all_of(
-          id, [](char c) { return slack::is_letter(c) || slack::is_digit(c) || c == '/'; });
-      return plain && std::ranges::count(id, '/') == 1
-                 ? ""
-                 : "expected an id such as T012AB/C034CD; see muster ir list";
-    };
     command.add_option("incident", options->incident, "The incident's id")
         ->required()
-        ->check(check);
+        ->check(objection_to_incident_id);
     return *this;
   }
 
@@ -188,7 +181,7 @@ void add_ir(CLI::App& app, Action& action) {
       .field("severity", "Only this severity")
       .field("service", "Only this service")
       .field("label", "Only those with this label, such as region=eu")
-      .field("lead", "Only those with this lead: a Slack user id, or me")
+      .field("lead", "Only those with this lead: a name, a handle, a Slack user id, or me")
       .field("since", "Only those that started since this date, time or age, such as 7d")
       .field("until", "Only those that started before this date, time or age");
 
@@ -197,7 +190,7 @@ void add_ir(CLI::App& app, Action& action) {
   declare.writes("title", "The title")
       .field("severity", "A severity, such as 2")
       .field("service", "The service. It is not paged")
-      .field("lead", "A Slack user id, or me")
+      .field("lead", "A name, a handle, a Slack user id, or me")
       .field("workspace", "The id of the workspace in which to create the channel");
   declare.command.add_option("--label", declare.options->labels, "A label, such as region=eu")
       ->allow_extra_args(false);

@@ -1,4 +1,4 @@
-// `muster ir resolve`: resolves the open incidents on which nothing has happened for a long time.
+// `muster ir resolve`: resolves one incident, or those that have been idle for a long time.
 #include <algorithm>
 #include <iostream>
 #include <thread>
@@ -7,6 +7,7 @@
 #include "node/cli/common/peer_action.h"
 #include "node/cli/common/progress.h"
 #include "node/cli/data/commands.h"
+#include "node/cli/data/ir_text.h"
 #include "node/findings/fields.h"
 #include "node/os/clock.h"
 #include "slack/base/json/json_reader.h"
@@ -21,6 +22,8 @@ constexpr unsigned kResolvedChannelsPerMinute = 20;
 
 struct ResolveOptions {
   AdminOptions admin;
+  std::string incident;
+  std::vector<std::string> update;
   std::chrono::milliseconds age{};
   unsigned per_minute = kResolvedChannelsPerMinute;
   bool dry_run = false;
@@ -155,7 +158,19 @@ class OldIncidents {
   nlohmann::json skipped_ = nlohmann::json::array();
 };
 
-int resolve_old_incidents(const ResolveOptions& options, AdminClient& client) {
+int resolve_one_incident(const ResolveOptions& options, AdminClient& client) {
+  std::string text = options.update.empty() ? "resolve" : "resolve:";
+  for (const std::string& word : options.update) text.append(" ").append(word);
+  const auto result =
+      client.ask("POST", "/api/v1/incidents/" + options.incident + "/commands", {{"text", text}});
+  if (!result) return failed(result.error(), client.failure());
+  std::cout << (options.json ? slack::json_text(*result) + '\n'
+                             : terminal_lines(slack::string_at(*result, "reply")));
+  return kDone;
+}
+
+int resolve_incidents(const ResolveOptions& options, AdminClient& client) {
+  if (!options.incident.empty()) return resolve_one_incident(options, client);
   OldIncidents incidents(options, client);
   const auto result = incidents.resolve_all();
   incidents.print();
@@ -167,26 +182,40 @@ int resolve_old_incidents(const ResolveOptions& options, AdminClient& client) {
 
 void add_ir_resolve(CLI::App& ir, Action& action) {
   const auto options = std::make_shared<ResolveOptions>();
-  CLI::App& command = *ir.add_subcommand("resolve", "Resolve old incidents in bulk");
+  CLI::App& command = *ir.add_subcommand("resolve", "Resolve an incident, or old ones in bulk");
   const auto read_age = [options](const std::string& text) {
     const auto age = crdt::parse_duration(text);
     if (!age) throw CLI::ValidationError("--older-than", "expected an age such as 12h or 30d");
     options->age = *age;
   };
+  CLI::Option* one = command.add_option("incident", options->incident, "The incident's id")
+                         ->check(objection_to_incident_id);
+  command.add_option("update", options->update, "A closing status update");
+  CLI::Option* old =
+      command
+          .add_option_function<std::string>("--older-than", read_age,
+                                            "All without a change for this long, such as 30d")
+          ->excludes(one);
+  command.add_flag("--dry-run", options->dry_run, "List them, and change nothing")->needs(old);
   command
-      .add_option_function<std::string>("--older-than", read_age,
-                                        "Only those without a change for this long, such as 30d")
-      ->required();
-  command.add_flag("--dry-run", options->dry_run, "List them, and change nothing");
-  command.add_option("--per-minute", options->per_minute,
-                     "The limit for those with a Slack channel, or 0 for none (default " +
-                         std::to_string(kResolvedChannelsPerMinute) + ")");
-  add_peer_action(command, options, action, resolve_old_incidents);
+      .add_option("--per-minute", options->per_minute,
+                  "The limit for those with a Slack channel, or 0 for none (default " +
+                      std::to_string(kResolvedChannelsPerMinute) + ")")
+      ->needs(old);
+  add_admin_options(command, options->admin);
+  command.callback([options, &action, one, old] {
+    if (one->empty() && old->empty()) throw CLI::RequiredError("An incident's id or --older-than");
+    require_peer(options->admin);
+    action = [options] {
+      return run_with_peer(*options, resolve_incidents, AdminClient::kAnswerWithin);
+    };
+  });
   command.add_flag("--json", options->json, "Print JSON");
   command.footer(
-      "It skips incidents whose alerts still fire, or for which someone is being paged. You can\n"
-      "interrupt it and run it again. For one incident, use: muster ir run ID resolve\n\n"
-      "Example:\n  muster ir resolve --older-than 30d --dry-run");
+      "--older-than skips incidents whose alerts still fire, or for which someone is being paged.\n"
+      "You can interrupt it and run it again.\n\n"
+      "Examples:\n  muster ir resolve T012AB/C034CD 'The rollback has fixed it'\n"
+      "  muster ir resolve --older-than 30d --dry-run");
 }
 
 }  // namespace node::cli

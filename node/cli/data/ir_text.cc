@@ -1,11 +1,13 @@
 #include "node/cli/data/ir_text.h"
 
+#include <algorithm>
 #include <nlohmann/json.hpp>
 #include <vector>
 
 #include "node/cli/common/machine_time.h"
 #include "node/cli/common/status_table.h"
 #include "slack/base/json/json_reader.h"
+#include "slack/base/text/ascii.h"
 #include "slack/base/text/comma_list.h"
 
 namespace node::cli {
@@ -85,6 +87,14 @@ std::string timeline_text(const nlohmann::json& timeline) {
     out += time_at(entry, "at") + "  " + shown_sentence(slack::string_at(entry, "text")) + '\n';
   }
   return out;
+}
+
+std::string objection_to_incident_id(const std::string& id) {
+  const bool plain = std::ranges::all_of(
+      id, [](char c) { return slack::is_letter(c) || slack::is_digit(c) || c == '/'; });
+  return plain && std::ranges::count(id, '/') == 1
+             ? ""
+             : "expected an id such as T012AB/C034CD; see muster ir list";
 }
 
 std::string terminal_lines(std::string_view text) {

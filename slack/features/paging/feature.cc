@@ -304,6 +304,8 @@ class PagingFeature final : public Feature {
          member(get_directory), lenient()},
         {"POST", "/api/v1/schedules/{}/preview", Access::kResponder, "Show a schedule's shifts",
          member(preview_schedule), lenient(), crdt::kValueBytesMax},
+        {"GET", "/api/v1/policies/{}/on-call", Access::kViewer,
+         "Show whom its steps would page now", member(get_policy_on_call)},
         {"POST", "/api/v1/policies/{}/preview", Access::kResponder, "Show whom a policy would page",
          member(preview_policy), lenient(), crdt::kValueBytesMax},
 

@@ -222,6 +222,25 @@ crdt::Result<Override> override_in(const OnCallRequest& call) {
   return added;
 }
 
+RouteResponse forecast_response(const OnCallRequest& call, const Policy& policy) {
+  users::NameCache names(call.context);
+  nlohmann::json steps = nlohmann::json::array();
+  std::chrono::seconds round{0};
+  for (const auto& [after, notified] : call.setup.forecast(policy, call.setup.peer().now)) {
+    nlohmann::json people = nlohmann::json::array();
+    for (const std::string& user : notified) {
+      nlohmann::json& person = people.emplace_back(users::person_json(user, names));
+      for (const Contact& contact : call.setup.contacts(user))
+        person["by"].push_back(contact.provider->name);
+    }
+    if (!people.empty()) round += policy.steps.at(steps.size()).wait;
+    steps.push_back({{"after_seconds", after.count()}, {"people", people}});
+  }
+  return json_response({{"steps", std::move(steps)},
+                        {"round_seconds", round.count()},
+                        {"fallback", text_or_null(call.setup.safeguards().fallback)}});
+}
+
 // Returns a schedule in the spelling that `muster apply` would store.
 std::string as_applied(std::string_view body, const ZoneLookup& zones) {
   auto schedule = parse_json(body);
@@ -299,22 +318,17 @@ RouteResponse preview_policy(const OnCallRequest& call) {
   if (!given) return error_response(400, given.error().message);
   const Policy policy =
       call.setup.complete(*std::move(given), std::string(call.request.parts.at(0)));
-  users::NameCache names(call.context);
-  nlohmann::json steps = nlohmann::json::array();
-  std::chrono::seconds round{0};
-  for (const auto& [after, notified] : call.setup.forecast(policy, call.setup.peer().now)) {
-    nlohmann::json people = nlohmann::json::array();
-    for (const std::string& user : notified) {
-      nlohmann::json& person = people.emplace_back(users::person_json(user, names));
-      for (const Contact& contact : call.setup.contacts(user))
-        person["by"].push_back(contact.provider->name);
-    }
-    if (!people.empty()) round += policy.steps.at(steps.size()).wait;
-    steps.push_back({{"after_seconds", after.count()}, {"people", people}});
-  }
-  return json_response({{"steps", std::move(steps)},
-                        {"round_seconds", round.count()},
-                        {"fallback", text_or_null(call.setup.safeguards().fallback)}});
+  return forecast_response(call, policy);
+}
+
+RouteResponse get_policy_on_call(const OnCallRequest& call) {
+  const std::string typed = decode_path_part(call.request.parts.at(0)).value_or("");
+  const auto key = entry_key(call.setup.reader(), kTargetKeys, typed);
+  if (!key) return error_response(404, key.error().message);
+  if (const auto policy = call.setup.policy_for(*key)) return forecast_response(call, *policy);
+  if (call.setup.incomplete())
+    return error_response(503, "this peer is repairing the policy; try another peer");
+  return error_response(404, "there is no policy, schedule or service " + quote_typed(typed));
 }
 
 RouteResponse get_on_call(const OnCallRequest& call) {

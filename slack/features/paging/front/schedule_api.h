@@ -35,6 +35,7 @@ inline constexpr std::string_view kOnCallWarningsPath = "/api/v1/on-call/warning
 [[nodiscard]] RouteResponse preview_override(const OnCallRequest& call);
 [[nodiscard]] RouteResponse preview_schedule(const OnCallRequest& call);
 [[nodiscard]] RouteResponse preview_policy(const OnCallRequest& call);
+[[nodiscard]] RouteResponse get_policy_on_call(const OnCallRequest& call);
 
 [[nodiscard]] RouteResponse get_on_call(const OnCallRequest& call);
 [[nodiscard]] RouteResponse post_override(const OnCallRequest& call);

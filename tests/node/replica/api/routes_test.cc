@@ -137,6 +137,7 @@ const std::map<std::string, std::string> kRouteRoles = {
     {"PUT /api/v1/people/{}/zone", "so"},
     {"POST /api/v1/people/{}/invitation", "o"},
     {"POST /api/v1/schedules/{}/preview", "so"},
+    {"GET /api/v1/policies/{}/on-call", "rso"},
     {"POST /api/v1/policies/{}/preview", "so"},
     {"GET /api/v1/services/{}", "rso"},
     {"POST /api/v1/services/{}/test-alert", "so"},

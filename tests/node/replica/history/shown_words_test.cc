@@ -106,6 +106,9 @@ TEST(ShownWords, FiltersAndPathsTakeShownNames) {
       SizeIs(1));
   EXPECT_THAT(team.titles("?service=Checkout+API"), SizeIs(1));
   EXPECT_EQ(team.read("/schedules/Payments%20Primary")["name"], "first");
+  EXPECT_EQ(team.read("/policies/Checkout%20API/on-call")["steps"][0]["people"][0]["name"],
+            "Priya Nair");
+  EXPECT_EQ(team.call("GET", "/policies/Chekout/on-call").status, 404);
   const json window =
       team.write("POST", "/maintenance", {{"services", {"checkout api"}}, {"duration", "1h"}});
   EXPECT_EQ(window["services"], json{"shop"});
