@@ -4,6 +4,7 @@
 
 #include "slack/domain/incident/answer.h"
 #include "slack/domain/incident/change/apply.h"
+#include "slack/domain/incident/english/tokens.h"
 #include "slack/domain/incident/on_call_command.h"
 #include "slack/domain/incident/shown_names.h"
 #include "slack/domain/people/local_time.h"
@@ -43,6 +44,23 @@ bool concerns_on_call(const Command& command) {
 
 std::string plain_reply(const ApiRequest& call, const Reply& reply) {
   return Renderer(call.context, call.settings).reply(reply.text());
+}
+
+// Returns a remark if a task was added for what would be a command in Slack, or else "".
+std::string remark_on_task(std::string_view text, Vocabulary vocabulary, const Command& added) {
+  if (!std::holds_alternative<Add>(added)) return "";
+  vocabulary.source = Source::kSlashCommand;
+  const Command typed = parse(text, vocabulary).front();
+  const std::vector<grammar::Token> words = grammar::tokenize(text);
+  if (std::holds_alternative<Publish>(typed) || (!words.empty() && words[0].key == "publish")) {
+    return "\nThat became a task, and nothing was published. To publish, use Status in the "
+           "console, `/ir publish` in Slack, or POST /api/v1/status/incidents.";
+  }
+  if (std::holds_alternative<Add>(typed) || std::holds_alternative<Ask>(typed)) return "";
+  return crdt::concat(
+      "\nThat became a task, and nothing else happened. Only a person in Slack can "
+      "give `",
+      verb_of(typed), "` in these words.");
 }
 
 // A token has no time zone, so its times are in UTC.
@@ -88,7 +106,8 @@ RouteResponse post_command(const ApiRequest& call) {
     return std::nullopt;
   };
   if (auto failure = transaction.run(*incident, write, caller_offset(call))) return *failure;
-  const std::string reply = plain_reply(call, answer.value_or(transaction.reply()));
+  std::string reply = plain_reply(call, answer.value_or(transaction.reply()));
+  if (transaction.changed()) reply += remark_on_task(text, vocabulary, commands.front());
   return transaction.finish(
       json_response({{"reply", reply.empty() ? "That has already been done." : reply},
                      {"changed", transaction.changed()}}));

@@ -231,8 +231,12 @@ Line read_unwrapped(std::string_view markup, const Vocabulary& vocabulary, bool 
       body = body.subspan(1);
     }
     line.reading = {body.empty() ? Command(OpenForm{}) : to_task(body, vocabulary.statuses)};
+    const bool may_ask = !listed && !line.bullet && size == 1 && is(tokens[first], "add");
+    if (Match match = may_ask ? ask_about_added_people({body, vocabulary}, body) : std::nullopt)
+      line.reading = *std::move(match);
   } else {
-    line.reading = read_tokens({body, vocabulary}, listed || line.bullet);
+    const Input input{body, vocabulary};
+    line.reading = with_doubts(input, read_tokens(input, listed || line.bullet));
   }
   line.body = text_of(body);
   return line;

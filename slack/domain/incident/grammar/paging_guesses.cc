@@ -89,8 +89,33 @@ Commands guess_answer(const PagingClause& clause) {
   return claims && !clause.names.empty() ? Commands{Acknowledge{}} : Commands{};
 }
 
+// "cover me", "can someone take my shift?", "I need cover tonight"
+bool asks_for_cover(const PagingClause& clause) {
+  bool asks = clause.has("need needs") && clause.has("cover");
+  for (std::size_t at = 0; at < clause.tokens.size(); ++at) {
+    const Token& token = clause.tokens[at];
+    if (token.kind == Kind::kUser && token.key != kMe) return false;
+    if (!is(token, "cover covers take takes swap")) continue;
+    const Tokens object = skip(clause.tokens.subspan(at + 1), "for over");
+    if (object.empty()) continue;
+    asks = asks || (object[0].key == kMe && is(token, "cover covers")) ||
+           (is(object[0], "my") && (clause.has(kShiftNouns) || clause.has("call oncall on-call")));
+  }
+  return asks && clause.has_only({kCoveringVerbs, kShiftTakingVerbs, kShiftNouns, kRequests,
+                                  "swap need needs who someone somebody anyone anybody next call "
+                                  "oncall on-call"});
+}
+
+// `oncall take` and `oncall give` begin now.
+bool is_about_later_shift(const PagingClause& clause) {
+  return clause.has("tomorrow weekend monday tuesday wednesday thursday friday saturday sunday") ||
+         (clause.has("next") && clause.has("week month shift"));
+}
+
 // "override primary @bob 2h", "I'll cover for @ann tonight"
 Commands guess_shift(const PagingClause& clause, Names schedules) {
+  if (!schedules.empty() && asks_for_cover(clause))
+    return {OnCall{.schedule = clause.name(schedules), .swap = OnCall::Swap::kAsk}, Help{"away"}};
   OnCall shift{clause.name(schedules), std::nullopt, clause.duration()};
   const bool covers = clause.has(kCoveringVerbs);
   const bool takes = covers || clause.has(kShiftTakingVerbs);
@@ -98,14 +123,17 @@ Commands guess_shift(const PagingClause& clause, Names schedules) {
   for (std::size_t at = 0; at < clause.tokens.size(); ++at) {
     const Token& token = clause.tokens[at];
     about_shift = about_shift || on_call_size(clause.tokens.subspan(at)) > 0;
-    const bool relieved = takes && at > 0 && is(clause.tokens[at - 1], "for from");
+    const bool relieved =
+        takes && at > 0 && is(clause.tokens[at - 1], "for from cover covers covering");
     if (token.kind == Kind::kUser && !relieved && !shift.user) shift.user = token.key;
   }
   if (takes && !shift.user) shift.user = std::string(kMe);
   const bool fits = about_shift && shift.user && (takes || clause.has(kShiftGivingVerbs)) &&
                     clause.has_only({kCoveringVerbs, kShiftTakingVerbs, kShiftGivingVerbs,
                                      kShiftNouns, "call oncall on-call schedule"});
-  return fits && !schedules.empty() ? Commands{std::move(shift)} : Commands{};
+  if (!fits || schedules.empty()) return {};
+  return is_about_later_shift(clause) ? Commands{Help{"oncall"}, OnCall{shift.schedule}}
+                                      : Commands{std::move(shift)};
 }
 
 // What those who are paged should read: a quotation after their name, or a line that says more than
@@ -173,7 +201,9 @@ Match ask_about_paging(const Input& input, Tokens tokens) {
   };
   Commands answers;
   for (const Tokens clause : clauses_of(tokens)) {
-    if (is(clause[0], "how why what who who's whos which did is")) continue;
+    if (is(clause[0], "how why what who who's whos which did is") &&
+        !asks_for_cover({clause, names}))
+      continue;
     Commands shift = guess_shift({clause, names}, known.schedules);
     if (!shift.empty()) return offer(std::move(shift));
     if (answers.empty()) answers = guess_answer({clause, names});

@@ -121,6 +121,17 @@ struct Call {
 [[nodiscard]] crdt::Result<std::vector<Token>> join_names(Tokens line,
                                                           const Vocabulary& vocabulary);
 
+// --- doubts.cc ---
+
+// Takes the reading of a person's line, and asks instead where it would act too soon, or would
+// answer a question with a change.
+[[nodiscard]] Reading with_doubts(const Input& input, Reading reading);
+// Returns a question if a person's `add` asks for people, as "add @bob to this incident" does.
+// `rest` follows the verb.
+[[nodiscard]] Match ask_about_added_people(const Input& input, Tokens rest);
+// Whether that could ask about a task with this text, under some Vocabulary.
+[[nodiscard]] bool may_ask_for_people(std::string_view text);
+
 // --- line.cc ---
 
 [[nodiscard]] Match read_command(const Input& input, Tokens tokens);

@@ -84,7 +84,8 @@ struct CommandWriter {
     // The status is left out of the check, because the standard set may not have it.
     const std::string plain = "add " + add.text + written_users(add.users);
     const bool ordinary =
-        is_portable(add.text) && reads_as(plain, Add{add.text, add.users}) &&
+        is_portable(add.text) && !may_ask_for_people(add.text) &&
+        reads_as(plain, Add{add.text, add.users}) &&
         (!add.status || reads_as(plain + " !done", Add{add.text, add.users, "done"}));
     return ordinary ? "add " + add.text + marks : "add" + marks + exact_text(add.text);
   }
