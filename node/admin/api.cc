@@ -138,7 +138,7 @@ void serve_caller(AdminContext& context, const HttpRequest& http, RouteMatch mat
       http.method == "GET" && route->path == "/api/v1/alerts/{}") {
     return refuse(
         context.effects, http, 403,
-        "send alerts with POST; a sender's token has the role alerts, which cannot read them");
+        "send alerts with POST; a monitor's token has the role alerts, which cannot read them");
   }
   if (!permits(route->access, caller.role)) {
     return refuse(context.effects, http, 403,

@@ -21,7 +21,7 @@ constexpr std::string_view kGrantsUnknown =
     "this peer cannot check granted tokens or sign-ins at the moment; use operator.token or "
     "reader.token from its data directory, or try another peer";
 constexpr std::string_view kSenderNeedsToken =
-    "a sender of alerts needs a token that is not revoked, from `muster admins grant NAME --role "
+    "a monitor needs a token that is not revoked, from `muster admins grant NAME --role "
     "alerts`; send it as \"Authorization: Bearer TOKEN\", as the password of basic authentication, "
     "as ?token=TOKEN, or as PagerDuty's routing_key";
 constexpr std::string_view kOnlySendersOmitBearer =

@@ -16,17 +16,17 @@ constexpr std::uint64_t kChannelWaitSecondsMax = 60;  // It normally takes two s
 
 std::string delivery_advice(const std::string& cause) {
   if (cause == "invalid_token" || cause == "wrong_role") {
-    return "Give the sender a token from `muster admins grant NAME --role alerts`";
+    return "Give the monitor a token from `muster admins grant NAME --role alerts`";
   }
   if (cause == "wrong_route") {
     return "POST to /api/v1/alerts/SOURCE or /v2/enqueue on the admin listener, and declare each "
            "heartbeat";
   }
-  if (cause == "too_large") return "Check the sender's token, and lower its maximum of alerts";
+  if (cause == "too_large") return "Check the monitor's token, and lower its maximum of alerts";
   if (cause == "too_many")
     return "Find out why it sends so many, or raise safeguards.alerts_per_hour";
-  if (cause == "timeout") return "Check the network between the sender and this peer";
-  if (cause == "unavailable") return "Make sure that the sender also reaches other peers";
+  if (cause == "timeout") return "Check the network between the monitor and this peer";
+  if (cause == "unavailable") return "Make sure that the monitor also reaches other peers";
   return "Send it to /api/v1/alerts/generic, or write a mapping. The service's page in the console "
          "shows the body, and `muster alerts test --file` tries a saved one";
 }

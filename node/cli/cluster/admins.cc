@@ -229,7 +229,7 @@ void add_admins(CLI::App& app, Action& action) {
       "--continues", granting->continues,
       "Take over the firing alerts and the service of this token, or of key:SERVICE");
   command->add_flag("--routing-key", granting->routing_key,
-                    "Create a key of 32 characters, for a sender of PagerDuty events");
+                    "Create a key of 32 characters, for a monitor that sends PagerDuty events");
   command->add_option_function<std::string>(
       "--to", [granting](const std::string& file) { granting->file = file == "-" ? "" : file; },
       "The file to create for the token, or - for standard output (default)");

@@ -187,7 +187,7 @@ void add_alerts(CLI::App& app, Action& action) {
       "--source", options->source,
       "The body's source, such as grafana, pagerduty or generic (default: alertmanager)");
   test->add_option("--sender", options->token,
-                   "The name of the sender's token, to find the incidents that it has opened");
+                   "The name of the monitor's token, to find the incidents that it has opened");
   add_admin_options(*test, options->admin);
   test->add_flag("--json", options->json, "Print the result as JSON");
   test->footer("Nothing is stored.\n\n" + example);

@@ -178,7 +178,7 @@ void add_config_dump(CLI::App& config, Action& action) {
   command->add_flag("--json", options->json, "Write JSON instead of YAML");
   command->footer(
       "It leaves out what people have changed for themselves: their own contacts, overrides and\n"
-      "swaps. Applying the file keeps those.\n\n"
+      "requests for cover. Applying the file keeps those.\n\n"
       "Examples:\n  muster config dump --to muster.yaml\n"
       "  muster config dump --backup monday.backup --only policies/checkout");
   command->callback([options, &action] {

@@ -293,7 +293,7 @@ class RouteReview {
       std::string message = "No rule or severity pages for alerts of " + comma_list(silent) +
                             ", so critical alerts " + (is_expected ? "do" : "would") + " not page";
       if (has_fallback) message += " anyone but the fallback";
-      if (!is_expected || !config_.services.empty()) message += " if their sender has no service";
+      if (!is_expected || !config_.services.empty()) message += " if their monitor has no service";
       findings_.push_back({"severity-pages-nobody", std::move(message),
                            remedy + ". If they should page nobody, add a rule with `notify: false`",
                            is_expected && needs_routes()});

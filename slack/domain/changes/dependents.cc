@@ -113,9 +113,10 @@ std::vector<std::string> reference_warnings(Proposal& proposal) {
                          ": the mailbox gets mail that is addressed to this name; the service "
                          "takes that mail, which then no longer resolves its earlier alerts");
     if (inherits_shifts(proposal, entry))
-      warnings.push_back(entry.path() +
-                         ": the overrides and swaps of a deleted schedule of this name apply "
-                         "again; end those that you do not want");
+      warnings.push_back(
+          entry.path() +
+          ": the overrides and requests for cover of a deleted schedule of this name apply "
+          "again; end those that you do not want");
   }
   if (!oncall::has_peer_without_paging(proposal.new_values)) return warnings;
   for (const oncall::Reference& one : proposal.references) {

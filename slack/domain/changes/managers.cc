@@ -37,7 +37,8 @@ std::string why_name_is_taken(Proposal& proposal, const EntryId& entry,
       return crdt::concat("a ", use.noun, " already uses this name; ask an operator");
   }
   if (inherits_shifts(proposal, entry))
-    return "a deleted schedule of this name still has overrides or swaps; choose another name";
+    return "a deleted schedule of this name still has overrides or requests for cover; choose "
+           "another name";
   return "";
 }
 

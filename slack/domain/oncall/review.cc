@@ -129,7 +129,7 @@ class OnCallReview {
              (gaps.size() > 1
                   ? ", and " + std::to_string(gaps.size() - 1) + " more in the next two weeks"
                   : ""),
-         "Add a layer or an override, unless a later step of the policy covers it", false});
+         "Add a rotation or an override, unless a later step of the policy covers it", false});
   }
 
   bool is_away_soon(const std::string& user) {

@@ -266,7 +266,7 @@ Findings check_heartbeats(const nlohmann::json& response) {
   if (missing.empty()) return {};
   return {{"missing-heartbeat",
            "These heartbeats are missing: " + escape_control(comma_list(missing)),
-           "Repair their senders, or delete them with `muster apply`"}};
+           "Repair the jobs that send them, or delete them with `muster apply`"}};
 }
 
 constexpr std::size_t kSourcesMax = 200;

@@ -144,8 +144,8 @@ struct Labeler {
            (whom.empty() ? "" : " to " + whom);
   }
   std::string operator()(const OnCall& command) const {
-    constexpr std::array<const char*, 4> kLabels{"Show who is on call", "Ask for a swap",
-                                                 "Accept the swap", "Withdraw my swap"};
+    constexpr std::array<const char*, 4> kLabels{"Show who is on call", "Ask for cover",
+                                                 "Cover that shift", "Withdraw my request"};
     const bool gives = command.user && command.swap == OnCall::Swap::kNone;
     return (gives ? "Put " + names_of({*command.user}) + " on call"
                   : kLabels.at(static_cast<std::size_t>(command.swap))) +

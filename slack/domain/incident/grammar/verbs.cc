@@ -38,7 +38,7 @@ constexpr bool kOnlyPeople = true;
 constexpr Verb kVerbTable[] = {
     {Section::kTasks, Shape::kDescription, "add +", "", "add TEXT [@user] [!status]",
      "Add a task. The word `add` is optional if the text reads as one.",
-     "With `add`, the text always becomes a task, even if it looks like a command. Each line is "
+     "With `add`, the text becomes a task even if it looks like a command. Each line is "
      "one task. `add` alone opens a form."},
     {Section::kTasks, read_list_call, "list ls", "show view board", "list [FILTER] [page N]",
      "List unfinished tasks, or those that match a filter.",
@@ -186,7 +186,7 @@ constexpr Verb kVerbTable[] = {
     {Section::kPaging, read_on_call, "oncall on-call", "",
      "oncall [NAME];oncall take [NAME] [2h];oncall give [NAME] @ann [2h];"
      "oncall swap [NAME];oncall accept [NAME];oncall withdraw [NAME]",
-     "Show who is on call, or take, give or swap a shift.",
+     "Show who is on call, take or give a shift, or ask for cover.",
      "The change lasts for the rest of the current shift, unless you give a duration. The name is "
      "optional if there is only one schedule. For a policy or a service, `oncall NAME` shows whom "
      "its first step would page. `oncall swap` asks your colleagues to take your current or next "

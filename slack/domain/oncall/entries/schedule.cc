@@ -98,7 +98,7 @@ Override read_listed_override(const ValueReader& item, const Schedule& schedule)
   if (one.adds && !one.replaces.empty()) item["adds"].fail("cannot be combined with `replaces`");
   if (item["layer"].present()) one.layer = item["layer"].text(1, kLayerNameCharsMax);
   if (!one.layer.empty() && std::ranges::count(schedule.layers, one.layer, &Layer::name) == 0)
-    item["layer"].fail("no layer has this `name`");
+    item["layer"].fail("no rotation has this `name`");
   if (!item["order"].present()) return one;
   const std::vector<ValueReader> order = item["order"].items(2, 2);
   if (order.size() != 2) return one;

@@ -171,7 +171,7 @@ std::vector<oncall::Matcher> read_when(const ValueReader& value, oncall::RegexBu
   for (const ValueReader& item :
        value.json().is_array() ? value.items(1, kAlternativesMax) : std::vector{value}) {
     if (all.emplace_back(oncall::read_matcher(item, budget)).takes_all())
-      item.fail(R"(expected the fields that identify the sender, such as {check.id: "*"})");
+      item.fail(R"(expected the fields that identify the monitor, such as {check.id: "*"})");
     for (const std::string& path : item.keys()) {
       if (path.starts_with('$')) item[path].fail("expected a plain path, such as check.id");
     }

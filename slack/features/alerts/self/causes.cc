@@ -47,7 +47,7 @@ Trouble trouble_of_sender(const std::string& token, const RefusedSender& refused
     return {.code = kRefusedSenderCode,
             .about = token,
             .title = "Muster refuses alerts from " + token,
-            .advice = "Correct the sender. `muster doctor` says how.",
+            .advice = "Correct the monitor. `muster doctor` says how.",
             .error = refused.error,
             .due = crdt::Instant::min(),
             .lasts_until = refused.at + kRefusalLastsFor};
@@ -56,7 +56,7 @@ Trouble trouble_of_sender(const std::string& token, const RefusedSender& refused
           .about = token,
           .title = "Muster refuses alerts with the revoked token " + token,
           .advice =
-              "Give the sender a token from `muster admins grant NAME --role alerts`, unless its "
+              "Give the monitor a token from `muster admins grant NAME --role alerts`, unless its "
               "alerts are not wanted. Then close this alert, and it will not return.",
           .due = crdt::Instant::min(),
           .urgent_since = refused.revoked_at,

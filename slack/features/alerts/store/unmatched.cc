@@ -133,7 +133,7 @@ Findings unmatched_resolution_findings(FeatureContext& context) {
          crdt::concat("A resolution from ", escape_control(details.token),
                       " has ended nothing. It is ", named_with_key(title, key), ", and the alert ",
                       named_with_key(details.alert.title, details.key), " still fires"),
-         "If that alert has recovered, close it, and make the sender or its mapping use one key "
+         "If that alert has recovered, close it, and make the monitor or its mapping use one key "
          "for both",
          context.cluster_time() < at + kUnmatchedIsProblemFor});
   }
