@@ -2,20 +2,20 @@
 
 import { request } from "../api/client.js";
 import { Resource } from "../api/resource.js";
+import { nameList } from "../ui/format.js";
 import { select } from "../ui/widgets.js";
 
 /** @import { DeclarationPreview, Directory, Person } from "../api/types.js" */
 /** @import { Props } from "../ui/dom.js" */
 
 const PREVIEW_POLL_MS = 30_000; // A shift can end while the page is open.
-const NAME_LIST = new Intl.ListFormat("en");
 
 /**
  * Returns "Ann Lee and Bob Roy", with each person once.
  * @param {Person[]} people
  */
 export const namesOf = (people) =>
-  NAME_LIST.format(new Map(people.map(({ id, name }) => [id, name])).values());
+  nameList([...new Map(people.map(({ id, name }) => [id, name])).values()]);
 
 /**
  * A name that several entries have is offered once, as what the API takes it for.

@@ -45,11 +45,6 @@ export const clock = (time, { seconds = false } = {}) =>
 export const dateTime = (time, { seconds = false } = {}) =>
   `${date(time)} ${clock(time, { seconds })}`;
 
-/** @param {string} time */
-export const shiftTime = (time) => dateTime(time);
-/** @param {string} time */
-export const nearTime = (time) => dateTime(time);
-
 /**
  * "4 Mar", for a day that is the same in every zone.
  * @param {string} day Such as "2026-03-04".

@@ -3,7 +3,7 @@
 import { request } from "../../api/client.js";
 import { Resource } from "../../api/resource.js";
 import { h } from "../../ui/dom.js";
-import { duration, nearTime, secondsBetween } from "../../ui/format.js";
+import { dateTime, duration, secondsBetween } from "../../ui/format.js";
 import { timeAgo, verbatim } from "../../ui/widgets.js";
 import { alertPath } from "./commands.js";
 import { byNeed, peopleText } from "./status.js";
@@ -48,7 +48,7 @@ export function briefingView(alert, groupTitle = "") {
     ["Alert", groupTitle && verbatim(alert.title)],
     ["What", shortened && shortened !== groupTitle && verbatim(shortened)],
     ["Where", where && verbatim(where)],
-    ["Since", [`${nearTime(started_at)}, `, timeAgo(started_at)]],
+    ["Since", [`${dateTime(started_at)}, `, timeAgo(started_at)]],
     ["Runbook", runbook && h("a", opens, new URL(runbook).host)],
     ["Next", nextText(alert)],
   ];

@@ -4,7 +4,7 @@ import { resourceAt } from "../../api/resource.js";
 import { session } from "../../api/session.js";
 import { h } from "../../ui/dom.js";
 import { draftOf } from "../../ui/draft.js";
-import { dateTime, nearTime } from "../../ui/format.js";
+import { dateTime } from "../../ui/format.js";
 import { banner, button, card, formError, loaded, verbatim } from "../../ui/widgets.js";
 import { alertPath } from "./commands.js";
 
@@ -72,7 +72,7 @@ export class AlertHistory {
     const { why, events = [] } = this.#history.data ?? {};
     const failures = openFailures(events).slice(-FAILURES_SHOWN);
     return [
-      why && banner("info", "bell", `Why you were paged at ${nearTime(why.time)}:`, why.text),
+      why && banner("info", "bell", `Why you were paged at ${dateTime(why.time)}:`, why.text),
       failures.length > 0 &&
         banner("danger", "alert", "", failures.map(({ text }) => text).join(" ")),
     ];
@@ -103,7 +103,7 @@ export class AlertHistory {
       h(
         "li",
         { class: TONES[type] ?? "neutral", "data-start": type === "history.fired" },
-        h("time.muted.small", { datetime: time, title: dateTime(time) }, nearTime(time)),
+        h("time.muted.small", { datetime: time }, dateTime(time)),
         verbatim(text),
       ),
     );

@@ -3,7 +3,7 @@
 import { incidentPath, queryString } from "../../api/client.js";
 import { session } from "../../api/session.js";
 import { h } from "../../ui/dom.js";
-import { nameList, nearTime } from "../../ui/format.js";
+import { dateTime, nameList } from "../../ui/format.js";
 import { icon } from "../../ui/icons.js";
 import { timeAgo } from "../../ui/widgets.js";
 import { severityBadge } from "../incident/labels.js";
@@ -83,7 +83,7 @@ export function byNeed(alerts, settings) {
 function silenceOf({ reason, by, until: end }, { paged = [], reported_at, incident }) {
   const author = by ? ` by ${nameOf(by)}` : "";
   const owner = by ? ` (${nameOf(by)})` : "";
-  const until = end ? ` until ${nearTime(end)}` : "";
+  const until = end ? ` until ${dateTime(end)}` : "";
   switch (reason) {
     case "acknowledged":
       return ["success", "check", `Acknowledged${author}.${until && ` That holds${until}.`}`];
@@ -119,7 +119,7 @@ function silenceOf({ reason, by, until: end }, { paged = [], reported_at, incide
       const who = by && by.id !== "safeguards" ? nameOf(by) : "someone";
       const remedy = incident ? "resolve its incident" : "close it";
       const text =
-        `Stale: last reported at ${nearTime(reported_at)}. Pages nobody until the next report. ` +
+        `Stale: last reported at ${dateTime(reported_at)}. Pages nobody until the next report. ` +
         `If the problem is over, ${who} should ${remedy}.`;
       return ["warning", "clock", text];
     }
@@ -134,12 +134,12 @@ function silenceOf({ reason, by, until: end }, { paged = [], reported_at, incide
  */
 function attentionOf({ state, attention, attention_by: by, attention_until, ...alert }) {
   if (state !== "firing") {
-    const at = alert.resolved_at ? `, ${nearTime(alert.resolved_at)}` : "";
+    const at = alert.resolved_at ? `, ${dateTime(alert.resolved_at)}` : "";
     return ["success", "check", `${state === "closed" ? "Closed" : "Resolved"}${at}.`];
   }
   const { paged = [], undelivered = [] } = alert;
   const people = peopleText(paged.filter(({ id }) => !undelivered.some((one) => one.id === id)));
-  const time = attention_until && nearTime(attention_until);
+  const time = attention_until && dateTime(attention_until);
   const again = time ? ` Pages again at ${time}.` : "";
   const until = time ? ` until ${time}` : "";
   const author = by ? ` by ${nameOf(by)}` : "";
@@ -168,7 +168,7 @@ function attentionOf({ state, attention, attention_by: by, attention_until, ...a
 /** @param {Alert} alert */
 function trialText({ would_page: steps }) {
   if (!steps) return "";
-  const texts = steps.map(({ at, people }) => `${peopleText(people)} at ${nearTime(at)}`);
+  const texts = steps.map(({ at, people }) => `${peopleText(people)} at ${dateTime(at)}`);
   return ` Its service is on trial, and would have paged ${texts.join(", then ") || "nobody"}.`;
 }
 

@@ -3,7 +3,7 @@
 import { ApiError, request } from "../../api/client.js";
 import { ask, editText, openForm } from "../../ui/dialog.js";
 import { h, redraw } from "../../ui/dom.js";
-import { localInputText } from "../../ui/format.js";
+import { date, localInputText } from "../../ui/format.js";
 import { pick } from "../../ui/picker.js";
 import { field, iconButton } from "../../ui/widgets.js";
 import { MARK_NAMES } from "./labels.js";
@@ -24,7 +24,7 @@ export async function confirmDistantTime(store, time) {
   const declared = Date.parse(store.live.data?.declared_at ?? "") || Date.now();
   const days = Math.floor((declared - time.getTime()) / DAY_MS);
   if (days < PLAUSIBLE_DAYS) return;
-  const text = `${time.toLocaleDateString()} is ${days} days before this incident was declared.`;
+  const text = `${date(time)} is ${days} days before this incident was declared.`;
   if (!(await ask({ title: "Is the date right?", text, yes: "Use that time anyway" }))) {
     throw new ApiError(400, "Nothing has been saved. Correct the date.");
   }

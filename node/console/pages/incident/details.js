@@ -3,7 +3,7 @@
 import { incidentPath } from "../../api/client.js";
 import { editText, openForm } from "../../ui/dialog.js";
 import { h } from "../../ui/dom.js";
-import { clock, date, titleOf } from "../../ui/format.js";
+import { dateTime, titleOf } from "../../ui/format.js";
 import { icon } from "../../ui/icons.js";
 import { pick, pickPerson } from "../../ui/picker.js";
 import { button, card, field, person, property } from "../../ui/widgets.js";
@@ -123,7 +123,7 @@ function addRoleButton(store) {
 }
 
 /** @param {string} time */
-const moment = (time) => h("time", { datetime: time }, `${date(time)}, ${clock(time)}`);
+const moment = (time) => h("time", { datetime: time }, dateTime(time));
 
 /**
  * @param {IncidentStore} store

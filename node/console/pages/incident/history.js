@@ -44,7 +44,7 @@ export function historyBar(store) {
     h(
       "p",
       { role: "status" },
-      h("strong", `As of ${dateTime(store.at)}`),
+      h("strong", `As of ${dateTime(store.at, { seconds: true })}`),
       h("span.small", `Step ${index + 1} of ${times.length} · read-only`),
     ),
     h(
@@ -59,7 +59,7 @@ export function historyBar(store) {
       h("input.grow", {
         type: "range",
         "aria-label": "Point in time",
-        "aria-valuetext": dateTime(store.at),
+        "aria-valuetext": dateTime(store.at, { seconds: true }),
         min: 0,
         max: Math.max(0, times.length - 1),
         value: `${Math.max(0, index)}`,

@@ -3,7 +3,7 @@
 import { session } from "../../api/session.js";
 import { answerButtons } from "../../ui/answers.js";
 import { h } from "../../ui/dom.js";
-import { nearTime } from "../../ui/format.js";
+import { dateTime } from "../../ui/format.js";
 import { timeAgo } from "../../ui/widgets.js";
 import { peopleText } from "../alerts/status.js";
 
@@ -91,7 +91,7 @@ function answeredView(store, pages) {
   const answer = last?.answer;
   if (answer?.until && last === pause) {
     const title = `${answer.by.name} ${answer.kind} the page.`;
-    const text = `Unless the problem ends, it pages again at ${nearTime(answer.until)}.`;
+    const text = `Unless the problem ends, it pages again at ${dateTime(answer.until)}.`;
     const silencing = silencingVerbs(last ? [last] : []);
     return pageBanner(store, "warning", [...silencing, "escalate", "unack"], title, text);
   }
