@@ -20,15 +20,16 @@ constexpr std::size_t kSchedulesOfferedMax = 5;
 std::string duty_line(oncall::OnCallSetup& setup, const std::string& name) {
   const oncall::CurrentShift duty = oncall::shift_at(
       setup.schedule(name).value_or(oncall::Schedule()), setup.peer().utc_offset, setup.peer().now);
-  const auto who = [](const oncall::People& people) {
-    return people.empty()
-               ? "nobody"
-               : comma_list(people, [](const std::string& user) { return mention(user); });
+  const auto who = [&](const oncall::People& people, crdt::WallTime time) {
+    return people.empty() ? "nobody" : comma_list(people, [&](const std::string& user) {
+      return mention(user) + (setup.is_away(user, time) ? " (away)" : "");
+    });
   };
   std::string line = '*' +
                      escape(oncall::display_name(setup.reader(), oncall::kScheduleKeys, name)) +
-                     "*: " + who(duty.people);
-  if (duty.until) line += " until " + local_time(*duty.until) + ", then " + who(duty.next);
+                     "*: " + who(duty.people, setup.peer().now);
+  if (duty.until)
+    line += " until " + local_time(*duty.until) + ", then " + who(duty.next, *duty.until);
   return line;
 }
 
@@ -41,7 +42,7 @@ OnCallAnswer list_duties(oncall::OnCallSetup& setup, const std::vector<std::stri
     out.last_line("… and " + count_of(names.size() - kSchedulesShownMax, "more schedule") +
                   ". Add a name to see one.");
   }
-  out.footer("Your own contacts are on the On-call page of the console. `web` gets you there.");
+  out.footer("Your own contacts are in the console, under On-call &gt; You. `web` gets you there.");
   return {out.finish()};
 }
 
@@ -149,8 +150,9 @@ OnCallAnswer run_on_call(FeatureContext& context, const OnCall& command, const s
   ReplyBuilder out;
   out.line("Done. " + duty_line(setup, names.front()));
   if (PersonId(user).is_slack_user() && setup.contacts(user).size() < 2) {
-    out.footer(mention(user) +
-               " has no contact besides Slack. Add one on the console's On-call page.");
+    out.footer(
+        mention(user) +
+        " has no contact besides Slack. They can add one in the console, under On-call &gt; You.");
   }
   return {.reply = out.finish(), .changed = true};
 }

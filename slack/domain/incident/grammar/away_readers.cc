@@ -16,7 +16,10 @@ constexpr std::size_t kAbsenceIdBytesMax = 64;
 // Also reads the "2" of "2 to 16 aug", and the "Mon 2 Aug" that Muster shows.
 std::optional<DueDay> day_beside(Tokens own, Tokens other) {
   if (own.empty()) return std::nullopt;
-  if (const auto day = due_day_in(own)) return day;
+  if (auto day = due_day_in(own)) {
+    if (day->weekday && is(own[0], "next")) day->ahead = std::chrono::days(1);
+    return day;
+  }
   if (const auto weekday = own.size() > 2 ? due_day_in(own.first(1)) : std::nullopt;
       weekday && weekday->weekday)
     return day_beside(own.subspan(1), {});
@@ -49,7 +52,8 @@ std::optional<DayPair> days_away_in(Tokens typed) {
   const std::vector<Token> split = with_split_ranges(typed);
   const Tokens tokens = skip(split, "from between");
   if (tokens.size() == 2 && is(tokens[0], "next") && is(tokens[1], "week"))
-    return DayPair{{.weekday = std::chrono::Monday}, {.weekday = std::chrono::Sunday}};
+    return DayPair{{.ahead = std::chrono::days(1), .weekday = std::chrono::Monday},
+                   {.weekday = std::chrono::Sunday}};
   for (std::size_t i = 0; i < tokens.size(); ++i) {
     const bool is_dash = tokens[i].kind == Kind::kDash;
     if (!is_dash && !is(tokens[i], "to until till through thru and")) continue;

@@ -65,7 +65,8 @@ struct TypedTime {
 struct DueDay {
   std::chrono::days ahead{0};
   std::optional<std::chrono::sys_days> date{};
-  std::optional<std::chrono::weekday> weekday{};  // Its next occurrence after today.
+  // Its next occurrence after today. An absence can also begin today, unless `ahead` is set.
+  std::optional<std::chrono::weekday> weekday{};
   std::optional<std::chrono::month_day> in_year{};
 
   bool operator==(const DueDay&) const = default;

@@ -169,7 +169,7 @@ Match read_swap(const Input& input, Tokens tokens) {
     } else if (!is_padding(token) && !is(token, "the my next this shift swap for from")) {
       return ask_or_add(input, {Help{"oncall"}},
                         "I can't tell which shift that is. Try `oncall swap NAME` for your next "
-                        "shift. The console's On-call page can ask for cover of any other.");
+                        "shift. For any other, press it in the console's schedule.");
     }
   }
   return Reading{std::move(command)};

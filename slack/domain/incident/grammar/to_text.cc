@@ -47,7 +47,8 @@ std::string written_page(std::uint32_t page) {
 
 std::string written_day(const DueDay& day) {
   if (day.date) return date_text(*day.date);
-  if (day.weekday) return weekday_text(*day.weekday);
+  if (day.weekday)
+    return crdt::concat(day.ahead.count() > 0 ? "next " : "", weekday_text(*day.weekday));
   if (!day.in_year)
     return day.ahead.count() == 0 ? "today" : "in " + std::to_string(day.ahead.count()) + 'd';
   return crdt::concat(month_name(day.in_year->month()), " ",

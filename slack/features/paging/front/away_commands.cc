@@ -20,7 +20,8 @@ std::pair<std::chrono::sys_days, std::chrono::sys_days> days_of(const DueDay& fi
                                                                 const DueDay& last,
                                                                 std::chrono::sys_days today) {
   using std::chrono::days;
-  std::chrono::sys_days start = day_of(first, today);
+  std::chrono::sys_days start =
+      day_of(first, first.weekday ? today - days(1) + first.ahead : today);
   if (first == last) return {start, start};
   if (first.in_year && last.in_year) {
     const std::chrono::sys_days earlier = day_of(first, today - days(31));
@@ -84,7 +85,8 @@ struct DutyDesk {
       write_absence(one);
       offer_to_end(one);
     }
-    if (all.size() > kRepliedAbsencesMax) out.last_line("The console's On-call page has the rest.");
+    if (all.size() > kRepliedAbsencesMax)
+      out.last_line("The console has the rest, under On-call &gt; You.");
   }
 
   void add(const DueDay& first, const DueDay& last) {
@@ -98,6 +100,9 @@ struct DutyDesk {
       return refuse(
           crdt::Error("the last day seems to be before the first; for so long an absence, write "
                       "dates such as 2027-08-16"));
+    if (first.in_year && start - today > days(300))
+      return refuse(
+          crdt::Error("that day seems to be over; for next year, write dates such as 2027-08-16"));
     const auto absence = check_absence(
         call.context, user,
         {zone.instant(LocalTime(start.time_since_epoch())),
@@ -109,7 +114,8 @@ struct DutyDesk {
     const Duties duties = duties_during(setup, user, *absence);
     out.line(duties.empty() ? "You have no duty in that time." : "Your duties in that time:");
     write_duties(duties, false);
-    if (std::ranges::count(duties, Duty::Kind::kStep, &Duty::kind) < std::ssize(duties))
+    if (!absence->is_in_entry &&
+        std::ranges::count(duties, Duty::Kind::kStep, &Duty::kind) < std::ssize(duties))
       out.last_line("I'm asking your colleagues for cover, and will tell you who takes it.");
     offer_to_end(*absence);
     out.footer("Pages skip you then, while someone else can be paged.");

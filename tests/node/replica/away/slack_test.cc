@@ -34,6 +34,7 @@ TEST_F(AwayInSlack, ListsTheDutiesAndAColleagueCovers) {
                                                      HasSubstr("asking your colleagues")));
   team.wait(2s);
   EXPECT_THAT(team.ir("shifts"), HasSubstr("have no cover"));
+  EXPECT_THAT(team.ir("oncall"), HasSubstr("<@U1> (away)"));
   EXPECT_THAT(team.ir("oncall accept", "U3"), HasSubstr("Done."));
   team.wait(2s);
   team.trigger("Disk");
@@ -54,6 +55,8 @@ TEST_F(AwayInSlack, ReadsTheUsualWaysToWriteTwoDays) {
       {"away 2 aug to 16 aug", "2027-08-02 2027-08-17"},
       {"away 20 dec to 3 jan", "2027-12-20 2028-01-04"},
       {"away fri to mon", "2027-08-06 2027-08-10"},
+      {"away wed to fri", "2027-08-04 2027-08-07"},
+      {"away next wed to fri", "2027-08-11 2027-08-14"},
       {"away until friday", "2027-08-04 2027-08-07"},
       {"away tomorrow", "2027-08-05 2027-08-06"},
       {"I am on holiday next week", "2027-08-09 2027-08-16"}};
@@ -66,7 +69,7 @@ TEST_F(AwayInSlack, ReadsTheUsualWaysToWriteTwoDays) {
 
 TEST_F(AwayInSlack, UnclearDaysChangeNothing) {
   for (const char* text :
-       {"away soon", "away 2 weeks", "away 31 feb to 3 mar", "away tomorrow?",
+       {"away soon", "away 2 weeks", "away 31 feb to 3 mar", "away tomorrow?", "away 3 aug",
         "away 16 aug to 9 aug", "away 2027-08-16 to 2027-08-09", "away 2027-07-01 to 2027-07-02"}) {
     EXPECT_THAT(team.ir(text), Not(HasSubstr("You are away"))) << text;
     EXPECT_THAT(absences(), IsEmpty()) << text;
