@@ -160,6 +160,8 @@ test("the form overwrites nothing, and helps while there is no mail server", asy
   await submit(" SEARCH ", "ann@example.com", "There is already a policy search.");
   await submit("24", "ann@example.com, bob, cy@example.com", "“bob” is not an e-mail address.");
   await submit("24", "ann@example.com cy@", "“cy@” is not an e-mail address.");
+  await submit("24", "jörg@example.com", "“jörg@example.com” is not an e-mail address.");
+  await submit("Ann", "ann@example.com", "That is also the name of Ann Lee.");
   await submit("24", "gone@example.com", "has left, and cannot be paged.");
   await tab.role("link", "Set up e-mail").click();
   await tab.page.goBack();
@@ -183,6 +185,8 @@ test("the form overwrites nothing, and helps while there is no mail server", asy
 
   await tab.go("/on-call/start");
   await submit("支付", "ann@example.com", "支付 is set up.");
+  const { steps } = (await stored(peer, "policies")).team;
+  assert.deepEqual(steps.at(-1).notify, [{ team: "team" }]);
   assert.deepEqual(await stored(peer, "safeguards"), safeguards);
   assert.deepEqual(world.problems, []);
 });

@@ -5,7 +5,7 @@ import { capitalized } from "../../ui/format.js";
 /** @typedef {{email: string, name: string}} Address */
 
 const CANDIDATE = /[^\s,;<>()"]+@[^\s,;<>()"]*/g;
-const ADDRESS = /^[^@]+@[^@.]+(\.[^@.]+)*$/;
+const ADDRESS = /^(?=[!-~]+$)[^@]+@[^@.]+(\.[^@.]+)*$/; // Peers take only ASCII.
 
 /**
  * Turns "ann.lee+ops@example.com" into "Ann Lee".

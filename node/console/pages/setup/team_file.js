@@ -60,7 +60,8 @@ export function whyTaken(title, directory) {
     const entry = directory[section].find(isSame);
     if (entry) return `There is already a ${noun} ${entry.title}. Choose another name.`;
   }
-  return "";
+  const namesake = directory.people.find((who) => isSame({ name: who.entry, title: who.name }));
+  return namesake ? `That is also the name of ${namesake.name}. Choose another name.` : "";
 }
 
 /**
@@ -139,7 +140,9 @@ export function teamFile({ title, recruits, handoff, own }, safeguards, director
   const days = Number(handoff.days);
   const period = days === 1 ? { days } : { weeks: days / 7 };
   const layers = [{ start: latestHandoff(handoff), period, participants: members }];
-  const steps = [{ notify: [{ schedule: team }] }, { notify: [{ next: team }] }];
+  // The team's own people come before a fallback that belongs to others.
+  const targets = [{ schedule: team }, { next: team }, ...(safeguards.fallback ? [{ team }] : [])];
+  const steps = targets.map((target) => ({ notify: [target] }));
   /** @type {Value} */
   const file = {
     people: Object.fromEntries(people),
