@@ -1,12 +1,13 @@
 // One service: what fires, who is on call, its heartbeats and maintenance, and how to connect it.
 
 import { mayEdit, titleOfTeam } from "../../api/directory.js";
-import { resourceAt } from "../../api/resource.js";
+import { Resource, resourceAt } from "../../api/resource.js";
 import { h } from "../../ui/dom.js";
 import { secondsBetween } from "../../ui/format.js";
 import { icon } from "../../ui/icons.js";
 import { badge, banner, button, card, loaded, timeAgo } from "../../ui/widgets.js";
 import { alertPath } from "../alerts/commands.js";
+import { loadFiring, pollMsFor } from "../alerts/groups.js";
 import { alertTable } from "../alerts/table.js";
 import { loadSettings } from "../incident/labels.js";
 import { foldedCard } from "../on_call/fold.js";
@@ -19,12 +20,10 @@ import { respondersCard } from "./responders.js";
 import { followService, testButton, testResult } from "./test_alert.js";
 import { UnreadableCard } from "./unreadable.js";
 
-/** @import { Resource } from "../../api/resource.js" */
 /** @import { Alert, Directory, Firings, ServiceStatus, Token } from "../../api/types.js" */
 /** @import { TestedService } from "./test_alert.js" */
 
 const ALERTS_POLL_MS = 3000;
-const ALERTS_MAX = 200;
 const FIRINGS_READ = 20; // Enough to find one that is not a test.
 const TOKENS_POLL_MS = 15_000;
 const TEST_SHOWN_FOR_S = 3600;
@@ -63,7 +62,7 @@ class ServiceCards {
   #name;
   #signal;
   #settings;
-  /** @type {Resource<{alerts: Alert[], next: string | null}>} */
+  /** @type {Resource<Alert[]>} */
   #alerts;
   /** @type {Resource<Firings>} */
   #firings;
@@ -86,8 +85,8 @@ class ServiceCards {
     this.#name = service;
     this.#signal = signal;
     this.#settings = loadSettings(signal);
-    this.#alerts = resourceAt(signal, "/alerts", () => ({ service, limit: ALERTS_MAX }));
-    this.#alerts.poll(ALERTS_POLL_MS);
+    this.#alerts = new Resource(signal, () => loadFiring({ service }, signal));
+    this.#alerts.poll(() => pollMsFor(ALERTS_POLL_MS, this.#alerts.data));
     this.#firings = resourceAt(signal, "/firings", () => ({ service, limit: FIRINGS_READ }));
     void this.#firings.load();
     this.#responders = respondersCard(signal, policy);
@@ -134,16 +133,14 @@ class ServiceCards {
 
   #firingCard() {
     const options = { settings: this.#settings.data, reload: () => this.#alerts.load() };
-    const all = h("a", { href: `#/alerts?service=${this.#name}` }, "Show all that fire");
     return card(
       "Firing",
       h("a.small", { href: `#/alerts/past?service=${this.#name}` }, "Past alerts"),
-      loaded(this.#alerts, ({ alerts, next }) => [
-        alerts.length > 0 && alertTable(alerts, options),
-        next
-          ? h("p.card-foot", all)
-          : alerts.length === 0 && h("p.card-body", badge("success", "Nothing is firing")),
-      ]),
+      loaded(this.#alerts, (alerts) =>
+        alerts.length > 0
+          ? alertTable(alerts, options)
+          : h("p.card-body", badge("success", "Nothing is firing")),
+      ),
     );
   }
 
