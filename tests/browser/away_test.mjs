@@ -83,7 +83,7 @@ for (const [width, options] of Object.entries(WIDTHS)) {
     await checkScreen(priya);
     await priya.press("Save and ask for cover");
     await priya.sees("Away now", "Absences");
-    await priya.sees("Waits for cover", "Your duties");
+    await priya.sees("Needs cover", "Your duties");
     await priya.sees("You ask for cover", "Requests for cover");
     assert.equal(await priya.role("button", /^Withdraw/).count(), 0);
     await checkScreen(priya);
@@ -187,7 +187,7 @@ test("a person takes the browser's zone, and a manager enters their absence", as
   await jonas.sees("The two days are in Asia/Tokyo");
   await jonas.role("checkbox", "Send colleagues a request for cover").uncheck();
   await jonas.press("Save");
-  await jonas.sees("Waits for cover", "Their duties");
+  await jonas.sees("Needs cover", "Their duties");
   await checkScreen(jonas);
   const [{ start }] = (await api("GET", "/people/ann/duties")).away;
   assert.equal(Date.parse(start), Date.parse(`${day(16)}T00:00+09:00`));

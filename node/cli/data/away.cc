@@ -10,7 +10,8 @@
 #include "node/cli/data/commands.h"
 #include "node/findings/fields.h"
 #include "slack/base/json/json_reader.h"
-#include "slack/base/text/ascii.h"
+#include "slack/base/text/calendar.h"
+#include "slack/base/text/typed_text.h"
 
 namespace node::cli {
 namespace {
@@ -68,6 +69,11 @@ std::string added_absence(const AwayOptions& options, const nlohmann::json& adde
 int run_away(const AwayOptions& options, AdminClient& client) {
   const std::string path = "/api/v1/people/" + path_part(options.person);
   const bool adds = !options.first.empty();
+  for (const std::string& day : {options.first, options.last}) {
+    if (day.empty() || slack::parse_local_time(day) || slack::parse_rfc3339(day)) continue;
+    return failed(crdt::Error(slack::quote_typed(day) + " is not a date such as 2027-08-16"),
+                  kUnusable);
+  }
   const auto result =
       adds ? client.ask("POST", path + (options.is_dry_run ? "/away?dry_run=true" : "/away"),
                         {{"start", options.first},

@@ -32,6 +32,19 @@ std::string draw_duties(DutyRows rows) {
   return draw_rows(rows);
 }
 
+// RFC 3339 times in UTC sort as text.
+bool times_overlap(const nlohmann::json& one, const nlohmann::json& other) {
+  return slack::string_at(one, "start") < slack::string_at(other, "end") &&
+         slack::string_at(other, "start") < slack::string_at(one, "end");
+}
+
+bool is_away_in(const nlohmann::json& schedule, const std::string& id,
+                const nlohmann::json& shift) {
+  return std::ranges::any_of(slack::child(schedule, "away"), [&](const nlohmann::json& absence) {
+    return slack::string_at(absence, "person") == id && times_overlap(absence, shift);
+  });
+}
+
 class OnCallReport {
  public:
   OnCallReport(const OnCallOptions& options, AdminClient& client, Directory directory)
@@ -64,22 +77,22 @@ class OnCallReport {
     return kDone;
   }
 
-  [[nodiscard]] std::string people_text(const nlohmann::json& duty) const {
-    fields::Names people = fields::texts_at(duty, "people");
-    for (std::string& id : people) id = directory_.shown({"people"}, id);
+  [[nodiscard]] std::string people_text(const nlohmann::json& schedule,
+                                        const nlohmann::json& shift) const {
+    fields::Names people = fields::texts_at(shift, "people");
+    for (std::string& id : people)
+      id = directory_.shown({"people"}, id) +
+           (is_away_in(schedule, id, shift) ? " (away in this shift)" : "");
     return people.empty() ? "Nobody" : fields::comma_list(people);
   }
 
-  // RFC 3339 times in UTC sort as text.
   [[nodiscard]] std::string backup_text(const nlohmann::json& schedule,
                                         const nlohmann::json& shift) const {
     std::string text;
     for (const nlohmann::json& backup : slack::child(schedule, "backup")) {
-      if (slack::string_at(backup, "start") >= slack::string_at(shift, "end") ||
-          slack::string_at(backup, "end") <= slack::string_at(shift, "start"))
-        continue;
-      text +=
-          (text.empty() ? "" : ", from " + time_at(backup, "start") + ' ') + people_text(backup);
+      if (!times_overlap(backup, shift)) continue;
+      text += (text.empty() ? "" : ", from " + time_at(backup, "start") + ' ') +
+              people_text(schedule, backup);
     }
     return text;
   }
@@ -91,7 +104,7 @@ class OnCallReport {
     DutyRows rows{{"start", "end", "on call", "backup"}};
     for (const nlohmann::json& shift : shifts) {
       rows.push_back({rows.size() == 1 ? "now" : time_at(shift, "start"), time_at(shift, "end"),
-                      people_text(shift), backup_text(schedule, shift)});
+                      people_text(schedule, shift), backup_text(schedule, shift)});
     }
     if (!shifts.empty()) {
       const auto last =
@@ -114,10 +127,12 @@ class OnCallReport {
       const std::string key = slack::string_at(one, "name");
       const auto schedule = client_.ask("GET", schedule_path(key));
       if (!schedule) return failed(schedule.error(), client_.failure());
+      const nlohmann::json& shifts = slack::child(*schedule, "shifts");
       const nlohmann::json& backup = slack::child(*schedule, "backup");
-      rows.push_back({directory_.shown({"schedules"}, key), people_text(one), end_text(one),
+      rows.push_back({directory_.shown({"schedules"}, key),
+                      people_text(*schedule, shifts.empty() ? one : shifts.front()), end_text(one),
                       directory_.shown({"people"}, slack::string_at(one, "next")),
-                      backup.empty() ? "" : people_text(backup.front())});
+                      backup.empty() ? "" : people_text(*schedule, backup.front())});
     }
     nlohmann::json names = nlohmann::json::object();
     for (const nlohmann::json& person : directory_.list("people"))

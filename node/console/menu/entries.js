@@ -1,16 +1,16 @@
 // All that the command menu can find.
 
 import { incidentPath } from "../api/client.js";
-import { mayEdit, memberOf } from "../api/directory.js";
+import { mayEdit } from "../api/directory.js";
 import { session } from "../api/session.js";
 import { alertPath } from "../pages/alerts/commands.js";
 import { groupsOf, headlineOf } from "../pages/alerts/groups.js";
 import { byNeed, serviceLabel } from "../pages/alerts/status.js";
 import { openDeclareForm } from "../pages/declare.js";
-import { peopleOn } from "../pages/on_call/calendar.js";
+import { holdersText } from "../pages/on_call/calendar.js";
 import { SETTINGS_TABS, settingsPath } from "../pages/settings/parts.js";
 import { sectionsOf } from "../sections.js";
-import { nameList, plural, titleOf } from "../ui/format.js";
+import { plural, titleOf } from "../ui/format.js";
 import { showShortcuts } from "./keys.js";
 
 /** @import { Resource } from "../api/resource.js" */
@@ -107,12 +107,11 @@ export function directoryEntries(directory) {
   });
   /** @type {(list: string, editor: string, team: string | null) => string} */
   const pathOf = (list, editor, team) => `/on-call/${mayEdit(directory, { team }) ? editor : list}`;
-  const nameOf = (/** @type {string} */ id) => memberOf(directory, id)?.name ?? id;
   return [
     ...services.map((one) => entry("Service", "cluster", one, `/on-call/services/${one.name}`)),
     ...schedules.map((one) => ({
       ...entry("Schedule", "calendar", one, `/on-call?schedule=${one.name}`),
-      detail: `On call: ${nameList(peopleOn(one).map(nameOf)) || "nobody"}`,
+      detail: `On call: ${holdersText(one, directory) || "nobody"}`,
     })),
     ...people.map(({ entry: name, name: title, email }) => ({
       ...entry("Person", "person", { name, title }, pathOf("people", `people/${name}`, null)),

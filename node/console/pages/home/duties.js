@@ -1,12 +1,12 @@
 // The cards of the home screen about who is on call: the user's own duties, and everyone's now.
 
 import { asApiError, request } from "../../api/client.js";
-import { memberOf, ownTeams } from "../../api/directory.js";
+import { ownTeams } from "../../api/directory.js";
 import { session } from "../../api/session.js";
 import { h } from "../../ui/dom.js";
-import { dateTime, nameList, secondsBetween } from "../../ui/format.js";
+import { dateTime, secondsBetween } from "../../ui/format.js";
 import { badge } from "../../ui/widgets.js";
-import { peopleOn } from "../on_call/calendar.js";
+import { holdersText } from "../on_call/calendar.js";
 import { listView, moreLink } from "./cards.js";
 
 /** @import { Directory, Duties, PersonsDuties, Schedule } from "../../api/types.js" */
@@ -45,8 +45,8 @@ const spanText = (span) =>
 /** @param {Duties[number]} duty */
 function dutyBadge(duty) {
   if (duty.kind === "step") return null;
+  if (duty.away) return badge("warning", "Needs cover");
   if (duty.swap) return badge("warning", "Cover asked for");
-  if (duty.away) return badge("danger", "Away, no cover");
   return hasBegun(duty) && badge("success", "Now");
 }
 
@@ -114,10 +114,9 @@ export function onCallNowView(directory) {
     Number(teams.some(({ name }) => name === team));
   const schedules = directory.schedules.toSorted((a, b) => rank(b.team) - rank(a.team));
   const rows = schedules.slice(0, ROWS).map(({ name, title, until, ...duty }) => {
-    const names = peopleOn(duty).map((id) => memberOf(directory, id)?.name ?? id);
     return h(
       "li",
-      h("strong", h("bdi", nameList(names) || "Nobody")),
+      h("strong", h("bdi", holdersText(duty, directory) || "Nobody")),
       h(
         "p.muted.small",
         moreLink(`/on-call?schedule=${name}`, title ?? name),

@@ -1,9 +1,10 @@
 // Days, and who is on a shift.
 
+import { memberOf } from "../../api/directory.js";
 import { h } from "../../ui/dom.js";
 import { dateTime, nameList } from "../../ui/format.js";
 
-/** @import { CurrentShift, Names, Shift } from "../../api/types.js" */
+/** @import { CurrentShift, Directory, Names, Shift } from "../../api/types.js" */
 /** @typedef {{start: string, end: string}} Period */
 
 const COLORS = 7; // The classes turn-0 to turn-6.
@@ -32,6 +33,19 @@ export const peopleOn = ({ person, people }) => people ?? (person ? [person] : [
  */
 export const namesOn = (names, shift) =>
   nameList(peopleOn(shift).map((id) => nameIn(names, id))) || "Nobody";
+
+/**
+ * Names the people of a shift that is running, and marks those who are away.
+ * @param {CurrentShift} shift
+ * @param {Directory} directory
+ */
+export const holdersText = (shift, directory) =>
+  nameList(
+    peopleOn(shift).map((id) => {
+      const { name = id, away = false } = memberOf(directory, id) ?? {};
+      return away ? `${name} (away)` : name;
+    }),
+  );
 
 /**
  * @param {string[]} people Those of the schedule.

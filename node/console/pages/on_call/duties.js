@@ -83,7 +83,7 @@ export class DutiesCard {
           "div.row",
           h("a.prose.calm", { href: `#/on-call?schedule=${schedule}` }, text),
           isRunning(duty) && badge("success", "Now"),
-          swap ? badge("warning", "Waits for cover") : away && badge("danger", "Away, no cover"),
+          (away || swap) && badge("warning", away ? "Needs cover" : "Cover asked for"),
         ),
         h("p.muted.small", when),
       ),

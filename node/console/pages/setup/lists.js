@@ -1,6 +1,6 @@
 // The tabs that list services, policies, and people with their teams.
 
-import { mayAdd, mayEdit, titleOfTeam } from "../../api/directory.js";
+import { mayAdd, mayEdit, memberOf, titleOfTeam } from "../../api/directory.js";
 import { resourceAt } from "../../api/resource.js";
 import { session } from "../../api/session.js";
 import { h } from "../../ui/dom.js";
@@ -130,7 +130,10 @@ function onCallFor(target, policies, directory) {
   const schedules = directory.schedules.filter(({ name }) => named.includes(name));
   const people = [...new Set(schedules.flatMap(peopleOn))];
   if (schedules.length === 0) return h("span.muted", "No schedule");
-  const views = people.map((id) => person(personAt(directory, id)));
+  const views = people.map((id) => [
+    person(personAt(directory, id)),
+    memberOf(directory, id)?.away && badge("warning", "Away"),
+  ]);
   return people.length > 0 ? h("div.row", views) : badge("danger", "Nobody");
 }
 

@@ -107,6 +107,10 @@ Situation situation_of(FeatureContext& context, ChannelId id, const Settings& se
       .fields = [&context] { return fields_of(context); },
       .privacy = [&context, id] { return privacy_of(context, id); }};
   situation.complete_person = std::bind_front(complete_person, std::ref(context));
+  situation.is_away = [&context](const std::string& user) {
+    oncall::OnCallSetup setup(context);
+    return setup.is_away(user, setup.peer().now);
+  };
   situation.entries = EntryNames(context);
   situation.zones = std::bind_front(&FeatureContext::utc_offset, &context);
   if (cluster.peers == 1) return situation;

@@ -67,6 +67,7 @@ struct Situation {
   // Whether one of them could notify this user now.
   std::function<bool(const std::string& name, const std::string& user)> would_page =
       [](const auto&, const auto&) { return false; };
+  std::function<bool(const std::string& user)> is_away = [](const auto&) { return false; };
   std::function<oncall::Safeguards()> safeguards = [] { return oncall::Safeguards(); };
   // It also takes a former name.
   std::function<KnownService(const std::string& name)> find_service = [](const auto&) {

@@ -127,6 +127,8 @@ void run_page_command(Draft& draft, const StartPage& command) {
     if (!PersonId(*id).is_person())
       return draft.refuse({"I can page people and policies, but not groups."});
     start_page(draft, {*id, command.text});
+    if (draft.situation().is_away(*id))
+      draft.tell(PersonId(*id).mention() + " is away, and may not answer.");
   }
 }
 

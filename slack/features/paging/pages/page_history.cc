@@ -39,9 +39,15 @@ std::string why_after_answer(const alerts::AlertRecord& record, const Answer& an
 std::string why_page_begins(FeatureContext& context, const alerts::AlertRecord& record,
                             const alerts::PageNeed& need) {
   if (need.is_fallback) {
-    return need.policy.empty() ? "The alert has no policy, so this is the fallback."
-                               : "Nobody answered for " + EntryNames(context).target(need.policy) +
-                                     ", so this is the fallback.";
+    if (need.policy.empty()) return "The alert has no policy, so this is the fallback.";
+    const auto own =
+        std::find_if(record.pages.rbegin(), record.pages.rend(), [&](const alerts::PageEntry& one) {
+          return one.policy == need.policy && !one.is_fallback;
+        });
+    const bool was_empty =
+        own != record.pages.rend() && own->progress() != nullptr && own->progress()->tried.empty();
+    return (was_empty ? "Nobody was available for " : "Nobody answered for ") +
+           EntryNames(context).target(need.policy) + ", so this is the fallback.";
   }
   const alerts::PageEntry& entry = record.pages.back();
   const auto last = std::find_if(
