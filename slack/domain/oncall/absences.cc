@@ -108,7 +108,11 @@ crdt::Result<Absence> check_absence(FeatureContext& context, const std::string& 
     return crdt::Error("an absence must end within two years");
   std::size_t coming = 0;
   for (const Absence& other : setup.absences(user)) {
-    if (other.start == absence.start && other.end == absence.end) return other;
+    if (other.start == absence.start && other.end == absence.end) {
+      if (other.is_in_entry || other.asked_at != crdt::WallTime()) return other;
+      absence.id = other.id;
+      return absence;
+    }
     coming += !other.is_in_entry && other.end > now ? 1U : 0U;
   }
   absence.id = absence_id(setup.people().entry_of(user), {absence.start, absence.end});
@@ -120,7 +124,9 @@ crdt::Result<Absence> check_absence(FeatureContext& context, const std::string& 
 crdt::Result<void> add_absence(FeatureContext& context, const std::string& user,
                                const Absence& absence, const std::string& actor) {
   OnCallSetup setup(context);
-  if (std::ranges::count(setup.absences(user), absence.id, &Absence::id) > 0) {
+  if (std::ranges::any_of(setup.absences(user), [&](const Absence& other) {
+        return other.id == absence.id && other.asked_at == absence.asked_at;
+      })) {
     note_in_schedules(context, user, absence, actor, AbsenceCommand::kRepeat);
     return {};
   }

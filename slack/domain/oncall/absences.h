@@ -28,8 +28,8 @@ struct Absence {
 
 // The errors of these are for the user.
 
-// Returns the absence as it would be stored. It sets the id. If the person has one with
-// those times, it returns that.
+// Returns the absence as it would be stored. It sets the id. If the person has one with those
+// times, it returns that, with at most a first request for cover added.
 [[nodiscard]] crdt::Result<Absence> check_absence(FeatureContext& context, const std::string& user,
                                                   Absence absence);
 // Takes the result of check_absence().

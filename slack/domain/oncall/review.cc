@@ -145,7 +145,7 @@ class OnCallReview {
                         escape_control(duty_text(setup_, duty)), " from ",
                         absolute_time(duty.start), " to ", absolute_time(duty.end)),
            duty.kind == Duty::Kind::kStep ? "Add someone else to that step"
-                                          : "Hand it over on the console's On-call page",
+                                          : "Hand it over in the console's schedule",
            false});
     }
   }
@@ -221,7 +221,7 @@ class OnCallReview {
     }
     if (contacts.empty() && !setup_.is_deactivated(user)) {
       add({"no-contact", setup_.label(user) + " has no contact, and cannot be paged",
-           "Add one on the console's On-call page, or give them an e-mail address"});
+           "Add one in the console under On-call > People, or give them an e-mail address"});
     } else if (contacts.empty()) {
       add({"deactivated-person",
            setup_.label(user) + " is deactivated, but a policy still notifies them",
@@ -231,7 +231,7 @@ class OnCallReview {
       add({"slack-only-contact",
            setup_.label(user) +
                " has no contact besides Slack, and cannot be paged while Slack is down",
-           "Add a contact on the console's On-call page, or with `muster apply`", false});
+           "Add a contact in the console under On-call > People, or with `muster apply`", false});
     }
   }
 

@@ -97,6 +97,14 @@ bool Swaps::is_away_for(const Duties& duties, const std::string& colleague) cons
   });
 }
 
+bool Swaps::is_on_call_for(const Duties& duties, const std::string& colleague) const {
+  return std::ranges::all_of(duties, [&](const Duty& one) {
+    if (one.kind != Duty::Kind::kBackup) return false;
+    const auto own = shifts_of(colleague, schedule_, setup_.peer().utc_offset, one.start, one.end);
+    return !own.empty() && own.front().start <= one.start && one.end <= own.front().end;
+  });
+}
+
 crdt::Result<void> Swaps::ask(Swap swap) {
   if (find(swap.id) != nullptr) return {};
   swap.start = std::max(swap.start, now_);
@@ -143,13 +151,16 @@ crdt::Result<void> Swaps::accept(const Swap& swap, const std::string& colleague)
   if (!setup_.may_override(colleague, schedule_))
     return crdt::Error("only people who are set up for on-call can take a shift");
   if (setup_.has_left(colleague))
-    return crdt::Error("you could not be paged; add a contact on the console's On-call page first");
+    return crdt::Error(
+        "you could not be paged; add a contact in the console first, under On-call > You");
   const Duties duties = duties_in(swap);
   if (duties.empty())
     return crdt::Error(setup_.label(swap.person) + " has no shift in that time any more");
   if (is_away_for(duties, colleague))
     return crdt::Error(
-        "you are away for some of that time; take the rest on the console's On-call page");
+        "you are away for some of that time; take the rest in the console's schedule");
+  if (is_on_call_for(duties, colleague))
+    return crdt::Error("you are on call at that time, so someone else must be the backup");
   return add_override(
       context_, name_,
       {.person = colleague,

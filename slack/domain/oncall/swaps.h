@@ -58,6 +58,8 @@ class Swaps {
 
  private:
   [[nodiscard]] bool is_away_for(const Duties& duties, const std::string& colleague) const;
+  // Whether all of the duties are those of the colleague's own backup.
+  [[nodiscard]] bool is_on_call_for(const Duties& duties, const std::string& colleague) const;
   void add_acceptances(Swap& swap) const;
 
   FeatureContext& context_;

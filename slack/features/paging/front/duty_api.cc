@@ -14,6 +14,7 @@
 #include "slack/domain/oncall/teams.h"
 #include "slack/features/paging/front/contact_api.h"
 #include "slack/features/paging/front/schedule_api.h"
+#include "slack/features/paging/notices/duty_record.h"
 
 namespace slack::paging {
 namespace {
@@ -36,6 +37,32 @@ OrDenial<std::string> managed_person_in_path(const OnCallRequest& call) {
   }
   return Denial(403,
                 "only operators and their team's managers can change another person's absences");
+}
+
+// A manager can add anyone to their team, which must not take that person off another team's pages.
+std::optional<Denial> why_not_managed(const OnCallRequest& call, const std::string& user,
+                                      const Absence& absence) {
+  if (user == call.caller.user || call.caller.role == Role::kOperator) return std::nullopt;
+  Teams teams(call.setup);
+  for (const Duty& duty : duties_during(call.setup, user, absence)) {
+    if (teams.may_edit(call.caller, duty.family(), duty.entry)) continue;
+    return Denial(
+        403, crdt::concat(call.setup.label(user), " is also ", duty_text(call.setup, duty),
+                          ", which you do not manage; they or an operator can enter this absence"));
+  }
+  return std::nullopt;
+}
+
+// A token's change is no news, as for a team. See team_news.h.
+void tell_of_absence(const OnCallRequest& call, const std::string& user, const Absence& absence,
+                     DutyChange::Kind kind) {
+  if (call.caller.user.empty() || call.caller.user == user) return;
+  const DutyNews news{
+      call.setup.peer().now,
+      {{kind, {.entry = "", .start = absence.start, .end = absence.end}, call.caller.user}},
+      1};
+  call.context.update(duty_record_key(user), news.at,
+                      [&](crdt::Edit& edit) { write_duty_news(edit, news); });
 }
 
 // Each schedule's requests are read once.
@@ -155,9 +182,13 @@ RouteResponse post_absence(const OnCallRequest& call) {
   const auto absence =
       check_absence(call.context, *user, {start, end, asked->second ? peer.now : crdt::WallTime()});
   if (!absence) return error_response(422, absence.error().message);
+  if (const auto denial = why_not_managed(call, *user, *absence)) return *denial;
+  const bool is_new =
+      std::ranges::count(call.setup.absences(*user), absence->id, &Absence::id) == 0;
   const auto added = *is_dry ? crdt::Result<void>()
                              : add_absence(call.context, *user, *absence, call.caller.actor());
   if (!added) return error_response(503, added.error().message);
+  if (is_new && !*is_dry) tell_of_absence(call, *user, *absence, DutyChange::Kind::kAway);
   OnCallSetup after(call.context);
   const OnCallRequest later{{call.context, call.caller, call.audit, after, call.watch, call.pager,
                              call.notices, call.directory},
@@ -178,6 +209,7 @@ RouteResponse delete_absence(const OnCallRequest& call) {
     return error_response(404, "there is no such absence; it may have been ended");
   const auto ended = end_absence(call.context, *user, *found, call.caller.actor());
   if (!ended) return error_response(found->is_in_entry ? 422 : 503, ended.error().message);
+  tell_of_absence(call, *user, *found, DutyChange::Kind::kBack);
   return json_response({{"id", found->id}});
 }
 

@@ -108,7 +108,20 @@ void tell_duty_news(FeatureContext& context, Outboxes& outboxes, const std::stri
   const auto occasion = [&](const std::string& reader) {
     return Occasion{news.at, crdt::request_id_of({"duties", news.id, reader})};
   };
-  if (news.changes.front().kind != DutyChange::Kind::kUncovered) {
+  const auto& [kind, first, other] = news.changes.front();
+  if (kind == DutyChange::Kind::kAway || kind == DutyChange::Kind::kBack) {
+    const Addressee to(context, outboxes, user);
+    const bool is_away = kind == DutyChange::Kind::kAway;
+    return to.tell({"away", occasion(user),
+                    is_away ? "You are marked as away" : "Your absence has been ended",
+                    crdt::concat(mention(other),
+                                 is_away ? " has marked you as away" : " has ended your absence",
+                                 to.span(first.start, first.end),
+                                 is_away ? ". Pages skip you then, while someone else can be paged."
+                                         : ". Pages reach you as usual."),
+                    kDutyNewsFor});
+  }
+  if (kind != DutyChange::Kind::kUncovered) {
     const Addressee to(context, outboxes, user);
     return to.tell({news.is_cover ? "swap" : "override", occasion(user),
                     news.is_cover ? "You have cover" : "Your duties have changed",
@@ -116,11 +129,11 @@ void tell_duty_news(FeatureContext& context, Outboxes& outboxes, const std::stri
                         change_lines(setup, to, news),
                     kDutyNewsFor});
   }
-  const Duty& first = news.changes.front().duty;
   const bool is_step = first.kind == Duty::Kind::kStep;
   for (const std::string& reader : people_who_can_cover(setup, news)) {
     const Addressee to(context, outboxes, reader);
-    std::string advice = "Pages skip them while someone else can be paged. ";
+    std::string advice = crdt::concat("Pages skip ", reader == user ? "you" : "them",
+                                      " while someone else can be paged. ");
     if (is_step) {
       advice += "Add someone else to that step.";
     } else if (to.is_in_slack() && reader != user) {
@@ -129,7 +142,8 @@ void tell_duty_news(FeatureContext& context, Outboxes& outboxes, const std::stri
       advice += "Someone can take it over in the console.";
     }
     to.tell({"uncovered", occasion(reader), "A duty has no cover",
-             crdt::concat("⚠️ ", mention(user), " is away, and nobody has taken these duties:",
+             crdt::concat("⚠️ ", reader == user ? "You are" : mention(user) + " is",
+                          " away, and nobody has taken these duties:",
                           change_lines(setup, to, news), "\n", advice),
              kDutyNewsFor, is_step ? "/on-call/policies" : "/on-call?schedule=" + first.entry});
   }

@@ -24,6 +24,10 @@ inline constexpr std::string_view kDutyDocuments = "paging/duties/";
 inline constexpr std::chrono::days kDutiesRecordedFor{366};
 inline constexpr std::chrono::hours kDutyNewsFor{20};  // Less than an outbox keeps a message.
 
+[[nodiscard]] inline std::string duty_record_key(const std::string& user) {
+  return std::string(kDutyDocuments) + user;
+}
+
 // One person's duties from `since` to `until`.
 struct DutyTimes {
   crdt::WallTime until{};
@@ -48,18 +52,20 @@ struct DutyTimes {
                                    crdt::WallTime now);
 
 struct DutyChange {
-  enum class Kind : std::uint8_t { kGained, kLost, kUncovered };
+  enum class Kind : std::uint8_t { kGained, kLost, kUncovered, kAway, kBack };
 
   Kind kind = Kind::kGained;
-  Duty duty;            // Its start is zero if it has begun, and its end if that is not in sight.
-  std::string other{};  // Who has a lost duty now, or whose override has given a gained one.
+  Duty duty;  // Its start is zero if it has begun, and its end if that is not in sight.
+  // Who has a lost duty now, or whose override has given a gained one. For kAway and kBack, it is
+  // who has entered or ended an absence, whose times `duty` has.
+  std::string other{};
 
   static auto fields(auto& self) { return std::tie(self.kind, self.duty, self.other); }
 };
 
 struct DutyNews {
   crdt::WallTime at{};
-  std::vector<DutyChange> changes{};  // The earliest few. Either all are kUncovered, or none is.
+  std::vector<DutyChange> changes{};  // The earliest few. Only kGained and kLost are mixed.
   std::uint64_t count = 0;
   bool is_cover = false;  // A colleague has accepted the person's request.
   std::string id{};

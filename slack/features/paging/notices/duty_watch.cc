@@ -18,8 +18,6 @@ constexpr std::chrono::seconds kDutiesSettleIn{15};  // Edits in a row make one 
 constexpr std::chrono::days kUncoveredNoticeAhead{5};
 constexpr std::chrono::hours kTimeToFindCover{1};  // After colleagues have been asked.
 
-std::string duty_record_key(const std::string& user) { return std::string(kDutyDocuments) + user; }
-
 // After a partition, each side may have told the person something else.
 std::vector<DutyChange> changes_since(OnCallSetup& setup, const std::vector<DutyTimes>& told,
                                       const DutyTimes& present, crdt::WallTime now) {

@@ -41,8 +41,8 @@ std::string shift_began_text(const std::string& schedule, const std::string& unt
   return "📟 You are on call for " + schedule + until +
          (people.empty() ? "" : ", with " + comma_list(people, mention_of)) + '.' +
          (has_phone ? ""
-                    : " You cannot be paged while Slack is down. Add a contact on the console's "
-                      "On-call page.");
+                    : " You cannot be paged while Slack is down. Add a contact in the console, "
+                      "under On-call &gt; You.");
 }
 
 std::string still_open_text(const std::vector<std::string>& alerts) {

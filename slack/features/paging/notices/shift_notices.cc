@@ -80,9 +80,11 @@ struct ShiftNews {
         text += "\n… and " + std::to_string(duties.size() - kAskedDutiesNamedMax) + " more.";
       text += to.is_in_slack() ? "\nTo take all of it, reply `oncall accept " + name + "`."
                                : "\nTo take all or part of it, open the console.";
-      // An absence has the same id in each schedule.
+      // An absence has the same id in each schedule, and when it is ended and entered again.
       const std::string id =
-          swap.is_absence ? swap.id + first_name(setup.reader(), kScheduleKeys, name) : swap.id;
+          swap.is_absence
+              ? swap.id + first_name(setup.reader(), kScheduleKeys, name) + pack(swap.asked_at)
+              : swap.id;
       to.tell({.kind = "swap",
                .occasion = {swap.asked_at, crdt::request_id_of({"swap", id, user})},
                .title = "Can you cover for a colleague?",

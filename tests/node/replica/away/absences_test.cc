@@ -83,6 +83,7 @@ TEST_F(Absences, TheFallbackComesBeforeSomeoneWhoIsAway) {
   team.write("POST", "/incidents", {{"title", "Refunds fail"}, {"page", "shop"}});
   team.wait(20s);
   EXPECT_THAT(team.news(), ElementsAre("ntfy oli", "ntfy oli"));
+  EXPECT_THAT(history_of("Disk"), HasSubstr("Nobody was available for pay"));
 }
 
 TEST_F(Absences, SomeoneWhoIsAwayIsPagedIfNobodyElseCanBe) {
@@ -120,6 +121,60 @@ TEST_F(Absences, AFallbackThatCannotBeReachedEndsWithThoseWhoAreAway) {
   EXPECT_THAT(team.news(), ElementsAre("ntfy lou"));
 }
 
+TEST_F(Absences, AQuietAlertReachesSomeoneWhoIsAwayIfTheOthersTakeOnlyUrgentOnes) {
+  for (const char* person : {"mia", "oli"})
+    team.apply(
+        {{"people", {{person, {{"contacts", {{{"ntfy", person}, {"urgent_only", true}}}}}}}}});
+  away("lou", 0, 3);
+  for (const json& fallback : {json(), json("last")}) {
+    page_only(R"([{"notify": [{"schedule": "days"}]}, {"notify": [{"next": "days"}]}])", fallback);
+    team.trigger("Disk" + std::to_string(fallback.size()), "info");
+    team.wait(11min);
+    EXPECT_THAT(team.news(), ElementsAre("ntfy lou")) << fallback;
+  }
+}
+
+TEST_F(Absences, WhoeverPagesSomeoneWhoIsAwayIsTold) {
+  away("lou", 0, 3);
+  const std::string id =
+      team.write("POST", "/incidents", {{"title", "Refunds fail"}})["incident"]["id"];
+  EXPECT_THAT(team.write("POST", "/incidents/" + id + "/commands", {{"text", "page @lou"}}).dump(),
+              HasSubstr("is away, and may not answer"));
+}
+
+TEST_F(Absences, ColleaguesAreAskedOnceForEachTimeThatItIsEntered) {
+  const auto asks_three = [&] {
+    EXPECT_THAT(told(), Contains(HasSubstr("asks who can")).Times(3));
+  };
+  const std::string id = away("mia", 8, 12)["id"];
+  away("mia", 8, 12, true);
+  asks_three();
+  away("mia", 8, 12, true);
+  EXPECT_THAT(told(), IsEmpty());
+  team.write("DELETE", "/people/mia/away/" + id, nullptr);
+  away("mia", 8, 12, true);
+  asks_three();
+}
+
+TEST_F(Absences, NobodyIsTheirOwnBackup) {
+  const std::string id = away("mia", 2, 4)["id"];
+  EXPECT_EQ(team.call("POST", "/schedules/days/swaps/" + id + "/accept", json::object(), as("lou"))
+                .status,
+            422);
+}
+
+TEST_F(Absences, AManagerCannotTakeSomeoneOffThePagesOfAnotherTeam) {
+  team.apply(json::parse(R"({"teams": {"web": {"members": ["mia"], "managers": ["oli"]}}})"));
+  const api::Via oli = as("oli");
+  EXPECT_EQ(team.call("POST", "/people/mia/away", {{"start", day(8)}, {"end", day(9)}}, oli).status,
+            403);
+  const std::string id =
+      team.write("POST", "/people/mia/away", {{"start", day(15)}, {"end", day(16)}}, oli)["id"];
+  EXPECT_THAT(told(), ElementsAre(to("mia", "Oli has marked you as away from")));
+  team.write("DELETE", "/people/mia/away/" + id, nullptr, oli);
+  EXPECT_THAT(told(), ElementsAre(to("mia", "Oli has ended your absence from")));
+}
+
 TEST_F(Absences, AnUnansweredAlertPagesSomeoneWhoComesBack) {
   team.apply({{"safeguards", {{"repeat_after", "never"}}}});
   team.write("POST", "/people/lou/away",
@@ -135,7 +190,7 @@ TEST_F(Absences, AnUncoveredDutyIsReportedOnceDaysAhead) {
   away("ned", 14, 21);
   EXPECT_THAT(told(), IsEmpty());
   team.stop_until(time_of(9) + 1h);
-  const auto is_report = HasSubstr("Ned is away, and nobody has taken these duties");
+  const auto is_report = HasSubstr(" away, and nobody has taken these duties");
   EXPECT_THAT(told(), Contains(is_report).Times(4));
   EXPECT_THAT(team.read("/on-call/warnings").dump(), HasSubstr("Ned is away, but still on call"));
   team.stop_until(time_of(10) + 2h);
