@@ -193,7 +193,8 @@ class AlertCommand {
     if (!around_.config.safeguards.fallback.empty() || record.pages.empty()) return true;
     const PageEntry& entry = record.pages.back();
     const Page* page = moment_.incident(entry.incident).find_page(entry.page);
-    return page == nullptr || entry.version.reported <= record.end.at || has_further_step(*page);
+    return page == nullptr || entry.version.reported <= record.end.at ||
+           has_further_step(*page, situation_of(context_, {}, request_.settings).has_anyone_from);
   }
 
   [[nodiscard]] bool has_policy_timeout(const FiringAlert& alert) const {

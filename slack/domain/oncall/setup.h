@@ -117,6 +117,8 @@ class OnCallSetup {
       const Policy& policy, crdt::WallTime start);
   // Returns whom a page for the target would notify first, if it began now.
   [[nodiscard]] std::set<std::string> first_to_notify(const std::string& target);
+  // Whether the step with this index, or a later one of its round, has someone to notify now.
+  [[nodiscard]] bool has_anyone_from(const Policy& policy, std::size_t step);
   // Whether any step of policy_for() has someone to notify now. Each target is read once.
   [[nodiscard]] bool reaches_anyone(const std::string& target);
 

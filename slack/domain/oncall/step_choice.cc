@@ -78,6 +78,13 @@ std::set<std::string> OnCallSetup::first_to_notify(const std::string& target) {
   return {};
 }
 
+bool OnCallSetup::has_anyone_from(const Policy& policy, std::size_t step) {
+  for (; step < policy.steps.size(); ++step) {
+    if (!people_to_notify(policy.steps[step], peer().now, &policy).empty()) return true;
+  }
+  return false;
+}
+
 bool OnCallSetup::reaches_anyone(const std::string& target) {
   const auto [known, added] = reaches_anyone_.try_emplace(target);
   if (added) known->second = !first_to_notify(target).empty();

@@ -240,8 +240,9 @@ std::string takeover_text(const std::string& former) {
   return "You have taken it over" + (who.is_person() ? " from " + who.mention() : "") + '.';
 }
 
-bool has_further_step(const Page& page) {
-  return !page.policy || page.steps.size() < page.policy->steps.size() || page.alerts.is_handover;
+bool has_further_step(const Page& page, const HasAnyoneFrom& has_anyone_from) {
+  return !page.policy || page.alerts.is_handover ||
+         has_anyone_from(*page.policy, page.steps.size());
 }
 
 void mark_as_visit(FeatureContext& context, Draft& draft) {
@@ -286,7 +287,8 @@ PageList pages_to_answer(PageList pages, const Command& command, crdt::WallTime 
 
 void answer_page(Draft& draft, const Page& page, Answer answer) {
   if (answer.kind == AnswerKind::kAcknowledge) return acknowledge_page(draft, page);
-  if (answer.kind == AnswerKind::kEscalate && answer.target.empty() && !has_further_step(page)) {
+  if (answer.kind == AnswerKind::kEscalate && answer.target.empty() &&
+      !has_further_step(page, draft.situation().has_anyone_from)) {
     const bool can_fall_back = page.has_alerts && !page.alerts.is_fallback &&
                                !draft.situation().safeguards().fallback.empty();
     if (!can_fall_back) return;

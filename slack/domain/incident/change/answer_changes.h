@@ -37,8 +37,8 @@ inline constexpr std::string_view kNoFurtherStep =
 
 // Returns why passing a page on may not wake anyone, or "".
 [[nodiscard]] std::string_view caveat_of(const Answer& answer, bool is_quiet, bool is_held);
-// Whether `escalate` has a step to go to.
-[[nodiscard]] bool has_further_step(const Page& page);
+// Whether `escalate` has a step to go to that would notify someone.
+[[nodiscard]] bool has_further_step(const Page& page, const HasAnyoneFrom& has_anyone_from);
 // Call it last in a change from outside the incident's channel, which would otherwise suggest that
 // its actor is in that channel.
 void mark_as_visit(FeatureContext& context, Draft& draft);

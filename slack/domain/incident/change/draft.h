@@ -25,6 +25,7 @@
 #include "slack/domain/incident/model/tasks.h"
 #include "slack/domain/incident/settings/fields.h"
 #include "slack/domain/incident/settings/settings.h"
+#include "slack/domain/oncall/entries/policy.h"
 #include "slack/domain/oncall/entries/safeguards.h"
 #include "slack/runtime/feature/field_write.h"
 
@@ -39,6 +40,9 @@ struct KnownService {
   std::string policy{};
   std::vector<std::string> all_names{};
 };
+
+// See OnCallSetup::has_anyone_from().
+using HasAnyoneFrom = std::function<bool(const oncall::Policy& policy, std::size_t step)>;
 
 // What a request depends on besides the document.
 struct Situation {
@@ -67,6 +71,9 @@ struct Situation {
   // Whether one of them could notify this user now.
   std::function<bool(const std::string& name, const std::string& user)> would_page =
       [](const auto&, const auto&) { return false; };
+  HasAnyoneFrom has_anyone_from = [](const oncall::Policy& policy, std::size_t step) {
+    return step < policy.steps.size();
+  };
   std::function<bool(const std::string& user)> is_away = [](const auto&) { return false; };
   std::function<oncall::Safeguards()> safeguards = [] { return oncall::Safeguards(); };
   // It also takes a former name.

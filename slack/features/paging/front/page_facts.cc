@@ -219,7 +219,7 @@ class Briefer {
         {"Next", next ? comma_list(next->people, label) + ", in " + rough_duration(next->at - now_)
                       : "Nobody else is paged"});
     briefing_.can_escalate =
-        has_further_step(page_) ||
+        has_further_step(page_, std::bind_front(&OnCallSetup::has_anyone_from, &setup_)) ||
         (page_.has_alerts && !page_.alerts.is_fallback && !setup_.safeguards().fallback.empty());
   }
 
