@@ -34,6 +34,11 @@ Progress progress_of(const Page& page) {
                     .is_stopped_for_good = page.is_stopped_for_good,
                     .has_moved = page.has_moved,
                     .people = page.people()};
+  for (const auto& [route, accepted] : page.sent) {
+    if (page.failure_of(route) == nullptr && !accepted.is_beside_others &&
+        (progress.reached_at == crdt::WallTime() || accepted.at < progress.reached_at))
+      progress.reached_at = accepted.at;
+  }
   progress.has_empty_step =
       std::ranges::count(page.steps, "", &PageStep::people) > page.start.first_step;
   if (pack(progress.tried).size() > kTriedBytesMax) {

@@ -31,6 +31,7 @@ struct Progress {
   // These are not stored.
   std::vector<std::string> people{};  // See Page::people().
   bool has_empty_step = false;
+  crdt::WallTime reached_at{};  // When the oldest message that has not failed was accepted.
 
   static auto fields(auto& self) {
     return std::tie(self.started_at, self.steps, self.last_step, self.tried, self.tried_from,

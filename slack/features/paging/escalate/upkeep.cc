@@ -11,6 +11,8 @@
 namespace slack::paging {
 namespace {
 
+// A provider accepts a text or a call first, and reports a failure later.
+constexpr std::chrono::minutes kFailureReportedWithin{2};
 // Senders could not report while the cluster was down, so they get this long after a start.
 constexpr std::chrono::minutes kReportsAwaitedMax{15};
 constexpr std::chrono::minutes kAnsweredTestLasts{1};
@@ -31,6 +33,16 @@ std::vector<std::string> surplus_pages(const std::vector<Page>& pages, std::size
     }
   }
   return surplus;
+}
+
+// Returns zero if that is too long ago to be known.
+crdt::WallTime first_reached_at(const alerts::AlertRecord& record) {
+  for (const alerts::PageEntry& entry : record.pages) {
+    const alerts::Progress* page = entry.progress();
+    if (page != nullptr && !page->reached.empty() && record.is_this_firing(entry.version))
+      return page->reached_at;
+  }
+  return {};
 }
 
 }  // namespace
@@ -55,7 +67,10 @@ std::optional<crdt::WallTime> closes_at(const WatchedAlert& alert,
       since = std::max(since, kept.progress->started_at);
   }
   if (is_held_back || !assessment.needs.empty()) return std::nullopt;
-  return since + *close_after;
+  const crdt::WallTime heard_at =
+      alert.routing.value().rings() ? first_reached_at(alert.record) : crdt::WallTime();
+  return std::max(since + *close_after,
+                  heard_at + std::min<std::chrono::seconds>(*close_after, kFailureReportedWithin));
 }
 
 void close_silent_alerts(FeatureContext& context, const std::vector<WatchedAlert*>& silent,
