@@ -82,16 +82,19 @@ std::set<std::string> last_resort(const Home& home, const Page& page, const Poli
            !people_failed_at(page, {user}, 0, setup);
   };
   if (policy.steps.empty()) return {};
-  const std::vector<Tried> tried = page.tried();
-  for (const Tried& some : tried) {
-    if (std::ranges::any_of(split_names(some.people), can_hear)) return {};
+  // Whoever was the last resort of an earlier page has not heard what is new in this one.
+  const std::vector<std::string> own = page.people();
+  const auto is_enough = [&](const std::string& user) {
+    return can_hear(user) && (!setup.is_away(user, now) || std::ranges::count(own, user) > 0);
+  };
+  for (const Tried& some : page.tried()) {
+    if (std::ranges::any_of(split_names(some.people), is_enough)) return {};
   }
   std::set<std::string> absent;
   for (const std::vector<PolicyStep>& steps : {policy.steps, steps_before_fallback(page, setup)}) {
     for (const PolicyStep& step : steps) {
       for (const std::string& user : setup.people_in(step, now)) {
-        if (absent.size() < kLastResortPeopleMax && setup.is_away(user, now) &&
-            !has_tried(tried, user) && can_hear(user))
+        if (absent.size() < kLastResortPeopleMax && setup.is_away(user, now) && can_hear(user))
           absent.insert(user);
       }
     }
