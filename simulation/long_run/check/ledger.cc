@@ -36,6 +36,12 @@ Time expected_at(const nlohmann::json& heartbeat, Time beat) {
   }
 }
 
+bool is_closed_since_report(const AlertFacts& alert) {
+  return std::ranges::any_of(alert.answers, [&](const Answer& one) {
+    return one.kind == Answer::Kind::kClosure && one.at >= alert.reported_at;
+  });
+}
+
 }  // namespace
 
 bool Hearers::has_heard() const { return has_any || !std::ranges::includes(failed, in_slack); }
@@ -190,9 +196,7 @@ void Ledger::report(const std::string& problem, const std::string& severity,
   // Muster may have kept it open for those whom it has just paged.
   if (alert.may_have_expired && at >= alert.last_told_at + alert.route.close_after)
     alert.first_told_at.reset();
-  const bool was_closed = std::ranges::any_of(alert.answers, [&](const Answer& one) {
-    return one.kind == Answer::Kind::kClosure && one.at >= alert.reported_at;
-  });
+  const bool was_closed = is_closed_since_report(alert);
   // Its delay begins again.
   if (alert.may_have_expired || was_closed)
     alert.fired_at = alert.routed_at = alert.urgent_since = alert.touched_at = at;
@@ -224,6 +228,8 @@ void Ledger::report_if_missing(const std::string& problem, Time now) {
   const nlohmann::json& entry = heartbeat_in(intent.file(), story.subject_of(problem));
   if (entry.is_null()) return resolve(problem, now);
   if (alert.is_firing) {
+    // Its delay begins again, as after any report of a closed alert.
+    if (is_closed_since_report(alert)) alert.fired_at = alert.answers.back().at;
     alert.reported_at = now;
     return;
   }
@@ -241,8 +247,9 @@ void Ledger::advance(Time now) {
     if (!alert.is_firing) continue;
     if (alert.route.rings()) alert.urgent_at = now;
     if (alert.route.has_hours) alert.route_now = route_at(alert, now);
-    const Duration limit = alert.route.close_after;
-    alert.may_have_expired |= limit > 0s && now >= alert.reported_at + limit;
+    // No message shows that a round has taken the route of this hour, if that reaches nobody.
+    for (const Duration limit : {alert.route.close_after, alert.route_now.close_after})
+      alert.may_have_expired |= limit > 0s && now >= alert.reported_at + limit;
     alert.may_have_expired_unheard |= alert.may_have_expired && !alert.route.rings();
   }
 }
