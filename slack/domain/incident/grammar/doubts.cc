@@ -47,7 +47,8 @@ bool starts_with_later_time(Tokens text) {
   return false;
 }
 
-// Whether the line says when to act. A colon ends the command, and begins its text.
+// Whether the text begins by saying when to act. A colon ends the command, and begins its text.
+// "when users log in, they get a 500" and "join if you can" are for the responder to read.
 bool has_condition(Tokens line, std::string_view text) {
   const auto starts_text = [&](const Token& token) {
     return text_of({&token, line.data() + line.size()}) == text;
@@ -56,19 +57,13 @@ bool has_condition(Tokens line, std::string_view text) {
   if (first == line.end() || first == line.begin() || first[-1].kind == Kind::kColon) return false;
   const Tokens rest = skip({first, line.end()}, "only but again");
   if (rest.empty() || rest[0].literal) return false;
-  if (is(rest[0], "if unless when whenever once after") || starts_with_later_time(rest))
-    return true;
-  for (std::size_t at = 1; at < rest.size() && rest[at].kind != Kind::kColon; ++at) {
-    // In "check if the disk is full", it is the responder who checks.
-    if (is(rest[at], "if unless") && !is(rest[at - 1], "check see know ask verify confirm sure as"))
-      return true;
-  }
-  return false;
+  return is(rest[0], "if unless") || starts_with_later_time(rest);
 }
 
 // "is this resolved?", but not "can you resolve this?"
 bool asks_for_facts(Tokens line) {
   const Tokens words = skip(line, "so and hey hi ok okay");
+  if (!words.empty() && is(words[0], "resolved fixed")) return is_question(line);
   return !words.empty() && is(words[0], "is isn't are aren't was were has have did does") &&
          (is_question(line) || (words.size() > 1 && is(words[1], "this it that the we")));
 }
@@ -89,7 +84,7 @@ Reading with_doubts(const Input& input, Reading reading) {
       page != nullptr && !page->text.empty() && has_condition(input.line, page->text)) {
     return ask(
         "I have paged nobody, because I can't wait for a time or a condition. To page now, "
-        "press that button.",
+        "press Page.",
         {Add{line}, *page, Note{std::nullopt, line}});
   }
   if (reading.asks() && asks_for_facts(input.line) && offers_change_first(reading)) {

@@ -16,12 +16,21 @@ constexpr std::size_t kNamePlacesMax = 30;  // Where a name is looked for, in on
 // These can stand between a verb and the name that it takes.
 constexpr std::string_view kWordsBeforeName =
     "to and the this it for is on call oncall on-call take give swap accept withdraw start end "
-    "task page";
+    "task page responder";
+
+// "add responder Priya Nair", "add Priya Nair to this incident"
+bool adds_people(Tokens line) {
+  const std::size_t size = line.size();
+  if (size < 3 || !is(line[0], "add")) return false;
+  return is(line[1], "responder") ||
+         (size > 4 && is(line[size - 1], "incident") && is(line[size - 3], "to"));
+}
 
 // Returns what the line's verb can name without an "@". The first kind that fits wins.
 std::vector<NameKind> kinds_named_by(Tokens line) {
   using enum NameKind;
-  if (is(line[0], "page escalate reassign")) return {kService, kPolicy, kSchedule, kTeam, kPerson};
+  if (is(line[0], "page escalate reassign") || adds_people(line))
+    return {kService, kPolicy, kSchedule, kTeam, kPerson};
   if (is(line[0], "oncall on-call who who's whos")) {
     const bool names_person = line.size() > 1 && is(line[1], "give accept");
     return names_person ? std::vector{kSchedule, kPerson}

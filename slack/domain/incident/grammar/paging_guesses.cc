@@ -106,7 +106,7 @@ bool asks_for_cover(const PagingClause& clause) {
                                   "oncall on-call"});
 }
 
-// `oncall take` and `oncall give` begin now.
+// `oncall take` and `oncall give` begin now, and `oncall swap` is for the nearest shift.
 bool is_about_later_shift(const PagingClause& clause) {
   return clause.has("tomorrow weekend monday tuesday wednesday thursday friday saturday sunday") ||
          (clause.has("next") && clause.has("week month shift"));
@@ -114,8 +114,10 @@ bool is_about_later_shift(const PagingClause& clause) {
 
 // "override primary @bob 2h", "I'll cover for @ann tonight"
 Commands guess_shift(const PagingClause& clause, Names schedules) {
-  if (!schedules.empty() && asks_for_cover(clause))
+  if (!schedules.empty() && asks_for_cover(clause)) {
+    if (is_about_later_shift(clause)) return {Help{"away"}};
     return {OnCall{.schedule = clause.name(schedules), .swap = OnCall::Swap::kAsk}, Help{"away"}};
+  }
   OnCall shift{clause.name(schedules), std::nullopt, clause.duration()};
   const bool covers = clause.has(kCoveringVerbs);
   const bool takes = covers || clause.has(kShiftTakingVerbs);

@@ -44,6 +44,10 @@ TEST(TypedShownWords, APersonIsNamedAsTheyAreShown) {
                    {"lead Priya Nair", "lead @priya-nair"},
                    {"role comms priya", "role comms @priya"},
                    {"oncall give First line to Priya Nair", "oncall give @priya-nair primary"},
+                   {"add Priya Nair to this incident", "ask"},
+                   {"add responder Priya Nair", "ask"},
+                   {"add Checkout API to the incident", "ask"},
+                   {"add graphs to the incident", "add --text graphs to the incident"},
                    {"add thank Priya Nair", "add thank Priya Nair"}});
 }
 
