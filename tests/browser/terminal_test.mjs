@@ -110,6 +110,13 @@ test("a page goes to a shown name, and its incident is resolved by its id", asyn
   assert.equal(rows(await command("ir", "list")).length, 2);
 });
 
+test("an absence takes days as they are shown, and marks the shifts", async () => {
+  const [first, last] = [8, 9].map((count) => day(count).slice(0, -6));
+  assert.match(await command("away", "ts", first, last), /^Tom Sato is away from/);
+  assert.match(await command("oncall", "first"), /Tom Sato \(away in this shift\)/);
+  await assert.rejects(command("away", "ts", "soon"), /is not a date such as/);
+});
+
 test("--address takes an HTTPS URL, and checks its certificate", async (t) => {
   const [key, cert, token] = ["key", "cert", "token"].map((name) => join(peer.folder, name));
   await promisify(execFile)("openssl", [

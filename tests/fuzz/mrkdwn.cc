@@ -28,7 +28,7 @@ FUZZ_TARGET(mrkdwn) {
 
   CHECK(slack::with_reader_times(bytes, {}) == bytes);
   if (const auto typed = slack::parse_shown_time(bytes)) {
-    const auto time = slack::instant_of(*typed, {crdt::WallTime()}, {});
+    const auto time = slack::instant_of(*typed, {crdt::WallTime()}, {}, slack::Tense::kPast);
     CHECK(time || typed->weekday || !typed->year || !typed->zone.empty());
   }
 }

@@ -51,7 +51,7 @@ crdt::Result<nlohmann::json> window_request(const MaintenanceOptions& options) {
   if (!options.duration.empty()) body["duration"] = options.duration;
   if (!options.comment.empty()) body["comment"] = options.comment;
   for (const auto& [key, typed] : {std::pair("start", options.start), {"end", options.end}}) {
-    const auto time = typed_instant(typed);
+    const auto time = typed_instant(typed, slack::Tense::kFuture);
     if (!time) return time.error();
     if (!typed.empty()) body[key] = *time;
   }

@@ -31,9 +31,10 @@ std::string shown_sentence(std::string_view text) {
   return slack::escape_control(slack::with_reader_times(text, machine_clock()));
 }
 
-crdt::Result<std::string> typed_instant(std::string_view typed, const slack::ReaderClock& reader) {
+crdt::Result<std::string> typed_instant(std::string_view typed, slack::Tense tense) {
+  const slack::ReaderClock reader = machine_clock();
   if (const auto shown = slack::parse_shown_time(typed)) {
-    const auto time = slack::instant_of(*shown, reader, utc_offset_of);
+    const auto time = slack::instant_of(*shown, reader, utc_offset_of, tense);
     if (!time) return crdt::Error(slack::quote_typed(typed) + ": " + time.error().message);
     return slack::timestamp_text(*time);
   }

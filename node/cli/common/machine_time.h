@@ -24,7 +24,6 @@ inline constexpr const char* kTimeForms = "'Mon 4 Jan 09:00' or 2027-01-04T09:00
 
 // Returns the RFC 3339 time for one that is typed as Muster shows it, or as "2027-01-04 09:00".
 // Returns any other text unchanged.
-[[nodiscard]] crdt::Result<std::string> typed_instant(
-    std::string_view typed, const slack::ReaderClock& reader = machine_clock());
+[[nodiscard]] crdt::Result<std::string> typed_instant(std::string_view typed, slack::Tense tense);
 
 }  // namespace node::cli

@@ -56,9 +56,10 @@ std::string duties_and_absences(const nlohmann::json& listed) {
 
 std::string added_absence(const AwayOptions& options, const nlohmann::json& added) {
   const nlohmann::json& duties = slack::child(added, "duties");
-  std::string text = options.person + (options.is_dry_run ? " would be away " : " is away ") +
-                     absence_span(added) + ". Dates are in " + fields::text_at(added, "zone") +
-                     ".\n\n" + duties_table(duties);
+  std::string text = fields::text_at(added, "name") +
+                     (options.is_dry_run ? " would be away " : " is away ") + absence_span(added) +
+                     ". Dates are in " + fields::text_at(added, "zone") + ".\n\n" +
+                     duties_table(duties);
   const bool needs_cover = std::ranges::any_of(
       duties, [](const nlohmann::json& one) { return !slack::child(one, "swap").is_null(); });
   if (needs_cover && !options.is_dry_run && !options.asks_nobody)
@@ -66,19 +67,29 @@ std::string added_absence(const AwayOptions& options, const nlohmann::json& adde
   return text;
 }
 
+// A day stays a date, which the peer reads in the person's zone.
+crdt::Result<std::string> typed_day(const std::string& typed) {
+  if (slack::parse_local_time(typed) || slack::parse_rfc3339(typed)) return typed;
+  const auto shown = slack::parse_shown_time(typed);
+  if (!shown)
+    return crdt::Error(slack::quote_typed(typed) +
+                       " is not a date such as 2027-08-16 or 'Mon 16 Aug'");
+  if (shown->clock) return typed_instant(typed, slack::Tense::kFuture);
+  const auto day = slack::instant_of(*shown, {machine_clock().now}, {}, slack::Tense::kFuture);
+  if (!day) return day.error();
+  return slack::timestamp_text(*day).substr(0, 10);
+}
+
 int run_away(const AwayOptions& options, AdminClient& client) {
   const std::string path = "/api/v1/people/" + path_part(options.person);
   const bool adds = !options.first.empty();
-  for (const std::string& day : {options.first, options.last}) {
-    if (day.empty() || slack::parse_local_time(day) || slack::parse_rfc3339(day)) continue;
-    return failed(crdt::Error(slack::quote_typed(day) + " is not a date such as 2027-08-16"),
-                  kUnusable);
-  }
+  const auto first = adds ? typed_day(options.first) : std::string();
+  const auto last = options.last.empty() ? first : typed_day(options.last);
+  if (!first || !last) return failed(first ? last.error() : first.error(), kUnusable);
   const auto result =
-      adds ? client.ask("POST", path + (options.is_dry_run ? "/away?dry_run=true" : "/away"),
-                        {{"start", options.first},
-                         {"end", options.last.empty() ? options.first : options.last},
-                         {"ask_for_cover", !options.asks_nobody}})
+      adds
+          ? client.ask("POST", path + (options.is_dry_run ? "/away?dry_run=true" : "/away"),
+                       {{"start", *first}, {"end", *last}, {"ask_for_cover", !options.asks_nobody}})
       : options.ended.empty() ? client.ask("GET", path + "/duties")
                               : client.ask("DELETE", path + "/away/" + path_part(options.ended));
   if (!result) return failed(result.error(), client.failure());

@@ -55,6 +55,8 @@ int list_incidents(const IrOptions& given, AdminClient& client) {
   IrOptions options = given;
   for (auto& [name, value] : options.fields) {
     if (name != "since" && name != "until") continue;
+    if (const auto typed = typed_instant(value, slack::Tense::kPast); !typed)
+      return failed(typed.error(), kUnusable);
     // The peer explains what is wrong with any other value.
     if (const auto time = parse_since(value, read_clock().wall))
       value = slack::timestamp_text(*time);
@@ -83,7 +85,7 @@ int list_incidents(const IrOptions& given, AdminClient& client) {
 int show_incident(const IrOptions& given, AdminClient& client) {
   IrOptions options = given;
   if (options.fields.contains("at")) {
-    const auto time = typed_instant(options.fields["at"]);
+    const auto time = typed_instant(options.fields["at"], slack::Tense::kPast);
     if (!time) return failed(time.error(), kUnusable);
     options.fields["at"] = *time;
   }

@@ -113,7 +113,12 @@ class OnCallReport {
       if (!last) return failed(last.error(), client_.failure());
       rows.back()[1] = end_text(*last);
     }
-    return show(schedule, draw_duties(std::move(rows)));
+    // The form for a new team gives its schedule and its service one name.
+    const std::string key = slack::string_at(schedule, "name");
+    if (directory_.find("services", key).is_null())
+      return show(schedule, draw_duties(std::move(rows)));
+    std::cout << draw_duties(std::move(rows)) << '\n';
+    return print_steps(key);
   }
 
   static std::string end_text(const nlohmann::json& duty) {

@@ -60,7 +60,8 @@ crdt::Result<NamedSchedule> load_named_schedule(AdminClient& client, const std::
 // A date alone is its start in this machine's zone.
 crdt::Result<crdt::WallTime> override_time(const char* flag, std::string_view typed) {
   typed = slack::trim(typed);
-  const auto text = typed_instant(crdt::concat(typed, slack::parse_date(typed) ? " 00:00" : ""));
+  const auto text = typed_instant(crdt::concat(typed, slack::parse_date(typed) ? " 00:00" : ""),
+                                  slack::Tense::kFuture);
   if (!text) return crdt::Error(crdt::concat(flag, ": ", text.error().message));
   if (const auto time = slack::parse_rfc3339(*text)) return *time;
   return crdt::Error(crdt::concat(flag, ": expected a time such as ", kTimeForms));

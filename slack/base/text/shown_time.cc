@@ -13,6 +13,8 @@
 namespace slack {
 namespace {
 
+// A plan can have begun, and a search can end in the future.
+constexpr std::chrono::days kTenseMargin{31};
 constexpr std::string_view kUtcName = "UTC";
 constexpr std::size_t kShownTimeBytesMax = 120;
 
@@ -172,8 +174,14 @@ crdt::WallTime instant_of(crdt::WallTime local, const OffsetAt& offset) {
 }
 
 crdt::Result<crdt::WallTime> instant_of(const ShownTime& time, const ReaderClock& reader,
-                                        const ZoneLookup& zones) {
-  const auto date = time.year.value_or(year_of_reader(reader).value()) / time.day;
+                                        const ZoneLookup& zones, Tense tense) {
+  auto date = time.year.value_or(year_of_reader(reader).value()) / time.day;
+  if (!time.year && date.ok() && time.weekday != std::chrono::weekday(date)) {
+    const auto ahead =
+        std::chrono::sys_days(date).time_since_epoch() - reader.now.value().time_since_epoch();
+    if (tense == Tense::kPast && ahead > kTenseMargin) date -= std::chrono::years(1);
+    if (tense == Tense::kFuture && ahead < -kTenseMargin) date += std::chrono::years(1);
+  }
   if (!date.ok()) return crdt::Error("this year has no such day");
   const std::chrono::sys_days day(date);
   if (time.weekday && *time.weekday != std::chrono::weekday(day))

@@ -62,10 +62,14 @@ struct ShownTime {
 [[nodiscard]] OffsetAt offset_of_zone(const std::string& zone, const ZoneLookup& zones);
 // Returns the instant at which a clock shows `local`, which is given as if it were UTC.
 [[nodiscard]] crdt::WallTime instant_of(crdt::WallTime local, const OffsetAt& offset);
-// What `time` leaves out is the reader's: this year, midnight and the zone. Fails for a wrong
-// weekday or an unknown zone. REQUIRES reader.now.
+
+enum class Tense { kPast, kFuture };
+
+// What `time` leaves out is the reader's: midnight and the zone. The year is this one if the
+// weekday fits it, and otherwise follows `tense`. Fails for a wrong weekday or an unknown zone.
+// REQUIRES reader.now.
 [[nodiscard]] crdt::Result<crdt::WallTime> instant_of(const ShownTime& time,
                                                       const ReaderClock& reader,
-                                                      const ZoneLookup& zones);
+                                                      const ZoneLookup& zones, Tense tense);
 
 }  // namespace slack

@@ -19,10 +19,11 @@ slack::ReaderClock reader_in(const std::string& zone, const char* now = "2027-01
 }
 
 // Returns an RFC 3339 time, an error or "not a time".
-std::string time_typed_as(std::string_view text) {
+std::string time_typed_as(std::string_view text, slack::Tense tense = slack::Tense::kFuture,
+                          const char* now = "2027-01-04T12:00:00Z") {
   const auto parts = slack::parse_shown_time(text);
   if (!parts) return "not a time";
-  const auto time = slack::instant_of(*parts, reader_in("UTC+1"), kolkata_only);
+  const auto time = slack::instant_of(*parts, reader_in("UTC+1", now), kolkata_only, tense);
   return time ? slack::timestamp_text(*time) : time.error().message;
 }
 
@@ -67,6 +68,15 @@ TEST(ShownTime, IsReadAsPeopleTypeIt) {
   }
 }
 
+TEST(ShownTime, AMissingYearFollowsTheTense) {
+  using enum slack::Tense;
+  EXPECT_EQ(time_typed_as("28 Dec 01:00", kPast), "2026-12-28T00:00:00Z");
+  EXPECT_EQ(time_typed_as("Mon 28 Dec 01:00", kPast), "2026-12-28T00:00:00Z");
+  EXPECT_EQ(time_typed_as("28 Dec 01:00", kFuture), "2027-12-28T00:00:00Z");
+  EXPECT_EQ(time_typed_as("3 Jan 01:00", kFuture), "2027-01-03T00:00:00Z");
+  EXPECT_EQ(time_typed_as("3 Jan 01:00", kFuture, "2027-12-28T12:00:00Z"), "2028-01-03T00:00:00Z");
+}
+
 TEST(ShownTime, WhateverIsShownIsReadBack) {
   crdt::Rng rng({96});
   const std::array zones{"UTC", "UTC+10", "UTC-3:30", "Asia/Kolkata"};
@@ -81,7 +91,10 @@ TEST(ShownTime, WhateverIsShownIsReadBack) {
     slack::ReaderClock reader = reader_in(zones.at(rng.below(zones.size())));
     if (rng.below(2) == 0) reader.zone.clear();
     const std::string text = shown_time(time, reader, precision);
-    ASSERT_EQ(instant_of(slack::parse_shown_time(text).value(), reader, kolkata_only).value(), time)
+    ASSERT_EQ(instant_of(slack::parse_shown_time(text).value(), reader, kolkata_only,
+                         i % 2 == 0 ? slack::Tense::kPast : slack::Tense::kFuture)
+                  .value(),
+              time)
         << text;
     ASSERT_EQ(with_reader_times("at " + absolute_time(time, precision) + '.', reader),
               "at " + text + '.');
