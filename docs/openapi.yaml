@@ -3090,8 +3090,9 @@ components:
         ask_for_cover: {type: boolean, default: true, description: Whether colleagues are asked at once.}
     AddedAbsence:
       type: object
-      required: [id, start, end, zone, duties]
+      required: [id, start, end, name, zone, duties]
       properties:
+        name: {type: string, description: The person's.}
         id: {type: [string, 'null']}
         start: {type: string, format: date-time}
         end: {type: string, format: date-time}

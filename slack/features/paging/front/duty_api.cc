@@ -39,7 +39,7 @@ OrDenial<std::string> managed_person_in_path(const OnCallRequest& call) {
                 "only operators and their team's managers can change another person's absences");
 }
 
-// A manager can add anyone to their team, which must not take that person off another team's pages.
+// A manager can add anyone to their team, which must not change whom another team pages.
 std::optional<Denial> why_not_managed(const OnCallRequest& call, const std::string& user,
                                       const Absence& absence) {
   if (user == call.caller.user || call.caller.role == Role::kOperator) return std::nullopt;
@@ -47,8 +47,9 @@ std::optional<Denial> why_not_managed(const OnCallRequest& call, const std::stri
   for (const Duty& duty : duties_during(call.setup, user, absence)) {
     if (teams.may_edit(call.caller, duty.family(), duty.entry)) continue;
     return Denial(
-        403, crdt::concat(call.setup.label(user), " is also ", duty_text(call.setup, duty),
-                          ", which you do not manage; they or an operator can enter this absence"));
+        403,
+        crdt::concat(call.setup.label(user), " is also ", duty_text(call.setup, duty),
+                     ", which you do not manage; they or an operator can change this absence"));
   }
   return std::nullopt;
 }
@@ -195,6 +196,7 @@ RouteResponse post_absence(const OnCallRequest& call) {
                             call.request};
   nlohmann::json out = absence_json(*absence);
   if (*is_dry) out["id"] = nullptr;
+  out["name"] = after.label(*user);
   out["zone"] = zone_name;
   out["duties"] = DutyWriter(later).list(duties_during(after, *user, *absence), {{start, end}});
   return json_response(out, *is_dry ? 200 : 201);
@@ -207,6 +209,7 @@ RouteResponse delete_absence(const OnCallRequest& call) {
   const auto found = std::ranges::find(all, call.request.parts.at(1), &Absence::id);
   if (found == all.end())
     return error_response(404, "there is no such absence; it may have been ended");
+  if (const auto denial = why_not_managed(call, *user, *found)) return *denial;
   const auto ended = end_absence(call.context, *user, *found, call.caller.actor());
   if (!ended) return error_response(found->is_in_entry ? 422 : 503, ended.error().message);
   tell_of_absence(call, *user, *found, DutyChange::Kind::kBack);

@@ -173,6 +173,8 @@ TEST_F(Absences, AManagerCannotTakeSomeoneOffThePagesOfAnotherTeam) {
   EXPECT_THAT(told(), ElementsAre(to("mia", "Oli has marked you as away from")));
   team.write("DELETE", "/people/mia/away/" + id, nullptr, oli);
   EXPECT_THAT(told(), ElementsAre(to("mia", "Oli has ended your absence from")));
+  const std::string others = away("mia", 8, 9)["id"];
+  EXPECT_EQ(team.call("DELETE", "/people/mia/away/" + others, nullptr, oli).status, 403);
 }
 
 TEST_F(Absences, AnUnansweredAlertPagesSomeoneWhoComesBack) {
