@@ -43,7 +43,7 @@ async function partialAnswer() {
   assert.deepEqual((await titles()).slice(1, 3), ["NodeDown on node-1", "NodeDown on node-2"]);
   await press("NodeDown on node-2", "More");
   await choose("Acknowledge only this");
-  await maria.sees("Its page goes on for 19 other alerts");
+  await maria.sees("Paging goes on for 19 other alerts");
   await shows(SUMMARY, "19 of 20 alerts still ring.");
   await shows("NodeDown on node-2", "Acknowledged by you.");
   await checkScreen(maria);

@@ -99,13 +99,9 @@ crdt::Result<AlertCommandBody> read_alert_command(const RouteRequest& request) {
 
 // Equal for the alerts of one group that page the same policies with the same urgency.
 std::string group_id_of(const VisibleAlert& visible) {
-  const alerts::AlertRecord& record = visible.alert.record;
   const alerts::Routing& routing = visible.alert.routing.value();
-  const alerts::AlertDetails& details = record.details.value();
-  const std::string group = record.turn ? std::to_string(record.turn->group)
-                                        : crdt::concat(details.token, " ", details.group_key);
   return to_string(
-      crdt::request_id_of({group, visible.home.name(), visible.service,
+      crdt::request_id_of({group_of(visible.alert.record), visible.home.name(), visible.service,
                            comma_list(routing.policies), routing.is_urgent ? "!" : ""}));
 }
 

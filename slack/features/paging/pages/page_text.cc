@@ -64,26 +64,47 @@ WatchedAlerts ringing_in(AlertWatch& watch, const alerts::Moment& moment, const 
   return ringing;
 }
 
+std::string group_of(const alerts::AlertRecord& record) {
+  if (record.turn) return std::to_string(record.turn->group);
+  if (!record.details) return "";
+  return crdt::concat(record.details->token, " ", record.details->group_key);
+}
+
 std::string what_still_rings(AlertWatch& watch, const alerts::Moment& moment,
                              const std::vector<alerts::AlertRecord>& records) {
-  std::map<Home, std::set<std::string>> pages;
+  std::set<Home> homes;
   std::set<std::string> keys;
+  std::set<std::string> pages;
+  std::set<std::string> groups;
   for (const alerts::AlertRecord& record : records) {
     keys.insert(record.key);
     for (const alerts::KeptPage& kept : moment.assess(record).kept) {
-      if (kept.use == alerts::KeptPage::Use::kSteps && !kept.hold)
-        pages[moment.incident(record.current().incident).id].insert(kept.id);
+      if (kept.use != alerts::KeptPage::Use::kSteps || kept.hold) continue;
+      homes.insert(moment.incident(record.current().incident).id);
+      pages.insert(kept.id);
+      groups.insert(group_of(record));
     }
   }
+  // A newcomer or another severity in the same group has a page of its own.
+  const auto rings_beside = [&](WatchedAlert* one) {
+    if (!groups.contains(group_of(one->record))) return false;
+    const alerts::Assessment now = one->assess(moment);
+    return one->routing.value().rings() &&
+           (now.attention == alerts::Attention::kEscalating ||
+            (now.silence && now.silence->reason == alerts::Silence::Reason::kDelay));
+  };
   WatchedAlerts others;
-  for (const auto& [home, ids] : pages) {
-    for (WatchedAlert* one : ringing_in(watch, moment, home, ids)) {
-      if (!keys.contains(one->record.key)) others.push_back(one);
+  for (const Home& home : homes) {
+    for (WatchedAlert* one : ringing_in(watch, moment, home, pages)) {
+      if (keys.insert(one->record.key).second) others.push_back(one);
+    }
+    for (WatchedAlert* one : watch.alerts_in(home).shown) {
+      if (!keys.contains(one->record.key) && rings_beside(one)) others.push_back(one);
     }
   }
   if (others.empty()) return "";
   constexpr std::size_t kNamedMax = 3;
-  return crdt::concat("Its page goes on for ", count_of(others.size(), "other alert"), ": ",
+  return crdt::concat("Paging goes on for ", count_of(others.size(), "other alert"), ": ",
                       alerts::first_names(headline_of(others, 0, true).names, kNamedMax), ".");
 }
 

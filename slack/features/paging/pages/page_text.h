@@ -32,7 +32,9 @@ struct PageText {
 [[nodiscard]] WatchedAlerts ringing_in(AlertWatch& watch, const alerts::Moment& moment,
                                        const Home& home, const std::set<std::string>& pages);
 
-// Returns a sentence about the other alerts for which the pages of these go on, or "".
+// Equal for the alerts that their sender or their service groups.
+[[nodiscard]] std::string group_of(const alerts::AlertRecord& record);
+// Returns a sentence about the other alerts that ring on their pages or in their groups, or "".
 [[nodiscard]] std::string what_still_rings(AlertWatch& watch, const alerts::Moment& moment,
                                            const std::vector<alerts::AlertRecord>& records);
 

@@ -85,7 +85,7 @@ TEST(ApiAlertGroups, OneCommandAnswersSeveralAndSaysWhatStillRings) {
   Shop team;
   const auto rack = fail_hosts(team, {"n1", "n2", "n3"});
   EXPECT_THAT(answer_with(team, rack[0], "ack", json::array({rack[1]["id"]})).body.at("reply"),
-              HasSubstr("Its page goes on for 1 other alert: HighErrorRate on n3"));
+              HasSubstr("Paging goes on for 1 other alert: HighErrorRate on n3"));
   const json all = json::array({rack[0]["id"], rack[1]["id"], rack[2]["id"]});
   EXPECT_THAT(answer_with(team, rack[0], "ack", all).body.at("reply"),
               HasSubstr("Nobody else will be paged"));

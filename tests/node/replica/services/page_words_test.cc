@@ -31,12 +31,23 @@ TEST(PageWords, AreTheSameInAPushADirectMessageTheLinkAndTheConsole) {
   EXPECT_EQ(own.at("alerts").at(0).at("page_title"), title);
 }
 
+TEST(PageWords, AnAnswerNamesWhatRingsInTheSameGroupOnAnotherPage) {
+  Shop team(kNamedShop);
+  team.send_group(rack_of(team, 1));
+  team.wait(2min);
+  team.send_group(rack_of(team, 2));
+  team.wait(2s);
+  EXPECT_THAT(
+      team.say("HighErrorRate on n10", "ack", {team.sign_in_from_slack("U1")}).body.at("reply"),
+      AllOf(HasSubstr("Paging goes on for 1 other alert"), Not(HasSubstr("Nobody else"))));
+}
+
 TEST(PageWords, APartialAnswerSaysWhatStillRings) {
   Shop team(kNamedShop);
   team.send_group(rack_of(team, 3));
   EXPECT_THAT(
       team.say("HighErrorRate on n10", "ack", {team.sign_in_from_slack("U1")}).body.at("reply"),
-      AllOf(HasSubstr("Its page goes on for 2 other alerts"), HasSubstr("n11"), HasSubstr("n12"),
+      AllOf(HasSubstr("Paging goes on for 2 other alerts"), HasSubstr("n11"), HasSubstr("n12"),
             Not(HasSubstr("Nobody else"))));
   team.wait(1min);
   EXPECT_THAT(team.news(), ElementsAre("ntfy ann", "ntfy bob"));
