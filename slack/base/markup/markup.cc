@@ -235,14 +235,22 @@ std::string named_text(const Piece& piece, const NameOf& name_of) {
   return (piece.target.starts_with('#') ? "#" : "@") + plain_text(escape(name));
 }
 
+// Whether the text ends within code or a quotation, which are a user's own words.
+bool ends_in_quotation(std::string_view text) {
+  const std::size_t open = text.rfind("“");
+  return std::ranges::count(text, '`') % 2 == 1 ||
+         (open != text.npos && text.find("”", open) == text.npos);
+}
+
 // A person without a Slack account is mentioned as "@handle".
 std::string with_names_for_handles(std::string text, const NameOf& name_of) {
   for (std::size_t at = 0; (at = text.find('@', at)) != text.npos; ++at) {
     std::string handle = text.substr(at + 1, text.find_first_of(" ,:;)?*", at) - at - 1);
     if (handle.ends_with('.')) handle.pop_back();
     const std::string id = PersonId::of_handle(handle);
-    const bool is_code = std::ranges::count(std::string_view(text).substr(0, at), '`') % 2 == 1;
-    if ((at > 0 && text[at - 1] != ' ') || is_code || !is_slack_id(id)) continue;
+    if ((at > 0 && text[at - 1] != ' ') || !is_slack_id(id) ||
+        ends_in_quotation(std::string_view(text).substr(0, at)))
+      continue;
     const std::string name = plain_text(escape(name_of(id)));
     if (name.empty() || name == handle) continue;
     text.replace(at, handle.size() + 1, name);

@@ -166,7 +166,7 @@ nlohmann::json Renderer::conflict(const crdt::Document& document, const Conflict
   }
   const auto owner = id.task.empty() ? std::nullopt : find_task(document, id.task);
   std::string label = text(field_phrase(id, owner ? owner->label() : ""));
-  if (owner) {
+  if (owner && id.kind != FieldKind::kDue) {
     label += id.kind == FieldKind::kText     ? " text"
              : id.kind == FieldKind::kStatus ? " status"
                                              : " assignee";

@@ -123,8 +123,9 @@ DrawnBoard draw_board(const crdt::Document& document, const ChannelId& id, const
     if (!task.open(settings.statuses)) continue;
     if (hidden == 0 && written < kBoardTasksMax) {
       std::vector<std::string> lines = conflict_lines(task, settings);
-      lines.insert(lines.begin(), task_line(task, settings) +
-                                      (task.due.empty() ? "" : " · due on " + escape(task.due)));
+      lines.insert(lines.begin(),
+                   task_line(task, settings) +
+                       (task.due.empty() ? "" : " · due on " + due_phrase(task.due)));
       std::string text = one_section(lines);
       chars += utf8_length(text) + kTaskButtonsChars;
       if (chars <= kMessageCharsMax) {

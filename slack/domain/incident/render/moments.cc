@@ -147,9 +147,13 @@ std::vector<Moment> moments_of(const TimelineSource& source, const Narrator& nar
 
 NameOf names_in_moment(const Moment& moment, NameOf name_of) {
   const PersonId actor(moment.actor);
-  if (!actor.is_token() || !name_of) return name_of;
-  return [namesake = PersonId::of_handle(actor.name()), name_of](std::string_view id) {
-    return id == namesake ? "" : name_of(id);
+  if (!name_of) return name_of;
+  const std::string namesake = actor.is_token() ? PersonId::of_handle(actor.name()) : "";
+  return [&moment, namesake, name_of = std::move(name_of)](std::string_view id) {
+    const PersonId person(id);
+    const bool is_typed = person.is_local() && id != moment.actor &&
+                          moment.note_text.find(person.mention()) != std::string::npos;
+    return id == namesake || is_typed ? "" : name_of(id);
   };
 }
 

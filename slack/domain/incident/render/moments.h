@@ -47,7 +47,8 @@ struct TimelineSource {
 [[nodiscard]] std::string permalink(const TimelineSource& source, std::string_view ts = {},
                                     std::string_view thread_ts = {});
 
-// Returns `name_of`, except that an acting token is not taken for the person with that handle.
+// Returns `name_of`, except that neither an acting token nor a word in a note is taken for the
+// person with that handle. `moment` must outlive the result.
 [[nodiscard]] NameOf names_in_moment(const Moment& moment, NameOf name_of);
 
 }  // namespace slack::incident

@@ -90,7 +90,7 @@ class DeedWriter {
       case kTaskDueChanged:
         return event.after.empty()
                    ? "removed the due date of " + task_name(event)
-                   : "made " + task_name(event) + " due on " + value(FieldKind::kDue, event.after);
+                   : "made " + task_name(event) + " due on " + due_phrase(event.after);
       case kFollowUpCreated:
         return find(EventType::kResolved) != nullptr ? ""
                                                      : "made " + task_name(event) + " a follow-up";

@@ -115,6 +115,11 @@ std::string mark_phrase(std::string_view value) {
   return mark.kind.empty() ? "real" : "a drill";
 }
 
+std::string due_phrase(std::string_view date) {
+  const auto day = parse_date(date);
+  return day ? shown_day(*day) : escaped(date, kWordCharsMax);
+}
+
 std::string value_phrase(const FieldId& id, std::string_view value, const Settings& settings) {
   using enum FieldKind;
   if (id.kind == kStatus) return '!' + escaped(value, kWordCharsMax);

@@ -48,6 +48,8 @@ using crdt::duration_text;
 
 // "a drill", "a duplicate of an incident in <#C2>". `value` is that of FieldKind::kMark.
 [[nodiscard]] std::string mark_phrase(std::string_view value);
+// Takes Task::due.
+[[nodiscard]] std::string due_phrase(std::string_view date);
 // "!red", "“disk full”", "SEV2", "<@U1> assigned".
 [[nodiscard]] std::string value_phrase(const FieldId& id, std::string_view value,
                                        const Settings& settings);

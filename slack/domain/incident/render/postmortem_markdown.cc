@@ -1,3 +1,4 @@
+#include "slack/base/ids/person_id.h"
 #include "slack/base/markup/mrkdwn.h"
 #include "slack/base/text/markdown.h"
 #include "slack/domain/incident/model/labels.h"
@@ -17,7 +18,7 @@ class MarkdownWriter {
 
   std::string write() {
     const std::string_view title = incident_.title.value();
-    out_ = "# " + (title.empty() ? "Incident in " + channel() : text(title)) + '\n';
+    out_ = "# " + (title.empty() ? "Incident in " + channel() : typed(title)) + '\n';
     write_summary();
     write_sections();
     const Narrator narrator{.settings = source_.settings,
@@ -41,6 +42,12 @@ class MarkdownWriter {
   }
 
   std::string text(std::string_view markup) const { return to_markdown(markup, source_.name_of); }
+  // In a user's own words, "@root" need not mean the person with that handle.
+  std::string typed(std::string_view markup) const {
+    return to_markdown(markup, [&](std::string_view id) {
+      return PersonId(id).is_local() || !source_.name_of ? "" : source_.name_of(id);
+    });
+  }
 
   std::string channel() const {
     return text(channel_mention(incident_.channel ? incident_.channel->channel : ""));
@@ -110,7 +117,7 @@ class MarkdownWriter {
     }
     fact(incident_.resolved() ? "Duration" : "Duration so far",
          duration_text(incident_duration(incident_, source_.now)) + " (" + phases + ')');
-    if (!incident_.update.value().empty()) fact("Latest update", text(incident_.update.value()));
+    if (!incident_.update.value().empty()) fact("Latest update", typed(incident_.update.value()));
     const std::string_view state = postmortem_state(source_.timeline.document);
     if (state != kPostmortemStates[0]) fact("Postmortem", shown(FieldKind::kReview, state));
   }
@@ -149,7 +156,7 @@ class MarkdownWriter {
       const auto finished = finished_at(task, statuses);
       const std::string_view status =
           task.awaits_assignee(statuses) ? "open" : task.status_name(statuses);
-      row({task.label(), text(task.markup()), text(escape(status)), assignees(task),
+      row({task.label(), typed(task.markup()), text(escape(status)), assignees(task),
            finished ? duration_text(*finished - crdt::WallTime(task.header.created)) : ""});
     }
   }
@@ -160,9 +167,9 @@ class MarkdownWriter {
     out_ += "\n## Follow-ups\n\n";
     for (const Task& task : tasks_.tasks) {
       if (task.removed || task.finished(statuses)) continue;
-      out_.append("- [ ] Task ").append(task.label()).append(": ").append(text(task.markup()));
+      out_.append("- [ ] Task ").append(task.label()).append(": ").append(typed(task.markup()));
       out_.append(" (").append(assignees(task));
-      if (!task.due.empty()) out_.append(", due ").append(text(escape(task.due)));
+      if (!task.due.empty()) out_.append(", due ").append(text(due_phrase(task.due)));
       if (task.ticket && !task.ticket->links.empty())
         out_.append(", ticket ").append(text(ticket_link(task.ticket->links.front())));
       out_ += ")\n";

@@ -40,8 +40,8 @@ std::string conflict_line(const FieldId& id, std::string_view label, const Field
 std::string due_suffix(const Task& task, crdt::WallTime now) {
   const auto due = parse_rfc3339(task.due);
   if (!due) return {};
-  return is_overdue(*due, now) ? " · *was due on " + escape(task.due) + '*'
-                               : " · due on " + escape(task.due);
+  return is_overdue(*due, now) ? " · *was due on " + due_phrase(task.due) + '*'
+                               : " · due on " + due_phrase(task.due);
 }
 
 std::string ticket_link(const TicketLink& link) {

@@ -23,7 +23,7 @@ inline constexpr std::size_t kListedCharsMax = 300;  // Of a task's text in a li
 // "🔴 *#3* disk full · !red · <@U1>". REQUIRES text_chars_max <= 1000.
 [[nodiscard]] std::string task_line(const Task& task, const Settings& settings,
                                     std::size_t text_chars_max = kListedCharsMax);
-// " · due on 2026-10-01", " · *was due on 2026-10-01*", or "" without a due date.
+// " · due on Thu 1 Oct 2026", " · *was due on Thu 1 Oct 2026*", or "" without a due date.
 [[nodiscard]] std::string due_suffix(const Task& task, crdt::WallTime now);
 // "<https://example.com/7|OPS-7>".
 [[nodiscard]] std::string ticket_link(const TicketLink& link);

@@ -151,7 +151,8 @@ void ReminderNotices::remind_of_follow_ups(const std::string& user) {
       has_none = false;
       if (followers.incident().phase.time() >= week || ++count > kFollowUpsListedMax) continue;
       text += crdt::concat(text.empty() ? "• " : "\n• ", excerpt(task.markup()), " · from ",
-                           followers.name(), task.due.empty() ? "" : " · due on ", task.due);
+                           followers.name(), task.due.empty() ? "" : " · due on ",
+                           due_phrase(task.due));
     }
     return has_none;
   });

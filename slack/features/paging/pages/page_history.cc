@@ -109,7 +109,9 @@ std::string why_step_begins(FeatureContext& context, const Page& page, const Pol
   const std::string who = listed_some(names, people.size());
   const bool has_failed =
       people_failed_at(page, people, static_cast<std::size_t>(page.steps.rend() - last), setup) ||
-      last->is_deserted([&](const std::string& user) { return setup.has_left(user); });
+      last->is_deserted([&](const std::string& user) {
+        return waking_contacts(page, user, setup).empty() && !setup.incomplete();
+      });
   if (has_failed) return capitalized(who) + " could not be reached.";
   if (has_answered_part(context, page, people, last->at))
     return capitalized(who) + " answered only some of the alerts.";

@@ -4,6 +4,7 @@
 
 #include "crdt/base/injected_bugs.h"
 #include "slack/base/ids/person_id.h"
+#include "slack/base/markup/mrkdwn.h"
 #include "slack/domain/incident/model/audience.h"
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/domain/oncall/contacts/provider.h"
@@ -127,7 +128,11 @@ std::string why_step_is_empty(const Policy& policy, std::size_t index, OnCallSet
   if (policy.steps.empty()) return "there is no such policy";
   if (std::string away = who_is_away(policy.step(index), {}, setup, time); !away.empty())
     return away;
-  const std::vector<std::string>& schedules = policy.step(index).schedules;
+  std::vector<std::string> schedules;
+  for (const std::string& name : policy.step(index).schedules) {
+    schedules.push_back(escape(display_name(setup.reader(), kScheduleKeys, without_next(name))) +
+                        (name.ends_with(kNextInRotation) ? " as the backup" : ""));
+  }
   return schedules.empty() ? "it has nobody who can be notified"
                            : "nobody is on call for " + listed(schedules);
 }

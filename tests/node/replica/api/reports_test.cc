@@ -50,8 +50,9 @@ TEST(ApiTasks, ADueDateIsSetClearedAndUndone) {
     EXPECT_THAT(answer.body.value("error", ""), HasSubstr("$.due"));
   }
   EXPECT_EQ(due(), "2026-10-01");
-  EXPECT_THAT(team.call("GET", path + "/postmortem").reply.body,
-              AllOf(HasSubstr("removed the due date"), HasSubstr("(unassigned, due 2026-10-01)")));
+  EXPECT_THAT(
+      team.call("GET", path + "/postmortem").reply.body,
+      AllOf(HasSubstr("removed the due date"), HasSubstr("(unassigned, due Thu 1 Oct 2026)")));
   EXPECT_EQ(team.read(path + "/postmortem?format=json")["tasks"][0]["due"], "2026-10-01");
   team.ir("remove 1");
   EXPECT_EQ(team.call("PATCH", path + "/tasks/1", {{"due", "2026-10-02"}}).status, 422);

@@ -65,6 +65,15 @@ TEST(ShownWords, ATokenIsNotShownAsThePersonWithItsName) {
               testing::StartsWith("@priya-nair declared"));
 }
 
+TEST(ShownWords, AHandleInAUsersTextStaysAsTyped) {
+  NamedShop team;
+  const std::string incident = team.declare({{"title", "Login @maria-rossi fails"}});
+  team.run(incident, "note ran npm i @maria-rossi twice", team.as_ann);
+  for (const std::string& text : {team.read(incident + "/timeline").dump(),
+                                  team.call("GET", incident + "/postmortem").reply.body})
+    EXPECT_THAT(text, AllOf(HasSubstr("rossi twice"), Not(HasSubstr("Maria Rossi"))));
+}
+
 TEST(ShownWords, AFirstNameIsCompletedForAPersonButNotForAToken) {
   NamedShop team;
   const std::string incident = team.declare({{"title", "Down"}});

@@ -57,9 +57,10 @@ TEST_F(Reviews, OwnersAreRemindedOfFollowUpsOnceAWeekInTheirWorkingHours) {
   round_at("09-25T10:00");
   EXPECT_THAT(reminders("U2"), IsEmpty());
   round_at("09-28T10:00");
-  EXPECT_THAT(reminders("U2"),
-              ElementsAre(AllOf(HasSubstr("1 open follow-up "), HasSubstr("fix the probe"),
-                                HasSubstr("was due on 2026-09-25"), HasSubstr("/ui/#/tasks"))));
+  EXPECT_THAT(
+      reminders("U2"),
+      ElementsAre(AllOf(HasSubstr("1 open follow-up "), HasSubstr("fix the probe"),
+                        HasSubstr("was due on Fri 25 Sep 2026"), HasSubstr("/ui/#/tasks"))));
   EXPECT_THAT(reminders("U3"), IsEmpty());
   round_at("09-28T16:10", 0);
   EXPECT_THAT(reminders("U2"), SizeIs(1));

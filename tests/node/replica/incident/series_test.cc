@@ -63,8 +63,8 @@ TEST_F(NextIncident, HasItsOwnRecordAndLeavesTheFirstAsItWas) {
 TEST_F(NextIncident, ListsFollowUpsWithTheirDueDates) {
   team.write("PATCH", "/incidents/T1/C1/tasks/1", {{"due", "2020-01-31"}});
   team.write("PATCH", "/incidents/T1/C1/tasks/2", {{"due", "2040-01-31"}});
-  EXPECT_THAT(team.ir("follow-ups"),
-              AllOf(HasSubstr("*was due on 2020-01-31*"), HasSubstr("· due on 2040-01-31")));
+  EXPECT_THAT(team.ir("follow-ups"), AllOf(HasSubstr("*was due on Fri 31 Jan 2020*"),
+                                           HasSubstr("· due on Tue 31 Jan 2040")));
 }
 
 TEST_F(NextIncident, KeepsTheFollowUpsOfTheFirstWithinReach) {

@@ -146,6 +146,7 @@ TEST(FollowUps, DueDatesFromBothSidesOfAPartitionAreAConflict) {
   team.rejoin();
   const json conflicts = team.read("/incidents/T1/C1")["conflicts"];
   ASSERT_EQ(conflicts.size(), 1U);
+  EXPECT_EQ(conflicts[0]["label"], "The due date of #1");
   EXPECT_THAT(conflicts[0].dump(), AllOf(HasSubstr("2099-03-01"), HasSubstr("2099-04-02")));
   team.ir("due 1 2099-03-01");
   EXPECT_THAT(team.read("/incidents/T1/C1")["conflicts"], IsEmpty());
