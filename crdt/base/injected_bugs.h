@@ -160,6 +160,7 @@ enum class Bug {
   kAbsenceIgnored,
   kAbsenceSilences,
   kBackupIsNoDuty,
+  kDutyChangeUntold,
 };
 
 #ifdef MUSTER_PLANTED

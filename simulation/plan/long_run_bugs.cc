@@ -39,6 +39,8 @@ std::span<const InjectedBug> long_run_bugs() {
                   "a step skips someone who is away, although nobody else can be paged", "--days"},
       InjectedBug{Bug::kBackupIsNoDuty, "backup-is-no-duty", "slack",
                   "a person's duties leave out being the backup", "--days"},
+      InjectedBug{Bug::kDutyChangeUntold, "duty-change-untold", "slack",
+                  "a person is not told that their duties have changed", "--days"},
       InjectedBug{Bug::kRestartIsOutage, "restart-is-outage", "slack",
                   "a peer that restarts reports the time for which it ran as an outage", "--days"},
       InjectedBug{Bug::kQuietAlertRaisesAlarm, "quiet-alert-raises-alarm", "slack",

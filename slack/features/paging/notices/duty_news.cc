@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "crdt/base/injected_bugs.h"
 #include "slack/base/markup/mrkdwn.h"
 #include "slack/domain/alert/history_text.h"
 #include "slack/domain/incident/render/phrases.h"
@@ -89,7 +90,7 @@ std::optional<DutyNews> duty_news(OnCallSetup& setup, const std::string& user,
     return order(one) == order(other);
   };
   changes.erase(std::unique(changes.begin(), changes.end(), is_same), changes.end());
-  if (changes.empty()) return std::nullopt;
+  if (changes.empty() || crdt::injected(crdt::Bug::kDutyChangeUntold)) return std::nullopt;
   DutyNews news{.at = setup.peer().now, .count = changes.size()};
   changes.resize(std::min(changes.size(), kChangesNamedMax));
   for (DutyChange& change : changes) {
