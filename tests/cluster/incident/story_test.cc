@@ -32,7 +32,7 @@ Everything above the line is the output of `/ir export` for the incident in
 )";
 
 std::string without_times(std::string text) {
-  text = std::regex_replace(text, std::regex(R"(\d{4}-\d\d-\d\d \d\d:\d\d:\d\d)"), "TIME");
+  text = std::regex_replace(text, std::regex(R"(\w{3} \d+ \w{3} \d{4} \d\d:\d\d:\d\d)"), "TIME");
   text = std::regex_replace(text, std::regex(R"(\b\d+ (s|min)\b)"), "DURATION");
   return std::regex_replace(text, std::regex(R"(/p\d{16})"), "/MESSAGE");
 }
