@@ -89,10 +89,10 @@ PeerHealth PeerReports::health_of(const gossip::PeerStatus& peer) const {
 ClusterHealth PeerReports::cluster_health(PeerReport own) const {
   ClusterHealth cluster{own.made_at};
   const auto add = [&](PeerReport report) -> PeerHealth& {
-    return cluster.peers.emplace_back(PeerHealth{.name = report.name,
-                                                 .software = report.software,
-                                                 .duties = report.duties,
-                                                 .report = std::move(report)});
+    PeerHealth& health = cluster.peers.emplace_back(
+        PeerHealth{.name = report.name, .software = report.software, .duties = report.duties});
+    health.report = std::move(report);
+    return health;
   };
   add(std::move(own)).is_reachable = true;
   if (!core_.peer) {
