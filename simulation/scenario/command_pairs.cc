@@ -70,6 +70,7 @@ StartingState state_for_all_verbs() {
            "@ann /ir reassign @{dana|lee}",
            "@ann /ir cancel page",
            "/ir oncall give @{dana|lee} 2h",
+           "@ann /ir away today to in {2|3}d",
            "/ir alerts;press Acknowledge",
            "/ir maintenance checkout {1h|2h}",
            "/ir undo;press Undo it",
