@@ -122,7 +122,7 @@ test("a window is for a service, and counts its alerts", async () => {
   await tab.fill("Labels to match", "env=prod");
   await tab.sees("It matches 600 firing alerts now.");
   await tab.press("Hold pages");
-  await tab.sees("Alerts with env=prod of shop", "Maintenance");
+  await tab.sees("Alerts with env=prod of Web shop", "Maintenance");
 });
 
 test("a room, the status page and another person's contacts are edited", async () => {

@@ -139,7 +139,7 @@ test("he turns a notice off, and people page with a reason", async () => {
   await bob.fill("New task", "Roll back @ann");
   await bob.press("Add");
   await until("her task", async () => (await peer.call("GET", "/api/v1/tasks?assignee=ann")).total);
-  assert.match(await command("page", "Shop", "Login", "fails. ".repeat(40)), /Paging Shop/);
+  assert.match(await command("page", "Shop", "Login", "fails. ".repeat(40)), /Paging shop/);
   await pushAbout("Login fails");
   await assert.rejects(command("page", "shpo", "Login fails"), /there is no person, team/);
 });

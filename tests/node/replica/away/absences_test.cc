@@ -58,6 +58,9 @@ TEST_F(Absences, AColleagueIsAskedUnlessTheyAreAwayForAllOfIt) {
 
 TEST_F(Absences, AStepSkipsSomeoneWhoIsAwayAndTheHistorySaysSo) {
   away("lou", 0, 3);
+  const json steps = team.read("/policies/shop/on-call")["steps"];
+  EXPECT_THAT(steps[0]["people"], IsEmpty());
+  EXPECT_EQ(steps[1]["after_seconds"], 0);
   team.trigger("Disk");
   team.wait(5s);
   EXPECT_THAT(team.news(), ElementsAre("ntfy mia"));
