@@ -142,8 +142,9 @@ class OnCallReport {
     nlohmann::json names = nlohmann::json::object();
     for (const nlohmann::json& person : directory_.list("people"))
       names[slack::string_at(person, "id")] = slack::string_at(person, "name");
+    const std::string table = draw_duties(std::move(rows));
     return show({{"schedules", schedules}, {"names", names}},
-                schedules.empty() ? "There are no schedules.\n" : draw_duties(std::move(rows)));
+                schedules.empty() ? "There are no schedules.\n" : table);
   }
 
   // Takes a service or a policy.

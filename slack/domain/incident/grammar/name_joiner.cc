@@ -62,7 +62,7 @@ class NameJoiner {
         if (!found) return found.error();
         name = *std::move(found);
       }
-      out.push_back(name ? *std::move(name) : line[0]);
+      out.push_back(name ? *name : line[0]);
       if (!name) line = line.subspan(1);
     }
     return out;

@@ -102,8 +102,8 @@ bool asks_for_cover(const PagingClause& clause) {
            (is(object[0], "my") && (clause.has(kShiftNouns) || clause.has("call oncall on-call")));
   }
   return asks && clause.has_only({kCoveringVerbs, kShiftTakingVerbs, kShiftNouns, kRequests,
-                                  "swap need needs who someone somebody anyone anybody next call "
-                                  "oncall on-call"});
+                                  "swap need needs who someone somebody anyone anybody next",
+                                  "call oncall on-call"});
 }
 
 // `oncall take` and `oncall give` begin now, and `oncall swap` is for the nearest shift.
