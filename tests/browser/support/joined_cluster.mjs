@@ -91,7 +91,9 @@ export async function linked(peers) {
   for (const peer of peers) {
     await until(`the links of ${peer.name}`, async () => {
       const status = await peer.call("GET", "/status");
-      return status.peers.filter(({ state }) => state === "linked").length === peers.length - 1;
+      const links = status.peers.filter(({ state }) => state === "linked");
+      // A peer that is still joining has its links, but refuses requests.
+      return status.ready && links.length === peers.length - 1;
     });
   }
 }
