@@ -18,6 +18,7 @@ import {
   segments,
   stats,
 } from "../ui/widgets.js";
+import { copyButton } from "./setup/copy.js";
 
 /** @import { Resource } from "../api/resource.js" */
 /** @import { Pair, PersonaUser } from "../api/types.js" */
@@ -137,11 +138,12 @@ export function personasPage(signal) {
     if (users.length === 0 && !paged) {
       return h(
         "div.card",
-        empty("person", "Nobody uses personas yet", [
-          "Type ",
-          h("code", "/persona"),
-          " in Slack to pair a status with a name and a picture.",
-        ]),
+        empty(
+          "person",
+          "Nobody uses personas yet",
+          ["Type ", h("code", "/persona"), " in Slack to pair a status with a name and a picture."],
+          copyButton("/persona"),
+        ),
       );
     }
     const words = search.trim().toLowerCase();

@@ -3,9 +3,12 @@
 import { h } from "../../ui/dom.js";
 import { plural, titleOf } from "../../ui/format.js";
 import { badge, card, empty, loaded, table, timeAgo } from "../../ui/widgets.js";
+import { copyButton } from "../setup/copy.js";
 
 /** @import { Resource } from "../../api/resource.js" */
 /** @import { Backlog, Status, Webhook } from "../../api/types.js" */
+
+const ADD_WEBHOOK = "sudo muster settings set webhooks.NAME url=URL secret_file=FILE";
 
 /**
  * Returns the work that waits for Slack.
@@ -90,7 +93,12 @@ export function webhooksView(resource) {
             headings,
             webhooks.map((w) => ({ key: w.name, cells: webhookCells(w) })),
           )
-        : empty("bell", "No webhooks", "A webhook sends incident events to another system."),
+        : empty(
+            "bell",
+            "No webhooks",
+            ["To send incident events to another system, run ", h("code", ADD_WEBHOOK), "."],
+            copyButton(ADD_WEBHOOK),
+          ),
     ),
   );
 }

@@ -63,7 +63,12 @@ export function signInsSection(signal) {
       loaded(list, ({ sign_ins }) =>
         sign_ins.length > 0
           ? table("Sign-ins", HEADINGS, sign_ins.map(row))
-          : empty("person", "No sign-ins", "Nobody on this page of the list is signed in."),
+          : empty(
+              "person",
+              "No sign-ins",
+              "Nobody on this page of the list is signed in.",
+              h("a.button", { href: "#/on-call/people" }, "Invite someone"),
+            ),
       ),
     );
 }

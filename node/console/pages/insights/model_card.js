@@ -99,7 +99,8 @@ export class ModelCard {
   #content(result, title) {
     const { groups, measures } = columnsOf(result);
     if (result.rows.length === 0) {
-      return empty("chart", "No data yet", "No recorded event matches this model.");
+      const incidents = h("a.button", { href: "#/incidents" }, "See the incidents");
+      return empty("chart", "No data yet", "No recorded event matches this model.", incidents);
     }
     if (groups.length === 0) {
       return h(
