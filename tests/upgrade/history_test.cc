@@ -53,6 +53,8 @@ struct UpgradeHistories : Upgrade {
       histories[title] = api(1, "GET", "/alerts/" + id + "/history").at("events");
       ASSERT_TRUE(silences[title].contains("reason")) << title;
       ASSERT_FALSE(histories[title].empty()) << title;
+      // A release may reword the sentence that it makes of an event's fields.
+      for (json& event : histories[title]) event.erase("text");
     }
     settings = settings_on(1);
   }

@@ -2,6 +2,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <regex>
 #include <string>
 
 #include "tests/cluster/persona/driver.h"
@@ -9,6 +10,11 @@
 
 namespace tests {
 namespace {
+
+// A date keeps its instant. The text that stands in for it outside Slack may be reworded.
+std::string without_date_labels(const std::string& reply) {
+  return std::regex_replace(reply, std::regex(R"((<!date\^[^|]*)\|[^>]*)"), "$1");
+}
 
 TEST_F(Upgrade, KeepsTheIncidentsAlertsPersonasModelsAndSignInsOfTheRelease) {
   if (released_has_only_tasks()) GTEST_SKIP() << "this release stores none of them";
@@ -44,7 +50,8 @@ TEST_F(Upgrade, KeepsTheIncidentsAlertsPersonasModelsAndSignInsOfTheRelease) {
     ASSERT_TRUE(cluster[peer].stop());
     start_upgraded(peer);
     await_convergence(cluster);
-    EXPECT_EQ(reply_on(cluster[peer], "C1", "timeline"), timeline);
+    EXPECT_EQ(without_date_labels(reply_on(cluster[peer], "C1", "timeline")),
+              without_date_labels(timeline));
     // The repeated alert must find its incident, and the sign-in must still open a new one.
     ASSERT_EQ(call(peer, alert).status, 200);
     ASSERT_EQ(call(peer, {"POST", "/api/v1/incidents", browser, R"({"title": "Later"})"}).status,
