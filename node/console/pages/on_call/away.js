@@ -2,14 +2,14 @@
 
 import { ApiError, asApiError, request, write } from "../../api/client.js";
 import { Resource } from "../../api/resource.js";
-import { ask, openForm } from "../../ui/dialog.js";
+import { ask } from "../../ui/dialog.js";
 import { h } from "../../ui/dom.js";
-import { Draft } from "../../ui/draft.js";
 import { clock, date, localInputText } from "../../ui/format.js";
 import { toast } from "../../ui/toasts.js";
 import { badge, button, card, checkbox, field } from "../../ui/widgets.js";
 import { browserZone } from "../setup/controls.js";
 import { isRunning, periodText } from "./calendar.js";
+import { openLiveForm } from "./live_form.js";
 
 /** @import { PersonsDuties, Member } from "../../api/types.js" */
 /** @import { Period } from "./calendar.js" */
@@ -153,16 +153,8 @@ class AwayForm {
  * @param {() => Promise<unknown>} reload
  */
 export function openAwayForm(who, reload) {
-  const closed = new AbortController();
-  const form = new AwayForm(closed.signal, who);
-  openForm({
-    title: who ? `${who.name} is away` : "I am away",
-    action: () => form.action,
-    draft: new Draft(),
-    mayBeEmpty: true,
-    fields: () => form.view(),
-    send: () => form.send().then(reload),
-  }).addEventListener("close", () => closed.abort());
+  const title = who ? `${who.name} is away` : "I am away";
+  openLiveForm(title, (signal) => new AwayForm(signal, who), reload);
 }
 
 /**

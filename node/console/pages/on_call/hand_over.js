@@ -3,15 +3,14 @@
 import { ApiError, request, write } from "../../api/client.js";
 import { Resource } from "../../api/resource.js";
 import { session } from "../../api/session.js";
-import { openForm } from "../../ui/dialog.js";
 import { h } from "../../ui/dom.js";
-import { Draft } from "../../ui/draft.js";
 import { localInputText, nameList } from "../../ui/format.js";
 import { icon } from "../../ui/icons.js";
 import { pickPerson } from "../../ui/picker.js";
 import { toast } from "../../ui/toasts.js";
 import { banner, button, checkbox, field, person, segments, select } from "../../ui/widgets.js";
 import { isRunning, overlap, periodText, shiftList } from "./calendar.js";
+import { openLiveForm } from "./live_form.js";
 import { fold } from "./fold.js";
 
 /** @import { Person, Schedule } from "../../api/types.js" */
@@ -225,15 +224,7 @@ function outcomeView({ shifts, backup = [], away = [], unreachable = [], names }
  * @param {() => Promise<unknown>} reload
  */
 export function openHandOver(offer, reload) {
-  const closed = new AbortController();
-  const form = new HandOver(closed.signal, offer);
-  const title = offer.kind === "shift" ? "Hand over a shift" : "Hand over being the backup";
-  openForm({
-    title: offer.holders.length > 0 ? title : "Fill a gap",
-    action: () => form.action,
-    draft: new Draft(),
-    mayBeEmpty: true,
-    fields: () => form.view(),
-    send: () => form.send().then(reload),
-  }).addEventListener("close", () => closed.abort());
+  const handOver = offer.kind === "shift" ? "Hand over a shift" : "Hand over being the backup";
+  const title = offer.holders.length > 0 ? handOver : "Fill a gap";
+  openLiveForm(title, (signal) => new HandOver(signal, offer), reload);
 }
