@@ -123,7 +123,8 @@ class Collector {
     const Routing routing = routing_of(record_, config);
     const auto awaits = [&](const std::string& policy) {
       const RecordedAnswer* answer = answer_for(record_, routing, config.settings, policy, false);
-      bool is_answered = answer != nullptr && (answer->acknowledges() || answer->given.mutes());
+      bool is_answered = answer != nullptr && (answer->acknowledges() || answer->given.mutes()) &&
+                         covers_severity(answer->version, routing, config.settings);
       for (const PageEntry& entry : record_.pages) {
         if (entry.policy != policy || !record_.is_this_firing(entry.version) ||
             !covers_severity(entry.version, routing, config.settings))

@@ -8,8 +8,9 @@
 
 namespace slack::alerts {
 
-// Returns the latest answer that covers the alert for this policy, or nullptr. It may have ended.
-// With `takes_former`, so do the answers to a policy that the alert no longer has.
+// Returns the answer that counts for this policy, or nullptr. That is the latest one that covers
+// the alert, or the one that has replaced it at a lower severity. It may have ended. With
+// `takes_former`, the answers to a policy that the alert no longer has count too.
 [[nodiscard]] const RecordedAnswer* answer_for(const AlertRecord& record, const Routing& routing,
                                                const Settings& settings, const std::string& policy,
                                                bool takes_former);

@@ -106,5 +106,20 @@ TEST(KeptAnswers, ResolvingASummaryLeavesAnAlertThatHasRisenOrWhoseSnoozeHasEnde
     EXPECT_EQ(team.listed(title)["attention"], "escalating") << title;
 }
 
+TEST(KeptAnswers, ResolvingASummaryLeavesAnAlertThatHasRisenAboveItsSnooze) {
+  Shop team(R"({"alerts": {"storm": {"max_incidents": 1}}})");
+  team.trigger("First", "critical");
+  const std::string summary = team.trigger("Disk", "critical").at("incident");
+  team.say("Disk", "ack");
+  team.trigger("Disk");
+  team.wait(1s);
+  team.say("Disk", "snooze 30m");
+  team.trigger("Disk", "critical");
+  team.write("PATCH", "/incidents/" + summary, {{"phase", "resolved"}},
+             {team.sign_in_from_slack("U3")});
+  team.wait(5s);
+  EXPECT_EQ(team.listed("Disk")["attention"], "escalating");
+}
+
 }  // namespace
 }  // namespace tests::paging
