@@ -9,8 +9,6 @@
 namespace simulation::long_run {
 namespace {
 
-constexpr std::size_t kEventsOfFullHistoryMin = 400;  // Trimming leaves about twice as many.
-
 // What the histories say of one period.
 struct HistoryCount {
   std::map<std::string, std::tuple<std::chrono::seconds, std::string, std::string>>
@@ -18,11 +16,9 @@ struct HistoryCount {
   std::map<std::pair<std::string, std::string>, Time> first_rings;  // By person and page.
   bool is_trimmed = false;
 
-  // A history that has been full also drops whole firings, and only counts them.
-  void add(const nlohmann::json& event, Time since, Time until, bool may_be_full) {
+  void add(const nlohmann::json& event, Time since, Time until) {
     const Time at = parse_instant(event.at("time")).value();
-    is_trimmed |= at >= since && (event.at("type") == "history.trimmed" ||
-                                  (may_be_full && event.at("type") == "history.flapped"));
+    is_trimmed |= at >= since && event.at("type") == "history.trimmed";
     if (event.at("type") != "history.sent") return;
     std::string person = event.at("subject");
     if (!slack::PersonId(person).is_person()) person.clear();
@@ -73,7 +69,7 @@ void HistoryChecker::check() {
 
   // A page can outlast the alert in whose history it is recorded, but not all of its alerts.
   std::set<std::string> alerts;
-  std::size_t firings = 0;
+  std::int64_t firings = 0;
   const std::string period = "?since=" + instant_text(since_) + "&until=" + instant_text(until);
   const nlohmann::json found = peer_.call("GET", "/api/v1/firings" + period + "&limit=1000").body();
   for (const nlohmann::json& firing : found.at("firings")) {
@@ -84,23 +80,21 @@ void HistoryChecker::check() {
   for (const std::string& alert : alerts) {
     const nlohmann::json history =
         peer_.call("GET", crdt::concat("/api/v1/alerts/", alert, "/history")).body();
-    const nlohmann::json& events = history.at("events");
-    for (const nlohmann::json& event : events)
-      count.add(event, since_, until, events.size() > kEventsOfFullHistoryMin);
+    for (const nlohmann::json& event : history.at("events")) count.add(event, since_, until);
   }
+  // A full history drops whole firings with their messages. Insights still counts those firings.
+  const nlohmann::json insights = peer_.call("GET", "/api/v1/insights/alerts" + period).body();
+  const std::int64_t dropped = insights.at("firings").get<std::int64_t>() - firings;
   std::multiset<Sent> named;
   for (const auto& [id, message] : count.messages) named.insert(message);
-  if (!count.is_trimmed) compare(named, until);
+  if (!count.is_trimmed && dropped <= 0) compare(named, until);
 
   std::map<std::string, std::int64_t> surplus;
   for (const auto& [page, at] : count.first_rings)
     surplus[page.first] -= since_ <= at && at < until ? 1 : 0;
-  const nlohmann::json insights = peer_.call("GET", "/api/v1/insights/alerts" + period).body();
   for (const nlohmann::json& load : insights.at("people"))
     surplus[load.at("person").at("id")] += load.at("pages").get<std::int64_t>();
-  // Insights also counts the firings that a full history has dropped.
-  surplus["the firings"] = std::min<std::int64_t>(
-      0, insights.at("firings").get<std::int64_t>() - static_cast<std::int64_t>(firings));
+  surplus["the firings"] = std::min<std::int64_t>(0, dropped);
   for (const auto& [what, difference] : surplus) {
     if (difference == 0) continue;
     verdict_.add(

@@ -7,12 +7,6 @@
 #include "simulation/long_run/check/excuses.h"
 
 namespace simulation::long_run {
-namespace {
-
-constexpr std::size_t kStandardTextsMax = 5;
-constexpr std::size_t kStandardCallsMax = 3;
-
-}  // namespace
 
 ReachChecker::Progress& ReachChecker::progress_of(const std::string& problem) {
   const AlertFacts& alert = ledger_.known.alerts.at(problem);
@@ -27,7 +21,7 @@ void ReachChecker::note(const std::string& problem, const Message& message) {
   Progress& progress = progress_of(problem);
   progress.tried.insert(message.contact());
   progress.has_reached_anyone |= message.result != Message::Result::kAddressRefused;
-  if (!progress.has_reached_anyone && !progress.refused) progress.refused = message;
+  if (!progress.has_reached_anyone && !progress.refused) progress.refused = Refusal{message};
 }
 
 void ReachChecker::note_use(const Message& message) {
@@ -38,8 +32,7 @@ void ReachChecker::note_use(const Message& message) {
 
 // Whether it surely is, and stays so while the checker waits.
 bool ReachChecker::is_capped(const Contact& contact, Time now) const {
-  const std::size_t standard = contact.provider == "sms" ? kStandardTextsMax : kStandardCallsMax;
-  const std::size_t cap = ledger_.story.cap > 0 ? ledger_.story.cap : standard;
+  const std::size_t cap = contact.cap(ledger_.story.cap);
   const auto used = accepted_at_.find(contact.key());
   return contact.has_cap() && used != accepted_at_.end() && used->second.size() >= cap &&
          now + kTolerance < used->second[used->second.size() - cap] + kCapPeriod;
@@ -55,7 +48,7 @@ void ReachChecker::note_cap(const std::string& problem, const AlertFacts& alert,
   const auto has_no_room = [&](const Contact& one) { return is_capped(one, now); };
   if (steps.empty() || !std::ranges::all_of(steps.front().contacts, has_no_room)) return;
   const Contact& first = steps.front().contacts.front();
-  progress.refused = {now, first.provider, first.address};
+  progress.refused = Refusal{{now, first.provider, first.address}};
 }
 
 bool ReachChecker::may_be_capped(const Contact& contact, Time now) const {
@@ -73,7 +66,6 @@ void ReachChecker::look(Time now) {
         !is_owed_a_ring(problem, alert, ledger_, now)) {
       progress_of(problem).waiting.clear();
       progress_of(problem).refused.reset();
-      progress_of(problem).on_duty_since.clear();
     } else if (looked_at_ >= alert.fired_at) {
       check_duties(problem, alert, now);
       note_cap(problem, alert, now);
@@ -127,18 +119,21 @@ void ReachChecker::check_refusal(const std::string& problem, const AlertFacts& a
                       std::back_inserter(duties));
   }
   // The tolerance also applies to someone whose shift has just begun.
-  const Time noticed = progress.on_duty_since.empty() ? progress.refused->at : now;
-  for (const Duty& duty : duties) progress.on_duty_since.try_emplace(duty.name, noticed);
-  if (now < progress.refused->at + kTolerance) return;
-  const Message refused = *std::exchange(progress.refused, std::nullopt);
-  const std::map<std::string, Time> since = std::exchange(progress.on_duty_since, {});
-  if (refused.at < alert.fired_at || alert.policies != alert.route.policies) return;
+  std::map<std::string, Time>& since = progress.refused->on_duty_since;
+  const Message refused = progress.refused->message;
+  const Time noticed = since.empty() ? refused.at : now;
+  for (const Duty& duty : duties) since.try_emplace(duty.name, noticed);
+  if (now < refused.at + kTolerance) return;
+  const auto fails = [&](const Contact& one) {
+    return providers_.fails(one.key(), refused.at) || providers_.fails(one.key(), now) ||
+           may_be_capped(one, now);
+  };
+  std::erase_if(duties, [&](const Duty& one) { return std::ranges::all_of(one.contacts, fails); });
+  if (duties.empty() || refused.at < alert.fired_at || alert.policies != alert.route.policies)
+    return progress.refused.reset();
   for (const Duty& duty : duties) {
-    const bool works = std::ranges::any_of(duty.contacts, [&](const Contact& one) {
-      return !providers_.fails(one.key(), refused.at) && !providers_.fails(one.key(), now) &&
-             !may_be_capped(one, now);
-    });
-    if (!works || now < since.at(duty.name) + kTolerance) continue;
+    if (now < since.at(duty.name) + kTolerance) continue;
+    progress.refused.reset();
     return verdict_.add({Promise::kRefusalMovesOn, now, problem,
                          "The message about " + problem + " to " + refused.contact() +
                              " was refused " + crdt::duration_text(now - refused.at) +

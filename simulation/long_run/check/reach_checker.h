@@ -27,14 +27,18 @@ class ReachChecker {
   void look(Time now);
 
  private:
+  struct Refusal {
+    Message message;
+    std::map<std::string, Time> on_duty_since{};  // By the name of a duty.
+  };
+
   struct Progress {
     int firing = 0;
     std::set<std::string> tried{};              // Keys of contacts.
     std::set<std::string> fulfilled{};          // Names of duties.
     std::map<std::string, Duration> waiting{};  // By the name of a duty.
     bool has_reached_anyone = false;
-    std::optional<Message> refused{};             // The latest, until someone is reached.
-    std::map<std::string, Time> on_duty_since{};  // Since that refusal, by duty.
+    std::optional<Refusal> refused{};  // The latest, until someone is reached.
   };
 
   [[nodiscard]] Progress& progress_of(const std::string& problem);

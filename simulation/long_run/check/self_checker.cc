@@ -1,7 +1,6 @@
 #include "simulation/long_run/check/self_checker.h"
 
 #include <algorithm>
-#include <utility>
 
 #include "simulation/long_run/story/calendar.h"
 #include "slack/base/json/json_reader.h"
@@ -29,12 +28,13 @@ void SelfChecker::note(const Event& event) {
 
 void SelfChecker::note(const Message& message) {
   const Contact* contact = ledger_.staff.contact(message.contact());
-  // Muster itself refuses a text or a call that follows too many others, and sends it later.
+  // Once a contact is at its cap, Muster itself refuses the next message. No provider sees that one
+  // if its page is answered in the meantime.
   if (contact != nullptr && contact->has_cap()) {
-    const Time before = std::exchange(capped_at_[contact->key()], message.at);
-    if (message.at <= before + kCapPeriod + 1min) add(Cause::kFailedMessage, before);
-    // No provider sees the refused one if its page is answered in the meantime.
-    if (ledger_.story.cap == 1) add(Cause::kFailedMessage, message.at);
+    std::deque<Time>& recent = recent_uses_[contact->key()];
+    recent.push_back(message.at);
+    while (recent.front() + kCapPeriod + 1min < message.at) recent.pop_front();
+    if (recent.size() >= contact->cap(ledger_.story.cap)) add(Cause::kFailedMessage, message.at);
   }
   if (message.result != Message::Result::kDelivered && !is_self_page(message))
     add(Cause::kFailedMessage, message.at);

@@ -1,6 +1,7 @@
 // Checks that each alert of Muster about itself has a cause in the story, and the right urgency.
 #pragma once
 
+#include <deque>
 #include <map>
 #include <set>
 #include <string>
@@ -41,7 +42,7 @@ class SelfChecker {
   Rota& rota_;
   Verdict& verdict_;
   std::map<Cause, std::set<Time>> causes_;
-  std::map<std::string, Time> capped_at_;  // The latest text or call, by contact.
+  std::map<std::string, std::deque<Time>> recent_uses_;  // Texts and calls, by contact.
   std::set<std::pair<std::string, Time>> checked_;
 };
 

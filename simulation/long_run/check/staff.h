@@ -18,6 +18,8 @@ namespace simulation::long_run {
                                    Duration otherwise = {});
 
 inline constexpr std::chrono::minutes kCapPeriod{15};  // Of the limit on texts and calls.
+inline constexpr std::size_t kStandardTextsMax = 5;
+inline constexpr std::size_t kStandardCallsMax = 3;
 
 struct Contact {
   std::string provider;
@@ -27,6 +29,11 @@ struct Contact {
 
   [[nodiscard]] std::string key() const { return provider + ' ' + address; }
   [[nodiscard]] bool has_cap() const { return provider == "sms" || provider == "voice"; }
+  // How many messages it gets in kCapPeriod. `configured` is 0 if the story keeps the defaults.
+  [[nodiscard]] std::size_t cap(std::size_t configured) const {
+    const std::size_t standard = provider == "sms" ? kStandardTextsMax : kStandardCallsMax;
+    return configured > 0 ? configured : standard;
+  }
 };
 
 struct Absence {
