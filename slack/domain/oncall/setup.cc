@@ -41,6 +41,23 @@ std::optional<crdt::WallTime> deactivation_in(const crdt::Document& person) {
   return time == crdt::WallTime() ? std::nullopt : std::optional(time);
 }
 
+// Returns the `deactivated` of someone whom `people` does not list.
+std::optional<crdt::WallTime> departure_in(const std::string& id, const crdt::Document& own,
+                                           bool is_known) {
+  // Someone who has been deleted can still be in an override.
+  if (PersonId(id).is_local() && is_known) return crdt::WallTime();
+  const crdt::Leaf* departure = own.winner(kDeparturePath);
+  if (departure == nullptr) return std::nullopt;
+  return unpack<crdt::WallTime>(departure->value);
+}
+
+// What Slack has reported has happened, even if this peer's clock is behind.
+std::optional<crdt::WallTime> first_deactivation(std::optional<crdt::WallTime> by_operator,
+                                                 std::optional<crdt::WallTime> by_slack,
+                                                 crdt::WallTime now) {
+  return by_slack ? std::min({*by_slack, now, by_operator.value_or(now)}) : by_operator;
+}
+
 // The operator's contacts in a value of `people`, in a form to compare. Empty if the value is null.
 std::string listed_contacts(std::string_view listed) {
   const auto person = parse_stored(listed, read_pageable);
@@ -278,15 +295,9 @@ Pageable OnCallSetup::person(const std::string& user) {
       users::stored_entry<&read_pageable>(reader(), kPeopleKeys, entry).value_or(Pageable());
   const crdt::DocumentHandle stored = read(person_key(id));
   const crdt::Document& own = *stored;
-  if (const crdt::Leaf* departure = own.winner(kDeparturePath);
-      departure != nullptr && listed == "null")
-    person.deactivated = unpack<crdt::WallTime>(departure->value);
-  if (const auto left = left_slack_at(id, own)) {
-    // What Slack has reported has happened, even if this peer's clock is behind.
-    person.deactivated = std::min({*left, peer().now, person.deactivated.value_or(*left)});
-  }
-  // Someone who has been deleted can still be in an override.
-  if (PersonId(id).is_local() && listed == "null" && !incomplete()) return {{}, crdt::WallTime()};
+  if (listed == "null") person.deactivated = departure_in(id, own, !incomplete());
+  person.deactivated = first_deactivation(person.deactivated, left_slack_at(id, own), peer().now);
+  if (PersonId(id).is_local() && listed == "null" && !incomplete()) return person;
   // They may have chosen their contacts before they had a Slack account.
   const bool is_linked = PersonId(id).is_slack_user() && is_handle(entry);
   const auto local = is_linked ? *read(person_key(PersonId::of_handle(entry))) : crdt::Document();
@@ -349,10 +360,21 @@ std::vector<Contact> OnCallSetup::contacts_for_page(const std::string& user, boo
   return found;
 }
 
+// This runs for every command, so it reads no contacts.
 std::optional<crdt::WallTime> OnCallSetup::deactivation_of(const std::string& user) {
   const auto [known, added] = deactivations_.try_emplace(user);
-  if (added) known->second = person(user).deactivated;
-  return known->second;
+  if (!added || !is_slack_id(user)) return known->second;
+  const std::string id = people_.id_of(user);
+  const crdt::DocumentHandle own = read(person_key(id));
+  std::optional<crdt::WallTime> by_operator;
+  if (!lists(id)) {
+    by_operator = departure_in(id, *own, !incomplete());
+  } else if (const auto listed = users::parsed_value<&users::parse_entry<&read_pageable>>(
+                 reader(), kPeopleKeys, people_.entry_of(id));
+             *listed) {
+    by_operator = (*listed)->deactivated;
+  }
+  return known->second = first_deactivation(by_operator, left_slack_at(id, *own), peer().now);
 }
 
 bool OnCallSetup::is_deactivated(const std::string& user) {

@@ -40,6 +40,7 @@ bool take_task_numbers(const Input& input, Tokens& tokens, std::vector<TaskRef>&
 
 // "3 due friday", "due 3 friday"
 Match read_due(const Input& input, Tokens tokens) {
+  if (!has_any(tokens, "due")) return std::nullopt;  // Looking up the tasks takes longer.
   const bool leads = is(tokens[0], "due");
   Tokens rest = leads ? tokens.subspan(1) : tokens;
   std::vector<TaskRef> tasks;
