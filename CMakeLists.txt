@@ -63,14 +63,15 @@ pkg_check_modules(SODIUM REQUIRED IMPORTED_TARGET libsodium)
 pkg_check_modules(UTF8PROC REQUIRED IMPORTED_TARGET libutf8proc)
 pkg_check_modules(RE2 REQUIRED IMPORTED_TARGET re2)
 pkg_check_modules(GMIME REQUIRED IMPORTED_TARGET gmime-3.0)
-# With their -pthread, the targets that link them could not share the precompiled header.
-set_target_properties(PkgConfig::RE2 PkgConfig::GMIME PROPERTIES INTERFACE_COMPILE_OPTIONS "")
 pkg_check_modules(YAML REQUIRED IMPORTED_TARGET yaml-0.1)
 pkg_check_modules(CMARK REQUIRED IMPORTED_TARGET libcmark-gfm)
 pkg_check_modules(EDIT REQUIRED IMPORTED_TARGET libedit)
 pkg_check_modules(SECCOMP REQUIRED IMPORTED_TARGET libseccomp)
 pkg_check_modules(CODECS REQUIRED IMPORTED_TARGET
                   spng libturbojpeg libgif libwebp libwebpdemux libexif lcms2 stb)
+# With their -pthread, the targets that link them could not share the precompiled header.
+set_target_properties(PkgConfig::RE2 PkgConfig::GMIME PkgConfig::CODECS
+                      PROPERTIES INTERFACE_COMPILE_OPTIONS "")
 find_path(HEIF_INCLUDE_DIR libheif/heif.h REQUIRED)  # The picture worker loads it at run time.
 
 include_directories(${CMAKE_CURRENT_SOURCE_DIR})

@@ -17,21 +17,22 @@ constexpr std::size_t kDeepPicturePixelsMax = 51'000'000;
 
 constexpr std::string_view kMirrorBox{"\0\0\0\x09imir", 8};  // One byte follows.
 
-// Whether the file ends inside one of its top-level boxes (ISO/IEC 14496-12, section 4.2).
-bool ends_inside_a_box(std::string_view file) {
+// Returns the rest of the file from the top-level box inside which it ends, or "" if it has only
+// whole boxes (ISO/IEC 14496-12, section 4.2).
+std::string_view unfinished_box(std::string_view file) {
   while (file.size() >= 8) {
     std::size_t size = big_endian_field(file.substr(0, 4));
     if (size == 1) size = file.size() < 16 ? 16 : big_endian_field(file.substr(8, 8));
-    if (size < 8) return false;  // The box extends to the end of the file, or is invalid.
-    if (size > file.size()) return true;
+    if (size < 8) return {};  // The box extends to the end of the file, or is invalid.
+    if (size > file.size()) break;
     file.remove_prefix(size);
   }
-  return !file.empty();
+  return file;
 }
 
 crdt::Error corrupt_heif(std::string_view file, const std::string& detail) {
   const std::string format(heif_format(file));
-  return ends_inside_a_box(file) ? truncated_picture(format) : corrupt_picture(format, detail);
+  return unfinished_box(file).empty() ? corrupt_picture(format, detail) : truncated_picture(format);
 }
 
 crdt::Error heif_failure(std::string_view file, const heif_error& error) {
@@ -208,6 +209,10 @@ std::string_view heif_format(std::string_view file) {
 
 crdt::Result<DecodedPicture> decode_heif(std::string_view file) {
   if (!heif_library()) return heif_library().error();
+  // Newer decoders fill in the missing part of a picture without a warning.
+  if (const std::string_view box = unfinished_box(file);
+      box.size() >= 8 && box.substr(4, 4) == "mdat")
+    return truncated_picture(std::string(heif_format(file)));
   const HeifLibrary& heif = *heif_library();
   const std::unique_ptr<heif_context, decltype(heif.context_free)> context(heif.context_alloc(),
                                                                            heif.context_free);

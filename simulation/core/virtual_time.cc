@@ -8,6 +8,7 @@
 
 #include "crdt/base/duration.h"
 #include "crdt/base/parse_integer.h"
+#include "slack/base/text/re2_view.h"
 
 namespace simulation {
 namespace {
@@ -35,8 +36,8 @@ std::optional<Time> parse_time(std::string_view text) {
   static const RE2 kClock(R"((?:(\d{1,4}):)?(\d{1,8}):(\d{1,8})(?:\.(\d{1,6}))?)");
   static const RE2 kSeconds(R"((\d{1,8})\.(\d{1,6})s)");
   std::string hours, minutes, seconds, fraction;
-  if (!RE2::FullMatch(text, kClock, &hours, &minutes, &seconds, &fraction) &&
-      !RE2::FullMatch(text, kSeconds, &seconds, &fraction)) {
+  if (!RE2::FullMatch(slack::re2_view(text), kClock, &hours, &minutes, &seconds, &fraction) &&
+      !RE2::FullMatch(slack::re2_view(text), kSeconds, &seconds, &fraction)) {
     return crdt::parse_duration(text);
   }
   fraction.resize(kFractionDigits, '0');

@@ -8,6 +8,7 @@
 #include "simulation/core/line_fields.h"
 #include "simulation/core/random_stream.h"
 #include "simulation/plan/commands.h"
+#include "slack/base/text/re2_view.h"
 #include "slack/fake/workspace.h"
 
 namespace simulation {
@@ -213,7 +214,7 @@ bool is_handwritten(const Command& step) {
   static const RE2 kGenerated([] {
     std::string forms;
     for (const IncidentVerb& verb : kIncidentVerbs) {
-      forms.append(forms.empty() ? "" : "|").append(RE2::QuoteMeta(verb.pattern));
+      forms.append(forms.empty() ? "" : "|").append(RE2::QuoteMeta(slack::re2_view(verb.pattern)));
     }
     RE2::GlobalReplace(&forms, R"(\\\{key\\\})", "k[0-9]+x");
     RE2::GlobalReplace(&forms, R"(\\\{task\\\})", "[1-4]");
@@ -257,7 +258,7 @@ bool has_incident_channel(const Options& options, std::string_view channel) {
 
 std::string incident_step_text(std::string_view written) {
   static const RE2 kOtherForms(R"((@app|press|press-dm)(\s.*)?|(un)?pin\s+\S+)");
-  if (!RE2::FullMatch(written, kOtherForms))
+  if (!RE2::FullMatch(slack::re2_view(written), kOtherForms))
     return "/ir " + std::string(without_slash_command(written));
   const std::string how(take_word(written));
   return how + ' ' + std::string(written);

@@ -128,7 +128,7 @@ void add_providers(CLI::App& app, Action& action) {
       "For a call, name the provider voice.\n\nExample:\n  muster providers test email "
       "ann@example.com",
       test_provider)
-      ->add_option("address", options->test_to,
+      ->add_option("recipient", options->test_to,
                    "A topic, an e-mail address, a number, a key or a chat")
       ->required();
   add("list", "Show the settings, without their secrets", "Example:\n  muster providers list",

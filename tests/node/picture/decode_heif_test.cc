@@ -101,8 +101,10 @@ TEST_F(DecodeHeif, NamesTruncationAndCorruption) {
     for (const std::size_t size : {std::size_t{12}, std::size_t{100}, file.size() - 20}) {
       EXPECT_EQ(outcome(file.substr(0, size)), prefix + "is truncated") << size;
     }
-    EXPECT_THAT(outcome(file.substr(0, file.size() - 60).append(60, '\0')),
-                testing::StartsWith(prefix + "cannot be decoded: "));
+    const std::string damaged = outcome(file.substr(0, file.size() - 60).append(60, '\0'));
+    // HEVC has no checksum, and Debian 13's decoder conceals the damage to the last tile.
+    if (std::string_view(format) == "HEIC" && damaged.starts_with("RB")) continue;
+    EXPECT_THAT(damaged, testing::StartsWith(prefix + "cannot be decoded: "));
   }
 }
 
