@@ -39,13 +39,15 @@ async function importImage(root, name, instructions) {
 }
 
 /**
- * Builds an image with the user, variables, entry point and directories of the Containerfile.
+ * Builds an image with the user, variables, entry point and directories of the Containerfile's last
+ * stage.
  * @param {string} root A directory that does not exist yet.
  * @param {string} name
  * @param {string} muster The program.
  */
 export async function buildMusterImage(root, name, muster) {
-  const containerfile = readDeployFile("Containerfile").replaceAll("\\\n", "");
+  const stages = readDeployFile("Containerfile").replaceAll("\\\n", "").split(/^FROM /m);
+  const containerfile = stages.at(-1);
   const [heif] = paths(shell("ldconfig -p | grep -F libheif.so.1"));
   const plugins = paths(shell('find "$1" -name "*.so" 2>/dev/null || true',
     `${fs.realpathSync(path.dirname(heif))}/libheif`));
