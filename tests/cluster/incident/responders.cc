@@ -94,7 +94,9 @@ Responders::Messages Responders::direct_messages(const std::string& user) const 
 Responders::Messages Responders::boards() const {
   Messages messages = posted(kChannel);
   std::erase_if(messages, [](const auto& message) {
-    return has_effect_kind(message, "notice") || has_effect_kind(message, "reminder");
+    // A conflict that is still open after a few seconds also gets a report in the channel.
+    return has_effect_kind(message, "notice") || has_effect_kind(message, "reminder") ||
+           message.blocks.find("were out of touch") != std::string::npos;
   });
   return messages;
 }

@@ -152,7 +152,9 @@ class IncidentStory : public testing::Test {
   }
 
   void expect_every_message_once() {
-    ASSERT_EQ(team.boards().size(), 1U);
+    std::vector<std::string> boards;
+    for (const auto& board : team.boards()) boards.push_back(board.ts + ' ' + board.blocks);
+    ASSERT_THAT(boards, testing::SizeIs(1));
     EXPECT_EQ(team.boards()[0].ts, board_ts);
     EXPECT_THAT(team.boards()[0].blocks, Not(HasSubstr("This side of a split")));
     EXPECT_EQ(containing(team.posted(kAnnouncements), "<#").size(), 1U);
