@@ -1,7 +1,7 @@
 # Muster's libraries and programs. Use `./run` to configure, build and test them.
 cmake_minimum_required(VERSION 3.25)
 # C as well: Cap'n Proto's package file looks for libatomic with the C compiler.
-project(muster VERSION 0.6.0 LANGUAGES C CXX)
+project(muster VERSION 0.7.0 LANGUAGES C CXX)
 
 # The defaults are those of a release. Only the presets need the tests' libraries.
 option(MUSTER_TESTS "configure the tests, the benchmarks and the lint targets" OFF)

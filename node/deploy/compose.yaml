@@ -11,7 +11,7 @@
 name: muster
 
 x-image: &image
-  image: ${MUSTER_IMAGE:-muster:0.6.0}
+  image: ${MUSTER_IMAGE:-muster:0.7.0}
   # The image is built locally. A registry may have an unrelated image of this name.
   pull_policy: never
   read_only: true

@@ -102,7 +102,7 @@ spec:
       initContainers:
         # Only this container sees the bootstrap file, which holds the keys of all peers.
         - name: bootstrap
-          image: muster:0.6.0
+          image: muster:0.7.0
           args: [bootstrap, peer, --file, /run/secrets/bootstrap/bootstrap.json,
                  --settings-file, /etc/muster/settings.yaml]
           env:
@@ -140,7 +140,7 @@ spec:
             - {name: store, mountPath: /var/lib/muster}
       containers:
         - name: muster
-          image: muster:0.6.0
+          image: muster:0.7.0
           args: [serve]
           ports:
             - {name: slack, containerPort: 8080}

@@ -21,7 +21,9 @@ inline constexpr Release kRelease04{.alerts = 4, .incident = 3, .paging = 2};
 inline constexpr Release kRelease05{.alerts = 5, .incident = 3, .paging = 2};
 // An alert's key can differ from AlertEvent::former_key. A source states its kind.
 inline constexpr Release kRelease06{.alerts = 6, .incident = 3, .paging = 2};
+// Derives the key that signs links from the cluster secret.
+inline constexpr Release kRelease07{.alerts = 7, .incident = 3, .paging = 2};
 
-inline constexpr Release kThisRelease = kRelease06;
+inline constexpr Release kThisRelease = kRelease07;
 
 }  // namespace slack
