@@ -24,8 +24,8 @@ class RecoveryState {
 
   // Returns true if a peer's cursor covers rows of an earlier epoch that this store no longer has.
   [[nodiscard]] bool has_lost_rows(const Cursor& cursor) const;
-  // The reason why this store is catching up, such as a restore, or empty. While it is set, the
-  // peer must not write, admit new members or serve requests. It survives a restart.
+  // The reason why this store is catching up, such as a restore, or empty. It survives a restart.
+  // crdt/repository/catch_up_stage.h says what the peer may do meanwhile.
   [[nodiscard]] const std::string& catching_up() const;
   void set_catching_up(const std::string& why);
 

@@ -11,19 +11,23 @@ using crdt::Instant;
 
 Hello PeerProfiles::hello(std::uint64_t head) const {
   const Config& config = self_.config;
-  return {kWireVersion,  self_.epoch,      head,          self_.name,
-          config.suffix, config.keep_days, own_secrets(), config.features};
+  return {kWireVersion,  self_.epoch, head,          self_.name,
+          config.suffix, keep_days_,  own_secrets(), config.features};
 }
 
-bool PeerProfiles::set_signing_fingerprint(std::uint64_t fingerprint) {
-  if (std::exchange(signing_fingerprint_, fingerprint) == fingerprint) return false;
-  signing_fingerprint_changed_ = true;
+bool PeerProfiles::reconfigure(std::uint64_t signing_fingerprint, std::uint16_t keep_days) {
+  if (signing_fingerprint == signing_fingerprint_ && keep_days == keep_days_) return false;
+  signing_fingerprint_ = signing_fingerprint;
+  keep_days_ = keep_days;
+  reconfigured_ = true;
   return true;
 }
 
 void PeerProfiles::describe(Instant now, const PublicKey& peer, Linked& linked) const {
   linked.duplicate_identity = duplicated(now, peer);
-  if (signing_fingerprint_changed_) linked.signing_fingerprint = signing_fingerprint_;
+  if (!reconfigured_) return;
+  linked.signing_fingerprint = signing_fingerprint_;
+  linked.keep_days = keep_days_;
 }
 
 void PeerProfiles::on_hello(Instant now, const PeerConfig& peer, const Hello& hello) {
@@ -65,6 +69,7 @@ void PeerProfiles::on_linked(Instant now, const Link& link, const Linked& linked
   // Only the status reports a difference: during a rotation, one peer always changes first.
   if (linked.signing_fingerprint != 0)
     peers_[link.key()].secrets.signing = linked.signing_fingerprint;
+  if (linked.keep_days != 0) peers_[link.key()].keep_days = linked.keep_days;
   if (!linked.duplicate_identity) return;
   if (!self_duplicated(now)) {
     output_.warn("another process has this peer's key, according to " + link.name +

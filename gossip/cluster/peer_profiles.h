@@ -21,13 +21,16 @@ class PeerProfiles {
   static constexpr std::chrono::minutes kDuplicateFor{1};
 
   PeerProfiles(const LocalNode& self, Output& output)
-      : self_(self), output_(output), signing_fingerprint_(self.config.signing_fingerprint) {}
+      : self_(self),
+        output_(output),
+        signing_fingerprint_(self.config.signing_fingerprint),
+        keep_days_(self.config.keep_days) {}
 
   // This node's own Hello. `head` is the head of its log.
   [[nodiscard]] Hello hello(std::uint64_t head) const;
-  // Returns whether the fingerprint changed.
-  bool set_signing_fingerprint(std::uint64_t fingerprint);
-  // Fills in the fields of a Linked message for `peer` that concern identities and secrets.
+  // Returns whether either of them changed.
+  bool reconfigure(std::uint64_t signing_fingerprint, std::uint16_t keep_days);
+  // Fills in the fields of a Linked message for `peer` that concern identities and settings.
   void describe(crdt::Instant now, const PublicKey& peer, Linked& linked) const;
 
   void on_hello(crdt::Instant now, const PeerConfig& peer, const Hello& hello);
@@ -59,7 +62,8 @@ class PeerProfiles {
   const LocalNode& self_;
   Output& output_;
   std::uint64_t signing_fingerprint_;
-  bool signing_fingerprint_changed_ = false;  // A Hello that was sent earlier may be out of date.
+  std::uint16_t keep_days_;
+  bool reconfigured_ = false;  // A Hello that was sent earlier may be out of date.
   StateMap<PublicKey, Profile> peers_;
   std::optional<crdt::Instant> self_duplicated_at_;
 };

@@ -23,7 +23,7 @@ class WorkOwnership {
 
   void set_may_own_work(bool may_own_work) { may_own_work_ = may_own_work; }
 
-  // `eligible` means that this node is a full member and its store is not catching up. Returns
+  // `eligible` means that this node is a full member and its store awaits no data. Returns
   // whether the node should announce that it is ready.
   [[nodiscard]] bool update(crdt::Instant now, bool eligible);
   [[nodiscard]] std::optional<crdt::Instant> wake_at() const { return readiness_.wake_at(); }

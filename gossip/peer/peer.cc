@@ -5,6 +5,7 @@
 
 #include "crdt/base/deadline.h"
 #include "crdt/base/seed.h"
+#include "crdt/repository/catch_up_stage.h"
 #include "gossip/cluster/bulletin_board.h"
 #include "gossip/cluster/work_ownership.h"
 #include "gossip/peer/authorizer.h"
@@ -159,7 +160,7 @@ void Peer::update_topology(Instant now) {
 void Peer::update_liveness(Instant now) {
   const PublicKey& key = parts_->self.key;
   const bool eligible = !roster().joining(key) && !roster().removed(key) && !leaving() &&
-                        parts_->repository.recovery().catching_up().empty();
+                        !crdt::awaits_data(parts_->repository.recovery().catching_up());
   parts_->detector.set_ready(now, parts_->ownership.update(now, eligible));
   for (const MemberId member : parts_->detector.flush(wall_)) {
     Link* link = parts_->detector.apply_change(member);
@@ -172,9 +173,10 @@ void Peer::relay(std::uint64_t seq, const crdt::Change& change) {
   parts_->replicator.pushes().relay(seq, change);
 }
 
-void Peer::set_secrets(std::uint64_t signing_fingerprint, crdt::Bytes member_secrets) {
+void Peer::reconfigure(std::uint64_t signing_fingerprint, std::uint16_t keep_days,
+                       crdt::Bytes member_secrets) {
   parts_->joins.set_member_secrets(std::move(member_secrets));
-  if (parts_->profiles.set_signing_fingerprint(signing_fingerprint)) {
+  if (parts_->profiles.reconfigure(signing_fingerprint, keep_days)) {
     parts_->replicator.announcer().announce_later();
   }
 }

@@ -83,8 +83,9 @@ class Peer : public PeerLimits {
   void limit_retention_cutoff(const crdt::CutoffLimit& limit);
   // Sets whether this node may own work. True by default.
   void set_may_own_work(bool may_own_work);
-  // Replaces these fields of the Config. Linked peers learn a new fingerprint with the next batch.
-  void set_secrets(std::uint64_t signing_fingerprint, crdt::Bytes member_secrets);
+  // Replaces these fields of the Config. Linked peers learn the first two with the next batch.
+  void reconfigure(std::uint64_t signing_fingerprint, std::uint16_t keep_days,
+                   crdt::Bytes member_secrets);
 
   // --- Durability of local writes ---
 

@@ -155,6 +155,7 @@ std::optional<Instant> Replicator::wake_at(Instant now) const {
   crdt::keep_earliest(earliest, offers_.wake_at(now));
   crdt::keep_earliest(earliest, tree_.wake_at());
   crdt::keep_earliest(earliest, forks_.wake_at());
+  crdt::keep_earliest(earliest, catch_up_.wake_at());
   crdt::keep_earliest(earliest, reconciler_.wake_at(now));
   crdt::keep_earliest(earliest, buffer_.wake_at());
   crdt::keep_earliest(earliest, cursors_.wake_at());

@@ -94,6 +94,7 @@ std::optional<Message> read(wire::Message::Linked::Reader in) {
   const Feed feed = std::min(static_cast<Feed>(in.getFeed()), Feed::kGrafted);
   Linked linked{{}, in.getCatchingUp(), feed, in.getDoubled()};
   linked.signing_fingerprint = in.getSigningMark();
+  linked.keep_days = in.getKeepDays();
   for (const std::uint64_t epoch : in.getRuns()) linked.epochs.push_back({epoch});
   return linked;
 }

@@ -77,6 +77,7 @@ void build(wire::Message::Builder out, const Linked& linked) {
   to.setFeed(static_cast<std::uint8_t>(linked.feed));
   to.setDoubled(linked.duplicate_identity);
   to.setSigningMark(linked.signing_fingerprint);
+  to.setKeepDays(linked.keep_days);
   auto epochs = to.initRuns(linked.epochs.size());
   for (unsigned i = 0; i < linked.epochs.size(); ++i) epochs.set(i, linked.epochs[i].value);
 }

@@ -96,6 +96,7 @@ struct Linked {
   Feed feed = Feed::kAll;
   bool duplicate_identity = false;        // Two processes use the receiver's key.
   std::uint64_t signing_fingerprint = 0;  // Replaces the fingerprint in Hello, unless it is 0.
+  std::uint16_t keep_days = 0;            // Replaces the period in Hello, unless it is 0.
 
   bool operator==(const Linked&) const = default;
 };

@@ -75,6 +75,7 @@ struct Message {
       feed @41 :UInt8;  # 0 all, 1 branches, 2 grafted.
       doubled @55 :Bool;
       signingMark @63 :UInt64;  # Replaces that of hello, unless it is 0.
+      keepDays @65 :UInt16;  # Replaces that of hello, unless it is 0.
     }
     offer :group {
       scan @7 :UInt32;

@@ -102,7 +102,7 @@ LinkResult ForkDetector::recover(Instant now, const Link& witness) {
   const std::string finding = "this machine was restored from a memory snapshot, or " +
                               witness.name +
                               " is faulty: it has changes by this process that are missing here";
-  recovery.set_catching_up(finding);
+  if (recovery.catching_up().empty()) recovery.set_catching_up(finding);
   announcer_.announce_now(now);
   output_.warn(finding + "; keeping recent writes and starting a new epoch",
                NoticeCode::kVmRollback);

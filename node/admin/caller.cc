@@ -5,6 +5,7 @@
 #include "node/admin/apply.h"
 #include "node/admin/grants.h"
 #include "node/admin/local_sessions.h"
+#include "node/admin/old_copy.h"
 #include "node/core/sender_token.h"
 #include "slack/base/text/utf8.h"
 #include "slack/domain/oncall/admission.h"
@@ -52,18 +53,28 @@ struct TokenSearch {
   bool grants_unknown = false;
 };
 
-TokenSearch search_tokens(AdminContext& context, std::string_view authorization) {
-  if (const AdminToken* own = find_token(authorization, context.config.admin_tokens)) return {*own};
-  if (!knows_grants(context)) return {std::nullopt, true};
-  return {find_granted(context.repository, authorization)};
-}
-
 std::optional<AdminToken> find_service_key(AdminContext& context, std::string_view key) {
   const std::string service = slack::oncall::service_with_key(view_of_peer(context), key);
   if (service.empty()) return std::nullopt;
   return AdminToken{
       slack::oncall::key_sender_name(service, slack::oncall::hash_of_service_key(key)),
       AdminRole::kAlerts, hash_token(key)};
+}
+
+bool reads_grants(AdminContext& context) {
+  return context.unavailable.empty() &&
+         context.repository.document(std::string(kGrantsKey)).has_value();
+}
+
+TokenSearch search_tokens(AdminContext& context, std::string_view authorization, bool from_sender) {
+  if (const AdminToken* own = find_token(authorization, context.config.admin_tokens)) return {*own};
+  if (!reads_grants(context)) return {std::nullopt, true};
+  auto token = find_granted(context.repository, authorization);
+  if (!token && from_sender) token = find_service_key(context, bearer_token(authorization));
+  // An old copy may lack a revocation. That is worth the risk only for alerts.
+  const bool is_sender = token && token->role == AdminRole::kAlerts;
+  if (!is_sender && has_old_copy(context)) return {std::nullopt, true};
+  return {std::move(token)};
 }
 
 }  // namespace
@@ -100,13 +111,10 @@ std::string console_author(const slack::Caller& caller) {
   return slack::to_valid_utf8(caller.name.substr(0, kNameBytesMax)).append(kConsoleAuthorSuffix);
 }
 
-bool knows_grants(AdminContext& context) {
-  return context.unavailable.empty() &&
-         context.repository.document(std::string(kGrantsKey)).has_value();
-}
+bool knows_grants(AdminContext& context) { return reads_grants(context) && !has_old_copy(context); }
 
 std::optional<AdminToken> find_valid_token(AdminContext& context, std::string_view authorization) {
-  return search_tokens(context, authorization).token;
+  return search_tokens(context, authorization, false).token;
 }
 
 std::optional<slack::Credential> session_credential(const HttpRequest& http) {
@@ -127,9 +135,7 @@ std::optional<AccessRefusal> identify(AdminContext& context, const HttpRequest& 
                          "operator.token or reader.token from the peer's data directory, or with a "
                          "token from `muster admins grant`"};
   }
-  TokenSearch found = search_tokens(context, authorization);
-  if (!found.token && !found.grants_unknown && from_sender)
-    found.token = find_service_key(context, bearer_token(authorization));
+  const TokenSearch found = search_tokens(context, authorization, from_sender);
   if (found.token) {
     if (authorization != http.authorization && found.token->role != AdminRole::kAlerts) {
       return AccessRefusal{403, std::string(kOnlySendersOmitBearer)};

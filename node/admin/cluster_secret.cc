@@ -3,12 +3,14 @@
 #include <set>
 
 #include "node/admin/audit.h"
+#include "node/admin/old_copy.h"
 #include "node/admin/older_release.h"
 #include "node/state/keyring.h"
 
 namespace node {
 
 void serve_rotate_cluster_secret(AdminContext& context, const AdminRequest& request) {
+  if (refuse_with_old_copy(context, request)) return;
   if (const auto why = why_unwritable(context); !why.empty())
     return refuse(context, request, 503, why);
   const auto concern = parse_write_concern(request.query, 1 + context.peer->holders(0).size());

@@ -14,6 +14,7 @@
 #include "crdt/repository/keyspace.h"
 #include "node/admin/audit.h"
 #include "node/admin/caller.h"
+#include "node/admin/old_copy.h"
 #include "node/state/records.h"
 #include "node/state/retention.h"
 #include "slack/base/json/json_reader.h"
@@ -319,6 +320,7 @@ void serve_forget(AdminContext& context, const AdminRequest& request) {
                   "the body must be {\"before\": seconds since the Unix epoch}, {\"channel\": "
                   "\"T1/C1\"} or {\"alert\": its id}");
   }
+  if (refuse_with_old_copy(context, request)) return;
   if (const auto why = why_unwritable(context); !why.empty()) {
     return refuse(context, request, 503, why);
   }

@@ -8,6 +8,7 @@
 #include "gossip/roster/suffixes.h"
 #include "gossip/roster/token.h"
 #include "node/admin/audit.h"
+#include "node/admin/old_copy.h"
 #include "node/admin/removal.h"
 #include "node/findings/cluster.h"
 #include "slack/base/text/calendar.h"
@@ -25,8 +26,6 @@ constexpr const char* kNoOperator =
 // `link` is null for this peer and for removed peers.
 void add_link(json& row, const gossip::PeerStatus* link) {
   row["link"] = link ? json(link->state) : json();
-  row["covered"] = link ? json(link->our_cursor) : json();
-  row["head"] = link ? json(link->their_head) : json();
   row["lag"] = link ? json(link->lag) : json();
 }
 
@@ -142,8 +141,10 @@ bool refuse_without_roster(AdminContext& context, const AdminRequest& request) {
   return false;
 }
 
-// Entries about this peer are accepted in any state, because one may be needed to leave that state.
-bool concerns_self(const AdminContext& context, const gossip::RosterEntry& entry) {
+// Whether the entry may be what makes this peer available: one about itself, or the removal of a
+// peer for which its old copy waits.
+bool may_end_wait(const AdminContext& context, const gossip::RosterEntry& entry) {
+  if (entry.member.state == RosterState::kRemoved && has_old_copy(context)) return true;
   const gossip::RosterStatus* self = context.peer->self();
   return self != nullptr && self->member.node_key == entry.member.node_key;
 }
@@ -179,7 +180,8 @@ crdt::Result<void> submit_audited(AdminContext& context, const AdminRequest& req
 }  // namespace
 
 bool refuse_unless_available(AdminContext& context, const AdminRequest& request) {
-  if (refuse_without_roster(context, request)) return true;
+  if (refuse_without_roster(context, request) || refuse_with_old_copy(context, request))
+    return true;
   if (context.unavailable.empty()) return false;
   refuse(context, request, 503, context.unavailable);
   return true;
@@ -229,8 +231,8 @@ void serve_peers_entry(AdminContext& context, const AdminRequest& request) {
   const auto record = gossip::to_record(crdt::from_hex(text_in(request.body, "entry")));
   if (!record) return refuse(context, request, 400, record.error().message);
   const auto entry = gossip::read_entry(context.peer->roster().cluster(), *record);
-  const bool own = entry && concerns_self(context, *entry);
-  if (!own && refuse_unless_available(context, request)) return;
+  if (!(entry && may_end_wait(context, *entry)) && refuse_unless_available(context, request))
+    return;
   // Submitting an unreadable entry fails, and notes the refusal for GET /peers.
   const auto submitted =
       entry ? submit_audited(context, request, *record,

@@ -14,6 +14,7 @@
 #include "crdt/base/check.h"
 #include "crdt/base/checksum.h"
 #include "crdt/base/injected_bugs.h"
+#include "crdt/repository/catch_up_stage.h"
 #include "crdt/repository/keyspace.h"
 #include "node/core/store_key.h"
 #include "node/disk/journal_file.h"
@@ -105,8 +106,7 @@ crdt::Result<void> LmdbStore::quarantine(const std::string& reason) {
   corrupt_commits_ = 0;
   if (const auto made = create_if_missing(); !made) return made;
   if (const auto opened = open_environment(); !opened) return opened;
-  begin().put(crdt::keyspace::catching_up(),
-              crdt::with_checksum("its store was damaged and is filled from its peers"));
+  begin().put(crdt::keyspace::catching_up(), crdt::with_checksum(crdt::Bytes(crdt::kDamagedStore)));
   if (const auto marked = commit(); !marked) return crdt::Error(marked.error().message);
   options_.on_quarantine(
       "the store is damaged: " + reason + ". It was moved to " + quarantine_path + journals +

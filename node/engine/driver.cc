@@ -21,14 +21,13 @@ namespace {
 // crdt/repository/keyspace.h.
 constexpr crdt::BytesView kProbeKey = "~probe";
 
-// How long open requests, such as one with ?wait=all, can delay a Replica's replacement. It
-// allows for the other peers' replacements, and for redialling them.
+// How long open calls and requests, such as one with ?wait=all, can delay a Replica's replacement.
+// It allows for a provider's timeout, for the other peers' replacements, and for redialling them.
 constexpr std::chrono::seconds kReplacementDelayMax{10};
 
 bool announces_the_same(const ReplicaConfig& a, const ReplicaConfig& b) {
   return slack::has_same_features(a.app, b.app) && a.slack_calls == b.slack_calls &&
-         a.app.has_slack == b.app.has_slack && a.app.oauth() == b.app.oauth() &&
-         a.retention.keep == b.retention.keep;
+         a.app.has_slack == b.app.has_slack && a.app.oauth() == b.app.oauth();
 }
 
 bool is_about_a_link(const Event& event) {
@@ -105,7 +104,8 @@ void Driver::reconfigure(ReplicaConfig config) {
 bool Driver::replacement_due(crdt::Instant now) {
   if (!outdated_) return false;
   if (!replace_at_) replace_at_ = now + config_.reply_hold_max;
-  const crdt::Instant due = open_.empty() ? *replace_at_ : *replace_at_ + kReplacementDelayMax;
+  const bool is_quiet = open_.empty() && open_calls_.empty();
+  const crdt::Instant due = is_quiet ? *replace_at_ : *replace_at_ + kReplacementDelayMax;
   keep_earliest(wake_at_, due);
   return now >= due;
 }
@@ -269,8 +269,12 @@ void Driver::note_open_requests(const Effects& effects) {
   for (const Event& event : batch_) {
     if (const auto* request = std::get_if<HttpRequest>(&event)) open_.insert(request->exchange);
     if (const auto* gone = std::get_if<HttpGone>(&event)) open_.erase(gone->exchange);
+    if (const auto* answer = std::get_if<ApiAnswer>(&event)) open_calls_.erase(answer->call);
+    if (const auto* answer = std::get_if<PostAnswer>(&event)) open_calls_.erase(answer->call);
   }
   for (const HttpReply& reply : effects.replies) open_.erase(reply.exchange);
+  for (const ApiCall& call : effects.calls) open_calls_.insert(call.call);
+  for (const PostCall& post : effects.posts) open_calls_.insert(post.call);
 }
 
 void Driver::recover_from_bug(const crdt::Now& now, CaughtBug bug) {
@@ -337,6 +341,7 @@ void Driver::build(const crdt::Now& now, Replica::Mode mode) {
 void Driver::replace_replica(const crdt::Now& now, Replica::Mode mode) {
   replica_.reset();
   open_.clear();
+  open_calls_.clear();
   performer_.drop_links();
   std::erase_if(queue_, is_about_a_link);
   // What still waits in the batch or the queue will be stepped by the next Replica.

@@ -104,8 +104,9 @@ class Driver {
   // Reconfigures the current Replica and all later ones, and queues a Wake. See
   // Replica::reconfigure(). REQUIRES that no batch is running.
   //
-  // A Replica announces its features and its retention when a link opens. If they have changed, it
-  // is therefore replaced, as soon as it has sent the replies that it holds.
+  // A Replica announces its features when a link opens. If they have changed, it is therefore
+  // replaced. It first sends the replies that it holds, and gets the answers to its calls, which the
+  // next Replica would otherwise repeat.
   void reconfigure(ReplicaConfig config);
 
   [[nodiscard]] bool idle() const { return queue_.empty(); }
@@ -178,6 +179,7 @@ class Driver {
   std::optional<BugHistory> bugs_;   // Set by survive_bugs().
   std::optional<CaughtBug> caught_;  // By the latest step_all().
   std::set<ExchangeId> open_;        // The unanswered requests of earlier batches.
+  std::set<ApiCallId> open_calls_;   // The unanswered calls of this Replica.
   ExchangeId last_suspect_;          // Each request up to this one ends its batch.
 };
 

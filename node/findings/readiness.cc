@@ -5,6 +5,7 @@
 #include <string>
 #include <string_view>
 
+#include "crdt/repository/catch_up_stage.h"
 #include "node/findings/fields.h"
 
 namespace node {
@@ -76,16 +77,30 @@ void add_own_membership(const nlohmann::json& status, Findings& findings) {
   }
 }
 
+Finding catch_up_finding(const std::string& cause) {
+  const crdt::CatchUpStage stage = crdt::catch_up_stage(cause);
+  if (stage == crdt::CatchUpStage::kEmpty) {
+    return {"catching-up",
+            "This peer serves nothing until another peer has filled its store. Cause: " + cause,
+            "Keep it linked to a peer that is not catching up. If no such peer is left, stop this "
+            "one and restore a backup. To go on without the data, start it once, as the service's "
+            "user, with `muster serve --accept-restored`"};
+  }
+  return {"catching-up",
+          (stage == crdt::CatchUpStage::kAlone
+               ? "This peer pages with an old copy of its data. It signs nobody in, and accepts "
+                 "only its local tokens and those of monitors. Cause: "
+               : "This peer has an old copy of its data. It serves when it has caught up, or when "
+                 "it has reached no current peer for a minute. Cause: ") +
+              cause,
+          "Start the other peers. For each that is gone for good, run `muster peers remove NAME "
+          "--force`"};
+}
+
 void add_own_progress(const nlohmann::json& status, Findings& findings) {
   const std::string cause = fields::text_at(status, "catching_up");
-  if (!cause.empty() && fields::text_at(status, "member_state") != "removed") {
-    findings.push_back(
-        {"catching-up",
-         "This peer serves no Slack requests until it has resynced from another peer. Cause: " +
-             cause,
-         "Keep it linked to a peer that is not catching up. If no such peer is left, stop this one "
-         "and start it once, as the service's user, with `muster serve --accept-restored`"});
-  }
+  if (!cause.empty() && fields::text_at(status, "member_state") != "removed")
+    findings.push_back(catch_up_finding(cause));
   const std::string reason = fields::text_at(status, "not_ready");
   if (reason == "starting") {
     findings.push_back({"starting", "This peer has just started and is fetching missed changes",
@@ -113,7 +128,7 @@ void add_other_states(const nlohmann::json& status, Findings& findings) {
   }
   if (!syncing.empty()) {
     findings.push_back({"syncing-peer",
-                        fields::peers_subject(syncing, "is", "are") + " catching up and not ready",
+                        fields::peers_subject(syncing, "is", "are") + " catching up",
                         "Wait. If this lasts, run `muster doctor` there", false});
   }
 }

@@ -23,12 +23,6 @@ void add_blocked_purge(const nlohmann::json& status, std::uint64_t days, Finding
                   ? "run `muster peers remove`"
                   : "remove it from peers.list on the other peers, and restart them")});
   }
-  if (fields::true_at(retention, "waits_for_slack")) {
-    findings.push_back({"retention-waits",
-                        blocked + "No recent Slack request confirms this machine's clock",
-                        "If the app is idle, no action is needed: the next change resumes the "
-                        "purge. Otherwise, check in `muster status` that Slack's requests arrive"});
-  }
 }
 
 }  // namespace

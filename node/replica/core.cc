@@ -7,6 +7,7 @@
 #include "crdt/base/check.h"
 #include "crdt/base/injected_bugs.h"
 #include "crdt/base/seed.h"
+#include "crdt/repository/catch_up_stage.h"
 #include "crdt/repository/keyspace.h"
 #include "gossip/crypto/noise_keys.h"
 #include "gossip/crypto/secret_fingerprint.h"
@@ -17,6 +18,14 @@
 #include "slack/runtime/feature/timeline_key.h"
 
 namespace node {
+namespace {
+
+std::uint16_t announced_days(const RetentionConfig& retention) {
+  return static_cast<std::uint16_t>(
+      std::min<std::int64_t>(retention.keep / std::chrono::hours(24), 65'535));
+}
+
+}  // namespace
 
 ReplicaCore::ReplicaCore(ReplicaConfig settings, crdt::Rng& rng, crdt::Transaction& txn)
     : config(std::move(settings)),
@@ -37,8 +46,7 @@ void ReplicaCore::start_replication(crdt::Rng& rng, crdt::Transaction& txn) {
   repository.begin_epoch(self);
   const auto epoch = txn.last_key(crdt::keyspace::epochs(), crdt::keyspace::epochs_end());
   config.gossip.suffix = config.suffix;
-  config.gossip.keep_days = static_cast<std::uint16_t>(
-      std::min<std::int64_t>(config.retention.keep / std::chrono::hours(24), 65'535));
+  config.gossip.keep_days = announced_days(config.retention);
   config.gossip.signing_fingerprint = gossip::secret_fingerprint(config.signing_secret);
   // Absent only if the store is unreadable, in which case this transaction is never committed.
   if (epoch) config.gossip.starts = crdt::ByteReader(crdt::keyspace::tail_of(*epoch)).number();
@@ -46,8 +54,10 @@ void ReplicaCore::start_replication(crdt::Rng& rng, crdt::Transaction& txn) {
 }
 
 void ReplicaCore::reconfigure(ReplicaConfig next) {
-  if (peer)
-    peer->set_secrets(gossip::secret_fingerprint(next.signing_secret), next.gossip.member_secrets);
+  if (peer) {
+    peer->reconfigure(gossip::secret_fingerprint(next.signing_secret),
+                      announced_days(next.retention), next.gossip.member_secrets);
+  }
   next.gossip = std::move(config.gossip);  // It holds what was derived at construction.
   next.slack_calls = config.slack_calls;   // It has decided which features run.
   config = std::move(next);
@@ -86,16 +96,11 @@ void ReplicaCore::adopt_keyring() {
 
 void ReplicaCore::on_insert(const crdt::Record& record) {
   if (keyring.add(record)) adopt_keyring();
-  // Each Slack request that changes an incident leaves one Entry. Other timeline records can carry
-  // a peer's own clock, which must not drive retention.
-  if (crdt::kind_of(record.key) == kTimelineKind) {
-    const bool of_incident =
-        slack::timeline_document(record.key).starts_with(slack::incident::kChannelKeyPrefix);
-    if (!of_incident || !slack::incident::decode_entry(record.value)) return;
+  // Each Slack request that changes an incident leaves one Entry.
+  if (crdt::kind_of(record.key) == kTimelineKind &&
+      slack::timeline_document(record.key).starts_with(slack::incident::kChannelKeyPrefix) &&
+      slack::incident::decode_entry(record.value)) {
     ++counters.timeline_events;
-  }
-  if (const auto origin = origin_of(record.key, record.value)) {
-    newest_record = std::max(newest_record, origin->made);
   }
 }
 
@@ -104,11 +109,17 @@ std::optional<gossip::RosterState> ReplicaCore::member_state() const {
   return roster_status ? std::optional(roster_status->member.state) : std::nullopt;
 }
 
+bool ReplicaCore::awaits_data() const {
+  return crdt::awaits_data(repository.recovery().catching_up());
+}
+
+bool ReplicaCore::has_old_copy() const {
+  return crdt::is_old_copy(repository.recovery().catching_up());
+}
+
 std::string_view ReplicaCore::why_unavailable() const {
-  if (!repository.recovery().catching_up().empty()) {
-    return "this peer is catching up with the others; use another peer, or restart this one with "
-           "--accept-restored if no other is left";
-  }
+  if (awaits_data())
+    return "this peer is catching up with the others; use another peer, or see `muster doctor`";
   const auto state = member_state();
   if (state == gossip::RosterState::kJoining) {
     return "this peer is joining its cluster and does not have all the data yet; use another peer";

@@ -44,6 +44,9 @@ struct ReplicaCore {
   [[nodiscard]] bool joining() const { return member_state() == gossip::RosterState::kJoining; }
   // This node's task-number suffix.
   [[nodiscard]] char suffix() const;
+  // See crdt/repository/catch_up_stage.h.
+  [[nodiscard]] bool awaits_data() const;
+  [[nodiscard]] bool has_old_copy() const;
   // Returns why operators and background work may not make changes here, or "" if they may.
   [[nodiscard]] std::string_view why_unavailable() const;
 
@@ -61,8 +64,6 @@ struct ReplicaCore {
   crdt::ReplicaId self;
   Counters counters;
   SlackClock slack_clock;
-  // The newest Slack timestamp among the records stored since startup.
-  crdt::WallTime newest_record{};
   bool takes_alerts = false;  // What /readyz?for=alerts said at the end of the previous batch.
   crdt::Now now;              // The time of the current step.
   Effects effects;            // The effects of the current step.

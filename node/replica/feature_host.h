@@ -97,7 +97,9 @@ class FeatureHost final : private slack::FeatureContext {
   std::vector<std::string> peer_names() const override;
   slack::PeerFacts peer_facts(std::uint16_t version) const override;
   slack::Isolation isolation() const override {
-    return core_.isolation_watch.isolation(core_.now.steady);
+    slack::Isolation isolation = core_.isolation_watch.isolation(core_.now.steady);
+    isolation.has_old_copy = core_.has_old_copy();
+    return isolation;
   }
   bool must_probe(std::string_view server) const override {
     return core_.isolation_watch.must_probe(core_.now.steady, server);

@@ -54,12 +54,10 @@ std::string_view Health::why_unfit(const crdt::Now& now, std::string_view purpos
   return why.empty() ? why_not_ready(now) : why;
 }
 
-bool Health::is_catching_up() const { return !core_.repository.recovery().catching_up().empty(); }
-
 // A peer that is joining or catching up may not know all the others yet, and needs only one of them
 // to finish. Its wait for the rest begins after that.
 bool Health::has_started(const crdt::Now& now) {
-  if (core_.joining() || is_catching_up()) {
+  if (core_.joining() || core_.awaits_data()) {
     began_.reset();
     return started_ = false;
   }
@@ -74,7 +72,7 @@ std::string_view Health::why_not_storing() const {
   if (core_.member_state() == gossip::RosterState::kRemoved) return "removed";
   if (core_.leaving()) return "leaving";
   if (core_.read_only()) return "read-only";
-  if (is_catching_up()) return "catching up";
+  if (core_.awaits_data()) return "catching up";
   return {};
 }
 

@@ -26,7 +26,6 @@ class Health {
 
  private:
   [[nodiscard]] std::string_view why_unfit(const crdt::Now& now, std::string_view purpose);
-  [[nodiscard]] bool is_catching_up() const;
   [[nodiscard]] std::string_view why_not_storing() const;
   [[nodiscard]] bool has_started(const crdt::Now& now);
 

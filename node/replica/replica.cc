@@ -171,12 +171,14 @@ class Replica::Impl {
     for (const auto& host : features_) keep_earliest(wake_at, host->calls().flush());
     if (core_.peer) {
       if (core_.why_unavailable().empty()) {
-        keep_earliest(wake_at, secrets_.tick(now.steady));
+        // An old roster may still list a removed peer, which must get no secret.
+        if (!core_.has_old_copy()) keep_earliest(wake_at, secrets_.tick(now.steady));
         for (const auto& host : features_) keep_earliest(wake_at, host->tick(now));
       }
       keep_earliest(wake_at, self_check_.tick());
       core_.peer->set_may_own_work(!core_.config.draining && !calls_.yields_ownership(now.steady));
       core_.peer->batch_end(now.steady);
+      if (!may_write && core_.why_unavailable().empty()) keep_earliest(wake_at, now.steady);
     }
     held_.release(now.steady);
     admin_.release(now.steady);

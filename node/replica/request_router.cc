@@ -104,7 +104,7 @@ crdt::DocumentHandle RequestRouter::admit(const Delivery& delivery, const std::s
     decline(delivery, slack::phrase::kLeaving);
   } else if (state == gossip::RosterState::kJoining) {
     decline(delivery, slack::phrase::kJoining);
-  } else if (!core_.repository.recovery().catching_up().empty()) {
+  } else if (core_.awaits_data()) {
     decline(delivery, slack::phrase::kCatchingUp);
   } else if (const auto document = core_.repository.document(key)) {
     return *document;

@@ -13,12 +13,8 @@ namespace node {
 
 using namespace std::chrono_literals;
 
-// Returns a lower bound on Slack's time. Replicated records supply it if no request reaches this
-// peer. Purging is irreversible and a timestamp can be wrong, so the local clock caps the result.
-std::optional<crdt::WallTime> Retention::slack_now(const crdt::Now& now) const {
-  const crdt::WallTime estimate = slack_time(core_.slack_clock, now).value_or(core_.newest_record);
-  if (estimate == crdt::WallTime{}) return std::nullopt;
-  return std::min(estimate, now.wall);
+bool Retention::may_purge() const {
+  return core_.why_unavailable().empty() && !core_.has_old_copy();
 }
 
 // No correct peer purges what Slack may still retry. Without recent Slack timestamps the limit is
@@ -38,26 +34,22 @@ std::chrono::seconds Retention::period() const {
 }
 
 void Retention::tick(const crdt::Now& now) {
-  if (!core_.peer || now.steady < check_at_) return;
+  if (!core_.peer) return;
+  clock_.advance(now, period());
+  if (now.steady < check_at_) return;
   check_at_ = now.steady + core_.config.retention.check_interval;
   limit_cutoff(now);
   repeat_purges(now);
   core_.adopt_shared_settings();  // They may have arrived in this batch.
-  if (!core_.shared_settings.current()->retention_days()) return;
-  const auto slack_estimate = slack_now(now);
+  const auto time = clock_.time(now);
+  if (!time || !core_.shared_settings.current()->retention_days()) return;
   // Uses the longest period of any peer, so that one wrong configuration cannot purge data.
   const std::chrono::seconds keep =
       std::max<std::chrono::seconds>(period(), 24h * core_.peer->keep_days_max());
-  const crdt::WallTime before = slack_estimate.value_or(now.wall) - keep;
+  const crdt::WallTime before = *time - keep;
   const auto oldest = core_.repository.scrub().oldest_record();
-  const auto is_due = [&](crdt::WallTime until) {
-    return oldest && *oldest < until &&
-           core_.repository.cutoff().before() + core_.config.retention.step <= until;
-  };
-  const bool due = is_due(before);
-  // Reported only when two steps overdue, so that `doctor` does not warn after an idle night.
-  needs_slack_time_ = !slack_time(core_.slack_clock, now) && (!due || !slack_estimate) &&
-                      is_due(now.wall - keep - 2 * core_.config.retention.step);
+  const bool due = oldest && *oldest < before &&
+                   core_.repository.cutoff().before() + core_.config.retention.step <= before;
   std::vector<std::string> unconfirmed =
       due ? core_.peer->unconfirmed_peers(replication_check_) : std::vector<std::string>();
   std::sort(unconfirmed.begin(), unconfirmed.end());
@@ -69,15 +61,13 @@ void Retention::tick(const crdt::Now& now) {
   if (!due || !unconfirmed_.empty()) return;
   replication_check_ = {};
   // Each key has one owner among the live peers, and only that peer moves the cutoff.
-  if (slack_estimate && core_.why_unavailable().empty() && core_.peer->owns(crdt::kCutoffKey)) {
-    move_cutoff(now, before, keep);
-  }
+  if (may_purge() && core_.peer->owns(crdt::kCutoffKey)) move_cutoff(now, before, keep);
 }
 
 // Purges data that arrived after its channel was purged, from an absent peer or a concurrent write.
 void Retention::repeat_purges(const crdt::Now& now) {
   constexpr int kPurgesMax = 8;  // Per check. Each purge may write a document.
-  if (!core_.why_unavailable().empty()) return;
+  if (!may_purge()) return;
   int checked = 0;
   const auto& documents = core_.repository.cutoff().documents();
   // Resumes after the last document checked, so that one which keeps failing cannot starve the
@@ -111,12 +101,12 @@ bool Retention::update(const crdt::Now& now, const std::string& key, const crdt:
 
 // Returns whether nothing is left to purge in the document.
 bool Retention::purge(const crdt::Now& now, const std::string& key, crdt::WallTime before) {
-  const auto slack_estimate = slack_now(now).value_or(crdt::WallTime{});
+  const auto time = clock_.time(now).value_or(crdt::WallTime{});
   const auto id = crdt::request_id_of({"purge", key, std::to_string(core_.repository.head())});
   std::size_t markers_left = 0;
   const bool stored = update(now, key, id, [&](crdt::Edit& edit) {
     if (const auto* rule = slack::app_hooks().purge_rule(key)) rule->purge(edit, before);
-    markers_left = crdt::expire_all_markers(edit, {slack_estimate.time_since_epoch().count()});
+    markers_left = crdt::expire_all_markers(edit, {time.time_since_epoch().count()});
   });
   return stored && markers_left == 0;
 }
@@ -136,12 +126,8 @@ void Retention::move_cutoff(const crdt::Now& now, crdt::WallTime before,
 
 RetentionStatus Retention::status() const {
   const crdt::RetentionCutoff& cutoff = core_.repository.cutoff();
-  return {period(),
-          cutoff.before(),
-          cutoff.documents().size(),
-          core_.repository.scrub().oldest_record(),
-          waits_for_,
-          needs_slack_time_};
+  return {period(), cutoff.before(), cutoff.documents().size(),
+          core_.repository.scrub().oldest_record(), waits_for_};
 }
 
 }  // namespace node

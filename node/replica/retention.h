@@ -9,13 +9,14 @@
 
 #include "crdt/document/edit.h"
 #include "node/replica/core.h"
+#include "node/replica/expiry_clock.h"
 
 namespace node {
 
 class Retention {
  public:
   Retention(ReplicaCore& core, crdt::Instant now)
-      : core_(core), check_at_(now + core.config.retention.check_interval) {}
+      : core_(core), clock_(core, now), check_at_(now + core.config.retention.check_interval) {}
 
   // Sets the newest cutoff that gossip accepts from other peers. REQUIRES a writable replica.
   void limit_cutoff(const crdt::Now& now);
@@ -27,7 +28,7 @@ class Retention {
  private:
   // The longer of this peer's period and the cluster's.
   [[nodiscard]] std::chrono::seconds period() const;
-  [[nodiscard]] std::optional<crdt::WallTime> slack_now(const crdt::Now& now) const;
+  [[nodiscard]] bool may_purge() const;
   // Edits and commits one document. Returns false if it is corrupt or the change is refused.
   [[nodiscard]] bool update(const crdt::Now& now, const std::string& key, const crdt::RequestId& id,
                             const std::function<void(crdt::Edit&)>& write);
@@ -36,11 +37,11 @@ class Retention {
   [[nodiscard]] bool purge(const crdt::Now& now, const std::string& key, crdt::WallTime before);
 
   ReplicaCore& core_;
+  ExpiryClock clock_;
   crdt::Instant check_at_;
   gossip::ReplicationCheck replication_check_;
   std::vector<std::string> unconfirmed_;  // Peers that blocked the cutoff at the last check.
   std::vector<std::string> waits_for_;    // Peers that blocked it at the last two checks.
-  bool needs_slack_time_ = false;         // Records are overdue, but only by this peer's own clock.
   // By document: the log row at which nothing was left to purge.
   std::map<std::string, std::uint64_t> purged_at_row_;
   std::string last_checked_key_;  // Where repeat_purges() resumes.

@@ -6,6 +6,7 @@
 #include <string_view>
 #include <utility>
 
+#include "crdt/repository/catch_up_stage.h"
 #include "crdt/repository/repository.h"
 #include "gossip/roster/entry.h"
 #include "node/config/files.h"
@@ -41,12 +42,10 @@ bool is_bootstrapped(const Config& config) {
          !is_missing_file(config.membership_file + ".bootstrapped");
 }
 
-constexpr std::string_view kNewDirectory = "it started with a new data directory";
-
 // Returns why an empty store may not serve yet, or nothing if it may.
 std::string_view empty_store_reason(const Config& config) {
-  if (has_served(config)) return "its store was deleted, and it started with an empty one";
-  return is_bootstrapped(config) ? kNewDirectory : "";
+  if (has_served(config)) return crdt::kDeletedStore;
+  return is_bootstrapped(config) ? crdt::kNewDirectory : "";
 }
 
 // The journal is created after the data file, so a journal alone means that the file was deleted.
@@ -107,7 +106,8 @@ crdt::Result<void> update_catch_up_state(LocalStore& store, const Config& config
   const auto opened = repository.open();  // The Replica repairs a corrupt log.
   std::string why = repository.recovery().catching_up();
   if (why.empty() && opened && repository.head() == 0) why = empty_store_reason(config);
-  if (store.lmdb->copied()) why = "its data file is a copy of the one that it last used";
+  if (why.empty() && store.lmdb->copied())
+    why = "its data file is a copy of the one that it last used";
   if (config.accept_restored && !why.empty()) {
     log.write(Level::kWarning, "serving because of --accept-restored, although " + why);
     why.clear();
@@ -121,10 +121,13 @@ crdt::Result<void> update_catch_up_state(LocalStore& store, const Config& config
                          " as a copy: " + marked.error().message);
     }
   }
-  if (why == kNewDirectory) {
+  if (why == crdt::kNewDirectory) {
     log.write(Level::kInfo,
               "this peer has a new data directory; it is ready when it has synced with a ready "
               "peer or, in a new cluster, with all initial peers");
+  } else if (crdt::is_old_copy(why)) {
+    log.write(Level::kWarning, "this peer may lack recent changes, because " + why +
+                                   "; it catches up with the other peers, if there are any");
   } else if (!why.empty()) {
     log.write(Level::kWarning,
               "this peer is not ready until it has caught up with another peer, because " + why +

@@ -132,8 +132,6 @@ void add_retention(Exposition& out, const RetentionStatus& retention) {
   }
   out.add("retention_waits_for_peers", retention.waits_for.size(),
           "Unreachable or lagging peers that block the purge of expired records.");
-  out.add("retention_waits_for_slack", retention.waits_for_slack ? 1 : 0,
-          "1 while the purge waits for a Slack request to confirm the time.");
 }
 
 void add_system(Exposition& out, const SystemFacts& system) {

@@ -6,8 +6,8 @@
 // 2. The owner first checks that every peer in the roster is linked and has what all others had. An
 //    absent peer blocks the purge until it returns or an operator removes it, so no record is
 //    purged before every peer has received it.
-// 3. The current time is Slack's (node/state/vitals.h), from recent requests or else from the
-//    newest record. A fast local clock therefore purges nothing, and neither does an idle cluster.
+// 3. The current time is Slack's (node/state/vitals.h) if a recent request showed it. Otherwise it
+//    follows the peer's clock, but by at most two days for each day that the peer has run.
 // 4. A peer refuses a cutoff that is less than an hour old, and closes the link that sent it.
 // 5. Tasks, grants and the roster never expire.
 // 6. If a returning peer brings more data for a channel that an operator has purged

@@ -126,7 +126,6 @@ void write(slack::JsonWriter& json, const RetentionStatus& retention) {
   if (retention.oldest) json.field("oldest", date_text(*retention.oldest));
   if (retention.documents > 0) count(json, "forgotten", retention.documents);
   write_list(json, "waits_for", retention.waits_for);
-  if (retention.waits_for_slack) json.key("waits_for_slack").boolean(true);
   json.end_object();
 }
 

@@ -49,8 +49,6 @@ struct RetentionStatus {
   std::size_t documents = 0;             // Documents with a cutoff of their own.
   std::optional<crdt::WallTime> oldest;  // The oldest stored record. Absent until it is known.
   std::vector<std::string> waits_for;    // The peers that block a purge that is due.
-  // A purge seems due, but no recent Slack request confirms the time.
-  bool waits_for_slack = false;
 };
 
 struct BoardStatus : slack::Backlog {

@@ -17,7 +17,7 @@ constexpr std::uint64_t kHandshakeBytesMax = 1024;  // Includes the notice of th
 
 // Drops the fields of a roster row that describe the reporting peer's own link.
 json without_link_fields(json row) {
-  for (const char* key : {"link", "covered", "head", "lag", "self"}) row.erase(key);
+  for (const char* key : {"link", "lag", "self"}) row.erase(key);
   return row;
 }
 

@@ -6,6 +6,7 @@
 #include <filesystem>
 #include <thread>
 
+#include "node/demo/harness/membership.h"
 #include "node/os/text_file.h"
 #include "tests/cluster/cluster.h"
 #include "tests/support/places.h"
@@ -162,36 +163,75 @@ TEST(Backup, ExportsAndImportsAreReadableAndUndoNothing) {
   EXPECT_THAT(run_muster({"config", "get", "greeting", "--config", other}), HasSubstr("hello"));
 }
 
-// No other peer can confirm that the last copy is current, so the operator must accept it.
-TEST(Backup, ALoneRestoredPeerServesOnceTheOperatorAcceptsItsData) {
-  tests::TemporaryFolder folder;
-  const std::string dir = (folder.path() / "a").string();
-  run_muster({"init", "--name", "a", "--cluster", "demo", "--dir", dir, "--listen", "127.0.0.1:0",
-              "--slack-listen", "127.0.0.1:0", "--admin-listen", "127.0.0.1:0"});
-  ASSERT_TRUE(node::write_new_file(dir + "/signing-secret", "secret\n"));
-  const auto serve = [&](const std::string& option) {
-    std::vector<std::string> command{tests::muster_binary(), "serve", "--config",
-                                     dir + "/config.json"};
-    if (!option.empty()) command.push_back(option);
-    Process process(command);
-    EXPECT_TRUE(process.read_until("listening slack="));
-    process.signal(SIGINT);
-    EXPECT_EQ(process.finish(), 0);
-    return process.output();
+TEST(Backup, TheOnlyPeerServesAtOnceAfterItsStoreIsMovedOrRestored) {
+  LocalCluster cluster = tests::found_cluster(1);
+  tests::LocalPeer& peer = cluster[1];
+  const auto expect_service = [&] {
+    peer.start().value();
+    tests::await(cluster, "readiness", [&] { return tests::readiness_of(peer) == "ready\n"; });
+    EXPECT_THAT(tests::run_slack(peer, "list"), HasSubstr("disk full"));
+    ASSERT_TRUE(peer.stop());
   };
-  serve("");
-  run_muster({"backup", "--config", dir + "/config.json", "--to", dir + "/b"});
-  fs::remove_all(dir + "/store");
-  EXPECT_THAT(run_muster({"restore", dir + "/b", "--data", dir}, 2),
+  peer.start().value();
+  tests::run_slack(peer, "add disk full");
+  ASSERT_TRUE(peer.stop());
+  run_muster({"backup", "--config", peer.config(), "--to", peer.file("b")});
+
+  fs::rename(peer.store(), peer.file("small-disk"));
+  fs::copy(peer.file("small-disk"), peer.store());
+  expect_service();
+
+  fs::remove_all(peer.store());
+  EXPECT_THAT(run_muster({"restore", peer.file("b"), "--data", peer.folder()}, 2),
               HasSubstr("contains a peer's configuration, not its store"));
-  run_muster({"restore", dir + "/b", "--config", dir + "/config.json"});
-  EXPECT_THAT(run_muster({"backup", "--config", dir + "/config.json", "--to", dir + "/c"}, 1),
+  run_muster({"restore", peer.file("b"), "--config", peer.config()});
+  EXPECT_THAT(run_muster({"backup", "--config", peer.config(), "--to", peer.file("c")}, 1),
               HasSubstr("still catching up"))
       << "or it would take the place of a good one";
-  EXPECT_THAT(serve(""), AllOf(HasSubstr("is not ready until it has caught up with another peer"),
-                               HasSubstr("start it once with --accept-restored")));
-  EXPECT_THAT(serve("--accept-restored"), HasSubstr("serving because of --accept-restored"));
-  EXPECT_THAT(serve(""), testing::Not(HasSubstr("caught up")));
+  expect_service();
+}
+
+TEST(Backup, AnEmptyStoreServesOnlyIfTheOperatorAcceptsIt) {
+  LocalCluster cluster = tests::found_cluster(1);
+  tests::LocalPeer& peer = cluster[1];
+  peer.start().value();
+  tests::await(cluster, "readiness", [&] { return tests::readiness_of(peer) == "ready\n"; });
+  ASSERT_TRUE(peer.stop());
+  fs::remove_all(peer.store());
+  for (const bool is_copy : {false, true}) {
+    if (is_copy) {
+      fs::rename(peer.store(), peer.file("original"));
+      fs::copy(peer.file("original"), peer.store());
+    }
+    peer.start().value();
+    EXPECT_EQ(tests::readiness_of(peer), "catching up\n");
+    EXPECT_THAT(run_muster({"doctor", "--config", peer.config()}, 1),
+                AllOf(HasSubstr("its store was deleted"), HasSubstr("--accept-restored")));
+    ASSERT_TRUE(peer.stop());
+  }
+  Process accepting(
+      {tests::muster_binary(), "serve", "--config", peer.config(), "--accept-restored"});
+  EXPECT_TRUE(accepting.read_until("serving because of --accept-restored"));
+  EXPECT_TRUE(accepting.read_until("/readyz returns 200"));
+}
+
+// The backup's roster has a peer that is gone.
+TEST(Backup, ARestoredPeerThatIsAloneAdmitsNobodyUntilTheMissingPeerIsRemoved) {
+  LocalCluster cluster = tests::found_cluster(2);
+  cluster.start_all().value();
+  tests::await_convergence(cluster, {1, 2});
+  tests::LocalPeer& peer = cluster[1];
+  cluster.stop_all();
+  run_muster({"backup", "--config", peer.config(), "--to", peer.file("b")});
+  fs::remove_all(peer.store());
+  run_muster({"restore", peer.file("b"), "--config", peer.config()});
+  peer.start().value();
+  EXPECT_EQ(tests::readiness_of(peer), "catching up\n");
+  EXPECT_THAT(run_as_operator(cluster, {"invite"}).output, HasSubstr("old copy"));
+  const auto removed = run_as_operator(cluster, {"peers", "remove", "b", "--force"});
+  ASSERT_EQ(removed.code, 0) << removed.output;
+  tests::await(cluster, "readiness", [&] { return tests::readiness_of(peer) == "ready\n"; });
+  EXPECT_EQ(run_as_operator(cluster, {"invite"}).code, 0);
 }
 
 }  // namespace

@@ -122,9 +122,10 @@ void add_serve(CLI::App& app, Action& action) {
   command->add_option("--config", options->config, kConfigOptionHelp);
   command->add_option("--ready-fd", options->ready_fd,
                       "Write the \"listening\" line to this descriptor instead of standard output");
-  command->add_flag("--accept-restored", options->accept_restored,
-                    "Serve a restored or copied store without catching up first. Use it only if no "
-                    "other copy exists");
+  command->add_flag(
+      "--accept-restored", options->accept_restored,
+      "Treat the store as complete, even if it is empty. Use it only if no other peer is "
+      "left");
   command->footer(
       "The peer reloads its configuration and Slack secrets when their files change.\n\n"
       "Signals:\n"

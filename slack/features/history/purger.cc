@@ -209,7 +209,9 @@ crdt::Instant AlertPurger::tick(std::chrono::seconds keep) {
     PurgedCopies copies(context_, *document);
     const bool has_pages = key.starts_with(incident::kServicePagesPrefix);
     if (!alerts::is_record_key(key)) {
-      has_pages ? copies.find_in_pages() : copies.find_in_status(context_.cluster_time() - keep);
+      const crdt::WallTime kept_from =
+          context_.isolation().has_old_copy ? crdt::WallTime() : context_.cluster_time() - keep;
+      has_pages ? copies.find_in_pages() : copies.find_in_status(kept_from);
     } else if (document->at(alerts::kUnmatchedPath).empty()) {
       context_.local_rows().erase(crdt::concat(kUnmatchedRows, key));
     } else {

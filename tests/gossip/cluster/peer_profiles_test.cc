@@ -27,12 +27,13 @@ TEST_F(PeerProfilesTest, AReturningEpochMeansTwoProcessesButARestartDoesNot) {
   EXPECT_FALSE(profiles.duplicated(now + PeerProfiles::kDuplicateFor, peer.public_key));
 }
 
-TEST_F(PeerProfilesTest, AnnouncesAChangedSigningFingerprint) {
-  EXPECT_TRUE(profiles.set_signing_fingerprint(5));
-  EXPECT_FALSE(profiles.set_signing_fingerprint(5));
+TEST_F(PeerProfilesTest, AnnouncesChangedSettings) {
+  EXPECT_TRUE(profiles.reconfigure(5, 900));
+  EXPECT_FALSE(profiles.reconfigure(5, 900));
   Linked linked;
   profiles.describe(now, peer.public_key, linked);
   EXPECT_EQ(linked.signing_fingerprint, 5u);
+  EXPECT_EQ(linked.keep_days, 900);
   EXPECT_EQ(profiles.hello(0).secrets.signing, 5u);
 }
 

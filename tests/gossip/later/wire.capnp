@@ -58,7 +58,7 @@ struct Message {
       signingMark @53 :UInt64;  # 0 where it was not said.
       clusterMark @54 :UInt64;  # 0 where it was not said.
       features @61 :List(Feature);  # Absent: none.
-      zone @76 :Data;
+      zone @77 :Data;
     }
     resume :group {
       scan @4 :UInt32;
@@ -68,7 +68,7 @@ struct Message {
       items @49 :UInt32;  # 0: not said.
       bareSymbols @52 :Bool;  # Understood in a survey.
       takesMissed @58 :Bool;
-      size @77 :UInt64;
+      size @78 :UInt64;
     }
     linked :group {
       runs @6 :List(UInt64);
@@ -76,7 +76,8 @@ struct Message {
       feed @41 :UInt8;  # 0 all, 1 branches, 2 grafted.
       doubled @55 :Bool;
       signingMark @63 :UInt64;  # Replaces that of hello, unless it is 0.
-      zones @78 :List(UInt64);
+      keepDays @65 :UInt16;  # Replaces that of hello, unless it is 0.
+      zones @79 :List(UInt64);
     }
     offer :group {
       scan @7 :UInt32;
@@ -86,24 +87,24 @@ struct Message {
       sources @11 :List(Cursor);
       documents @12 :List(DocumentHash);
       records @13 :List(Data);
-      sum @65 :UInt64;
+      sum @66 :UInt64;
     }
     expand :group {
       scan @14 :UInt32;
       from @38 :UInt64;  # Not said where offers come one at a time.
-      size @66 :UInt32;
+      size @67 :UInt32;
     }
     resolved :group {
       scan @15 :UInt32;
       to @16 :UInt64;
-      sum @67 :UInt64;
+      sum @68 :UInt64;
     }
     want :group {
       documents @17 :List(DocumentContext);
       records @18 :List(Data);
       storedFour @50 :Bool;  # Retired: as stores up to format 4 held them.
       stored @56 :Bool;  # Whole documents may come as they are stored.
-      size @68 :UInt32;
+      size @69 :UInt32;
     }
     fragment :group {
       key @19 :Data;
@@ -113,19 +114,19 @@ struct Message {
       storedFour @51 :Bool;  # Retired, too.
       stored @57 :Bool;  # Said only to who said so.
       missed @59 :Bool;  # The same.
-      sum @69 :UInt64;
+      sum @70 :UInt64;
     }
     records :group {
       records @23 :List(Record);
       missed @60 :Bool;  # Said only to who said so.
-      sum @70 :UInt64;
+      sum @71 :UInt64;
     }
     ping @24 :Void;
     pong @25 :Void;
     lacking :group {
       documents @27 :List(Data);
       records @28 :List(Data);
-      reason @71 :Data;
+      reason @72 :Data;
     }
     swim :group {
       kind @29 :UInt8;  # 0 probe, 1 ack, 2 probe for, 3 nack, 4 news, 5 view.
@@ -137,21 +138,21 @@ struct Message {
       news @35 :List(News);
       featureView @62 :UInt32;  # 0: not sent.
       clock @64 :UInt64;  # The sender's wall clock in Unix milliseconds. 0: not sent.
-      load @72 :UInt16;
+      load @73 :UInt16;
     }
     inquiry :group {
       origin @42 :UInt64;
       number @43 :UInt32;
       seq @44 :UInt64;
-      reason @74 :Data;
+      reason @75 :Data;
     }
     holding :group {
       origin @45 :UInt64;
       number @46 :UInt32;
       head @47 :UInt64;
       members @48 :List(UInt64);
-      reason @75 :Data;
+      reason @76 :Data;
     }
-    farewell @73 :Void;
+    farewell @74 :Void;
   }
 }

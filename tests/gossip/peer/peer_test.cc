@@ -90,7 +90,7 @@ TEST(Peer, AnnouncesANewSigningSecretOverItsLinks) {
   Mesh mesh(2, 5, [](std::size_t, gossip::Config& config) { config.signing_fingerprint = 1; });
   ASSERT_TRUE(mesh.settle());
   for (const std::size_t node : {0, 1}) {
-    mesh.peer(node).set_secrets(2, "");
+    mesh.peer(node).reconfigure(2, 0, "");
     mesh.pass(std::chrono::seconds(2));
     EXPECT_EQ(mesh.status(0).at(0).other_signing_secret, node == 0);
     EXPECT_EQ(mesh.status(1).at(0).other_signing_secret, node == 0);

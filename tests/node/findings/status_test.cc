@@ -137,13 +137,6 @@ TEST(DoctorFindings, NameThePeersWithAnotherRetention) {
                                                HasSubstr("30 days, and this peer for 365 days")));
 }
 
-TEST(DoctorFindings, ReportAMissingTimeSource) {
-  const auto quiet = findings_of(R"({"retention": {"days": 30, "waits_for_slack": true}})");
-  ASSERT_EQ(quiet.size(), 1U);
-  EXPECT_EQ(quiet[0].code, "retention-waits");
-  EXPECT_THAT(quiet[0].message, HasSubstr("No recent Slack request"));
-}
-
 TEST(DoctorFindings, NameAPeerWithADuplicateIdentity) {
   EXPECT_EQ(names_of(R"({"peers": [{"name": "b", "doubled": true}]})"), Names{"doubled-peer"});
   const auto itself = findings_of(R"({"doubled": true})");

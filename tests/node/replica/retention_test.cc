@@ -136,35 +136,45 @@ TEST_F(ReplicaRetention, ClocksThatAreYearsAheadPurgeNoRecentRecords) {
   EXPECT_EQ(rows(2), 3u);
 }
 
-TEST_F(ReplicaRetention, AnApiWriteOnAClockThatIsAheadExpiresNothing) {
-  cluster.type(0, "add disk full");
-  cluster.pass(11min);  // Slack's time is no longer known.
-  for (std::size_t node = 0; node < 3; ++node) cluster.set_ahead(node, 24h * 3650);
+TEST_F(ReplicaRetention, ExpiresWithoutSlack) {
   ASSERT_EQ(tests::ask_admin(cluster, 0, "POST", "/api/v1/incidents", R"({"title": "x"})").status,
             201);
-  cluster.pass(6min);
-  EXPECT_EQ(status(0)["records"], 4);
+  cluster.pass(kKeep - 10s);
+  EXPECT_EQ(status(0)["records"], 1);
+  cluster.pass(2min);
+  EXPECT_EQ(status(0)["records"], 0);
+  expect_equal();
 }
 
-TEST_F(ReplicaRetention, PurgesNothingWithoutATimestampFromSlack) {
-  cluster.type(0, "add disk full");
-  cluster.pass(30min);
-  EXPECT_EQ(rows(0), 3u);
-  pass(3min);
-  EXPECT_EQ(rows(0), 0u);
-}
-
-TEST_F(ReplicaRetention, StatusReportsAMissingTimeSourceWhenRecordsAreDue) {
-  cluster.type(0, "add disk full");
-  cluster.pass(11min);
-  EXPECT_FALSE(status(0)["retention"].contains("waits_for_slack")) << "it is only just due";
-  cluster.pass(5min);
+TEST_F(ReplicaRetention, WithoutSlackAWrongClockAtMostDoublesThePace) {
+  const auto declare = [&] {
+    ASSERT_EQ(tests::ask_admin(cluster, 0, "POST", "/api/v1/incidents", R"({"title": "x"})").status,
+              201);
+  };
+  declare();
+  cluster.pass(5s);
   for (std::size_t node = 0; node < 3; ++node) {
-    EXPECT_EQ(status(node)["retention"]["waits_for_slack"], true) << node;
+    cluster.crash(node);
+    cluster.set_ahead(node, 24h * 3650);
+    cluster.start(node);
   }
-  pass(3min);
-  EXPECT_EQ(rows(0), 0u);
-  EXPECT_FALSE(status(0)["retention"].contains("waits_for_slack"));
+  ASSERT_TRUE(cluster.settle());
+  declare();
+  cluster.pass(kKeep / 2 - 30s);
+  EXPECT_EQ(status(0)["records"], 2);
+  cluster.pass(3min);
+  EXPECT_EQ(status(0)["records"], 1);
+}
+
+TEST_F(ReplicaRetention, WithoutSlackMakesUpForTheTimeThatItWasStopped) {
+  ASSERT_EQ(tests::ask_admin(cluster, 0, "POST", "/api/v1/incidents", R"({"title": "x"})").status,
+            201);
+  cluster.pass(1min);
+  for (std::size_t node = 0; node < 3; ++node) cluster.crash(node);
+  cluster.pass(1h);
+  for (std::size_t node = 0; node < 3; ++node) cluster.start(node);
+  cluster.pass(kKeep / 2 + 1min);
+  EXPECT_EQ(status(0)["records"], 0);
 }
 
 TEST(ReplicaRetentionTime, OnePeersShorterRetentionPurgesNothingThatOthersKeep) {
@@ -185,8 +195,7 @@ TEST(ReplicaRetentionTime, OnePeersShorterRetentionPurgesNothingThatOthersKeep) 
   EXPECT_EQ(records_after(48h - node::kRetentionMin), 0) << "the longer retention has ended";
 }
 
-// The balancer may send nothing to the peer that owns the cutoff. That peer then takes the time
-// from the changes of the others.
+// The balancer may send nothing to the peer that owns the cutoff.
 TEST(ReplicaRetentionTime, RequestsToOnePeerAreASufficientTimeSource) {
   for (std::size_t asked = 0; asked < 3; ++asked) {
     ReplicaCluster cluster(3, 31, with_rare_probes(short_memory(), 5s));

@@ -50,7 +50,7 @@ std::optional<crdt::Instant> AlertExpiry::tick() {
 // A concurrent report writes its listing and its details, which this removal does not cover.
 void AlertExpiry::examine(const std::string& key, const AlertConfig& config) {
   FeatureContext& context = setup_.context();
-  if (!context.owns(key)) return;
+  if (!context.owns(key) || context.isolation().has_old_copy) return;
   auto record = load_record(context, key);
   if (!record) return;
   collect(*record, closures_of(context), config, context.cluster_time());

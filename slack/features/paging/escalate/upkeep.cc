@@ -99,7 +99,8 @@ std::optional<crdt::WallTime> remove_old_pages(FeatureContext& context,
     if (home.id.is_service() && !page.waiting() && !uses.contains(page.id) &&
         std::ranges::count(removed, page.id) == 0 && !page.is_snoozed(now)) {
       const crdt::WallTime expires = page.stopped_at.value_or(page.start.at) + keep;
-      if (expires <= now && is_owner) removed.push_back(page.id);
+      if (expires <= now && is_owner && !context.isolation().has_old_copy)
+        removed.push_back(page.id);
       if (expires > now) next = std::min(next.value_or(expires), expires);
     }
   }

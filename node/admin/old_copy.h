@@ -1,0 +1,14 @@
+// What a peer refuses while its store is an old copy (crdt/repository/catch_up_stage.h).
+#pragma once
+
+#include "node/admin/api.h"
+
+namespace node {
+
+[[nodiscard]] bool has_old_copy(const AdminContext& context);
+
+// For a request that admits a peer, replaces a key or purges data. Each of those depends on members
+// and settings that the copy may have wrong, and cannot be undone. Returns whether it has refused.
+[[nodiscard]] bool refuse_with_old_copy(AdminContext& context, const AdminRequest& request);
+
+}  // namespace node
