@@ -11,22 +11,15 @@
 #include "node/backup/file.h"
 #include "node/config/membership_file.h"
 #include "node/core/display_text.h"
-#include "node/disk/journal_file.h"
-#include "node/disk/lmdb_create.h"
 #include "node/disk/lmdb_snapshot.h"
-#include "node/disk/lmdb_store.h"
 #include "node/disk/store_reader.h"
 #include "node/os/clock.h"
-#include "node/os/entropy.h"
-#include "node/os/new_file.h"
-#include "node/os/privileges.h"
 #include "node/state/records.h"
 #include "slack/base/text/calendar.h"
 
 namespace node {
 namespace {
 
-constexpr std::uint64_t kLinesPerCommit = 256;
 constexpr std::uint64_t kErrorsReportedMax = 5;  // A file with more is probably not an export.
 constexpr std::uint64_t kProgressEveryLines = 1'000;
 
@@ -191,28 +184,6 @@ bool is_of_channel(const std::string& text) {
   return kind == kTimelineKind || kind == kRequestKind;
 }
 
-// Describes the existing store, or else the one to create.
-crdt::Result<LmdbStore::Options> store_options(const StoreLocation& place, const NamedFile& file) {
-  // Pages are at least half full, and a row is smaller than its line.
-  const auto bytes = std::max<std::streamoff>(file.from_start().seekg(0, std::ios::end).tellg(), 0);
-  LmdbStore::Options options;
-  options.map_bytes =
-      map_bytes_for(place.data_dir + "/data.mdb", 2 * static_cast<std::uint64_t>(bytes));
-  options.dir = place.data_dir;
-  options.cluster = place.cluster;
-  options.node = place.node;
-  if (!path_exists(place.data_dir + "/data.mdb")) {
-    if (!place.node.empty()) return options;
-    return crdt::Error("there is no store in " + place.data_dir +
-                       "; to create one, use --config instead of --data");
-  }
-  const auto snapshot = LmdbSnapshot::open(place.data_dir);
-  if (!snapshot) return snapshot.error();
-  options.cluster = (*snapshot)->marker().cluster;
-  options.node = (*snapshot)->marker().node;
-  return options;
-}
-
 // Checks that this cluster's operators signed the file's roster entries, as a running peer would.
 // An equal cluster name is not enough.
 crdt::Result<void> validate_roster(const NamedFile& file, const StoreLocation& place) {
@@ -293,45 +264,13 @@ crdt::Result<ImportReport> import_into_store(const NamedFile& file, ImportScope 
   if (scope == ImportScope::kAll) {
     if (const auto own = validate_roster(file, place); !own) return own.error();
   }
-  const auto options = store_options(place, file);
-  if (!options) return options.error();
-  if (const auto entered = make_dir_and_drop_privileges(place.data_dir); !entered)
-    return entered.error();
-  auto lmdb = LmdbStore::open(*options);
-  if (!lmdb) return lmdb.error();
-  JournalFile journal(options->dir);
-  WriteBehind store(**lmdb, journal, WriteBehind::Limits{});
-  if (const auto opened = store.open(); !opened) return opened.error();
-  crdt::Repository repository({}, origin_of);
-  ImportReport report;
-  const auto commit = [&]() -> crdt::Result<void> {
-    if (const auto committed = store.commit(); !committed) {
-      return crdt::Error(committed.error().message);
-    }
-    return {};
+  const auto feed = [&](const MergeLine& merge) {
+    return scan_export(file, scope, [&](std::uint64_t, const std::string& text) {
+      auto line = parse_export(std::string_view(text));
+      return line ? merge(std::move(*line)) : crdt::Result<void>(line.error());
+    });
   };
-  repository.use(store.begin());
-  if (const auto opened = repository.open(); !opened) return opened.error();
-  crdt::Rng rng(seed_from_system());
-  repository.begin_epoch({rng.next() | 1});
-  const auto scanned = scan_export(file, scope, [&](std::uint64_t, const std::string& text) {
-    auto line = parse_export(std::string_view(text));
-    if (!line) return crdt::Result<void>(line.error());
-    const auto imported = import_line(repository, std::move(*line));
-    if (!imported) return crdt::Result<void>(imported.error());
-    if (imported->seq != 0) ++report.changed;
-    if (++report.lines % kLinesPerCommit != 0) return crdt::Result<void>();
-    on_progress({report.lines, report.lines + 1, 0});
-    auto committed = commit();
-    repository.use(store.begin());
-    return committed;
-  });
-  if (!scanned) {
-    store.abort();
-    return scanned.error();
-  }
-  if (const auto committed = commit(); !committed) return committed.error();
-  return report;
+  return merge_into_store(place, file, feed, on_progress);
 }
 
 }  // namespace node

@@ -14,6 +14,7 @@
 
 #include "crdt/base/result.h"
 #include "node/backup/backup.h"
+#include "node/backup/merge.h"
 #include "node/config/config.h"
 #include "node/state/export.h"
 
@@ -52,11 +53,6 @@ enum class ImportScope { kAll, kChannels };
 using VisitLine = std::function<crdt::Result<void>(std::uint64_t number, const std::string& text)>;
 [[nodiscard]] crdt::Result<void> scan_export(const NamedFile& file, ImportScope scope,
                                              const VisitLine& visit);
-
-struct ImportReport {
-  std::uint64_t lines = 0;
-  std::uint64_t changed = 0;  // Lines that added something to the store.
-};
 
 // Imports into the store of a stopped peer. Creates the store if it is missing and `place` names
 // its peer. REQUIRES a successful check_export().

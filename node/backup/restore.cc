@@ -9,6 +9,7 @@
 #include "crdt/repository/keyspace.h"
 #include "gossip/roster/roster.h"
 #include "node/backup/backup.h"
+#include "node/backup/members.h"
 #include "node/disk/lmdb_create.h"
 #include "node/disk/store_marker.h"
 #include "node/os/dir_lock.h"
@@ -97,13 +98,10 @@ class BackupRoster {
       : roster_(options.cluster, options.operators) {}
 
   void read(crdt::BytesView key, crdt::BytesView value) {
-    if (!key.starts_with(crdt::keyspace::records())) return;
-    const auto content = crdt::verify_checksum(value);
-    if (!content) return;
-    const crdt::Record record{crdt::Bytes(crdt::keyspace::tail_of(key)), crdt::Bytes(*content)};
-    if (!gossip::Roster::concerns(record)) return;
+    const auto record = roster_record_in(key, value);
+    if (!record) return;
     any_ = true;
-    roster_.insert(record);
+    roster_.insert(*record);
   }
 
   // Whether the backup has roster entries, but none that these operators signed.

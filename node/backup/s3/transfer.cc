@@ -11,10 +11,12 @@
 #include <filesystem>
 #include <fstream>
 #include <memory>
+#include <optional>
 #include <set>
 #include <span>
 #include <utility>
 
+#include "node/backup/members.h"
 #include "node/backup/s3/catalog.h"
 #include "node/backup/source_check.h"
 
@@ -107,6 +109,100 @@ crdt::Result<std::vector<StoredBackup>> restorable_backups(BlockingS3Client& s3,
                      " was found in " + s3_url_of(folder));
 }
 
+std::filesystem::path folder_of_backup(const StoredBackup& backup) {
+  return std::filesystem::path(backup.key).parent_path();
+}
+
+// Each peer has a folder. The backups of a group stay in their order, and so do the groups' first.
+std::vector<std::vector<StoredBackup>> group_by_folder(const std::vector<StoredBackup>& backups) {
+  std::vector<std::vector<StoredBackup>> groups;
+  for (const StoredBackup& backup : backups) {
+    const auto group = std::ranges::find_if(groups, [&](const auto& others) {
+      return folder_of_backup(others.front()) == folder_of_backup(backup);
+    });
+    (group == groups.end() ? groups.emplace_back() : *group).push_back(backup);
+  }
+  return groups;
+}
+
+// Downloads the newest intact backup of each group that it is given.
+class BackupDownloads {
+ public:
+  BackupDownloads(BlockingS3Client& s3, std::string bucket, std::string dir, OnProgress on_progress,
+                  std::function<void(const std::string&)> warn)
+      : s3_(s3),
+        bucket_(std::move(bucket)),
+        dir_(std::move(dir)),
+        on_progress_(std::move(on_progress)),
+        warn_(std::move(warn)) {}
+
+  // REQUIRES at least one backup, and the newest first.
+  crdt::Result<void> add_newest(std::span<const StoredBackup> group) {
+    if (members_ && members_->is_removed(folder_of_backup(group.front()).filename())) return {};
+    for (const StoredBackup& backup : group.first(std::min(group.size(), kCorruptBackupsMax))) {
+      auto file =
+          download_to_temporary(s3_, {bucket_, backup.key}, backup.bytes, dir_, on_progress_);
+      if (!file) return crdt::Error(file.error().message);
+      const auto members = read_backup_members(*file);
+      if (!members) {
+        warn_(members.error().message + "; trying an older backup");
+        continue;
+      }
+      if (!members_) members_ = *members;
+      if (members_->merge(*members)) {
+        downloads_.push_back({backup, members->peer, std::move(*file)});
+      } else {
+        warn_("skipping " + file->name + ", which is from another cluster than the newest backup");
+      }
+      break;
+    }
+    return {};
+  }
+
+  // `all` are the backups that were listed.
+  std::vector<NamedFile> take(std::span<const StoredBackup> all) {
+    if (!members_) return {};
+    const BackupMembers& members = *members_;
+    const auto is_removed = [&](const Download& one) { return members.is_removed(one.peer); };
+    const bool has_member = !std::ranges::all_of(downloads_, is_removed);
+    std::vector<NamedFile> files;
+    for (Download& one : downloads_) {
+      if (has_member && is_removed(one)) {
+        warn_("skipping " + one.file.name + ", because the peer " + one.peer + " was removed");
+        continue;
+      }
+      if (files.empty()) warn_of_larger(one.backup, all);
+      files.push_back(std::move(one.file));
+    }
+    return files;
+  }
+
+ private:
+  struct Download {
+    StoredBackup backup;
+    std::string peer;
+    NamedFile file;
+  };
+
+  // Peers that all lost their stores may have backed up their new, nearly empty ones.
+  void warn_of_larger(const StoredBackup& backup, std::span<const StoredBackup> all) const {
+    const auto larger = std::ranges::find_if(all, [&backup](const StoredBackup& other) {
+      return other.time < backup.time && other.bytes > 2 * backup.bytes;
+    });
+    if (larger == all.end()) return;
+    warn_("the older backup " + s3_url_of({bucket_, larger->key}) +
+          " is more than twice as large; if the cluster restarted empty, restore that one instead");
+  }
+
+  BlockingS3Client& s3_;
+  std::string bucket_;
+  std::string dir_;
+  OnProgress on_progress_;
+  std::function<void(const std::string&)> warn_;
+  std::optional<BackupMembers> members_;  // Of all downloads.
+  std::vector<Download> downloads_;
+};
+
 }  // namespace
 
 crdt::Result<BackupReport> upload_backup(BlockingS3Client& s3, const S3Object& object,
@@ -123,14 +219,18 @@ crdt::Result<BackupReport> upload_backup(BlockingS3Client& s3, const S3Object& o
   return write_backup(output, options, on_progress);
 }
 
-crdt::Result<NamedFile> download_backup(BlockingS3Client& s3, const S3Object& source,
-                                        const std::string& cluster, const std::string& dir,
-                                        const OnProgress& on_progress,
-                                        const std::function<void(const std::string&)>& warn) {
+crdt::Result<std::vector<NamedFile>> download_backups(
+    BlockingS3Client& s3, const S3Object& source, const std::string& cluster, BackupChoice choice,
+    const std::string& dir, const OnProgress& on_progress,
+    const std::function<void(const std::string&)>& warn) {
+  std::vector<NamedFile> files;
   std::string as_object;  // Why the source could not be read as an object.
   if (!is_s3_folder(source)) {
     auto file = download_to_temporary(s3, source, 0, dir, on_progress);
-    if (file) return std::move(*file);
+    if (file) {
+      files.push_back(std::move(*file));
+      return files;
+    }
     // AWS reports a missing object as 403 to users who may not list the whole bucket.
     const int status = file.error().status;
     if (status != 404 && status != 403) return crdt::Error(file.error().message);
@@ -139,28 +239,15 @@ crdt::Result<NamedFile> download_backup(BlockingS3Client& s3, const S3Object& so
   const S3Object folder{source.bucket, is_s3_folder(source) ? source.key : source.key + "/"};
   auto backups = restorable_backups(s3, folder, cluster);
   if (!backups) return crdt::Error(as_object + backups.error().message);
-  const std::span<const StoredBackup> all(*backups);
-  for (const StoredBackup& backup : all.first(std::min(all.size(), kCorruptBackupsMax))) {
-    auto file =
-        download_to_temporary(s3, {folder.bucket, backup.key}, backup.bytes, dir, on_progress);
-    if (!file) return crdt::Error(file.error().message);
-    const auto intact =
-        read_backup(*file, [](crdt::BytesView, crdt::BytesView) { return crdt::Result<void>(); });
-    if (!intact) {
-      warn(intact.error().message + "; trying an older backup");
-      continue;
-    }
-    // Peers that all lost their stores may have backed up their new, nearly empty ones.
-    const auto larger = std::ranges::find_if(all, [&backup](const StoredBackup& other) {
-      return other.time < backup.time && other.bytes > 2 * backup.bytes;
-    });
-    if (larger != all.end()) {
-      warn(
-          "the older backup " + s3_url_of({folder.bucket, larger->key}) +
-          " is more than twice as large; if the cluster restarted empty, restore that one instead");
-    }
-    return std::move(*file);
+  BackupDownloads downloads(s3, folder.bucket, dir, on_progress, warn);
+  const auto groups = choice == BackupChoice::kNewest
+                          ? std::vector<std::vector<StoredBackup>>{*backups}
+                          : group_by_folder(*backups);
+  for (const std::vector<StoredBackup>& group : groups) {
+    if (const auto added = downloads.add_newest(group); !added) return added.error();
   }
+  files = downloads.take(*backups);
+  if (!files.empty()) return files;
   return crdt::Error("the newest backups in " + s3_url_of(folder) +
                      " are unusable; look for an older one with --list");
 }

@@ -3,6 +3,7 @@
 
 #include <functional>
 #include <string>
+#include <vector>
 
 #include "node/backup/backup.h"
 #include "node/config/config.h"
@@ -20,12 +21,18 @@ namespace node {
                                                        S3Upload::Options upload,
                                                        const OnProgress& on_progress);
 
-// Downloads a backup to a nameless file in `dir`, which must exist. If `source` is not an object,
-// it is treated as a folder, and the newest intact backup of `cluster` in it is chosen. `cluster`
-// may be empty if the folder holds only one. `warn` is told of each corrupt backup that is skipped,
-// and of an older backup that is much larger.
-[[nodiscard]] crdt::Result<NamedFile> download_backup(
-    BlockingS3Client& s3, const S3Object& source, const std::string& cluster,
+enum class BackupChoice {
+  kNewest,
+  // A peer that was cut off may have made the newest. Removed peers count only if no other is left.
+  kNewestOfEachMember,
+};
+
+// Downloads one or more backups to nameless files in `dir`, which must exist, and returns them with
+// the newest first. If `source` is not an object, it is treated as a folder, and `choice` selects
+// among the intact backups of `cluster` in it. `cluster` may be empty if the folder holds only one.
+// `warn` is told of each backup that is skipped, and of an older one that is much larger.
+[[nodiscard]] crdt::Result<std::vector<NamedFile>> download_backups(
+    BlockingS3Client& s3, const S3Object& source, const std::string& cluster, BackupChoice choice,
     const std::string& dir, const OnProgress& on_progress,
     const std::function<void(const std::string&)>& warn);
 

@@ -64,9 +64,11 @@ crdt::Result<NamedFile> open_backup_to_dump(const DumpOptions& options) {
   const auto bucket = open_backup_bucket(options.backup, options.admin.config, variables, {});
   if (!bucket) return bucket.error();
   // In data_dir, the download could fill a running peer's disk.
-  return download_backup(
-      *bucket->s3, bucket->location, place->cluster, "/var/tmp", [](const CopyProgress&) {},
-      warn_in_dump);
+  auto files = download_backups(
+      *bucket->s3, bucket->location, place->cluster, BackupChoice::kNewest, "/var/tmp",
+      [](const CopyProgress&) {}, warn_in_dump);
+  if (!files) return files.error();
+  return std::move(files->front());
 }
 
 crdt::Result<nlohmann::json> sections_in_backup(const NamedFile& backup) {

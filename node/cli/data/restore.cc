@@ -6,9 +6,12 @@
 #include <iostream>
 #include <memory>
 #include <nlohmann/json.hpp>
+#include <span>
 #include <string>
 #include <utility>
+#include <vector>
 #include "node/backup/backup.h"
+#include "node/backup/merge.h"
 #include "node/backup/s3/catalog.h"
 #include "node/backup/s3/transfer.h"
 #include "node/cli/common/machine_time.h"
@@ -41,7 +44,8 @@ void warn_of_restore(const std::string& text) {
   std::cerr << "muster: warning: " << escape_control(text) << "\n";
 }
 
-void print(const RestoreReport& report, const std::string& source, const std::string& dir,
+void print(const RestoreReport& report, const std::string& source,
+           const std::vector<std::string>& merged, const std::string& dir,
            const RestoreOptions& options) {
   const BackupHeader& header = report.summary.header;
   if (options.json) {
@@ -53,7 +57,8 @@ void print(const RestoreReport& report, const std::string& source, const std::st
                                         {"records", header.digest.records},
                                         {"rows", report.summary.rows},
                                         {"catching_up", !options.accept},
-                                        {"file", source}}
+                                        {"file", source},
+                                        {"merged", merged}}
                      .dump(-1, ' ', false, nlohmann::json::error_handler_t::replace)
               << "\n";
     return;
@@ -61,14 +66,14 @@ void print(const RestoreReport& report, const std::string& source, const std::st
   std::cout << "restored " << report.node << " of " << header.cluster << " to " << dir << " as of "
             << shown_instant(header.made_at) << ": " << plural(header.digest.documents, "document")
             << ", " << plural(header.digest.records, "record")
-            << "\nsource: " << escape_control(source) << "\n\n"
+            << "\nsource: " << escape_control(source) << "\n";
+  for (const std::string& name : merged) std::cout << "merged: " << escape_control(name) << "\n";
+  std::cout << "\n"
             << (options.place.config.empty()
                     ? "To serve this store, start a peer with \"data_dir\": \"" + dir + "\".\n"
                     : "Next, start the peer.\n");
   if (!options.accept) {
-    std::cout << "It becomes ready after syncing with a ready peer, or with all other peers if "
-                 "they were\n"
-                 "restored too. If it is the only peer, run muster serve --accept-restored once.\n";
+    std::cout << "If the cluster has other peers, it waits up to a minute for one of them.\n";
   }
   std::cout
       << "Keep peers that were removed after the backup switched off. If no other peer knows of\n"
@@ -128,19 +133,40 @@ crdt::Result<node::RestoreOptions> restore_target(const RestoreOptions& options)
   return target;
 }
 
-crdt::Result<NamedFile> download_for_restore(const BackupBucket& source,
-                                             const node::RestoreOptions& target) {
+crdt::Result<std::vector<NamedFile>> download_for_restore(const BackupBucket& source,
+                                                          const node::RestoreOptions& target) {
   if (const auto entered = make_dir_and_drop_privileges(target.dir); !entered)
     return entered.error();
   Progress progress("download");
-  return download_backup(
-      *source.s3, source.location, target.cluster, target.dir,
+  return download_backups(
+      *source.s3, source.location, target.cluster, BackupChoice::kNewestOfEachMember, target.dir,
       [&](const CopyProgress& done) { progress.show(done.rows, done.rows_total, done.bytes); },
       warn_of_restore);
 }
 
-int restore_from(const NamedFile& file, const node::RestoreOptions& target,
+// Returns the files' names.
+crdt::Result<std::vector<std::string>> merge_other_backups(std::span<const NamedFile> files,
+                                                           const std::string& dir) {
+  std::vector<std::string> names;
+  for (const NamedFile& file : files) {
+    Progress progress("merge");
+    const auto merged = merge_backup(file, dir, [&](const CopyProgress& done) {
+      progress.show(done.rows, done.rows_total, done.bytes);
+    });
+    if (!merged) {
+      return crdt::Error("the store in " + dir + " has the newest backup, but merging " +
+                         file.name + " failed: " + merged.error().message +
+                         ". Start the peer without it, or delete the store and try again");
+    }
+    names.push_back(file.name);
+  }
+  return names;
+}
+
+// Restores the first of the files, and merges the others into it.
+int restore_from(std::span<const NamedFile> files, const node::RestoreOptions& target,
                  const RestoreOptions& options) {
+  const NamedFile& file = files.front();
   const auto report = [&] {
     Progress progress("restore");
     return restore_backup(file, target, [&](const CopyProgress& done) {
@@ -148,7 +174,9 @@ int restore_from(const NamedFile& file, const node::RestoreOptions& target,
     });
   }();
   if (!report) return failed(report.error());
-  print(*report, file.name, target.dir, options);
+  const auto merged = merge_other_backups(files.subspan(1), target.dir);
+  if (!merged) return failed(merged.error());
+  print(*report, file.name, *merged, target.dir, options);
   if (is_s3_location(options.file) && report->summary.header.digest.documents == 0) {
     warn_of_restore("the backup contains no incidents or settings; --list shows older backups");
   }
@@ -174,7 +202,7 @@ int restore(const RestoreOptions& options) {
   if (!local) return failed(local.error(), kUnusable);
   const auto target = restore_target(options);
   if (!target) return failed(target.error(), kUnusable);
-  if (!remote) return restore_from(*local, *target, options);
+  if (!remote) return restore_from({&*local, 1}, *target, options);
   const auto source = open_backup_bucket(options.file, options.place.config, variables, options.s3);
   if (!source) return failed(source.error(), kUnusable);
   const auto downloaded = download_for_restore(*source, *target);
@@ -194,17 +222,17 @@ void add_restore(CLI::App& app, Action& action) {
                       "Peer that the store is for (default: the name in the configuration, or in "
                       "the backup)");
   command->add_flag("--accept", options->accept,
-                    "Let the peer serve without catching up; use it only if no other peer is left");
+                    "Treat the store as complete; use it only if no other peer is left");
   command->add_flag("--ignore-cluster-secret", options->ignore_secret,
                     "Restore even if the cluster secret does not decrypt the Slack OAuth tokens");
   add_bucket_options(*command, options->s3);
   command->add_flag("--json", options->json, "Print the result as JSON");
   command->footer(
       "The whole backup is verified first, and an existing store is never replaced. The peer then\n"
-      "catches up with the other peers before it serves.\n\n"
+      "catches up with the other peers, if there are any.\n\n"
       "S3 locations:\n"
-      "  s3://                 The cluster's newest intact backup in the configured bucket\n"
-      "  s3://BUCKET/PREFIX/   The newest intact backup under the prefix\n"
+      "  s3://                 Merges each member's newest intact backup in the configured bucket\n"
+      "  s3://BUCKET/PREFIX/   The same for the backups under the prefix\n"
       "  s3://BUCKET/KEY       One object\n"
       "S3 settings come from the options, or else from the configuration's s3 section, or else\n"
       "from AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY, AWS_SESSION_TOKEN, AWS_REGION and\n"

@@ -6,6 +6,7 @@
 #include <filesystem>
 
 #include "node/demo/harness/event_sender.h"
+#include "node/demo/harness/membership.h"
 #include "node/os/clock.h"
 #include "tests/cluster/cluster.h"
 #include "tests/cluster/persona/driver.h"
@@ -75,6 +76,25 @@ class S3Recovery : public testing::Test {
     driver->await_away("UANN");
   }
 
+  // Peers 1 and 2 take one task. Peer 3 takes another without them, and makes the newest backup.
+  // Returns the tasks of a store that is restored afterwards.
+  std::string tasks_after_a_split(bool removes_the_third) const {
+    (*cluster)[3].kill();
+    EXPECT_TRUE(tests::send_balanced(*cluster, 1, "C1", "add disk full"));
+    if (removes_the_third)
+      EXPECT_EQ(run_as_operator(*cluster, {"peers", "remove", "c", "--force"}).code, 0);
+    await_backup(1);
+    for (const int peer : {1, 2}) (*cluster)[peer].kill();
+    (*cluster)[3].start().value();
+    EXPECT_THAT(tests::reply_on((*cluster)[3], "C1", "add cable cut"), HasSubstr("cable cut"));
+    await_backup(3);
+    (*cluster)[3].kill();
+    std::filesystem::remove_all((*cluster)[2].store());
+    restore(2, "--accept");
+    (*cluster)[2].start().value();
+    return tests::reply_on((*cluster)[2], "C1", "list");
+  }
+
   tests::TemporaryFolder safe;  // Survives the loss.
   const std::unique_ptr<node::cli::DemoSlack> slack = node::cli::DemoSlack::open().value();
   std::unique_ptr<Minio> minio;
@@ -109,6 +129,16 @@ TEST_F(S3Recovery, OptionsReplaceTheSettingsThatWereLost) {
   peer.start().value();
   tests::await_convergence(*cluster, {1});
   EXPECT_THAT(tests::reply_on(peer, "C1", "list"), HasSubstr("disk full"));
+}
+
+TEST_F(S3Recovery, MergesTheNewestBackupOfEachMember) {
+  EXPECT_THAT(tasks_after_a_split(false),
+              testing::AllOf(HasSubstr("disk full"), HasSubstr("cable cut")));
+}
+
+TEST_F(S3Recovery, LeavesOutTheBackupsOfARemovedPeer) {
+  EXPECT_THAT(tasks_after_a_split(true),
+              testing::AllOf(HasSubstr("disk full"), testing::Not(HasSubstr("cable cut"))));
 }
 
 TEST_F(S3Recovery, TheRunbookRecoversFromTheLossOfEveryPeer) {
