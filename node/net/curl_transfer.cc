@@ -62,6 +62,10 @@ void CurlTransfer::set_route(const Proxy& proxy, const TlsTrust& trust) {
   // CurlMulti assumes that an idle connection receives nothing, which is not true of HTTP/2.
   set_curl_option(easy_, CURLOPT_HTTP_VERSION, long{CURL_HTTP_VERSION_1_1});
 
+  // libcurl tries IPv6 and IPv4 in parallel. Within a family, it gives an address half of this time
+  // before it tries the next. The caller's timer ends the request first.
+  set_curl_option(easy_, CURLOPT_CONNECTTIMEOUT_MS, (request_.timeout * 5 / 4).count());
+
   set_curl_proxy(easy_, proxy);
   set_curl_trust(easy_, trust);
 }

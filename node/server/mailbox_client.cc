@@ -46,6 +46,8 @@ class MailboxClient::Connection {
     deadline_ = read_clock().steady + call.timeout;
     curl_easy_setopt(easy_, CURLOPT_URL, call.url.c_str());
     set_curl_option(easy_, CURLOPT_CUSTOMREQUEST, call.body.empty() ? nullptr : call.body.c_str());
+    // A silent address gets half of this time, and then the next is tried.
+    set_curl_option(easy_, CURLOPT_CONNECTTIMEOUT_MS, call.timeout.count());
     set_curl_option(easy_, CURLOPT_TIMEOUT_MS, 2 * call.timeout.count());
     slack::HttpResult result = result_of(curl_easy_perform(easy_));
     std::string refusal = replies_.take_refusal();

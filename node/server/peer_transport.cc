@@ -1,7 +1,6 @@
 #include "node/server/peer_transport.h"
 
 #include <boost/asio/buffer.hpp>
-#include <boost/asio/connect.hpp>
 #include <deque>
 #include <map>
 #include <optional>
@@ -10,6 +9,7 @@
 #include <vector>
 
 #include "gossip/protocol/seed_dial.h"
+#include "node/net/dial.h"
 #include "node/net/host_port.h"
 #include "node/net/tcp.h"
 
@@ -46,11 +46,11 @@ struct Link {
 
 struct PendingDial {
   PendingDial(std::string to, TcpExecutor executor)
-      : address(std::move(to)), resolver(executor), socket(executor), timer(executor) {}
+      : address(std::move(to)), resolver(executor), timer(executor) {}
 
   const std::string address;
   Resolver resolver;
-  TcpSocket socket;
+  Dialler dialler;
   Timer timer;
   std::optional<tcp::endpoint> seed_endpoint;  // Set for a connection attempt to a seed.
   bool timed_out = false;
@@ -131,8 +131,9 @@ class PeerTransport::Impl {
         target->host, std::to_string(target->port),
         [this, dialling](error_code error, const tcp::resolver::results_type& found) {
           if (dialling->finished) return;
-          if (error) return end_dial(dialling, error);
-          connect(dialling, std::vector<tcp::endpoint>(found.begin(), found.end()));
+          if (error || dialling->timed_out)
+            return end_dial(dialling, error, TcpSocket(io_.get_executor()));
+          connect(dialling, Endpoints(found.begin(), found.end()));
         });
   }
 
@@ -296,14 +297,15 @@ class PeerTransport::Impl {
     }
   }
 
-  void connect(const PendingDialPtr& dialling, const std::vector<tcp::endpoint>& endpoints) {
-    asio::async_connect(dialling->socket, endpoints,
-                        [this, dialling](error_code error, const tcp::endpoint&) {
-                          if (!dialling->finished) end_dial(dialling, error);
-                        });
+  void connect(const PendingDialPtr& dialling, const Endpoints& endpoints) {
+    dialling->dialler.connect(io_.get_executor(), endpoints,
+                              [this, dialling](error_code error, TcpSocket socket) {
+                                if (!dialling->finished)
+                                  end_dial(dialling, error, std::move(socket));
+                              });
   }
 
-  void end_dial(const PendingDialPtr& dialling, const error_code& error) {
+  void end_dial(const PendingDialPtr& dialling, const error_code& error, TcpSocket socket) {
     dialling->finished = true;
     dialling->timer.cancel();
     dials_.erase(dialling);
@@ -312,7 +314,7 @@ class PeerTransport::Impl {
     } else if (error) {
       dial_failed(dialling->address, error.message());
     } else {
-      open(std::move(dialling->socket), dialling->address);
+      open(std::move(socket), dialling->address);
     }
     if (!dialling->seed_endpoint) return;
     seed_endpoints_.erase(*dialling->seed_endpoint);
@@ -324,10 +326,9 @@ class PeerTransport::Impl {
   }
 
   static void cancel(PendingDial& dialling) {
-    error_code ignored;
     dialling.resolver.cancel();
     dialling.timer.cancel();
-    dialling.socket.close(ignored);
+    dialling.dialler.cancel();
   }
 
   static void shut(Link& link) {

@@ -1,12 +1,12 @@
 #include "node/socket/byte_stream.h"
 
-#include <boost/asio/connect.hpp>
 #include <boost/asio/read_until.hpp>
 #include <boost/asio/ssl.hpp>
 #include <boost/asio/write.hpp>
 #include <optional>
 #include <utility>
 
+#include "node/net/dial.h"
 #include "node/net/host_port.h"
 #include "node/net/web_request.h"
 #include "slack/base/text/base64.h"
@@ -40,6 +40,7 @@ class ByteStream::Impl {
   void close() {
     closed_ = true;
     resolver_.cancel();
+    dialler_.cancel();
     ErrorCode ignored;
     socket.close(ignored);
   }
@@ -49,11 +50,14 @@ class ByteStream::Impl {
 
  private:
   void connect(const Resolver::results_type& found, const OnDialled& done) {
-    boost::asio::async_connect(socket, found, [this, done](ErrorCode error, const auto&) {
-      if (failed(error, done)) return;
-      set_socket_options(socket);
-      proxied_ ? request_tunnel(done) : start_tls(done);
-    });
+    const Endpoints endpoints(found.begin(), found.end());
+    dialler_.connect(socket.get_executor(), endpoints,
+                     [this, done](ErrorCode error, TcpSocket connected) {
+                       if (failed(error, done)) return;
+                       socket = std::move(connected);
+                       set_socket_options(socket);
+                       proxied_ ? request_tunnel(done) : start_tls(done);
+                     });
   }
 
   void request_tunnel(const OnDialled& done) {
@@ -108,6 +112,7 @@ class ByteStream::Impl {
   static constexpr std::size_t kStatusBytesMax = 100;  // Enough for the log.
 
   Resolver resolver_;
+  Dialler dialler_;
   SlackUrl url_;
   TlsTrust trust_;
   std::string login_;  // A header line for the proxy, if it needs one.

@@ -58,18 +58,20 @@ crdt::Result<std::string> bootstrap_config(const ClusterKeys& keys, const PeerKe
   const gossip::Member& member = peer.entry.member;
   const auto address = parse_host_port(member.address);
   if (!address) return address.error();
-  const nlohmann::json defaults{{"name", member.name},
-                                {"letter", std::string(1, member.suffix)},
-                                {"data_dir", "store"},
-                                {"identity_file", "identity.key"},
-                                {"slack", {{"listen", "0.0.0.0:8080"}}},
-                                {"admin", {{"listen", "127.0.0.1:8081"}}},
-                                {"peers",
-                                 {{"listen", "0.0.0.0:" + std::to_string(address->port)},
-                                  {"address", member.address},
-                                  {"cluster", keys.cluster},
-                                  {"membership_file", "membership"},
-                                  {"cluster_secret_file", "cluster-secret"}}}};
+  const bool is_v6 = address->host.find(':') != std::string::npos;
+  const nlohmann::json defaults{
+      {"name", member.name},
+      {"letter", std::string(1, member.suffix)},
+      {"data_dir", "store"},
+      {"identity_file", "identity.key"},
+      {"slack", {{"listen", "0.0.0.0:8080"}}},
+      {"admin", {{"listen", "127.0.0.1:8081"}}},
+      {"peers",
+       {{"listen", to_string(HostPort{is_v6 ? "::" : "0.0.0.0", address->port})},
+        {"address", member.address},
+        {"cluster", keys.cluster},
+        {"membership_file", "membership"},
+        {"cluster_secret_file", "cluster-secret"}}}};
   nlohmann::json config = defaults;
   if (!without_padding(settings).empty()) {
     const auto patch = parse_config(settings, "the settings");

@@ -15,7 +15,7 @@
 #include "node/cli/cluster/prompt.h"
 #include "node/cli/diagnose/doctor_probe.h"
 #include "node/config/member_secrets.h"
-#include "node/net/host_port.h"
+#include "node/net/dial.h"
 #include "node/os/entropy.h"
 #include "node/os/log.h"
 #include "node/os/named_file.h"
@@ -46,12 +46,11 @@ crdt::Result<gossip::JoinAnswer> ask_sponsor(const gossip::Token& token,
                                              const gossip::PrivateKey& identity,
                                              const gossip::JoinRequest& request,
                                              JoinFolder& folder) {
-  const auto target = parse_host_port(sponsor.address);
-  if (!target) return target.error();
-  boost::asio::ip::tcp::iostream stream;
+  boost::asio::io_context io;
+  auto socket = dial_within(io, sponsor.address, kSponsorTimeout);
+  if (!socket) return unreachable(sponsor, socket.error().message);
+  boost::asio::ip::tcp::iostream stream{boost::asio::ip::tcp::socket(std::move(*socket))};
   stream.expires_after(kSponsorTimeout);
-  stream.connect(target->host, std::to_string(target->port));
-  if (!stream) return unreachable(sponsor, stream.error().message());
   crdt::Rng rng(seed_from_system());
   gossip::Joiner joiner(token, sponsor, identity, request, rng);
   stream << joiner.start() << std::flush;
@@ -174,11 +173,11 @@ crdt::Result<NodeFiles> files_of(const JoinOptions& options, const gossip::Token
   files.cluster = token.cluster;
   files.suffix = token.permit.suffix;
   files.listen_addresses = options.listen_addresses;
-  files.address =
-      options.address.empty() ? default_address(options.listen_addresses.peers) : options.address;
+  files.address = options.address;
   const auto good = check_names(files.name, files.cluster, files.listen_addresses);
   if (!good) return good.error();
-  if (const auto address = parse_host_port(files.address); !address) return address.error();
+  if (const auto usable = complete_address(files.address, files.listen_addresses.peers); !usable)
+    return usable.error();
   return files;
 }
 

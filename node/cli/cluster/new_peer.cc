@@ -9,7 +9,6 @@
 #include "gossip/crypto/node_signature.h"
 #include "gossip/roster/entry.h"
 #include "node/cli/cluster/operator_key.h"
-#include "node/net/host_port.h"
 #include "node/os/entropy.h"
 #include "node/os/new_file.h"
 #include "node/os/privileges.h"
@@ -58,9 +57,8 @@ crdt::Result<void> complete_new_peer(NewPeer& peer) {
     return crdt::Error(peer.operator_dir + " is inside the peer's directory, where a compromised " +
                        "peer could read the operator keys; choose another --operator-dir");
   }
-  if (peer.address.empty()) peer.address = default_address(peer.listen_addresses.peers);
-  const auto address = parse_host_port(peer.address);
-  if (!address) return address.error();
+  if (const auto usable = complete_address(peer.address, peer.listen_addresses.peers); !usable)
+    return usable;
   if (path_exists(peer.dir + "/identity.key")) {
     return crdt::Error(peer.dir + "/identity.key already exists; choose another --dir");
   }

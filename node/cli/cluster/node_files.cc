@@ -16,6 +16,7 @@
 #include "node/cli/common/default_config.h"
 #include "node/config/config.h"
 #include "node/config/member_secrets.h"
+#include "node/net/dial.h"
 #include "node/net/host_port.h"
 #include "node/os/entropy.h"
 #include "node/os/text_file.h"
@@ -115,10 +116,22 @@ crdt::Result<void> check_names(const std::string& name, const std::string& clust
   return {};
 }
 
-std::string default_address(const std::string& listen) {
-  const auto parsed = parse_host_port(listen);
-  if (!parsed) return "";
-  return is_wildcard(*parsed) ? to_string(HostPort{host_name(), parsed->port}) : listen;
+crdt::Result<void> complete_address(std::string& address, std::string& listen) {
+  const auto own = parse_host_port(listen);
+  if (!own) return own.error();
+  if (address.empty())
+    address = is_wildcard(*own) ? to_string(HostPort{host_name(), own->port}) : listen;
+  if (const auto parsed = parse_host_port(address); !parsed) return parsed.error();
+  const auto endpoints = resolve_address(address);
+  if (!endpoints) return {};  // The other peers may know the name.
+  if (endpoints->front().address().is_unspecified()) {
+    return crdt::Error("no other machine can dial " + address +
+                       "; give --address this machine's host name or IP address");
+  }
+  const auto is_v6 = [](const auto& endpoint) { return endpoint.address().is_v6(); };
+  if (own->host == "0.0.0.0" && std::ranges::all_of(*endpoints, is_v6))
+    listen = to_string(HostPort{"::", own->port});
+  return {};
 }
 
 std::string default_name() {

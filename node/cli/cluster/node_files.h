@@ -47,8 +47,9 @@ struct NodeFiles {
 [[nodiscard]] crdt::Result<void> check_names(const std::string& name, const std::string& cluster,
                                              const ListenAddresses& listen_addresses);
 
-// Returns the default advertised address: `listen`, with the host name in place of a wildcard.
-[[nodiscard]] std::string default_address(const std::string& listen);
+// Checks the `address` that other peers will dial, and makes it agree with `listen`. An empty one
+// becomes `listen`, with the host name in place of a wildcard. An IPv6 address turns 0.0.0.0 into ::.
+[[nodiscard]] crdt::Result<void> complete_address(std::string& address, std::string& listen);
 [[nodiscard]] std::string default_name();
 
 // Derives a task-number suffix from the trailing number of `name`, or else from its last letter.

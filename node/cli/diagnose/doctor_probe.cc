@@ -1,7 +1,6 @@
 #include "node/cli/diagnose/doctor_probe.h"
 
 #include <fcntl.h>
-#include <netdb.h>
 #include <poll.h>
 #include <sys/file.h>
 #include <sys/socket.h>
@@ -12,12 +11,11 @@
 #include <cerrno>
 #include <cstring>
 #include <iostream>
-#include <memory>
 
 #include "crdt/base/result.h"
 #include "gossip/crypto/secure_channel.h"
 #include "gossip/peer/peer.h"
-#include "node/net/host_port.h"
+#include "node/net/dial.h"
 #include "node/net/tcp.h"
 #include "node/os/clock.h"
 #include "node/os/entropy.h"
@@ -33,8 +31,8 @@ class Descriptor {
   ~Descriptor() {
     if (number_ >= 0) ::close(number_);
   }
-  Descriptor(Descriptor&& other) noexcept : number_(std::exchange(other.number_, -1)) {}
-  Descriptor& operator=(Descriptor&&) = delete;
+  Descriptor(const Descriptor&) = delete;
+  Descriptor& operator=(const Descriptor&) = delete;
 
   [[nodiscard]] int number() const { return number_; }
 
@@ -48,44 +46,6 @@ bool wait_for(int socket, short events, crdt::Instant deadline) {
   if (left <= left.zero()) return false;
   const auto ms = std::chrono::ceil<std::chrono::milliseconds>(left).count();
   return ::poll(&entry, 1, static_cast<int>(ms)) > 0;
-}
-
-// Returns 0, or the errno of the failure.
-int connect_within(int socket, const addrinfo& to, crdt::Instant deadline) {
-  if (::connect(socket, to.ai_addr, to.ai_addrlen) == 0) return 0;
-  if (errno != EINPROGRESS) return errno;
-  if (!wait_for(socket, POLLOUT, deadline)) return ETIMEDOUT;
-  int error = 0;
-  socklen_t size = sizeof error;
-  ::getsockopt(socket, SOL_SOCKET, SO_ERROR, &error, &size);
-  return error;
-}
-
-using Endpoints = std::unique_ptr<addrinfo, decltype(&::freeaddrinfo)>;
-
-crdt::Result<Endpoints> look_up(const std::string& address) {
-  const auto parsed = parse_host_port(address);
-  if (!parsed) return parsed.error();
-  addrinfo hints{};
-  hints.ai_socktype = SOCK_STREAM;
-  addrinfo* found = nullptr;
-  const std::string port = std::to_string(parsed->port);
-  const int looked_up = ::getaddrinfo(parsed->host.c_str(), port.c_str(), &hints, &found);
-  if (looked_up != 0)
-    return crdt::Error("cannot resolve the host name: " + std::string(gai_strerror(looked_up)));
-  return Endpoints(found, &::freeaddrinfo);
-}
-
-crdt::Result<Descriptor> dial(const std::string& address, crdt::Instant deadline) {
-  const auto found = look_up(address);
-  if (!found) return found.error();
-  int error = EADDRNOTAVAIL;
-  for (const addrinfo* it = found->get(); it != nullptr; it = it->ai_next) {
-    Descriptor socket(::socket(it->ai_family, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0));
-    error = socket.number() < 0 ? errno : connect_within(socket.number(), *it, deadline);
-    if (error == 0) return socket;
-  }
-  return crdt::Error(std::strerror(error));
 }
 
 // Runs the handshake as the initiator until the responder has proven its key.
@@ -139,9 +99,10 @@ PeerProbe probe_peer(const std::string& address, const std::string& cluster,
                      const std::optional<gossip::PublicKey>& expected,
                      std::chrono::milliseconds timeout) {
   const crdt::Instant deadline = read_clock().steady + timeout;
-  const auto socket = dial(address, deadline);
+  boost::asio::io_context io;
+  auto socket = dial_within(io, address, timeout);
   if (!socket) return {Reached::kNobody, socket.error().message};
-  return ProbeHandshake(cluster, expected).run(socket->number(), deadline);
+  return ProbeHandshake(cluster, expected).run(socket->native_handle(), deadline);
 }
 
 std::string holder_of_store(const std::string& dir) {
@@ -156,7 +117,15 @@ std::string holder_of_store(const std::string& dir) {
 }
 
 Findings examine_address(const std::string& address) {
-  if (look_up(address)) return {};
+  const auto endpoints = resolve_address(address);
+  if (endpoints && !endpoints->front().address().is_unspecified()) return {};
+  if (endpoints) {
+    return {
+        {"unknown-address",
+         "This peer gives the others the address " + address + ", which no other machine can dial",
+         "Set peers.address to this machine's host name or IP address, and restart the peer if "
+         "it is running"}};
+  }
   return {{"unknown-address",
            "This machine cannot resolve the host name in " + address +
                ". If the other peers cannot either, they cannot connect to this one",

@@ -10,6 +10,7 @@
 #include "node/demo/harness/loopback_port.h"
 #include "node/net/tcp.h"
 #include "tests/cluster/cluster.h"
+#include "tests/cluster/seeds/private_hosts.h"
 #include "tests/support/places.h"
 
 namespace {
@@ -81,25 +82,10 @@ TEST_F(MovedCluster, ReunitesOverIpv6Loopback) {
   expect_reunion();
 }
 
-// Runs `command` in a mount namespace where names come only from the file `hosts` in `folder`.
-std::vector<std::string> with_private_hosts(const std::string& folder,
-                                            const std::vector<std::string>& command) {
-  const std::string script =
-      "mount --bind \"$0/hosts\" /etc/hosts && "
-      "mount --bind \"$0/nsswitch.conf\" /etc/nsswitch.conf && RESOLV_MULTI=on exec \"$@\"";
-  std::vector<std::string> words{
-      "/usr/bin/env", "unshare", "--map-root-user", "--mount", "sh", "-c", script, folder};
-  words.insert(words.end(), command.begin(), command.end());
-  return words;
-}
-
 TEST_F(MovedCluster, ReunitesThroughANameThatOnlyOnePeerHasAndThatResolvesLate) {
   const std::string folder = cluster.folder();
-  std::ofstream(folder + "/hosts") << "127.0.0.1 localhost\n";
-  std::ofstream(folder + "/nsswitch.conf") << "hosts: files\n";
-  if (tests::Process probe(with_private_hosts(folder, {"true"})); probe.finish() != 0) {
-    GTEST_SKIP() << "cannot give a process its own /etc/hosts: " << probe.output();
-  }
+  if (const std::string why = tests::set_private_hosts(folder, ""); !why.empty())
+    GTEST_SKIP() << why;
   const std::string port = std::to_string(node::cli::free_loopback_ports(1).value().front());
   move(1, "127.0.0.2:" + port, json::array({"muster.test:" + port}));
   move(2, "127.0.0.3:" + port, json::array());
@@ -112,7 +98,7 @@ TEST_F(MovedCluster, ReunitesThroughANameThatOnlyOnePeerHasAndThatResolvesLate) 
   const auto logs = [&](const std::string& text) {
     return tests::poll_until([&] { return tests::count_of(output(), text) > 0; });
   };
-  a.launcher = with_private_hosts(folder, {});
+  a.launcher = tests::with_private_hosts(folder, {});
   a.start().value();
   ASSERT_TRUE(logs("seed muster.test:" + port + ": ")) << output();
 
