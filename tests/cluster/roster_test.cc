@@ -348,6 +348,7 @@ TEST(RosterCluster, RemovingAnOfflinePeerNeedsForceAndWarnsOfDataLoss) {
   LocalCluster cluster = found_cluster(2);
   cluster.start_all().value();
   ASSERT_TRUE(poll_until([&] { return links_on(cluster[1]) == 1; }));
+  tests::await_convergence(cluster, {1, 2});
   cluster[2].kill();
   ASSERT_TRUE(poll_until([&] { return links_on(cluster[1]) == 0; }));
   const CommandResult refused = run_as_operator(cluster, {"peers", "remove", "b"});
@@ -356,7 +357,7 @@ TEST(RosterCluster, RemovingAnOfflinePeerNeedsForceAndWarnsOfDataLoss) {
   EXPECT_EQ(roster_on(cluster[1])["peers"][1]["name"], "b");  // It stays visible.
   const CommandResult forced = run_as_operator(cluster, {"peers", "remove", "b", "--force"});
   EXPECT_EQ(forced.code, 0) << forced.output;
-  EXPECT_THAT(forced.output, HasSubstr("may exist on no other peer"));
+  EXPECT_THAT(forced.output, HasSubstr("may exist on no other peer.\n"));
   EXPECT_EQ(roster_on(cluster[1])["peers"][1]["state"], "removed");
 }
 

@@ -12,6 +12,7 @@
 #include "node/cli/cluster/member_proof.h"
 #include "node/cli/cluster/operator_key.h"
 #include "node/cli/cluster/operator_roster.h"
+#include "node/cli/cluster/prompt.h"
 #include "node/cli/common/admin_client.h"
 #include "node/cli/common/status_table.h"
 #include "node/core/display_text.h"
@@ -34,6 +35,7 @@ struct PeersOptions {
   bool approves = false;
   bool removes = false;
   bool dry_run = false;
+  bool yes = false;
 };
 
 std::string time_left_text(std::uint64_t seconds) {
@@ -163,20 +165,10 @@ crdt::Result<gossip::Member> member_of(const Json& peer, gossip::Roster& proven,
   return member;
 }
 
-// Always warns. A link's counters are stale when they are read, so they cannot prove that nothing
-// is lost.
 void warn_of_loss(const Json& peer) {
-  const auto number = [&](const char* key) {
-    return peer[key].is_number() ? peer[key].get<std::uint64_t>() : 0;
-  };
   std::cerr << "With --force, the latest changes of " << escaped_field(peer, "name")
-            << " may exist on no other peer";
-  if (number("head") > number("covered")) {
-    std::cerr << "; it had at least "
-              << plural(number("head") - number("covered"), "unreplicated change")
-              << " at the last contact";
-  }
-  std::cerr << ".\nTo keep them, run muster export on that peer, then muster import on another.\n";
+            << " may exist on no other peer.\n"
+               "To keep them, run muster export on that peer, then muster import on another.\n";
 }
 
 // The longest period of any member applies, so a removal could otherwise start a purge. `health`
@@ -204,8 +196,19 @@ crdt::Result<void> keep_retention_of(const std::string& name, const Json& health
                      stored.error().message);
 }
 
-// Says what would stop with the peer. It asks nothing, because a script can have a terminal too.
-crdt::Result<void> warn_of_sole_duties(const PeersOptions& options, AdminClient& client) {
+crdt::Result<void> confirm_sole_duties(const PeersOptions& options, const std::string& name,
+                                       const fields::Names& duties) {
+  if (duties.empty()) return {};
+  std::cerr << "Warning: no other running peer is known to do this work of " << name << ":\n";
+  for (const std::string& duty : duties) std::cerr << "  It " << duty << ".\n";
+  std::cerr << "To keep that work going, run muster settings move there, or give another peer "
+               "these settings.\n";
+  if (options.dry_run || options.yes || is_confirmed_at_terminal()) return {};
+  return crdt::Error(name + " was not removed; to remove it and stop that work, add --yes");
+}
+
+// Says what would stop with the peer, and fails unless the operator accepts that.
+crdt::Result<void> prepare_removal(const PeersOptions& options, AdminClient& client) {
   const auto roster = client.ask("GET", "/peers?health=true");
   if (!roster) return roster.error();
   const auto peer = find(roster->at("peers"), options.name);
@@ -218,18 +221,13 @@ crdt::Result<void> warn_of_sole_duties(const PeersOptions& options, AdminClient&
               << ". Check its configuration for work that no other peer does, such as backups, and "
                  "for a longer retention_days.\n";
   }
-  if (const auto kept =
-          keep_retention_of(fields::text_at(*peer, "name"), health, client, options.dry_run);
-      !kept) {
-    if (!options.force) return kept.error();
-    std::cerr << "Warning: " << kept.error().message << ".\n";
-  }
-  const fields::Names duties = fields::texts_at(health, "sole_duties");
-  if (duties.empty()) return {};
-  std::cerr << "Warning: no other running peer is known to do this work of " << name << ":\n";
-  for (const std::string& duty : duties) std::cerr << "  It " << duty << ".\n";
-  std::cerr << "To keep that work going, run muster settings move there, or give another peer "
-               "these settings.\n";
+  const auto confirmed =
+      confirm_sole_duties(options, name, fields::texts_at(health, "sole_duties"));
+  if (!confirmed) return confirmed;
+  const auto kept =
+      keep_retention_of(fields::text_at(*peer, "name"), health, client, options.dry_run);
+  if (kept || !options.force) return kept;
+  std::cerr << "Warning: " << kept.error().message << ".\n";
   return {};
 }
 
@@ -390,8 +388,8 @@ int run_change(const PeersOptions& options, const MemberEdit& edit) {
       AdminClient::open(options.peer, AdminClient::kAnswerWithin + PendingRemoval::kTimeout);
   if (!client) return failed(client.error(), kUnusable);
   if (options.removes) {
-    if (const auto warned = warn_of_sole_duties(options, *client); !warned)
-      return failed(warned.error());
+    if (const auto prepared = prepare_removal(options, *client); !prepared)
+      return failed(prepared.error());
   }
   if (options.dry_run) {
     std::cerr << "This was a dry run. Nothing was changed.\n";
@@ -431,6 +429,7 @@ void add_state(CLI::App& peers, Action& action, const std::string& verb, const s
   options->removes = true;
   command->add_flag("--dry-run", options->dry_run, "Only say what work would stop with the peer");
   command->add_flag("--force", options->force, "Remove the peer even if changes may be lost");
+  command->add_flag("--yes", options->yes, "Remove the peer even if some work stops with it");
 }
 
 void add_approve_command(CLI::App& peers, Action& action) {

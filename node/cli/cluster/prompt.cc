@@ -8,6 +8,8 @@
 #include <iostream>
 #include <utility>
 
+#include "slack/base/text/ascii.h"
+
 namespace node::cli {
 namespace {
 
@@ -62,6 +64,12 @@ crdt::Result<std::string> prompt_line(std::string_view question) {
   if (std::getline(std::cin, line)) return line;
   std::cerr << "\n";
   return crdt::Error("the input ended; run the command again to continue");
+}
+
+bool is_confirmed_at_terminal() {
+  if (!can_prompt()) return false;
+  const auto typed = prompt_line("Type yes to continue");
+  return typed && slack::to_lower(slack::trim(*typed)) == "yes";
 }
 
 crdt::Result<std::string> prompt_secret(std::string_view question) {

@@ -32,8 +32,7 @@ bool confirms_purge(const HttpAnswer& answer) {
   if (answer.status != kNeedsConfirmation || !can_prompt()) return false;
   const std::string why = refusal_in(answer).message;
   std::cerr << "Warning: " << why.substr(0, why.find(';')) << ".\n";
-  const auto typed = prompt_line("Type yes to continue");
-  return typed && slack::to_lower(slack::trim(*typed)) == "yes";
+  return is_confirmed_at_terminal();
 }
 
 int change_shared_section(const SharedSettingOptions& options, AdminClient& client,

@@ -158,7 +158,7 @@ ProcessBackend::Done ProcessBackend::join(int peer, int sponsor) {
 
 ProcessBackend::Done ProcessBackend::remove(const RemovePeerLine& line) {
   constexpr std::string_view kProgram = "muster: ";
-  std::vector<std::string> words{"peers", "remove", configured_name_of(line.leaver)};
+  std::vector<std::string> words{"peers", "remove", configured_name_of(line.leaver), "--yes"};
   if (line.force) words.emplace_back("--force");
   const CommandResult removed = run_as_operator(cluster_, words, line.peer);
   if (removed.code == 0) return {};

@@ -11,6 +11,7 @@
 #include "node/os/text_file.h"
 #include "tests/cluster/cluster.h"
 #include "tests/cluster/persona/driver.h"
+#include "tests/support/places.h"
 
 namespace {
 
@@ -96,11 +97,28 @@ TEST_F(DoctorOnACluster, ListsTheProblemsAndTheWorkOfAnotherPeerUntilItIsRemoved
   cluster[3].kill();
   tests::await_convergence(cluster, {1, 2});
   await_in_doctor(1, "On: c (OLD: ");
-  for (const char* flag : {"--dry-run", "--force"}) {
-    EXPECT_THAT(tests::run_muster({"peers", "remove", "c", flag, "--config", first,
-                                   "--operator-key", cluster[1].file("../operator/operator.key")}),
-                HasSubstr("It serves the status page."));
-  }
+  const auto removal = [&](const std::string& flag) {
+    return std::vector<std::string>{"peers",
+                                    "remove",
+                                    "c",
+                                    "--force",
+                                    flag,
+                                    "--config",
+                                    first,
+                                    "--operator-key",
+                                    cluster[1].file("../operator/operator.key")};
+  };
+  EXPECT_THAT(tests::run_muster(removal("--dry-run")), HasSubstr("It serves the status page."));
+  EXPECT_THAT(tests::run_muster(removal("--json"), 1),
+              AllOf(HasSubstr("It serves the status page."), HasSubstr("--yes")));
+  std::vector<std::string> at_a_terminal = removal("--json");
+  at_a_terminal.insert(at_a_terminal.begin(), tests::muster_binary());
+  tests::Process declined(at_a_terminal, tests::Process::Input::kTerminal);
+  ASSERT_TRUE(declined.read_until("Type yes"));
+  declined.type("no\n");
+  EXPECT_EQ(declined.finish(), 1);
+  EXPECT_THAT(doctor(1, 0), HasSubstr("On: c"));
+  tests::run_muster(removal("--yes"));
   EXPECT_THAT(doctor(1, 0), Not(HasSubstr("On: c")));
 }
 
