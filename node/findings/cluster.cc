@@ -4,6 +4,7 @@
 #include <map>
 
 #include "node/core/display_text.h"
+#include "node/findings/duties.h"
 #include "node/findings/fields.h"
 
 namespace node {
@@ -44,12 +45,21 @@ Findings notes_on_peer(const ClusterHealth& cluster, const PeerHealth& peer) {
                      "The peer's report had no room for " + plural(peer.report->omitted, "finding"),
                      "Run `muster doctor` on its machine", false});
   }
+  const auto peers_that_may_do = [&](const std::string& duty) {
+    return std::ranges::count_if(cluster.peers, [&](const PeerHealth& any) {
+      return !any.report || any.duties.contains(duty);
+    });
+  };
+  if (peers_that_may_do(kBackupDuty) == 0) {
+    notes.push_back({"no-backup",
+                     "No peer makes scheduled backups, so the data exists only on the peers' disks",
+                     "Set a bucket and backup_seconds with `muster settings set s3`, or run "
+                     "`muster backup` regularly",
+                     false});
+  }
   fields::Names sole;
   for (const std::string& duty : peer.duties) {
-    const auto may_do_it = [&](const PeerHealth& other) {
-      return &other != &peer && (!other.report || other.duties.contains(duty));
-    };
-    if (std::ranges::none_of(cluster.peers, may_do_it)) sole.push_back(duty);
+    if (peers_that_may_do(duty) == 1) sole.push_back(duty);
   }
   if (!sole.empty() && cluster.peers.size() > 1) {
     notes.push_back(

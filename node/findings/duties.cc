@@ -23,7 +23,7 @@ std::set<std::string> announced_duties(const gossip::FeatureVersions& features) 
 std::set<std::string> own_duties(const ReplicaConfig& config, const SystemFacts& system) {
   std::set<std::string> duties = announced_duties(config.gossip.features);
   const slack::AppSettings& app = config.app;
-  if (system.backup.every_seconds > 0) duties.insert("makes scheduled backups");
+  if (system.backup.every_seconds > 0) duties.insert(kBackupDuty);
   if (socket_state_in(system.metrics)) duties.insert("connects to Slack in Socket Mode");
   if (app.oauth()) duties.insert("serves Slack's OAuth");
   if (app.serves_status_page) duties.insert("serves the status page");

@@ -11,6 +11,8 @@
 
 namespace node {
 
+inline constexpr const char* kBackupDuty = "makes scheduled backups";
+
 // The duties that follow from a peer's features, which earlier releases announce too.
 [[nodiscard]] std::set<std::string> announced_duties(const gossip::FeatureVersions& features);
 

@@ -34,6 +34,7 @@ struct SharedHealth : testing::Test {
     std::string text;
     const nlohmann::json findings = view(peer)["peer_findings"];
     for (const nlohmann::json& finding : findings) {
+      if (finding["name"] == "no-backup") continue;  // Most of the tests have it.
       text += finding.value("name", "");
       for (const nlohmann::json& holder : finding["peers"])
         text.append(" ")
@@ -92,6 +93,13 @@ TEST_F(SharedHealth, ADeadPeersReportOutlastsARestartOfAllOthers) {
   EXPECT_EQ(view()["peers"][2]["sole_duties"][0], "makes scheduled backups");
   measure(1, 50'000, 60);
   EXPECT_TRUE(view()["peers"][2]["sole_duties"].empty());
+}
+
+TEST_F(SharedHealth, NotesThatNoPeerMakesBackups) {
+  cluster.pass(30s);
+  EXPECT_THAT(view()["peer_findings"].dump(), testing::HasSubstr("no-backup"));
+  measure(2, 50'000, 3'600);
+  EXPECT_THAT(view()["peer_findings"].dump(), testing::Not(testing::HasSubstr("no-backup")));
 }
 
 TEST_F(SharedHealth, ABrokenLinkBetweenTwoOthersIsReported) {

@@ -68,8 +68,9 @@ RouteResponse serve_self_warnings(IntakeSetup& setup, bool is_paging_blocked,
          "Check heartbeat.url. A monitor that has never had a beat may not raise the alarm"});
   }
   const bool pages = (*config)->pages_for_any_alert();
-  if (pages && context.cluster().peers == 1 && !sends_own_heartbeat(context)) {
-    add({"no-heartbeat", "This is the only peer, and nobody would be told if it stopped",
+  if (pages && !sends_own_heartbeat(context)) {
+    add({"no-heartbeat",
+         "This peer sends no heartbeat. Without one, nobody is told if Muster stops",
          kSetOwnHeartbeat, false});
   }
   if (pages && !quiet_self_alerts_arrive(context, **config)) {

@@ -144,6 +144,12 @@ TEST(SelfUpgrade, WaitsForOlderPeersAndWakesNobodyForEarlierTrouble) {
   EXPECT_THAT(team.own(), IsEmpty());
 }
 
+// The peers may share one machine.
+TEST(SelfOutage, AHeartbeatIsAskedForOfSeveralPeersToo) {
+  Shop team;
+  EXPECT_THAT(team.doctor("no-heartbeat"), HasSubstr("heartbeat.url"));
+}
+
 TEST(SelfOutage, OfTheOnlyPeerIsReportedAndAHeartbeatIsAskedFor) {
   OperatedShop team;
   team.idle(30s);
