@@ -27,8 +27,9 @@ crdt::Result<AdminToken> open_token(const std::string& file, AdminRole role, crd
                                     std::vector<std::string>& warnings) {
   std::error_code unknown;
   const std::string name(to_string(role));
-  if (!std::filesystem::exists(file, unknown)) {
-    const auto made = write_new_file(file, draw_token(rng, name) + "\n");
+  const auto found = read_text_file(file);
+  if (found ? !token_in_text(file, found->text) : !std::filesystem::exists(file, unknown)) {
+    const auto made = replace_file(file, draw_token(rng, name) + "\n");
     if (!made) return made.error();
   }
   const auto text = read_text_file(file);
@@ -37,7 +38,7 @@ crdt::Result<AdminToken> open_token(const std::string& file, AdminRole role, crd
     warnings.push_back("every user of this machine can read " + file + "; run chmod 600 on it");
   }
   const auto token = token_in_text(file, text->text);
-  if (!token) return crdt::Error(token.error().message + "; delete it to get a new token");
+  if (!token) return token.error();
   return AdminToken{name, role, hash_token(*token)};
 }
 

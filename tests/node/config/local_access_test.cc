@@ -62,11 +62,16 @@ TEST_F(LocalAccess, WarnsOfAWorldReadableToken) {
   EXPECT_THAT(warnings, ElementsAre(HasSubstr("chmod 600")));
 }
 
-TEST_F(LocalAccess, AnEmptyTokenFileIsAnErrorWithAdvice) {
-  std::ofstream(node::operator_token_file(dir)) << "\n";
-  const auto tokens = node::open_local_tokens(dir, rng, warnings);
-  ASSERT_FALSE(tokens);
-  EXPECT_THAT(tokens.error().message, HasSubstr("delete it"));
+TEST_F(LocalAccess, AnEmptyTokenFileIsMadeAnew) {
+  for (const char* text : {"", "\n", " \r\n"}) {
+    const std::array files{node::operator_token_file(dir), node::reader_token_file(dir)};
+    for (const std::string& file : files) std::ofstream(file) << text;
+    const auto tokens = node::open_local_tokens(dir, rng, warnings);
+    ASSERT_TRUE(tokens) << tokens.error().message;
+    for (std::size_t i = 0; i < files.size(); ++i)
+      EXPECT_EQ(node::hash_token(node::read_token(files[i]).value()), tokens->at(i).hash);
+  }
+  EXPECT_THAT(warnings, testing::IsEmpty());
 }
 
 TEST_F(LocalAccess, PublishesAnAddressThatLocalClientsCanReach) {
