@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "node/net/curl_multi.h"
+#include "slack/base/text/re2_view.h"
 
 namespace node {
 namespace {
@@ -31,7 +32,7 @@ std::size_t ServerReplies::take_line(char* data, std::size_t, std::size_t size, 
 void ServerReplies::note(std::string_view line) {
   static const re2::RE2 kSmtp(R"([45]\d\d([ -])(?:(\d\.\d+\.\d+) )?([^\r\n]*))", re2::RE2::Latin1);
   static const re2::RE2 kImap(R"((?i)(?:\w+ (?:NO|BAD)|\* (BYE)) ([^\r\n]*))", re2::RE2::Latin1);
-  re2::StringPiece unread(line.data(), line.size());
+  re2::StringPiece unread = slack::re2_view(line);
   std::string mark;
   std::string code;
   std::string text;

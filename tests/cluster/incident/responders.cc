@@ -94,9 +94,8 @@ Responders::Messages Responders::direct_messages(const std::string& user) const 
 Responders::Messages Responders::boards() const {
   Messages messages = posted(kChannel);
   std::erase_if(messages, [](const auto& message) {
-    // A conflict that is still open after a few seconds also gets a report in the channel.
-    return has_effect_kind(message, "notice") || has_effect_kind(message, "reminder") ||
-           message.blocks.find("were out of touch") != std::string::npos;
+    // The id of every other kind of message begins with the kind and a dash.
+    return message.metadata.empty() || message.metadata.find('-') != std::string::npos;
   });
   return messages;
 }
