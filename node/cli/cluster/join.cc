@@ -16,6 +16,7 @@
 #include "node/cli/diagnose/doctor_probe.h"
 #include "node/config/member_secrets.h"
 #include "node/net/dial.h"
+#include "node/net/host_port.h"
 #include "node/os/entropy.h"
 #include "node/os/log.h"
 #include "node/os/named_file.h"
