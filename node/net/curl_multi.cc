@@ -75,9 +75,7 @@ curl_socket_t CurlMulti::open_socket(void* data, curlsocktype, curl_sockaddr* ad
     }
   }
   attempts.approved = true;
-  const int socket = ::socket(address->family, address->socktype | SOCK_CLOEXEC, address->protocol);
-  if (socket >= 0) multi.connections_.insert(socket);
-  return socket;
+  return ::socket(address->family, address->socktype | SOCK_CLOEXEC, address->protocol);
 }
 
 int CurlMulti::close_socket(void* self, curl_socket_t socket) {
@@ -90,7 +88,8 @@ int CurlMulti::close_socket(void* self, curl_socket_t socket) {
 int CurlMulti::watch_socket(CURL*, curl_socket_t socket, int events, void* self, void*) {
   auto& multi = *static_cast<CurlMulti*>(self);
   if (events == CURL_POLL_REMOVE) {
-    multi.watches_.erase(socket);
+    const auto watch = multi.watches_.extract(socket);
+    multi.gave_up_address_ |= !watch.empty() && watch.mapped()->wanted == CURL_POLL_OUT;
     return 0;
   }
   std::shared_ptr<Watch>& watch = multi.watches_[socket];
@@ -138,8 +137,18 @@ void CurlMulti::advance(curl_socket_t socket, int events) {
   retire_stale_connections();
   int count = 0;
   curl_multi_socket_action(multi_, socket, events, &count);
+#if !CURL_AT_LEAST_VERSION(8, 4, 0)
+  // These versions set no timer for the attempt at a name's next address.
+  while (std::exchange(gave_up_address_, false)) {
+    CURL_IGNORE_DEPRECATION(curl_multi_socket_all(multi_, &count);)
+  }
+#endif
   while (const CURLMsg* message = curl_multi_info_read(multi_, &count)) {
-    if (message->msg == CURLMSG_DONE) on_done_(message->easy_handle, message->data.result);
+    if (message->msg != CURLMSG_DONE) continue;
+    curl_socket_t kept = CURL_SOCKET_BAD;
+    curl_easy_getinfo(message->easy_handle, CURLINFO_ACTIVESOCKET, &kept);
+    if (kept != CURL_SOCKET_BAD) connections_.insert(kept);
+    on_done_(message->easy_handle, message->data.result);
   }
 }
 

@@ -64,8 +64,11 @@ class CurlMulti {
   const OnDone on_done_;
   std::map<CURL*, Attempts> attempts_;
   Timer timer_;
-  std::set<curl_socket_t> connections_;                      // Both active and idle.
+  // Those that have served a transfer. libcurl 7.88 closes an unfinished attempt to connect without
+  // calling close_socket(), so its number may belong to any other socket by now.
+  std::set<curl_socket_t> connections_;
   std::map<curl_socket_t, std::shared_ptr<Watch>> watches_;  // The sockets libcurl waits on.
+  bool gave_up_address_ = false;  // libcurl has stopped waiting for a socket to connect.
   CURLM* multi_ = nullptr;
 };
 

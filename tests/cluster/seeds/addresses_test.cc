@@ -2,34 +2,20 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include <boost/asio/io_context.hpp>
+#include <array>
 #include <nlohmann/json.hpp>
 
 #include "node/demo/harness/membership.h"
-#include "node/net/tcp.h"
 #include "node/os/text_file.h"
 #include "tests/cluster/cluster.h"
 #include "tests/cluster/seeds/private_hosts.h"
+#include "tests/node/net/silent_port.h"
 #include "tests/support/places.h"
 
 namespace {
 
 using testing::HasSubstr;
-
-// Drops every attempt to connect, as a firewall does, because its queue is full.
-class SilentPort {
- public:
-  explicit SilentPort(std::uint16_t port)
-      : acceptor_(node::listen_on(io_, "127.0.0.1:" + std::to_string(port)).value()) {
-    acceptor_.listen(0);
-    filler_.connect(acceptor_.local_endpoint());
-  }
-
- private:
-  boost::asio::io_context io_;
-  node::TcpAcceptor acceptor_;
-  node::TcpSocket filler_{io_.get_executor()};
-};
+using tests::SilentPort;
 
 TEST(PeerAddress, ASilentAddressDoesNotHideTheOthersOfItsName) {
   tests::LocalCluster cluster = tests::found_cluster(2);

@@ -5,7 +5,9 @@
 #include <gtest/gtest.h>
 #include <netdb.h>
 #include <sys/socket.h>
+#include <unistd.h>
 
+#include <array>
 #include <atomic>
 #include <cstdlib>
 #include <fstream>
@@ -16,6 +18,7 @@
 #include "slack/base/text/calendar.h"
 #include "slack/base/text/sha256.h"
 #include "tests/node/net/dropping_server.h"
+#include "tests/node/net/silent_port.h"
 #include "tests/node/net/tls_server.h"
 #include "tests/support/process.h"
 
@@ -117,6 +120,24 @@ class WebClientTest : public testing::Test {
  private:
   std::optional<node::WebClient> client_;
 };
+
+TEST_F(WebClientTest, LeavesAloneTheSocketThatGetsTheNumberOfAnAbandonedAttempt) {
+  const tests::SilentPort silent;
+  EXPECT_EQ(failure({.url = "http://127.0.0.1:" + std::to_string(silent.port()),
+                     .timeout = std::chrono::milliseconds(100)}),
+            WebFailure::Kind::kTimeout);
+  std::array<std::array<int, 2>, 4> pairs{};
+  for (auto& ends : pairs) {
+    ASSERT_EQ(::socketpair(AF_UNIX, SOCK_STREAM, 0, ends.data()), 0);
+    for (const int end : ends) tests::write_all(end, "x");
+  }
+  EXPECT_THAT(text({.url = url_of(echo)}), StartsWith("GET /"));
+  for (const auto& ends : pairs) {
+    char input = 0;
+    for (const int end : ends) EXPECT_EQ(::recv(end, &input, 1, MSG_DONTWAIT), 1);
+    for (const int end : ends) ::close(end);
+  }
+}
 
 TEST_F(WebClientTest, SendsAnyMethodWithItsOwnTokenOverOneConnection) {
   for (const std::string method : {"GET", "POST", "PUT", "PATCH", "DELETE"}) {
