@@ -132,7 +132,7 @@ void Replicator::settle(Instant now, Instant last_event) {
     if (link.hello) offer_receiver_.settle(now, link);
   }
   cursors_.end_batch(now);
-  if (!forks_.forked()) catch_up_.update(last_event);  // After a fork, the next epoch catches up.
+  if (!forks_.forked()) catch_up_.update(now);  // After a fork, the next epoch catches up.
   departure_.end_batch(now);
 }
 

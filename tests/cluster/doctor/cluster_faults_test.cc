@@ -117,7 +117,7 @@ TEST_F(DoctorOnACluster, ListsTheProblemsAndTheWorkOfAnotherPeerUntilItIsRemoved
   ASSERT_TRUE(declined.read_until("Type yes"));
   declined.type("no\n");
   EXPECT_EQ(declined.finish(), 1);
-  EXPECT_THAT(doctor(1, 0), HasSubstr("On: c"));
+  EXPECT_THAT(doctor(1, 1), HasSubstr("On: c"));
   tests::run_muster(removal("--yes"));
   EXPECT_THAT(doctor(1, 0), Not(HasSubstr("On: c")));
 }

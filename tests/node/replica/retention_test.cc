@@ -25,9 +25,9 @@ using namespace std::chrono_literals;
 
 constexpr auto kKeep = 10min;
 
-ReplicaCluster::Options short_memory() {
+ReplicaCluster::Options short_memory(std::chrono::minutes keep = kKeep) {
   ReplicaCluster::Options options;
-  options.retention = {kKeep, 1min, 10s, kKeep / 8};
+  options.retention = {keep, 1min, 10s, kKeep / 8};
   options.scrub_after = 20s;
   options.anti_entropy_every = 1min;
   return options;
@@ -42,7 +42,10 @@ ReplicaCluster::Options with_rare_probes(ReplicaCluster::Options options,
 }
 
 struct ReplicaRetention : testing::Test {
-  ReplicaRetention() : cluster(3, 31, short_memory()) { EXPECT_TRUE(cluster.settle()); }
+  explicit ReplicaRetention(std::chrono::minutes keep = kKeep)
+      : cluster(3, 31, short_memory(keep)) {
+    EXPECT_TRUE(cluster.settle());
+  }
 
   // Lets time pass, with list commands on every running peer, which supply Slack's time.
   void pass(std::chrono::minutes time) {
@@ -212,9 +215,13 @@ TEST(ReplicaRetentionTime, RequestsToOnePeerAreASufficientTimeSource) {
   }
 }
 
+struct RetentionOfAnHour : ReplicaRetention {
+  RetentionOfAnHour() : ReplicaRetention(1h) {}
+};
+
 // Such a cutoff comes from a faulty peer, or from an operator's request to a peer whose clock is
 // years ahead.
-TEST_F(ReplicaRetention, ATooRecentCutoffIsRefusedFromPushesAndScans) {
+TEST_F(RetentionOfAnHour, ATooRecentCutoffIsRefusedFromPushesAndScans) {
   cluster.type(0, "add disk full");
   ASSERT_TRUE(cluster.settle());
   const auto forget_all_at = [&](std::size_t node, std::uint64_t number) {

@@ -63,7 +63,7 @@ TEST_F(SharedHealth, AFindingAppearsOnceWithItsAgeUntilItEnds) {
   measure(2, 300);
   measure(1, 2'000);
   ASSERT_EQ(summary(), "nearly-full-disk b c;");
-  EXPECT_NEAR(view()["peer_findings"][0]["peers"][1].value("age_seconds", 0), 106, 2);
+  EXPECT_NEAR(view()["peer_findings"].back()["peers"][1].value("age_seconds", 0), 106, 2);
   cluster.pass(60s);
   EXPECT_EQ(view()["peers"][2]["disk_free_bytes"], 300 << 20);
   measure(2, 50'000);
