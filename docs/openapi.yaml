@@ -3981,6 +3981,9 @@ components:
       required: [user, peer, slack]
       properties:
         user: {$ref: '#/components/schemas/User'}
+        from_page:
+          type: boolean
+          description: The session began with a page, and cannot use contacts or manage a team.
         peer: {$ref: '#/components/schemas/Peer'}
         slack:
           type: object

@@ -140,6 +140,9 @@ void serve_caller(AdminContext& context, const HttpRequest& http, RouteMatch mat
         context.effects, http, 403,
         "send alerts with POST; a monitor's token has the role alerts, which cannot read them");
   }
+  if (caller.is_from_page &&
+      (route->access == Access::kFullSignIn || !permits(route->access, caller.role)))
+    return refuse(context.effects, http, 403, slack::kPageSessionRefusal);
   if (!permits(route->access, caller.role)) {
     return refuse(context.effects, http, 403,
                   '"' + caller.name + "\" has the role " + std::string(to_string(caller.role)) +

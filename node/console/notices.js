@@ -1,11 +1,12 @@
-// The banners above every page: a page that waits for the user, the peer's connections, and Slack.
+// The banners above every page: a page that waits for the user, the peer's connections, Slack, and
+// the limits of the session.
 
 import { announcer, isShown } from "./announcer.js";
 import { session } from "./api/session.js";
 import { currentRoute } from "./router.js";
 import { h } from "./ui/dom.js";
 import { plural } from "./ui/format.js";
-import { banner } from "./ui/widgets.js";
+import { banner, button } from "./ui/widgets.js";
 
 /** @import { Session } from "./api/types.js" */
 
@@ -56,9 +57,28 @@ function connectionNotice({ name, peers, reachable, read_only }) {
   );
 }
 
-/** @param {Session} current */
-export const noticesView = ({ peer, slack }) => [
+/**
+ * Someone who answers a page has no use for it, so incidents and alerts do not show it.
+ * @param {() => unknown} signOut
+ */
+function pageSessionNotice(signOut) {
+  if (["incidents", "alerts"].includes(currentRoute().parts[0])) return null;
+  return banner(
+    "info",
+    "lock",
+    "You signed in through a page.",
+    "Pages get forwarded, so you cannot see contacts or change the setup. ",
+    button("Sign in another way", { class: "compact", onclick: signOut }),
+  );
+}
+
+/**
+ * @param {Session} current
+ * @param {() => unknown} signOut
+ */
+export const noticesView = ({ peer, slack, from_page }, signOut) => [
   pagingNotice(),
   connectionNotice(peer),
   slackNotice(slack),
+  from_page && pageSessionNotice(signOut),
 ];

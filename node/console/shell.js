@@ -120,7 +120,7 @@ export function shellView(current, page) {
     h(
       "main",
       { tabindex: -1 },
-      h("div.connection", { role: "status" }, noticesView(current)),
+      h("div.connection", { role: "status" }, noticesView(current, signOut)),
       h("div.page.stack", { key: currentRoute().parts[0] }, page.view()),
       toastsView(),
     ),

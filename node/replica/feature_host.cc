@@ -10,6 +10,7 @@
 #include "node/state/retention.h"
 #include "node/state/write_concern.h"
 #include "slack/features.h"
+#include "slack/runtime/hooks/release.h"
 #include "slack/workspace/users/leavers.h"
 
 namespace node {
@@ -171,6 +172,14 @@ bool FeatureHost::all_peers_support(std::uint16_t version) const {
 
 bool FeatureHost::has_older_peer(std::uint16_t version) const {
   return core_.peer && core_.peer->knows_older(manifest_.name, version);
+}
+
+// Releases before 0.6.0 refuse a link with two signatures, and would lose its acknowledgement.
+std::vector<slack::LinkKey> FeatureHost::link_keys() const {
+  if (core_.keyring.empty() && core_.peer &&
+      core_.peer->knows_older("alerts", slack::kRelease06.alerts))
+    return {};
+  return link_keys_of(core_.keyring, core_.config.gossip);
 }
 
 bool FeatureHost::all_peers_hold(std::uint64_t row) {

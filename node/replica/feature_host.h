@@ -78,7 +78,7 @@ class FeatureHost final : private slack::FeatureContext {
   bool commit(const crdt::Change& change) override;
   crdt::RequestId unique_id() override;
   std::string draw_secret() override { return core_.draw_secret(); }
-  std::vector<slack::LinkKey> link_keys() const override { return link_keys_of(core_.keyring); }
+  std::vector<slack::LinkKey> link_keys() const override;
   slack::SlackServices& slack() override { return calls_; }
   bool is_installed(const std::string& installation) override {
     return calls_.is_installed(installation);

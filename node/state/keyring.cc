@@ -24,12 +24,15 @@ slack::Vault vault_of(crdt::ReadView& repository, const gossip::Config& config) 
   return vault_of(gossip::Keyring(config, repository), config);
 }
 
-std::vector<slack::LinkKey> link_keys_of(const gossip::Keyring& keyring) {
+std::vector<slack::LinkKey> link_keys_of(const gossip::Keyring& keyring,
+                                         const gossip::Config& config) {
   std::vector<slack::LinkKey> keys;
-  for (const gossip::RotatedSecret& secret : keyring.secrets()) {
-    const gossip::PreSharedKey key = gossip::derive_key(secret.key, "muster links 1", {});
-    keys.push_back({std::string(gossip::view_of(key.bytes)), secret.made});
-  }
+  const auto add = [&keys](const gossip::PreSharedKey& secret, crdt::WallTime made) {
+    const gossip::PreSharedKey key = gossip::derive_key(secret, "muster links 1", {});
+    keys.push_back({std::string(gossip::view_of(key.bytes)), made});
+  };
+  for (const gossip::RotatedSecret& secret : keyring.secrets()) add(secret.key, secret.made);
+  if (keys.empty() && config.cluster_secret) add(*config.cluster_secret, {});
   return keys;
 }
 

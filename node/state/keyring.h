@@ -18,7 +18,9 @@ namespace node {
 [[nodiscard]] slack::Vault vault_of(const gossip::Keyring& keyring, const gossip::Config& config);
 [[nodiscard]] slack::Vault vault_of(crdt::ReadView& repository, const gossip::Config& config);
 
-[[nodiscard]] std::vector<slack::LinkKey> link_keys_of(const gossip::Keyring& keyring);
+// See slack::FeatureContext::link_keys().
+[[nodiscard]] std::vector<slack::LinkKey> link_keys_of(const gossip::Keyring& keyring,
+                                                       const gossip::Config& config);
 
 // Returns the keys of all members, starting with this peer's.
 [[nodiscard]] std::vector<gossip::PublicKey> member_keys(const gossip::Peer& peer,

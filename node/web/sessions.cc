@@ -71,6 +71,7 @@ nlohmann::json describe_session(AdminContext& context, const slack::Caller& call
   const slack::ClusterView cluster = context.cluster();
   const SlackState slack = context.slack_state();
   return {{"user", describe_caller(caller)},
+          {"from_page", caller.is_from_page},
           {"slack",
            {{"enabled", context.config.app.has_slack},
             {"unreachable", slack.unreachable},
@@ -142,6 +143,22 @@ crdt::Result<std::optional<slack::SignIn>> find_link(AdminContext& context,
   return is_spent ? std::nullopt : std::optional(session);
 }
 
+// Returns whether the browser has a full session of the person whom a page's link would sign in.
+// The link is then used up, and takes no rights away.
+bool keep_full_session(AdminContext& context, const AdminRequest& request,
+                       const slack::Credential& link, const slack::Caller& paged) {
+  Identity present;
+  if (!paged.is_from_page || identify(context, request.http, present) ||
+      present.caller.is_from_page || present.caller.user != present_caller(context, paged).user)
+    return false;
+  // After a failure, the link expires within minutes.
+  std::ignore = edit_sign_ins(context, request, link.key(), [&](crdt::Edit& edit) {
+    remove_sign_in(edit, SignInKind::kLink, link.secret);
+  });
+  answer(context, request, describe_session(context, present.caller));
+  return true;
+}
+
 void sign_in_with_link(AdminContext& context, const AdminRequest& request, std::string_view text) {
   const auto link = slack::Credential::parse(slack::trim(text));
   const auto stored = link ? find_link(context, *link) : std::optional<slack::SignIn>();
@@ -151,6 +168,7 @@ void sign_in_with_link(AdminContext& context, const AdminRequest& request, std::
     return refuse(context, request, 401, kDeactivatedRefusal);
   if (found && found->needs_press && slack::true_at(request.body, "automatic"))
     return refuse(context, request, 409, "this link needs a press of its button");
+  if (found && link && keep_full_session(context, request, *link, found->caller)) return;
   if (found) return start_session(context, request, *found, link);
   refuse(context, request, 401, "this link has expired or has been used; get a new one");
 }
@@ -163,7 +181,8 @@ void renew_session(AdminContext& context, const AdminRequest& request) {
   const crdt::WallTime now = admin_time(context);
   auto session =
       document ? find_sign_in(*document, SignInKind::kSession, cookie->secret, now) : std::nullopt;
-  if (!session || (session->caller.user.empty() && session->token_hash.empty())) return;
+  if (!session) return;
+  if (session->caller.user.empty() ? session->token_hash.empty() : !session->is_renewable) return;
   if (session->expires + kSessionRenewedEvery > now + slack::kSessionLifetime) return;
   session->expires = now + slack::kSessionLifetime;
   // A failure leaves the session as it is, and the next request tries again.
@@ -210,7 +229,11 @@ void serve_session(AdminContext& context, const AdminRequest& request) {
 }
 
 void serve_sign_in_methods(AdminContext& context, const AdminRequest& request) {
-  answer(context, request, slack::sign_in_methods(context.config.app));
+  nlohmann::json methods = slack::sign_in_methods(context.config.app);
+  // The key that signs requested links derives from the cluster secret.
+  if (!context.config.gossip.cluster_secret)
+    methods.update({{"email", false}, {"sms", false}, {"push", false}});
+  answer(context, request, methods);
 }
 
 void serve_sign_out(AdminContext& context, const AdminRequest& request) {

@@ -11,7 +11,9 @@ export const ownTeams = ({ teams }) =>
 /** @param {Directory} directory */
 export const managedTeams = ({ teams }) =>
   teams.filter(
-    ({ managers }) => session.isOperator || managers.includes(session.current?.user.id ?? ""),
+    ({ managers }) =>
+      session.isOperator ||
+      (!session.current?.from_page && managers.includes(session.current?.user.id ?? "")),
   );
 
 /** @param {Directory} directory */

@@ -40,16 +40,14 @@ Caller with_present_rights(OnCallSetup& setup, Caller caller) {
   caller.user = setup.people().id_of(caller.user);
   const users::Profile& profile = setup.people().profile(caller.user);
   if (!profile.name.empty()) caller.name = profile.name;
-  if (profile.is_operator) caller.role = Role::kOperator;
+  if (profile.is_operator && !caller.is_from_page) caller.role = Role::kOperator;
   caller.guest &= !profile.is_operator;
   return caller;
 }
 
 crdt::Result<std::string> create_sign_in_link(FeatureContext& context, const Caller& caller,
-                                              std::string_view next,
-                                              std::optional<crdt::WallTime> issued) {
-  const crdt::WallTime now = context.slack_time();
-  auto url = store_link(context, {caller, issued.value_or(now), now + kLinkLifetime});
+                                              std::string_view next, crdt::WallTime issued) {
+  auto url = store_link(context, {caller, issued, context.slack_time() + kLinkLifetime});
   if (url && !next.empty()) *url += '?' + form_encode("next", next);
   return url;
 }
@@ -59,6 +57,13 @@ crdt::Result<std::string> create_link_to_pass_on(FeatureContext& context, const 
   return store_link(
       context,
       {.caller = caller, .created = now, .expires = now + kLinkLifetime, .needs_press = true});
+}
+
+crdt::Result<std::string> create_link_for_sign_on(FeatureContext& context, const Caller& caller) {
+  const crdt::WallTime now = context.slack_time();
+  return store_link(
+      context,
+      {.caller = caller, .created = now, .expires = now + kLinkLifetime, .is_renewable = false});
 }
 
 }  // namespace slack::oncall

@@ -310,7 +310,7 @@ class PagingFeature final : public Feature {
         {"POST", "/api/v1/policies/{}/preview", Access::kResponder, "Show whom a policy would page",
          member(preview_policy), lenient(), crdt::kValueBytesMax},
 
-        {"POST", "/api/v1/people/{}/invitation", Access::kResponder, "Invite a person: {link}",
+        {"POST", "/api/v1/people/{}/invitation", Access::kFullSignIn, "Invite a person: {link}",
          member(serve_invitation), lenient()},
         {"GET", "/api/v1/schedules", Access::kViewer, "List the schedules", member(get_schedules),
          lenient()},
@@ -370,10 +370,11 @@ class PagingFeature final : public Feature {
         serve(parts_->test_pages, call, respond);
       });
     };
+    // A test's results list the contacts. Whoever knows an ntfy topic can request a link to it.
     return {
-        {"GET", "/api/v1/people/{}/contacts", Access::kResponder, "Read contacts",
+        {"GET", "/api/v1/people/{}/contacts", Access::kFullSignIn, "Read contacts",
          member(get_contacts), lenient()},
-        {"PUT", "/api/v1/people/{}/contacts", Access::kResponder, "Replace contacts",
+        {"PUT", "/api/v1/people/{}/contacts", Access::kFullSignIn, "Replace contacts",
          member(put_contacts), lenient()},
         {"GET", "/api/v1/people/{}/notices", Access::kResponder, "Read which notices are on",
          member(get_notice_choices), lenient()},
@@ -381,7 +382,7 @@ class PagingFeature final : public Feature {
          member(patch_notice_choices), lenient()},
         {"POST", "/api/v1/people/{}/commands", Access::kResponder, "Answer all of a person's pages",
          member(post_own_command), lenient()},
-        {"POST", "/api/v1/people/{}/test-page", Access::kResponder, "Send a test page",
+        {"POST", "/api/v1/people/{}/test-page", Access::kFullSignIn, "Send a test page",
          test(&TestPages::serve_person), lenient()},
         {"POST", "/api/v1/rooms/{}/test-page", Access::kOperator, "Send a test page to a room",
          test(&TestPages::serve_room), lenient()},

@@ -198,7 +198,7 @@ void OidcFlow::sign_in(const Attempt& attempt, const nlohmann::json& claims) {
   const auto user = user_of_claims(context_, attempt.settings, claims);
   const auto caller = user ? oncall::admit_user(context_, *user) : user.error();
   if (!caller) return fail(attempt, 403, caller.error().message);
-  const auto link = oncall::create_sign_in_link(context_, *caller);
+  const auto link = oncall::create_link_for_sign_on(context_, *caller);
   if (!link) return fail(attempt, 503, link.error().message);
   RouteResponse response = redirect_to(*link);
   response.headers.emplace_back("Set-Cookie", std::string(kFlowCookie) + "=; Max-Age=0");

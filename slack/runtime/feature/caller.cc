@@ -8,8 +8,9 @@ namespace {
 
 constexpr std::array<std::string_view, 5> kRoleNames{"nobody", "reader", "operator", "responder",
                                                      "alerts"};
-constexpr std::array<std::string_view, 8> kAccessNames{"public",    "anyone", "viewer",   "reader",
-                                                       "responder", "alerts", "operator", "status"};
+constexpr std::array<std::string_view, 9> kAccessNames{"public",   "anyone",    "viewer",
+                                                       "reader",   "responder", "alerts",
+                                                       "operator", "status",    "responder"};
 
 }  // namespace
 
@@ -31,7 +32,8 @@ bool permits(Access access, Role role) {
   if (access == Access::kOpen || role == Role::kOperator) return true;
   if (role == Role::kAlerts) return access == Access::kAlerts;
   if (role == Role::kReader) return access == Access::kViewer || access == Access::kReader;
-  return role == Role::kResponder && (access == Access::kViewer || access == Access::kResponder);
+  return role == Role::kResponder && (access == Access::kViewer || access == Access::kResponder ||
+                                      access == Access::kFullSignIn);
 }
 
 }  // namespace slack

@@ -22,6 +22,7 @@ enum class Access {
   kAlerts,     // Alert sources.
   kOperator,
   kStatusPage,  // On the status listener. Anyone.
+  kFullSignIn,  // Responders, unless Caller::is_from_page.
 };
 
 [[nodiscard]] inline bool is_on_admin_listener(Access access) {
@@ -43,11 +44,17 @@ struct Caller {
   std::string team{};
   std::string enterprise{};
   bool guest = false;  // Slack did not confirm that the user is a full member.
+  // The session began with a page's link. Pages get forwarded, so it has only a responder's rights.
+  bool is_from_page = false;
 
   // The author of the caller's changes: a person's id, or "@" and the token's name.
   [[nodiscard]] std::string actor() const { return user.empty() ? PersonId::of_token(name) : user; }
 
   bool operator==(const Caller&) const = default;
 };
+
+inline constexpr std::string_view kPageSessionRefusal =
+    "a session that began with a page cannot do this, because pages get forwarded; sign out, and "
+    "request a link or sign in another way";
 
 }  // namespace slack

@@ -185,7 +185,8 @@ class FeatureContext {
   [[nodiscard]] virtual bool must_probe(std::string_view /*server*/) const { return false; }
   // The results of this peer's background health checks, or null until each has run once.
   [[nodiscard]] virtual const std::vector<Finding>* own_findings() const { return nullptr; }
-  // One key for each rotation of the cluster secret: the current one, then the latest first.
+  // One key for each rotation of the cluster secret: the current one, then the latest first. Before
+  // a rotation, the key of the first secret, if this peer has one.
   [[nodiscard]] virtual std::vector<LinkKey> link_keys() const { return {}; }
   // `version` is that of the feature, for OtherPeer::is_older.
   [[nodiscard]] virtual PeerFacts peer_facts(std::uint16_t /*version*/) const { return {}; }

@@ -1,4 +1,4 @@
-// A key for signing links, derived from a rotated cluster secret.
+// A key for signing links, derived from a cluster secret.
 #pragma once
 
 #include <string>
@@ -9,7 +9,7 @@ namespace slack {
 
 struct LinkKey {
   std::string key;
-  crdt::WallTime made;
+  crdt::WallTime made{};  // By a rotation. Zero for the first secret.
 };
 
 }  // namespace slack

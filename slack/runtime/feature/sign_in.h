@@ -47,12 +47,15 @@ struct SignIn {
   std::string peer{};
   std::string local_token{};
   std::uint32_t lifetime = 0;  // Set by add_sign_in().
+  // Whether use extends a person's session. It reads as false if a release up to 0.6.0 has stored
+  // the sign-in, because those do not say whether it came from a page or from single sign-on.
+  bool is_renewable = true;
 
   static auto fields(auto& self) {
     auto& who = self.caller;
     return std::tie(who.role, who.name, who.user, who.team, who.enterprise, who.guest, self.created,
                     self.expires, self.token_hash, self.needs_press, self.peer, self.local_token,
-                    self.lifetime);
+                    self.lifetime, who.is_from_page, self.is_renewable);
   }
 };
 

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "node/demo/harness/membership.h"
+
 namespace tests {
 
 ProxiedTeam::ProxiedTeam(const std::string& file, int peers)
@@ -19,6 +21,7 @@ ProxiedTeam::ProxiedTeam(const std::string& file, int peers)
     setup["alerts"]["rules"].push_back({{"match", {{"for", person(i)}}}, {"page", policy}});
   }
   setup["alerts"]["rules"][kPeople]["page"] = "policy-0";
+  enable_oauth(cluster, nlohmann::json::object()).value();  // An invitation needs its secret.
   cluster.start_all().value();
   cluster.settle(kClusterPatience).value();
   cluster[1].admin().ask("POST", "/apply", setup).value();

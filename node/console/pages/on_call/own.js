@@ -3,6 +3,7 @@
 import { request } from "../../api/client.js";
 import { ownTeams } from "../../api/directory.js";
 import { Resource } from "../../api/resource.js";
+import { session } from "../../api/session.js";
 import { replaceAddress } from "../../router.js";
 import { h } from "../../ui/dom.js";
 import { dayStart } from "./calendar.js";
@@ -57,7 +58,7 @@ export function ownTab(signal, query, list) {
   const duties = new DutiesCard(signal, null, reload);
   schedules.poll(POLL_MS);
   const notices = noticesCard(signal);
-  const contacts = new ContactsCard(signal);
+  const contacts = session.current?.from_page ? null : new ContactsCard(signal);
   const zone = new ZoneCard(reload);
   if (query.has("away")) {
     replaceAddress("/on-call/me");
@@ -70,7 +71,7 @@ export function ownTab(signal, query, list) {
       h("div.stack", duties.view(directory, true), requestsCard(schedules.data ?? [], reload)),
       h(
         "div.stack",
-        contacts.view(),
+        contacts?.view(),
         duties.duties.data && zone.view(duties.duties.data.zone),
         notices(),
       ),

@@ -30,6 +30,7 @@ OrDenial<std::string> person_in_path(const OnCallRequest& call) {
 OrDenial<std::string> managed_person_in_path(const OnCallRequest& call) {
   auto user = person_in_path(call);
   if (!user || *user == call.caller.user || call.caller.role == Role::kOperator) return user;
+  if (call.caller.is_from_page) return Denial(403, std::string(kPageSessionRefusal));
   Teams teams(call.setup);
   for (const std::string& team :
        call.caller.user.empty() ? std::set<std::string>() : teams.managed_by(call.caller.user)) {
@@ -54,13 +55,12 @@ std::optional<Denial> why_not_managed(const OnCallRequest& call, const std::stri
   return std::nullopt;
 }
 
-// A token's change is no news, as for a team. See team_news.h.
 void tell_of_absence(const OnCallRequest& call, const std::string& user, const Absence& absence,
                      DutyChange::Kind kind) {
-  if (call.caller.user.empty() || call.caller.user == user) return;
+  if (call.caller.user == user) return;
   const DutyNews news{
       call.setup.peer().now,
-      {{kind, {.entry = "", .start = absence.start, .end = absence.end}, call.caller.user}},
+      {{kind, {.entry = "", .start = absence.start, .end = absence.end}, call.caller.actor()}},
       1};
   call.context.update(duty_record_key(user), news.at,
                       [&](crdt::Edit& edit) { write_duty_news(edit, news); });

@@ -19,6 +19,9 @@ namespace {
 constexpr std::size_t kRequestedAddressBytesMax = 320;
 // Sending in the request's own batch would delay its response.
 constexpr std::chrono::milliseconds kLinkRequestDelay{250};
+constexpr std::string_view kNoSignInKey =
+    "links in messages sign people in only with peers.cluster_secret_file, and once all peers run "
+    "release 0.6.0 or later; an operator can make a link with `muster sign-ins link`";
 
 std::vector<Contact> personal_contacts(OnCallSetup& setup, const std::string& user) {
   std::vector<Contact> contacts = setup.contacts(user);
@@ -85,8 +88,9 @@ RouteResponse serve_sign_in_link(FeatureContext& context, const RouteRequest& re
   const auto refuse = [](const crdt::Error& error, int status) {
     return web_page(status, "You are not signed in", "The reason: " + error.message + '.');
   };
-  const auto caller = admit_user(context, ticket->user);
+  auto caller = admit_user(context, ticket->user);
   if (!caller) return refuse(caller.error(), 403);
+  caller->is_from_page = !ticket->pages.empty();
   const auto unused = spend_ticket(context, *ticket, *caller);
   if (!unused) return refuse(unused.error(), 503);
   if (!*unused) return redirect_to(expired + (next.empty() ? "" : '?' + form_encode("next", next)));
@@ -104,6 +108,7 @@ void serve_invitation(const OnCallRequest& call, const Respond& respond) {
   if (!user) return respond(error_response(404, user.error().message));
   if (!call.setup.lists(*user) || call.setup.is_deactivated(*user))
     return respond(error_response(422, "this person is not in `people`, or is deactivated"));
+  if (!has_sign_in_key(call.context)) return respond(error_response(422, kNoSignInKey));
   if (true_at(parse_json(call.request.body).value_or(nullptr), "link")) {
     if (!is_operator) return respond(error_response(403, "only an operator can see the link"));
     const std::string token = issue_token(call.context, {*user, {}, kInvitationMinutes});
@@ -144,6 +149,7 @@ RouteResponse LinkRequests::serve(const RouteRequest& request) {
     return error_response(
         400, R"(the body needs an "address", such as an e-mail address or a phone number)");
   }
+  if (!has_sign_in_key(context_)) return error_response(422, kNoSignInKey);
   if (waiting_.size() == kWaitingMax)
     return error_response(429, "too many links are being requested; try again");
   if (waiting_.empty()) send_at_ = context_.now().steady + kLinkRequestDelay;

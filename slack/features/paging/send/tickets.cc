@@ -36,7 +36,7 @@ std::string ticket_signature(const std::string& key, std::string_view content) {
   return hmac_sha256(key, content).substr(0, kTicketSignatureBytes);
 }
 
-enum class KeyState { kExpired, kReplaced, kCurrent };
+enum class KeyState { kExpired, kAcknowledges, kSignsIn };
 
 struct TicketKey {
   std::string key;
@@ -48,14 +48,16 @@ struct TicketKey {
   }
 };
 
-// The oldest is first. Unless there is none, the last is current.
+// The oldest is first.
 std::vector<TicketKey> ticket_keys(FeatureContext& context) {
   std::vector<TicketKey> keys;
-  KeyState state = KeyState::kCurrent;
-  for (LinkKey& rotated : context.link_keys()) {
-    const bool is_recent = context.cluster_time() <= rotated.made + kTicketLifetime;
-    keys.push_back({std::move(rotated.key), state});
-    state = is_recent ? KeyState::kReplaced : KeyState::kExpired;
+  KeyState state = KeyState::kAcknowledges;
+  for (LinkKey& derived : context.link_keys()) {
+    keys.push_back({std::move(derived.key), keys.empty() ? KeyState::kSignsIn : state});
+    const bool is_rotated = derived.made != crdt::WallTime();
+    state = is_rotated && derived.made + kTicketLifetime < context.cluster_time()
+                ? KeyState::kExpired
+                : KeyState::kAcknowledges;
   }
   std::vector<std::string> stored = stored_ticket_keys(context);
   std::ranges::reverse(stored);
@@ -131,7 +133,7 @@ std::string issue_token(FeatureContext& context, const Ticket& ticket) {
     out.length_prefixed(ref.incident.name()).length_prefixed(ref.page);
   const std::string content = out.take();
   std::string bytes = ticket_signature(keys.front().key, content) + content;
-  if (keys.front().state != KeyState::kCurrent) bytes += ticket_signature(keys.back().key, bytes);
+  if (keys.front().state != keys.back().state) bytes += ticket_signature(keys.back().key, bytes);
   return to_base64url(bytes);
 }
 
@@ -151,7 +153,7 @@ std::optional<Ticket> redeem_token(FeatureContext& context, std::string_view tok
   const auto lifetime = lifetime_of(view_of(context), ticket.user);
   if (lifetime && *lifetime > issued >> kReleasedTicketBits) return std::nullopt;
   ticket.can_sign_in =
-      verified->state == KeyState::kCurrent && ticket.sign_in_minutes > 0 && lifetime &&
+      verified->state == KeyState::kSignsIn && ticket.sign_in_minutes > 0 && lifetime &&
       *lifetime == issued >> kReleasedTicketBits &&
       has_tagged_address(context, ticket.user, verified->key, minutes >> kReleasedTicketBits);
   while (in.left() > 0) {

@@ -1,11 +1,12 @@
 // The tokens in links and buttons that acknowledge pages and sign people in.
 //
-// A token states whom it was sent to and which pages it answers, and is signed with a replicated
-// key. It therefore works on a peer that has not heard of the page. The first key is stored,
-// because a single peer may lack a cluster secret. Each rotation of that secret gives a new key.
+// A token states whom it was sent to and which pages it answers, and is signed with keys that all
+// peers have. It therefore works on a peer that has not heard of the page.
 //
-// A replaced key signs nobody in, but still acknowledges for kTicketLifetime. During that time, it
-// signs each new token too, so that a peer which has missed the rotation takes the answer.
+// Only the key of the current cluster secret signs people in. The stored key only acknowledges,
+// because backups hold it. It serves the peers that lack the secret, and those of release 0.6.0.
+// After a rotation, all earlier keys acknowledge for kTicketLifetime. The oldest key that
+// acknowledges signs each new token too, so that a peer without the current one takes the answer.
 #pragma once
 
 #include <chrono>
@@ -35,6 +36,11 @@ struct Ticket {
 // Stores a key if this peer has none. Call it before pages are likely, so that all peers have the
 // key by then.
 void ensure_ticket_key(FeatureContext& context);
+
+// Whether this peer can issue tokens that sign people in.
+[[nodiscard]] inline bool has_sign_in_key(const FeatureContext& context) {
+  return !context.link_keys().empty();
+}
 
 // Returns "" if no key could be stored.
 [[nodiscard]] std::string issue_token(FeatureContext& context, const Ticket& ticket);

@@ -163,7 +163,7 @@ Notification notification_of(FeatureContext& context, const std::string& id,
   Notification notification{id, recipient.user, recipient.contact, recipient.route()};
   users::SharedReader reader(view_of(context));
   notification.peer = peer_for_links(context);
-  notification.signs_in = signs_in;
+  notification.signs_in = signs_in && has_sign_in_key(context);
   notification.endings = content.endings;
   notification.attempts = attempts_text(content.attempts);
   Ticket ticket{recipient.user,

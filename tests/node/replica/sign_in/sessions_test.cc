@@ -39,6 +39,16 @@ TEST(ApiSession, RenewsWhileItIsUsedAndExpiresOtherwise) {
   EXPECT_EQ(team.access_level(used, 2), "nobody");
 }
 
+TEST(ApiSession, FromSingleSignOnEndsAfterThirtyDaysUnlessTheProviderConfirmsIt) {
+  SignInTeam team(ann_with_mail(), true);
+  const std::string cookie = team.by_provider("ann@example.com");
+  team.skip(24h * 29);
+  EXPECT_EQ(team.access_level(cookie), "member");
+  team.skip(24h);
+  EXPECT_EQ(team.access_level(cookie), "nobody");
+  EXPECT_EQ(team.access_level(team.by_provider("ann@example.com")), "member");
+}
+
 TEST(ApiSession, ARenewalDoesNotUndoARevocationAcrossAPartition) {
   SignInTeam team;
   const std::string cookie = team.by_operator("U1");
