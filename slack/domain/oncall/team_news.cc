@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "slack/base/ids/person_id.h"
 #include "slack/base/text/utf8.h"
 #include "slack/domain/oncall/teams.h"
 #include "slack/runtime/feature/packed.h"
@@ -19,7 +18,6 @@ constexpr std::size_t kNewsBytesMax = 1500;
 std::vector<std::string> teams_to_tell(OnCallSetup& setup, const std::string& actor,
                                        const std::set<std::string>& teams) {
   std::vector<std::string> others;
-  if (!PersonId(actor).is_person()) return others;
   for (const std::string& team : teams) {
     const bool belongs = team.empty()
                              ? setup.people().profile(actor).is_operator

@@ -16,15 +16,14 @@ inline constexpr std::chrono::hours kTeamNewsFor{20};  // Less than an outbox ke
 
 struct TeamNews {
   crdt::WallTime at{};
-  std::string by{};                  // A person.
+  std::string by{};                  // A person or a token.
   std::string text{};                // Plain text that follows their name, such as "has changed X."
   std::vector<std::string> teams{};  // "" stands for the operators.
 
   static auto fields(auto& self) { return std::tie(self.at, self.by, self.text, self.teams); }
 };
 
-// Returns those of the teams to which the actor does not belong. A token gets none, because a
-// script that runs at each deployment is no news.
+// Returns those of the teams to which the actor does not belong. A token belongs to none.
 [[nodiscard]] std::vector<std::string> teams_to_tell(OnCallSetup& setup, const std::string& actor,
                                                      const std::set<std::string>& teams);
 

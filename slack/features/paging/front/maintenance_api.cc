@@ -67,7 +67,6 @@ std::vector<std::string> firing_in_scope(const OnCallScope& call, const Window& 
 // A window on other labels concerns the teams that have such an alert now. Otherwise every team
 // would hear of each window for one host.
 void tell_owners(const OnCallScope& call, const Window& window) {
-  if (!PersonId(window.by).is_person()) return;
   Window broad = window;
   std::erase_if(broad.match, [&](const auto& condition) {
     return condition.first != "service" &&

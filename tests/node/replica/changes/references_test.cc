@@ -127,6 +127,21 @@ TEST_F(References, OwnersAreToldOfAnOutsidersOverrideOrWindow) {
   EXPECT_THAT(team.message(), HasSubstr("It holds the pages of all alerts"));
 }
 
+TEST_F(References, OwnersAreToldOfATokensOverrideOrWindow) {
+  const api::Via script{team.grant("deploy", "responder")};
+  team.write("POST", "/maintenance", {{"match", json::object()}, {"duration", "7d"}}, script);
+  team.wait(3s);
+  ASSERT_THAT(team.received(),
+              testing::IsSupersetOf({"email mia@example.com", "email max@example.com"}));
+  EXPECT_THAT(team.message(), AllOf(HasSubstr("@deploy has added a maintenance window"),
+                                    HasSubstr("It holds the pages of all alerts")));
+  team.requests.clear();
+  override_pay(nullptr, script);
+  team.wait(3s);
+  ASSERT_THAT(team.received(), ElementsAre("email mia@example.com"));
+  EXPECT_THAT(team.message(), HasSubstr("@deploy has put nobody on call for pay"));
+}
+
 TEST_F(References, AManagerRevokesHerTokensAndCannotUseUpTheNames) {
   const api::Via mia = team.as("mia");
   const json other = team.write("POST", "/services/web/tokens", json::object());
