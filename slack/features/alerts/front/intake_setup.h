@@ -4,6 +4,7 @@
 #include <map>
 #include <set>
 #include <string>
+#include <utility>
 
 #include "slack/domain/alert/model/present_config.h"
 #include "slack/features/alerts/formats/sources.h"
@@ -27,6 +28,11 @@ class IntakeSetup {
   // Returns what is left of the token's limit. It grows back evenly within an hour.
   [[nodiscard]] Allowance& allowance_of(const std::string& token, std::size_t per_hour);
 
+  // The key of the latest alert that the token's unreadable bodies share, or "".
+  [[nodiscard]] std::string& shared_key_of(const std::string& token, const std::string& service) {
+    return shared_keys_[{token, service}];
+  }
+
   [[nodiscard]] GroupTurns& turns() { return turns_; }
 
   // The keys of the groups and events whose deliveries are being stored in parts, or wait for that.
@@ -45,6 +51,7 @@ class IntakeSetup {
   Sources sources_;
   std::uint64_t sources_generation_ = 0;
   std::map<std::string, Bucket> buckets_;
+  std::map<std::pair<std::string, std::string>, std::string> shared_keys_;
 };
 
 }  // namespace slack::alerts

@@ -4,6 +4,7 @@
 
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/utf8.h"
+#include "slack/domain/alert/collect.h"
 #include "slack/domain/alert/service_status.h"
 #include "slack/domain/incident/vocabulary/alert_source.h"
 #include "slack/features/alerts/formats/salvage.h"
@@ -19,7 +20,7 @@
 namespace slack::alerts {
 namespace {
 
-// For each token. The further ones of an hour share one alert.
+// For each token. The further ones of an hour share one alert, until someone answers it.
 constexpr std::size_t kUnreadableAlertsPerHour = 3;
 constexpr std::size_t kSamplesPerHour = 60;
 constexpr std::size_t kQuotedBodyBytesMax = 500;
@@ -61,6 +62,29 @@ AlertEvent event_for_unreadable(const Intake& intake, const UnreadableBody& body
           : "It says: " + to_valid_utf8(body.sample.substr(0, kQuotedBodyBytesMax)) +
                 "\nThe error is: " + body.error;
   return event;
+}
+
+bool is_open_to_sharing(const Intake& intake, AlertRecord record) {
+  collect(record, incidents_of(intake.recording.context), intake.config, intake.arrival());
+  return record.firing() && record.state() == AlertState::kFiring &&
+         record.latest_answer() == nullptr;
+}
+
+// Returns the key for a body beyond the limit. A further alert needs an answer to the one before,
+// so they cannot flood anyone. A text that differs only in its numbers stays with its alert.
+std::string shared_key_for(IntakeSetup& setup, const Intake& intake, const UnreadableBody& body) {
+  const auto record_of = [&](const std::string& key) {
+    return load_record(setup.context(), key_state_key(intake.recording.actor, intake.token, key));
+  };
+  const std::string of_hour = intake.service + "/more " +
+                              std::to_string(body.at.time_since_epoch() / std::chrono::hours(1)) +
+                              ' ';
+  std::string own = of_hour + std::to_string(gist_of({.title = body.sample}));
+  if (const auto known = record_of(own); known && !known->listings.empty()) return own;
+  std::string& latest = setup.shared_key_of(intake.token, intake.service);
+  const auto shared = record_of(latest);
+  if (!latest.starts_with(of_hour) || !shared || !is_open_to_sharing(intake, *shared)) latest = own;
+  return latest;
 }
 
 }  // namespace
@@ -144,8 +168,7 @@ crdt::Result<std::string> receive_unreadable(IntakeSetup& setup, Intake intake,
   intake.allowance = &setup.allowance_of("unreadable " + intake.token, kUnreadableAlertsPerHour);
   auto receipt = receive_event(intake, event);
   if (std::exchange(intake.allowance, nullptr)->refused > 0) {
-    event.key = intake.service + "/more " +
-                std::to_string(body.at.time_since_epoch() / std::chrono::hours(1));
+    event.key = shared_key_for(setup, intake, body);
     event.title = "More unreadable alerts from " + intake.token;
     receipt = receive_event(intake, event);
   }

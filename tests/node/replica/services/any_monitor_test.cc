@@ -76,6 +76,39 @@ TEST(AnyMonitor, UnreadableBodiesRaiseFewAlertsAndShowNothingPrivate) {
               AllOf(HasSubstr("Mistyped"), HasSubstr("More unreadable"), Not(HasSubstr("Breach"))));
 }
 
+TEST(AnyMonitor, AnAnswerToFurtherUnreadableBodiesCoversNoOtherText) {
+  for (const char* answer : {"ack", "snooze 30m", "close"}) {
+    SCOPED_TRACE(answer);
+    Shop team;
+    for (int i = 0; i < 6; ++i) team.send_body("Failure " + std::to_string(i), "alertmanager");
+    const json alerts = team.read("/alerts")["alerts"];
+    ASSERT_THAT(alerts, SizeIs(4));
+    for (const json& alert : alerts) EXPECT_EQ(team.say(alert["title"], answer).status, 200);
+    team.wait(10s);
+    static_cast<void>(team.news());
+
+    team.send_body("Payments are down", "alertmanager");
+    team.wait(20s);
+    EXPECT_THAT(team.news(), ElementsAre("ntfy ann"));
+    EXPECT_THAT(team.last("ntfy").text(), HasSubstr("Payments are down"));
+    for (const char* body : {"Search is down", "Mail is down"})
+      team.send_body(body, "alertmanager");
+    EXPECT_THAT(team.read("/alerts?state=all&service=shop")["alerts"], SizeIs(5));
+  }
+}
+
+TEST(AnyMonitor, AnUnreadableBodyThatKeepsComingWithOtherNumbersStaysAcknowledged) {
+  Shop team;
+  for (int i = 0; i < 6; ++i) team.send_body("Failure " + std::to_string(i), "alertmanager");
+  const json alerts = team.read("/alerts")["alerts"];
+  for (const json& alert : alerts) team.say(alert["title"], "ack");
+  team.wait(10s);
+  static_cast<void>(team.news());
+  for (int i = 6; i < 9; ++i) team.send_body("Failure " + std::to_string(i), "alertmanager");
+  team.wait(20s);
+  EXPECT_THAT(team.news(), IsEmpty());
+}
+
 TEST(AnyMonitor, TheRecipientOfAMessageSelectsTheServiceUnlessTheTokenHasOne) {
   Shop team(R"({"services": {"office": {"policy": "managers"}}})");
   const std::string head = "To: Alerts+Office@example.com\nCc: shop@example.com\nSubject: ";
