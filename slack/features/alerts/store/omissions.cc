@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <set>
-#include <utility>
 
 #include "crdt/base/injected_bugs.h"
 #include "crdt/document/path.h"
@@ -18,7 +17,7 @@ namespace {
 // The path "token/<name>" holds the time of the latest suspicious delivery.
 constexpr const char* kSharedTokensKey = "trouble/shared-tokens";
 constexpr std::string_view kSharedTokenPath = "token";
-constexpr std::chrono::days kSharedTokenReportedFor{3};
+constexpr std::chrono::days kSharedTokenSuspectedFor{3};
 
 // Returns the group's firing alerts that a complete delivery does not list.
 std::vector<AlertRecord> omitted_alerts(const Intake& intake, const Payload& payload,
@@ -63,6 +62,18 @@ bool looks_like_second_server(const Intake& intake, const Payload& payload,
   });
 }
 
+bool is_recent_suspicion(const FeatureContext& context, crdt::BytesView noted) {
+  return context.cluster_time() <= unpack<crdt::WallTime>(noted) + kSharedTokenSuspectedFor;
+}
+
+bool is_token_suspected(const Intake& intake) {
+  FeatureContext& context = intake.recording.context;
+  const auto document = context.copy_of(kSharedTokensKey);
+  const crdt::Leaf* noted =
+      document ? document->winner(crdt::child_path(kSharedTokenPath, intake.token)) : nullptr;
+  return noted != nullptr && is_recent_suspicion(context, noted->value);
+}
+
 void note_shared_token(const Intake& intake, crdt::WallTime time) {
   intake.recording.context.update(kSharedTokensKey, time, [&](crdt::Edit& edit) {
     edit.write(crdt::child_path(kSharedTokenPath, intake.token), pack(time));
@@ -85,13 +96,19 @@ bool store_omissions(const Intake& intake, const Payload& payload, ReportFacts& 
   crdt::WallTime group_end;
   for (const Alert& alert : payload.alerts)
     group_end = std::max(group_end, alert.end.value_or(crdt::WallTime::max()));
-  bool is_first = true;
-  for (const AlertRecord& record : omitted_alerts(intake, payload, facts.group_source)) {
-    // The delivery may be a late one, from before this alert began.
-    if (record.omission || record.current().sent_start > group_end) continue;
-    facts.has_group_changed = true;
-    if (std::exchange(is_first, false) && looks_like_second_server(intake, payload, record))
-      note_shared_token(intake, facts.time);
+  std::vector<AlertRecord> omitted = omitted_alerts(intake, payload, facts.group_source);
+  // The delivery may be a late one, from before an alert began.
+  std::erase_if(omitted, [&](const AlertRecord& record) {
+    return record.omission || record.current().sent_start > group_end;
+  });
+  if (omitted.empty()) return true;
+  facts.has_group_changed = true;
+  if (looks_like_second_server(intake, payload, omitted.front())) {
+    note_shared_token(intake, facts.time);
+    return true;
+  }
+  if (is_token_suspected(intake)) return true;
+  for (const AlertRecord& record : omitted) {
     const auto write = [&](crdt::Edit& edit) {
       write_omission(edit, Omission{record.reported(), facts.time});
     };
@@ -106,14 +123,12 @@ Findings shared_token_findings(FeatureContext& context) {
   if (!document) return findings;
   crdt::for_each_below(
       *document, kSharedTokenPath, [&](const std::string& path, auto leaves, auto) {
-        const auto at = unpack<crdt::WallTime>(leaves.front().value);
-        if (at + kSharedTokenReportedFor < context.cluster_time()) return;
+        if (!is_recent_suspicion(context, leaves.front().value)) return;
         const std::string token = crdt::unescape_part(path.substr(kSharedTokenPath.size() + 1));
         findings.push_back({"shared-token",
                             "Two Alertmanagers seem to use the token " + escape_control(token) +
                                 ": a delivery dropped a firing alert, and listed only unrelated "
-                                "ones. Each then stops "
-                                "the other's pages",
+                                "ones. For three days, a silence there stops no page",
                             "Give each Alertmanager cluster a token of its own. If that alert was "
                             "silenced, ignore this",
                             false});

@@ -11,7 +11,8 @@ namespace slack::alerts {
 [[nodiscard]] std::uint64_t group_source_of(const Intake& intake, const Payload& payload);
 
 // Alertmanager leaves out what is silenced or inhibited, and lists it again if it still fires
-// afterwards. Returns false if the store failed.
+// afterwards. Nothing is stored while two servers seem to share the token, because each leaves out
+// the other's alerts. Returns false if the store failed.
 [[nodiscard]] bool store_omissions(const Intake& intake, const Payload& payload,
                                    ReportFacts& facts);
 

@@ -82,6 +82,26 @@ TEST(SharedToken, DoctorAsksForATokenEachWhicheverClusterFiresFirst) {
   }
 }
 
+TEST(SharedToken, NeitherClusterStopsTheOthersPagesOnceThatIsSuspected) {
+  Shop team;
+  const json production = team.alert("prod", {{"severity", "error"}});
+  const json staging = team.alert("staging", {{"severity", "warning"}});
+  send_whole_group(team, {production});
+  send_whole_group(team, {staging});
+  EXPECT_EQ(team.listed("HighErrorRate on prod")["attention"], "escalating");
+  // By itself, this delivery would pass for an inhibition.
+  send_whole_group(team, {team.alert("staging-db", {{"severity", "critical"}})});
+  EXPECT_EQ(team.listed("HighErrorRate on prod")["attention"], "escalating");
+  team.wait(30s);
+  EXPECT_THAT(team.received(), Contains("ntfy bob"));
+
+  team.token = team.token_for("other", "shop");
+  const json kept = team.alert("web2", {{"severity", "error"}});
+  send_whole_group(team, {team.alert("web1", {{"severity", "error"}}), kept});
+  send_whole_group(team, {kept});
+  EXPECT_EQ(team.listed("HighErrorRate on web1")["attention"], "muted");
+}
+
 TEST(SharedToken, ASilenceOrAnInhibitionIsNoSignOfIt) {
   Shop team;
   const json one = team.alert("web1", {{"severity", "warning"}});
