@@ -71,6 +71,7 @@ struct HttpRequest {
   // The names and values of If-None-Match, and of the non-standard headers with no member above.
   std::vector<std::pair<std::string, std::string>> other_headers{};
   bool from_google_check = false;  // The User-Agent is that of Google Cloud's health checks.
+  bool from_previewer = false;     // A GET with the User-Agent of a chat's link previews.
 
   bool operator==(const HttpRequest&) const = default;
 };

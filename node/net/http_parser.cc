@@ -1,5 +1,7 @@
 #include "node/net/http_parser.h"
 
+#include <algorithm>
+#include <array>
 #include <boost/asio/buffer.hpp>
 #include <boost/beast/core/string.hpp>
 #include <boost/beast/http/basic_parser.hpp>
@@ -12,6 +14,7 @@
 #include "crdt/base/check.h"
 #include "crdt/base/parse_integer.h"
 #include "node/net/http_head.h"
+#include "slack/base/text/ascii.h"
 
 namespace node {
 namespace {
@@ -24,6 +27,30 @@ using boost::system::error_code;
 // The number of values kept for a repeated header. Two are enough to detect a duplicate.
 constexpr std::size_t kRepeatsMax = 2;
 constexpr std::size_t kOtherHeadersMax = 64;  // A chain of proxies adds about 20.
+
+// Parts of the User-Agent with which chat programs fetch a pasted link. Signal calls itself
+// WhatsApp, Teams SkypeUriPreview, and iMessage facebookexternalhit.
+constexpr std::array kPreviewerMarks{"slackbot-linkexpanding",
+                                     "api.slack.com/robots",
+                                     "discordbot",
+                                     "telegrambot",
+                                     "whatsapp/",
+                                     "mattermost-bot",
+                                     "synapse (bot",
+                                     "google-pagerenderer",
+                                     "facebookexternalhit",
+                                     "twitterbot",
+                                     "linkedinbot",
+                                     "microsoftpreview",
+                                     "uripreview",
+                                     "urlpreview",
+                                     "linkpreview"};
+
+bool is_previewer(std::string_view user_agent) {
+  const std::string text = slack::to_lower(user_agent);
+  return std::ranges::any_of(kPreviewerMarks,
+                             [&](const char* mark) { return text.find(mark) != text.npos; });
+}
 
 class Sink final : public http::basic_parser<true> {
  public:
@@ -67,6 +94,8 @@ class Sink final : public http::basic_parser<true> {
       request.origin = value;
     } else if (field == http::field::user_agent) {
       request.from_google_check = value.starts_with("GoogleHC/");
+      request.from_previewer =
+          request.method == "GET" && is_previewer({value.data(), value.size()});
     } else if (field == http::field::expect) {
       expects_continue = iequals(value, "100-continue");
     } else if (field == http::field::unknown || field == http::field::if_none_match) {

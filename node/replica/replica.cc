@@ -93,6 +93,10 @@ class Replica::Impl {
       return slack_.serve(now, request);
     }
     if (health_.serve(now, request)) return;
+    // A pasted address can hold a token. Its preview must not count as a job's report or as a
+    // monitor's mistake, or show a page to a channel.
+    if (request.from_previewer && !request.target.starts_with("/ui"))
+      return core_.reply(request, 403, "This address has no link preview.\n", "text/plain");
     refusals_.watch(request);
     if (slack::is_slack_path(request.target))
       slack_.report_refusal(request, {404, "this is the admin listener"});

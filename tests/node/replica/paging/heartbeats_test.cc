@@ -1,6 +1,7 @@
 // Heartbeats that Muster expects, and the one that it sends.
 #include "tests/node/replica/paging/pager.h"
 
+#include "node/net/http_parser.h"
 #include "slack/features/alerts/heartbeats/settings.h"
 
 namespace tests::paging {
@@ -36,6 +37,59 @@ TEST(Heartbeats, EachSilenceRaisesOneAlertAndTheNextBeatResolvesIt) {
     team.wait(3s);
     EXPECT_EQ(team.only().mentions("as resolved"), silences);
   }
+}
+
+node::HttpReply fetch_as(Pager& team, const std::string& agent, const std::string& line) {
+  node::HttpParser parser(0);
+  std::size_t taken = 0;
+  parser.put(line + " HTTP/1.1\r\nUser-Agent: " + agent + "\r\n\r\n", taken);
+  node::HttpRequest request = parser.take();
+  request.listener = node::Listener::kAdmin;
+  return team.cluster.ask(0, request);
+}
+
+TEST(Heartbeats, ALinkPreviewIsNoReportButAJobsGetIs) {
+  Pager team(kBackupHeartbeat);
+  const std::string query = "?token=" + team.grant("job", "alerts").substr(7);
+  const std::string address = "/api/v1/alerts/heartbeats/backup" + query;
+  team.wait(45s);
+  for (const char* agent :
+       {"Slackbot-LinkExpanding 1.0", "TelegramBot (like TwitterBot)", "WhatsApp/2.23.20.0 A",
+        "Mozilla/5.0 (compatible; Discordbot/2.0; +https://discordapp.com)", "Mattermost-Bot/1.1",
+        "Mozilla/5.0 (Windows NT 6.1; WOW64) SkypeUriPreview Preview/0.5"}) {
+    for (const std::string& line :
+         {"GET " + address, "HEAD " + address, "GET /v2/heartbeats/backup/ping" + query})
+      EXPECT_EQ(fetch_as(team, agent, line).status, 403) << agent << ": " << line;
+  }
+  team.wait(3s);
+  EXPECT_EQ(heartbeat_state(team), "missing");
+  EXPECT_EQ(team.only().mentions("as resolved"), 0);
+  EXPECT_EQ(fetch_as(team, "curl/8.5.0", "GET " + address).status, 200);
+  team.wait(3s);
+  EXPECT_EQ(team.only().mentions("as resolved"), 1);
+  EXPECT_EQ(
+      fetch_as(team, "Slackbot 1.0 (+https://api.slack.com/robots)", "POST " + address).status,
+      200);
+}
+
+TEST(LinkPreviews, CountAsNoRefusedDeliveryAndShowNoPage) {
+  Pager team;
+  const std::string agent = "Slackbot-LinkExpanding 1.0 (+https://api.slack.com/robots)";
+  const std::string line =
+      "GET /api/v1/alerts/generic?token=" + team.grant("job", "alerts").substr(7);
+  const auto refusals = [&] { return team.finding("refused-alerts"); };
+  fetch_as(team, agent, line);
+  EXPECT_EQ(refusals(), "");
+  fetch_as(team, "curl/8.5.0", line);
+  EXPECT_NE(refusals(), "");
+
+  team.fire();
+  team.wait(2s);
+  const std::string link =
+      "GET " + first_match(team.last("ntfy").fields.dump(), R"((/paging/ack\?t=[\w-]+))");
+  EXPECT_THAT(fetch_as(team, "Mozilla/5.0", link).body, HasSubstr("HighErrorRate"));
+  EXPECT_THAT(fetch_as(team, agent, link).body, Not(HasSubstr("HighErrorRate")));
+  EXPECT_EQ(fetch_as(team, agent, "GET /ui/").status, 200);
 }
 
 TEST(Heartbeats, OneThatNeverArrivesOpensOneIncidentUntilItHasComeBack) {
