@@ -55,12 +55,13 @@ std::optional<Denial> why_not_managed(const OnCallRequest& call, const std::stri
   return std::nullopt;
 }
 
+// Only an operator's token gets here. It usually copies the person's calendar, which is no news.
 void tell_of_absence(const OnCallRequest& call, const std::string& user, const Absence& absence,
                      DutyChange::Kind kind) {
-  if (call.caller.user == user) return;
+  if (call.caller.user.empty() || call.caller.user == user) return;
   const DutyNews news{
       call.setup.peer().now,
-      {{kind, {.entry = "", .start = absence.start, .end = absence.end}, call.caller.actor()}},
+      {{kind, {.entry = "", .start = absence.start, .end = absence.end}, call.caller.user}},
       1};
   call.context.update(duty_record_key(user), news.at,
                       [&](crdt::Edit& edit) { write_duty_news(edit, news); });

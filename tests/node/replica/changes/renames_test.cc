@@ -67,12 +67,13 @@ TEST_F(Renaming, WindowsAndLabelsFollowAService) {
 TEST_F(Renaming, ItCarriesWhatIsStoredAcrossAPartitionAndReportsALostEdit) {
   json edited = stored("schedules");
   edited["days"]["zone"] = "Asia/Tokyo";
+  const api::Via ann{team.sign_in_from_slack("U1"), 2};
   team.split_off(2);
   json renamed = edited["days"];
   renamed.update({{"renamed_from", "days"}, {"zone", "Europe/Berlin"}});
   team.write("POST", "//apply", {{"schedules", {{"daytime", renamed}}}});
   team.write("POST", "/schedules/days/overrides",
-             {{"person", "U3"}, {"end", "2099-01-01T00:00:00Z"}}, {.peer = 2});
+             {{"person", "U3"}, {"end", "2099-01-01T00:00:00Z"}}, ann);
   team.write("POST", "//apply",
              {{"schedules", edited}, {"services", {{"shop", {{"policy", "days"}}}}}}, {.peer = 2});
   team.rejoin();

@@ -14,7 +14,7 @@ TEST(PageChannels, ALinkShowsAButtonAndOnlyAPostAcknowledges) {
   EXPECT_THAT(team.open("GET", link, 1).body,
               AllOf(HasSubstr("<button>Acknowledge"), HasSubstr("checkout")));
   std::string forged = link;
-  forged[forged.size() - 5] ^= 1;
+  forged[forged.size() - 21] ^= 1;  // The last 16 characters only sign in.
   for (const std::string& wrong :
        {forged, link.substr(0, link.size() - 4), std::string("/paging/ack")}) {
     EXPECT_EQ(team.open("POST", wrong, 1).status, 404);
