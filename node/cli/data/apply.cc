@@ -95,13 +95,27 @@ void print_plan(const nlohmann::json& plan) {
   }
 }
 
-// Asks first if the plan would undo edits that were made in the console.
-bool may_overwrite(const nlohmann::json& plan) {
-  const nlohmann::json& edits = slack::child(plan, "overwrites");
-  if (edits.empty()) return true;
-  for (const nlohmann::json& edit : edits) std::cerr << "Warning: " << shown_path(edit) << "\n";
+// Returns a sentence for each result of the plan that nobody should get by accident.
+std::vector<std::string> risks_of(const nlohmann::json& plan) {
+  std::vector<std::string> risks;
+  for (const nlohmann::json& effect : slack::child(plan, "effects")) {
+    if (slack::true_at(effect, "silences") || slack::string_at(effect, "kind") == "published")
+      risks.push_back(slack::string_at(effect, "message"));
+  }
+  for (const char* list : {"unpageable", "overwrites"}) {
+    for (const nlohmann::json& text : slack::child(plan, list))
+      risks.push_back(text.get<std::string>());
+  }
+  return risks;
+}
+
+crdt::Result<void> confirm_risks(const std::vector<std::string>& risks) {
+  if (risks.empty()) return {};
+  for (const std::string& risk : risks) std::cerr << "! " << escape_control(risk) << ".\n";
+  if (!can_prompt()) return crdt::Error("nothing was applied; if this is what you want, add --yes");
   const auto answer = prompt_line("Apply the file anyway? [y/N]");
-  return answer && slack::to_lower(slack::trim(*answer)).starts_with('y');
+  if (answer && slack::to_lower(slack::trim(*answer)).starts_with('y')) return {};
+  return crdt::Error("nothing was applied");
 }
 
 int run_apply(ApplyOptions options) {
@@ -122,9 +136,11 @@ int run_apply(ApplyOptions options) {
   auto client = AdminClient::open(options.admin, AdminClient::kWriteConcernTimeout);
   if (!client) return failed(client.error(), kUnusable);
   const std::string target = "/apply" + *query + "&dry_run=";
-  if (!options.dry_run && !options.json && !options.yes && can_prompt()) {
+  if (!options.dry_run && !options.yes) {
     const auto tried = client->ask("POST", target + "true", *file);
-    if (tried && !may_overwrite(*tried)) return failed(crdt::Error("nothing was applied"), kFailed);
+    if (!tried) return failed(tried.error(), client->failure());
+    if (const auto agreed = confirm_risks(risks_of(*tried)); !agreed)
+      return failed(agreed.error(), kFailed);
   }
   const auto plan = client->ask("POST", target + (options.dry_run ? "true" : "false"), *file);
   if (!plan) return failed(plan.error(), client->failure());
@@ -157,9 +173,12 @@ void add_apply(CLI::App& app, Action& action) {
       "sources, heartbeats, playbooks and models that are missing from a section that the file "
       "has. Deleting a person erases their contacts");
   command->add_flag("--strict", options->strict,
-                    "Refuse a change that would silence recent urgent alerts, and exit with 1");
-  command->add_flag("--yes", options->yes,
-                    "Do not ask before overwriting edits made in the console");
+                    "Refuse a change that would silence recent urgent alerts, even with --yes");
+  command->add_flag(
+      "--yes", options->yes,
+      "Do not ask before silencing urgent alerts, making private ones public, putting "
+      "someone on call who cannot be paged, or overwriting edits made in the console. "
+      "Without a terminal, such a change needs this flag");
   command->add_option("--message", options->message, "A note to record, such as a commit id");
   command->add_flag("--json", options->json, "Print the result as JSON");
   add_wait_options(*command, options->wait);

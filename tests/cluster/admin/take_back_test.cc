@@ -24,7 +24,7 @@ TEST(ConfigDumpOfABackup, BringsBackOnePolicyAndKeepsLaterChanges) {
       "policies": {"web": {"steps": [{"notify": [{"person": "U1"}]}]},
                    "db": {"steps": [{"notify": [{"person": "U1"}]}]}}})")
       .value();
-  on_peer({"apply", file});
+  on_peer({"apply", file, "--yes"});
   on_peer({"backup", "--to", backup});
   EXPECT_THAT(run_muster({"config", "dump", "--backup", backup}),
               testing::EndsWith(on_peer({"config", "dump"})));
@@ -34,7 +34,7 @@ TEST(ConfigDumpOfABackup, BringsBackOnePolicyAndKeepsLaterChanges) {
   ASSERT_NE(on_peer({"config", "dump"}), wanted);
 
   run_muster({"config", "dump", "--backup", backup, "--only", "Policies/Web", "--to", taken});
-  on_peer({"apply", taken});
+  on_peer({"apply", taken, "--yes"});
   EXPECT_EQ(on_peer({"config", "dump"}), wanted);
 
   const auto refusal = [&](const std::string& part) {

@@ -38,7 +38,7 @@ struct SettingsFile : testing::Test {
 
   std::string apply(const std::string& text) {
     EXPECT_TRUE(node::replace_file(path, text));
-    return muster({"apply", path, "--wait", "all", "--timeout", "60s"});
+    return muster({"apply", path, "--yes", "--wait", "all", "--timeout", "60s"});
   }
 
   std::string check(const std::string& text, int expected) {
@@ -97,7 +97,7 @@ TEST_F(SettingsFile, HoldsACompanyOf2000PeopleAnd200Teams) {
   ASSERT_TRUE(
       node::replace_file(path, people.str() + teams.str() + schedules.str() + services.str()));
   // On a slow machine, a peer can stall for long enough to start a new epoch, which ends a --wait.
-  EXPECT_THAT(muster({"apply", path}), HasSubstr("Applied 2800 changes"));
+  EXPECT_THAT(muster({"apply", path, "--yes"}), HasSubstr("Applied 2800 changes"));
   ASSERT_EQ(settle(cluster), "");
   const std::string dump = muster({"config", "dump"}, 0, 3);
   EXPECT_THAT(dump, AllOf(HasSubstr("person-1999:"), HasSubstr("second-199:")));

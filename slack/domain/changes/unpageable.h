@@ -1,0 +1,15 @@
+// Finds the people whom a change leaves on call without a way to page them.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "slack/domain/changes/proposal.h"
+
+namespace slack::changes {
+
+// Returns a text for each such person in a schedule or a policy, unless that was so before. It
+// starts with the entry's JSON path. Marking someone as left does not count.
+[[nodiscard]] std::vector<std::string> newly_unpageable(Proposal& proposal);
+
+}  // namespace slack::changes
