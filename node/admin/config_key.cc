@@ -9,7 +9,9 @@
 #include "crdt/types/mv_register.h"
 #include "slack/base/json/exact_json.h"
 #include "slack/base/text/ascii.h"
+#include "slack/domain/changes/key_table.h"
 #include "slack/features.h"
+#include "slack/runtime/feature/long_value.h"
 
 namespace node {
 namespace {
@@ -29,9 +31,9 @@ crdt::Error config_name_error(const char* start) {
                      " letters, digits, dots, dashes, underscores and slashes");
 }
 
-nlohmann::json describe_config_leaf(const crdt::Leaf& leaf) {
+nlohmann::json describe_config_value(const std::string& json, const crdt::Leaf& leaf) {
   // A faulty peer can store anything. Invalid JSON is shown as null.
-  return {{"value", slack::parse_exact_json(leaf.value).value_or(nlohmann::json())},
+  return {{"value", slack::parse_exact_json(json).value_or(nlohmann::json())},
           {"set_by", leaf.origin.author}};
 }
 
@@ -48,10 +50,8 @@ crdt::Result<void> check_config_prefix(std::string_view prefix) {
 }
 
 crdt::Result<void> check_config_value(std::string_view key, std::string_view json) {
-  if (json.size() > crdt::kValueBytesMax) {
-    return crdt::Error("a value can have at most " + std::to_string(crdt::kValueBytesMax) +
-                       " bytes as JSON");
-  }
+  if (const std::size_t limit = slack::changes::value_bytes_max(key); json.size() > limit)
+    return crdt::Error("a value can have at most " + std::to_string(limit) + " bytes as JSON");
   return slack::app_hooks().validate(key, json);
 }
 
@@ -78,14 +78,12 @@ nlohmann::json describe_config(std::string_view key, const crdt::Document& docum
     out["deleted"] = true;
     return out;
   }
-  crdt::Leaf shown = *values.front();
-  shown.value = *value;
-  out.update(describe_config_leaf(shown));
+  out.update(describe_config_value(*value, *values.front()));
   for (const crdt::Leaf* other : values) {
-    if (other->value == *value) {
+    if (const std::string json = slack::whole_value(document, *other); json == *value) {
       out["set_by"] = other->origin.author;
     } else {
-      out["conflict"].push_back(describe_config_leaf(*other));
+      out["conflict"].push_back(describe_config_value(json, *other));
     }
   }
   return out;
@@ -112,10 +110,9 @@ crdt::DocumentDelta config_delta(AdminContext& context, const AdminRequest& requ
   } else if (is_merged && shared->is_family()) {  // Deleting a single key takes no access away.
     slack::delete_entry(edit);
     if (json) kConfigRegister.write(edit, *std::move(json));
-  } else if (json) {
-    kConfigRegister.write(edit, *std::move(json));
   } else {
-    kConfigRegister.clear(edit);
+    std::string leaf = slack::write_value_parts(edit, json.value_or(""));
+    json ? kConfigRegister.write(edit, std::move(leaf)) : kConfigRegister.clear(edit);
   }
   return {document_key, edit.finish()};
 }

@@ -6,8 +6,12 @@
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/typed_text.h"
+#include "slack/domain/alert/model/rules.h"
+#include "slack/domain/incident/settings/fields.h"
+#include "slack/domain/incident/settings/playbook.h"
 #include "slack/domain/oncall/entries/zone.h"
 #include "slack/domain/oncall/review.h"
+#include "slack/runtime/feature/long_value.h"
 
 namespace slack::changes {
 namespace {
@@ -132,7 +136,20 @@ struct KeyCheck {
 
 }  // namespace
 
+std::size_t value_bytes_max(std::string_view key) {
+  const bool may_be_long = key == alerts::kRulesKey || key == incident::kFieldsKey ||
+                           key.starts_with(incident::kPlaybookKeyPrefix);
+  return may_be_long ? kLongValueBytesMax : crdt::kValueBytesMax;
+}
+
 crdt::Result<void> admit_keys(const ApplyPreview& preview, const SharedKey& shared) {
+  for (const auto& [key, text] : preview.values) {
+    if (text.size() <= crdt::kValueBytesMax || !shared.covers(key)) continue;
+    const auto admitted =
+        oncall::require_release(preview, kRelease07, crdt::concat("$.", shared.section),
+                                "cannot read a value of more than 16 KiB");
+    if (!admitted) return admitted;
+  }
   const nlohmann::json& listed = child(preview.file, shared.section);
   const auto admit_entry = [&](const std::string& name) -> crdt::Result<void> {
     const std::string path = crdt::concat("$.", shared.section, name.empty() ? "" : ".", name);

@@ -6,6 +6,7 @@
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/typed_text.h"
+#include "slack/domain/changes/key_table.h"
 #include "slack/domain/oncall/review.h"
 #include "slack/runtime/feature/shared_config.h"
 
@@ -161,7 +162,7 @@ class Renamer {
           name = found->name;
       });
       text = json_text(value);
-      if (text.size() > crdt::kValueBytesMax)
+      if (text.size() > value_bytes_max(entry->key()))
         return crdt::Error(entry->path() +
                            ": it would be too large with the new name; choose a shorter one");
     }

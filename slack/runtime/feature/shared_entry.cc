@@ -14,6 +14,7 @@
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/calendar.h"
+#include "slack/runtime/feature/long_value.h"
 #include "slack/runtime/feature/packed.h"
 
 namespace slack {
@@ -246,7 +247,8 @@ std::optional<std::string> read_entry(const crdt::Document& document) {
   const crdt::Leaf* latest = document.winner(kEntryValuePath);
   if (latest == nullptr) return std::nullopt;
   const crdt::Document::Siblings counts = document.at(kEntryDeletionsPath);
-  if (counts.size() <= 1 || crdt::injected(crdt::Bug::kEditRestoresAccess)) return latest->value;
+  if (counts.size() <= 1 || crdt::injected(crdt::Bug::kEditRestoresAccess))
+    return whole_value(document, *latest);
   std::vector<const crdt::Leaf*> values;
   for (const crdt::Leaf& value : document.at(kEntryValuePath)) {
     const auto count = deletions_before(document, value);

@@ -25,6 +25,13 @@ std::string path_refused_with(int minor, const std::string& file) {
   return plan ? plan->refusal.substr(0, plan->refusal.find(':')) : plan.error().message;
 }
 
+TEST(KeyTable, RefusesALongValueUntilEveryPeerCanReadIt) {
+  std::string file = "playbooks:\n p:\n  tasks:\n";
+  for (int i = 0; i < 20; ++i) file += "  - " + std::string(1000, 'x') + '\n';
+  EXPECT_EQ(path_refused_with(6, file), "$.playbooks");
+  EXPECT_EQ(path_refused_with(7, file), "");
+}
+
 TEST(KeyTable, RefusesAKeyUntilEveryPeerHasItsRelease) {
   const std::string layer =
       "schedules:\n a:\n  layers:\n  - start: 2026-01-05T09:00\n    period: 1 week\n    "

@@ -1,6 +1,7 @@
 #include "slack/domain/incident/settings/fields.h"
 
 #include <algorithm>
+#include <set>
 
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/comma_list.h"
@@ -45,9 +46,10 @@ std::vector<LabelField> read_fields(const ValueReader& root) {
         item["label"].present() ? item["label"].text(1, kFieldChoiceCharsMax) : field.name;
     if (!item["label"].present() && !field.label.empty() && is_lower(field.label.front()))
       field.label.front() += 'A' - 'a';
+    std::set<std::string> folded;
     for (const ValueReader& one : oncall::optional_items(item["choices"], kFieldChoicesMax)) {
       std::string choice = on_one_line(one.text(1, kFieldChoiceCharsMax));
-      if (choice.empty() || find_choice(field, choice) != nullptr)
+      if (choice.empty() || !folded.insert(casefold(choice)).second)
         one.fail("each choice needs a different text");
       field.choices.push_back(std::move(choice));
     }
