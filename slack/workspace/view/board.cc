@@ -50,8 +50,21 @@ std::string incident_section(const crdt::Document& document, const Incident& inc
                 has_paged_nobody(document, incident, settings) ? kNobodyPagedLine : "",
                 update_line(incident), firing_line(document), paging_line(document)});
   lines.push_back(labels_line(read_own_labels(document)));
-  lines.push_back(links_line(document));
   return one_section(lines);
+}
+
+// Long links need sections of their own. All sections together have at most `chars_max`.
+std::vector<std::string> incident_sections(const crdt::Document& document, const Incident& incident,
+                                           const Settings& settings, std::size_t chars_max) {
+  std::vector<std::string> sections{incident_section(document, incident, settings)};
+  for (std::string& line : link_lines(document, chars_max - utf8_length(sections.front()))) {
+    if (utf8_length(sections.back()) + 1 + utf8_length(line) <= kSectionCharsMax) {
+      sections.back().append("\n").append(line);
+    } else {
+      sections.push_back(std::move(line));
+    }
+  }
+  return sections;
 }
 
 // Release 0.1.0 understands these buttons, except for Edit and Create ticket. `number` is as in
@@ -111,17 +124,22 @@ DrawnBoard draw_board(const crdt::Document& document, const ChannelId& id, const
   JsonWriter json(board.text.blocks);
   json.begin_array();
   std::size_t chars = utf8_length(board.text.fallback) + kBoardFootChars;
+  std::size_t tasks_max = kBoardTasksMax;
   if (incident.declared) {
-    std::string text = incident_section(document, incident, settings);
-    chars += utf8_length(text);
-    write_block(json, {BlockKind::kSection, std::move(text)});
+    std::vector<std::string> sections =
+        incident_sections(document, incident, settings, kMessageCharsMax - chars);
+    tasks_max -= sections.size() / 2;  // A task takes two blocks.
+    for (std::string& text : sections) {
+      chars += utf8_length(text);
+      write_block(json, {BlockKind::kSection, std::move(text)});
+    }
   }
   write_block(json, {BlockKind::kSection, board.text.fallback});
   std::size_t written = 0;
   std::size_t hidden = 0;
   for (const Task& task : list.tasks) {
     if (!task.open(settings.statuses)) continue;
-    if (hidden == 0 && written < kBoardTasksMax) {
+    if (hidden == 0 && written < tasks_max) {
       std::vector<std::string> lines = conflict_lines(task, settings);
       lines.insert(lines.begin(),
                    task_line(task, settings) +

@@ -160,7 +160,6 @@ void write_overview(ReplyBuilder& out, Draft& draft, std::string_view command_na
     out.line(incident_headline(incident, settings));
     out.line(incident_facts(incident));
     out.line(labels_line(read_labels(draft.document())));
-    out.line(links_line(draft.document()));
     out.line(update_line(incident));
     out.line(firing_line(draft.document()));
     out.line(paging_line(draft.document()));
@@ -169,6 +168,8 @@ void write_overview(ReplyBuilder& out, Draft& draft, std::string_view command_na
       out.offer({offer_to_page(incident.service)}, true);
     }
     for (std::string& line : conflict_lines(draft.document(), settings)) out.line(std::move(line));
+    for (std::string& line : link_lines(draft.document(), kReplyCharsMax - kReplyPartCharsMax))
+      out.line(std::move(line));
   }
   const TaskList all = read_tasks(draft.document());
   const TaskCounts counts = count_tasks(all, settings.statuses);

@@ -7,6 +7,7 @@
 #include "slack/base/markup/reply_phrases.h"
 #include "slack/base/text/calendar.h"
 #include "slack/base/text/typed_text.h"
+#include "slack/base/text/utf8.h"
 #include "slack/domain/incident/model/playbook_runs.h"
 #include "slack/domain/incident/render/phrases.h"
 
@@ -168,12 +169,29 @@ std::string labels_line(const LabelValues& labels) {
   return shorten(out, 600, 1000);
 }
 
-std::string links_line(const crdt::Document& document) {
-  std::string out;
-  for (const PresetLink& link : read_routine(document).links)
-    out +=
-        crdt::concat(out.empty() ? "🔗 <" : " · <", escape(link.url), "|", escape(link.title), ">");
-  return shorten(out, 600, 2000);
+std::vector<std::string> link_lines(const crdt::Document& document, std::size_t chars_max) {
+  constexpr std::size_t kLineCharsMax = 3000;  // Of a section in Slack.
+  constexpr std::size_t kCountChars = 20;
+  const std::vector<PresetLink> links = read_routine(document).links;
+  std::vector<std::string> lines;
+  std::size_t chars = kCountChars;
+  const auto add = [&](const std::string& text) {
+    const bool fits = !lines.empty() && utf8_length(lines.back() + text) + 3 <= kLineCharsMax;
+    (fits ? lines.back().append(" · ") : lines.emplace_back("🔗 ")).append(text);
+    chars += utf8_length(text) + 3;
+  };
+  std::size_t hidden = 0;
+  for (const PresetLink& link : links) {
+    const std::string text = crdt::concat("<", escape(link.url), "|", escape(link.title), ">");
+    const std::size_t needed = utf8_length(text) + 3;
+    if (needed > kLineCharsMax || chars + needed > chars_max) {
+      ++hidden;
+    } else {
+      add(text);
+    }
+  }
+  if (hidden > 0) add("and " + std::to_string(hidden) + " more");
+  return lines;
 }
 
 std::string update_line(const Incident& incident) {

@@ -50,8 +50,10 @@ inline constexpr std::size_t kListedCharsMax = 300;  // Of a task's text in a li
 [[nodiscard]] std::string incident_facts(const Incident& incident);
 // "region: eu · type: security", or "" without labels.
 [[nodiscard]] std::string labels_line(const LabelValues& labels);
-// The links that playbooks have added, or "".
-[[nodiscard]] std::string links_line(const crdt::Document& document);
+// The links that playbooks have added, in lines that each fit a section. Those beyond `chars_max`
+// are only counted.
+[[nodiscard]] std::vector<std::string> link_lines(const crdt::Document& document,
+                                                  std::size_t chars_max);
 // The latest status update with its author and time, or "" if there is none.
 [[nodiscard]] std::string update_line(const Incident& incident);
 
