@@ -28,6 +28,17 @@ Rank rank_of(std::string_view word) {
   return found == kRanks.end() ? Rank::kUnknown : found->second;
 }
 
+// Whether the alert would match if it had another word for its severity.
+bool names_same_rank(const slack::oncall::Matcher& match, slack::Labels labels) {
+  const Rank rank = rank_of(slack::label_value(labels, "severity"));
+  const auto words = match.patterns.find("severity");
+  if (rank == Rank::kUnknown || words == match.patterns.end()) return false;
+  return std::ranges::any_of(words->second, [&](const std::string& word) {
+    slack::set_label(labels, "severity", word);
+    return rank_of(word) == rank && match.matches(labels);
+  });
+}
+
 std::string page_of_severity(const json& file, Rank rank) {
   for (const json& severity : child(child(file, "settings"), "severities")) {
     if (rank_of(string_at(severity, "label")) == rank) return string_at(severity, "page");
@@ -136,7 +147,9 @@ Intent::Intent(json file, Names present_names)
 const json& Intent::rule_for(const slack::Labels& labels) const {
   static const json kNone;
   for (std::size_t i = 0; i < rules_.size(); ++i) {
-    if (rules_[i].matches(labels)) return file_["alerts"]["rules"][i];
+    const json& rule = file_["alerts"]["rules"][i];
+    if (rules_[i].matches(labels) || (rule.contains("page") && names_same_rank(rules_[i], labels)))
+      return rule;
   }
   return kNone;
 }
@@ -145,8 +158,11 @@ Route Intent::route(const slack::Labels& labels, const std::string& bound_servic
                     Time began) const {
   const json& rule = rule_for(labels);
   Route route{.rank = rank_of(rule.contains("severity") ? string_at(rule, "severity")
-                                                        : slack::label_value(labels, "severity")),
-              .is_private = slack::true_at(rule, "private")};
+                                                        : slack::label_value(labels, "severity"))};
+  for (std::size_t i = 0; i < rules_.size(); ++i) {
+    route.is_private |=
+        slack::true_at(file_["alerts"]["rules"][i], "private") && rules_[i].matches(labels);
+  }
   route.policies = {string_at(rule, "page"), page_of_severity(file_, route.rank)};
   route.policies.erase("");
   route.is_urgent = route.rank <= Rank::kUnknown || !route.policies.empty();

@@ -1,7 +1,6 @@
 #include "slack/domain/alert/coverage.h"
 
 #include <algorithm>
-#include <iterator>
 #include <map>
 #include <nlohmann/json.hpp>
 #include <optional>
@@ -100,7 +99,6 @@ class RouteReview {
     for (const auto& [name, service] : config_.services) {
       if (setup_.reader().is_concerned(oncall::kServiceKeys, name)) review_service(name, service);
     }
-    std::ranges::move(review_severity_words(config_, ""), std::back_inserter(findings_));
     review_trials();
     review_quiet_pages();
     const OtherAlerts others = review_senders();
@@ -207,7 +205,6 @@ class RouteReview {
   }
 
   void review_service(const std::string& name, const oncall::Service& service) {
-    std::ranges::move(review_severity_words(config_, name), std::back_inserter(findings_));
     const auto is_urgent = [&](const Severity& severity) {
       return config_.is_urgent(service, &severity);
     };

@@ -51,7 +51,7 @@ std::string explain_route(const EntryNames& entries, const AlertConfig& config,
   std::string text;
   if (is_self_alert(routing)) {
     text = "Muster has raised it about itself. ";
-  } else if (const auto rule = config.rules.position_for(labels)) {
+  } else if (const auto rule = config.rule_for(labels, details.token_service).position) {
     text = crdt::concat("Rule ", std::to_string(*rule + 1), " matched",
                         matched_labels(config.rules.rules.at(*rule).match, labels), ". ");
   }

@@ -4,7 +4,6 @@
 #include <string>
 
 #include "slack/domain/alert/model/routing.h"
-#include "slack/runtime/hooks/finding.h"
 
 namespace slack::alerts {
 
@@ -12,9 +11,5 @@ namespace slack::alerts {
 // page ask for.
 [[nodiscard]] bool is_silent_for_lack_of_labels(const AlertConfig& config, const Labels& labels,
                                                 const std::string& service);
-
-// Finds the conditions that page for a severity's name, such as SEV1, while alerts with the word
-// that monitors use for it are silent. `service` is "" for the rules.
-[[nodiscard]] Findings review_severity_words(const AlertConfig& config, const std::string& service);
 
 }  // namespace slack::alerts

@@ -21,7 +21,7 @@ crdt::WallTime Intake::arrival() const {
 
 bool Intake::admits(const AlertRecord& record, const Labels& labels, bool is_resolution) const {
   const bool adds = is_resolution ? record.listings.empty() && record.end.at == crdt::WallTime()
-                                  : !record.firing() && !config.rules.rule_for(labels).ignore;
+                                  : !record.firing() && !rule_for(labels).ignore;
   if (allowance == nullptr || !adds) return true;
   if (allowance->left < 1) {
     ++allowance->refused;

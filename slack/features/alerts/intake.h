@@ -51,6 +51,9 @@ struct Intake {
   [[nodiscard]] Routing route(const Labels& labels) const {
     return config.route(labels, service, arrival());
   }
+  [[nodiscard]] Rule rule_for(const Labels& labels) const {
+    return config.rule_for(labels, service, arrival());
+  }
   // A firing alert keeps its route until its next round.
   [[nodiscard]] crdt::WallTime routed_at(const AlertRecord& record) const {
     return record.firing() ? record.routed_at() : arrival();

@@ -7,6 +7,7 @@
 #include "crdt/base/injected_bugs.h"
 #include "slack/base/text/ascii.h"
 #include "slack/domain/alert/model/self_alerts.h"
+#include "slack/domain/alert/model/severity_names.h"
 #include "slack/domain/incident/change/lifecycle.h"
 #include "slack/domain/incident/model/labels.h"
 #include "slack/domain/incident/settings/store.h"
@@ -102,6 +103,103 @@ bool depends_on_hours(const oncall::Service& service, const oncall::ServiceRoute
                      [](const oncall::ServiceRoute& one) { return one.hours.has_value(); });
 }
 
+struct AlertToRoute {
+  const Labels& labels;
+  const std::string& token_service;
+  crdt::WallTime began;
+};
+
+// With `has_other_name`, routes can name the severity by any word. It is set if one may have.
+Routing route_once(const AlertConfig& config, const Rule& rule, const AlertToRoute& alert,
+                   bool* has_other_name) {
+  const Labels& labels = alert.labels;
+  const Severity* severity = severity_for(config.settings, rule, labels);
+  Routing routing{
+      .severity = severity == nullptr ? "" : severity->name,
+      .policies = config.policies_for(rule, severity),
+      .is_ignored = rule.ignore,
+      .has_first_severity = !rule.ignore && severity == &config.settings.severities.front(),
+      .is_private = rule.is_private};
+  std::string name = config.renames.present_service(
+      alert.token_service.empty() ? service_name_for(config, rule, labels) : alert.token_service);
+  const oncall::Service* owner = rule.ignore ? nullptr : config.service(name);
+  if (rule.ignore || !rule.notifies) silence_on_purpose(routing, "alerts/rules");
+  if (owner == nullptr) add_matching_playbooks(routing, config, labels);
+  if (owner == nullptr && routing.policies.empty() && !routing.silence)
+    route_by_default(routing, config, severity, name);
+  if (owner == nullptr)
+    return or_by_default_priority(std::move(routing), config, labels, alert.began);
+  const auto route_in = [&](const oncall::Service& service) -> const oncall::ServiceRoute* {
+    std::optional<oncall::Service> widened;
+    if (has_other_name != nullptr)
+      widened = with_alerts_word(service, config.settings, severity, labels);
+    if (widened) *has_other_name = true;
+    const oncall::Service& tested = widened ? *widened : service;
+    const oncall::ServiceRoute* found =
+        tested.route_for(labels, config.zones, alert.began, !config.is_urgent({}, severity));
+    return found == nullptr ? nullptr : service.routes.data() + (found - tested.routes.data());
+  };
+  const oncall::ServiceRoute* taken = route_in(*owner);
+  std::string on_trial = owner->is_trial ? name : "";
+  // An alert is passed on only once, so that services cannot form a loop. The other service cannot
+  // silence what the route itself may not.
+  const oncall::Service* other = taken == nullptr ? nullptr : config.service(taken->service);
+  if (other != nullptr && (!other->is_trial || taken->match.may_silence(labels))) {
+    const bool must_page = depends_on_hours(*owner, *taken);
+    routing.passed_on_by = std::exchange(name, config.renames.present_service(taken->service));
+    owner = other;
+    taken = route_in(*owner);
+    if (must_page && taken != nullptr && taken->policy.empty()) taken = nullptr;
+    if (owner->is_trial) on_trial = name;
+  }
+  if (taken != nullptr) routing.route = static_cast<std::size_t>(taken - owner->routes.data());
+  routing.close_after =
+      taken != nullptr && taken->close_after ? taken->close_after : owner->close_after;
+  const std::string& policy = taken == nullptr ? owner->policy : taken->policy;
+  if (!policy.empty() && rule.notifies) routing.policies.insert(policy);
+  routing.service = std::move(name);
+  routing.is_urgent = config.is_urgent(*owner, severity);
+  // Only an incident can limit who sees an alert.
+  routing.opens_incident =
+      rule.is_private || (severity != nullptr &&
+                          is_among(owner->incident, kOpeningByDefault, *severity, config.settings));
+  if (!routing.policies.empty()) add_matching_playbooks(routing, config, labels);
+  if (!on_trial.empty()) routing.on_trial = std::exchange(routing.policies, {});
+  if (!routing.policies.empty()) return routing;
+  if (!routing.silence)
+    silence_on_purpose(routing, "services/" + (on_trial.empty() ? routing.service : on_trial));
+  routing.opens_incident = rule.is_private;
+  return routing;
+}
+
+// Whether `one` loses something that `other` has: a page, its urgency, or time for an answer.
+bool is_quieter(const AlertConfig& config, const Routing& one, const Routing& other) {
+  if (one.is_ignored || other.is_ignored) return !other.is_ignored;
+  if (one.silence || other.silence) return !other.silence;
+  const auto waits = [&](const Routing& routing) {
+    const oncall::Service* owner = config.service(routing.service);
+    return owner != nullptr && owner->holds(routing.is_urgent);
+  };
+  const auto reaches = [](const Routing& routing) {
+    return !routing.policies.empty() && !routing.lacks_service;
+  };
+  constexpr auto kNever = std::chrono::seconds::max();
+  return (reaches(other) && !reaches(one)) || (other.is_urgent && !one.is_urgent) ||
+         (waits(one) && !waits(other)) ||
+         one.close_after.value_or(kNever) < other.close_after.value_or(kNever) ||
+         urgency_rank(config.settings, one.severity) >
+             urgency_rank(config.settings, other.severity);
+}
+
+Routing route_by_rule(const AlertConfig& config, const Rule& rule, const AlertToRoute& alert) {
+  bool has_other_name = false;
+  Routing by_any_name = route_once(config, rule, alert, &has_other_name);
+  if (!has_other_name) return by_any_name;
+  Routing by_own_word = route_once(config, rule, alert, nullptr);
+  return is_quieter(config, by_any_name, by_own_word) ? std::move(by_own_word)
+                                                      : std::move(by_any_name);
+}
+
 // A value that was set concurrently with a rename has the former name.
 void use_present_names(AlertConfig& config, users::SharedReader& reader) {
   config.renames = oncall::read_renames(reader);
@@ -162,56 +260,26 @@ std::set<std::string> AlertConfig::policies_for(const Rule& rule, const Severity
   return policies;
 }
 
+Rule AlertConfig::rule_for(const Labels& labels, const std::string& token_service,
+                           crdt::WallTime began) const {
+  Rule chosen = rules.rule_for(labels);
+  const auto widened =
+      with_alerts_word(rules, settings, severity_for(settings, {}, labels), labels);
+  if (!widened) return chosen;
+  Rule other = widened->rule_for(labels);
+  const AlertToRoute alert{labels, token_service, began};
+  if (other.position != chosen.position &&
+      !is_quieter(*this, route_by_rule(*this, other, alert), route_by_rule(*this, chosen, alert)))
+    std::swap(chosen, other);
+  adopt_privacy(other, chosen);
+  return chosen;
+}
+
 Routing AlertConfig::route(const Labels& labels, const std::string& token_service,
                            crdt::WallTime began) const {
   if (token_service == kSelfService) return route_self_alert(*this, labels);
-  const Rule rule = rules.rule_for(labels);
-  const Severity* severity = severity_for(settings, rule, labels);
-  Routing routing{.severity = severity == nullptr ? "" : severity->name,
-                  .policies = policies_for(rule, severity),
-                  .is_ignored = rule.ignore,
-                  .has_first_severity = !rule.ignore && severity == &settings.severities.front(),
-                  .is_private = rule.is_private};
-  std::string name = renames.present_service(
-      token_service.empty() ? service_name_for(*this, rule, labels) : token_service);
-  const oncall::Service* owner = rule.ignore ? nullptr : service(name);
-  if (rule.ignore || !rule.notifies) silence_on_purpose(routing, "alerts/rules");
-  if (owner == nullptr) add_matching_playbooks(routing, *this, labels);
-  if (owner == nullptr && routing.policies.empty() && !routing.silence)
-    route_by_default(routing, *this, severity, name);
-  if (owner == nullptr) return or_by_default_priority(std::move(routing), *this, labels, began);
-  const bool is_minor = !is_urgent({}, severity);
-  const oncall::ServiceRoute* taken = owner->route_for(labels, zones, began, is_minor);
-  std::string on_trial = owner->is_trial ? name : "";
-  // An alert is passed on only once, so that services cannot form a loop. The other service cannot
-  // silence what the route itself may not.
-  const oncall::Service* other = taken == nullptr ? nullptr : service(taken->service);
-  if (other != nullptr && (!other->is_trial || taken->match.may_silence(labels))) {
-    const bool must_page = depends_on_hours(*owner, *taken);
-    routing.passed_on_by = std::exchange(name, renames.present_service(taken->service));
-    owner = other;
-    taken = owner->route_for(labels, zones, began, is_minor);
-    if (must_page && taken != nullptr && taken->policy.empty()) taken = nullptr;
-    if (owner->is_trial) on_trial = name;
-  }
-  if (taken != nullptr) routing.route = static_cast<std::size_t>(taken - owner->routes.data());
-  routing.close_after =
-      taken != nullptr && taken->close_after ? taken->close_after : owner->close_after;
-  const std::string& policy = taken == nullptr ? owner->policy : taken->policy;
-  if (!policy.empty() && rule.notifies) routing.policies.insert(policy);
-  routing.service = std::move(name);
-  routing.is_urgent = is_urgent(*owner, severity);
-  // Only an incident can limit who sees an alert.
-  routing.opens_incident =
-      rule.is_private ||
-      (severity != nullptr && is_among(owner->incident, kOpeningByDefault, *severity, settings));
-  if (!routing.policies.empty()) add_matching_playbooks(routing, *this, labels);
-  if (!on_trial.empty()) routing.on_trial = std::exchange(routing.policies, {});
-  if (!routing.policies.empty()) return routing;
-  if (!routing.silence)
-    silence_on_purpose(routing, "services/" + (on_trial.empty() ? routing.service : on_trial));
-  routing.opens_incident = rule.is_private;
-  return routing;
+  return route_by_rule(*this, rule_for(labels, token_service, began),
+                       {labels, token_service, began});
 }
 
 bool AlertConfig::pages_for_any_alert() const {

@@ -59,6 +59,10 @@ struct AlertConfig {
   // routes that have hours.
   [[nodiscard]] Routing route(const Labels& labels, const std::string& token_service = {},
                               crdt::WallTime began = {}) const;
+  // Returns the rule that route() follows. Like a route, it can name the alert's severity by
+  // another word than the alert does, unless the alert would then be quieter.
+  [[nodiscard]] Rule rule_for(const Labels& labels, const std::string& token_service = {},
+                              crdt::WallTime began = {}) const;
   // `severity` may be null.
   [[nodiscard]] bool is_urgent(const oncall::Service& owner, const Severity* severity) const;
   // Also takes a former name. Returns nullptr if there is none.

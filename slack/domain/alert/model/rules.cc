@@ -156,20 +156,10 @@ Labels without_lower_severities(Labels labels) {
   return labels;
 }
 
-void adopt_privacy(const Rule& other, Rule& chosen) {
-  chosen.is_private = true;
-  // Somebody must be able to see the incident.
-  chosen.lead = other.lead;
-  chosen.lead_schedule = other.lead_schedule;
-  chosen.roles.insert(other.roles.begin(), other.roles.end());
-}
-
-}  // namespace
-
-std::optional<std::size_t> Rules::position_for(const Labels& labels) const {
+std::optional<std::size_t> position_for(const std::vector<Rule>& rules, const Labels& labels) {
   if (label_values(labels, "severity").size() > 1) {
     const Labels highest = without_lower_severities(labels);
-    if (highest.size() < labels.size()) return position_for(highest);
+    if (highest.size() < labels.size()) return position_for(rules, highest);
   }
   std::optional<std::size_t> chosen;
   for (std::size_t i = 0; i < rules.size() && (!chosen || can_be_overruled(rules[*chosen])); ++i) {
@@ -182,18 +172,24 @@ std::optional<std::size_t> Rules::position_for(const Labels& labels) const {
   return chosen;
 }
 
+}  // namespace
+
+void adopt_privacy(const Rule& other, Rule& chosen) {
+  if (chosen.is_private || !other.is_private) return;
+  chosen.is_private = true;
+  chosen.lead = other.lead;
+  chosen.lead_schedule = other.lead_schedule;
+  chosen.roles.insert(other.roles.begin(), other.roles.end());
+}
+
 Rule Rules::rule_for(const Labels& labels) const {
-  const auto position = position_for(labels);
+  const auto position = position_for(rules, labels);
   Rule chosen = position ? rules[*position] : Rule();
-  for (std::size_t i = 0; i < rules.size() && !chosen.is_private; ++i) {
-    const Rule& other = rules[i];
-    if (!other.is_private || !other.match.matches(labels)) continue;
-    if (i > position.value_or(SIZE_MAX) && !matches_another_value(chosen, other, labels)) continue;
-    adopt_privacy(other, chosen);
+  chosen.position = position;
+  for (const Rule& other : rules) {
+    if (other.is_private && other.match.matches(labels)) adopt_privacy(other, chosen);
   }
-  if (const auto assumed = with_default_priority(labels); assumed && !chosen.is_private) {
-    if (const Rule other = rule_for(*assumed); other.is_private) adopt_privacy(other, chosen);
-  }
+  if (const auto assumed = with_default_priority(labels)) adopt_privacy(rule_for(*assumed), chosen);
   return chosen;
 }
 
@@ -235,14 +231,6 @@ Rules read_rules(const ValueReader& root) {
     rules.storm.period = std::chrono::minutes(minutes.integer(1, kStormMinutesMax));
   }
   return rules;
-}
-
-std::vector<std::string_view> severity_words_at(std::size_t position) {
-  std::vector<std::string_view> words;
-  for (const auto& [word, own] : kSeverityWords) {
-    if (own == position) words.push_back(word);
-  }
-  return words;
 }
 
 const Severity* severity_of_word(const Settings& settings, const std::string& word) {

@@ -36,6 +36,7 @@ struct Rule {
   // For a stored rule with a part that this release does not understand.
   enum class Understood { kFully, kItsConditions, kTooLittle };
   Understood understood = Understood::kFully;
+  std::optional<std::size_t> position{};  // In the list, if Rules::rule_for() has chosen it.
 
   [[nodiscard]] bool has_service() const { return !service.empty() || !service_label.empty(); }
   // Whether it says whom to page.
@@ -52,16 +53,18 @@ struct Rules {
   std::vector<Rule> rules;
   StormLimit storm;
 
-  // Returns the index of the rule that takes the alert. That is the first that matches, unless it
-  // would silence the alert for a doubtful reason. See docs/reference/configuration.md.
-  [[nodiscard]] std::optional<std::size_t> position_for(const Labels& labels) const;
-  // Returns that rule, or the default one. It is private if another rule that applies says so.
+  // Returns the rule that takes the alert, or the default one. That is the first that matches,
+  // unless it would silence the alert for a doubtful reason. It is private if any rule that matches
+  // is. Conditions compare the monitor's own word for a severity; see AlertConfig::rule_for().
   [[nodiscard]] Rule rule_for(const Labels& labels) const;
 };
 
 // Opsgenie takes an alert without a priority for P3, and setups rely on that. Returns the labels of
 // such an alert with that priority, or nothing for any other alert.
 [[nodiscard]] std::optional<Labels> with_default_priority(const Labels& labels);
+
+// If only `other` is private, makes `chosen` private too, with the people who can see it.
+void adopt_privacy(const Rule& other, Rule& chosen);
 
 // Whether some alert may match both rules.
 [[nodiscard]] bool may_overlap(const Rule& a, const Rule& b);
@@ -75,8 +78,5 @@ struct Rules {
 // Returns the rule's severity, or else the highest in the alert's "severity" label, or nullptr.
 [[nodiscard]] const Severity* severity_for(const Settings& settings, const Rule& rule,
                                            const Labels& labels);
-
-// Returns the usual words for the severity at this position, such as "critical" and "p1" for 0.
-[[nodiscard]] std::vector<std::string_view> severity_words_at(std::size_t position);
 
 }  // namespace slack::alerts

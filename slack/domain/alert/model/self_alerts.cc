@@ -4,31 +4,26 @@
 
 #include "slack/base/text/ascii.h"
 #include "slack/domain/alert/model/record.h"
+#include "slack/domain/alert/model/severity_names.h"
 #include "slack/domain/alert/model/wording.h"
 #include "slack/domain/incident/model/audience.h"
 #include "slack/domain/oncall/setup.h"
 
 namespace slack::alerts {
+namespace {
 
-bool is_for_self_alerts(const Rule& rule) {
-  return std::ranges::any_of(rule.match.patterns, [](const auto& condition) {
-    return equal_ignoring_case(condition.first, "integration") && condition.second.size() == 1 &&
-           equal_ignoring_case(condition.second.front(), kSelfService);
-  });
-}
-
-Routing route_self_alert(const AlertConfig& config, const Labels& labels) {
+Routing route_self_alert_by(const Rules& rules, const AlertConfig& config, const Labels& labels) {
   const Severity* severity = severity_for(config.settings, {}, labels);
   Routing routing{.severity = severity == nullptr ? "" : severity->name,
                   .policies = {oncall::kOperatorsTarget},
                   .service = kSelfService,
                   .is_urgent = label_value(labels, "severity") == kUrgentSelfSeverity,
                   .opens_incident = false};
-  const auto rule = std::ranges::find_if(config.rules.rules, [&](const Rule& one) {
+  const auto rule = std::ranges::find_if(rules.rules, [&](const Rule& one) {
     return is_for_self_alerts(one) && one.understood != Rule::Understood::kTooLittle &&
            one.match.matches(labels);
   });
-  if (rule == config.rules.rules.end()) return routing;
+  if (rule == rules.rules.end()) return routing;
   const oncall::Service* service = config.service(rule->service);
   if (rule->ignore || !rule->notifies) {
     routing.policies.clear();
@@ -38,6 +33,23 @@ Routing route_self_alert(const AlertConfig& config, const Labels& labels) {
   } else if (service != nullptr && !service->policy.empty()) {
     routing.policies = {service->policy};
   }
+  return routing;
+}
+
+}  // namespace
+
+bool is_for_self_alerts(const Rule& rule) {
+  return std::ranges::any_of(rule.match.patterns, [](const auto& condition) {
+    return equal_ignoring_case(condition.first, "integration") && condition.second.size() == 1 &&
+           equal_ignoring_case(condition.second.front(), kSelfService);
+  });
+}
+
+Routing route_self_alert(const AlertConfig& config, const Labels& labels) {
+  const auto widened = with_alerts_word(config.rules, config.settings,
+                                        severity_for(config.settings, {}, labels), labels);
+  Routing routing = route_self_alert_by(widened ? *widened : config.rules, config, labels);
+  if (widened && routing.silence) return route_self_alert_by(config.rules, config, labels);
   return routing;
 }
 

@@ -20,8 +20,7 @@ nlohmann::json explain_alerts(const Intake& intake, const Payload& payload) {
   const AlertConfig& config = intake.config;
   oncall::OnCallSetup setup(intake.recording.context);
   for (const Alert& alert : payload.alerts) {
-    const auto position = config.rules.position_for(alert.labels);
-    const Rule& rule = config.rules.rule_for(alert.labels);
+    const Rule rule = intake.rule_for(alert.labels);
     const Severity* severity = severity_for(intake.recording.settings, rule, alert.labels);
     std::set<std::string> playbooks;
     if (!rule.playbook.empty()) playbooks.insert(rule.playbook);
@@ -40,7 +39,7 @@ nlohmann::json explain_alerts(const Intake& intake, const Payload& payload) {
       paged.insert(config.safeguards.fallback);
     alerts.push_back({{"name", plain_text(alert_name(alert))},
                       {"status", alert.end ? "resolved" : "firing"},
-                      {"rule", position ? nlohmann::json(*position) : nlohmann::json()},
+                      {"rule", rule.position ? nlohmann::json(*rule.position) : nlohmann::json()},
                       {"labels", joined_labels(alert.labels)},
                       {"ignore", rule.ignore},
                       {"severity", text_or_null(severity == nullptr ? "" : severity->label)},

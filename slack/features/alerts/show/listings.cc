@@ -14,7 +14,7 @@ std::optional<Placement> place_without_group(const Intake& intake, const AlertRe
   const Routing routing =
       intake.config.route(alert.labels, intake.service, intake.routed_at(record));
   if (routing.service.empty()) return std::nullopt;
-  const bool is_private = intake.config.rules.rule_for(alert.labels).is_private ||
+  const bool is_private = intake.rule_for(alert.labels).is_private ||
                           (record.firing() && record.details && record.details->is_private);
   if (is_private && !is_self_alert(routing)) return std::nullopt;
   Placement placement{.incident = Home::of_service(routing.service),

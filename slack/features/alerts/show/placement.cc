@@ -30,7 +30,7 @@ struct Batch {
 std::vector<Batch> split_by_destination(const Intake& intake, const Payload& payload) {
   std::vector<Batch> batches;
   for (const Alert& alert : payload.alerts) {
-    const Rule& rule = intake.config.rules.rule_for(alert.labels);
+    const Rule& rule = intake.rule_for(alert.labels);
     if (rule.ignore) continue;
     const auto group = service_group_of(intake.config, intake.route(alert.labels), alert.labels);
     auto batch = std::ranges::find_if(batches, [&](const Batch& one) {
@@ -73,7 +73,7 @@ crdt::Result<Group> find_group(const Intake& intake, const Payload& payload, con
 }
 
 Demand demand_of(const Intake& intake, const Alert& alert) {
-  const Rule& rule = intake.config.rules.rule_for(alert.labels);
+  const Rule& rule = intake.rule_for(alert.labels);
   Routing routing = intake.route(alert.labels);
   return {std::move(routing.severity),
           {.playbook = rule.playbook,

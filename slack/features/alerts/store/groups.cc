@@ -141,7 +141,7 @@ crdt::Result<void> GroupReceiver::compare(const Intake& intake) {
     const Alert& alert = payload_.alerts[next_];
     auto record = take_record(intake, alert);
     has_news = alert.end || !record || record->omission ||
-               (!record->firing() && !intake.config.rules.rule_for(alert.labels).ignore);
+               (!record->firing() && !intake.rule_for(alert.labels).ignore);
     if (record) std::swap(loaded_[record->key], *record);
   }
   facts_.group_source = group_source_of(intake, payload_);

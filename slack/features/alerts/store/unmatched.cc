@@ -97,7 +97,7 @@ void note_unmatched_resolution(const Intake& intake, const AlertEvent& event) {
   }
   const auto source = std::string_view(intake.recording.actor).substr(kAlertActorPrefix.size());
   if (!is_news || crdt::injected(crdt::Bug::kUnmatchedNotStored) ||
-      intake.config.rules.rule_for(alert_to_route(intake, event, source).labels).is_private)
+      intake.rule_for(alert_to_route(intake, event, source).labels).is_private)
     return;
   context.update(nearest, resolution.at,
                  [&](crdt::Edit& edit) { write_unmatched(edit, resolution); });

@@ -32,17 +32,6 @@ TEST(SilentEdits, AHeartbeatThatLacksTheLabelOfTheOnlyRouteThatPages) {
   EXPECT_EQ(team.warning("silent-heartbeat"), "");
 }
 
-TEST(SilentEdits, ARouteOrARuleThatPagesOnlyForTheNameOfASeverity) {
-  Shop team;
-  const auto is_named = HasSubstr("as most monitors do");
-  EXPECT_THAT(warnings_for(team, paging_only(R"({"severity": "SEV1"})")), is_named);
-  EXPECT_THAT(warnings_for(team, R"({"alerts": {"rules": [
-      {"match": {"severity": "SEV1"}, "page": "checkout"}, {"notify": false}]}})"),
-              is_named);
-  for (const char* match : {R"({"severity": ["SEV1", "critical"]})", R"({"severity": "critical"})"})
-    EXPECT_THAT(warnings_for(team, paging_only(match)), Not(is_named)) << match;
-}
-
 TEST(SilentEdits, AMappingWhoseSeverityBecomesQuiet) {
   const auto source = [](const std::string& severity) {
     return R"({"sources": {"ci": {"title": "${name}", "severity": )" + severity + "}}}";

@@ -14,12 +14,13 @@ Rule chosen_rule(const std::string& first, const Labels& labels) {
 
 const Labels kTwoScopes{{"scope", "security"}, {"scope", "notice"}};
 
-TEST(RuleChoice, APrivateRuleOnAnotherValueKeepsTheAlertPrivate) {
+TEST(RuleChoice, ALaterPrivateRuleKeepsTheAlertPrivate) {
   const std::string rules = R"({"match": {"scope": "notice"}, "page": "ops"},
                                {"match": {"scope": "*i*"}, "private": true, "lead": "U2"})";
   const Rule rule = chosen_rule(rules, kTwoScopes);
   EXPECT_EQ(std::tie(rule.page, rule.is_private, rule.lead), std::tuple("ops", true, "U2"));
-  EXPECT_FALSE(chosen_rule(rules, {{"scope", "notice"}}).is_private);
+  EXPECT_TRUE(chosen_rule(rules, {{"scope", "notice"}}).is_private);
+  EXPECT_FALSE(chosen_rule(rules, {{"scope", "other"}}).is_private);
 }
 
 TEST(RuleChoice, ARuleOnAnotherValueOverrulesIgnore) {
