@@ -13,6 +13,7 @@
 #include "slack/base/text/typed_text.h"
 #include "slack/domain/changes/dependents.h"
 #include "slack/domain/changes/key_table.h"
+#include "slack/domain/changes/mistakes.h"
 #include "slack/domain/people/people_list.h"
 #include "slack/features.h"
 
@@ -205,6 +206,7 @@ crdt::Result<void> review_plan(const nlohmann::json& file, const slack::ApplyPre
     if (shared.review != nullptr) shared.review(after, plan.warnings);
     if (after.peer == nullptr) continue;
     auto admitted = slack::changes::admit_keys(after, shared);
+    if (admitted) admitted = review_mistakes(shared, before, after, renames, plan.warnings);
     if (admitted && shared.admit != nullptr) admitted = shared.admit(after);
     if (!admitted) result = admitted;
   }

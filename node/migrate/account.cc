@@ -9,6 +9,7 @@
 #include "slack/base/text/sha256.h"
 #include "slack/base/text/typed_text.h"
 #include "slack/base/text/unicode.h"
+#include "slack/domain/changes/mistakes.h"
 #include "slack/features.h"
 #include "slack/runtime/feature/shared_config.h"
 
@@ -60,7 +61,9 @@ crdt::Result<void> Entry::check(const json& candidate) const {
                         &slack::SharedKey::section);
   const std::string text = slack::json_text(candidate);
   if (text.size() > crdt::kValueBytesMax) return crdt::Error("it has more than 16 KiB");
-  return hooks.validate(std::string(shared->key) + name, text);
+  if (const auto valid = hooks.validate(std::string(shared->key) + name, text); !valid)
+    return valid;
+  return slack::changes::refuse_mistakes(*shared, text, slack::incident::Settings::standard());
 }
 
 void Entry::put(json candidate) {

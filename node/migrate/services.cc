@@ -22,7 +22,8 @@ void Conditions::add(const std::string& label, Test test, const std::string& tex
   const bool goes_on =
       test == Test::kContains || test == Test::kStartsWith || test == Test::kHasMatch;
   const bool is_plain = !is_regex && text.find('*') == text.npos &&
-                        !slack::looks_like_regex(text) && slack::mistake_in_pattern(text).empty();
+                        !slack::looks_like_regex(text) && slack::mistake_in_pattern(text).empty() &&
+                        slack::word_list_in(label, text) != slack::WordList::kLikely;
   const std::string any = is_plain && (is_negated || !tests.contains("is")) ? "*" : ".*";
   const std::string core = any == "*"                ? text
                            : test == Test::kHasMatch ? "(?:" + text + ')'

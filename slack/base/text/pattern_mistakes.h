@@ -7,6 +7,9 @@
 
 namespace slack {
 
+// Ends the warning about a value that is not refused.
+inline constexpr std::string_view kMayBeMeant = ". It is accepted, because it may be meant";
+
 // For a pattern in which only "*" is special.
 [[nodiscard]] std::string_view mistake_in_pattern(std::string_view pattern);
 // For a regular expression that searches a text.

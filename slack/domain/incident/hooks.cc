@@ -86,15 +86,6 @@ void warn_of_moved_severities(const ApplyPreview& preview, std::vector<std::stri
   }
 }
 
-void review_postmortem_severities(const ApplyPreview& preview, std::vector<std::string>& warnings) {
-  const auto settings = parse_stored(preview.value(kSettingsKey), read_settings);
-  const auto reviews = parse_stored(preview.value(kReviewsKey), read_review_settings);
-  if (!settings || !reviews) return;
-  for (const std::string& severity : reviews->postmortem_severities) {
-    warn_unless_severity(*settings, "$.reviews.postmortem_severities", severity, warnings);
-  }
-}
-
 // Alerts can have any label and any service, so only a near miss is a likely mistake.
 void warn_of_near_miss(const std::string& place, const std::string& name,
                        const std::vector<std::string>& known, std::vector<std::string>& warnings) {
@@ -107,9 +98,8 @@ void warn_of_near_miss(const std::string& place, const std::string& name,
 // A misspelled condition would keep a playbook from ever running.
 void review_match(const ApplyPreview& preview, const std::string& path,
                   const oncall::Matcher& match, std::vector<std::string>& warnings) {
-  const auto settings = parse_stored(preview.value(kSettingsKey), read_settings);
   const auto fields = parse_stored(preview.value(kFieldsKey), read_fields);
-  if (!settings || !fields) return;
+  if (!fields) return;
   std::vector<std::string> names{"phase", "service", "severity"};
   for (const LabelField& field : *fields) names.push_back(field.name);
   const std::vector<std::string> services = preview.names(oncall::kServiceKeys);
@@ -118,11 +108,9 @@ void review_match(const ApplyPreview& preview, const std::string& path,
     const std::string place = crdt::concat(path, ".match.", escape_control(label));
     warn_of_near_miss(place, name, names, warnings);
     for (const std::string& pattern : patterns) {
-      if (pattern.find('*') != std::string::npos || name == "phase") continue;
+      if (pattern.find('*') != std::string::npos || name == "phase" || name == "severity") continue;
       if (name == "service") {
         warn_of_near_miss(place, pattern, services, warnings);
-      } else if (name == "severity") {
-        warn_unless_severity(*settings, place, pattern, warnings);
       } else if (const auto value = checked_label_value(*fields, name, pattern); !value) {
         warnings.push_back(place + ": " + value.error().message);
       }
@@ -183,8 +171,7 @@ Hooks incident_hooks() {
                           {.key = kReviewsKey,
                            .validate = validate_single<read_review_settings>,
                            .read = read_review_settings,
-                           .section = "reviews",
-                           .review = review_postmortem_severities}},
+                           .section = "reviews"}},
           .purge_rules = {{kChannelKeyPrefix, incident_keys_of, newest_content, purge_incident}}};
 }
 

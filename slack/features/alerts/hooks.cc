@@ -13,7 +13,6 @@
 #include "slack/domain/alert/coverage.h"
 #include "slack/domain/alert/model/rules.h"
 #include "slack/domain/alert/model/self_alerts.h"
-#include "slack/domain/incident/hooks.h"
 #include "slack/domain/oncall/entries/spelling.h"
 #include "slack/domain/oncall/entries/values.h"
 #include "slack/domain/oncall/review.h"
@@ -74,17 +73,17 @@ std::vector<RuleProblem> find_rule_problems(std::string_view json) {
     } else if (rules[i].ignore && rules[i].match.takes_all()) {
       problems.push_back({path + ": this rule ignores every alert that no earlier rule takes"});
     }
+    // A private rule makes its alerts private in any place.
+    const Rule& rule = rules[i];
+    if (rule.is_private && !rule.routes() && rule.severity.empty() && rule.playbook.empty())
+      continue;
     for (std::size_t earlier = 0; earlier < i; ++earlier) {
       const Rule& other = rules[earlier];
-      if (is_for_self_alerts(rules[i]) != is_for_self_alerts(other)) continue;
-      const bool never = shadows(other, rules[i]);
-      const bool leaks = rules[i].is_private && !other.is_private && !other.ignore;
-      if (!never && !(leaks && may_overlap(other, rules[i]))) continue;
-      std::string text = path;
-      text.append(never ? ": this rule never applies, because rules["
-                        : ": some of its alerts can get a public channel, because rules[");
-      text.append(std::to_string(earlier)).append("] comes first");
-      problems.push_back({std::move(text)});
+      if (is_for_self_alerts(rule) != is_for_self_alerts(other) || !shadows(other, rule)) continue;
+      problems.push_back({crdt::concat(
+          path,
+          rule.is_private ? ": this rule only makes alerts private" : ": this rule never applies",
+          ", because rules[", std::to_string(earlier), "] comes first")});
       break;
     }
   }
@@ -98,37 +97,9 @@ crdt::Result<void> validate_rules(std::string_view, std::string_view json) {
   return {};
 }
 
-// Covers the rules, and the other entries that the file lists.
-void review_patterns(const ApplyPreview& preview, std::vector<std::string>& warnings) {
-  const auto review = [&](const std::string& path, std::string_view key, const ReadValue& read) {
-    for (const ValueWarning& warning : review_value(preview.value(key), read).warnings)
-      warnings.push_back(path + warning.text.substr(1));
-  };
-  const auto review_all = [&](const char* section, std::string_view family, const ReadValue& read) {
-    for (const auto& entry : child(preview.file, section).items()) {
-      const std::string name = to_lower(trim(entry.key()));
-      review(crdt::concat("$.", section, ".", name), crdt::concat(family, name), read);
-    }
-  };
-  review("$.alerts", kRulesKey, read_rules);
-  review_all("services", oncall::kServiceKeys, oncall::read_service);
-  review_all("maintenance", oncall::kDeclaredWindowKeys, oncall::read_declared_window);
-  review_all("sources", kSourceKeys, read_mapping);
-}
-
-// An alert opens its incident even if the rule's severity does not exist.
 void review_rules(const ApplyPreview& preview, std::vector<std::string>& warnings) {
-  const auto in_section = [](const std::string& path) { return "$.alerts" + path.substr(1); };
-  for (const RuleProblem& problem : find_rule_problems(preview.value(kRulesKey))) {
-    warnings.push_back(in_section(problem.text));
-  }
-  const auto settings = parse_stored(preview.value(kSettingsKey), read_settings);
-  const auto rules = parse_stored(preview.value(kRulesKey), read_rules);
-  for (std::size_t i = 0; settings && rules && i < rules->rules.size(); ++i) {
-    const Rule& rule = rules->rules[i];
-    const std::string path = in_section(rule_path(i));
-    warn_unless_severity(*settings, path + ".severity", rule.severity, warnings);
-  }
+  for (const RuleProblem& problem : find_rule_problems(preview.value(kRulesKey)))
+    warnings.push_back("$.alerts" + problem.text.substr(1));
 }
 
 // The time from an alert's first report until the policy's last step has gone unanswered.
@@ -167,6 +138,8 @@ void review_coverage(const ApplyPreview& preview, std::vector<std::string>& warn
   oncall::OnCallSetup setup(preview);
   const AlertConfig config = alert_config_of(preview);
   for (const Finding& finding : review_routes(config, setup)) {
+    // The review of a change's mistakes has these two, with their places in the file.
+    if (finding.code == "unknown-severity" || finding.code == "high-severity-is-quiet") continue;
     // That note concerns only a change that removes the fallback.
     if (finding.code != "no-fallback" ||
         !oncall::OnCallSetup(*preview.peer).safeguards().fallback.empty())
@@ -238,23 +211,6 @@ void review_quieted_sources(const ApplyPreview& preview, std::vector<std::string
                                       "`urgent`"));
     }
   }
-}
-
-// Such an alert would have no severity, and miss the pages that depend on one.
-void review_constant_severities(const ApplyPreview& preview, std::vector<std::string>& warnings) {
-  const auto settings = parse_stored(preview.value(kSettingsKey), read_settings);
-  for (const char* section : {"heartbeats", "sources"}) {
-    for (const auto& entry : child(preview.file, section).items()) {
-      for (const auto& [value, word] : constant_severities(child(entry.value(), "severity"))) {
-        if (!settings || word.find("${") != word.npos ||
-            severity_for(*settings, {}, {{"severity", word}}) != nullptr)
-          continue;
-        warn_unless_severity(*settings, "$." + (section + ('.' + entry.key())) + ".severity", word,
-                             warnings);
-      }
-    }
-  }
-  review_quieted_sources(preview, warnings);
 }
 
 // People may have closed the incident of such a heartbeat, so that nothing else shows it.
@@ -361,15 +317,14 @@ Hooks alert_hooks() {
                            .read = read_mapping,
                            .section = "sources",
                            .count_max = kSourcesMax,
-                           .review = review_patterns,
+                           .review = review_quieted_sources,
                            .admit = admit_sources},
                           {.key = kHeartbeatKeys,
                            .validate = validate_named<read_heartbeat>,
                            .read = read_heartbeat,
                            .respell = oncall::respell_times,
                            .section = "heartbeats",
-                           .count_max = kHeartbeatsMax,
-                           .review = review_constant_severities}},
+                           .count_max = kHeartbeatsMax}},
           .config_sections = {heartbeat_config_section()},
           .health_checks = {{"/config?prefix=incident/alerts", check_stored_rules},
                             {kHeartbeatListPath, check_heartbeats},

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
+#include "crdt/base/bytes.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/pattern_mistakes.h"
@@ -29,10 +30,11 @@ void warn_of_word_list(const ValueReader& item, std::string_view label, std::str
                        bool is_risky) {
   const WordList list = word_list_in(label, text);
   if (list == WordList::kUnlikely || (list == WordList::kPossible && !is_risky)) return;
-  warn_of_mistake(item, text,
-                  "looks like several alternatives, but is one text. Write [a, b], or a|b in a "
-                  "regular expression. If it is one value, write the regular expression 'a[ ]b'",
-                  is_risky && list == WordList::kLikely);
+  const std::string mistake = crdt::concat(
+      "looks like several alternatives, but is one text. Write [a, b], or a|b in a regular "
+      "expression. If it is one value, write the regular expression 'a[ ]b'",
+      list == WordList::kLikely ? std::string_view() : kMayBeMeant);
+  warn_of_mistake(item, text, mistake, is_risky && list == WordList::kLikely);
 }
 
 std::vector<std::string> read_patterns(std::string_view label, const ValueReader& value,

@@ -4,12 +4,14 @@
 #include <iterator>
 #include <nlohmann/json.hpp>
 
+#include "crdt/base/bytes.h"
 #include "crdt/base/parse_integer.h"
 #include "crdt/base/request_id.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/comma_list.h"
 #include "slack/base/text/credentials.h"
+#include "slack/base/text/pattern_mistakes.h"
 #include "slack/base/text/printable.h"
 #include "slack/base/text/typed_text.h"
 #include "slack/features/alerts/formats/salvage.h"
@@ -209,8 +211,9 @@ Mapping read_mapping(const ValueReader& root) {
   if (mapping.key.empty() &&
       std::ranges::all_of(templates_of(mapping.title), is_constant_template)) {
     root["title"].warn(
-        "it has no placeholder and there is no `key`, so all alerts with the same labels are one; "
-        "write a field as ${name}",
+        crdt::concat("it has no placeholder and there is no `key`, so all alerts with "
+                     "the same labels are one; write a field as ${name}",
+                     kMayBeMeant),
         false);
   }
   return mapping;

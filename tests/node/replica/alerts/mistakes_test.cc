@@ -1,5 +1,6 @@
-// Rules, routes, windows and mappings report the same mistakes, and are stored in spite of them.
+// Rules, routes, windows and mappings are refused for the same mistakes. Stored ones are reported.
 #include "slack/base/json/json_file.h"
+#include "tests/node/replica/paging/unchecked_store.h"
 #include "tests/node/replica/services/shop.h"
 
 namespace tests::paging {
@@ -18,6 +19,21 @@ json with_condition_everywhere(const json& match) {
   return file;
 }
 
+// Stores the file as release 0.6.0 would. Returns the warnings for applying it again.
+std::string warnings_once_stored(Shop& team, const json& file) {
+  json values;
+  for (const auto& [section, value] : file.items()) {
+    if (section == "alerts") {
+      values[section] = value;
+      continue;
+    }
+    for (const auto& [name, entry] : value.items())
+      values[crdt::concat(section, "/", name)] = entry;
+  }
+  store_unchecked(team, values.dump().c_str());
+  return team.write("POST", "//apply?strict=true", file).at("warnings").dump();
+}
+
 // Returns whether each finding about a mistake is a problem.
 std::vector<bool> mistake_levels(Shop& team) {
   std::vector<bool> levels;
@@ -28,7 +44,7 @@ std::vector<bool> mistake_levels(Shop& team) {
   return levels;
 }
 
-TEST(Mistakes, InAConditionAreReportedWhereverItIs) {
+TEST(Mistakes, InAConditionAreRefusedWhereverItIsAndReportedIfStored) {
   Shop team;
   for (const char* match : {"{env: prod|staging}",
                             "{env: db-.*}",
@@ -55,9 +71,11 @@ TEST(Mistakes, InAConditionAreReportedWhereverItIs) {
                             "{env: {not_regex: prod |live}}",
                             "{env: {not_regex: 'prod,live'}}",
                             "{env: {not_regex: '[prod|live]'}}"}) {
-    const json plan =
-        team.write("POST", "//apply?strict=true", with_condition_everywhere(from_yaml_line(match)));
-    EXPECT_THAT(plan.at("warnings").dump(),
+    const json file = with_condition_everywhere(from_yaml_line(match));
+    for (const auto& [section, value] : file.items())
+      EXPECT_EQ(team.call("POST", "//apply", json::object({{section, value}})).status, 400)
+          << match;
+    EXPECT_THAT(warnings_once_stored(team, file),
                 AllOf(HasSubstr("$.alerts.rules[0].match."), HasSubstr("$.sources.probe.when."),
                       HasSubstr("$.services.shop.routes[0].match.")))
         << match;
@@ -76,6 +94,14 @@ TEST(Mistakes, AreNotSeenInUsualConditionsOrFields) {
       "status": {"from": ["${state}", "down"], "map": {"[ok]*": "resolved", "*": "firing"}}})");
   team.apply(file);
   EXPECT_EQ(team.doctor("broken-alert-rule"), "");
+}
+
+TEST(Mistakes, ThatMayBeMeantGetOnlyAWarning) {
+  Shop team;
+  for (const char* file :
+       {"{alerts: {rules: [{match: {team: Data Platform}, private: true, lead: U1}]}}",
+        "{sources: {a: {title: Backup failed}}}"})
+    EXPECT_THAT(team.apply(from_yaml_line(file))["warnings"].dump(), HasSubstr("may be meant"));
 }
 
 TEST(Mistakes, AreProblemsIfTheySilenceOrExposeAlerts) {
@@ -104,8 +130,7 @@ TEST(Mistakes, AreProblemsIfTheySilenceOrExposeAlerts) {
         "maintenance": {"a": null}, "services": {"shop": {"policy": "checkout"}}})");
     const json change = from_yaml_line(text);
     file.update(change);
-    EXPECT_THAT(team.apply(file)["warnings"].dump(), HasSubstr("$." + change.begin().key()))
-        << text;
+    EXPECT_THAT(warnings_once_stored(team, file), HasSubstr("$." + change.begin().key())) << text;
     EXPECT_THAT(mistake_levels(team), ElementsAre(is_problem)) << text;
   }
 }

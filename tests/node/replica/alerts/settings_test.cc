@@ -15,6 +15,7 @@ TEST(AlertSettings, ThatCannotWorkAreRefused) {
        "looks like a regular expression"},
       {R"({"match": {"team=~": "sec"}, "private": true, "lead": "U1"})", "plain name of a label"},
       {R"({"match": {"team": "sec.*"}, "private": true, "lead": "U1"})", "regular expression"},
+      {R"({"match": {"env": "dev|test"}, "ignore": true})", "looks like a regular expression"},
       {R"({"match": {"team": "sec"}, "private": null})", "private: expected true or false"},
       {R"({"match": null, "ignore": true})", "rules[0].match: expected labels, found null"},
       {R"({"match": {"env": "dev", "env": "staging"}, "ignore": true})", "the key appears twice"}};
@@ -33,19 +34,18 @@ TEST(AlertSettings, ThatCannotWorkAreRefused) {
 TEST(AlertSettings, ThatLookMistakenGetAWarning) {
   Desk desk;
   const std::pair<const char*, const char*> cases[] = {
-      {R"({"match": {"env": "dev|test"}, "ignore": true})", "looks like a regular expression"},
-      {R"({"match": {"env": "prod"}}, {"match": {"team": "sec"}, "private": true, "lead": "U1"})",
-       "rules[1]: some of its alerts can get a public channel"},
       {R"({"ignore": true})", "ignores every alert"},
       {R"({"match": {"team": "*"}},
-          {"match": {"team": "security"}, "private": true, "lead": "U1"})",
+          {"match": {"team": "security"}, "private": true, "lead": "U1", "severity": 1})",
+       "rules[1]: this rule only makes alerts private"},
+      {R"({"match": {"team": "*"}}, {"match": {"team": "security"}, "severity": 1})",
        "rules[1]: this rule never applies"}};
   for (const auto& [rule, reason] : cases) {
     const node::HttpReply applied = apply_rules(desk, rule);
     EXPECT_EQ(applied.status, 200) << applied.body;
     EXPECT_THAT(json::parse(applied.body)["warnings"].dump(), HasSubstr(reason));
   }
-  const node::HttpReply sound = apply_rules(desk, R"({"match": {"team": "db"}},
+  const node::HttpReply sound = apply_rules(desk, R"({"match": {"env": "prod"}},
       {"match": {"team": ["sec*", "trust"]}, "private": true, "lead": "U1"})");
   EXPECT_THAT(json::parse(sound.body)["warnings"], IsEmpty());
 }

@@ -1,34 +1,9 @@
 // A later release may store keys and values that this one does not know. Pages must still arrive.
-#include "crdt/repository/repository.h"
-#include "node/state/records.h"
 #include "slack/features.h"
-#include "tests/node/replica/paging/pager.h"
+#include "tests/node/replica/paging/unchecked_store.h"
 
 namespace tests::paging {
 namespace {
-
-// Writes shared keys below "incident/" into a peer's store, which skips their validation.
-void store_unchecked(Pager& team, const char* values) {
-  team.cluster.crash(0);
-  node::MemoryStore& store = team.cluster.store(0);
-  crdt::Repository repository({}, node::origin_of);
-  repository.use(store.begin());
-  ASSERT_TRUE(repository.open());
-  const crdt::ReplicaId self{team.cluster.rng().next()};
-  repository.begin_epoch(self);
-  const json parsed = json::parse(values);
-  for (const auto& [name, value] : parsed.items()) {
-    const std::string key = "config/incident/" + name;
-    const crdt::Document document = repository.copy_of(key).value();
-    crdt::Edit edit(document, self, {crdt::request_id_of({key}), "later"},
-                    {team.now().time_since_epoch().count()});
-    edit.write("value", value.dump());
-    ASSERT_TRUE(repository.apply({{{key, edit.finish()}}, {}}));
-  }
-  ASSERT_TRUE(store.commit());
-  team.cluster.start(0);
-  team.wait(10s);
-}
 
 std::vector<std::string> pages_with_stored(const char* values) {
   Pager team;

@@ -163,8 +163,9 @@ TEST(Services, RefuseWhatCannotWork) {
       error_for(
           R"({"policy": "managers", "hours": {"zone": "Berln", "from": "09:00", "to": "17:00"}})"),
       HasSubstr("Berln"));
-  EXPECT_THAT(error_for(R"({"policy": "nobody", "urgent": ["SEV 9"]})"),
-              AllOf(HasSubstr("the service db"), HasSubstr("all of its alerts are urgent")));
+  EXPECT_THAT(error_for(R"({"policy": "nobody"})"), HasSubstr("the service db"));
+  EXPECT_THAT(error_for(R"({"policy": "managers", "urgent": ["SEV 9"]})"),
+              HasSubstr("not a configured severity"));
   EXPECT_THAT(error_for(R"({"policy": "managers", "urgent": ["SEV2"]})"),
               HasSubstr("does not list SEV1"));
   team.grant("unbound", "alerts");
