@@ -39,6 +39,7 @@ await configure({
   url: `imap://127.0.0.1:${mail.imap}`,
   user: "alerts",
   password: PASSWORD,
+  senders: "anyone",
   every: "1s",
   service: "shop",
 });
@@ -115,7 +116,7 @@ test("with the prefix INBOX., settings are tried at once and later mail is moved
     const set = (words) =>
       shell(`SECRET=${PASSWORD} "$MUSTER" providers set mailbox --config ${peer.config} 2>&1 \
         url=imap://127.0.0.1:${other.imap} user=a password_env=SECRET every=1s ${words}`);
-    assert.match(await set("folder=Typo"), /cannot open the folder "INBOX.Typo"/);
+    assert.match(await set("senders=anyone folder=Typo"), /cannot open the folder "INBOX.Typo"/);
     assert.match(await set("folder= service=shop"), /The login and the folders work/);
     await other.send(["a@in.test", "Subject: Later\n"]);
     assert.equal((await alertIn("firing")).title, "Later");
@@ -137,6 +138,7 @@ test("Dovecot finds no fault with repeated polls over one connection", async () 
     url: `imap://127.0.0.1:${relay.address().port}`,
     user: "a",
     password: PASSWORD,
+    senders: "anyone",
     every: "1s",
   });
   await until("two polls", () => answers.split("* SEARCH").length > 2);

@@ -11,7 +11,8 @@ export async function startMusterWithMailbox() {
   const mail = await startMailServers();
   const muster = await startMuster();
   const mailbox = { url: `imap://127.0.0.1:${mail.imap}`, user: "alerts", password: PASSWORD };
-  await muster.peer.call("PATCH", "/api/v1/providers/mailbox", { ...mailbox, every: "1s" });
+  const more = { senders: "anyone", every: "1s" };
+  await muster.peer.call("PATCH", "/api/v1/providers/mailbox", { ...mailbox, ...more });
 
   const alerts = async (state, pattern) =>
     (await muster.peer.call("GET", `/api/v1/alerts?state=${state}`)).alerts.filter(({ title }) =>

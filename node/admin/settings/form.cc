@@ -11,6 +11,7 @@
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/comma_list.h"
 #include "slack/base/text/typed_text.h"
+#include "slack/domain/oncall/contacts/provider.h"
 
 namespace node {
 namespace {
@@ -97,6 +98,21 @@ nlohmann::json comparable_form(const SettingSection& section, nlohmann::json for
   return form;
 }
 
+// Mail from anyone wakes people only by choice. That is stored as no list, which every release
+// reads. A mailbox that has no list already keeps it so.
+crdt::Result<void> settle_senders(const nlohmann::json& before, nlohmann::json& after) {
+  const std::string senders = slack::string_at(after, "senders");
+  if (slack::equal_ignoring_case(senders, "anyone")) {
+    after.erase("senders");
+    return {};
+  }
+  const bool was_open = !before.empty() && !before.contains("senders");
+  if (was_open || senders.find('@') != senders.npos) return {};
+  return crdt::Error(
+      "senders: list those whose mail may wake someone, such as ups@example.com, @example.net. "
+      "With `anyone`, all who can mail it can raise and resolve alerts");
+}
+
 }  // namespace
 
 crdt::Result<void> check_form(const SettingSection& section, const nlohmann::json& form) {
@@ -130,6 +146,9 @@ crdt::Result<nlohmann::json> changed_form(const SettingSection& section, const n
   if (slack::string_at(changed, "url").ends_with(kHiddenUrlPath))
     return crdt::Error("url: give the whole address");
   if (const auto valid = check_form(section, changed); !valid) return valid.error();
+  if (section.name == slack::oncall::kMailboxSection) {
+    if (const auto chosen = settle_senders(form, changed); !chosen) return chosen.error();
+  }
   auto old_hosts = hosts_in_form(section, form);
   for (const auto& [url_key, host] : hosts_in_form(section, changed)) {
     if (old_hosts[url_key] == host) continue;

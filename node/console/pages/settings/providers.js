@@ -71,7 +71,7 @@ const KINDS = {
       ["url", "Server", "imaps://mail.example.com"],
       ["user", "User name", "alerts@example.com"],
       ["service", "Service for other mail, and for outages", "None: the rules decide"],
-      ["senders", "Only these senders wake someone", "Anyone; or ups@example.com, @example.net"],
+      ["senders", "Senders who may wake someone", "ups@example.com, @example.net; or anyone"],
       ["token_url", "OAuth: token address", "Only without a password"],
       ["client_id", "OAuth: client ID"],
       ["scope", "OAuth: scope"],

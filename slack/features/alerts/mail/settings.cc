@@ -56,8 +56,9 @@ void check_mailbox(ValueReader& section, ProviderSettings& mailbox) {
   if (section["service"].present()) mailbox.more["service"] = oncall::read_name(section["service"]);
   for (const std::string& sender : listed_senders(mailbox)) {
     if (!re2::RE2::FullMatch(sender, R"([^@<>"]*@[^@<>"]+)"))
-      section.fail("senders",
-                   "expected addresses or domains, such as ups@example.com, @example.net");
+      section.fail(
+          "senders",
+          "expected addresses or domains, such as ups@example.com, @example.net, or anyone");
   }
   if (section["every"].present())
     mailbox.more["every"] = crdt::compact_duration(
@@ -78,6 +79,7 @@ void load_mailbox(ValueReader& section, ConfigServices& services, ProviderSettin
   mailbox.more["every"] = section.trimmed_or("every", "10s");
   for (const char* key : {"service", "senders", "tls", "token_url", "client_id", "scope"})
     mailbox.more[key] = section.trimmed_or(key, "");
+  if (equal_ignoring_case(mailbox.at("senders"), "anyone")) mailbox.more["senders"].clear();
   if (section.present()) check_mailbox(section, mailbox);
   const std::string_view needed = mailbox.at("token_url").empty() ? "password" : "client_secret";
   for (const std::string name : kMailboxSecrets) {

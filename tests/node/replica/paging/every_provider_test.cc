@@ -151,6 +151,7 @@ TEST_P(EveryProvider, ShowsTheWordsOfARefusalWithoutTheSecretsThatItQuotes) {
     team.write("PATCH", "/providers/mailbox",
                {{"url", "imaps://mail.test"},
                 {"user", "a"},
+                {"senders", "anyone"},
                 {"token_url", "https://monitor.test/token"},
                 {"client_id", "a"},
                 {"client_secret", "quoted_secret"}});

@@ -94,6 +94,7 @@ MailShop::MailShop(FakeImap initial, const json& settings) : server(std::move(in
   json all{{"url", "imaps://mail.test"},
            {"user", "Monitoring@example.com"},
            {"password", "hunter2"},
+           {"senders", "anyone"},
            {"every", "1s"},
            {"service", "shop"}};
   all.update(settings);
