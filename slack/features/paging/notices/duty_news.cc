@@ -67,8 +67,7 @@ std::set<std::string> people_who_can_cover(OnCallSetup& setup, const DutyNews& n
   for (const DutyChange& change : news.changes) {
     const Duty& duty = change.duty;
     people.insert(duty.person);
-    const std::string team = Teams(setup).owner_of(duty.family(), duty.entry);
-    people.merge(people_to_tell(setup, {.teams = {team}}));
+    people.merge(people_answering_for(setup, {duty.family(), duty.entry}));
     if (duty.kind == Duty::Kind::kStep) continue;
     for (std::string& user :
          Schedule{.layers = setup.schedule(duty.entry).value_or(Schedule()).layers}.people())
@@ -79,6 +78,10 @@ std::set<std::string> people_who_can_cover(OnCallSetup& setup, const DutyNews& n
 }
 
 }  // namespace
+
+std::set<std::string> people_answering_for(OnCallSetup& setup, const EntryId& entry) {
+  return people_to_tell(setup, {.teams = {Teams(setup).owner_of(entry.family, entry.name)}});
+}
 
 std::optional<DutyNews> duty_news(OnCallSetup& setup, const std::string& user,
                                   std::vector<DutyChange> changes) {

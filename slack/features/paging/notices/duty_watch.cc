@@ -15,8 +15,7 @@ namespace {
 constexpr std::string_view kToldDutiesPath = "told";
 constexpr std::string_view kUncoveredDutiesPath = "uncovered";
 constexpr std::chrono::seconds kDutiesSettleIn{15};  // Edits in a row make one notice.
-constexpr std::chrono::days kUncoveredNoticeAhead{5};
-constexpr std::chrono::hours kTimeToFindCover{1};  // After colleagues have been asked.
+constexpr std::chrono::hours kTimeToFindCover{1};    // After colleagues have been asked.
 
 // After a partition, each side may have told the person something else.
 std::vector<DutyChange> changes_since(OnCallSetup& setup, const std::vector<DutyTimes>& told,
@@ -87,7 +86,8 @@ DutyWatch::DutyWatch(FeatureContext& context, Outboxes& outboxes)
       record_scan_(kDutyDocuments),
       unread_(context, {.items_per_pass = 4, .rests = true}),
       people_(context, {.items_per_pass = 8, .rests = true}),
-      unsent_(context, {.items_per_pass = 8, .rests = true}) {
+      unsent_(context, {.items_per_pass = 8, .rests = true}),
+      ends_(context, outboxes) {
   unread_.wait_until({kPolicyKeys, kOperatorsTarget}, context.now().steady);
 }
 
@@ -148,6 +148,7 @@ std::optional<crdt::Instant> DutyWatch::tick() {
   }
   auto deadline = unread_.run([this](const EntryId& id) { read_entry(id, unread_.at(id)); });
   keep_earliest(deadline, unsent_.run([this](const std::string& user) { send(user); }));
+  keep_earliest(deadline, ends_.tick());
   std::optional<Batch> batch;
   keep_earliest(deadline, people_.run([&](const std::string& user) {
     examine(batch ? *batch : batch.emplace(context_), user);
@@ -164,6 +165,7 @@ void DutyWatch::read_entry(const EntryId& id, bool has_changed) {
   } else if (id.family == kScheduleKeys) {
     for (const std::string& user : setup.schedule(id.name).value_or(Schedule()).people())
       entry.steps[user] = 0;
+    ends_.examine_later(id.name, kDutiesSettleIn * 2 / 3);
   } else {
     for (const Duty& duty :
          duties_in_policy(setup, id.name, {setup.peer().now, crdt::WallTime::max()}))

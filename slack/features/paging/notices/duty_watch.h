@@ -12,6 +12,7 @@
 
 #include "slack/domain/oncall/references.h"
 #include "slack/features/paging/notices/duty_record.h"
+#include "slack/features/paging/notices/schedule_ends.h"
 #include "slack/features/paging/send/outboxes.h"
 #include "slack/runtime/work/queue.h"
 
@@ -57,6 +58,7 @@ class DutyWatch {
   work::Queue<EntryId, bool> unread_;  // The state says whether it has changed since the start.
   work::Queue<std::string> people_;
   work::Queue<std::string> unsent_;
+  ScheduleEnds ends_;
   std::map<EntryId, Entry> entries_;
   std::map<std::string, std::set<EntryId>> entries_of_;  // By person.
   // Whom a change has concerned since the first record was stored. Anyone else without a record has
