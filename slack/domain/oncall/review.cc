@@ -7,11 +7,13 @@
 #include "crdt/base/hash64.h"
 #include "crdt/document/path.h"
 #include "slack/base/ids/person_id.h"
+#include "slack/base/text/calendar.h"
 #include "slack/base/text/comma_list.h"
 #include "slack/base/text/shown_time.h"
 #include "slack/base/text/typed_text.h"
 #include "slack/domain/oncall/contact_status.h"
 #include "slack/domain/oncall/contacts/provider.h"
+#include "slack/domain/oncall/contacts/public_topics.h"
 #include "slack/domain/oncall/contacts/secret_marks.h"
 #include "slack/domain/oncall/duties.h"
 #include "slack/domain/oncall/entries/user_group.h"
@@ -63,9 +65,7 @@ class OnCallReview {
     reader.visit_concerned(steps, kScheduleKeys,
                            [this](const auto& name) { review_schedule(name); });
     reader.visit_concerned(steps, kPolicyKeys, [this](const auto& name) { review_policy(name); });
-    reader.visit_concerned(steps, kServiceKeys, [this](const std::string& name) {
-      paged_.merge(setup_.service(name).value_or(Service()).rooms);
-    });
+    reader.visit_concerned(steps, kServiceKeys, [this](const auto& name) { review_service(name); });
     steps.for_each(paged, [this](const std::string& user) { review_person(user); });
     reader.visit_concerned(steps, kPeopleKeys, [this](const std::string& name) {
       paged_.insert(setup_.people().id_of(name));
@@ -200,6 +200,29 @@ class OnCallReview {
     }
   }
 
+  void review_service(const std::string& name) {
+    about_ = std::string(kServiceKeys) + name;
+    Service service = setup_.service(name).value_or(Service());
+    paged_.merge(service.rooms);
+    review_holidays(service.hours, "the service " + name);
+    for (std::size_t number = 1; const ServiceRoute& route : service.routes) {
+      review_holidays(route.hours,
+                      crdt::concat("route ", std::to_string(number++), " of the service ", name));
+    }
+  }
+
+  void review_holidays(const std::optional<Hours>& hours, const std::string& owner) {
+    if (!hours || hours->holidays.empty()) return;
+    const std::chrono::local_days last = std::ranges::max(hours->holidays);
+    if (peer_.now < Zone(hours->zone, peer_.utc_offset).instant(last + std::chrono::days(1)))
+      return;
+    add({"past-holidays",
+         crdt::concat("The last holiday of ", owner, ", ",
+                      timestamp_text(crdt::WallTime(last.time_since_epoch())).substr(0, 10),
+                      ", has passed, so the coming ones count as ordinary days"),
+         "Add the next dates to `holidays`, or remove the list", false});
+  }
+
   void review_person(const std::string& user) {
     about_ = user;
     const std::vector<Contact> contacts = setup_.contacts(user);
@@ -218,6 +241,11 @@ class OnCallReview {
           !provider.knows_address(provider.settings_in(peer_.settings), contact.address)) {
         unusable_.insert(provider.name);
       }
+      if (!is_guessable_topic(peer_.settings, contact)) continue;
+      add({"guessable-topic",
+           setup_.label(user) + " has a short topic on ntfy.sh. Anyone who guesses it can read and "
+                                "acknowledge pages",
+           "Replace it with one that the console makes, under On-call > People", false});
     }
     if (contacts.empty() && !setup_.is_deactivated(user)) {
       add({"no-contact", setup_.label(user) + " has no contact, and cannot be paged",
@@ -322,6 +350,8 @@ class OnCallReview {
   }
 
   void review_maintenance() {
+    for (const DeclaredWindow& declared : declared_windows(setup_.reader()))
+      review_holidays(declared.hours, "the maintenance window " + declared.window.id);
     const Maintenance maintenance(setup_.people().reader());
     for (const Window& window : maintenance.windows()) {
       if (!window.is_active(peer_.now)) continue;

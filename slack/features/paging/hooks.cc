@@ -9,6 +9,7 @@
 #include "slack/base/text/comma_list.h"
 #include "slack/base/text/typed_text.h"
 #include "slack/domain/oncall/contacts/provider.h"
+#include "slack/domain/oncall/contacts/public_topics.h"
 #include "slack/domain/oncall/contacts/room.h"
 #include "slack/domain/oncall/entries/spelling.h"
 #include "slack/domain/oncall/entries/values.h"
@@ -39,6 +40,23 @@ crdt::Result<void> validate_pageable(std::string_view name, std::string_view jso
                        std::string(kHandleRule));
   }
   return error_of(parse_input(json, read_pageable));
+}
+
+crdt::Result<void> admit_contacts(const ApplyPreview& preview) {
+  const AppSettings& settings = preview.peer->settings;
+  OnCallSetup stored(*preview.peer);
+  OnCallSetup planned(preview);
+  for (const auto& entry : child(preview.file, "people").items()) {
+    const std::string& name = entry.key();
+    const std::vector<Contact> contacts =
+        contacts_in_entry(preview.value(crdt::concat(kPeopleKeys, name)));
+    if (refuse_guessable_topics(settings, contacts, {})) continue;
+    std::vector<Contact> present = contacts_in_entry(stored.reader().value(kPeopleKeys, name));
+    add_other_contacts(present, stored.person(planned.people().id_of(name)).contacts);
+    if (const auto safe = refuse_guessable_topics(settings, contacts, present); !safe)
+      return crdt::Error(crdt::concat("$.people.", name, safe.error().message));
+  }
+  return {};
 }
 
 // Turns are counted from a layer's start, so a longer list can move the one that is running.
@@ -73,7 +91,7 @@ void warn_of_changed_duty(OnCallSetup& applied, std::vector<std::string>& warnin
 
 void review_on_call(const ApplyPreview& preview, std::vector<std::string>& warnings) {
   const bool concerned = std::ranges::any_of(
-      std::array{"people", "schedules", "policies", "rooms", "services", "teams"},
+      std::array{"maintenance", "people", "schedules", "policies", "rooms", "services", "teams"},
       [&](const char* section) { return member(preview.file, section) != nullptr; });
   if (preview.peer == nullptr || !concerned) return;
   OnCallSetup setup(preview);
@@ -90,6 +108,7 @@ Hooks paging_hooks() {
                            .respell = respell_times,
                            .section = "people",
                            .count_max = kOnCallEntriesMax,
+                           .admit = admit_contacts,
                            .is_private = true,
                            .is_merged = true,
                            .is_secret = is_address,

@@ -4,6 +4,7 @@
 #include <array>
 #include <nlohmann/json.hpp>
 #include <optional>
+#include <utility>
 
 #include "crdt/base/duration.h"
 #include "crdt/base/parse_integer.h"
@@ -88,6 +89,19 @@ nlohmann::json respelled_days(const nlohmann::json& given) {
   return days;
 }
 
+// Public lists give each date a name, as {DATE: NAME} or as {date: DATE, name: NAME}.
+void add_holiday_dates(const nlohmann::json& given, nlohmann::json& dates) {
+  if (given.is_array()) {
+    for (const nlohmann::json& item : given) add_holiday_dates(item, dates);
+  } else if (!given.is_object()) {
+    dates.push_back(given);
+  } else if (given.contains("date")) {
+    dates.push_back(given["date"]);
+  } else {
+    for (const auto& item : given.items()) dates.push_back(item.key());
+  }
+}
+
 void write_as_instant(nlohmann::json& entry, const char* key, Zone& zone) {
   const auto local = parse_local_time(trim(string_at(entry, key)));
   if (local && zone.known()) entry[key] = timestamp_text(zone.instant(*local));
@@ -107,6 +121,8 @@ void respell_times(nlohmann::json& value) {
   if (!value.is_structured()) return;
   for (auto item = value.begin(); item != value.end(); ++item) {
     const std::string key = value.is_object() ? item.key() : "";
+    if (key == "holidays" && !item->is_null())
+      add_holiday_dates(std::exchange(*item, nlohmann::json::array()), *item);
     if (key != "labels" && key != "match") respell_times(*item);
     if (key == "days" && (item->is_array() || (item->is_string() && (value.contains("from") ||
                                                                      value.contains("every")))))

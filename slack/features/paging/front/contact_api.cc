@@ -9,6 +9,7 @@
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/calendar.h"
 #include "slack/base/text/comma_list.h"
+#include "slack/domain/oncall/contacts/public_topics.h"
 #include "slack/domain/oncall/entries/values.h"
 #include "slack/domain/people/notice_choices.h"
 #include "slack/features/paging/send/allowance.h"
@@ -135,6 +136,9 @@ RouteResponse put_contacts(const OnCallRequest& call) {
     return read;
   });
   if (!person) return error_response(400, person.error().message);
+  const auto safe = refuse_guessable_topics(call.context.settings(), person->contacts,
+                                            call.setup.person(*user).contacts);
+  if (!safe) return error_response(400, '$' + safe.error().message);
   for (const Contact& contact : person->contacts) {
     const bool is_new = contact.overrides_urgency || contact.provider->needs_upgrade;
     if (!is_new || !call.context.has_older_peer(kRelease04.paging)) continue;
