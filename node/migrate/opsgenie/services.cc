@@ -12,6 +12,7 @@
 #include "slack/base/text/labels.h"
 #include "slack/base/text/typed_text.h"
 #include "slack/domain/alert/model/rules.h"
+#include "slack/domain/alert/model/severity_names.h"
 
 namespace node::migrate::opsgenie {
 namespace {

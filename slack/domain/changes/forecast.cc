@@ -8,6 +8,7 @@
 #include "slack/domain/alert/coverage.h"
 #include "slack/domain/alert/decide/attention.h"
 #include "slack/domain/alert/model/heartbeat_keys.h"
+#include "slack/domain/alert/model/severity_names.h"
 #include "slack/domain/oncall/contacts/provider.h"
 #include "slack/domain/oncall/entries/shifts.h"
 #include "slack/domain/oncall/service_keys.h"

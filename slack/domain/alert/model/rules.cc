@@ -8,6 +8,7 @@
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/unicode.h"
 #include "slack/base/text/utf8.h"
+#include "slack/domain/alert/model/severity_names.h"
 #include "slack/domain/incident/grammar/command.h"
 #include "slack/domain/oncall/entries/values.h"
 
@@ -231,6 +232,14 @@ Rules read_rules(const ValueReader& root) {
     rules.storm.period = std::chrono::minutes(minutes.integer(1, kStormMinutesMax));
   }
   return rules;
+}
+
+std::vector<std::string_view> severity_words_at(std::size_t position) {
+  std::vector<std::string_view> words;
+  for (const auto& [word, own] : kSeverityWords) {
+    if (own == position) words.push_back(word);
+  }
+  return words;
 }
 
 const Severity* severity_of_word(const Settings& settings, const std::string& word) {

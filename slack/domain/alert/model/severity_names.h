@@ -2,13 +2,18 @@
 // SEV1 takes an alert that says "critical".
 #pragma once
 
+#include <cstddef>
 #include <optional>
+#include <string_view>
 #include <vector>
 
 #include "slack/domain/alert/model/rules.h"
 #include "slack/domain/oncall/service.h"
 
 namespace slack::alerts {
+
+// Returns the usual words for the severity at this position, such as "critical" and "p1" for 0.
+[[nodiscard]] std::vector<std::string_view> severity_words_at(std::size_t position);
 
 // Both return a copy in which each condition that names `severity` also lists the alert's own word
 // for it, or nothing if none changes. `severity` may be null.
