@@ -1,4 +1,4 @@
-// A setting that loses or exposes pages is refused when it is new, and keeps working if it is stored.
+// A setting that loses or exposes pages is refused when it is new. A stored one keeps working.
 #include "slack/base/json/json_file.h"
 #include "tests/node/replica/paging/unchecked_store.h"
 #include "tests/node/replica/services/fake_imap.h"
