@@ -107,7 +107,7 @@ TEST_F(PersonaProxy, OAuthAndOnboardingArePublicAndTheCodeIsNotLogged) {
   const auto onboard_as = [&](const std::string& user) {
     std::string bearer;
     slack->with([&](auto& api) { bearer = api.bearer(api.oauth().user_token(user)); });
-    // The padding makes the body larger than HAProxy's buffer.
+    // The padding makes the body arrive in many pieces.
     const std::string file = std::string(500'000, ' ') + R"({"UBOB": {":x:": {"name": "Out"}}})";
     return send({"POST",
                  "/onboard",
@@ -135,6 +135,18 @@ TEST_F(PersonaProxy, AnUnfitPeers503StaysA503UnlessAUserReadsIt) {
   EXPECT_EQ(send({"POST", "/slack/events", {{"Content-Type", "application/json"}}}).status, 503);
   EXPECT_GT(attempts, 3) << "an event is retried first";
   EXPECT_EQ(send({"POST", "/slack/interactions"}).status, 200);
+}
+
+TEST_F(PersonaProxy, TheLargestFormThatAPeerTakesIsRepeated) {
+  constexpr std::size_t kFormBytes = 1 << 20;
+  start_scripted([this](int socket) {
+    const bool is_whole = read_some(socket, kFormBytes).size() == kFormBytes;
+    respond(socket, attempts > 1 && is_whole ? "200 OK" : "503 Service Unavailable");
+  });
+  std::string form = "payload=";
+  form.resize(kFormBytes, 'x');
+  EXPECT_EQ(send({"POST", "/slack/interactions", {}, form}).status, 200);
+  EXPECT_GT(attempts, 1);
 }
 
 TEST_F(PersonaProxy, LimitsOneClientsCallbacksButNotSlacksRequests) {

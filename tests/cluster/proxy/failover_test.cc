@@ -145,6 +145,11 @@ INSTANTIATE_TEST_SUITE_P(Shipped, BehindEachProxy,
                            return file.param.substr(0, file.param.find_first_of(".-"));
                          });
 
+// Caddy 2.6 refuses {args[0]}, and later releases have deprecated {args.0}.
+TEST(ShippedCaddyfile, HasNoSnippetArguments) {
+  EXPECT_THAT(tests::shipped_proxy_file("Caddyfile"), testing::Not(testing::HasSubstr("{args")));
+}
+
 TEST_F(BehindProxy, CaddyHoldsRequestsWhileItsOnlyPeerRestarts) {
   start_proxy("Caddyfile", 1);
   cluster[1].kill();
