@@ -37,10 +37,10 @@ void PostClient::call(PostCall call) {
     if (!result)
       return on_answer_({id, {.error = result.error().message, .unsent = result.error().unsent()}});
     on_answer_({id,
-                {result->status,
-                 retry_after_of(*result, read_clock().wall),
-                 {},
-                 std::move(result->body)}});
+                {.status = result->status,
+                 .retry_after = retry_after_of(*result, read_clock().wall),
+                 .body = std::move(result->body),
+                 .headers = std::move(result->headers)}});
   });
 }
 

@@ -8,6 +8,7 @@
 
 #include "crdt/base/parse_integer.h"
 #include "slack/base/json/json_reader.h"
+#include "slack/base/text/ascii.h"
 #include "slack/base/text/base64.h"
 #include "slack/base/text/calendar.h"
 #include "slack/base/text/form.h"
@@ -20,6 +21,13 @@ using IssueState = TrackerIssue::State;
 
 constexpr std::size_t kIssueTitleCharsMax = 255;
 constexpr std::size_t kFirstJiraId = 10'001;
+constexpr const char* kFirstRepository = "ops/tasks";
+constexpr const char* kFirstProjectKey = "OPS";
+constexpr const char* kJiraTaskTypeId = "10003";
+
+bool sends_header(const HttpCall& call, const std::string& name, const std::string& value) {
+  return std::ranges::count(call.headers, std::pair(name, value)) == 1;
+}
 
 HttpResult tracker_answer(int status, const nlohmann::json& body) {
   return {.status = status, .body = json_text(body)};
@@ -77,6 +85,7 @@ struct IssueTracker::Request {
   const Form& query;
   nlohmann::json body;
   crdt::WallTime now;
+  const HttpCall& call;
 };
 
 IssueTracker::IssueTracker(std::string kind) {
@@ -87,21 +96,30 @@ IssueTracker::IssueTracker(std::string kind) {
                                                   {"linear", "Linear"}};
   settings_.title = titles.at(kind);
   settings_.url = kTrackerUrl;
-  settings_.project = kind.starts_with("git") ? "ops/tasks" : "OPS";
+  settings_.project = kind.starts_with("git") ? kFirstRepository : kFirstProjectKey;
   settings_.token = token;
   if (kind == "jira") settings_.user = "bot@example.com";
   if (kind == "jira") settings_.issue_type = "Task";
   settings_.kind = std::move(kind);
 }
 
+void IssueTracker::use_gateway() {
+  settings_.url = std::string(kTrackerUrl) + "/ex/jira/1a11d016-8984-4c3e-b9ab-142dd06acb1b";
+}
+
 std::string IssueTracker::name_of(std::size_t index) const {
-  return (settings_.kind.starts_with("git") ? "#" : "OPS-") + std::to_string(index + 1);
+  return (settings_.kind.starts_with("git") ? "#" : settings_.project + '-') +
+         std::to_string(index + 1);
 }
 
 std::string IssueTracker::url_of(std::size_t index) const {
-  if (settings_.kind == "jira") return settings_.url + "/browse/" + name_of(index);
-  if (settings_.kind == "linear") return settings_.url + "/acme/issue/" + name_of(index);
-  return settings_.url + "/ops/tasks/issues/" + std::to_string(index + 1);
+  const std::string site(kTrackerUrl);
+  if (settings_.kind == "jira") return site + "/browse/" + name_of(index);
+  if (settings_.kind != "linear")
+    return site + '/' + settings_.project + "/issues/" + std::to_string(index + 1);
+  std::string slug = index < issues.size() ? to_lower(issues[index].title) : "";
+  re2::RE2::GlobalReplace(&slug, "[^a-z0-9]+", "-");
+  return site + "/acme/issue/" + name_of(index) + '/' + slug;
 }
 
 HttpResult IssueTracker::serve(const HttpCall& call, crdt::WallTime now) {
@@ -111,16 +129,18 @@ HttpResult IssueTracker::serve(const HttpCall& call, crdt::WallTime now) {
     return rate_limited(now);
   }
   const std::string& kind = settings_.kind;
-  if (!is_authorized(call)) {
+  if (has_retired_version && sends_header(call, "X-GitHub-Api-Version", "2022-11-28"))
+    return error(410, "Gone");
+  if (!is_authorized(call) && kind != "jira") {
     const std::map<std::string, std::string> messages{
         {"gitea", "invalid username, password or token"},
         {"github", "Bad credentials"},
         {"gitlab", "401 Unauthorized"},
-        {"jira", "Client must be authenticated to access this resource."},
         {"linear", "Authentication required, not authenticated"}};
     return error(401, messages.at(kind));
   }
-  const std::string target = call.url.substr(kTrackerUrl.size());
+  const bool is_at_api = call.url.starts_with(settings_.url);
+  const std::string target = call.url.substr(is_at_api ? settings_.url.size() : kTrackerUrl.size());
   const std::size_t mark = std::min(target.find('?'), target.size());
   const auto query =
       Form::parse(std::string_view(target).substr(std::min(mark + 1, target.size())));
@@ -128,8 +148,9 @@ HttpResult IssueTracker::serve(const HttpCall& call, crdt::WallTime now) {
   const auto body = parse_json(call.body);
   if (!query || is_post != body.has_value() || call.content_type != "application/json")
     return mistake(400, "The request is malformed");
-  const Request request{is_post, target.substr(0, mark), *query, body.value_or(nullptr), now};
-  if (kind == "jira") return serve_jira(request);
+  const Request request{is_post, target.substr(0, mark), *query, body.value_or(nullptr), now, call};
+  if (kind == "jira")
+    return is_at_api && is_authorized(call) ? serve_jira(request) : serve_stranger_in_jira(request);
   return kind == "linear" ? serve_linear(request) : serve_forge(request);
 }
 
@@ -137,7 +158,7 @@ bool IssueTracker::is_authorized(const HttpCall& call) const {
   const std::string& kind = settings_.kind;
   std::string expected = (kind == "gitea" ? "token " : kind == "linear" ? "" : "Bearer ") + token;
   if (kind == "jira") expected = "Basic " + to_base64(settings_.user + ':' + token);
-  return std::ranges::count(call.headers, std::pair(std::string("Authorization"), expected)) == 1;
+  return sends_header(call, "Authorization", expected);
 }
 
 // Linear names the end of the limit only in headers of its own. GitHub's reach the app as
@@ -180,11 +201,34 @@ std::optional<std::size_t> IssueTracker::find(std::string_view number, std::size
 
 // --- Gitea, GitHub and GitLab ---
 
+// Without a project, returns the path that names the repository by its id.
+std::string IssueTracker::forge_root(const std::string& project) const {
+  if (settings_.kind == "gitlab")
+    return "/api/v4/projects/" + (project.empty() ? "7" : form_encode("", project).substr(1));
+  if (settings_.kind == "github") return project.empty() ? "/repositories/7" : "/repos/" + project;
+  return "/api/v1/repos/" + (project.empty() ? settings_.project : project);
+}
+
+// Gitea's Location has only a path. `rest` is what follows the repository.
+HttpResult IssueTracker::moved_in_forge(const Request& request, const std::string& rest) const {
+  const std::string& kind = settings_.kind;
+  if (kind == "gitlab" && request.is_post)
+    return error(405, "Non GET methods are not allowed for moved projects");
+  HttpResult result = error(kind == "github" && request.is_post ? 307 : 301, "Moved Permanently");
+  const std::string& url = request.call.url;
+  result.headers = {{"location", (kind == "gitea" ? "" : settings_.url) + forge_root("") + rest +
+                                     url.substr(std::min(url.find('?'), url.size()))}};
+  return result;
+}
+
 HttpResult IssueTracker::serve_forge(const Request& request) {
-  const std::map<std::string, std::string> roots{{"gitea", "/api/v1/repos/ops/tasks"},
-                                                 {"github", "/repos/ops/tasks"},
-                                                 {"gitlab", "/api/v4/projects/ops%2Ftasks"}};
-  const std::string& root = roots.at(settings_.kind);
+  const auto is_below = [&](const std::string& root) {
+    return (request.path + '/').starts_with(root + '/');
+  };
+  const std::string first = forge_root(kFirstRepository);
+  if (settings_.project != kFirstRepository && is_below(first))
+    return moved_in_forge(request, request.path.substr(first.size()));
+  const std::string root = forge_root(is_below(forge_root("")) ? "" : settings_.project);
   if (request.path == root + "/issues")
     return request.is_post ? create_in_forge(request) : list_in_forge(request);
   if (request.is_post) return error(404, "Not Found");
@@ -251,35 +295,81 @@ nlohmann::json IssueTracker::forge_issue(std::size_t index) const {
                 {"web_url", url_of(index)},
                 {"state", is_open ? "opened" : "closed"},
                 {"moved_to_id", nullptr}});
+    out["_links"]["closed_as_duplicate_of"] = nullptr;
+    if (issue.state == IssueState::kDuplicate)
+      out["_links"]["closed_as_duplicate_of"] = settings_.url + forge_root("") + "/issues/1";
     return out;
   }
   out.update({{"number", index + 1},
               {"body", issue.body},
               {"html_url", url_of(index)},
               {"state", is_open ? "open" : "closed"}});
-  if (settings_.kind == "github" && !is_open)
-    out["state_reason"] = issue.state == IssueState::kDone ? "completed" : "not_planned";
+  if (settings_.kind != "github" || is_open) return out;
+  out["state_reason"] = issue.state == IssueState::kDone ? "completed" : "not_planned";
+  if (issue.state == IssueState::kDuplicate) out["state_reason"] = "duplicate";
   return out;
 }
 
 // --- Jira Cloud ---
 
+// Jira serves a request with a bad token as it serves an anonymous one.
+HttpResult IssueTracker::serve_stranger_in_jira(const Request& request) const {
+  HttpResult result = error(404, "It does not exist, or you do not have permission to see it.");
+  if (request.path == "/rest/api/3/search/jql")
+    result = tracker_answer(200, {{"issues", nlohmann::json::array()}, {"isLast", true}});
+  if (request.path == "/rest/api/3/issue")
+    result = error(400, "The target project is not accessible to you.");
+  result.headers = {{"x-seraph-loginreason", "AUTHENTICATED_FAILED"}};
+  return result;
+}
+
 HttpResult IssueTracker::serve_jira(const Request& request) {
   if (request.is_post && request.path == "/rest/api/3/search/jql") return search_in_jira(request);
   if (request.is_post && request.path == "/rest/api/3/issue") return create_in_jira(request);
-  if (!request.is_post && request.path == "/rest/api/3/project/OPS")
-    return tracker_answer(200, {{"id", "10000"}, {"key", "OPS"}});
+  if (!request.is_post && request.path == "/rest/api/3/serverInfo")
+    return tracker_answer(200, {{"baseUrl", kTrackerUrl}, {"deploymentType", "Cloud"}});
+  const std::string last = request.path.substr(request.path.rfind('/') + 1);
+  if (!request.is_post && request.path == "/rest/api/3/project/" + last && has_key(last)) {
+    const nlohmann::json types{{{"id", "10002"}, {"name", is_spanish ? "Error" : "Bug"}},
+                               {{"id", kJiraTaskTypeId}, {"name", is_spanish ? "Tarea" : "Task"}}};
+    return tracker_answer(200,
+                          {{"id", "10000"}, {"key", settings_.project}, {"issueTypes", types}});
+  }
   if (request.is_post || !request.path.starts_with("/rest/api/3/issue/"))
     return error(404, "No project could be found with this key.");
-  const auto index = find(request.path.substr(request.path.rfind('/') + 1), kFirstJiraId);
+  const auto index = find(last, kFirstJiraId);
   if (!index) return error(404, "Issue does not exist or you do not have permission to see it.");
-  const IssueState state = issues[*index].state;
-  nlohmann::json out{{"id", std::to_string(kFirstJiraId + *index)}, {"key", name_of(*index)}};
-  out["fields"]["status"]["statusCategory"]["key"] = state == IssueState::kOpen ? "new" : "done";
-  out["fields"]["resolution"] = nullptr;
-  if (state != IssueState::kOpen)
-    out["fields"]["resolution"]["name"] = state == IssueState::kDone ? "Done" : "Won't Do";
-  return tracker_answer(200, out);
+  return tracker_answer(200, jira_issue(*index, request));
+}
+
+// A former key still works.
+bool IssueTracker::has_key(const std::string& key) const {
+  return key == settings_.project || key == kFirstProjectKey;
+}
+
+// Names are in the account's language, unless the request forces another.
+nlohmann::json IssueTracker::jira_issue(std::size_t index, const Request& request) const {
+  const std::map<IssueState, std::pair<std::string, std::string>> names{
+      {IssueState::kDone, {"Done", "Listo"}},
+      {IssueState::kNotPlanned, {"Won't Do", "No se hará"}},
+      {IssueState::kDuplicate, {"Duplicate", "Duplicado"}}};
+  const bool is_english =
+      !is_spanish || (sends_header(request.call, "Accept-Language", "en") &&
+                      sends_header(request.call, "X-Force-Accept-Language", "true"));
+  const auto name = [&](const std::string& own, IssueState state) {
+    return !own.empty() ? own : is_english ? names.at(state).first : names.at(state).second;
+  };
+  const TrackerIssue& issue = issues[index];
+  nlohmann::json fields{{"resolution", nullptr}};
+  fields["status"]["statusCategory"]["key"] = issue.state == IssueState::kOpen ? "new" : "done";
+  if (issue.state != IssueState::kOpen) {
+    fields["status"]["name"] = name(issue.status, IssueState::kDone);
+    fields["resolution"]["name"] = name(issue.resolution, issue.state);
+  }
+  if (request.query.at("fields").find("description") != std::string_view::npos)
+    fields["description"] = parse_json(issue.body).value_or(nullptr);
+  return {
+      {"id", std::to_string(kFirstJiraId + index)}, {"key", name_of(index)}, {"fields", fields}};
 }
 
 HttpResult IssueTracker::search_in_jira(const Request& request) {
@@ -291,7 +381,7 @@ HttpResult IssueTracker::search_in_jira(const Request& request) {
       !re2::RE2::FullMatch(string_at(request.body, "jql"), kJql, &project, &word))
     return mistake(400, "Error in the JQL Query");
   nlohmann::json list = nlohmann::json::array();
-  for (std::size_t index = issues.size(); project == "OPS" && index-- > 0;) {
+  for (std::size_t index = issues.size(); has_key(project) && index-- > 0;) {
     const TrackerIssue& issue = issues[index];
     if (issue.state == IssueState::kDeleted || request.now < issue.created_at + index_lag ||
         issue.body.find(word) == std::string::npos)
@@ -309,9 +399,10 @@ HttpResult IssueTracker::create_in_jira(const Request& request) {
     return tracker_answer(
         400, {{"errorMessages", nlohmann::json::array()}, {"errors", {{field, message}}}});
   };
-  if (!may_create || string_at(child(fields, "project"), "key") != "OPS")
+  if (!may_create || !has_key(string_at(child(fields, "project"), "key")))
     return field_error("project", "The target project is not accessible to you.");
-  if (string_at(child(fields, "issuetype"), "name") != "Task")
+  const nlohmann::json& type = child(fields, "issuetype");
+  if (string_at(type, "id") != kJiraTaskTypeId && (is_spanish || string_at(type, "name") != "Task"))
     return field_error("issuetype", "Specify a valid issue type");
   if (fields.contains("duedate") && !has_due_dates)
     return field_error("duedate",
@@ -346,7 +437,7 @@ HttpResult IssueTracker::serve_linear(const Request& request) {
   nlohmann::json nodes = nlohmann::json::array();
   std::string selection;
   if (query == kTeams) {
-    if (string_at(variables, "key") == "OPS") nodes.push_back({{"id", kLinearTeamId}});
+    if (string_at(variables, "key") == settings_.project) nodes.push_back({{"id", kLinearTeamId}});
   } else if (!re2::RE2::FullMatch(query, kIssues, &selection)) {
     return mistake(400, "Unknown query " + query);
   }
@@ -392,9 +483,11 @@ nlohmann::json IssueTracker::linear_issue(std::size_t index) const {
   const char* type = "unstarted";
   if (issue.state == IssueState::kDone) type = "completed";
   if (issue.state == IssueState::kNotPlanned) type = "canceled";
+  if (issue.state == IssueState::kDuplicate) type = "duplicate";
   return {{"id", issue.uuid},
           {"identifier", name_of(index)},
           {"url", url_of(index)},
+          {"description", issue.body},
           {"trashed", issue.state == IssueState::kDeleted ? nlohmann::json(true) : nullptr},
           {"state", {{"type", type}}}};
 }

@@ -9,6 +9,7 @@
 #include <nlohmann/json_fwd.hpp>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "crdt/base/instant.h"
@@ -21,7 +22,7 @@ inline constexpr std::string_view kTrackerUrl = "https://tracker.test";
 inline constexpr const char* kLinearTeamId = "9cfb482a-81e3-4154-b5b9-2c805e70a02d";
 
 struct TrackerIssue {
-  enum class State { kOpen, kDone, kNotPlanned, kDeleted };
+  enum class State { kOpen, kDone, kNotPlanned, kDuplicate, kDeleted };
 
   std::string title;
   std::string body{};  // Markdown, or Jira's document as JSON.
@@ -29,6 +30,9 @@ struct TrackerIssue {
   crdt::WallTime created_at{};
   std::string uuid{};  // Linear's id.
   State state = State::kOpen;
+  // Jira's names in any language, if the site has changed them. The issue must be closed.
+  std::string status{};
+  std::string resolution{};
 };
 
 class IssueTracker {
@@ -44,10 +48,17 @@ class IssueTracker {
   [[nodiscard]] std::string url_of(std::size_t index) const;
   [[nodiscard]] std::string name_of(std::size_t index) const;
 
+  // Renames the repository of Gitea, GitHub or GitLab, or changes the key in Jira or Linear.
+  void rename(std::string project) { settings_.project = std::move(project); }
+  // Gives Jira's token scopes, so that it works only at Atlassian's gateway.
+  void use_gateway();
+
   std::vector<TrackerIssue> issues;  // The first has the number 1.
   std::string token = "t0ken-of-the-tracker";
   bool may_create = true;
   bool has_due_dates = true;            // Jira's project has the field on its screen.
+  bool is_spanish = false;              // Jira's project was made in Spanish, by this account.
+  bool has_retired_version = false;     // GitHub no longer supports the API version 2022-11-28.
   std::chrono::seconds index_lag{120};  // Of Jira's search.
   crdt::WallTime limited_until;         // The rate limit is used up until then.
   std::size_t requests = 0;
@@ -58,16 +69,21 @@ class IssueTracker {
   struct Request;
 
   [[nodiscard]] HttpResult serve_forge(const Request& request);
+  [[nodiscard]] HttpResult moved_in_forge(const Request& request, const std::string& rest) const;
   [[nodiscard]] HttpResult list_in_forge(const Request& request);
   [[nodiscard]] HttpResult create_in_forge(const Request& request);
   [[nodiscard]] nlohmann::json forge_issue(std::size_t index) const;
   [[nodiscard]] HttpResult serve_jira(const Request& request);
+  [[nodiscard]] HttpResult serve_stranger_in_jira(const Request& request) const;
+  [[nodiscard]] nlohmann::json jira_issue(std::size_t index, const Request& request) const;
+  [[nodiscard]] bool has_key(const std::string& key) const;
   [[nodiscard]] HttpResult search_in_jira(const Request& request);
   [[nodiscard]] HttpResult create_in_jira(const Request& request);
   [[nodiscard]] HttpResult serve_linear(const Request& request);
   [[nodiscard]] HttpResult create_in_linear(const Request& request);
   [[nodiscard]] nlohmann::json linear_issue(std::size_t index) const;
 
+  [[nodiscard]] std::string forge_root(const std::string& project) const;
   [[nodiscard]] bool is_authorized(const HttpCall& call) const;
   [[nodiscard]] HttpResult rate_limited(crdt::WallTime now) const;
   [[nodiscard]] HttpResult error(int status, const std::string& message) const;

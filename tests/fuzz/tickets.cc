@@ -4,5 +4,6 @@
 
 FUZZ_TARGET(tickets) {
   CHECK(tests::broken_answer_law(std::string(bytes)).empty());
+  CHECK(tests::broken_redirect_law(std::string(bytes)).empty());
   CHECK(tests::broken_text_law(std::string(bytes.substr(0, 2'000))).empty());
 }

@@ -70,7 +70,7 @@ test("the test and a task show why Gitea refuses a token", async () => {
   assert.equal((await allPeersTest(/HTTP 401: .*(token|user)/)).ok, false);
   await ask(await add({ text: "Add a retry", due: "2099-03-01" }));
   const { ticket } = await taskOn(peers[1], "1", ({ ticket }) => ticket?.state === "refused");
-  assert.match(ticket.reason, /Gitea answered HTTP 401/);
+  assert.match(ticket.reason, /Gitea refuses the token with HTTP 401/);
 });
 
 test("with a new token, the same task gets its ticket", async () => {

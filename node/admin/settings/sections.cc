@@ -114,6 +114,7 @@ std::vector<SettingSection> make_setting_sections() {
         {"project"},
         {"user"},
         {"issue_type"},
+        {"canceled_as"},
         secret_setting("token")}},
       {.name = "personas",
        .place = "/personas",

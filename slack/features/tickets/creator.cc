@@ -34,11 +34,6 @@ Outcome try_again_soon(std::string why) {
 
 Outcome store_has_refused() { return try_again_soon("A peer could not store the result"); }
 
-// One word, so that a full-text search finds it.
-std::string marker_for(const TaskName& name) {
-  return "muster" + to_string(crdt::request_id_of({name.incident.name(), name.task})).substr(0, 20);
-}
-
 }  // namespace
 
 // One request for a ticket.
@@ -136,17 +131,18 @@ work::Attempt Creator::start(const std::shared_ptr<Job>& job, work::Message::OnA
   auto run = std::make_shared<Run>(Run{job,
                                        *connection,
                                        std::move(on_answer),
-                                       {marker_for(job->name), connection->identity(),
+                                       {marker_of(job->name, *task), connection->identity(),
                                         job->request.at, to_string(context_.unique_id())}});
   for (const TicketAttempt& earlier : task->attempts) {
-    run->attempt.marker = earlier.marker;  // The incident had another name before a merge.
     run->attempt.since = std::min(run->attempt.since, earlier.since);
-    run->is_in_doubt |= !earlier.open_id.empty() && earlier.tracker == run->attempt.tracker;
+    run->is_in_doubt |= !earlier.open_id.empty();  // Its project may only have been renamed.
   }
   run->is_settled = !run->is_in_doubt ||
                     now >= job->known_since + kAttemptSettles + connection->tracker->find_lag;
   run->values = marker_values(*connection, run->attempt.marker);
-  look(run, 1);
+  find_site(context_, run->connection, [this, run](const Answer& answer) {
+    answer.kind == Answer::Kind::kOk ? look(run, 1) : fail(run, answer);
+  });
   return {};
 }
 
@@ -183,12 +179,13 @@ void Creator::on_listed(const RunPtr& run, int page, const Answer& answer) {
 
 void Creator::find_project(const RunPtr& run) {
   const Tracker& tracker = *run->connection.tracker;
-  if (!tracker.create.uses("project_id")) return announce(run);
+  if (!tracker.create.uses("project_id") && !tracker.create.uses("issue_type_id"))
+    return announce(run);
   ask(run, tracker.project, [this, run](const Answer& answer) {
     if (answer.kind != Answer::Kind::kOk) return fail(run, answer);
-    const auto id = project_in(run->connection, answer.value);
-    if (!id) return refuse(run, id.error().message);
-    run->values["project_id"] = *id;
+    const auto values = project_in(run->connection, answer.value);
+    if (!values) return refuse(run, values.error().message);
+    run->values.insert(values->begin(), values->end());
     announce(run);
   });
 }
@@ -236,13 +233,13 @@ bool Creator::may_go_on(const RunPtr& run) {
     return false;
   }
   const incident::ChannelId now_in = incident::after_merges(context_, job.name.incident);
-  const bool may_leave = job.request.is_confirmed ||
-                         incident::privacy_of(context_, now_in) == incident::Privacy::kPublic;
+  const bool may_leave = incident::privacy_of(context_, now_in) == incident::Privacy::kPublic ||
+                         (job.request.is_confirmed && is_content_confirmed(context_, job.name));
   if (may_leave && !task->is_removed) return true;
   if (run->is_announced) close_attempt(run);
   refuse(run, task->is_removed ? "The task has been removed"
                                : "The incident is private, and nobody has confirmed that the "
-                                 "task's text may leave it");
+                                 "task may leave it as it is now");
   return false;
 }
 
@@ -270,18 +267,14 @@ void Creator::refuse(const RunPtr& run, const std::string& reason) {
 
 void Creator::fail(const RunPtr& run, const Answer& answer) {
   if (answer.is_refusal()) return refuse(run, answer.error);
-  Outcome outcome{Outcome::Kind::kUnreachable, answer.error, answer.wait};
+  Outcome outcome{Outcome::Kind::kUnreachable, answer.public_error(), answer.wait};
   if (answer.kind == Answer::Kind::kUnavailable) outcome.kind = Outcome::Kind::kUnavailable;
   if (answer.wait.count() > 0) outcome.kind = Outcome::Kind::kThrottled;
   run->on_answer(outcome);
 }
 
-void Creator::ask(const RunPtr& run, const RequestTemplate& request,
-                  std::function<void(const Answer&)> on_answer) {
-  context_.request(call_for(run->connection, request, run->values),
-                   [run, &request, on_answer = std::move(on_answer)](const HttpResult& result) {
-                     on_answer(read_answer(run->connection, request, result));
-                   });
+void Creator::ask(const RunPtr& run, const RequestTemplate& request, OnTrackerAnswer on_answer) {
+  ask_tracker(context_, run->connection, request, run->values, std::move(on_answer));
 }
 
 }  // namespace slack::tickets

@@ -5,13 +5,12 @@
 #pragma once
 
 #include <chrono>
-#include <functional>
 #include <list>
 #include <memory>
 #include <optional>
 #include <string_view>
 
-#include "slack/features/tickets/exchange.h"
+#include "slack/features/tickets/client.h"
 #include "slack/features/tickets/task_store.h"
 #include "slack/runtime/work/outbox.h"
 
@@ -66,8 +65,7 @@ class Creator {
   void finish(const RunPtr& run, const incident::TicketLink& link);
   void refuse(const RunPtr& run, const std::string& reason);
   void fail(const RunPtr& run, const Answer& answer);
-  void ask(const RunPtr& run, const RequestTemplate& request,
-           std::function<void(const Answer&)> on_answer);
+  void ask(const RunPtr& run, const RequestTemplate& request, OnTrackerAnswer on_answer);
 
   FeatureContext& context_;
   work::Outbox outbox_;

@@ -6,10 +6,12 @@
 #include "crdt/base/parse_integer.h"
 #include "crdt/base/request_id.h"
 #include "slack/base/json/json_reader.h"
+#include "slack/base/text/ascii.h"
 #include "slack/base/text/base64.h"
 #include "slack/base/text/form.h"
 #include "slack/base/text/placeholders.h"
 #include "slack/base/text/typed_text.h"
+#include "slack/runtime/feature/isolation.h"
 #include "slack/runtime/feature/refusal.h"
 
 namespace slack::tickets {
@@ -19,6 +21,7 @@ constexpr std::size_t kAnswerBytesMax = 8 << 20;  // A page of 50 long issues.
 constexpr std::size_t kTicketUrlBytesMax = 1'000;
 constexpr std::size_t kReasonPartsMax = 5;
 constexpr std::chrono::seconds kThrottledWait{60};  // If the tracker names no time.
+constexpr std::string_view kHeaderPath = "header:";
 
 const nlohmann::json& value_at_path(const nlohmann::json& root, std::string_view path) {
   const nlohmann::json* value = &root;
@@ -66,11 +69,14 @@ nlohmann::json fill_tree(const nlohmann::json& pattern, const Lookup& value_of) 
   return out;
 }
 
-const AnswerRule* first_match(const std::vector<AnswerRule>& rules, const nlohmann::json& value) {
+const AnswerRule* first_match(const std::vector<AnswerRule>& rules, const nlohmann::json& value,
+                              const HttpResult& result = {}) {
   for (const AnswerRule& rule : rules) {
     Labels labels;
     for (const auto& [path, patterns] : rule.when) {
-      std::string text = text_at_path(value, path);
+      std::string text = path.starts_with(kHeaderPath)
+                             ? std::string(header_in(result, path.substr(kHeaderPath.size())))
+                             : text_at_path(value, path);
       if (!text.empty()) labels.emplace(path, std::move(text));
     }
     if (matches_labels(rule.when, labels)) return &rule;
@@ -92,16 +98,22 @@ std::string login_of(const incident::TrackerSettings& settings) {
   return to_base64(settings.user + ':' + settings.token);
 }
 
-std::string refusal_text(const Connection& connection, const HttpResult& result,
+std::string refusal_text(const Connection& connection, Answer::Kind kind, const HttpResult& result,
                          const nlohmann::json& body) {
+  const std::string& title = connection.tracker->title;
+  // With another status, the body is about something else, such as a project that is not found.
+  if (kind == Answer::Kind::kBadToken && result.status != 401)
+    return title + " refuses the token, which is wrong or has expired";
   std::vector<std::string> parts;
   for (const std::string& path : connection.tracker->reasons)
     add_reason_parts(value_at_path(body, path), "", parts);
   HttpResult shown;
   shown.reason = reason_in(parts.empty() ? result.body : json_text(parts),
                            {connection.settings.token, login_of(connection.settings)});
-  return with_reason(connection.tracker->title + " answered HTTP " + std::to_string(result.status),
-                     shown);
+  const char* verb = kind == Answer::Kind::kBadToken    ? " refuses the token with"
+                     : kind == Answer::Kind::kThrottled ? " is at its rate limit, and answered"
+                                                        : " answered";
+  return with_reason(crdt::concat(title, verb, " HTTP ", std::to_string(result.status)), shown);
 }
 
 Answer::Kind kind_of_answer(const HttpResult& result, const AnswerRule* rule) {
@@ -110,11 +122,44 @@ Answer::Kind kind_of_answer(const HttpResult& result, const AnswerRule* rule) {
   const std::string_view means = rule == nullptr ? "status" : std::string_view(rule->means);
   const bool asks_to_wait = status == 403 && result.retry_after.count() > 0;
   if (means == "throttled" || status == 429 || asks_to_wait) return Kind::kThrottled;
-  if (means == "unavailable" || status >= 500 || status == 408) return Kind::kUnavailable;
+  // A POST that gets 303 has been carried out.
+  if (means == "unavailable" || status >= 500 || status == 408 || status == 303)
+    return Kind::kUnavailable;
+  if (means == "bad_token" || status == 401) return Kind::kBadToken;
   if (means == "no_due_date") return Kind::kNoDueDate;
   if (means == "refused") return Kind::kRefused;
   if (status / 100 == 2) return Kind::kOk;
-  return status == 404 || status == 410 || status == 301 ? Kind::kMissing : Kind::kRefused;
+  return means == "missing" || status == 404 ? Kind::kMissing : Kind::kRefused;
+}
+
+std::string tracker_origin(std::string_view url) {
+  std::string origin = to_lower(server_of_url(url));
+  if (origin.ends_with(origin.starts_with("https:") ? ":443" : ":80"))
+    origin.erase(origin.rfind(':'));
+  return origin;
+}
+
+bool is_canceling_outcome(const Connection& connection, const std::string& name) {
+  const std::string lower = to_lower(name);
+  const auto matches = [&](const std::string& pattern) {
+    return matches_pattern(to_lower(pattern), lower);
+  };
+  return std::ranges::any_of(connection.tracker->canceled_as, matches) ||
+         std::ranges::any_of(connection.settings.canceled_as, matches);
+}
+
+// A name can be translated, or stand for types of several projects. Returns "" if none fits.
+std::string issue_type_id_in(const Connection& connection, const nlohmann::json& types) {
+  std::vector<std::string> names{connection.settings.issue_type};
+  const Tracker& tracker = *connection.tracker;
+  if (equal_ignoring_case(names.front(), tracker.issue_type))
+    names.insert(names.end(), tracker.issue_type_names.begin(), tracker.issue_type_names.end());
+  for (const std::string& name : names) {
+    for (const nlohmann::json& type : types) {
+      if (equal_ignoring_case(text_at_path(type, "name"), name)) return text_at_path(type, "id");
+    }
+  }
+  return "";
 }
 
 }  // namespace
@@ -131,10 +176,12 @@ std::string Connection::identity() const {
   return to_string(hash).substr(0, 16);
 }
 
+std::string Answer::public_error() const { return std::string(without_reason(error)); }
+
 HttpCall call_for(const Connection& connection, const RequestTemplate& request, Values values) {
   const incident::TrackerSettings& settings = connection.settings;
   values["project"] = settings.project;
-  values["issue_type"] = settings.issue_type;
+  values.try_emplace("issue_type", settings.issue_type);
   const auto plain = [&](std::string_view name) { return values[std::string(name)]; };
   // The settings admit only a project whose name is safe in a path.
   const auto in_url = [&](std::string_view name) {
@@ -151,6 +198,7 @@ HttpCall call_for(const Connection& connection, const RequestTemplate& request, 
   };
   for (const auto& [name, pattern] : connection.tracker->headers)
     call.headers.emplace_back(name, fill_template(pattern, secret));
+  call.headers.insert(call.headers.end(), request.headers.begin(), request.headers.end());
   return call;
 }
 
@@ -162,6 +210,30 @@ Values marker_values(const Connection& connection, const std::string& marker) {
   return {{"marker", marker}, {"uuid", uuid}};
 }
 
+std::optional<std::string> redirect_target(std::string_view url, std::string_view location) {
+  location = trim(location.substr(0, location.find('#')));
+  const std::string_view server = server_of_url(url);
+  const std::size_t mark = location.find_first_of(":/?");
+  std::string target(location);
+  if (location.starts_with("//")) {
+    target.insert(0, server.substr(0, server.find('/')));
+  } else if (location.starts_with('/')) {
+    target.insert(0, server);
+  } else if (mark == location.npos || location[mark] != ':') {
+    const std::string_view path = url.substr(0, url.find('?'));
+    target.insert(0, location.starts_with('?') ? path : path.substr(0, path.rfind('/') + 1));
+  }
+  if (!is_web_address(target) || tracker_origin(target) != tracker_origin(url)) return std::nullopt;
+  return target;
+}
+
+std::string_view header_in(const HttpResult& result, std::string_view name) {
+  for (const auto& [known, value] : result.headers) {
+    if (known == name) return value;
+  }
+  return {};
+}
+
 Answer read_answer(const Connection& connection, const RequestTemplate& request,
                    const HttpResult& result) {
   using Kind = Answer::Kind;
@@ -170,13 +242,13 @@ Answer read_answer(const Connection& connection, const RequestTemplate& request,
     return {result.unsent ? Kind::kUnsent : Kind::kUnreachable,
             title + " did not answer: " + single_line(result.error)};
   const nlohmann::json body = parse_json(result.body).value_or(nullptr);
-  const AnswerRule* rule = first_match(connection.tracker->errors, body);
+  const AnswerRule* rule = first_match(connection.tracker->errors, body, result);
   Answer answer{.kind = kind_of_answer(result, rule), .wait = result.retry_after};
   if (answer.kind == Kind::kThrottled && answer.wait.count() <= 0)
     answer.wait = std::max(kThrottledWait, rule == nullptr ? kThrottledWait : rule->wait);
   answer.wait = std::min(answer.wait, kThrottledWaitMax);
   if (answer.kind != Kind::kOk) {
-    answer.error = refusal_text(connection, result, body);
+    answer.error = refusal_text(connection, answer.kind, result, body);
   } else if (body.is_structured()) {
     answer.value = value_at_path(body, request.at);
   } else {
@@ -189,7 +261,7 @@ std::optional<incident::TicketLink> link_in(const Connection& connection,
                                             const nlohmann::json& ticket) {
   bool is_complete = true;
   const auto value_of = [&](std::string_view path) {
-    std::string text = path == "base_url" ? connection.settings.url : text_at_path(ticket, path);
+    std::string text = path == "base_url" ? connection.site : text_at_path(ticket, path);
     is_complete &= !text.empty();
     return text;
   };
@@ -203,6 +275,10 @@ std::optional<incident::TicketLink> link_in(const Connection& connection,
   return is_complete && is_safe ? std::optional(std::move(link)) : std::nullopt;
 }
 
+bool has_marker(const nlohmann::json& ticket, const std::string& marker) {
+  return json_text(ticket).find(marker) != std::string::npos;
+}
+
 std::optional<incident::TicketLink> find_marked(const Connection& connection,
                                                 const nlohmann::json& list,
                                                 const std::string& marker) {
@@ -210,21 +286,24 @@ std::optional<incident::TicketLink> find_marked(const Connection& connection,
   std::optional<incident::TicketLink> oldest;
   for (const nlohmann::json& ticket : list) {
     auto link = link_in(connection, ticket);
-    if (link && (link->id == uuid || json_text(ticket).find(marker) != std::string::npos))
-      oldest = std::move(link);
+    if (link && (link->id == uuid || has_marker(ticket, marker))) oldest = std::move(link);
   }
   return oldest;
 }
 
-TicketState state_of(const Tracker& tracker, const nlohmann::json& ticket) {
+TicketState state_of(const Connection& connection, const nlohmann::json& ticket) {
+  const Tracker& tracker = *connection.tracker;
   if (ticket.is_null()) return TicketState::kMissing;
   const AnswerRule* rule = first_match(tracker.states, ticket);
   if (rule == nullptr) return TicketState::kOpen;
   if (rule->means == "missing") return TicketState::kMissing;
-  return rule->means == "done" ? TicketState::kDone : TicketState::kCanceled;
+  const bool is_dropped = std::ranges::any_of(tracker.outcomes, [&](const std::string& path) {
+    return is_canceling_outcome(connection, text_at_path(ticket, path));
+  });
+  return rule->means == "done" && !is_dropped ? TicketState::kDone : TicketState::kCanceled;
 }
 
-crdt::Result<std::string> project_in(const Connection& connection, const nlohmann::json& project) {
+crdt::Result<Values> project_in(const Connection& connection, const nlohmann::json& project) {
   const Tracker& tracker = *connection.tracker;
   std::string id = fill_template(
       tracker.project_id, [&](std::string_view path) { return text_at_path(project, path); });
@@ -233,7 +312,15 @@ crdt::Result<std::string> project_in(const Connection& connection, const nlohman
                        connection.settings.project);
   if (const AnswerRule* problem = first_match(tracker.project_problems, project))
     return crdt::Error(tracker.title + " takes no tickets there, because " + problem->means);
-  return id;
+  Values values{{"project_id", std::move(id)}};
+  if (tracker.project_types.empty()) return values;
+  const std::string type =
+      issue_type_id_in(connection, value_at_path(project, tracker.project_types));
+  // Without an id, the tracker gets the name, which it may know untranslated.
+  if (type.empty()) return values;
+  values["issue_type_id"] = type;
+  values["issue_type"] = "";
+  return values;
 }
 
 }  // namespace slack::tickets

@@ -50,7 +50,10 @@ std::optional<crdt::Instant> Poller::tick() {
                      context_.now().wall;
   if (pause.count() > 0 && pause <= kThrottledWaitMax) idle_since_ = now;
   if (now < turn || idle_since_ == now) return check_at_ = now + kTurnCheckEvery;
-  poll_task(round_.emplace(Round{*connection, std::move(status), std::move(rows)}));
+  Round& round = round_.emplace(Round{*connection, std::move(status), std::move(rows)});
+  find_site(context_, round.connection, [this, &round](const Answer& answer) {
+    answer.kind == Answer::Kind::kOk ? poll_task(round) : stop_round(round, answer);
+  });
   return round_ ? std::nullopt : std::optional(check_at_);
 }
 
@@ -69,9 +72,9 @@ PollStatus Poller::stored_status(const Connection& connection) const {
 // Continues after the cursor, and then from the first row.
 std::deque<std::string> Poller::next_rows(const PollStatus& status) const {
   std::deque<std::string> rows;
-  const auto take = [&](const std::string& row, std::string_view trackers) {
+  const auto take = [&](const std::string& row, std::string_view) {
     if (rows.size() == kTasksPerRound || (!rows.empty() && row == rows.front())) return false;
-    if (is_of_tracker(trackers, status.tracker)) rows.push_back(row);
+    rows.push_back(row);
     return true;
   };
   index_.scan_watched(status.cursor, take);
@@ -80,44 +83,63 @@ std::deque<std::string> Poller::next_rows(const PollStatus& status) const {
 }
 
 void Poller::poll_task(Round& round) {
-  round.links.clear();
   round.states.clear();
   for (; !round.rows.empty(); round.rows.pop_front()) {
     round.status.cursor = round.rows.front();
-    const auto task = read_stored_task(context_, TicketIndex::task_of(round.rows.front()));
+    const TaskName name = TicketIndex::task_of(round.rows.front());
+    const auto task = read_stored_task(context_, name);
     if (!task || !task->is_watched) continue;
-    for (const incident::TicketLink& link : task->ticket.links) {
-      if (link.tracker == round.status.tracker) round.links.push_back(link);
-    }
-    if (!round.links.empty()) return poll_link(round);
+    round.links = task->ticket.links;
+    round.marker = marker_of(name, *task);
+    return poll_link(round);
   }
   end_round(round, "");
 }
 
 void Poller::poll_link(Round& round) {
-  const RequestTemplate& request = round.connection.tracker->read;
-  context_.request(
-      call_for(round.connection, request, {{"ticket", round.links.at(round.states.size()).id}}),
-      [this, &round, &request](const HttpResult& result) {
-        on_read(round, read_answer(round.connection, request, result));
-      });
+  ask_tracker(context_, round.connection, round.connection.tracker->read,
+              {{"ticket", round.links.at(round.states.size()).id}},
+              [this, &round](const Answer& answer) { on_read(round, answer); });
 }
 
 void Poller::on_read(Round& round, const Answer& answer) {
   using Kind = Answer::Kind;
-  round.has_reached |= answer.kind != Kind::kUnreachable && answer.kind != Kind::kUnsent;
-  if (answer.kind == Kind::kOk || answer.kind == Kind::kMissing) {
-    round.states.push_back(state_of(*round.connection.tracker, answer.value));
-    return round.states.size() < round.links.size() ? poll_link(round) : conclude_task(round);
+  // The id of a ticket from another tracker can be refused as malformed.
+  const bool is_foreign = round.links.at(round.states.size()).tracker != round.status.tracker;
+  const bool is_absent =
+      answer.kind == Kind::kMissing || (is_foreign && answer.kind == Kind::kRefused);
+  if (answer.kind != Kind::kOk && !is_absent) return stop_round(round, answer);
+  round.has_reached = true;
+  round.states.push_back(follow_link(round, answer.value));
+  round.states.size() < round.links.size() ? poll_link(round) : conclude_task(round);
+}
+
+// A project that has been renamed looks like another one. Its tickets still have their markers.
+TicketState Poller::follow_link(Round& round, const nlohmann::json& ticket) {
+  incident::TicketLink& link = round.links.at(round.states.size());
+  auto present = link_in(round.connection, ticket);
+  const bool is_same = link.tracker == round.status.tracker ||
+                       (present && (present->url == link.url || has_marker(ticket, round.marker)));
+  if (!is_same) return TicketState::kElsewhere;
+  if (present && (present->url != link.url || present->tracker != link.tracker)) {
+    present->id = link.id;  // A ticket that has moved has its new id only in its new project.
+    replace_link(context_, TicketIndex::task_of(round.rows.front()), link, *present);
+    link = *std::move(present);
   }
+  return state_of(round.connection, ticket);
+}
+
+void Poller::stop_round(Round& round, const Answer& answer) {
+  round.has_reached |=
+      answer.kind != Answer::Kind::kUnreachable && answer.kind != Answer::Kind::kUnsent;
   if (answer.wait.count() > 0) {
     work::Ledger ledger(context_, std::string(kTicketLedgerKey));
     work::DestinationStatus shared = ledger.status();
     shared.paused_until = context_.now().wall + answer.wait;
-    shared.error = answer.error;
+    shared.error = answer.public_error();
     ledger.write(std::move(shared));
   }
-  end_round(round, answer.error);
+  end_round(round, answer.public_error());
 }
 
 // Closing or deleting one of two tickets does not finish the task, because it may be the duplicate.
@@ -126,14 +148,14 @@ void Poller::conclude_task(Round& round) {
   round.rows.pop_front();
   round.status.missing.erase(row);
   const auto best = std::ranges::min_element(round.states);
-  if (*best == TicketState::kOpen) return poll_task(round);
+  if (*best == TicketState::kOpen || *best == TicketState::kElsewhere) return poll_task(round);
   const incident::TicketLink& link =
       round.links.at(static_cast<std::size_t>(best - round.states.begin()));
   if (*best != TicketState::kMissing) {
     record_closure(context_, TicketIndex::task_of(row), link,
                    *best == TicketState::kDone ? incident::kDone : incident::kCanceled);
   } else if (round.status.missing.size() < kMissingListedMax) {
-    round.status.missing[row] = link.url;
+    round.status.missing[row] = link.name;  // Linear's addresses contain the title.
   }
   poll_task(round);
 }
@@ -168,7 +190,7 @@ Findings Poller::findings(const Connection& connection) const {
                         "set tracker`"});
   }
   std::vector<std::string> missing;
-  for (const auto& [row, url] : status.missing) missing.push_back(url);
+  for (const auto& [row, name] : status.missing) missing.push_back(name);
   if (!missing.empty()) {
     findings.push_back({"missing-tickets",
                         "These tickets are deleted, moved or hidden from the token, so their "

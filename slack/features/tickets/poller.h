@@ -13,7 +13,7 @@
 #include <tuple>
 #include <vector>
 
-#include "slack/features/tickets/exchange.h"
+#include "slack/features/tickets/client.h"
 #include "slack/features/tickets/index.h"
 #include "slack/runtime/hooks/finding.h"
 
@@ -30,7 +30,7 @@ struct PollStatus {
   std::string cursor;                            // The index row of the task that was polled last.
   std::string error;                             // Of the last round.
   std::uint64_t failed_rounds = 0;               // In a row.
-  std::map<std::string, std::string> missing{};  // The addresses of tickets, by index row.
+  std::map<std::string, std::string> missing{};  // The names of tickets, by index row.
 
   static auto fields(auto& self) {
     return std::tie(self.tracker, self.rounds, self.cursor, self.error, self.failed_rounds,
@@ -57,6 +57,7 @@ class Poller {
     // Of the first row's task: the tickets to read, and the states of those that have been read.
     std::vector<incident::TicketLink> links{};
     std::vector<TicketState> states{};
+    std::string marker{};
     bool has_reached = false;
   };
 
@@ -65,6 +66,8 @@ class Poller {
   void poll_task(Round& round);
   void poll_link(Round& round);
   void on_read(Round& round, const Answer& answer);
+  [[nodiscard]] TicketState follow_link(Round& round, const nlohmann::json& ticket);
+  void stop_round(Round& round, const Answer& answer);
   void conclude_task(Round& round);
   void end_round(Round& round, const std::string& error);
 

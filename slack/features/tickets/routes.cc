@@ -1,6 +1,7 @@
 #include "slack/features/tickets/routes.h"
 
 #include "slack/base/text/calendar.h"
+#include "slack/features/tickets/client.h"
 #include "slack/runtime/hooks/hooks.h"
 
 namespace slack::tickets {
@@ -14,16 +15,15 @@ void test_listing(FeatureContext& context, const Connection& connection, const R
   Values values = marker_values(connection, "mustertest");
   values["since"] = timestamp_text(context.cluster_time());
   values["page"] = "1";
-  const auto on_result = [connection, respond](const HttpResult& result) {
+  const auto on_result = [connection, respond](const Answer& answer) {
     const Tracker& tracker = *connection.tracker;
-    const Answer answer = read_answer(connection, tracker.find, result);
     if (answer.kind != Answer::Kind::kOk) return respond(test_result(false, answer.error));
     if (!answer.value.is_array())
       return respond(test_result(false, tracker.title + " did not list its tickets"));
     respond(test_result(true, tracker.title + " accepts the token, and shows it the tickets of " +
                                   connection.settings.project + ". The test has created none"));
   };
-  context.request(call_for(connection, connection.tracker->find, values), on_result);
+  ask_tracker(context, connection, connection.tracker->find, values, on_result);
 }
 
 }  // namespace
@@ -60,14 +60,13 @@ void test_tracker(FeatureContext& context, const std::optional<Connection>& conn
                   const Respond& respond) {
   if (!connection) return respond(test_result(false, "No tracker is set"));
   if (connection->tracker->project.path.empty()) return test_listing(context, *connection, respond);
-  const auto on_result = [&context, tested = *connection, respond](const HttpResult& result) {
-    const Answer answer = read_answer(tested, tested.tracker->project, result);
+  const auto on_result = [&context, tested = *connection, respond](const Answer& answer) {
     if (answer.kind != Answer::Kind::kOk) return respond(test_result(false, answer.error));
     const auto project = project_in(tested, answer.value);
     if (!project) return respond(test_result(false, project.error().message));
     test_listing(context, tested, respond);
   };
-  context.request(call_for(*connection, connection->tracker->project, {}), on_result);
+  ask_tracker(context, *connection, connection->tracker->project, {}, on_result);
 }
 
 }  // namespace slack::tickets

@@ -3,6 +3,7 @@
 #include <re2/re2.h>
 #include <algorithm>
 #include <nlohmann/json.hpp>
+#include <sstream>
 
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/comma_list.h"
@@ -42,6 +43,11 @@ void load_tracker(ValueReader& root, ConfigServices& services, AppSettings& app)
   settings.project = section.trimmed_or("project", "");
   settings.user = section.trimmed_or("user", "");
   settings.issue_type = section.trimmed_or("issue_type", "");
+  std::istringstream outcomes(section.trimmed_or("canceled_as", ""));
+  settings.canceled_as.clear();
+  for (std::string name; std::getline(outcomes, name, ',');) {
+    if (!trim(name).empty()) settings.canceled_as.emplace_back(trim(name));
+  }
   (void)section.has("allow_http");
   if (section.has("url")) settings.url = services.url(section);
   while (settings.url.ends_with('/')) settings.url.pop_back();
@@ -65,6 +71,10 @@ void load_tracker(ValueReader& root, ConfigServices& services, AppSettings& app)
   settings.title = tracker.title;
   if (settings.url.empty()) settings.url = tracker.url;
   if (settings.issue_type.empty()) settings.issue_type = tracker.issue_type;
+  // The keys of Jira and Linear are in upper case.
+  if (!re2::RE2::FullMatch(settings.project, tracker.project_pattern)) {
+    for (char& c : settings.project) c = is_lower(c) ? static_cast<char>(c - 'a' + 'A') : c;
+  }
   check_tracker_settings(section, tracker, settings);
 }
 
@@ -78,6 +88,7 @@ nlohmann::json copy_tracker(const AppSettings& app) {
   if (settings.url.starts_with("http://")) out["allow_http"] = true;
   if (!settings.user.empty()) out["user"] = settings.user;
   if (settings.issue_type != tracker.issue_type) out["issue_type"] = settings.issue_type;
+  if (!settings.canceled_as.empty()) out["canceled_as"] = comma_list(settings.canceled_as);
   return out;
 }
 
@@ -87,7 +98,7 @@ ConfigSection tracker_config_section() {
   ConfigSection section{.key = "tracker", .load = load_tracker, .copy = copy_tracker};
   for (const char* path :
        {"tracker.kind", "tracker.url", "tracker.allow_http", "tracker.project", "tracker.user",
-        "tracker.issue_type", "tracker.token_file", "tracker.token_env"})
+        "tracker.issue_type", "tracker.canceled_as", "tracker.token_file", "tracker.token_env"})
     section.settings.push_back({path, adopt_all<TrackerSettings>});
   return section;
 }

@@ -6,6 +6,7 @@
 #include "slack/base/markup/mrkdwn.h"
 #include "slack/base/text/comma_list.h"
 #include "slack/domain/incident/change/apply.h"
+#include "slack/domain/incident/change/follow_up_changes.h"
 #include "slack/domain/incident/links/merge.h"
 #include "slack/domain/incident/model/incident.h"
 #include "slack/domain/incident/model/pages.h"
@@ -47,6 +48,13 @@ bool change_task(FeatureContext& context, const TaskName& name, std::string_view
 
 }  // namespace
 
+// It is one word, so that a full-text search finds it.
+std::string marker_of(const TaskName& name, const StoredTask& task) {
+  // The incident had another name before a merge.
+  if (!task.attempts.empty()) return task.attempts.back().marker;
+  return "muster" + to_string(crdt::request_id_of({name.incident.name(), name.task})).substr(0, 20);
+}
+
 crdt::Result<std::vector<StoredTask>> read_asked_tasks(FeatureContext& context,
                                                        const incident::ChannelId& incident) {
   const incident::StatusSet& statuses = incident::settings_of(context).statuses;
@@ -66,6 +74,18 @@ crdt::Result<StoredTask> read_stored_task(FeatureContext& context, const TaskNam
                          [&](const crdt::Document& document) {
                            return stored_task_in(document, name.task, statuses);
                          });
+}
+
+bool is_content_confirmed(FeatureContext& context, const TaskName& name) {
+  const auto found = incident::follow_merged(context, name.incident);
+  if (!found) return false;
+  const auto& [id, document] = *found;
+  const auto task = incident::find_task(document, name.task);
+  if (!task) return false;
+  const std::string digest =
+      incident::ticket_digest(*task, incident::read_incident(document, id).title.value());
+  return std::ranges::any_of(document.at(ticket_path(name.task, "confirmed")),
+                             [&](const crdt::Leaf& leaf) { return leaf.value == digest; });
 }
 
 std::optional<TicketContent> read_content(FeatureContext& context, const TaskName& name) {
@@ -100,6 +120,17 @@ bool record_link(FeatureContext& context, const TaskName& name, const incident::
     draft.edit().write(path, pack(link));
     draft.record({EventType::kTicketCreated, name.task, label, link.name, "", link.url});
   });
+}
+
+bool replace_link(FeatureContext& context, const TaskName& name, const incident::TicketLink& former,
+                  const incident::TicketLink& link) {
+  return context.update(incident::after_merges(context, name.incident).incident_key(),
+                        context.slack_time(), [&](crdt::Edit& edit) {
+                          const std::string path = incident::ticket_link_path(name.task, former);
+                          if (edit.document().at(path).empty()) return;
+                          if (link.url != former.url) edit.remove(path);
+                          edit.write(incident::ticket_link_path(name.task, link), pack(link));
+                        });
 }
 
 bool record_failure(FeatureContext& context, const TaskName& name,

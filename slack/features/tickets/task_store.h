@@ -27,6 +27,9 @@ struct StoredTask {
   bool is_watched = false;  // It is open, and waits for its ticket to be closed.
 };
 
+// Returns the word in the task's ticket by which Muster recognizes it.
+[[nodiscard]] std::string marker_of(const TaskName& name, const StoredTask& task);
+
 // Returns the tasks for which a ticket was requested, by number. A merged incident has none.
 [[nodiscard]] crdt::Result<std::vector<StoredTask>> read_asked_tasks(
     FeatureContext& context, const incident::ChannelId& incident);
@@ -34,6 +37,8 @@ struct StoredTask {
 // The other functions follow merges. An unknown task has an empty ticket.
 [[nodiscard]] crdt::Result<StoredTask> read_stored_task(FeatureContext& context,
                                                         const TaskName& name);
+// Whether someone has confirmed that the present content may leave a private incident.
+[[nodiscard]] bool is_content_confirmed(FeatureContext& context, const TaskName& name);
 [[nodiscard]] std::optional<TicketContent> read_content(FeatureContext& context,
                                                         const TaskName& name);
 
@@ -41,6 +46,9 @@ struct StoredTask {
 bool record_attempt(FeatureContext& context, const TaskName& name,
                     const incident::TicketAttempt& attempt);
 bool record_link(FeatureContext& context, const TaskName& name, const incident::TicketLink& link);
+// For a ticket that has another address or project now. It records no event.
+bool replace_link(FeatureContext& context, const TaskName& name, const incident::TicketLink& former,
+                  const incident::TicketLink& link);
 // Does nothing unless the failure's request is still waiting.
 bool record_failure(FeatureContext& context, const TaskName& name,
                     const incident::TicketFailure& failure);

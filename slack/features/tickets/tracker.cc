@@ -44,11 +44,19 @@ std::vector<AnswerRule> read_answer_rules(std::vector<ValueReader> list,
   return rules;
 }
 
+std::map<std::string, std::string> read_tracker_headers(ValueReader& section) {
+  std::map<std::string, std::string> all;
+  ValueReader headers = section.object("headers");
+  for (const std::string& name : headers.keys()) all[name] = headers.text(name);
+  return all;
+}
+
 // Call it after reading the section's other keys.
 RequestTemplate read_request_template(ValueReader& section) {
   RequestTemplate request{.path = section.text("path"), .at = section.text_or("at", "")};
   if (!request.path.starts_with('/')) section.fail("path", "must start with a slash");
   if (section.has("body")) request.body = std::make_shared<nlohmann::json>(section["body"].json());
+  request.headers = read_tracker_headers(section);
   section.refuse_unknown();
   return request;
 }
@@ -57,7 +65,12 @@ void read_tracker_requests(ValueReader& root, Tracker& tracker) {
   if (ValueReader project = root.object("project"); project.present()) {
     tracker.project_id = project.text("id");
     tracker.project_problems = read_answer_rules(project.list("problems"), {});
+    tracker.project_types = project.text_or("types", "");
     tracker.project = read_request_template(project);
+  }
+  if (ValueReader site = root.object("site"); site.present()) {
+    tracker.site_for_url = site.text("for_url");
+    tracker.site = read_request_template(site);
   }
   ValueReader create = root.object("create");
   tracker.create = read_request_template(create);
@@ -72,6 +85,8 @@ void read_tracker_requests(ValueReader& root, Tracker& tracker) {
   tracker.ticket_name = ticket.text("name");
   tracker.ticket_url = ticket.text("url");
   tracker.states = read_answer_rules(ticket.list("states"), {"done", "canceled", "missing"});
+  tracker.outcomes = ticket.trimmed_list("outcomes");
+  tracker.canceled_as = ticket.trimmed_list("canceled_as");
   ticket.refuse_unknown();
 }
 
@@ -91,16 +106,17 @@ crdt::Result<Tracker> parse_tracker(std::string_view yaml) {
   tracker.title = root.text("title");
   tracker.url = root.text_or("url", "");
   tracker.issue_type = root.text_or("issue_type", "");
+  tracker.issue_type_names = root.trimmed_list("issue_type_names");
   tracker.project_hint = root.text("project_hint");
   tracker.project_pattern = root.text("project_pattern");
   tracker.token_hint = root.text("token_hint");
   tracker.needs_user = root.flag_or("needs_user", false);
   tracker.has_run = root.flag_or("has_run", false);
-  ValueReader headers = root.object("headers");
-  for (const std::string& name : headers.keys()) tracker.headers[name] = headers.text(name);
+  tracker.headers = read_tracker_headers(root);
   tracker.reasons = root.trimmed_list("reasons");
   tracker.errors = read_answer_rules(
-      root.list("errors"), {"refused", "throttled", "unavailable", "no_due_date", "status"});
+      root.list("errors"),
+      {"refused", "bad_token", "missing", "throttled", "unavailable", "no_due_date", "status"});
   read_tracker_requests(root, tracker);
   root.refuse_unknown();
   if (error) return *error;

@@ -22,7 +22,8 @@ namespace slack::tickets {
 
 // Of a list of rules, the first that matches an answer applies.
 struct AnswerRule {
-  LabelPatterns when;  // By the path of a value, such as "errors.0.message".
+  LabelPatterns
+      when;  // By the path of a value, such as "errors.0.message", or "header:" and a name.
   std::string means;
   std::chrono::seconds wait{0};
 };
@@ -31,6 +32,7 @@ struct RequestTemplate {
   std::string path;
   std::shared_ptr<const nlohmann::json> body{};  // Null for a GET.
   std::string at{};                              // The path of the result within the answer.
+  std::map<std::string, std::string> headers{};  // Besides those of the tracker.
 
   [[nodiscard]] bool uses(std::string_view placeholder) const;
 };
@@ -51,7 +53,11 @@ struct Tracker {
 
   RequestTemplate project;  // Optional. Its path is empty if the file has none.
   std::string project_id;
-  std::vector<AnswerRule> project_problems;  // Each means its message.
+  std::vector<AnswerRule> project_problems;   // Each means its message.
+  std::string project_types;                  // The path of the project's issue types, or empty.
+  std::vector<std::string> issue_type_names;  // The default type in other languages.
+  RequestTemplate site;                       // Optional. It gets the address of the web pages.
+  std::string site_for_url;  // A pattern for the settings' addresses that need `site`.
   RequestTemplate create;
   RequestTemplate find;
   std::chrono::seconds find_lag{0};  // How long `find` can miss a new ticket.
@@ -62,6 +68,8 @@ struct Tracker {
   std::string ticket_name;
   std::string ticket_url;
   std::vector<AnswerRule> states;
+  std::vector<std::string> outcomes;     // The paths of the names that a closed ticket's end has.
+  std::vector<std::string> canceled_as;  // Patterns for those names, in lower case.
 };
 
 [[nodiscard]] crdt::Result<Tracker> parse_tracker(std::string_view yaml);

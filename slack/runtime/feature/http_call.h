@@ -103,6 +103,7 @@ struct HttpResult {
   bool truncated = false;               // The listing has more pages.
   bool unsent = false;                  // No connection to the web or mail server was made.
   std::string reason{};  // What the body says, fit for showing in an error. See refusal.h.
+  std::vector<std::pair<std::string, std::string>> headers{};  // Of HTTP, with lower-case names.
 
   bool operator==(const HttpResult&) const = default;
 };

@@ -76,6 +76,18 @@ TEST_F(ClusterSettings, ATrackerWithAMistakeIsNotUsed) {
   }
 }
 
+TEST_F(ClusterSettings, ATrackerTakesAKeyInAnyCaseAndFurtherOutcomes) {
+  shared["tracker"].update({{"kind", "jira"},
+                            {"url", "https://tracker.test"},
+                            {"project", "ops"},
+                            {"user", "bot@example.com"},
+                            {"canceled_as", "Parked,  Not ours ,"}});
+  slack::AppSettings app = whole().replica.app;
+  const auto& settings = app.of<slack::incident::TrackerSettings>();
+  EXPECT_EQ(settings.project, "OPS");
+  EXPECT_THAT(settings.canceled_as, testing::ElementsAre("Parked", "Not ours"));
+}
+
 TEST_F(ClusterSettings, EveryKeyBelongsToTheMachineOrIsSharedAndReloads) {
   std::set<std::string> places{"/webhooks", "/paging/pagerduty/services"};
   for (const node::SettingSection& section : node::setting_sections()) {

@@ -28,7 +28,10 @@ slack::HttpResult post_and_get(const std::string& response, slack::HttpCall call
 
 TEST(PostClient, ReportsTheStatusFollowsNoRedirectAndBoundsTheResponse) {
   EXPECT_EQ(post_and_get("HTTP/1.1 429 No\r\nRetry-After: 7\r\nContent-Length: 2\r\n\r\nno"),
-            (slack::HttpResult{429, std::chrono::seconds(7), "", "no"}));
+            (slack::HttpResult{.status = 429,
+                               .retry_after = std::chrono::seconds(7),
+                               .body = "no",
+                               .headers = {{"retry-after", "7"}, {"content-length", "2"}}}));
   EXPECT_EQ(post_and_get("HTTP/1.1 307 Go\r\nLocation: /b\r\nContent-Length: 0\r\n\r\n").status,
             307);
   EXPECT_EQ(post_and_get("HTTP/1.1 200 OK\r\nContent-Length: 1048577\r\n\r\n").error,

@@ -12,6 +12,8 @@
 namespace slack::incident {
 namespace {
 
+constexpr std::uint32_t kConfirmationMark = 0x7469636b;  // "tick"
+
 bool has_ticket_or_waits(const Task& task) {
   return task.ticket != nullptr && task.ticket->state() != Ticket::State::kRefused;
 }
@@ -37,9 +39,22 @@ std::vector<const Task*> tasks_for_tickets(Draft& draft, const CreateTickets& co
   return tasks;
 }
 
+// The request id that a press of the confirming button gets. It ends with kConfirmationMark, and
+// the rest is a digest of what the question has shown. It differs after each request for a ticket.
+crdt::RequestId confirmation_id(const std::vector<const Task*>& tasks, std::string_view title) {
+  std::string shown;
+  for (const Task* task : tasks) {
+    shown.append(task->id).append(ticket_digest(*task, title));
+    if (task->ticket != nullptr && task->ticket->request) shown += task->ticket->request->id;
+  }
+  crdt::RequestId id = crdt::request_id_of({shown});
+  id.low = (id.low << 32U) | kConfirmationMark;
+  return id;
+}
+
 // Its button names the tasks, so that it sends none that is added meanwhile.
 Question confirmation_for(const std::vector<const Task*>& tasks, Privacy privacy,
-                          const std::string& tracker) {
+                          const std::string& tracker, const crdt::RequestId& answer) {
   std::string message =
       crdt::concat("This incident ", privacy == Privacy::kPrivate ? "is" : "may be",
                    " private. Everyone who can read the project in ", escape(tracker),
@@ -49,7 +64,7 @@ Question confirmation_for(const std::vector<const Task*>& tasks, Privacy privacy
     message += crdt::concat("\n#", task->label(), " “", shorten(task->markup(), 60, 100), "”");
     confirmed.tasks.push_back(parse_ref(task->label()).value());
   }
-  return {std::move(message), {offer_command("Send it to " + tracker, to_text(confirmed))}};
+  return {std::move(message), {{"Send it to " + tracker, {RunText{to_text(confirmed), answer}}}}};
 }
 
 }  // namespace
@@ -70,6 +85,12 @@ void set_due(Draft& draft, const SetDue& command) {
     draft.set({FieldKind::kDue, std::string(task->id)}, date);
 }
 
+std::string ticket_digest(const Task& task, std::string_view title) {
+  const std::vector<std::string> owners = task.assignees();
+  return to_string(crdt::request_id_of(
+      {title, task.markup(), join_names({owners.begin(), owners.end()}), task.due}));
+}
+
 void request_tickets(Draft& draft, const CreateTickets& command) {
   const std::string& tracker = draft.settings().tracker;
   if (tracker.empty()) {
@@ -81,13 +102,19 @@ void request_tickets(Draft& draft, const CreateTickets& command) {
   if (tasks.size() > kRefsMax)
     return draft.refuse({"That would create more than 20 tickets. Name the tasks instead."});
   const Privacy privacy = draft.situation().privacy();
-  if (privacy != Privacy::kPublic && !command.is_confirmed)
-    return draft.refuse(confirmation_for(tasks, privacy, tracker));
   const Activity& activity = draft.activity();
+  const std::string title = draft.value({FieldKind::kTitle});
+  const crdt::RequestId answer = confirmation_id(tasks, title);
+  const bool is_outdated = static_cast<std::uint32_t>(activity.request.low) == kConfirmationMark &&
+                           activity.request != answer;
+  if (privacy != Privacy::kPublic && (!command.is_confirmed || is_outdated))
+    return draft.refuse(confirmation_for(tasks, privacy, tracker, answer));
   const TicketRequest request{to_string(activity.request), activity.actor, activity.time,
                               command.is_confirmed};
   for (const Task* task : tasks) {
     draft.edit().write(ticket_path(task->id, "wanted"), pack(request));
+    if (command.is_confirmed)
+      draft.edit().write(ticket_path(task->id, "confirmed"), ticket_digest(*task, title));
     draft.record({.type = EventType::kTicketRequested,
                   .task = std::string(task->id),
                   .label = task->label(),

@@ -1,6 +1,7 @@
 // A task's ticket in the team's tracker. The tickets feature creates it.
 //
 //   t/<id>/ticket/wanted       a TicketRequest
+//   t/<id>/ticket/confirmed    the ticket_digest() of the text that may leave a private incident
 //   t/<id>/ticket/attempt      a TicketAttempt
 //   t/<id>/ticket/failed       a TicketFailure
 //   t/<id>/ticket/link/<hash>  a TicketLink. Each side of a partition can write one.

@@ -192,7 +192,8 @@ void write_question(ReplyBuilder& out, Question question, const crdt::RequestId&
   const crdt::RequestId answer = crdt::request_id_of({"answer", to_string(request)});
   bool fits = true;
   for (Offer& offer : question.offers) {
-    if (auto* run = std::get_if<RunText>(&offer.press.action)) run->answer = answer;
+    auto* run = std::get_if<RunText>(&offer.press.action);
+    if (run != nullptr && run->answer == crdt::RequestId{}) run->answer = answer;
     fits = fits && fits_into_reply(offer);
   }
   out.line(std::move(question.message));

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <string>
+#include <vector>
 
 namespace slack::incident {
 
@@ -14,6 +15,7 @@ struct TrackerSettings {
   std::string user{};
   std::string issue_type{};
   std::string token{};
+  std::vector<std::string> canceled_as{};  // Further names of outcomes that cancel a task.
 
   bool operator==(const TrackerSettings&) const = default;
 };

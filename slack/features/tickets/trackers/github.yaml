@@ -3,15 +3,18 @@ title: GitHub
 url: https://api.github.com
 project_hint: The repository, as owner/name
 project_pattern: '[\w.-]+/[\w.-]+'
-token_hint: A fine-grained access token that can read and write the repository's issues
+token_hint: >-
+  A fine-grained token that can read and write the repository's issues. A collaborator needs a
+  classic one with the scope repo
+# A request that names a version fails once that is retired. Others get the oldest that is left.
 headers:
   Authorization: Bearer ${token}
   Accept: application/vnd.github+json
-  X-GitHub-Api-Version: "2022-11-28"
 reasons: [message, errors]
 errors:
   - {when: {message: "*secondary rate limit*"}, means: throttled}
   - {when: {message: "*rate limit exceeded*"}, means: throttled, wait_seconds: 900}
+  - {when: {message: "*was deleted*"}, means: missing}
 project:
   path: /repos/${project_path}
   id: ${id}

@@ -9,6 +9,7 @@ headers:
 reasons: [errors.0.message, errors.0.extensions.userPresentableMessage]
 errors:
   - {when: {errors.0.extensions.code: RATELIMITED}, means: throttled, wait_seconds: 300}
+  - {when: {errors.0.extensions.code: AUTHENTICATION_ERROR}, means: bad_token}
   - {when: {errors.0.extensions.code: INTERNAL_*}, means: unavailable}
   - {when: {errors.0.message: ""}, means: status}
   - {means: refused}
@@ -47,7 +48,7 @@ read:
   body:
     query: >-
       query($id: ID!) { issues(filter: {id: {eq: $id}}, includeArchived: true) {
-      nodes { id identifier url trashed state { type } } } }
+      nodes { id identifier url description trashed state { type } } } }
     variables: {id: "${ticket}"}
   at: data.issues.nodes.0
 ticket:

@@ -1,60 +1,9 @@
 // Tickets on three replicas, with the fake Slack and each fake tracker.
 #include "slack/features/tickets/poller.h"
-#include "tests/node/replica/api/client.h"
-#include "tests/node/replica/tickets/tracker_link.h"
+#include "tests/node/replica/tickets/ticket_team.h"
 
 namespace tests::tickets {
 namespace {
-
-using namespace std::chrono_literals;
-using nlohmann::json;
-using testing::AllOf;
-using testing::HasSubstr;
-using testing::IsEmpty;
-using IssueState = slack::fake::TrackerIssue::State;
-using MaybeResult = std::optional<slack::HttpResult>;
-
-bool creates_ticket(const slack::HttpCall& call) {
-  return call.body.find("Open in Muster") != std::string::npos;
-}
-
-struct TicketTeam : api::ApiTeam {
-  explicit TicketTeam(const std::string& kind = "gitea")
-      : ApiTeam(with_tracker(kind)), link(cluster, kind), path(declare({{"title", "Shop down"}})) {}
-  TicketTeam(const TicketTeam&) = delete;
-  TicketTeam& operator=(const TicketTeam&) = delete;
-  ~TicketTeam() { EXPECT_THAT(tracker.mistakes, IsEmpty()); }
-
-  // Adds a task, and asks for its ticket.
-  void follow_up(const json& task = {{"text", "Add a retry"}}) {
-    ask(write("POST", path + "/tasks", task)["task"]["number"]);
-  }
-  void ask(const std::string& number = "1") {
-    write("POST", path + "/tasks/" + number + "/ticket", json::object());
-  }
-  json task(std::size_t peer = 0, std::size_t index = 0) {
-    return read(path + "/tasks", {kOperator, peer})["tasks"][index];
-  }
-  json ticket(std::size_t peer = 0) { return task(peer)["ticket"]; }
-  std::string test_tracker() {
-    const auto exchange = cluster.submit(0, request("POST", "/tracker/test", {}, {}));
-    link.run(1s);
-    return cluster.reply(0, exchange)->body;
-  }
-  // Changes a setting by restarting the peers.
-  void restart_with(const slack::incident::TrackerSettings& settings) {
-    for (std::size_t peer = 0; peer < cluster.size(); ++peer) {
-      cluster.crash(peer);
-      cluster.config(peer).app.of<slack::incident::TrackerSettings>() = settings;
-      cluster.start(peer);
-    }
-    link.run(5s);
-  }
-
-  TrackerLink link;
-  slack::fake::IssueTracker& tracker = link.tracker;
-  std::string path;
-};
 
 struct EachTracker : testing::TestWithParam<std::string> {
   app::OnePeer one_peer;
@@ -73,8 +22,9 @@ TEST_P(EachTracker, CreatesTicketsAndFollowsTheirEnd) {
   team.ask();
   team.follow_up({{"text", "Not worth it"}});
   team.follow_up({{"text", "Gets deleted"}});
+  team.follow_up({{"text", "Known already"}});
   team.link.run();
-  ASSERT_EQ(team.tracker.issues.size(), 3);
+  ASSERT_EQ(team.tracker.issues.size(), 4);
   const slack::fake::TrackerIssue& issue = team.tracker.issues[0];
   EXPECT_EQ(issue.title, "Add a retry");
   EXPECT_THAT(issue.body, AllOf(HasSubstr("Bob"), HasSubstr("2099-03-01"), HasSubstr("Shop down"),
@@ -88,12 +38,15 @@ TEST_P(EachTracker, CreatesTicketsAndFollowsTheirEnd) {
   team.tracker.issues[0].state = IssueState::kDone;
   team.tracker.issues[1].state = IssueState::kNotPlanned;
   team.tracker.issues[2].state = IssueState::kDeleted;
+  team.tracker.issues[3].state = IssueState::kDuplicate;
   team.link.run(70s);
   const bool knows_why = GetParam() != "gitea" && GetParam() != "gitlab";
   EXPECT_EQ(team.task()["status"], "done");
   EXPECT_EQ(team.task(0, 1)["status"], knows_why ? "canceled" : "done");
   EXPECT_EQ(team.task(0, 2)["finished"], false);
-  EXPECT_THAT(team.doctor("missing-tickets"), HasSubstr(team.tracker.url_of(2)));
+  EXPECT_EQ(team.task(0, 3)["status"], GetParam() == "gitea" ? "done" : "canceled");
+  EXPECT_THAT(team.doctor("missing-tickets"), HasSubstr(team.tracker.name_of(2)));
+  EXPECT_THAT(team.doctor("missing-tickets"), Not(HasSubstr("gets-deleted")));
   team.write("PATCH", team.path + "/tasks/3", {{"status", "done"}});
   team.link.run(1s);
   EXPECT_EQ(team.doctor("missing-tickets"), "");
@@ -123,16 +76,56 @@ TEST_P(EachTracker, ShowsARefusalAndTakesAnotherRequest) {
 
   team.tracker.may_create = true;
   const std::string token = std::exchange(team.tracker.token, "another");
-  EXPECT_THAT(team.test_tracker(), AllOf(HasSubstr(R"("ok":false)"), HasSubstr("HTTP 401: ")));
+  EXPECT_THAT(team.test_tracker(),
+              AllOf(HasSubstr(R"("ok":false)"), HasSubstr("refuses the token")));
   team.ask();
   team.link.run();
-  EXPECT_THAT(team.ticket()["reason"].dump(), HasSubstr("HTTP 401: "));
+  EXPECT_THAT(team.ticket()["reason"].dump(), HasSubstr("refuses the token"));
 
   team.tracker.token = token;
   team.ask();
   team.link.run();
   EXPECT_EQ(team.ticket()["state"], "created");
   EXPECT_EQ(team.tracker.issues.size(), 1);
+}
+
+TEST_P(EachTracker, ReportsAnExpiredTokenAndCatchesUp) {
+  team.follow_up();
+  team.link.run();
+  const std::string token = std::exchange(team.tracker.token, "another");
+  team.tracker.issues.at(0).state = IssueState::kDone;
+  team.link.run(200s);
+  EXPECT_THAT(team.doctor("failing-tracker"), HasSubstr("refuses the token"));
+  EXPECT_EQ(team.doctor("missing-tickets"), "");
+  team.tracker.token = token;
+  team.link.run(70s);
+  EXPECT_EQ(team.task()["status"], "done");
+}
+
+TEST_P(EachTracker, KeepsWatchingWhenTheProjectIsRenamedAndTheSettingFollows) {
+  for (int i = 0; i < 2; ++i) team.follow_up();
+  team.link.run();
+  team.tracker.rename(GetParam().starts_with("git") ? "sre/chores" : "SRE");
+  team.restart_with(team.tracker.settings());
+  team.tracker.issues.at(1).state = IssueState::kDone;
+  team.link.run(70s);
+  EXPECT_EQ(team.task(0, 1)["status"], "done");
+  EXPECT_EQ(team.doctor("former-tracker"), "");
+  ASSERT_EQ(team.ticket()["links"].size(), 1);
+  EXPECT_EQ(team.ticket()["links"][0]["url"], team.tracker.url_of(0));
+}
+
+TEST_P(EachTracker, TakesNoOtherProjectsTicketForItsOwn) {
+  team.follow_up();
+  team.link.run();
+  const json links = team.ticket()["links"];
+  team.tracker.rename(GetParam().starts_with("git") ? "sre/chores" : "SRE");
+  team.tracker.issues.at(0) = {.title = "Another", .state = IssueState::kDone};
+  team.restart_with(team.tracker.settings());
+  team.link.run(70s);
+  EXPECT_EQ(team.task()["finished"], false);
+  EXPECT_EQ(team.ticket()["links"], links);
+  EXPECT_THAT(team.doctor("former-tracker"), HasSubstr("not watched: 1"));
 }
 
 TEST_P(EachTracker, WaitsForTheEndOfARateLimit) {
@@ -142,7 +135,7 @@ TEST_P(EachTracker, WaitsForTheEndOfARateLimit) {
   team.link.run(240s);
   EXPECT_EQ(team.ticket()["state"], "waiting");
   EXPECT_THAT(team.ticket()["reason"].dump(), HasSubstr("Muster keeps trying"));
-  EXPECT_THAT(team.doctor("failing-tracker"), HasSubstr("answered HTTP 4"));
+  EXPECT_THAT(team.doctor("failing-tracker"), HasSubstr("rate limit"));
   team.link.run(100s);
   EXPECT_EQ(team.tracker.limited_requests, 1);
   EXPECT_EQ(team.tracker.issues.size(), 2);
@@ -306,23 +299,18 @@ TEST(Tickets, AnIncidentThatHasBecomePrivateNeedsAConfirmation) {
   EXPECT_EQ(team.tracker.issues.size(), 1);
 }
 
-TEST(Tickets, AnExpiredTokenAndAFormerProjectAreReported) {
+TEST(Tickets, AFormerProjectIsReportedAndItsTicketsAreWatchedWhenItReturns) {
   const app::OnePeer one_peer;
   TicketTeam team;
   team.follow_up();
   team.link.run();
-  const std::string token = std::exchange(team.tracker.token, "another");
-  team.link.run(200s);
-  EXPECT_THAT(team.doctor("failing-tracker"), HasSubstr("invalid username, password or token"));
-
-  team.tracker.token = token;
   team.tracker.issues.at(0).state = IssueState::kDone;
   slack::incident::TrackerSettings other = team.tracker.settings();
   other.project = "ops/other";
   team.restart_with(other);
-  const std::size_t requests = team.tracker.requests;
-  team.link.run(70s);
-  EXPECT_EQ(team.tracker.requests, requests);
+  team.link.run(200s);
+  EXPECT_EQ(team.task()["finished"], false);
+  EXPECT_EQ(team.doctor("missing-tickets") + team.doctor("failing-tracker"), "");
   EXPECT_THAT(team.doctor("former-tracker"), HasSubstr("not watched: 1"));
 
   // Without a tracker, the peer stops reading incidents. It must catch up afterwards.
@@ -349,7 +337,7 @@ TEST(Tickets, RoundsReachEveryTicketOfALongList) {
   EXPECT_EQ(team.tracker.requests, slack::tickets::kTasksPerRound);
   team.link.run(60s);
   const std::string finding = team.doctor("missing-tickets");
-  EXPECT_EQ(std::ranges::count(finding, '/'), 6 * slack::tickets::kMissingListedMax) << finding;
+  EXPECT_EQ(std::ranges::count(finding, '#'), slack::tickets::kMissingListedMax) << finding;
   for (auto& issue : team.tracker.issues) issue.state = IssueState::kDone;
   team.link.run(130s);
   EXPECT_EQ(team.read(team.path)["open_tasks"], 0);

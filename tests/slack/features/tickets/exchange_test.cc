@@ -81,7 +81,7 @@ TEST(TrackerAnswers, GiveEachTrackersOwnReasonWithoutTheToken) {
   EXPECT_EQ(answer_from("gitlab", 400, R"({"message":{"title":["is too long"]}})").error,
             R"(GitLab answered HTTP 400: "title: is too long")");
   EXPECT_EQ(answer_from("gitea", 401, R"({"message":"no t0ken-of-the-tracker here"})").error,
-            R"(Gitea answered HTTP 401: "no (hidden) here")");
+            R"(Gitea refuses the token with HTTP 401: "no (hidden) here")");
 }
 
 TEST(TrackerAnswers, AreClassifiedByTheRulesOfTheFile) {
@@ -96,7 +96,7 @@ TEST(TrackerAnswers, AreClassifiedByTheRulesOfTheFile) {
           .kind,
       Kind::kUnavailable);
   EXPECT_EQ(answer_from("gitea", 200, "<html>Sign in</html>").kind, Kind::kUnavailable);
-  EXPECT_EQ(state_of(trackers().at("gitlab"), {{"state", "closed"}, {"moved_to_id", 9}}),
+  EXPECT_EQ(state_of(connection_to("gitlab"), {{"state", "closed"}, {"moved_to_id", 9}}),
             TicketState::kMissing);
   EXPECT_THAT(
       project_in(connection_to("github"), {{"id", 1}, {"has_issues", false}}).error().message,
@@ -109,6 +109,31 @@ TEST(TrackerAnswers, ATicketWithAnUnsafeAddressOrNameIsNoTicket) {
   EXPECT_FALSE(link_in(gitea, {{"number", 1}, {"html_url", "javascript:alert(1)"}}));
   EXPECT_FALSE(link_in(gitea, {{"number", "../x"}, {"html_url", "https://a.test/1"}}));
   EXPECT_FALSE(link_in(gitea, {{"html_url", "https://a.test/1"}}));
+}
+
+TEST(TrackerAnswers, ARedirectIsResolvedWithinTheOrigin) {
+  for (const auto& [location, target] :
+       std::map<std::string, std::string>{{"/c?d=http://e", "https://a.test/c?d=http://e"},
+                                          {"c#d", "https://a.test/api/c"},
+                                          {"?page=2", "https://a.test/api/b?page=2"},
+                                          {"//a.test/c", "https://a.test/c"},
+                                          {"https://A.test:443/c", "https://A.test:443/c"},
+                                          {"https://a.test:80/c", ""},
+                                          {"ftp://a.test/c", ""},
+                                          {"/c\r\nHost: b.test", ""}})
+    EXPECT_EQ(redirect_target("https://a.test/api/b?q=/", location).value_or(""), target);
+}
+
+TEST(TrackerAnswers, NoRedirectLeavesTheOrigin) {
+  const std::vector<std::string> parts{"https:", "http:", "/", "//",   "\\", "a.test",
+                                       "b.test", "@",     ":", ":443", ".",  "..",
+                                       "?",      "#",     " ", "\t",   "%2f"};
+  for (std::uint64_t seed = 0; seed < tests::case_count<std::uint64_t>(3'000, 60'000); ++seed) {
+    crdt::Rng rng({static_cast<std::uint8_t>(seed), static_cast<std::uint8_t>(seed >> 8U)});
+    std::string location;
+    for (auto left = rng.below(7); left > 0; --left) location += parts[rng.below(parts.size())];
+    ASSERT_EQ(tests::broken_redirect_law(location), "") << "seed " << seed;
+  }
 }
 
 TEST(TrackerFiles, AMistakeIsNamed) {

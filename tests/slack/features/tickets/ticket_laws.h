@@ -49,9 +49,10 @@ inline std::string broken_text_law(const std::string& text) {
     const slack::tickets::Connection connection{&tracker, fake.settings()};
     slack::tickets::Values all = marker_values(connection, "musterid");
     all.insert(values.begin(), values.end());
-    all["project_id"] = slack::fake::kLinearTeamId;
+    const std::string project = kind == "gitlab" ? "7" : slack::fake::kLinearTeamId;
+    all["project_id"] = project;
     const slack::HttpCall call = call_for(connection, tracker.create, all);
-    const slack::HttpCall without = call_for(connection, tracker.create, {});
+    const slack::HttpCall without = call_for(connection, tracker.create, {{"project_id", project}});
     if (call.url != without.url || call.headers != without.headers)
       return kind + ": the text has left the body";
     if (fake.serve(call, {}).status / 100 != 2 || fake.issues.size() != 1)
@@ -65,13 +66,19 @@ inline std::string broken_text_law(const std::string& text) {
   return broken_markdown_law(values.at("markdown"), text);
 }
 
+inline std::string broken_redirect_law(const std::string& location) {
+  static const re2::RE2 kOwnOrigin(R"((?i)https://a\.test(:443)?([/?][!-~]*)?)");
+  const auto target = slack::tickets::redirect_target("https://a.test/api/b?q=1", location);
+  return !target || re2::RE2::FullMatch(*target, kOwnOrigin) ? "" : "it leads to " + *target;
+}
+
 inline std::string broken_answer_law(const std::string& body) {
   for (const auto& [kind, tracker] : slack::tickets::trackers()) {
     const slack::tickets::Connection connection{&tracker,
                                                 slack::fake::IssueTracker(kind).settings()};
     for (const auto* request : {&tracker.project, &tracker.create, &tracker.find, &tracker.read}) {
       const auto answer = read_answer(connection, *request, {.status = 200, .body = body});
-      std::ignore = state_of(tracker, answer.value);
+      std::ignore = state_of(connection, answer.value);
       std::ignore = project_in(connection, answer.value);
       for (const auto& link :
            {link_in(connection, answer.value), find_marked(connection, answer.value, "musterid")}) {
