@@ -34,7 +34,7 @@ TEST_F(PrivateTickets, AChangeWhileTheRequestWaitsNeedsANewConfirmation) {
   for (const auto& [path, change] :
        std::vector<std::pair<std::string, json>>{{task, {{"text", "Dismiss Mallory"}}},
                                                  {team.path, {{"title", "Mallory's breach"}}},
-                                                 {task, {{"assignees", {"U2"}}}},
+                                                 {task, {{"assign", {"U2"}}}},
                                                  {task, {{"due", "2099-03-01"}}}}) {
     fail_with({503});
     send_it(type("ticket 1"));
