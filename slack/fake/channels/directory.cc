@@ -165,7 +165,9 @@ json Directory::invite(SlackChannel& channel, const json& arguments) {
     return {{"ok", false}, {"error", string_at(errors.front(), "error")}, {"errors", errors}};
   }
   channel.members.merge(valid);
-  return {{"ok", true}, {"channel", describe(channel)}};
+  json answer{{"ok", true}, {"channel", describe(channel)}};
+  if (!errors.empty()) answer["errors"] = errors;
+  return answer;
 }
 
 // Group DMs are not modelled.

@@ -37,10 +37,10 @@ std::string member_arguments(std::string_view channel, std::string_view cursor) 
   return json_text(with_paging({{"channel", channel}}, cursor));
 }
 
-std::string invitation_arguments(std::string_view channel, std::string_view users, bool force) {
-  nlohmann::json arguments{{"channel", channel}, {"users", users}};
-  if (force) arguments["force"] = true;
-  return json_text(arguments);
+std::string invitation_arguments(std::string_view channel, const std::vector<std::string>& users) {
+  std::string list;
+  for (const std::string& user : users) list.append(list.empty() ? "" : ",").append(user);
+  return json_text({{"channel", channel}, {"users", list}, {"force", true}});
 }
 
 std::string topic_arguments(std::string_view channel, std::string_view plain) {

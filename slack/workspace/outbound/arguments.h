@@ -6,10 +6,12 @@
 #include <nlohmann/json_fwd.hpp>
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace slack {
 
 inline constexpr const char* kEmojiArguments = R"({"include_categories":true})";
+inline constexpr std::size_t kInviteesPerCallMax = 100;
 
 // Adds the workspace, unless it is empty. An organization-wide token needs to be told it.
 [[nodiscard]] std::string team_arguments(std::string_view team, nlohmann::json arguments);
@@ -19,9 +21,9 @@ inline constexpr const char* kEmojiArguments = R"({"include_categories":true})";
 
 [[nodiscard]] std::string channel_arguments(std::string_view channel);
 [[nodiscard]] std::string member_arguments(std::string_view channel, std::string_view cursor);
-// `users` are separated by commas. With `force`, one who cannot be invited keeps no other out.
-[[nodiscard]] std::string invitation_arguments(std::string_view channel, std::string_view users,
-                                               bool force);
+// One who cannot be invited keeps no other out. REQUIRES at most kInviteesPerCallMax users.
+[[nodiscard]] std::string invitation_arguments(std::string_view channel,
+                                               const std::vector<std::string>& users);
 [[nodiscard]] std::string topic_arguments(std::string_view channel, std::string_view plain);
 [[nodiscard]] std::string direct_channel_arguments(std::string_view user);
 [[nodiscard]] std::string reaction_arguments(std::string_view channel, std::string_view ts,

@@ -183,6 +183,7 @@ ApiOutcome read_answer(int status, std::string_view body) {
   if (verdict == ApiVerdict::kDone) return {verdict, {}, std::string(body)};
   return {.verdict = verdict,
           .error = error.empty() ? "unspecified error" : std::move(error),
+          .body = std::string(body),
           .scope = string_at(*answer, "needed"),
           .detail = detail_of_error(*answer)};
 }

@@ -116,7 +116,7 @@ void add_membership_steps(ChannelScript& script, bool is_private) {
   });
   if (!is_private) script.add(kJoinChannel, {}, of_channel);
   const auto invite = [](Trial& trial, const std::string& id) {
-    return invitation_arguments(id, trial.fact(kSlackUserFact), true);
+    return invitation_arguments(id, {trial.fact(kSlackUserFact)});
   };
   const std::string invited = script.fact("invited");
   script.add(kInviteToChannel, {kSlackUserFact}, invite, [=](Trial& trial, const ApiOutcome&) {

@@ -159,43 +159,27 @@ void end_channel_request(const Handle& handle, const ChannelRequest& request) {
                         [](crdt::Edit& edit) { edit.remove(kWantedPath); });
 }
 
-// Onboarding invites appointees one by one, because a call for several users does not say whom
-// Slack has refused. Returns the others and the declarer, or else one user, whose call ends the
-// request.
-std::vector<std::string> invited_together(const Turn& turn, const ChannelRequest& request) {
-  const std::vector<std::string> people = people_to_invite(turn, request);
-  // A private channel's members include the app, which cannot be invited.
-  const auto is_absent = [&](const std::string& user) {
-    return turn.notices.winner(member_path(user)) == nullptr;
-  };
-  const auto appointees = appointees_to_invite(turn);
-  std::vector<std::string> together;
-  for (const std::string& user : people) {
-    if (is_absent(user) && (user == request.user || !appointees.contains(user)))
-      together.push_back(user);
-  }
-  if (!together.empty() || people.empty()) return together;
-  const auto absent = std::ranges::find_if(people, is_absent);
-  return {absent == people.end() ? people.front() : *absent};
-}
-
+// If all are members already, it names one of them, because the answer ends the request.
 void propose_invitation(Turn& turn, const ChannelRequest& request) {
-  const std::vector<std::string> people = invited_together(turn, request);
+  std::vector<std::string> people = people_to_invite(turn, request);
   if (people.empty()) return;
-  const std::string& first = people.front();
-  const auto appointees = appointees_to_invite(turn);
-  std::string users = first;
-  for (std::size_t i = 1; i < people.size(); ++i) users.append(",").append(people[i]);
-  std::optional<crdt::WallTime> appointed_at;
-  if (appointees.contains(first)) appointed_at = time_of(appointees.at(first)->timestamp);
-  const auto on_result = [handle = turn.handle, request, first,
-                          appointed_at](const ApiOutcome& outcome) {
+  const std::string first = people.front();
+  // A private channel's members include the app, which cannot be invited.
+  std::erase_if(people, [&](const std::string& user) {
+    return turn.notices.winner(member_path(user)) != nullptr;
+  });
+  if (people.empty()) people.push_back(first);
+  Invitees invitees;
+  for (const auto& [user, appointment] : appointees_to_invite(turn)) {
+    if (std::ranges::count(people, user) > 0) invitees[user] = time_of(appointment->timestamp);
+  }
+  const auto on_result = [handle = turn.handle, request, invitees](const ApiOutcome& outcome) {
     if (outcome.verdict != ApiVerdict::kDone) return;
-    if (appointed_at) record_invitation(handle, first, *appointed_at, outcome);
+    if (!invitees.empty()) record_invitations(handle, invitees, outcome);
     end_channel_request(handle, request);
   };
   turn.propose("invite", kInviteToChannel,
-               {invitation_arguments(turn.address().channel, users, true), on_result});
+               {invitation_arguments(turn.address().channel, people), on_result});
 }
 
 void propose_next_step(Turn& turn, ChannelRequest request) {

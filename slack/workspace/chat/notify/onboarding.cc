@@ -96,13 +96,21 @@ Appointments appointments_of(const Turn& turn) {
   return latest;
 }
 
-void propose_invitation_of(Turn& turn, const std::string& user, crdt::WallTime appointed_at) {
-  const auto on_result = [handle = turn.handle, user, appointed_at](const ApiOutcome& outcome) {
-    if (outcome.transient() || outcome.verdict == ApiVerdict::kNoAccess) return;
-    record_invitation(handle, user, appointed_at, outcome);
+// Slack refuses invitations until the app is in the channel, so those stay pending.
+void propose_invitations(Turn& turn, const Invitees& invitees) {
+  const std::string& channel = turn.address().channel;
+  const auto on_result = [handle = turn.handle, channel, invitees](const ApiOutcome& outcome) {
+    if (outcome.error == "not_in_channel") {
+      handle.memory.channel_to_join = channel;
+    } else if (is_final_answer(outcome)) {
+      record_invitations(handle, invitees, outcome);
+    }
   };
-  turn.propose("invite " + user, kInviteToChannel,
-               {invitation_arguments(turn.address().channel, user, false), on_result});
+  std::vector<std::string> users;
+  for (const auto& [user, appointed_at] : invitees) users.push_back(user);
+  static_cast<void>(propose_join(turn, channel));
+  turn.propose("invite " + users.front(), kInviteToChannel,
+               {invitation_arguments(channel, users), on_result});
 }
 
 // Tells whoever made the appointment, or else the channel.
@@ -119,6 +127,7 @@ ChatNotice failure_notice(const Turn& turn, const std::string& user, const crdt:
 
 // Someone who has left the channel stays out until their next appointment.
 void plan_invitations(Turn& turn, std::vector<ChatNotice>& notices) {
+  Invitees invitees;
   for (const auto& [user, appointment] : appointees_to_invite(turn)) {
     const crdt::WallTime time = time_of(appointment->timestamp);
     const crdt::Leaf* stored = turn.notices.winner("invited/" + user);
@@ -126,11 +135,12 @@ void plan_invitations(Turn& turn, std::vector<ChatNotice>& notices) {
     const bool failed = !last.error.empty();
     if (stored == nullptr ||
         (time > last.appointed_at && (failed || is_outside_channel(turn, user)))) {
-      propose_invitation_of(turn, user, time);
+      if (invitees.size() < kInviteesPerCallMax) invitees[user] = time;
     } else if (failed && appointment->origin.author != user) {
       notices.push_back(failure_notice(turn, user, *appointment, last));
     }
   }
+  if (!invitees.empty()) propose_invitations(turn, invitees);
 }
 
 void collect_withheld_invitations(Turn& turn, std::vector<ChatNotice>& notices) {
@@ -199,11 +209,24 @@ std::map<std::string, const crdt::Leaf*> appointees_to_invite(const Turn& turn) 
   return appointees;
 }
 
-void record_invitation(const Handle& handle, const std::string& user, crdt::WallTime appointed_at,
-                       const ApiOutcome& outcome) {
+// Slack lists the users whom it has refused. If the whole call fails for their sake, the others
+// stay pending.
+void record_invitations(const Handle& handle, const Invitees& invitees, const ApiOutcome& outcome) {
+  const nlohmann::json answer = outcome.json();
+  std::map<std::string, std::string> errors;
+  for (const nlohmann::json& one : child(answer, "errors")) {
+    const std::string user = string_at(one, "user");
+    const std::string error = string_at(one, "error");
+    if (invitees.contains(user))
+      errors[user] = classify_error(error) == ApiVerdict::kDone ? "" : error;
+  }
+  if (errors.empty() || true_at(answer, "ok")) {
+    for (const auto& [user, appointed_at] : invitees) errors.emplace(user, outcome.error);
+  }
   handle.update_record([&](crdt::Edit& edit) {
-    edit.write("invited/" + user, pack(Invitation{appointed_at, outcome.error.substr(0, 80)}));
-    // The user may have joined a private channel.
+    for (const auto& [user, error] : errors)
+      edit.write("invited/" + user, pack(Invitation{invitees.at(user), error.substr(0, 80)}));
+    // They may have joined a private channel.
     if (!edit.document().at(kPrivatePath).empty()) edit.write(kRecheckPath, "");
   });
 }

@@ -12,9 +12,10 @@ namespace slack::chat {
 // Returns the users whom plan_onboarding() invites, with their latest appointment.
 [[nodiscard]] std::map<std::string, const crdt::Leaf*> appointees_to_invite(const Turn& turn);
 
-// Stores the result of inviting an appointee, so that plan_onboarding() does not repeat it.
-void record_invitation(const Handle& handle, const std::string& user, crdt::WallTime appointed_at,
-                       const ApiOutcome& outcome);
+using Invitees = std::map<std::string, crdt::WallTime>;  // With the time of each appointment.
+
+// Stores what one call has done for each invitee, so that plan_onboarding() does not repeat it.
+void record_invitations(const Handle& handle, const Invitees& invitees, const ApiOutcome& outcome);
 
 // Sets the topic and invites whoever is paged, is named by a playbook, or has the lead, a role or a
 // task. Appends the links to and from the place of the declaration, and the notices about

@@ -45,7 +45,7 @@ TEST(Onboarding, ALaterAppointeeIsInvitedOnceUnlessTheyLeft) {
     team.ir("lead <@U2|bob>", "U1", 2, kNewChannel);
     team.run();
     EXPECT_THAT(members(), Contains("U2"));
-    EXPECT_EQ(team.slack.calls("conversations.invite"), 4U);
+    EXPECT_EQ(team.slack.calls("conversations.invite"), 3U);
   }
 }
 
@@ -73,6 +73,66 @@ TEST(Onboarding, TheDeclarerIsNotifiedIfTheFirstLeadCannotBeInvited) {
   team.run(1min);
   EXPECT_THAT(team.slack.directory().at(kNewChannel).members, Contains("U1"));
   EXPECT_THAT(team.dms("U1"), Contains(HasSubstr("couldn't invite <@U9>")));
+}
+
+TEST(Onboarding, PeopleAreInvitedToAChannelThatTheAppHasYetToJoin) {
+  Team team;
+  team.configure("playbooks/all", R"({"match": {}, "invite": "U3"})");
+  team.slack.directory().add({.id = "CLOBBY", .members = {"U1"}});
+  team.ir("declare Checkout is down\npage <@U2|bob>", "U1", 0, "CLOBBY");
+  team.run(10s);
+  EXPECT_THAT(team.slack.directory().at("CLOBBY").members, IsSupersetOf({"U2", "U3"}));
+  EXPECT_THAT(team.dms("U1"), Not(Contains(HasSubstr("couldn't invite"))));
+  EXPECT_THAT(team.posts("notice", "CLOBBY"), Not(Contains(HasSubstr("couldn't invite"))));
+}
+
+TEST(Onboarding, InvitationsWaitUntilSomeoneLetsTheAppIn) {
+  Team team;
+  team.slack.directory().add({.id = "CLOBBY", .members = {"U1"}});
+  team.slack.refuse("conversations.join", "restricted_action");
+  team.ir("declare Checkout is down\npage <@U2|bob>", "U1", 0, "CLOBBY");
+  team.run(2min);
+  team.slack.people().invite_bot(team.now(), "CLOBBY", "U1");
+  team.run(10s);
+  EXPECT_THAT(team.slack.directory().at("CLOBBY").members, Contains("U2"));
+}
+
+// The paged person has the last id, one invitee is there already, and Slack refuses another.
+TEST(Onboarding, ACrowdDoesNotDelayTheResponder) {
+  Team team;
+  nlohmann::json crowd{"U0GONE"};
+  for (int i = 100; i < 199; ++i) {
+    crowd.push_back('U' + std::to_string(i));
+    team.slack.users().add({crowd.back().get<std::string>()});
+  }
+  team.configure("teams/crowd", nlohmann::json{{"members", crowd}}.dump());
+  team.configure("playbooks/all", R"({"match": {}, "invite": [{"team": "crowd"}]})");
+  team.slack.directory().add({.id = "CLOBBY", .members = {slack::fake::kBotUserId, "U1", "U100"}});
+  team.ir("declare Checkout is down\npage <@U2|bob>", "U1", 0, "CLOBBY");
+  team.run(5s);
+  EXPECT_THAT(team.slack.directory().at("CLOBBY").members,
+              AllOf(Contains("U2"), testing::SizeIs(102)));
+  team.run(1min);
+  EXPECT_EQ(team.slack.calls("conversations.invite"), 2U);
+  std::string told;
+  for (const auto& texts : {team.dms("U1"), team.posts("notice", "CLOBBY")}) {
+    for (const std::string& text : texts) told += text;
+  }
+  EXPECT_THAT(told, AllOf(HasSubstr("couldn't invite <@U0GONE>"), HasSubstr("user_not_found"),
+                          Not(HasSubstr("couldn't invite <@U1"))));
+}
+
+TEST(Onboarding, EachPersonOfARefusedInvitationHasTheirOwnReason) {
+  Team team;
+  team.configure("playbooks/all", R"({"match": {}, "invite": ["U0GONE", "U3"]})");
+  team.ir("declare Checkout is down");
+  team.run(1min);
+  std::string told;
+  for (const auto& texts : {team.dms("U1"), team.posts("notice")}) {
+    for (const std::string& text : texts) told += text;
+  }
+  EXPECT_THAT(
+      told, AllOf(HasSubstr("couldn't invite <@U0GONE>"), Not(HasSubstr("couldn't invite <@U3"))));
 }
 
 TEST(Onboarding, ThePlaceOfADeclarationAndTheNewChannelLinkToEachOther) {
