@@ -51,13 +51,16 @@ std::optional<crdt::Instant> FeatureCalls::flush() {
       continue;
     }
     if (at > next->until || !call(next->target, std::move(next->arguments), next->on_result)) {
+      const bool is_limited = calls_.is_rate_limited(core_.now.steady, next->target);
       if (core_.config.slack_calls && next->target.method.starts_with("views.")) {
         core_.note(Level::kWarning, {},
                    std::string(next->target.method) + " was not sent in " +
-                       next->target.installation +
-                       ": Slack is unreachable, or too many calls are waiting");
+                       next->target.installation + ": " +
+                       (is_limited ? "Slack's rate limit has been reached"
+                                   : "Slack is unreachable, or too many calls are waiting"));
       }
-      next->on_result({slack::ApiVerdict::kUnsent, "not sent"});
+      next->on_result(is_limited ? slack::ApiOutcome{slack::ApiVerdict::kRateLimited, "ratelimited"}
+                                 : slack::ApiOutcome{slack::ApiVerdict::kUnsent, "not sent"});
     }
     next = waiting_.erase(next);
   }

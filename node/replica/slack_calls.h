@@ -28,6 +28,11 @@ class SlackCalls {
 
   [[nodiscard]] crdt::Instant next_at(crdt::Instant now, const slack::CallTarget& target);
 
+  // Whether Slack has asked to wait with this method.
+  [[nodiscard]] bool is_rate_limited(crdt::Instant now, const slack::CallTarget& target) const {
+    return budget_.held_until(now, target.installation, target.method) > now;
+  }
+
   [[nodiscard]] ApiCallId draw_id() { return {next_id_++}; }
 
   // Returns false if this peer cannot call Slack or next_at() is in the future. An empty

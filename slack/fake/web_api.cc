@@ -64,13 +64,26 @@ DecodedCall decode_call(const WebCall& call, const MethodInfo& method) {
   return {.arguments = std::move(*parsed)};
 }
 
+// The fallback `text` is no part of what blocks.validate takes as a message.
+crdt::Result<void> check_bare_message(const json& message) {
+  for (const auto& item : message.items()) {
+    if (item.key() != "blocks" && item.key() != "attachments")
+      return crdt::Error("invalid additional property: " + item.key());
+  }
+  return check_parsed_message({{"text", "-"}, {"blocks", child(message, "blocks")}});
+}
+
 json validate_blocks(const json& arguments) {
+  constexpr std::size_t kPayloadCharsMax = 100'000;
   const auto has = [&](const char* name) { return arguments.contains(name) ? 1 : 0; };
   if (has("blocks") + has("message") + has("view") != 1) return refusal("invalid_arguments");
   const std::string kind = has("view") == 1 ? "view" : has("message") == 1 ? "message" : "blocks";
-  const json payload = kind == "blocks" ? json{{"text", "-"}, {"blocks", arguments["blocks"]}}
-                                        : parse_json(string_at(arguments, kind)).value_or(nullptr);
-  const auto valid = kind != "view"                         ? check_parsed_message(payload)
+  const std::string text =
+      kind == "blocks" ? json_text(arguments["blocks"]) : string_at(arguments, kind);
+  if (utf8_length(text) > kPayloadCharsMax) return refusal("invalid_arguments");
+  const json payload =
+      kind == "blocks" ? json{{"blocks", arguments["blocks"]}} : parse_json(text).value_or(nullptr);
+  const auto valid = kind != "view"                         ? check_bare_message(payload)
                      : string_at(payload, "type") == "home" ? check_home(payload)
                                                             : check_modal(payload);
   if (valid) return {{"ok", true}};

@@ -72,8 +72,7 @@ json home(const std::vector<Block>& blocks) {
   return {{"type", "home"}, {"blocks", message_blocks(blocks)}};
 }
 
-json message(const MessageText& content) {
-  return {{"text", content.fallback}, {"blocks", json::parse(content.blocks)}};
-}
+// blocks.validate refuses a message that has the fallback text.
+json message(const MessageText& content) { return {{"blocks", json::parse(content.blocks)}}; }
 
 }  // namespace slack::kit

@@ -111,7 +111,8 @@ StepResult take_group_id(Trial& trial, const ApiOutcome& outcome) {
     return passed();
   }
   return failed("Slack has no user group " + group + '.',
-                "Create the group in Slack, or correct the schedule's `slack_group`.");
+                "Create the group in Slack, which needs a paid plan, or correct the schedule's "
+                "`slack_group`.");
 }
 
 // It repeats the members that Muster has last given the group.
@@ -210,9 +211,7 @@ Section scope_steps(const std::set<std::string_view>& scopes) {
     const auto judge = [scope](Trial& trial) {
       const auto missing = missing_scopes(trial.fact("scopes"), {scope});
       if (!missing) return skipped("Slack did not list the token's scopes.");
-      if (missing->empty()) return passed();
-      return failed(crdt::concat("The bot token lacks the scope ", scope, "."),
-                    scope_remedy(scope));
+      return missing->empty() ? passed() : result_without_scope(scope);
     };
     section.steps.push_back(step_of(crdt::concat("scope ", scope), {kInstallationFact}, judge));
   }

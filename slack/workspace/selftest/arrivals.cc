@@ -10,8 +10,9 @@
 #include "slack/workspace/outbound/arguments.h"
 #include "slack/workspace/outbound/block_kit.h"
 #include "slack/workspace/outbound/reply.h"
+#include "slack/workspace/selftest/scratch_incident.h"
 #include "slack/workspace/selftest/step.h"
-#include "slack/workspace/view/forms.h"
+#include "slack/workspace/view/menus.h"
 
 namespace slack::selftest {
 namespace {
@@ -50,10 +51,14 @@ OnCallResult recorder_of_call(FeatureContext& context, const Run& run, std::stri
 }
 
 // The production form for declaring an incident. Its submission comes back here instead.
-nlohmann::json test_form_of(FeatureContext& context, const Run& run, std::string_view advice) {
-  nlohmann::json view = incident::draw_form(
-      {.kind = incident::FormKind::kDeclare},
-      {{"title", "Self-test"}, {"severity", ""}, {"lead", ""}}, incident::settings_of(context));
+nlohmann::json test_form_of(FeatureContext& context, const Run& run, const std::string& user,
+                            std::string_view advice) {
+  const incident::FormChoices choices =
+      incident::read_form_choices(context, user, oncall::OnCallSetup(context).admits(user));
+  nlohmann::json view =
+      incident::draw_form({.kind = incident::FormKind::kDeclare},
+                          declaration_inputs(choices, {{"title", "Self-test"}, {"place", "new"}}),
+                          incident::settings_of(context), choices);
   view["blocks"].insert(view["blocks"].begin(), kit::section(advice));
   view["callback_id"] = action_of_run(run);
   view["title"] = kit::text("Self-test");
@@ -68,13 +73,14 @@ void open_test_form(FeatureContext& context, const Run& run, const SlashCommand&
     context.slack().call_soon(
         {sender.installation(), kUpdateView},
         view_arguments("view_id", string_at(child(opened.json(), "view"), "id"),
-                       test_form_of(context, run, "Press Submit. It declares no incident.")),
+                       test_form_of(context, run, sender.user_id,
+                                    "Press Submit. It declares no incident and pages nobody.")),
         recorder_of_call(context, run, kUpdateView));
   };
   context.slack().call_soon(
       {sender.installation(), kOpenView},
       view_arguments("trigger_id", sender.trigger_id,
-                     test_form_of(context, run, "This form declares no incident.")),
+                     test_form_of(context, run, sender.user_id, "This form declares no incident.")),
       update);
 }
 

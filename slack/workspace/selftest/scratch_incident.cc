@@ -7,6 +7,7 @@
 #include "slack/domain/incident/settings/store.h"
 #include "slack/workspace/outbound/block_kit.h"
 #include "slack/workspace/view/board.h"
+#include "slack/workspace/view/menus.h"
 #include "slack/workspace/view/respond.h"
 
 namespace slack::selftest {
@@ -37,15 +38,23 @@ incident::FormValues longest_form_values() {
           {"phase", std::string(incident::kInvestigating)},
           {"place", "here"},
           {"people", ""},
-          {"lead", ""},
           {"status", ""},
-          {"severity", ""}};
+          {"due", ""}};
 }
 
-// No real form has all inputs, so this one is larger than any of them.
+// No real form has all inputs, so this one is larger than any of them. It adds the kinds of choice
+// that the cluster may lack today.
 json sample_of_form(FeatureContext& context) {
-  return incident::draw_form({.kind = FormKind::kDeclare, .channel = "C0"}, longest_form_values(),
-                             incident::settings_of(context), {}, {escape(sample_text(500))});
+  constexpr std::size_t kServicesForGroups = 101;
+  incident::FormChoices choices = incident::read_form_choices(context, kScratchUser, true);
+  for (std::size_t i = choices.services.size(); i < kServicesForGroups; ++i)
+    choices.services.push_back({"Sample" + std::to_string(i), sample_text(80), sample_text(80)});
+  choices.fields.push_back({"Text", sample_text(75)});
+  choices.fields.push_back({"Menu", sample_text(75), {sample_text(75)}});
+  choices.can_wake = true;
+  return incident::draw_form({.kind = FormKind::kDeclare, .channel = "C0"},
+                             declaration_inputs(choices, longest_form_values()),
+                             incident::settings_of(context), choices, {escape(sample_text(500))});
 }
 
 json sample_of_publish_form(FeatureContext& context) {
@@ -105,6 +114,15 @@ MessageText ScratchIncident::board() const {
   return incident::draw_board(document_, id_, incident::settings_of(context_),
                               {.now = context_.cluster_time()})
       .text;
+}
+
+incident::FormValues declaration_inputs(const incident::FormChoices& choices,
+                                        incident::FormValues values) {
+  for (const char* input : {"severity", "service", "lead"}) values[input] = "";
+  if (choices.can_wake) values["wake"] = "no";
+  for (const incident::LabelField& field : choices.fields)
+    values[crdt::concat(incident::kLabelInputPrefix, field.name)] = "";
+  return values;
 }
 
 std::vector<SlackSample> incident_samples() {

@@ -31,6 +31,10 @@ class ScratchIncident {
   std::uint64_t requests_ = 0;
 };
 
+// Adds the inputs for a declaration's choices to `values`.
+[[nodiscard]] incident::FormValues declaration_inputs(const incident::FormChoices& choices,
+                                                      incident::FormValues values);
+
 // One for each kind of message and view of an incident.
 [[nodiscard]] std::vector<SlackSample> incident_samples();
 

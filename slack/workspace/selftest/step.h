@@ -84,7 +84,8 @@ struct CallStep {
 [[nodiscard]] StepResult result_of_call(std::string_view method, const ApiOutcome& outcome);
 // For an answer that lacks what an earlier step has put there.
 [[nodiscard]] StepResult expect_in_answer(bool holds, const std::string& what);
-[[nodiscard]] std::string scope_remedy(std::string_view scope);
+// Fails, unless the scope is optional.
+[[nodiscard]] StepResult result_without_scope(std::string_view scope);
 [[nodiscard]] StepResult skipped_for_lack_of(std::string_view fact);
 
 }  // namespace slack::selftest

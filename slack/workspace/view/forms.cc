@@ -123,13 +123,16 @@ class InputList {
   Json& blocks_;
 };
 
+// The note must not be cut off.
+std::string option_text_of(const FormChoices::Service& service) {
+  if (service.note.empty()) return service.label;
+  return crdt::concat(unescape(escaped(service.label, 30)), " (", service.note, ")");
+}
+
 void add_label_inputs(InputList& inputs, const FormChoices& choices) {
   InputList::Options services;
-  for (const auto& [name, label, note] : choices.services) {
-    // The note must not be cut off.
-    const std::string shown = unescape(escaped(label, 30));
-    services.emplace_back(name, note.empty() ? label : crdt::concat(shown, " (", note, ")"));
-  }
+  for (const FormChoices::Service& one : choices.services)
+    services.emplace_back(one.name, option_text_of(one));
   inputs.choice("service", "Service", services);
   for (const LabelField& field : choices.fields) {
     const std::string id = crdt::concat(kLabelInputPrefix, field.name);
@@ -224,6 +227,20 @@ std::string entered_value(const nlohmann::json& input) {
 }
 
 }  // namespace
+
+std::size_t services_that_fit(const FormChoices& choices) {
+  constexpr std::size_t kOptionBytesMax = 225'000;  // A view can have 250 kB.
+  std::size_t bytes = 0;
+  for (const LabelField& field : choices.fields) {
+    for (const std::string& one : field.choices) bytes += json_text(kit::option(one, one)).size();
+  }
+  std::size_t count = 0;
+  for (const FormChoices::Service& one : choices.services) {
+    bytes += json_text(kit::option(option_text_of(one), one.name)).size();
+    if (bytes <= kOptionBytesMax) ++count;
+  }
+  return count;
+}
 
 std::optional<FormState> decode_form_state(std::string_view metadata) {
   const auto json = parse_json(metadata);

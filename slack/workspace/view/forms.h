@@ -59,6 +59,9 @@ struct FormChoices {
   bool can_wake = false;
 };
 
+// Returns how many of the first services leave a form within Slack's size limit.
+[[nodiscard]] std::size_t services_that_fit(const FormChoices& choices);
+
 [[nodiscard]] std::optional<FormState> decode_form_state(std::string_view metadata);
 [[nodiscard]] std::string hash_of_input(std::string_view value);
 

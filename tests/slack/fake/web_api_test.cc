@@ -145,6 +145,17 @@ TEST_F(SlackWebApiTest, SaysHowLongToWaitAfterTooManyMessages) {
   EXPECT_FALSE(post("x", refused.retry_after).empty());
 }
 
+TEST_F(SlackWebApiTest, ValidatesOnlyBlocksAndOnlyUpToItsLimit) {
+  const std::string blocks =
+      R"("blocks": [{"type": "section", "text": {"type": "mrkdwn", "text": "hi"}}])";
+  const auto error_of = [&](const std::string& message) {
+    return call("blocks.validate", {{"message", message}}).value("error", "");
+  };
+  EXPECT_EQ(error_of('{' + blocks + '}'), "");
+  EXPECT_EQ(error_of('{' + blocks + R"(, "text": "hi"})"), "invalid_message");
+  EXPECT_EQ(error_of('{' + blocks + std::string(100'000, ' ') + '}'), "invalid_arguments");
+}
+
 TEST(SlackLimits, AMinutesWorthMayComeAtOnceAndNoMore) {
   SlackLimits limits;
   int taken = 0;

@@ -1,41 +1,11 @@
 #include "slack/workspace/chat/front/form_choices.h"
 
-#include <algorithm>
-
 #include "slack/domain/incident/change/declaration_preview.h"
 #include "slack/domain/incident/render/phrases.h"
-#include "slack/domain/incident/settings/store.h"
-#include "slack/domain/oncall/names.h"
-#include "slack/domain/oncall/setup.h"
+#include "slack/workspace/view/menus.h"
 
 namespace slack::chat {
 namespace {
-
-constexpr std::size_t kFormServicesMax = 1000;  // A view can have 250 KB.
-
-std::set<std::string> woken_for_service(oncall::OnCallSetup& setup, const std::string& name) {
-  const auto service = setup.service(name);
-  return service ? setup.first_to_notify(service->policy) : std::set<std::string>();
-}
-
-std::set<std::string> woken_by(Session& session, const std::string& severity,
-                               const DeclarationExtras& extras) {
-  std::set<std::string> people;
-  for (auto& page :
-       preview_declaration(session.context(), session.sender().user_id, severity, extras).pages)
-    people.merge(page.people);
-  return people;
-}
-
-// "wakes Ann Lee and 2 more". An option's text has at most 75 characters.
-std::string wakes_phrase(oncall::OnCallSetup& setup, const std::set<std::string>& people) {
-  constexpr std::size_t kWokenNamedMax = 2;
-  std::vector<std::string> names;
-  for (const std::string& user : people) {
-    if (names.size() < kWokenNamedMax) names.push_back(setup.label(user));
-  }
-  return people.empty() ? "" : "wakes " + listed_some(names, people.size());
-}
 
 std::string value_in(const FormValues& values, const std::string& input) {
   const auto found = values.find(input);
@@ -56,28 +26,11 @@ std::string mentions_besides(const std::set<std::string>& users, std::set<std::s
 }  // namespace
 
 FormChoices choices_for(Session& session, FormKind kind) {
-  FormChoices choices;
-  if (kind != FormKind::kDeclare && kind != FormKind::kUpdateIncident) return choices;
-  choices.fields = fields_of(session.context());
-  oncall::OnCallSetup setup(session.context());
-  const bool names_people = kind == FormKind::kDeclare && setup.admits(session.sender().user_id);
-  for (const std::string& name : setup.names(oncall::kServiceKeys)) {
-    if (choices.services.size() == kFormServicesMax) break;
-    std::string label = oncall::display_name(setup.reader(), oncall::kServiceKeys, name);
-    const std::string wakes =
-        names_people ? wakes_phrase(setup, woken_for_service(setup, name)) : "";
-    choices.services.push_back(
-        {name, std::move(label), names_people && wakes.empty() ? "nobody is on call" : wakes});
-  }
-  if (!names_people) return choices;
-  for (const Severity& severity : session.situation().settings.severities) {
-    std::string wakes = wakes_phrase(setup, woken_by(session, severity.name, {}));
-    if (!wakes.empty()) choices.woken_by_severity[severity.name] = std::move(wakes);
-  }
-  choices.can_wake = !choices.services.empty() || !choices.woken_by_severity.empty() ||
-                     std::ranges::any_of(session.situation().playbooks(),
-                                         [](const Playbook& one) { return !one.page.empty(); });
-  return choices;
+  if (kind != FormKind::kDeclare && kind != FormKind::kUpdateIncident) return {};
+  const std::string& user = session.sender().user_id;
+  return read_form_choices(
+      session.context(), user,
+      kind == FormKind::kDeclare && oncall::OnCallSetup(session.context()).admits(user));
 }
 
 DeclarationExtras extras_of(const FormValues& values) {
@@ -99,7 +52,8 @@ std::vector<std::string> warn_of_further_people(Session& session, const FormValu
   if (extras.wakes == true) {
     oncall::OnCallSetup setup(session.context());
     std::set<std::string> named = woken_for_service(setup, extras.service);
-    if (!severity.empty()) named.merge(woken_by(session, severity, {}));
+    if (!severity.empty())
+      named.merge(woken_for_severity(session.context(), session.sender().user_id, severity));
     for (const auto& page : preview.pages) {
       const std::string further = mentions_besides(page.people, named);
       if (!further.empty())

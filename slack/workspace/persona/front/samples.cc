@@ -20,7 +20,7 @@ User sample_user() {
 nlohmann::json sample_list_message(FeatureContext& context) {
   const User user = sample_user();
   const nlohmann::json reply = list_message(Overview(context, {"T0", "U0"}, user));
-  return {{"text", reply.at("text")}, {"blocks", reply.at("blocks")}};
+  return {{"blocks", reply.at("blocks")}};
 }
 
 nlohmann::json sample_list_modal(FeatureContext& context) {

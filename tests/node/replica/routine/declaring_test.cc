@@ -77,6 +77,17 @@ TEST(Declaring, TheFormOffersMoreServicesThanOneMenuHolds) {
   EXPECT_THAT(team.news(), ElementsAre("ntfy cy"));
 }
 
+TEST(Declaring, TheFormOpensHoweverManyBytesTheNamesOfServicesTake) {
+  Shop team;
+  std::string name;
+  for (int i = 0; i < 70; ++i) name += "決";
+  json file{{"people", {{"U3", {{"name", name}}}}}};
+  for (int i = 0; i < 900; ++i)
+    file["services"]['s' + std::to_string(i)] = {{"policy", "managers"}, {"name", name}};
+  team.apply(file);
+  EXPECT_NE(open_declaration(team, "U2").find(R"("value":"s500")"), std::string::npos);
+}
+
 TEST(Declaring, AGuestLearnsNothingOfTheSchedulesAndPagesNoService) {
   Shop team(kSeverityPagesManagers);
   team.ir("add look", "U4");

@@ -1,5 +1,6 @@
 // The self-test names the cause of each mistake in setting up Slack and the public address.
 #include "slack/features.h"
+#include "slack/workspace/outbound/scopes.h"
 #include "tests/node/replica/selftest/tester.h"
 
 namespace tests::paging {
@@ -14,6 +15,7 @@ TEST(SelftestCauses, EachMissingScope) {
   Tester team;
   const std::set<std::string_view> all = slack::bot_scopes();
   for (const std::string_view scope : all) {
+    if (slack::is_optional_scope(scope)) continue;
     slack::fake::ScopeSet others(all.begin(), all.end());
     others.erase(std::string(scope));
     team.slack.oauth().set_scopes("xoxb-configured", others);
@@ -23,6 +25,46 @@ TEST(SelftestCauses, EachMissingScope) {
     for (const std::string& name : steps_in(run, "failed"))
       EXPECT_THAT(outcome_of(run, name), HasSubstr(remedy)) << name;
   }
+}
+
+TEST(SelftestCauses, WhatIsOptionalIsOnlySkipped) {
+  Tester team;
+  team.apply(json::parse(kWithUserGroup));
+  team.wait(20s);
+  team.slack.refuse("usergroups.list", "plan_upgrade_required");
+  json run = team.run_selftest(json::object());
+  EXPECT_THAT(steps_in(run, "failed"), IsEmpty());
+  EXPECT_THAT(outcome_of(run, "usergroups.list"), HasSubstr("paid plan"));
+
+  team.slack.refuse("usergroups.list", "");
+  slack::fake::ScopeSet required;
+  for (const std::string_view scope : slack::bot_scopes()) {
+    if (!slack::is_optional_scope(scope)) required.emplace(scope);
+  }
+  team.slack.oauth().set_scopes("xoxb-configured", required);
+  run = team.run_selftest(json::object());
+  EXPECT_EQ(run.at("state"), "passed");
+  for (const char* step : {"scope emoji:read", "emoji.list", "usergroups.list"})
+    EXPECT_THAT(outcome_of(run, step), AllOf(StartsWith("skipped"), HasSubstr("optional scope")));
+}
+
+TEST(SelftestCauses, SettingsOfTheAppAndLimitsOfTheWorkspace) {
+  Tester team;
+  team.slack.refuse("views.publish", "not_enabled");
+  team.slack.refuse("files.getUploadURLExternal", "storage_limit_reached");
+  team.slack.refuse("chat.postEphemeral", "message_limit_exceeded");
+  const json run = team.run_selftest();
+  EXPECT_THAT(outcome_of(run, "views.publish"), HasSubstr("App Home"));
+  EXPECT_THAT(outcome_of(run, "files.getUploadURLExternal"), HasSubstr("free plan"));
+  EXPECT_THAT(outcome_of(run, "chat.postEphemeral"), HasSubstr("free plan"));
+}
+
+TEST(SelftestCauses, ARateLimitThatDoesNotEndIsNoOutage) {
+  Tester team;
+  team.rate_limited = "pins.add";
+  team.retry_after = 1h;
+  EXPECT_THAT(outcome_of(team.run_selftest(json::object()), "pins.add"),
+              AllOf(HasSubstr("ratelimited"), Not(HasSubstr("firewall"))));
 }
 
 TEST(SelftestCauses, AWrongSigningSecretOnOnePeer) {

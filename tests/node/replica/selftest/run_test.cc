@@ -12,10 +12,6 @@ namespace {
 
 using testing::StartsWith;
 
-constexpr const char* kWithUserGroup =
-    R"({"schedules": {"solo": {"slack_group": "oncall", "layers": [{"participants": ["U1"],
-        "start": "2026-01-05T09:00", "period": {"weeks": 1}}]}}})";
-
 // Finds the literals that name a method of any family in Slack's reference.
 std::set<std::string> slack_methods_in_source() {
   const std::regex method(
@@ -67,6 +63,55 @@ TEST(Selftest, PassesAndHasAStepForEachMethodThatMusterUses) {
   EXPECT_EQ(team.report(2), run);
   for (const std::string& secret : team.slack.oauth().issued())
     EXPECT_THAT(run.dump(), Not(HasSubstr(secret)));
+}
+
+// Slack allows some distributed apps one call of conversations.history a minute.
+TEST(Selftest, WaitsOutALimitOfOneCallAMinute) {
+  Tester team;
+  team.retry_after = 60s;
+  team.start();
+  std::uint64_t reads = 0;
+  for (crdt::WallTime free_at; team.report().at("state") == "running"; team.step()) {
+    if (const std::uint64_t calls = team.slack.calls("conversations.history");
+        std::exchange(reads, calls) != calls)
+      free_at = team.now() + 59s;
+    team.rate_limited = team.now() < free_at ? "conversations.history" : "";
+  }
+  const json run = team.report();
+  EXPECT_THAT(steps_in(run, "failed"), IsEmpty());
+  EXPECT_THAT(outcome_of(run, "conversations.history (private)"),
+              AllOf(StartsWith("passed"), HasSubstr("rate limit")));
+}
+
+// Returns the arguments of all calls of the method.
+std::string sent_to(const Tester& team, std::string_view method) {
+  std::string sent;
+  for (const node::ApiCall& call : team.calls) {
+    if (call.method == method) sent += call.body;
+  }
+  return sent;
+}
+
+TEST(Selftest, ShowsSlackEachKindOfInputThatAFormCanHave) {
+  Tester team;
+  static_cast<void>(team.run_selftest(json::object()));
+  const std::string sent = sent_to(team, "blocks.validate");
+  for (const char* part : {"option_groups", "label.", "Page nobody", "datepicker"})
+    EXPECT_NE(sent.find(part), std::string::npos) << part;
+}
+
+TEST(Selftest, ShowsSlackTheWholeFormOfALargeOrganization) {
+  Tester team(R"({"fields": [{"name": "region", "choices": ["Île-de-France"]}]})");
+  json file;
+  for (int i = 1000; i < 1990; ++i)
+    file["services"]["payments-" + std::to_string(i)]["policy"] = "managers";
+  team.apply(file);
+  EXPECT_THAT(steps_in(team.run_selftest(), "failed"), IsEmpty());
+  for (const char* method : {"blocks.validate", "views.open"}) {
+    const std::string sent = sent_to(team, method);
+    for (const char* part : {"payments-1000", "payments-1500", "payments-1989", "Île-de-France"})
+      EXPECT_NE(sent.find(part), std::string::npos) << method << ' ' << part;
+  }
 }
 
 TEST(ApiSelftest, PagesNobodyElseAndStoresNoIncidentOrAlert) {

@@ -6,6 +6,10 @@
 
 namespace tests::paging {
 
+inline constexpr const char* kWithUserGroup =
+    R"({"schedules": {"solo": {"slack_group": "oncall", "layers": [{"participants": ["U1"],
+        "start": "2026-01-05T09:00", "period": {"weeks": 1}}]}}})";
+
 class Tester : public Shop {
  public:
   using Shop::Shop;
