@@ -58,6 +58,7 @@ std::string People::say(crdt::WallTime now, const std::string& channel, const st
 std::string People::post(crdt::WallTime now, const std::string& channel, ChannelMessage message) {
   const ChannelMessage& posted = channels_.append(now, channel, std::move(message));
   channels_.report_message(now, channel, channels_.describe(channel, posted));
+  report_mention(now, channel, posted);
   return posted.ts;
 }
 

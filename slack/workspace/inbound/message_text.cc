@@ -1,7 +1,9 @@
 #include "slack/workspace/inbound/message_text.h"
 
+#include <algorithm>
 #include <nlohmann/json.hpp>
 #include <string_view>
+#include <utility>
 
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/ascii.h"
@@ -30,12 +32,33 @@ std::string literal_markup(std::string_view plain, bool has_entities) {
   return out;
 }
 
+std::string element_text(const nlohmann::json& element);
+
+std::string table_text(const nlohmann::json& table) {
+  std::string text;
+  for (const auto& row : child(table, "rows")) {
+    std::string line;
+    for (bool is_first = true; const auto& cell : row)
+      line.append(std::exchange(is_first, false) ? "" : " | ").append(element_text(cell));
+    std::ranges::replace(line, '\n', ' ');
+    append_text_line(text, line);
+  }
+  return text;
+}
+
 std::string element_text(const nlohmann::json& element) {
   const std::string type = string_at(element, "type");
   std::string text = string_at(element, "text");
   if (type == "mrkdwn") return text;
   if (type == "plain_text") return literal_markup(text, true);
-  if (type == "text" || type == "markdown") return literal_markup(text, false);
+  if (type == "raw_number" && text.empty() && child(element, "value").is_number())
+    return child(element, "value").dump();
+  if (type == "text" || type == "markdown" || type.starts_with("raw_"))
+    return literal_markup(text, false);
+  if (type == "date") return literal_markup(string_at(element, "fallback"), false);
+  if (type == "color") return literal_markup(string_at(element, "value"), false);
+  if (type == "video") return element_text(child(element, "title"));
+  if (type.ends_with("table")) return table_text(element);
   if (type == "link") {
     return '<' + literal_markup(string_at(element, "url"), false) + (text.empty() ? "" : "|") +
            literal_markup(text, false) + '>';
@@ -58,10 +81,24 @@ std::string element_text(const nlohmann::json& element) {
   return text;
 }
 
-std::string blocks_text(const nlohmann::json& holder) {
-  std::string text;
-  for (const auto& block : child(holder, "blocks")) append_text_line(text, element_text(block));
-  return text;
+// `text` repeats the blocks of this type, and has their formatting.
+bool is_rich_text(const nlohmann::json& block) { return string_at(block, "type") == "rich_text"; }
+
+void append_blocks(std::string& text, const nlohmann::json& holder, bool with_rich_text) {
+  for (const auto& block : child(holder, "blocks")) {
+    if (with_rich_text || !is_rich_text(block)) append_text_line(text, element_text(block));
+  }
+}
+
+// Slack shows the blocks in place of `text`, which is then only for notifications.
+std::string body_text(const nlohmann::json& message) {
+  std::string own = string_at(message, "text");
+  if (is_placeholder_text(own)) own.clear();
+  const nlohmann::json& blocks = child(message, "blocks");
+  std::string shown;
+  if (own.empty() || !std::all_of(blocks.begin(), blocks.end(), is_rich_text))
+    append_blocks(shown, message, true);
+  return shown.empty() ? own : shown;
 }
 
 std::string attachment_text(const nlohmann::json& attachment) {
@@ -73,31 +110,37 @@ std::string attachment_text(const nlohmann::json& attachment) {
     const std::string title = string_at(field, "title");
     append_text_line(text, title + (title.empty() ? "" : ": ") + string_at(field, "value"));
   }
-  if (string_at(attachment, "text").empty()) {
-    append_text_line(text, blocks_text(attachment));
-    for (const auto& forwarded : child(attachment, "message_blocks")) {
-      append_text_line(text, blocks_text(child(forwarded, "message")));
-    }
-  }
+  const bool lacks_text = is_placeholder_text(string_at(attachment, "text"));
+  const nlohmann::json& forwarded = child(attachment, "message_blocks");
+  if (forwarded.empty()) append_blocks(text, attachment, lacks_text);
+  for (const auto& one : forwarded) append_blocks(text, child(one, "message"), lacks_text);
   if (text.empty()) append_text_line(text, string_at(attachment, "fallback"));
   return text;
+}
+
+void append_attachments(std::string& text, const nlohmann::json& message, bool with_previews) {
+  for (const auto& attachment : child(message, "attachments")) {
+    const bool is_preview = (member(attachment, "from_url") != nullptr ||
+                             member(attachment, "app_unfurl_url") != nullptr) &&
+                            !true_at(attachment, "is_share");
+    if (with_previews || !is_preview) append_text_line(text, attachment_text(attachment));
+  }
 }
 
 }  // namespace
 
 std::string message_text(const nlohmann::json& message) {
-  std::string text = string_at(message, "text");
-  if (is_placeholder_text(text)) text = blocks_text(message);
-  const bool has_text = !text.empty();
-  for (const auto& attachment : child(message, "attachments")) {
-    const bool is_preview = (member(attachment, "from_url") != nullptr ||
-                             member(attachment, "app_unfurl_url") != nullptr) &&
-                            !true_at(attachment, "is_share");
-    if (!is_preview || !has_text) append_text_line(text, attachment_text(attachment));
-  }
-  for (const auto& file : child(message, "files")) {
-    if (text.empty()) append_text_line(text, string_at(file, "title"));
-  }
+  std::string text = body_text(message);
+  append_attachments(text, message, text.empty());
+  for (const auto& file : child(message, "files"))
+    append_text_line(text, literal_markup(string_at(file, "title"), true));
+  return text;
+}
+
+std::string attached_text(const nlohmann::json& message) {
+  std::string text;
+  append_blocks(text, message, false);
+  append_attachments(text, message, false);
   return text;
 }
 

@@ -7,8 +7,12 @@
 
 namespace slack {
 
-// Returns Slack's markup. Uses the blocks if the message has no text of its own. Adds a forwarded
-// message and an app's attachments, but not the previews of links.
+// Returns Slack's markup: the text or the blocks, what is attached, and the titles of files. A table
+// has one line for each row.
 [[nodiscard]] std::string message_text(const nlohmann::json& message);
+
+// Returns only what a person has attached to their words, such as a table or a forwarded message,
+// but not the previews of links.
+[[nodiscard]] std::string attached_text(const nlohmann::json& message);
 
 }  // namespace slack

@@ -29,6 +29,23 @@ bool is_direct_message(const nlohmann::json& event) {
   return string_at(event, "channel_type") == "im" && (subtype.empty() || subtype == "file_share");
 }
 
+// In the Messages tab, Slack reports an edit only as a change. Returns it in the form of a mention.
+std::optional<ChannelEvent> edited_direct_message(const ChannelEvent& event) {
+  const nlohmann::json& message = child(event.body, "message");
+  const std::string text = string_at(message, "text");
+  if (event.type != "message_changed" || string_at(event.body, "channel_type") != "im" ||
+      !message.contains("edited") || !is_slack_id(string_at(message, "user")) ||
+      text == string_at(child(event.body, "previous_message"), "text")) {
+    return std::nullopt;
+  }
+  ChannelEvent edited = event;
+  edited.body = message;
+  edited.sender.user_id = string_at(message, "user");
+  edited.sender.text = text;
+  edited.direct = true;
+  return edited;
+}
+
 Outcome silently(Outcome outcome) {
   outcome.reply.reset();
   return outcome;
@@ -171,6 +188,9 @@ Outcome handle_event(Session& session, const ChannelEvent& event) {
     session.services().home.publish(session.sender().tenant(), session.sender().user_id);
     return {};
   }
+  if (const auto edited = edited_direct_message(event);
+      edited && !is_tracked(session.document(), message_ts_in(event)))
+    return handle_mention(session, *edited);
   // Only a command makes a channel an incident.
   if (session.document().empty()) return {};
   if (event.type.starts_with("pin_")) return on_pin(session, event);

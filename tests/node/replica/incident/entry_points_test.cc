@@ -71,6 +71,77 @@ TEST(IncidentMentions, AreNoCommandsInTheMiddleOfASentenceOrWhenEdited) {
   EXPECT_THAT(team.ir("status"), AllOf(HasSubstr("SEV1 · Down"), HasSubstr("Lead: <@U3>")));
 }
 
+TEST(IncidentMentions, ThatAnEditAddsOrCorrectsAreOfferedAsAButton) {
+  Team team;
+  team.ir("declare Down");
+  auto& people = team.slack.people();
+  const std::string ts = people.say(team.now(), "C1", "U1", "page <@U2> help");
+  people.edit(team.now(), "C1", ts, "<@UMUSTER> page <@U2> help");
+  team.run();
+  ASSERT_THAT(team.last_ephemeral("U1"), AllOf(HasSubstr("edit"), HasSubstr("page <@U2> help")));
+  EXPECT_THAT(team.dms("U2"), IsEmpty());
+  const auto press = team.slack.client().press_in_channel(team.now(), "U1", "Run it");
+  team.act(team.slack.client().press_in_channel(team.now(), "U1", "Run it"), 1);
+  team.act(press, 2);
+  team.run();
+  EXPECT_THAT(team.dms("U2"), ElementsAre(HasSubstr("help")));
+
+  people.edit(team.now(), "C1", ts, "<@UMUSTER> resolve");
+  team.run();
+  team.act(team.slack.client().press_in_channel(team.now(), "U1", "Run it"));
+  people.edit(team.now(), "C1", ts, "<@UMUSTER> Declare Down again");
+  team.run();
+  team.act(team.slack.client().press_in_channel(team.now(), "U1", "Run it"));
+  EXPECT_THAT(team.ir("status"), HasSubstr("Down again"));
+}
+
+TEST(IncidentMentions, ThatHaveMadeAChangeIgnoreEdits) {
+  Team team;
+  const std::string ts = team.slack.people().say(team.now(), "C1", "U1", "<@UMUSTER> add one");
+  team.run();
+  team.slack.people().edit(team.now(), "C1", ts, "<@UMUSTER> add two");
+  team.run();
+  EXPECT_EQ(team.slack.ephemeral_messages("U1").size(), 1U);
+  EXPECT_THAT(team.ir("list"), Not(HasSubstr("two")));
+}
+
+TEST(IncidentMentions, InTheMessagesTabAreOfferedAfterAnEditToo) {
+  Team team;
+  const std::string ts = team.slack.people().say(team.now(), "DU1", "U1", "ad call Bob");
+  team.run();
+  team.slack.people().edit(team.now(), "DU1", ts, "add call Bob");
+  team.run();
+  team.act(team.slack.client().press_in_channel(team.now(), "U1", "Run it", "DU1"));
+  EXPECT_THAT(team.ir("list", "U1", 0, "DU1"), HasSubstr("call Bob"));
+}
+
+TEST(IncidentMentions, ThatAreQuotedRunOnlyByAButton) {
+  for (const char* quoted :
+       {"&gt; <@UMUSTER> resolve", "&gt;<@UMUSTER> resolve\nwho wrote that?",
+        "`<@UMUSTER> resolve`", "&gt;&gt;&gt; hey <@UMUSTER> resolve", "```<@UMUSTER> resolve```",
+        "~<@UMUSTER> resolve~", "\"<@UMUSTER> resolve\"", "“<@UMUSTER> resolve”?",
+        "„<@UMUSTER> resolve“", "「<@UMUSTER> resolve」"}) {
+    SCOPED_TRACE(quoted);
+    Team team;
+    team.ir("declare Down");
+    team.slack.people().say(team.now(), "C1", "U1", quoted);
+    team.run();
+    EXPECT_THAT(team.ir("status"), Not(HasSubstr("Resolved")));
+    team.act(team.slack.client().press_in_channel(team.now(), "U1", "Run it"));
+    EXPECT_THAT(team.ir("status"), HasSubstr("Resolved"));
+  }
+}
+
+TEST(IncidentMentions, BelowAQuotationRun) {
+  Team team;
+  team.ir("declare Down");
+  team.slack.people().say(team.now(), "C1", "U1",
+                          "&gt; <@UMUSTER> resolve\n<@UMUSTER> note not yet");
+  team.run();
+  EXPECT_THAT(team.ir("timeline"), HasSubstr("noted “not yet”"));
+  EXPECT_THAT(team.ir("status"), Not(HasSubstr("Resolved")));
+}
+
 TEST(IncidentModals, AddAndEditATaskAndKeepItsLinks) {
   Team team;
   team.ir("add");

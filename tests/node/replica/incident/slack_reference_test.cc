@@ -55,6 +55,35 @@ TEST(SlackReference, TextInBlocksAndAttachmentsReachesTasksAndTheTimeline) {
   EXPECT_THAT(team.ir("timeline"), has_all);
 }
 
+// Cells that someone has pasted. One has the words of a command.
+std::string pasted_table(const std::string& region) {
+  return R"([{"id": 1, "fallback": "[no preview available]", "blocks": [{"type": "table", "rows": [
+      [{"type": "raw_text", "text": "resolve"}],
+      [{"type": "raw_text", "text": ")" +
+         region + R"("}, {"type": "raw_number", "value": 502}]]}]}])";
+}
+
+TEST(SlackReference, APastedTableIsKeptWithItsMessage) {
+  Team team;
+  team.ir("declare Down");
+  const auto post = [&](const std::string& text, const std::string& region) {
+    const std::string ts = team.slack.people().post(
+        team.now(), "C1", {.user = "U1", .text = text, .attachments = pasted_table(region)});
+    team.run();
+    return ts;
+  };
+  const std::string pinned = post("errors per region", "eu");
+  team.slack.people().pin(team.now(), "C1", "U1", pinned);
+  post("<@UMUSTER> note errors:", "us");
+  post("<@UMUSTER> add check these <@U2>", "ap");
+  post("<@UMUSTER> title Errors", "sa");
+  post("<@UMUSTER> note too many:", std::string(5'000, 'x'));
+  EXPECT_THAT(team.exported("json"), AllOf(HasSubstr("eu | 502"), HasSubstr("us | 502"),
+                                           HasSubstr("ap | 502"), HasSubstr("xxx…")));
+  EXPECT_THAT(team.ir("1"), HasSubstr("<@U2>"));
+  EXPECT_THAT(team.ir("status"), AllOf(HasSubstr("Errors"), Not(HasSubstr("Resolved"))));
+}
+
 TEST(SlackReference, AnUntouchedFormKeepsALeadThatIsAToken) {
   api::ApiTeam team;
   team.ir("declare Down");
