@@ -7,8 +7,8 @@
 
 namespace slack {
 
-// Returns Slack's markup: the text or the blocks, what is attached, and the titles of files. A table
-// has one line for each row.
+// Returns Slack's markup: the text or the blocks, what is attached, and the titles of files. A
+// table has one line for each row.
 [[nodiscard]] std::string message_text(const nlohmann::json& message);
 
 // Returns only what a person has attached to their words, such as a table or a forwarded message,

@@ -79,12 +79,12 @@ TEST(IncidentMentions, ThatAnEditAddsOrCorrectsAreOfferedAsAButton) {
   people.edit(team.now(), "C1", ts, "<@UMUSTER> page <@U2> help");
   team.run();
   ASSERT_THAT(team.last_ephemeral("U1"), AllOf(HasSubstr("edit"), HasSubstr("page <@U2> help")));
-  EXPECT_THAT(team.dms("U2"), IsEmpty());
+  EXPECT_THAT(team.posts("page", "DU2"), IsEmpty());
   const auto press = team.slack.client().press_in_channel(team.now(), "U1", "Run it");
   team.act(team.slack.client().press_in_channel(team.now(), "U1", "Run it"), 1);
   team.act(press, 2);
   team.run();
-  EXPECT_THAT(team.dms("U2"), ElementsAre(HasSubstr("help")));
+  EXPECT_THAT(team.posts("page", "DU2"), ElementsAre(HasSubstr("help")));
 
   people.edit(team.now(), "C1", ts, "<@UMUSTER> resolve");
   team.run();

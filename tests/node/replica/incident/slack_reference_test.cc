@@ -76,7 +76,7 @@ TEST(SlackReference, APastedTableIsKeptWithItsMessage) {
   team.slack.people().pin(team.now(), "C1", "U1", pinned);
   post("<@UMUSTER> note errors:", "us");
   post("<@UMUSTER> add check these <@U2>", "ap");
-  post("<@UMUSTER> title Errors", "sa");
+  post("<@UMUSTER> title: Errors", "sa");
   post("<@UMUSTER> note too many:", std::string(5'000, 'x'));
   EXPECT_THAT(team.exported("json"), AllOf(HasSubstr("eu | 502"), HasSubstr("us | 502"),
                                            HasSubstr("ap | 502"), HasSubstr("xxx…")));
