@@ -285,8 +285,7 @@ struct PagerCommand {
   std::string name{};                // The start of an alert's id, a service, or another id.
   std::string text{};                // Of kAnswer: the command for the alert.
   std::chrono::minutes duration{0};  // Of a new window. Without it, kMaintenance lists the windows.
-  // Of a new absence, the first and the last day. Without them, kAway lists the absences.
-  std::optional<std::pair<DueDay, DueDay>> days{};
+  std::vector<TimeAway> away{};      // New absences. Without any, kAway lists the absences.
 
   bool operator==(const PagerCommand&) const = default;
 };

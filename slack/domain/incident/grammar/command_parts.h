@@ -72,6 +72,19 @@ struct DueDay {
   bool operator==(const DueDay&) const = default;
 };
 
+// An absence as a user gives it. Without times of day, it has the whole of both days.
+struct TimeAway {
+  DueDay first{};
+  DueDay last{};
+  std::optional<std::chrono::minutes> from{};  // Since midnight, as is `until`.
+  std::optional<std::chrono::minutes> until{};
+  // Either of these replaces `last` and `until`. Without `from`, a length counts from now.
+  std::chrono::days day_count{0};
+  std::chrono::minutes length{0};
+
+  bool operator==(const TimeAway&) const = default;
+};
+
 [[nodiscard]] std::string to_text(const TaskRef& task);
 [[nodiscard]] std::string to_text(const TypedTime& time);
 

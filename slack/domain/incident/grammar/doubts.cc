@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "slack/base/text/ascii.h"
 #include "slack/domain/incident/english/words.h"
 #include "slack/domain/incident/grammar/description.h"
 #include "slack/domain/incident/grammar/readers.h"
@@ -35,17 +36,8 @@ bool speaks_of_joining(Tokens tokens) {
          std::ranges::count_if(tokens, is_other) <= 1;
 }
 
-// "in 20 min", "at 14:00" or "tomorrow"
-bool starts_with_later_time(Tokens text) {
-  if (is(text[0], "later tomorrow tonight")) return true;
-  const Tokens rest = text.subspan(1);
-  if (rest.empty() || !is(text[0], "in at after")) return false;
-  if (is(text[0], "at")) return is_about_time(rest);
-  for (std::size_t size = std::min(rest.size(), kDelayTokensMax); size > 0; --size) {
-    if (duration_in(rest.first(size))) return true;
-  }
-  return false;
-}
+constexpr std::string_view kWeekdayWords =
+    "monday tuesday wednesday thursday friday saturday sunday mon tue wed thu fri sat sun";
 
 // Whether the text begins by saying when to act. A colon ends the command, and begins its text.
 // "when users log in, they get a 500" and "join if you can" are for the responder to read.
@@ -75,18 +67,111 @@ bool offers_change_first(const Reading& reading) {
          !std::holds_alternative<Note>(first) && !std::holds_alternative<StartPage>(first);
 }
 
+// "should we page payments?", but not "can you page payments?"
+bool asks_about_paging_first(const Input& input, const Reading& reading) {
+  const Tokens words = skip(input.line, "so and hey hi ok okay");
+  const bool is_asked = is_question(input.line) && words.size() > 1 &&
+                        !is(words[0], "can could would will") && !has_any(input.line, "please pls");
+  if ((!is_asked && !asks_for_facts(input.line)) || reading.options.empty()) return false;
+  const Command& first = reading.options[0].at(0);
+  const auto* steer = std::get_if<SteerPage>(&first);
+  return std::holds_alternative<StartPage>(first) ||
+         (steer != nullptr && steer->kind <= SteerPage::Kind::kReassign);
+}
+
+Reading with_on_call_first(Reading reading) {
+  constexpr std::size_t kButtonsMax = 5;
+  const Command& first = reading.options[0][0];
+  const auto* page = std::get_if<StartPage>(&first);
+  const OnCall answer{page != nullptr ? page->name : std::get<SteerPage>(first).name};
+  // The last option adds a task, and stays.
+  if (reading.options.size() == kButtonsMax) reading.options.erase(reading.options.end() - 2);
+  reading.options.insert(reading.options.begin(), Commands{answer});
+  reading.command = Ask{"That reads like a question, so I paged nobody."};
+  return reading;
+}
+
+// Whether the line has a time other than `duration` from now. It may name `schedule`.
+bool has_other_time(Tokens line, std::chrono::seconds duration, std::string_view schedule) {
+  constexpr std::size_t kDurationTokensMax = 8;  // "for the next 1 hour and 30 minutes"
+  constexpr std::string_view kOtherTimeWords =
+      "today tonight tomorrow next until till morning afternoon evening night noon midnight hour "
+      "hours day days week weeks weekend month months";
+  for (std::size_t at = 0; at < line.size(); ++at) {
+    // "in 2 hours" is a start, except in "remind me in 2 hours".
+    const bool is_start = is(line[at], "in after") && !has_any(line, "remind");
+    if (is_start && starts_with_later_time(line.subspan(at))) return true;
+    std::size_t size = std::min(line.size() - at, kDurationTokensMax);
+    while (size > 0 && duration_in(line.subspan(at, size)) != duration) --size;
+    const Token& token = line[at];
+    if (size > 0) {
+      at += size - 1;
+    } else if (token.kind == Kind::kWord && !token.key.empty() && token.key != schedule &&
+               (is_digit(token.key[0]) || is(token, kOtherTimeWords) || is(token, kWeekdayWords))) {
+      return true;
+    }
+  }
+  return false;
+}
+
+// A snooze, a change of shift and a request for cover all begin now. Returns the question to ask in
+// place of a guess that would leave out what the line says about time.
+Match ask_about_other_time(const Input& input, const Reading& reading) {
+  const auto adds_task = [](const Commands& one) { return std::holds_alternative<Add>(one.at(0)); };
+  if (std::ranges::none_of(reading.options, adds_task)) return std::nullopt;  // It is no guess.
+  const Command& first = reading.options[0].at(0);
+  if (const auto* snooze = std::get_if<Snooze>(&first);
+      snooze != nullptr && has_other_time(input.line, snooze->duration, {})) {
+    return ask_or_add(input, {Help{"snooze"}},
+                      "I snoozed nothing. A snooze begins now and takes a duration, as in "
+                      "`snooze 8h`.");
+  }
+  const auto* shift = std::get_if<OnCall>(&first);
+  if (shift == nullptr || !has_other_time(input.line, shift->duration, shift->schedule))
+    return std::nullopt;
+  if (shift->swap == OnCall::Swap::kAsk) {
+    return ask_or_add(input, {Help{"away"}},
+                      "To ask for cover at a certain time, say when you are away, as in "
+                      "`away friday` or `away today 6pm-11pm`.");
+  }
+  if (!shift->user) return std::nullopt;
+  return ask_or_add(input, {Help{"oncall"}, OnCall{shift->schedule}, Show{Report::kWebLink}},
+                    "A command changes who is on call only from now on. For other times, add an "
+                    "override in the console's schedule.");
+}
+
 }  // namespace
+
+bool starts_with_later_time(Tokens text) {
+  if (text.empty()) return false;
+  if (is(text[0], "later tomorrow tonight")) return true;
+  const Tokens day = skip(text, "on this next");
+  if (!day.empty() && (is(day[0], kWeekdayWords) || is(day[0], "week"))) return is_about_time(day);
+  const Tokens rest = text.subspan(1);
+  if (rest.empty() || !is(text[0], "in at after")) return false;
+  if (is(text[0], "at")) return is_about_time(rest);
+  for (std::size_t size = std::min(rest.size(), kDelayTokensMax); size > 0; --size) {
+    if (duration_in(rest.first(size))) return true;
+  }
+  return false;
+}
+
+Reading ask_about_delay(const Input& input, Command command) {
+  const std::string line(text_of(input.line));
+  return ask(
+      "I have paged nobody, because I can't wait for a time or a condition. The second button "
+      "acts now.",
+      {Add{line}, std::move(command), Note{std::nullopt, line}});
+}
 
 Reading with_doubts(const Input& input, Reading reading) {
   if (!input.from_person()) return reading;
-  const std::string line(text_of(input.line));
   if (const auto* page = std::get_if<StartPage>(&reading.command);
       page != nullptr && !page->text.empty() && has_condition(input.line, page->text)) {
-    return ask(
-        "I have paged nobody, because I can't wait for a time or a condition. To page now, "
-        "press Page.",
-        {Add{line}, *page, Note{std::nullopt, line}});
+    return ask_about_delay(input, *page);
   }
+  if (Match match = ask_about_other_time(input, reading)) return *std::move(match);
+  if (asks_about_paging_first(input, reading)) return with_on_call_first(std::move(reading));
   if (reading.asks() && asks_for_facts(input.line) && offers_change_first(reading)) {
     const auto* action = std::get_if<TaskAction>(&reading.options[0][0]);
     const Command answer = action == nullptr ? Command(Show{}) : ShowTask{action->tasks.at(0)};

@@ -118,7 +118,7 @@ struct Labeler {
   }
   std::string operator()(const ShowPast& show) const { return "Show the board " + to_text(show); }
   std::string operator()(const PagerCommand& command) const {
-    if (command.days || command.kind == PagerCommand::Kind::kEndAway)
+    if (!command.away.empty() || command.kind == PagerCommand::Kind::kEndAway)
       return "Run " + to_text(command);
     return command.name.empty() ? "Show " + to_text(command)
                                 : "Run " + std::string(verb_of(command));

@@ -106,16 +106,9 @@ bool asks_for_cover(const PagingClause& clause) {
                                   "call oncall on-call"});
 }
 
-// `oncall take` and `oncall give` begin now, and `oncall swap` is for the nearest shift.
-bool is_about_later_shift(const PagingClause& clause) {
-  return clause.has("tomorrow weekend monday tuesday wednesday thursday friday saturday sunday") ||
-         (clause.has("next") && clause.has("week month shift"));
-}
-
 // "override primary @bob 2h", "I'll cover for @ann tonight"
 Commands guess_shift(const PagingClause& clause, Names schedules) {
   if (!schedules.empty() && asks_for_cover(clause)) {
-    if (is_about_later_shift(clause)) return {Help{"away"}};
     return {OnCall{.schedule = clause.name(schedules), .swap = OnCall::Swap::kAsk}, Help{"away"}};
   }
   OnCall shift{clause.name(schedules), std::nullopt, clause.duration()};
@@ -134,8 +127,7 @@ Commands guess_shift(const PagingClause& clause, Names schedules) {
                     clause.has_only({kCoveringVerbs, kShiftTakingVerbs, kShiftGivingVerbs,
                                      kShiftNouns, "call oncall on-call schedule"});
   if (!fits || schedules.empty()) return {};
-  return is_about_later_shift(clause) ? Commands{Help{"oncall"}, OnCall{shift.schedule}}
-                                      : Commands{std::move(shift)};
+  return {std::move(shift)};
 }
 
 // What those who are paged should read: a quotation after their name, or a line that says more than
@@ -211,7 +203,12 @@ Match ask_about_paging(const Input& input, Tokens tokens) {
     if (answers.empty()) answers = guess_answer({clause, names});
   }
   const std::optional<Summons> summons = find_summons(tokens, names);
-  if (summons && summons->whom != nullptr) return offer(commands_for(input, *summons, names));
+  if (summons && summons->whom != nullptr) {
+    Commands options = commands_for(input, *summons, names);
+    return starts_with_later_time(skip(summons->rest, "up"))
+               ? ask_about_delay(input, std::move(options[0]))
+               : offer(std::move(options));
+  }
   if (!answers.empty()) return offer(std::move(answers));
   if (summons) return ask_about_strangers(input, *summons, std::move(names));
   // "escalation needed for checkout"

@@ -82,7 +82,7 @@ Reading ask_whom(const Input& input, Command command, std::vector<std::string> n
   }
   if (options.empty()) options.emplace_back(Help{std::string(verb_of(command))});
   if (message.empty())
-    message = "Whom should I page? Name a person or a policy, as in `page @ann`.";
+    message = "Nobody was paged. Whom should I page? Name a person or a policy, as in `page @ann`.";
   return ask_or_add(input, std::move(options), std::move(message));
 }
 
@@ -129,8 +129,13 @@ Match read_acknowledgement(const Call& call) {
 
 Match read_on_call_question(const Input& input, Tokens tokens) {
   const bool asks_who = is(tokens[0], "who who's whos");
-  if (!input.from_person() || (!asks_who && on_call_size(skip(tokens, "is")) == 0))
+  const Tokens subject = is(tokens[0], "when am is") ? skip(tokens, "when am is") : Tokens();
+  const bool is_own = !subject.empty() && is(subject[0], "i");
+  const bool has_subject = is_own || (!subject.empty() && subject[0].kind == Kind::kUser);
+  if (!input.from_person() || (!asks_who && !has_subject && on_call_size(skip(tokens, "is")) == 0))
     return std::nullopt;
+  bool is_about_later = is_own && is(tokens[0], "when");
+  if (has_subject) tokens = subject.subspan(1);
   const OnCallNames known = input.vocabulary.on_call_names();
   const std::vector<std::string> names = known.all();
   OnCall command;
@@ -142,14 +147,18 @@ Match read_on_call_question(const Input& input, Tokens tokens) {
     } else if (command.schedule.empty() && std::ranges::count(names, tokens[0].key) > 0) {
       command.schedule = tokens[0].key;
     } else if (!is_padding(tokens[0]) &&
-               !is(tokens[0], "who who's whos is the for in on team right now today tonight")) {
-      return std::nullopt;
+               !is(tokens[0], "who who's whos is the for in on team right now still currently")) {
+      const bool is_time = is_about_time(tokens.first(1)) || is(tokens[0], "tonight next weekend");
+      if (!is(tokens[0], "today tonight") && !(is_own && is_time)) return std::nullopt;
+      is_about_later = is_own;
     }
     tokens = tokens.subspan(std::max<std::size_t>(size, 1));
   }
   // "who is primary?"
   on_call = on_call || std::ranges::count(known.schedules, command.schedule) > 0;
-  return on_call ? Match(Reading{std::move(command)}) : std::nullopt;
+  if (!on_call) return std::nullopt;
+  return is_about_later ? Reading{PagerCommand{PagerCommand::Kind::kShifts}}
+                        : Reading{std::move(command)};
 }
 
 namespace {
@@ -213,7 +222,8 @@ Match read_on_call(const Call& call) {
   }
   return ask_or_add(
       call.input, {OnCall{}, Help{"oncall"}},
-      "I can't tell which shift that is. Try `oncall take NAME 2h` or `oncall give NAME @ann`.");
+      "I can't tell which shift that is. Try `oncall take NAME 2h` or `oncall give NAME @ann`. "
+      "For other times, add an override in the console's schedule.");
 }
 
 }  // namespace slack::incident::grammar

@@ -59,7 +59,7 @@ struct Call {
 [[nodiscard]] Match read_page(const Call& call);
 [[nodiscard]] Match read_acknowledgement(const Call& call);
 [[nodiscard]] Match read_on_call(const Call& call);
-// Reads "who is on call" and "who's on call for payments tonight".
+// Reads "who is on call", "who's on call for payments tonight" and "am I on call?".
 [[nodiscard]] Match read_on_call_question(const Input& input, Tokens tokens);
 // Offers `command`, a StartPage or a SteerPage, for a few of `names`. Those that resemble a word of
 // the line come first.
@@ -123,9 +123,13 @@ struct Call {
 
 // --- doubts.cc ---
 
-// Takes the reading of a person's line, and asks instead where it would act too soon, or would
-// answer a question with a change.
+// Takes the reading of a person's line, and asks instead where it would act too soon, leave out a
+// time, or answer a question with a change.
 [[nodiscard]] Reading with_doubts(const Input& input, Reading reading);
+// Whether the tokens begin as "in 20 min", "at 14:00" or "on friday" do.
+[[nodiscard]] bool starts_with_later_time(Tokens text);
+// For a line that wants `command` later.
+[[nodiscard]] Reading ask_about_delay(const Input& input, Command command);
 // Returns a question if a person's `add` asks for people, as "add @bob to this incident" does.
 // `rest` follows the verb.
 [[nodiscard]] Match ask_about_added_people(const Input& input, Tokens rest);

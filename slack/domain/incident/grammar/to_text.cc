@@ -55,6 +55,19 @@ std::string written_day(const DueDay& day) {
                       std::to_string(static_cast<unsigned>(day.in_year->day())));
 }
 
+std::string written_time_away(const TimeAway& time) {
+  const auto written = [](const DueDay& day, std::optional<std::chrono::minutes> clock) {
+    return (day == DueDay{std::chrono::days(1)} ? "tomorrow" : written_day(day)) +
+           (clock ? ' ' + clock_text(*clock).substr(0, 5) : "");
+  };
+  std::string start = written(time.first, time.from);
+  if (time.day_count.count() > 0)
+    return start + " for " + std::to_string(time.day_count.count()) + 'd';
+  if (time.length.count() > 0) return start + " for " + std::to_string(time.length.count()) + 'm';
+  if (time == TimeAway{time.first, time.first}) return start;
+  return start + " to " + written(time.last, time.until);
+}
+
 std::string exact_text(std::string_view text) {
   return std::string(" ").append(kTextFlag).append(text);
 }
@@ -297,8 +310,8 @@ struct CommandWriter {
     if (command.kind == PagerCommand::Kind::kEndMaintenance ||
         command.kind == PagerCommand::Kind::kEndAway)
       out += " end";
-    if (command.days)
-      out += ' ' + written_day(command.days->first) + " to " + written_day(command.days->second);
+    for (const TimeAway& time : command.away)
+      out.append(&time == command.away.data() ? " " : " and ").append(written_time_away(time));
     if (!command.name.empty()) out += ' ' + command.name;
     if (!command.text.empty()) out += ' ' + command.text;
     return command.duration.count() == 0

@@ -16,12 +16,15 @@ constexpr std::size_t kRepliedDutiesMax = 15;
 constexpr std::size_t kRepliedAbsencesMax = 5;
 
 // On 4 August, "2 aug to 16 aug" has begun, and "fri to mon" ends on the Monday after that Friday.
-std::pair<std::chrono::sys_days, std::chrono::sys_days> days_of(const DueDay& first,
-                                                                const DueDay& last,
-                                                                std::chrono::sys_days today) {
+// A first day that is a weekday counts from `earliest`.
+std::pair<std::chrono::sys_days, std::chrono::sys_days> days_of(const TimeAway& time,
+                                                                std::chrono::sys_days today,
+                                                                std::chrono::sys_days earliest) {
   using std::chrono::days;
+  const DueDay& first = time.first;
+  const DueDay& last = time.last;
   std::chrono::sys_days start =
-      day_of(first, first.weekday ? today - days(1) + first.ahead : today);
+      day_of(first, first.weekday ? earliest - days(1) + first.ahead : today);
   if (first == last) return {start, start};
   if (first.in_year && last.in_year) {
     const std::chrono::sys_days earlier = day_of(first, today - days(31));
@@ -29,6 +32,20 @@ std::pair<std::chrono::sys_days, std::chrono::sys_days> days_of(const DueDay& fi
       start = earlier;
   }
   return {start, day_of(last, last.weekday || last.in_year ? start : today)};
+}
+
+Interval interval_of(const TimeAway& time, std::chrono::sys_days first, std::chrono::sys_days last,
+                     Zone& zone, crdt::WallTime now) {
+  using std::chrono::days;
+  const LocalTime start(first.time_since_epoch() + time.from.value_or(std::chrono::minutes(0)));
+  if (time.length.count() > 0) {
+    const crdt::WallTime begins = time.from ? zone.instant(start) : now;
+    return {begins, begins + time.length};
+  }
+  LocalTime end(last.time_since_epoch() + time.until.value_or(days(1)));
+  if (first == last && end <= start) end += days(1);  // "10pm to 6am"
+  if (time.day_count.count() > 0) end = start + time.day_count;
+  return {zone.instant(start), zone.instant(end)};
 }
 
 struct DutyDesk {
@@ -89,35 +106,50 @@ struct DutyDesk {
       out.last_line("The console has the rest, under On-call &gt; You.");
   }
 
-  void add(const DueDay& first, const DueDay& last) {
+  crdt::Result<std::vector<Absence>> absences_for(const std::vector<TimeAway>& times) {
     using std::chrono::days;
     Zone zone(users::home_zone(setup.people(), user), setup.peer().utc_offset);
     const std::chrono::sys_days today(
         std::chrono::floor<days>(zone.local_time(now)).time_since_epoch());
-    const auto [start, end] = days_of(first, last, today);
-    // "16 aug to 9 aug" is more likely a slip than a year.
-    if (last.in_year && end - start > days(300))
-      return refuse(
-          crdt::Error("the last day seems to be before the first; for so long an absence, write "
-                      "dates such as 2027-08-16"));
-    if (first.in_year && start - today > days(300))
-      return refuse(
-          crdt::Error("that day seems to be over; for next year, write dates such as 2027-08-16"));
-    const auto absence = check_absence(
-        call.context, user,
-        {zone.instant(LocalTime(start.time_since_epoch())),
-         zone.instant(LocalTime(end.time_since_epoch() + days(1))), setup.peer().now});
-    if (!absence) return refuse(absence.error());
-    if (const auto added = add_absence(call.context, user, *absence, user); !added)
-      return refuse(added.error());
-    write_absence(*absence);
-    const Duties duties = duties_during(setup, user, *absence);
-    out.line(duties.empty() ? "You have no duty in that time." : "Your duties in that time:");
-    write_duties(duties, false);
-    if (!absence->is_in_entry &&
-        std::ranges::count(duties, Duty::Kind::kStep, &Duty::kind) < std::ssize(duties))
+    std::chrono::sys_days earliest = today;  // In "monday and friday", Friday is the later day.
+    std::vector<Absence> all;
+    for (const TimeAway& time : times) {
+      const auto [first, last] = days_of(time, today, earliest);
+      // "16 aug to 9 aug" is more likely a slip than a year.
+      if (time.last.in_year && last - first > days(300))
+        return crdt::Error(
+            "the last day seems to be before the first; for so long an absence, write dates such "
+            "as 2027-08-16");
+      if (time.first.in_year && first - today > days(300))
+        return crdt::Error(
+            "that day seems to be over; for next year, write dates such as 2027-08-16");
+      const auto [start, end] = interval_of(time, first, last, zone, now);
+      const auto absence = check_absence(call.context, user, {start, end, setup.peer().now});
+      if (!absence) return absence.error();
+      all.push_back(*absence);
+      earliest = std::max(first, today);
+    }
+    return all;
+  }
+
+  void add(const std::vector<TimeAway>& times) {
+    const auto all = absences_for(times);
+    if (!all) return refuse(all.error());
+    bool asks_for_cover = false;
+    for (const Absence& absence : *all) {
+      if (const auto added = add_absence(call.context, user, absence, user); !added)
+        return refuse(added.error());
+      write_absence(absence);
+      const Duties duties = duties_during(setup, user, absence);
+      out.line(duties.empty() ? "You have no duty in that time." : "Your duties in that time:");
+      write_duties(duties, false);
+      asks_for_cover |=
+          !absence.is_in_entry &&
+          std::ranges::count(duties, Duty::Kind::kStep, &Duty::kind) < std::ssize(duties);
+      offer_to_end(absence);
+    }
+    if (asks_for_cover)
       out.last_line("I'm asking your colleagues for cover, and will tell you who takes it.");
-    offer_to_end(*absence);
     out.footer("Pages skip you then, while someone else can be paged.");
   }
 
@@ -147,8 +179,8 @@ Reply run_duty_command(const OnCallScope& call, const PagerCommand& command) {
     desk.list_duties();
   } else if (command.kind == PagerCommand::Kind::kEndAway) {
     desk.end(command.name);
-  } else if (command.days) {
-    desk.add(command.days->first, command.days->second);
+  } else if (!command.away.empty()) {
+    desk.add(command.away);
   } else {
     desk.list_absences();
   }

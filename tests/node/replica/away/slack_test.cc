@@ -67,10 +67,67 @@ TEST_F(AwayInSlack, ReadsTheUsualWaysToWriteTwoDays) {
   }
 }
 
+TEST_F(AwayInSlack, ReadsTheUsualWordsForTimeOff) {
+  const std::vector<std::pair<std::string, std::string>> cases{
+      {"out of office until friday", "2027-08-04 2027-08-07"},
+      {"I'll be out of the office on monday", "2027-08-09 2027-08-10"},
+      {"day off tomorrow", "2027-08-05 2027-08-06"},
+      {"I'm off sick today", "2027-08-04 2027-08-05"},
+      {"I'm taking friday off", "2027-08-06 2027-08-07"},
+      {"on parental leave from 9 aug for 3 weeks", "2027-08-09 2027-08-30"},
+      {"away for 2 weeks", "2027-08-04 2027-08-18"},
+      {"away this week", "2027-08-04 2027-08-09"},
+      {"away for the rest of the week", "2027-08-04 2027-08-09"},
+      {"away mon-fri", "2027-08-09 2027-08-14"},
+      {"away between monday and friday", "2027-08-09 2027-08-14"},
+      {"away on 9/19", "2027-09-19 2027-09-20"},
+      {"away on 19/9/2027", "2027-09-19 2027-09-20"},
+      {"away 9/10 to 9/19", "2027-09-10 2027-09-20"}};
+  for (const auto& [text, days] : cases) {
+    team.ir(text);
+    EXPECT_THAT(absences(), ElementsAre(days)) << text;
+    team.ir("away end");
+  }
+}
+
+TEST_F(AwayInSlack, KeepsTheHours) {
+  const std::vector<std::array<std::string, 3>> cases{
+      {"away tomorrow 2pm-4pm", "08-05T14:00", "08-05T16:00"},
+      {"away tomorrow 11-1 pm", "08-05T11:00", "08-05T13:00"},
+      {"away 14:00 - 16:30 on friday", "08-06T14:00", "08-06T16:30"},
+      {"away friday at noon until monday 9am", "08-06T12:00", "08-09T09:00"},
+      {"away today 10pm to 6am", "08-04T22:00", "08-05T06:00"},
+      {"away tomorrow from 3pm", "08-05T15:00", "08-06T00:00"},
+      {"away for 2 hours", "08-04T12:0", "08-04T14:0"}};
+  for (const auto& [text, start, end] : cases) {
+    team.ir(text);
+    team.wait(1s);
+    EXPECT_THAT(team.read("/people/U1/duties").value("away", json()).dump(),
+                AllOf(HasSubstr(R"("start":"2027-)" + start), HasSubstr(R"("end":"2027-)" + end)))
+        << text;
+    team.ir("away end");
+  }
+}
+
+TEST_F(AwayInSlack, TwoDaysAreNotTheDaysBetweenThem) {
+  team.ir("away monday and friday");
+  EXPECT_THAT(absences(), ElementsAre("2027-08-09 2027-08-10", "2027-08-13 2027-08-14"));
+}
+
+TEST_F(AwayInSlack, AsksWhichNumberIsTheMonth) {
+  const std::string question = team.ir("away on 9/10");
+  EXPECT_THAT(absences(), IsEmpty());
+  EXPECT_THAT(question, HasSubstr("Run away September 10"));
+  team.press(question, "Run away October 9");
+  EXPECT_THAT(absences(), ElementsAre("2027-10-09 2027-10-10"));
+}
+
 TEST_F(AwayInSlack, UnclearDaysChangeNothing) {
   for (const char* text :
        {"away soon", "away 2 weeks", "away 31 feb to 3 mar", "away tomorrow?", "away 3 aug",
-        "away 16 aug to 9 aug", "away 2027-08-16 to 2027-08-09", "away 2027-07-01 to 2027-07-02"}) {
+        "away 16 aug to 9 aug", "away 2027-08-16 to 2027-08-09", "away 2027-07-01 to 2027-07-02",
+        "away from monday", "away tomorrow afternoon", "away tomorrow for 2 hours",
+        "away friday and 2027-07-01"}) {
     EXPECT_THAT(team.ir(text), Not(HasSubstr("You are away"))) << text;
     EXPECT_THAT(absences(), IsEmpty()) << text;
   }

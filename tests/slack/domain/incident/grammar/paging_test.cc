@@ -5,6 +5,7 @@
 #include <fstream>
 #include <nlohmann/json.hpp>
 
+#include "crdt/base/rng.h"
 #include "tests/slack/domain/incident/grammar/expectations.h"
 #include "tests/support/places.h"
 
@@ -111,6 +112,62 @@ TEST(PagingVerbs, AskWhomAndOfferNearNamesFirst) {
   EXPECT_THAT(ask.message, testing::HasSubstr("no policy, schedule or service “vendor”"));
   EXPECT_EQ(ask.choices.at(1).label, "Escalate to primary");
   EXPECT_EQ(ask.choices.back().label, "Add as task");
+}
+
+TEST(PagingText, OffersNoCommandThatLeavesOutATime) {
+  const Vocabulary person = tests::with_paging(Source::kSlashCommand);
+  for (const char* text :
+       {"override primary 10 jan to 11 jan <@U2>", "override primary <@U2>, 10 jan to 11 jan",
+        "override primary 2027-01-10T09:00:00Z 2027-01-11T09:00:00Z <@U2>",
+        "override primary <@U2> in 2 hours", "put <@U2> on call from 9 to 5",
+        "put <@U2> on call on fri for 2h", "oncall give primary <@U2> 10 jan to 11 jan"}) {
+    EXPECT_THAT(offered(text, person),
+                testing::Each(testing::Not(testing::ContainsRegex("^oncall (give|take)"))))
+        << text;
+    EXPECT_THAT(std::get<Ask>(parse(text, person).front()).message, testing::HasSubstr("console"))
+        << text;
+  }
+  EXPECT_EQ(offered("cover me on 10 jan", person).at(0), "help away");
+  EXPECT_EQ(offered("mute until 9am", person).at(0), "help snooze");
+  for (const char* text : {"wake <@U2> up at 6am", "get payments in 20 min", "page <@U2> on friday",
+                           "escalate to payments tomorrow"})
+    EXPECT_THAT(offered(text, person).at(0), testing::StartsWith("add ")) << text;
+}
+
+TEST(PagingText, AQuestionOffersNoPageFirst) {
+  const Vocabulary person = tests::with_paging(Source::kSlashCommand);
+  expect_from_people({"am I on call?", "am i on-call right now", "is <@U2> on call?"}, OnCall{});
+  expect_from_people({"am I on call for primary?"}, OnCall{"primary"});
+  expect_from_people({"when am I on call?", "am I on call next week?"},
+                     PagerCommand{PagerCommand::Kind::kShifts});
+  for (const char* text : {"should we page payments?", "is anyone from billing around?",
+                           "do we need to wake <@U2>?", "is the on-call awake?"}) {
+    EXPECT_THAT(offered(text, person).at(0), testing::Not(testing::ContainsRegex("^(page|esc)")))
+        << text;
+  }
+  EXPECT_EQ(offered("can you get payments in here?", person).at(0), "page payments");
+}
+
+TEST(AwayText, LeavesOtherTextAlone) {
+  for (const std::string text : {"leave the flag on until friday", "take db-3 out tomorrow",
+                                 "fix the holiday banner", "turn off the cron job today"})
+    expect_from(Source::kSlashCommand, {text}, Add{text});
+  EXPECT_EQ(offered("off tomorrow", tests::with_paging(Source::kSlashCommand)).at(0),
+            "away tomorrow");
+}
+
+// Every absence that is read or offered must survive being written on a button.
+TEST(AwayText, KeepsTheLawsOfParsing) {
+  const Inputs words{"monday", "fri",   "next", "this", "week",  "today", "tomorrow", "9",
+                     "aug",    "9/10",  "6/19", "2pm",  "14:30", "2-4pm", "mon-fri",  "-",
+                     "to",     "until", "and",  "from", "for",   "2h",    "3 days",   "2027-08-09"};
+  crdt::Rng random(crdt::Rng::Seed{1});
+  for (int round = 0; round < 3000; ++round) {
+    std::string text = "away";
+    for (std::uint64_t left = 1 + random.below(5); left > 0; --left)
+      text.append(" ").append(words.at(random.below(words.size())));
+    EXPECT_EQ(tests::broken_parse_law(text, Source::kSlashCommand), "") << text;
+  }
 }
 
 // The inputs are model-labelled, and the rules were written with their help. A result is the start
