@@ -7,6 +7,7 @@
 #include "slack/base/ids/person_id.h"
 #include "slack/base/markup/mrkdwn.h"
 #include "slack/domain/incident/render/phrases.h"
+#include "slack/domain/oncall/colleagues.h"
 #include "slack/domain/oncall/swaps.h"
 
 namespace slack::incident {
@@ -31,7 +32,8 @@ std::vector<SwapChoice> swap_choices(FeatureContext& context, oncall::OnCallSetu
                                      const OnCall& command, const std::string& name,
                                      const std::string& actor, const OnCallDialog& dialog) {
   const oncall::Schedule schedule = setup.schedule(name).value_or(oncall::Schedule());
-  const bool is_colleague = std::ranges::count(schedule.people(), actor) > 0;
+  const bool is_colleague =
+      std::ranges::count(oncall::colleagues_in(schedule, setup.peer()), actor) > 0;
   if (!is_colleague && command.schedule.empty()) return {};
   if (command.swap == OnCall::Swap::kAsk) {
     const crdt::WallTime now = std::chrono::floor<std::chrono::seconds>(setup.peer().now);

@@ -5,6 +5,7 @@
 #include "crdt/document/path.h"
 #include "slack/base/ids/person_id.h"
 #include "slack/base/text/calendar.h"
+#include "slack/domain/oncall/colleagues.h"
 #include "slack/domain/oncall/setup.h"
 #include "slack/domain/oncall/team_news.h"
 #include "slack/domain/oncall/teams.h"
@@ -29,8 +30,9 @@ void report_override(FeatureContext& context, OnCallSetup& setup, const std::str
                          {"replaces", one.replaces},
                          {"start", start},
                          {"end", end}}});
-  const Schedule rotation{.layers = setup.schedule(schedule).value_or(Schedule()).layers};
-  if (std::ranges::count(rotation.people(), actor) > 0) return;
+  const People rotation =
+      colleagues_in_rotation(setup.schedule(schedule).value_or(Schedule()), setup.peer());
+  if (std::ranges::count(rotation, actor) > 0) return;
   store_news(context,
              {setup.peer().now, actor,
               crdt::concat(ends ? "has ended the override that put " : "has put ",

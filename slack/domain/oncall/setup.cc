@@ -12,6 +12,7 @@
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/typed_text.h"
+#include "slack/domain/oncall/colleagues.h"
 #include "slack/domain/oncall/contacts/provider.h"
 #include "slack/domain/oncall/contacts/room.h"
 #include "slack/domain/oncall/overrides.h"
@@ -295,8 +296,7 @@ Pageable OnCallSetup::person(const std::string& user) {
       users::stored_entry<&read_pageable>(reader(), kPeopleKeys, entry).value_or(Pageable());
   const crdt::DocumentHandle stored = read(person_key(id));
   const crdt::Document& own = *stored;
-  if (listed == "null") person.deactivated = departure_in(id, own, !incomplete());
-  person.deactivated = first_deactivation(person.deactivated, left_slack_at(id, own), peer().now);
+  person.deactivated = deactivation_of(user);
   if (PersonId(id).is_local() && listed == "null" && !incomplete()) return person;
   // They may have chosen their contacts before they had a Slack account.
   const bool is_linked = PersonId(id).is_slack_user() && is_handle(entry);
@@ -342,7 +342,6 @@ std::vector<Contact> OnCallSetup::contacts(const std::string& user) {
   const auto [known, added] = contacts_.try_emplace(user);
   if (!added) return known->second;
   Pageable found = person(user);
-  deactivations_[user] = found.deactivated;
   if (found.deactivated && *found.deactivated <= peer().now) return {};
   const Provider* direct = find_provider(kDirectMessages);
   if (!PersonId(user).is_slack_user() || !peer().settings.has_slack) {
@@ -384,7 +383,7 @@ bool OnCallSetup::is_deactivated(const std::string& user) {
 
 bool OnCallSetup::may_override(const std::string& user, const Schedule& schedule) {
   if (is_deactivated(user)) return false;
-  return lists(user) || std::ranges::count(Schedule{.layers = schedule.layers}.people(), user) > 0;
+  return lists(user) || std::ranges::count(colleagues_in_rotation(schedule, peer()), user) > 0;
 }
 
 bool OnCallSetup::admits(const std::string& user) {

@@ -11,6 +11,7 @@
 #include "slack/base/text/typed_text.h"
 #include "slack/domain/alert/coverage.h"
 #include "slack/domain/incident/render/phrases.h"
+#include "slack/domain/oncall/colleagues.h"
 #include "slack/domain/oncall/contacts/provider.h"
 #include "slack/domain/oncall/duties.h"
 #include "slack/domain/oncall/entries/spelling.h"
@@ -111,7 +112,8 @@ bool concerns_caller(OnCallSetup& setup, const Caller& caller, const Finding& fi
   const std::string name = finding.about.substr(family.size());
   Teams teams(setup);
   if (family == kScheduleKeys &&
-      std::ranges::count(setup.schedule(name).value_or(Schedule()).people(), caller.user) > 0)
+      std::ranges::count(colleagues_in(setup.schedule(name).value_or(Schedule()), setup.peer()),
+                         caller.user) > 0)
     return true;
   if (!PersonId(finding.about).is_person())
     return !family.empty() && teams.may_edit(caller, family, name);

@@ -8,6 +8,7 @@
 #include "slack/base/text/comma_list.h"
 #include "slack/domain/incident/model/audience.h"
 #include "slack/domain/incident/render/phrases.h"
+#include "slack/domain/oncall/colleagues.h"
 #include "slack/domain/oncall/review.h"
 #include "slack/domain/people/shift_personas.h"
 #include "slack/features/paging/notices/shift_notices.h"
@@ -134,8 +135,7 @@ void Handoffs::announce_handoff(OnCallSetup& setup, const std::string& name,
 void Handoffs::announce_leavers(OnCallSetup& setup, const std::string& name,
                                 const Schedule& schedule, const crdt::Document& stored) {
   const crdt::WallTime now = setup.peer().now;
-  const std::vector<std::string> people = schedule.people();
-  for (const std::string& user : people) {
+  for (const std::string& user : schedule.people()) {
     schedules_[user].insert(name);
     const std::string path = crdt::child_path(kLeaversPath, user);
     const crdt::Leaf* noticed = stored.winner(path);
@@ -160,8 +160,7 @@ void Handoffs::announce_leavers(OnCallSetup& setup, const std::string& name,
     const std::string first = first_name(setup.reader(), kScheduleKeys, name);
     // An outbox sends each id once, and a person can leave twice.
     const std::string occasion = std::to_string(at.time_since_epoch().count());
-    for (const std::string& other : people) {
-      if (schedule.deactivated.contains(other) && schedule.deactivated.at(other) <= now) continue;
+    for (const std::string& other : colleagues_in(schedule, setup.peer())) {
       const Addressee to(context_, outboxes_, other);
       to.tell({"leaver",
                {at, crdt::request_id_of({"leaver", first, user, occasion, other})},

@@ -5,6 +5,7 @@
 
 #include "slack/base/markup/mrkdwn.h"
 #include "slack/domain/incident/render/phrases.h"
+#include "slack/domain/oncall/colleagues.h"
 #include "slack/domain/oncall/entries/shifts.h"
 #include "slack/domain/oncall/swaps.h"
 #include "slack/features/paging/send/notices.h"
@@ -64,7 +65,7 @@ struct ShiftNews {
     };
     const bool asks = swap.is_open() && now < swap.asked_at + PersonalNotice().news_for;
     const Duties duties = asks ? swaps.duties_in(swap) : Duties();
-    for (const std::string& user : asks ? schedule.people() : People()) {
+    for (const std::string& user : asks ? colleagues_in(schedule, setup.peer()) : People()) {
       if (user == swap.person || !setup.may_override(user, schedule) ||
           is_away_throughout(duties, user))
         continue;
