@@ -81,7 +81,7 @@ void walk_references(Reference at, std::string_view rest, nlohmann::json& value,
                      const std::function<void(Reference, nlohmann::json&)>& visit) {
   if (value.is_string() && rest.empty()) {
     at.name = referenced_name(at.kind->to, value.get_ref<const std::string&>());
-    if (!at.name.empty()) visit(std::move(at), value);
+    visit(std::move(at), value);
     return;
   }
   if (!value.is_structured()) return;
@@ -94,6 +94,32 @@ void walk_references(Reference at, std::string_view rest, nlohmann::json& value,
     below.path += value.is_array() ? '[' + item.key() + ']' : '.' + item.key();
     walk_references(std::move(below), rest, item.value(), visit);
   }
+}
+
+// Like for_each_reference(), but also for what needs no entry.
+void for_each_use(const EntryId& entry, nlohmann::json& value,
+                  const std::function<void(Reference, nlohmann::json&)>& visit) {
+  for (const ReferenceKind& kind : kReferenceKinds) {
+    if (kind.from == entry.family)
+      walk_references({&kind, entry, entry.path(), ""}, kind.path, value, visit);
+  }
+}
+
+// `entry` is a playbook or the alert rules, which give work to the people whom they name.
+void review_leavers_in(users::SharedReader& reader, const EntryId& entry, Findings& findings) {
+  OnCallSetup setup =
+      reader.is_preview() ? OnCallSetup(*reader.preview()) : OnCallSetup(reader.peer());
+  nlohmann::json value = reader.json(entry.family, entry.name);
+  for_each_use(entry, value, [&](const Reference& one, const nlohmann::json& text) {
+    if (one.kind->to != kPeopleKeys || (!one.name.empty() && !one.resolve(reader))) return;
+    const std::string user = setup.people().id_of(text.get<std::string>());
+    if (!PersonId(user).is_person() || !setup.is_deactivated(user)) return;
+    Finding finding{"deactivated-person",
+                    escape_control(crdt::concat(setup.label(user), " is deactivated, but ",
+                                                one.holder(), " still names them")),
+                    "Name someone else there. Until then, they are left out", false, entry.key()};
+    if (std::ranges::count(findings, finding) == 0) findings.push_back(std::move(finding));
+  });
 }
 
 Finding missing_entry_finding(std::string_view code, std::string holder, const EntryId& missing) {
@@ -190,10 +216,9 @@ std::optional<EntryId> Reference::resolve(users::SharedReader& reader) const {
 
 void for_each_reference(const EntryId& entry, nlohmann::json& value,
                         const std::function<void(Reference, nlohmann::json&)>& visit) {
-  for (const ReferenceKind& kind : kReferenceKinds) {
-    if (kind.from == entry.family)
-      walk_references({&kind, entry, entry.path(), ""}, kind.path, value, visit);
-  }
+  for_each_use(entry, value, [&](Reference one, nlohmann::json& text) {
+    if (!one.name.empty()) visit(std::move(one), text);
+  });
 }
 
 std::vector<Reference> all_references(users::SharedReader& reader) {
@@ -341,6 +366,10 @@ void review_references(work::Steps& steps, users::SharedReader& reader, Findings
                                              use.entry));
   });
   steps.then([&] { review_mailbox_namesake(reader, findings); });
+  steps.then([&] { review_leavers_in(reader, {kOfRules}, findings); });
+  reader.visit_names(steps, kOfPlaybooks, [&](const std::string& name) {
+    review_leavers_in(reader, {kOfPlaybooks, name}, findings);
+  });
   if (reader.is_preview()) return;
   review_lost_edits(steps, reader, kPeopleKeys, findings);
   for (const std::string_view family : kRenamableKeys)

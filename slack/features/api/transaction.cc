@@ -52,6 +52,7 @@ std::optional<RouteResponse> ApiTransaction::run(const LoadedIncident& incident,
   if (caller.role == Role::kOperator) settings.declare = settings.resolve = Permission();
   Situation situation = situation_of(context, id_, settings);
   situation.user_name = caller.name;
+  if (caller.guest) situation.is_member = [](const std::string&) { return false; };
   situation.history = [&](crdt::WallTime since) {
     return load_history(context, id_, incident.document, since);
   };

@@ -86,7 +86,7 @@ RouteResponse post_command(const ApiRequest& call) {
   if (!is_guest) vocabulary.shown_names = shown_names_for(call.context, actor);
   const std::vector<Command> commands = parse(text, vocabulary);
   if (is_guest && std::ranges::any_of(commands, concerns_on_call))
-    return error_response(403, "on-call is only for members of the team");
+    return error_response(403, "on-call is only for members of the team; nobody was paged");
   std::optional<Reply> answer;
   ApiTransaction transaction(call);
   if (const auto* on_call = std::get_if<OnCall>(&commands.front())) {

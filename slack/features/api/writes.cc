@@ -140,7 +140,7 @@ RouteResponse post_page(const ApiRequest& call) {
   const auto incident = open_incident(call);
   if (!incident) return incident.error();
   if (call.request.caller.guest)
-    return error_response(403, "on-call is only for members of the team");
+    return error_response(403, "on-call is only for members of the team; nobody was paged");
   const Inputs in(call, {"to", "reason"});
   StartPage page = in.page(in.required("to")).value_or(StartPage());
   page.text = reason_in(in);

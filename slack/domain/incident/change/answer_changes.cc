@@ -61,6 +61,7 @@ PageList pages_for_actor(const Draft& draft, const std::vector<Page>& pages, Ans
   const bool silences = kind == AnswerKind::kAcknowledge || kind == AnswerKind::kSnooze;
   PageList chosen;
   for (const Page& page : pages) {
+    if (page.start.at > draft.situation().seen_until) continue;
     const bool is_starter = page.start.by == actor;
     const bool is_for_others =
         (is_summary || !own_targets.empty()) && !own_targets.contains(page.start.target);
@@ -204,8 +205,8 @@ std::optional<Answer> answer_of(Draft& draft, const Command& command) {
   const auto* steer = std::get_if<SteerPage>(&command);
   if (steer == nullptr) return answer;
   answer.target = steer->user.empty() ? steer->name : require_user(draft, steer->user).value_or("");
-  if (!situation.may_page(draft.actor())) {
-    draft.refuse({"Only people who are set up for on-call can change a page here."});
+  if (!situation.is_member(draft.actor())) {
+    draft.refuse({std::string(kGuestPagesNobody)});
   } else if (!steer->user.empty() && !PersonId(answer.target).is_person()) {
     draft.refuse({"I can page people and policies, but not groups."});
   } else if (!answer.target.empty() && !situation.reaches_anyone(answer.target)) {

@@ -71,7 +71,7 @@ Situation situation_of(FeatureContext& context, ChannelId id, const Settings& se
       .partitioned = cluster.partitioned(),
       .settings = settings,
       .playbooks = [&context] { return read_playbooks(context); },
-      .may_page =
+      .is_member =
           [&context](const std::string& actor) {
             return oncall::OnCallSetup(context).admits(actor);
           },
@@ -113,6 +113,9 @@ Situation situation_of(FeatureContext& context, ChannelId id, const Settings& se
   situation.is_away = [&context](const std::string& user) {
     oncall::OnCallSetup setup(context);
     return setup.is_away(user, setup.peer().now);
+  };
+  situation.has_left = [&context](const std::string& user) {
+    return PersonId(user).is_person() && oncall::OnCallSetup(context).is_deactivated(user);
   };
   situation.entries = EntryNames(context);
   situation.zones = std::bind_front(&FeatureContext::utc_offset, &context);

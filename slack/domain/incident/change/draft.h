@@ -56,7 +56,10 @@ struct Situation {
   std::function<crdt::Result<History>(crdt::WallTime since)> history = [](crdt::WallTime) {
     return History();
   };
-  std::function<bool(const std::string& actor)> may_page = [](const std::string&) { return true; };
+  // Whether the actor may page and create tickets. A guest may not.
+  std::function<bool(const std::string& actor)> is_member = [](const std::string&) { return true; };
+  // Whether the user is a person who is deactivated.
+  std::function<bool(const std::string& user)> has_left = [](const std::string&) { return false; };
   // See PeopleList::find_listed() and PeopleList::nearest().
   std::function<std::string(std::string_view)> find_person = [](std::string_view) { return ""; };
   std::function<std::string(std::string_view)> nearest_person = [](std::string_view) { return ""; };
@@ -103,6 +106,8 @@ struct Situation {
   std::function<bool()> has_later_incident = [] { return false; };
   // Commits an edit that has no events. Empty if the cluster has no other member.
   std::function<void(crdt::Edit&)> store{};
+  // The sender of a late request cannot have seen what began after this cluster time.
+  crdt::WallTime seen_until = crdt::WallTime::max();
   bool is_replay = false;  // The draft applies a MissedWrite, whose sender never saw this state.
 };
 

@@ -37,6 +37,9 @@ bool is_permitted(Draft& draft, const FieldId& id, const std::string& value) {
   if (id.kind == FieldKind::kDeclared) {
     return require_permission(draft, settings.declare, "declare or withdraw an incident");
   }
+  const bool assigns = id.kind == FieldKind::kAssignee && value == kOn;
+  if (assigns || id.kind == FieldKind::kLead || id.kind == FieldKind::kRole)
+    return draft.value(id) == value || require_active(draft, assigns ? id.subject : value);
   if (id.kind == FieldKind::kDue && !value.empty() && !parse_date(value)) {
     draft.refuse({"A due date has the form 2026-03-01."});
     return false;
@@ -169,7 +172,7 @@ void declare_incident(Draft& draft, const Declare& declare, const DeclarationExt
   SetIncident change{.severity = declare.severity, .lead = declare.lead};
   if (!declare.title.empty()) change.title = declare.title;
   set_incident(draft, change);
-  if (extras.wakes != true || !draft.situation().may_page(draft.actor())) return;
+  if (extras.wakes != true) return;
   const KnownService service = draft.situation().find_service(extras.service);
   page_for_setting(draft, {service.policy, "the service " + service.name});
 }

@@ -36,7 +36,8 @@ void tell_of_absence(Draft& draft, const std::string& target) {
 // Paging each policy of a team would wake its second and third line at once.
 void page_by_name(Draft& draft, StartPage command) {
   const std::string name = command.name;
-  const std::set<std::string> targets = draft.situation().page_targets(name);
+  std::set<std::string> targets = draft.situation().page_targets(name);
+  std::erase_if(targets, draft.situation().has_left);
   const EntryNames& entries = draft.situation().entries;
   const auto shown = std::bind_front(&EntryNames::target, entries);
   const bool are_members = targets.empty() || PersonId(*targets.begin()).is_person();
@@ -111,6 +112,9 @@ void page_for_setting(Draft& draft, const PresetPage& page) {
     return;
   if (page.is_paged_by_alerts && (is_alert_source(draft.actor()) || draft.situation().is_for_alert))
     return;
+  if (!draft.situation().is_member(draft.actor()))
+    return draft.refuse(
+        {crdt::concat("That would start the page for ", page.reason, ". ", kGuestPagesNobody)});
   const Home home(draft.situation().id);
   std::string id = page_id(home, page.cause, page.target);
   // A withdrawn incident can have had that page.
@@ -120,9 +124,8 @@ void page_for_setting(Draft& draft, const PresetPage& page) {
 }
 
 void run_page_command(Draft& draft, const StartPage& command) {
-  if (!draft.situation().may_page(draft.actor())) {
-    return draft.refuse({"Only people who are set up for on-call can page here."});
-  }
+  if (!draft.situation().is_member(draft.actor()))
+    return draft.refuse({std::string(kGuestPagesNobody)});
   if (!ensure_declared(draft)) return;
   if (!is_open_in(draft)) {
     return draft.refuse({"The incident is closed. Reopen it to page someone.",
@@ -135,7 +138,7 @@ void run_page_command(Draft& draft, const StartPage& command) {
   if (!command.name.empty()) page_by_name(draft, command);
   for (const std::string& user : command.users) {
     const auto id = require_user(draft, user);
-    if (!id) return;
+    if (!id || !require_active(draft, *id)) return;
     if (!PersonId(*id).is_person())
       return draft.refuse({"I can page people and policies, but not groups."});
     start_page(draft, {*id, command.text});

@@ -26,7 +26,10 @@ struct PresetPage {
   bool is_paged_by_alerts = true;  // A change that an alert makes then starts no page of its own.
 };
 
-// A closed incident pages nobody.
+inline constexpr std::string_view kGuestPagesNobody =
+    "Only members of the team can page, so nobody was paged. Please ask one of them.";
+
+// A closed incident pages nobody. It refuses a guest's draft, so that a member's can still page.
 void page_for_setting(Draft& draft, const PresetPage& page);
 void run_page_command(Draft& draft, const StartPage& command);
 

@@ -94,7 +94,14 @@ class PlaybookRunner {
     return task_id(crdt::request_id_of({"playbook", playbook_.name, preset.text}));
   }
 
+  bool leaves_out(const std::string& user) {
+    if (!draft_.situation().has_left(user)) return false;
+    tell("left out " + PersonId(user).mention() + ", who is deactivated");
+    return true;
+  }
+
   std::set<std::string> people_of(Party party) {
+    if (party.kind == Party::Kind::kPerson && leaves_out(party.name)) return {};
     const std::string name = is_for_service(party) ? "the incident's service" : escape(party.name);
     if (is_for_service(party) && policy_.empty()) {
       run_.awaits_service = true;
@@ -110,7 +117,8 @@ class PlaybookRunner {
 
   void assign(const std::string& id, const auto& users) {
     for (const std::string& user : users) {
-      if (!draft_.task(id)->assigned(user) && draft_.task(id)->assignees().size() < kUsersMax)
+      if (!draft_.task(id)->assigned(user) && draft_.task(id)->assignees().size() < kUsersMax &&
+          !leaves_out(user))
         draft_.set({FieldKind::kAssignee, id, user}, std::string(kOn));
     }
   }

@@ -109,7 +109,8 @@ void pass_on_role_task(Draft& draft, const Task& task) {
   former.insert(holder);
   for (const std::string& user : former) {
     const FieldId field{FieldKind::kAssignee, id, user};
-    const bool gets_it = user == holder && (follows || task.assigned(user));
+    const bool gets_it =
+        user == holder && (task.assigned(user) || (follows && !draft.situation().has_left(user)));
     if (!user.empty() && (task.assigned(user) != gets_it || draft.field(field).in_conflict()))
       draft.set(field, std::string(gets_it ? kOn : kOff));
   }

@@ -51,6 +51,7 @@ Question which_task(const TaskRef& ref, const std::vector<const Task*>& found,
 }
 
 void set_assignee(Draft& draft, const Task& task, const std::string& user, std::string_view value) {
+  if (value == kOn && !task.assigned(user) && !require_active(draft, user)) return;
   draft.set({FieldKind::kAssignee, std::string(task.id), user}, std::string(value));
 }
 
@@ -130,6 +131,12 @@ std::optional<std::string> require_user(Draft& draft, const std::string& user) {
   auto id = user_id_of(draft, user);
   if (!id) draft.refuse({unknown_name_sentence(draft, user)});
   return id;
+}
+
+bool require_active(Draft& draft, const std::string& user) {
+  if (draft.situation().is_replay || !draft.situation().has_left(user)) return true;
+  draft.refuse({PersonId(user).mention() + " is deactivated. Name someone else."});
+  return false;
 }
 
 const Task* resolve_task(Draft& draft, const TaskRef& ref, const Command& command) {

@@ -32,5 +32,7 @@ void add_note(Draft& draft, const Note& note, std::optional<crdt::WallTime> at =
 [[nodiscard]] std::optional<std::string> user_id_of(const Draft& draft, const std::string& user);
 // Like user_id_of(), but refuses the draft for an unresolved name.
 [[nodiscard]] std::optional<std::string> require_user(Draft& draft, const std::string& user);
+// Returns false, and refuses the draft, if the user has left. Whatever gives work asks this first.
+[[nodiscard]] bool require_active(Draft& draft, const std::string& user);
 
 }  // namespace slack::incident

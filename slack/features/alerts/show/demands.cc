@@ -31,9 +31,12 @@ void lower_ranks(Draft& draft) {
 
 void run_rule(Draft& draft, const Rule& rule) {
   const auto is_free = [&](const FieldId& id) { return !is_set_by_person(draft.document(), id); };
-  if (!rule.lead.empty() && is_free({FieldKind::kLead})) set_incident(draft, {.lead = rule.lead});
+  // Appointing someone who has left would refuse the whole draft.
+  const auto& has_left = draft.situation().has_left;
+  if (!rule.lead.empty() && is_free({FieldKind::kLead}) && !has_left(rule.lead))
+    set_incident(draft, {.lead = rule.lead});
   for (const auto& [role, user] : rule.roles) {
-    if (is_free({FieldKind::kRole, {}, role})) set_role(draft, {role, user});
+    if (is_free({FieldKind::kRole, {}, role}) && !has_left(user)) set_role(draft, {role, user});
   }
   if (!rule.playbook.empty() && is_free({FieldKind::kPlaybook, {}, rule.playbook})) {
     run_playbook(draft, {rule.playbook}, "an alert rule names it");

@@ -135,6 +135,7 @@ std::optional<oncall::LatestChange::Kind> kind_of_change(const PagerCommand& com
 
 // While Slack cannot say who is asking, an entry in `people` vouches for them.
 Outcome ask_pager(Session& session, const PagerCommand& command) {
+  if (auto late = refuse_late_answer(session, command)) return *std::move(late);
   std::optional<Caller> caller = sender_as_caller(session);
   if (!caller) return defer_reply();
   if (!session.look_up_sender()->membership)
@@ -149,6 +150,8 @@ Outcome ask_pager(Session& session, const PagerCommand& command) {
 Outcome ask_on_call(Session& session, const OnCall& command, std::string choice) {
   using Change = oncall::LatestChange::Kind;
   const SlashCommand& sender = session.sender();
+  if (!session.situation().is_member(sender.user_id))
+    return reply_with("There is no on-call schedule that you may see.");
   const OnCallAnswer answer = run_on_call(session.context(), command, sender.user_id, sender.id,
                                           {.has_buttons = true, .choice = std::move(choice)});
   if (answer.changed) {
@@ -199,9 +202,7 @@ bool needs_time_zone(const Command& command) {
   return (time != nullptr && time->needs_zone()) || std::holds_alternative<SetDue>(command);
 }
 
-}  // namespace
-
-Outcome run_text(Session& session, std::string_view text, Source source, bool quiet) {
+Outcome read_and_run(Session& session, std::string_view text, Source source, bool quiet) {
   const SlashCommand& sender = session.sender();
   const Situation& situation = session.situation();
   const Vocabulary vocabulary = vocabulary_for(session, source);
@@ -267,6 +268,12 @@ Outcome run_text(Session& session, std::string_view text, Source source, bool qu
       sender, situation, session.edit(), commands,
       source != Source::kProgram && !session.is_confirmed,
       source == Source::kProgram ? "" : remark_on_bare_task(commands, earlier ? *earlier : text));
+}
+
+}  // namespace
+
+Outcome run_text(Session& session, std::string_view text, Source source, bool quiet) {
+  return session.defer_if_waiting(read_and_run(session, text, source, quiet));
 }
 
 }  // namespace slack::chat

@@ -164,7 +164,7 @@ Outcome handle_submission(Session& session, const ViewSubmission& submission) {
   const FormState state = decode_form_state(submission.private_metadata).value();
   const FormValues values = read_form_values(submission.values_json);
   if (state.kind == FormKind::kPublish) return submit_publication(session, state, values);
-  Outcome outcome = submit_form(session, state, values);
+  Outcome outcome = session.defer_if_waiting(submit_form(session, state, values));
   if (state.from_home && outcome.body.empty()) {
     session.services().home.publish(state.tenant, session.sender().user_id);
   }

@@ -288,6 +288,10 @@ Outcome show_form(Session& session, const OpenForm& form, const nlohmann::json& 
 Outcome open_form(Session& session, const OpenForm& form, bool quiet) {
   const SlashCommand& sender = session.sender();
   const FormChoices choices = choices_for(session, form.kind);
+  // The form names who is on call, so it waits until Slack has said whether a stranger is a guest.
+  if (choices.can_wake && !session.situation().is_member(sender.user_id)) {
+    if (Outcome wait = session.defer_if_waiting({}); wait.defer) return wait;
+  }
   crdt::Edit edit = session.edit();
   Draft draft(edit, session.situation());
   FormState state{form.kind, sender.tenant(), sender.channel_id};

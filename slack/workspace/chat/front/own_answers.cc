@@ -2,8 +2,10 @@
 
 #include "crdt/types/idempotency.h"
 #include "slack/base/markup/reply_phrases.h"
+#include "slack/domain/alert/model/record.h"
 #include "slack/domain/incident/change/answer_changes.h"
 #include "slack/domain/incident/change/channel_request.h"
+#include "slack/domain/incident/change/page_changes.h"
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/domain/oncall/setup.h"
 #include "slack/workspace/view/message.h"
@@ -63,15 +65,16 @@ bool is_reassignment(const Command& command) {
 // Only an alert's record says who has passed it on, so the incident's own commands cannot tell.
 // Once the other person has answered, `escalate to` calls in further help.
 std::optional<alerts::AlertReply> correct_in_incident(const alerts::AlertRequest& request,
-                                                      const Home& incident,
-                                                      const Command& command) {
+                                                      const Home& incident, const Command& command,
+                                                      crdt::WallTime seen_until) {
   const auto may_correct = [&](const Home&, const Page& page) {
-    return page.has_alerts && (page.awaits_answer() || is_reassignment(command));
+    return page.has_alerts && page.start.at <= seen_until &&
+           (page.awaits_answer() || is_reassignment(command));
   };
   if (!alerts::has_passed_on(request, incident, may_correct)) return std::nullopt;
   const auto is_own = [&, is_paged = alerts::pages_of(request.context, request.actor)](
                           const Home& home, const Page& page) {
-    return page.start.by == request.actor || is_paged(home, page);
+    return page.start.at <= seen_until && (page.start.by == request.actor || is_paged(home, page));
   };
   return answer_pages_in(request, {incident}, is_own, command, may_correct);
 }
@@ -91,13 +94,37 @@ Outcome outcome_of_answer(const Command& command, const std::string& text) {
   return outcome;
 }
 
+Outcome offer_to_answer_now(const Command& command) {
+  ReplyBuilder out;
+  out.line("Your command reached me late. The page began after you typed it, and goes on.");
+  out.offer({offer_command("Apply it to that page", to_text(command))});
+  out.footer(crdt::concat(phrase::kNothingChanged, "."));
+  return {.reply = to_message(out.finish()), .verb = verb_of(command)};
+}
+
 }  // namespace
+
+std::optional<Outcome> refuse_late_answer(Session& session, const PagerCommand& command) {
+  const crdt::WallTime seen_until = session.situation().seen_until;
+  if (command.kind != PagerCommand::Kind::kAnswer || seen_until == crdt::WallTime::max())
+    return std::nullopt;
+  const auto keys = session.context().document_keys(
+      crdt::concat("alert/", command.name.substr(0, 1), "/", command.name.substr(1)), {}, 1);
+  if (keys.empty()) return std::nullopt;
+  const auto record = alerts::load_record(session.context(), keys.front());
+  if (!record || !record->firing() || record->current().first_report() <= seen_until)
+    return std::nullopt;
+  return offer_to_answer_now(command);
+}
 
 std::optional<Outcome> answer_own_pages(Session& session, const Command& command) {
   const auto* snooze = std::get_if<Snooze>(&command);
   if (snooze != nullptr && snooze->subject == Snooze::Subject::kReminders) return std::nullopt;
-  if (const auto* steer = std::get_if<SteerPage>(&command); steer != nullptr && steer->is_for_own)
-    return std::nullopt;
+  const auto* steer = std::get_if<SteerPage>(&command);
+  if (steer != nullptr && !session.situation().is_member(session.sender().user_id))
+    return outcome_of_answer(command, std::string(kGuestPagesNobody));
+  if (steer != nullptr && steer->is_for_own) return std::nullopt;
+  const crdt::WallTime seen_until = session.situation().seen_until;
   const auto* acknowledge = std::get_if<Acknowledge>(&command);
   const bool is_declared = read_incident(session.document(), session.situation().id).declared;
   const bool is_for_all = acknowledge != nullptr && acknowledge->everywhere;
@@ -107,7 +134,8 @@ std::optional<Outcome> answer_own_pages(Session& session, const Command& command
   const std::optional<StartPage> new_page = page_in_place_of(command);
   if (!is_for_all && crdt::is_handled(session.document(), sender.id)) return std::nullopt;
   if (is_declared && new_page) {
-    const auto reply = correct_in_incident(request, Home(session.situation().id), command);
+    const auto reply =
+        correct_in_incident(request, Home(session.situation().id), command, seen_until);
     return reply ? std::optional(outcome_of_answer(command, reply->text)) : std::nullopt;
   }
   if (!is_for_all) {
@@ -116,7 +144,12 @@ std::optional<Outcome> answer_own_pages(Session& session, const Command& command
   }
   const bool would_guess = !is_for_all && may_lack_page_of_channel(session, is_declared);
   bool has_other_pages = false;
+  bool has_later_page = false;
   const auto is_certain = [&](const Home& home, const Page& page) {
+    if (page.start.at > seen_until) {
+      has_later_page |= page.awaits_answer();
+      return false;
+    }
     if (!would_guess || is_service_of_channel(session, home)) return true;
     has_other_pages |= home != Home(session.situation().id) && page.awaits_answer();
     return false;
@@ -129,6 +162,7 @@ std::optional<Outcome> answer_own_pages(Session& session, const Command& command
   };
   const auto reply = answer_pages_in(request, session.services().shared.pages->homes(), is_meant,
                                      command, is_certain);
+  if (!reply && has_later_page) return offer_to_answer_now(command);
   if (!reply) {
     const bool is_unexplained = has_other_pages || (would_guess && acknowledge != nullptr &&
                                                     !has_pages(session.document()));

@@ -10,4 +10,8 @@ namespace slack::chat {
 // Returns nothing if the answer is meant for this channel's incident. REQUIRES is_answer().
 [[nodiscard]] std::optional<Outcome> answer_own_pages(Session& session, const Command& command);
 
+// Returns a question if the command answers an alert that has fired since the command was typed.
+[[nodiscard]] std::optional<Outcome> refuse_late_answer(Session& session,
+                                                        const PagerCommand& command);
+
 }  // namespace slack::chat

@@ -2,11 +2,13 @@
 
 #include <utility>
 
+#include "slack/base/ids/person_id.h"
 #include "slack/domain/incident/change/apply.h"
 #include "slack/domain/incident/links/original.h"
 #include "slack/domain/incident/links/series.h"
 #include "slack/domain/incident/model/audience.h"
 #include "slack/domain/incident/settings/store.h"
+#include "slack/domain/oncall/setup.h"
 #include "slack/domain/people/local_time.h"
 #include "slack/workspace/chat/front/routing.h"
 #include "slack/workspace/feature/slack_services.h"
@@ -16,6 +18,9 @@
 namespace slack::chat {
 
 namespace {
+
+// Slack delivers a request within three seconds, and its timestamp drops up to one.
+constexpr std::chrono::seconds kDeliveredWithin{5};
 
 // Whether the incident is a public one of the sender's workspace, or the sender is in its audience.
 bool is_shown_to(FeatureContext& context, const ChannelId& id, const SlashCommand& sender) {
@@ -39,6 +44,10 @@ Session::Session(Services& services, SlashCommand sender, const std::string& key
       situation_(
           situation_of(context(), ChannelId::from_key(key).value(), settings_of(context()))) {
   situation_.user_name = sender_.user_name;
+  situation_.is_member = [this](const std::string&) { return is_from_member(); };
+  // Both times are Slack's, so a peer's wrong clock does not make a request late.
+  const auto delay = situation_.now.slack_time - sender_.signed_at - kDeliveredWithin;
+  if (delay.count() > 0) situation_.seen_until = situation_.now.cluster_time - delay;
   if (!sender_.channel_id.empty())
     situation_.channel = {sender_.installation(), sender_.channel_id};
   situation_.superseded = is_superseded(context(), situation_.id);
@@ -60,7 +69,33 @@ crdt::Edit Session::edit() {
 }
 
 Outcome Session::change(std::string_view verb, const std::function<void(Draft&)>& write) {
-  return change_outcome(sender_, situation_, edit(), verb, write);
+  return defer_if_waiting(change_outcome(sender_, situation_, edit(), verb, write));
+}
+
+// If Slack cannot be asked, a stranger counts as a member, because a page matters more.
+bool Session::is_from_member() {
+  const std::string& user = sender_.user_id;
+  oncall::OnCallSetup setup(context());
+  if (!PersonId(user).is_person() || setup.lists(user)) return true;
+  if (!setup.admits(user)) return false;
+  users::Person person =
+      users::find_person(context(), user, sender_.installation()).value_or(users::Person());
+  if (person.account_status == users::AccountStatus::kUnknown) {
+    const auto lookup = look_up_sender();
+    waits_for_slack_ = !lookup;
+    if (!lookup) return false;
+    person = lookup->person;
+  }
+  const users::Membership membership{person.team, person.enterprise,
+                                     person.account_status == users::AccountStatus::kGuest};
+  return !membership.is_outsider(sender_.tenant()) || setup.named_people().contains(user);
+}
+
+Outcome Session::defer_if_waiting(Outcome outcome) const {
+  if (!waits_for_slack_) return outcome;
+  if (outcome.body.empty()) return defer_reply();
+  outcome.defer = true;  // A form stays open with its error.
+  return outcome;
 }
 
 std::optional<users::LookupResult> Session::look_up_sender() {

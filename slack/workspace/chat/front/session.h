@@ -52,6 +52,10 @@ class Session {
   // Asks Slack about the sender. Return defer_reply() while the result is empty.
   [[nodiscard]] std::optional<users::LookupResult> look_up_sender();
 
+  // Situation::is_member asks Slack about a sender whom Muster has never met, and says no while it
+  // waits. This then defers the outcome, which has refused the request.
+  [[nodiscard]] Outcome defer_if_waiting(Outcome outcome) const;
+
   // Sets Situation::sender_offset if the zone is known. Returns false while Slack is being asked.
   [[nodiscard]] bool look_up_time_zone();
 
@@ -64,10 +68,13 @@ class Session {
   bool is_confirmed = false;  // See Press::is_confirmed.
 
  private:
+  [[nodiscard]] bool is_from_member();
+
   Services& services_;
   SlashCommand sender_;
   std::string key_;
   Situation situation_;
+  bool waits_for_slack_ = false;
 };
 
 }  // namespace slack::chat
