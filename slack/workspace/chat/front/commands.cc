@@ -2,6 +2,7 @@
 #include <algorithm>
 #include "slack/base/text/ascii.h"
 #include "slack/domain/incident/change/answer_changes.h"
+#include "slack/domain/incident/change/page_changes.h"
 #include "slack/domain/incident/links/series.h"
 #include "slack/domain/incident/on_call_command.h"
 #include "slack/domain/incident/render/phrases.h"
@@ -9,6 +10,7 @@
 #include "slack/domain/incident/render/task_lines.h"
 #include "slack/domain/incident/settings/store.h"
 #include "slack/domain/incident/shown_names.h"
+#include "slack/domain/oncall/setup.h"
 #include "slack/domain/people/people_list.h"
 #include "slack/workspace/chat/front/earlier_tasks.h"
 #include "slack/workspace/chat/front/look_back.h"
@@ -163,9 +165,22 @@ Outcome ask_on_call(Session& session, const OnCall& command, std::string choice)
   return {.reply = to_message(answer.reply), .verb = "oncall"};
 }
 
+// A guest is not told the names of policies, so their `page NAME` reads as a task.
+std::optional<Outcome> refuse_page_of_guest(Session& session, std::string_view text,
+                                            const Command& command) {
+  if (!std::holds_alternative<Add>(command) || to_lower(trim(text).substr(0, 5)) != "page " ||
+      oncall::OnCallSetup(session.context()).admits(session.sender().user_id))
+    return std::nullopt;
+  ReplyBuilder out;
+  out.line(std::string(kGuestPagesNobody));
+  out.offer({offer_command("Add as task", to_text(command))});
+  return Outcome{.reply = to_message(out.finish())};
+}
+
 // Asks if the command would act on something that the person may not mean.
 std::optional<Outcome> ask_what_is_meant(Session& session, std::string_view text,
                                          const Command& command, const Vocabulary& vocabulary) {
+  if (auto refusal = refuse_page_of_guest(session, text, command)) return refusal;
   return std::holds_alternative<Undo>(command)
              ? ask_before_undo(session)
              : offer_earlier_task(session, text, command, vocabulary);
