@@ -3823,6 +3823,10 @@ components:
           description: Those warnings that are about a manager's change to what other teams use.
           type: array
           items: {type: string}
+        unpageable:
+          description: Whom the change leaves on call without a usable contact. Empty for a session.
+          type: array
+          items: {type: string}
         overwrites:
           description: Those warnings that are about replacing an edit made in the console.
           type: array

@@ -97,6 +97,8 @@ void request_tickets(Draft& draft, const CreateTickets& command) {
     return draft.refuse(
         {"No tracker is set up. An operator can add one in the console, under Settings."});
   }
+  if (!draft.situation().is_member(draft.actor()))
+    return draft.refuse({"Only members of the team can use the tracker, so I created no ticket."});
   const std::vector<const Task*> tasks = tasks_for_tickets(draft, command);
   if (tasks.empty()) return;
   if (tasks.size() > kRefsMax)

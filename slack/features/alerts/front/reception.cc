@@ -32,7 +32,8 @@ bool may_be_private(const Rules& rules, std::string_view body) {
   if (body.size() > kEventBodyBytesMax) return std::ranges::any_of(rules.rules, &Rule::is_private);
   const std::string text = to_lower(body);
   const auto may_hold = [&](const auto& condition) {
-    return condition.first == "integration" ||
+    // The body need not quote these: a severity has several names.
+    return condition.first == "integration" || condition.first == "severity" ||
            std::ranges::any_of(condition.second, [&](const std::string& pattern) {
              return matches_pattern('*' + pattern + '*', text);
            });

@@ -6,6 +6,7 @@
 #include "slack/base/markup/mrkdwn.h"
 #include "slack/domain/alert/history_text.h"
 #include "slack/domain/incident/render/phrases.h"
+#include "slack/domain/oncall/colleagues.h"
 #include "slack/domain/oncall/team_news.h"
 #include "slack/domain/oncall/teams.h"
 #include "slack/features/paging/send/notices.h"
@@ -70,7 +71,7 @@ std::set<std::string> people_who_can_cover(OnCallSetup& setup, const DutyNews& n
     people.merge(people_answering_for(setup, {duty.family(), duty.entry}));
     if (duty.kind == Duty::Kind::kStep) continue;
     for (std::string& user :
-         Schedule{.layers = setup.schedule(duty.entry).value_or(Schedule()).layers}.people())
+         colleagues_in_rotation(setup.schedule(duty.entry).value_or(Schedule()), setup.peer()))
       people.insert(std::move(user));
   }
   std::erase_if(people, [&](const std::string& user) { return setup.is_away(user, news.at); });
