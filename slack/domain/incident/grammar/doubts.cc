@@ -114,7 +114,7 @@ bool has_other_time(Tokens line, std::chrono::seconds duration, std::string_view
   return false;
 }
 
-// A snooze, a change of shift and a request for cover all begin now. Returns the question to ask in
+// An answer, a change of shift and a request for cover all begin now. Returns the question to ask in
 // place of a guess that would leave out what the line says about time.
 Match ask_about_other_time(const Input& input, const Reading& reading) {
   const auto adds_task = [](const Commands& one) { return std::holds_alternative<Add>(one.at(0)); };
@@ -126,6 +126,12 @@ Match ask_about_other_time(const Input& input, const Reading& reading) {
                       "I snoozed nothing. A snooze begins now and takes a duration, as in "
                       "`snooze 8h`.");
   }
+  if (std::holds_alternative<Acknowledge>(first) && has_any(input.line, "until till for") &&
+      has_other_time(input.line, {}, {})) {
+    return ask_or_add(input, {Help{"snooze"}},
+                      "I acknowledged nothing. `ack` takes no time. To be paged again later, use "
+                      "a snooze, as in `snooze 8h`.");
+  }
   const auto* shift = std::get_if<OnCall>(&first);
   if (shift == nullptr || !has_other_time(input.line, shift->duration, shift->schedule))
     return std::nullopt;
@@ -134,7 +140,11 @@ Match ask_about_other_time(const Input& input, const Reading& reading) {
                       "To ask for cover at a certain time, say when you are away, as in "
                       "`away friday` or `away today 6pm-11pm`.");
   }
-  if (!shift->user) return std::nullopt;
+  if (!shift->user) {
+    return ask_or_add(
+        input, {*shift, Show{Report::kWebLink}},
+        "I can say who is on call now. For other times, open the console's schedule.");
+  }
   return ask_or_add(input, {Help{"oncall"}, OnCall{shift->schedule}, Show{Report::kWebLink}},
                     "A command changes who is on call only from now on. For other times, add an "
                     "override in the console's schedule.");

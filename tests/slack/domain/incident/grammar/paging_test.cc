@@ -128,7 +128,10 @@ TEST(PagingText, OffersNoCommandThatLeavesOutATime) {
         << text;
   }
   EXPECT_EQ(offered("cover me on 10 jan", person).at(0), "help away");
-  EXPECT_EQ(offered("mute until 9am", person).at(0), "help snooze");
+  for (const char* text : {"mute until 9am", "ack until 9am"})
+    EXPECT_EQ(offered(text, person).at(0), "help snooze") << text;
+  EXPECT_THAT(std::get<Ask>(parse("who is on call tomorrow", person).front()).message,
+              testing::HasSubstr("For other times"));
   for (const char* text : {"wake <@U2> up at 6am", "get payments in 20 min", "page <@U2> on friday",
                            "escalate to payments tomorrow"})
     EXPECT_THAT(offered(text, person).at(0), testing::StartsWith("add ")) << text;
