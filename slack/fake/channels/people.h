@@ -21,7 +21,7 @@ class People {
   std::string say(crdt::WallTime now, const std::string& channel, const std::string& user,
                   const std::string& text, const std::string& thread_ts = {});
   // Posts a message with blocks or attachments, as another app or a user who forwards one does.
-  // Queues `message`, and returns the ts.
+  // Queues the same events as say(), and returns the ts.
   std::string post(crdt::WallTime now, const std::string& channel, ChannelMessage message);
   // Queues message_changed, and also app_mention under the same condition as say().
   void edit(crdt::WallTime now, const std::string& channel, const std::string& ts,

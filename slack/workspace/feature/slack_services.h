@@ -44,7 +44,8 @@ class SlackServices {
   // false if the peer cannot call Slack or next_call_at() is in the future. Like all callbacks,
   // `on_result` runs later, and not at all if the replica restarts first.
   virtual bool call(const CallTarget& target, std::string arguments, OnCallResult on_result) = 0;
-  // Like call(), but waits up to ten seconds for the rate limiter, and then reports kUnsent.
+  // Like call(), but waits up to ten seconds for the rate limiter. Then it reports kRateLimited if
+  // Slack has asked to wait, and otherwise kUnsent.
   virtual void call_soon(const CallTarget& target, std::string arguments,
                          OnCallResult on_result) = 0;
   virtual void convert_picture(const std::string& installation, PictureJob job,

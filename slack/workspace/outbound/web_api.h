@@ -106,7 +106,7 @@ enum class ApiVerdict {
 struct ApiOutcome {
   ApiVerdict verdict = ApiVerdict::kUnknown;
   std::string error;    // Slack's error code, such as "not_in_channel". Empty for kDone.
-  std::string body;     // The response body, for kDone.
+  std::string body;     // The response body, if Slack has answered with JSON.
   std::string scope{};  // For kMissingScope: the scope that Slack asks for, if it names one.
   std::optional<crdt::WallTime> date{};  // Slack's time of the response, in whole seconds.
   std::string detail{};          // What Slack adds to `error`, such as the invalid field. Bounded.
