@@ -1,5 +1,5 @@
 // Detects that the store was rolled back while the process was down, and decides when a store that
-// is catching up is complete again, or serves alone. RecoveryState::catching_up() stores the result.
+// is catching up is complete again, or serves alone. See RecoveryState::catching_up().
 #pragma once
 
 #include <chrono>
@@ -37,8 +37,8 @@ class CatchUpState {
   // Starts catching up if the peer's cursor refers to log rows that this store has lost.
   void check_cursor(crdt::Instant now, const Link& link, const crdt::Cursor& cursor);
 
-  // Ends the catch-up once this store has the data of one complete peer, or of all neighbors. An old
-  // copy needs neither if there is no other member.
+  // Ends the catch-up once this store has the data of one complete peer, or of all neighbors. An
+  // old copy needs neither if there is no other member.
   void update(crdt::Instant now);
   [[nodiscard]] std::optional<crdt::Instant> wake_at() const { return alone_at_; }
 

@@ -1,5 +1,5 @@
-// Merges documents and records into the store of a stopped peer. A merge never undoes newer changes,
-// and repeating it has no effect.
+// Merges documents and records into the store of a stopped peer. A merge never undoes newer
+// changes, and repeating it has no effect.
 #pragma once
 
 #include <cstdint>

@@ -105,8 +105,8 @@ class Driver {
   // Replica::reconfigure(). REQUIRES that no batch is running.
   //
   // A Replica announces its features when a link opens. If they have changed, it is therefore
-  // replaced. It first sends the replies that it holds, and gets the answers to its calls, which the
-  // next Replica would otherwise repeat.
+  // replaced. It first sends the replies that it holds, and gets the answers to its calls, which
+  // the next Replica would otherwise repeat.
   void reconfigure(ReplicaConfig config);
 
   [[nodiscard]] bool idle() const { return queue_.empty(); }

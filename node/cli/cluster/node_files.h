@@ -48,7 +48,8 @@ struct NodeFiles {
                                              const ListenAddresses& listen_addresses);
 
 // Checks the `address` that other peers will dial, and makes it agree with `listen`. An empty one
-// becomes `listen`, with the host name in place of a wildcard. An IPv6 address turns 0.0.0.0 into ::.
+// becomes `listen`, with the host name in place of a wildcard. An IPv6 address turns a listener on
+// 0.0.0.0 into one on [::].
 [[nodiscard]] crdt::Result<void> complete_address(std::string& address, std::string& listen);
 [[nodiscard]] std::string default_name();
 

@@ -17,7 +17,7 @@ struct Isolation {
   // Set if it is cut off, and no proxy's check and no sender has reached it since this time, which
   // is at least a minute ago.
   std::optional<crdt::Instant> deserted_since{};
-  // Its store is an old copy that has not caught up, so it may lack a longer period for keeping data.
+  // Its store is an old copy that has not caught up. The others may keep data for longer by now.
   bool has_old_copy = false;
 };
 

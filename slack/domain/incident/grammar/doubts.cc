@@ -114,8 +114,8 @@ bool has_other_time(Tokens line, std::chrono::seconds duration, std::string_view
   return false;
 }
 
-// An answer, a change of shift and a request for cover all begin now. Returns the question to ask in
-// place of a guess that would leave out what the line says about time.
+// An answer, a change of shift and a request for cover all begin now. Returns the question to ask
+// in place of a guess that would leave out what the line says about time.
 Match ask_about_other_time(const Input& input, const Reading& reading) {
   const auto adds_task = [](const Commands& one) { return std::holds_alternative<Add>(one.at(0)); };
   if (std::ranges::none_of(reading.options, adds_task)) return std::nullopt;  // It is no guess.

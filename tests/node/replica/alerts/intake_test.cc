@@ -105,10 +105,10 @@ TEST(AlertIntake, TakesRulesFromAFileAndWarnsOfUnknownNames) {
   Desk desk;
   EXPECT_THAT(desk.post("/apply", R"({"alerts": {"rules": [{"lead": "ann"}]}})").body,
               HasSubstr("$.alerts.rules[0].lead: there is no person"));
-  EXPECT_THAT(
-      desk.post("/apply", R"({"alerts": {"rules": [{"severity": 9, "playbook": "db"}]}})").body,
-      AllOf(HasSubstr("$.alerts.rules[0].severity"),
-            HasSubstr("the playbook db, which does not exist")));
+  EXPECT_THAT(desk.post("/apply", R"({"alerts": {"rules": [{"severity": 9}]}})").body,
+              AllOf(HasSubstr("$.alerts.rules[0].severity"), HasSubstr("nothing was applied")));
+  EXPECT_THAT(desk.post("/apply", R"({"alerts": {"rules": [{"playbook": "db"}]}})").body,
+              HasSubstr("the playbook db, which does not exist"));
   desk.deliver({desk.alert("web-1", {{"severity", "warning"}})});
   EXPECT_EQ(desk.only().severity, "3");
 }

@@ -108,19 +108,22 @@ TEST(Heartbeats, OneThatNeverArrivesOpensOneIncidentUntilItHasComeBack) {
   EXPECT_THAT(team.incidents(), SizeIs(2));
 }
 
-TEST(Heartbeats, AMistypedSeverityGivesAWarningAsInASource) {
+TEST(Heartbeats, AMistypedSeverityIsRefusedAsInASource) {
   Pager team;
-  const json warnings = team.apply(json::parse(R"({
+  json file = json::parse(R"({
       "heartbeats": {"a": {"every": "1m", "severity": "critcal"},
                      "b": {"every": "1m", "severity": 2}},
       "sources": {"c": {"title": "${t}",
                         "severity": {"from": "${p}", "map": {"1": "hgih", "*": "low"}}},
-                  "d": {"title": "${t}", "severity": "${level}"}}})"))["warnings"];
-  EXPECT_THAT(
-      warnings.get<std::vector<std::string>>(),
-      ElementsAre(HasSubstr("heartbeats.a.severity: \"critcal"),
-                  HasSubstr("sources.c.severity: \"hgih"), HasSubstr("pages for them: a, b."),
-                  HasSubstr("Alerts of SEV2 without a service")));
+                  "d": {"title": "${t}", "severity": "${level}"}}})");
+  const auto refusal = [&] { return team.call("POST", "//apply", file).body.value("error", ""); };
+  EXPECT_THAT(refusal(), HasSubstr("sources.c.severity.map.1: \"hgih"));
+  file["sources"]["c"]["severity"]["map"]["1"] = "high";
+  EXPECT_THAT(refusal(), HasSubstr("heartbeats.a.severity: \"critcal"));
+  file["heartbeats"]["a"]["severity"] = "critical";
+  EXPECT_THAT(team.apply(file)["warnings"].get<std::vector<std::string>>(),
+              ElementsAre(HasSubstr("pages for them: a, b."),
+                          HasSubstr("Alerts of SEV2 without a service")));
 }
 
 TEST(Heartbeats, TheEndOfAWatchdogAlertIsNoBeat) {
