@@ -64,9 +64,10 @@ struct ReplicaCore {
   crdt::ReplicaId self;
   Counters counters;
   SlackClock slack_clock;
-  bool takes_alerts = false;  // What /readyz?for=alerts said at the end of the previous batch.
-  crdt::Now now;              // The time of the current step.
-  Effects effects;            // The effects of the current step.
+  crdt::WallTime expiry_time{};  // See slack::FeatureContext::expiry_time().
+  bool takes_alerts = false;     // What /readyz?for=alerts said at the end of the previous batch.
+  crdt::Now now;                 // The time of the current step.
+  Effects effects;               // The effects of the current step.
   crdt::Transaction* transaction = nullptr;  // The transaction of the current step.
   gossip::Keyring keyring{config.gossip};
   slack::Vault vault{""};  // Follows `keyring`.

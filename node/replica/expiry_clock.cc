@@ -14,12 +14,15 @@ namespace {
 
 constexpr std::string_view kExpiryRows = "retention";
 constexpr std::string_view kExpiryTimeRow = "time";
-// Hourly by default. A restart loses at most that much, which the next hour makes up for.
-constexpr int kStoresPerStep = 24;
+// The time is stored with other changes, and by itself only on a peer that has had none for long.
+// A restart loses what was not stored, and the peer then makes up for it.
+constexpr std::chrono::minutes kExpiryStoreStep{1};
+constexpr std::chrono::hours kExpiryStoreIdleAfter{24};
 
 }  // namespace
 
-void ExpiryClock::advance(const crdt::Now& now, std::chrono::seconds keep) {
+void ExpiryClock::advance() {
+  const crdt::Now& now = core_.now;
   using Duration = crdt::WallTime::duration;
   const auto elapsed = std::chrono::floor<Duration>(now.steady - advanced_at_);
   advanced_at_ += elapsed;
@@ -29,23 +32,25 @@ void ExpiryClock::advance(const crdt::Now& now, std::chrono::seconds keep) {
   } else if (time_) {
     time_ = std::clamp(clock, *time_, *time_ + kPaceMax * elapsed);
   } else {
-    time_ = starting_time(clock, keep);
+    time_ = starting_time(clock);
   }
-  if (!time_ || std::chrono::abs(*time_ - stored_) * kStoresPerStep < core_.config.retention.step)
-    return;
+  // An old copy may lack a longer period for keeping data.
+  core_.expiry_time = time_ && !core_.has_old_copy() ? std::min(*time_, clock) : crdt::WallTime();
+}
+
+void ExpiryClock::store() {
+  const bool has_changes = std::exchange(head_, core_.repository.head()) != core_.repository.head();
+  if (!has_changes && core_.now.steady < stored_at_ + kExpiryStoreIdleAfter) return;
+  if (!time_ || std::chrono::abs(*time_ - stored_) < kExpiryStoreStep) return;
   stored_ = *time_;
+  stored_at_ = core_.now.steady;
   crdt::LocalRows(*core_.transaction, kExpiryRows)
       .put(kExpiryTimeRow,
            crdt::big_endian(static_cast<std::uint64_t>(stored_.time_since_epoch().count())));
 }
 
-std::optional<crdt::WallTime> ExpiryClock::time(const crdt::Now& now) const {
-  return time_ ? std::optional(std::min(*time_, now.wall)) : std::nullopt;
-}
-
 // A peer that has joined, or was restored, has no stored time. It starts where nothing is due yet.
-std::optional<crdt::WallTime> ExpiryClock::starting_time(crdt::WallTime clock,
-                                                         std::chrono::seconds keep) {
+std::optional<crdt::WallTime> ExpiryClock::starting_time(crdt::WallTime clock) {
   const auto row = crdt::LocalRows(*core_.transaction, kExpiryRows).get(kExpiryTimeRow);
   if (const auto value = row ? *row : std::nullopt) {
     const auto count = static_cast<std::int64_t>(crdt::ByteReader(*value).number());
@@ -53,7 +58,7 @@ std::optional<crdt::WallTime> ExpiryClock::starting_time(crdt::WallTime clock,
   }
   if (!core_.why_unavailable().empty()) return std::nullopt;
   if (const auto oldest = core_.repository.scrub().oldest_record())
-    return std::min<crdt::WallTime>(clock, *oldest + keep);
+    return std::min<crdt::WallTime>(clock, *oldest + core_.config.retention.keep);
   return has_timelines() ? std::nullopt : std::optional(clock);
 }
 

@@ -1,8 +1,9 @@
-// The time by which records expire. Purging cannot be undone, so it does not jump with the system
-// clock. See rule 3 in node/state/retention.h.
+// Keeps ReplicaCore::expiry_time. Removal cannot be undone, so that time does not jump with the
+// system clock. See rule 3 in node/state/retention.h.
 #pragma once
 
 #include <chrono>
+#include <cstdint>
 #include <optional>
 
 #include "node/replica/core.h"
@@ -14,22 +15,23 @@ class ExpiryClock {
   // Above 1, so that a peer makes up for the time in which it was stopped.
   static constexpr int kPaceMax = 2;
 
-  ExpiryClock(ReplicaCore& core, crdt::Instant now) : core_(core), advanced_at_(now) {}
+  ExpiryClock(ReplicaCore& core, crdt::Instant now)
+      : core_(core), advanced_at_(now), stored_at_(now) {}
 
-  // `keep` is the retention period. REQUIRES a writable replica.
-  void advance(const crdt::Now& now, std::chrono::seconds keep);
-  // Never later than the peer's clock. Returns nothing until the peer knows its oldest record.
-  [[nodiscard]] std::optional<crdt::WallTime> time(const crdt::Now& now) const;
+  // Both REQUIRE a writable replica. Call store() after everything else that writes in a batch.
+  void advance();
+  void store();
 
  private:
-  [[nodiscard]] std::optional<crdt::WallTime> starting_time(crdt::WallTime clock,
-                                                            std::chrono::seconds keep);
+  [[nodiscard]] std::optional<crdt::WallTime> starting_time(crdt::WallTime clock);
   [[nodiscard]] bool has_timelines();
 
   ReplicaCore& core_;
   crdt::Instant advanced_at_;
-  std::optional<crdt::WallTime> time_;
-  crdt::WallTime stored_{};  // The time in the local row.
+  crdt::Instant stored_at_;
+  std::optional<crdt::WallTime> time_;  // Unknown until the peer knows its oldest record.
+  crdt::WallTime stored_{};             // The time in the local row.
+  std::optional<std::uint64_t> head_;   // The end of the log after the previous batch.
 };
 
 }  // namespace node

@@ -51,6 +51,7 @@ class FeatureHost final : private slack::FeatureContext {
   const crdt::Now& now() const override { return core_.now; }
   crdt::WallTime cluster_time() const override;
   [[nodiscard]] crdt::WallTime slack_time() const override;
+  [[nodiscard]] crdt::WallTime expiry_time() const override { return core_.expiry_time; }
   std::optional<std::chrono::seconds> utc_offset(const std::string& zone,
                                                  crdt::WallTime time) const override {
     return core_.config.utc_offset ? core_.config.utc_offset(zone, time) : std::nullopt;
@@ -97,9 +98,7 @@ class FeatureHost final : private slack::FeatureContext {
   std::vector<std::string> peer_names() const override;
   slack::PeerFacts peer_facts(std::uint16_t version) const override;
   slack::Isolation isolation() const override {
-    slack::Isolation isolation = core_.isolation_watch.isolation(core_.now.steady);
-    isolation.has_old_copy = core_.has_old_copy();
-    return isolation;
+    return core_.isolation_watch.isolation(core_.now.steady);
   }
   bool must_probe(std::string_view server) const override {
     return core_.isolation_watch.must_probe(core_.now.steady, server);

@@ -8,6 +8,7 @@
 #include "node/admin/grants.h"
 #include "node/core/socket_request.h"
 #include "node/replica/admin_endpoint.h"
+#include "node/replica/expiry_clock.h"
 #include "node/replica/health.h"
 #include "node/replica/retention.h"
 #include "node/replica/secret_keeper.h"
@@ -165,7 +166,10 @@ class Replica::Impl {
   void on(const Now& now, const BatchEnd&) {
     std::optional<Instant>& wake_at = core_.effects.wake_at;
     core_.adopt_shared_settings();
-    if (core_.peer) core_.isolation_watch.update(now.steady, *core_.peer);
+    if (core_.peer) {
+      core_.isolation_watch.update(now.steady, *core_.peer);
+      expiry_clock_.advance();
+    }
     reporter_.tick(now.steady);
     calls_.watch_takeovers(now.steady);
     const bool may_write = core_.why_unavailable().empty();
@@ -182,6 +186,7 @@ class Replica::Impl {
       keep_earliest(wake_at, self_check_.tick());
       core_.peer->set_may_own_work(!core_.config.draining && !calls_.yields_ownership(now.steady));
       core_.peer->batch_end(now.steady);
+      expiry_clock_.store();
       if (!may_write && core_.why_unavailable().empty()) keep_earliest(wake_at, now.steady);
     }
     held_.release(now.steady);
@@ -283,6 +288,7 @@ class Replica::Impl {
                           },
                           [this](const DeliveryRefused& refused) { core_.note_refusal(refused); }};
   Health health_{core_, began_};
+  ExpiryClock expiry_clock_{core_, began_};
   Retention retention_{core_, began_};
   StatusReporter reporter_{core_};
   SelfCheck self_check_{core_, admin_, began_, [this] { return status(core_.now); }};

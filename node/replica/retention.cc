@@ -34,19 +34,16 @@ std::chrono::seconds Retention::period() const {
 }
 
 void Retention::tick(const crdt::Now& now) {
-  if (!core_.peer) return;
-  clock_.advance(now, period());
-  if (now.steady < check_at_) return;
+  if (!core_.peer || now.steady < check_at_) return;
   check_at_ = now.steady + core_.config.retention.check_interval;
   limit_cutoff(now);
   repeat_purges(now);
   core_.adopt_shared_settings();  // They may have arrived in this batch.
-  const auto time = clock_.time(now);
-  if (!time || !core_.shared_settings.current()->retention_days()) return;
+  if (!core_.shared_settings.current()->retention_days()) return;
   // Uses the longest period of any peer, so that one wrong configuration cannot purge data.
   const std::chrono::seconds keep =
       std::max<std::chrono::seconds>(period(), 24h * core_.peer->keep_days_max());
-  const crdt::WallTime before = *time - keep;
+  const crdt::WallTime before = core_.expiry_time - keep;
   const auto oldest = core_.repository.scrub().oldest_record();
   const bool due = oldest && *oldest < before &&
                    core_.repository.cutoff().before() + core_.config.retention.step <= before;
@@ -101,12 +98,11 @@ bool Retention::update(const crdt::Now& now, const std::string& key, const crdt:
 
 // Returns whether nothing is left to purge in the document.
 bool Retention::purge(const crdt::Now& now, const std::string& key, crdt::WallTime before) {
-  const auto time = clock_.time(now).value_or(crdt::WallTime{});
   const auto id = crdt::request_id_of({"purge", key, std::to_string(core_.repository.head())});
   std::size_t markers_left = 0;
   const bool stored = update(now, key, id, [&](crdt::Edit& edit) {
     if (const auto* rule = slack::app_hooks().purge_rule(key)) rule->purge(edit, before);
-    markers_left = crdt::expire_all_markers(edit, {time.time_since_epoch().count()});
+    markers_left = crdt::expire_all_markers(edit, {core_.expiry_time.time_since_epoch().count()});
   });
   return stored && markers_left == 0;
 }

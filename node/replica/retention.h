@@ -9,14 +9,13 @@
 
 #include "crdt/document/edit.h"
 #include "node/replica/core.h"
-#include "node/replica/expiry_clock.h"
 
 namespace node {
 
 class Retention {
  public:
   Retention(ReplicaCore& core, crdt::Instant now)
-      : core_(core), clock_(core, now), check_at_(now + core.config.retention.check_interval) {}
+      : core_(core), check_at_(now + core.config.retention.check_interval) {}
 
   // Sets the newest cutoff that gossip accepts from other peers. REQUIRES a writable replica.
   void limit_cutoff(const crdt::Now& now);
@@ -37,7 +36,6 @@ class Retention {
   [[nodiscard]] bool purge(const crdt::Now& now, const std::string& key, crdt::WallTime before);
 
   ReplicaCore& core_;
-  ExpiryClock clock_;
   crdt::Instant check_at_;
   gossip::ReplicationCheck replication_check_;
   std::vector<std::string> unconfirmed_;  // Peers that blocked the cutoff at the last check.

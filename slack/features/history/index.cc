@@ -110,7 +110,7 @@ void FiringIndex::refresh(const std::string& alert) {
   if (alerts::record_key(alert).empty()) return;
   // A peer that is cut off has no majority to correct its clock.
   const crdt::WallTime kept_from =
-      context_.cluster().partitioned() ? crdt::WallTime() : context_.cluster_time() - keep_;
+      context_.cluster().partitioned() ? crdt::WallTime() : context_.expiry_time() - keep_;
   const auto history =
       load_alert_history(context_, alert, alerts::SharedPages::kForEachAlert, kept_from);
   if (!history) return;                         // The log reports the repair.
@@ -153,7 +153,7 @@ void FiringIndex::back_fill() {
 
 void FiringIndex::sweep() {
   const crdt::RetentionCutoff& cutoff = context_.cutoff();
-  const crdt::WallTime kept_from = context_.cluster_time() - keep_;
+  const crdt::WallTime kept_from = context_.expiry_time() - keep_;
   const auto rows = read(swept_.value(), kRowsPerSweep);
   for (const auto& [position, row] : rows) {
     if ((row.ended && *row.ended < kept_from) ||

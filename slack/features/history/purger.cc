@@ -209,9 +209,7 @@ crdt::Instant AlertPurger::tick(std::chrono::seconds keep) {
     PurgedCopies copies(context_, *document);
     const bool has_pages = key.starts_with(incident::kServicePagesPrefix);
     if (!alerts::is_record_key(key)) {
-      const crdt::WallTime kept_from =
-          context_.isolation().has_old_copy ? crdt::WallTime() : context_.cluster_time() - keep;
-      has_pages ? copies.find_in_pages() : copies.find_in_status(kept_from);
+      has_pages ? copies.find_in_pages() : copies.find_in_status(context_.expiry_time() - keep);
     } else if (document->at(alerts::kUnmatchedPath).empty()) {
       context_.local_rows().erase(crdt::concat(kUnmatchedRows, key));
     } else {

@@ -73,6 +73,9 @@ class FeatureContext {
   [[nodiscard]] virtual crdt::WallTime cluster_time() const = 0;
   // The time according to recent Slack requests, or cluster_time() if there were none.
   [[nodiscard]] virtual crdt::WallTime slack_time() const = 0;
+  // The time by which data may be removed for its age. It does not jump ahead with a wrong clock,
+  // so it can be behind cluster_time(). It is zero while nothing may expire.
+  [[nodiscard]] virtual crdt::WallTime expiry_time() const { return cluster_time(); }
   // The offset of an IANA time zone at `time`. Returns nothing if this peer does not know the zone.
   [[nodiscard]] virtual std::optional<std::chrono::seconds> utc_offset(
       const std::string& zone, crdt::WallTime time) const = 0;

@@ -17,8 +17,6 @@ struct Isolation {
   // Set if it is cut off, and no proxy's check and no sender has reached it since this time, which
   // is at least a minute ago.
   std::optional<crdt::Instant> deserted_since{};
-  // Its store is an old copy that has not caught up. The others may keep data for longer by now.
-  bool has_old_copy = false;
 };
 
 // Stands for Slack's Web API in FeatureContext::must_probe().

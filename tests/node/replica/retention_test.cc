@@ -13,6 +13,7 @@
 #include "crdt/repository/repository.h"
 #include "node/state/records.h"
 #include "tests/node/admin/ask_admin.h"
+#include "tests/node/replica/services/shop.h"
 #include "tests/support/replica_cluster.h"
 
 namespace {
@@ -178,6 +179,18 @@ TEST_F(ReplicaRetention, WithoutSlackMakesUpForTheTimeThatItWasStopped) {
   for (std::size_t node = 0; node < 3; ++node) cluster.start(node);
   cluster.pass(kKeep / 2 + 1min);
   EXPECT_EQ(status(0)["records"], 0);
+}
+
+TEST(ReplicaRetentionTime, AWrongClockRemovesNoEndedAlert) {
+  tests::paging::Shop team(R"({"safeguards": {"keep_ended": "10m"}})");
+  team.wait(8min);
+  team.trigger("Disk");
+  team.recover("Disk");
+  team.wait(1min);
+  for (std::size_t node = 0; node < 3; ++node) team.cluster.set_ahead(node, 40 * 24h);
+  team.wait(3min);  // Includes the first search for old alerts.
+  for (std::size_t node = 0; node < 3; ++node) team.cluster.set_ahead(node, 0s);
+  EXPECT_FALSE(team.listed("Disk").is_null());
 }
 
 TEST(ReplicaRetentionTime, OnePeersShorterRetentionPurgesNothingThatOthersKeep) {

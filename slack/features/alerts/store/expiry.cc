@@ -50,12 +50,12 @@ std::optional<crdt::Instant> AlertExpiry::tick() {
 // A concurrent report writes its listing and its details, which this removal does not cover.
 void AlertExpiry::examine(const std::string& key, const AlertConfig& config) {
   FeatureContext& context = setup_.context();
-  if (!context.owns(key) || context.isolation().has_old_copy) return;
+  if (!context.owns(key)) return;
   auto record = load_record(context, key);
   if (!record) return;
   collect(*record, closures_of(context), config, context.cluster_time());
   const auto ended = ended_at(*record);
-  if (!ended || *ended + config.safeguards.keep_ended >= context.cluster_time()) return;
+  if (!ended || *ended + config.safeguards.keep_ended >= context.expiry_time()) return;
   index_.set_in_groups(*record, false);
   for (const Listing& listing : record->listings) index_.remove({listing.incident, key});
   context.update(key, context.cluster_time(), [](crdt::Edit& edit) {

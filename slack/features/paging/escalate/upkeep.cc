@@ -98,10 +98,15 @@ std::optional<crdt::WallTime> remove_old_pages(FeatureContext& context,
   for (const Page& page : home.pages) {
     if (home.id.is_service() && !page.waiting() && !uses.contains(page.id) &&
         std::ranges::count(removed, page.id) == 0 && !page.is_snoozed(now)) {
-      const crdt::WallTime expires = page.stopped_at.value_or(page.start.at) + keep;
-      if (expires <= now && is_owner && !context.isolation().has_old_copy)
-        removed.push_back(page.id);
-      if (expires > now) next = std::min(next.value_or(expires), expires);
+      const auto left = page.stopped_at.value_or(page.start.at) + keep - context.expiry_time();
+      if (left <= left.zero()) {
+        if (is_owner) removed.push_back(page.id);
+        continue;
+      }
+      // expiry_time() can be far behind, and can advance at any time.
+      const crdt::WallTime due =
+          now + std::clamp<crdt::WallTime::duration>(left, std::chrono::seconds(1), keep);
+      next = std::min(next.value_or(due), due);
     }
   }
   if (removed.empty()) return next;
