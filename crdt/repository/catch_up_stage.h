@@ -13,6 +13,7 @@ inline constexpr std::string_view kDeletedStore =
     "its store was deleted, and it started with an empty one";
 inline constexpr std::string_view kDamagedStore =
     "its store was damaged and is filled from its peers";
+inline constexpr std::string_view kEmptyBackup = "it was restored from an empty backup";
 // Appended to any other reason once the peer has stopped waiting.
 inline constexpr std::string_view kReachedNobody = ", and it has reached no current peer";
 
@@ -25,7 +26,7 @@ enum class CatchUpStage {
 
 [[nodiscard]] constexpr CatchUpStage catch_up_stage(std::string_view reason) {
   if (reason.empty()) return CatchUpStage::kDone;
-  for (const std::string_view empty : {kNewDirectory, kDeletedStore, kDamagedStore}) {
+  for (const std::string_view empty : {kNewDirectory, kDeletedStore, kDamagedStore, kEmptyBackup}) {
     if (reason.starts_with(empty)) return CatchUpStage::kEmpty;
   }
   return reason.ends_with(kReachedNobody) ? CatchUpStage::kAlone : CatchUpStage::kWaiting;

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "crdt/base/checksum.h"
+#include "crdt/repository/catch_up_stage.h"
 #include "crdt/repository/keyspace.h"
 #include "gossip/roster/roster.h"
 #include "node/backup/backup.h"
@@ -162,7 +163,9 @@ crdt::Result<void> build(const NamedFile& file, const RestoreOptions& options,
   if (again->checksum != seen.checksum) {
     return crdt::Error(file.name + " changed while it was being read; nothing was restored");
   }
-  const crdt::Bytes why = "it was restored from a backup of " + seen.header.made_at;
+  const crdt::Bytes why = crdt::concat(
+      seen.header.digest.documents == 0 ? crdt::kEmptyBackup : "it was restored from a backup",
+      " of ", seen.header.made_at);
   int code = options.accept
                  ? 0
                  : store.put(crdt::keyspace::catching_up(), crdt::with_checksum(why), false);

@@ -9,6 +9,7 @@
 #include "node/admin/audit.h"
 #include "node/admin/caller.h"
 #include "node/admin/local_sessions.h"
+#include "node/admin/old_copy.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/calendar.h"
@@ -200,6 +201,7 @@ void serve_sign_in(AdminContext& context, const AdminRequest& request) {
   if (token.empty() == link.empty()) {
     return refuse(context, request, 400, "the body needs either \"token\" or \"link\"");
   }
+  if (refuse_with_old_copy(context, request)) return;
   if (!knows_grants(context)) {
     return refuse(context, request, 503, "this peer cannot check sign-ins now; try another peer");
   }
@@ -211,6 +213,7 @@ void serve_sign_in(AdminContext& context, const AdminRequest& request) {
 void serve_operator_link(AdminContext& context, const AdminRequest& request) {
   if (std::ranges::count(context.config.admin_tokens, request.token) == 0)
     return refuse(context, request, 403, "this needs the peer's own operator.token");
+  if (refuse_with_old_copy(context, request)) return;
   slack::SignIn session =
       session_of_local_token(context.config, request.token, admin_time(context));
   session.expires = session.created + kSetupLinkLifetime;

@@ -209,6 +209,13 @@ TEST(Backup, AnEmptyStoreServesOnlyIfTheOperatorAcceptsIt) {
                 AllOf(HasSubstr("its store was deleted"), HasSubstr("--accept-restored")));
     ASSERT_TRUE(peer.stop());
   }
+  run_muster({"backup", "--config", peer.config(), "--to", peer.file("b")}, 1);
+  fs::remove_all(peer.store());
+  EXPECT_THAT(run_muster({"restore", peer.file("b"), "--config", peer.config()}),
+              HasSubstr("The store is empty"));
+  peer.start().value();
+  EXPECT_EQ(tests::readiness_of(peer), "catching up\n");
+  ASSERT_TRUE(peer.stop());
   Process accepting(
       {tests::muster_binary(), "serve", "--config", peer.config(), "--accept-restored"});
   EXPECT_TRUE(accepting.read_until("serving because of --accept-restored"));
@@ -221,6 +228,7 @@ TEST(Backup, ARestoredPeerThatIsAloneAdmitsNobodyUntilTheMissingPeerIsRemoved) {
   cluster.start_all().value();
   tests::await_convergence(cluster, {1, 2});
   tests::LocalPeer& peer = cluster[1];
+  tests::run_slack(peer, "add disk full");
   cluster.stop_all();
   run_muster({"backup", "--config", peer.config(), "--to", peer.file("b")});
   fs::remove_all(peer.store());

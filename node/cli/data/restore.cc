@@ -72,7 +72,9 @@ void print(const RestoreReport& report, const std::string& source,
             << (options.place.config.empty()
                     ? "To serve this store, start a peer with \"data_dir\": \"" + dir + "\".\n"
                     : "Next, start the peer.\n");
-  if (!options.accept) {
+  if (!options.accept && header.digest.documents == 0) {
+    std::cout << "The store is empty, so the peer serves nothing until another has filled it.\n";
+  } else if (!options.accept) {
     std::cout << "If the cluster has other peers, it waits up to a minute for one of them.\n";
   }
   std::cout
