@@ -130,8 +130,11 @@ std::optional<DueDay> day_beside(Tokens own, Tokens other) {
     return day;
   }
   if (const auto weekday = own.size() > 2 ? due_day_in(own.first(1)) : std::nullopt;
-      weekday && weekday->weekday)
-    return day_beside(own.subspan(1), {});
+      weekday && weekday->weekday) {
+    // In "friday next week", the rest is not the day.
+    const auto day = day_beside(own.subspan(1), {});
+    return day && (day->date || day->in_year) ? day : std::nullopt;
+  }
   for (const Token& month : own.size() == 1 ? other : Tokens()) {
     const auto day = due_day_in(std::vector{own[0], month});
     if (day && day->in_year) return day;

@@ -120,6 +120,21 @@ Match ask_about_other_time(const Input& input, const Reading& reading) {
   const auto adds_task = [](const Commands& one) { return std::holds_alternative<Add>(one.at(0)); };
   if (std::ranges::none_of(reading.options, adds_task)) return std::nullopt;  // It is no guess.
   const Command& first = reading.options[0].at(0);
+  if (const auto* page = std::get_if<StartPage>(&first);
+      page != nullptr && !page->text.empty() && has_condition(input.line, page->text)) {
+    return ask_about_delay(input, *page);
+  }
+  const auto begins_later = [&](const Token& token) {
+    return starts_with_later_time({&token, input.line.data() + input.line.size()});
+  };
+  const auto* change = std::get_if<SetIncident>(&first);
+  const bool only_sets_severity =
+      change != nullptr && *change == SetIncident{.severity = change->severity};
+  if ((std::holds_alternative<Acknowledge>(first) || only_sets_severity) &&
+      std::ranges::any_of(input.line, begins_later)) {
+    return ask("I changed nothing, because I can't wait for a time. The second button acts now.",
+               {Add{std::string(text_of(input.line))}, first});
+  }
   if (const auto* snooze = std::get_if<Snooze>(&first);
       snooze != nullptr && has_other_time(input.line, snooze->duration, {})) {
     return ask_or_add(input, {Help{"snooze"}},

@@ -127,7 +127,8 @@ TEST_F(AwayInSlack, UnclearDaysChangeNothing) {
        {"away soon", "away 2 weeks", "away 31 feb to 3 mar", "away tomorrow?", "away 3 aug",
         "away 16 aug to 9 aug", "away 2027-08-16 to 2027-08-09", "away 2027-07-01 to 2027-07-02",
         "away from monday", "away tomorrow afternoon", "away tomorrow for 2 hours",
-        "away friday and 2027-07-01"}) {
+        "away friday and 2027-07-01", "away thursday and friday next week",
+        "away wed-fri next week", "away friday in 2 weeks"}) {
     EXPECT_THAT(team.ir(text), Not(HasSubstr("You are away"))) << text;
     EXPECT_THAT(absences(), IsEmpty()) << text;
   }
