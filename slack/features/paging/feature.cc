@@ -388,7 +388,7 @@ class PagingFeature final : public Feature {
          test(&TestPages::serve_room), lenient()},
         {"POST", "/api/v1/providers/{}/test-page", Access::kOperator,
          "Send a test page through a provider: {to}", test(&TestPages::serve_provider), lenient()},
-        {"POST", "/api/v1/people/{}/calendar", Access::kResponder, "Get a calendar address",
+        {"POST", "/api/v1/people/{}/calendar", Access::kFullSignIn, "Get a calendar address",
          member(post_calendar_address), lenient()},
         {"DELETE", "/api/v1/people/{}/calendar", Access::kResponder, "Revoke a calendar address",
          member(delete_calendar_address), lenient()},

@@ -183,10 +183,8 @@ bool is_quieter(const AlertConfig& config, const Routing& one, const Routing& ot
   const auto reaches = [](const Routing& routing) {
     return !routing.policies.empty() && !routing.lacks_service;
   };
-  constexpr auto kNever = std::chrono::seconds::max();
   return (reaches(other) && !reaches(one)) || (other.is_urgent && !one.is_urgent) ||
          (waits(one) && !waits(other)) ||
-         one.close_after.value_or(kNever) < other.close_after.value_or(kNever) ||
          urgency_rank(config.settings, one.severity) >
              urgency_rank(config.settings, other.severity);
 }
@@ -196,6 +194,9 @@ Routing route_by_rule(const AlertConfig& config, const Rule& rule, const AlertTo
   Routing by_any_name = route_once(config, rule, alert, &has_other_name);
   if (!has_other_name) return by_any_name;
   Routing by_own_word = route_once(config, rule, alert, nullptr);
+  constexpr auto kNever = std::chrono::seconds::max();
+  if (by_any_name.close_after.value_or(kNever) < by_own_word.close_after.value_or(kNever))
+    by_any_name.close_after = by_own_word.close_after;
   return is_quieter(config, by_any_name, by_own_word) ? std::move(by_own_word)
                                                       : std::move(by_any_name);
 }

@@ -29,6 +29,12 @@ TEST(SeverityNames, ARouteTakesTheSeverityUnderAnyOfThem) {
   EXPECT_THAT(first_for_severity(others, "error"), ElementsAre("ntfy cy"));
 }
 
+TEST(SeverityNames, ARouteThatClosesAlertsTakesThemToo) {
+  const std::string file = shop_with_routes(
+      R"({"match": {"severity": "SEV1"}, "policy": "managers", "close_after": "24h"})");
+  EXPECT_THAT(first_for_severity(file, "critical"), ElementsAre("ntfy cy"));
+}
+
 TEST(SeverityNames, ARouteBeforeOneThatSilencesTheRestStillPages) {
   const std::string file = shop_with_routes(
       R"({"match": {"severity": "SEV1"}, "policy": "managers"}, {"match": {}, "notify": false})");

@@ -27,6 +27,7 @@ TEST_F(PageSession, CannotUseContactsOrManageAndSaysHowToSignInFully) {
   const json away{{"start", "2099-01-01T00:00:00Z"}, {"end", "2099-01-02T00:00:00Z"}};
   const std::vector<std::tuple<std::string, std::string, json>> requests{
       {"GET", "/people/me/contacts", json()},
+      {"POST", "/people/me/calendar", json::object()},
       {"GET", "/configuration?section=services&name=pay", json()},
       {"POST", "/configuration", json::parse(R"({"teams": {"pay": {"managers": ["U1", "U3"]}}})")},
       {"GET", "/services/pay/tokens", json()},
