@@ -117,8 +117,7 @@ TEST_F(ApplyQuestions, SomeoneWhoCannotBePagedIsAskedAboutOnlyByTheChangeThatCau
                 HasSubstr("$.schedules.weeks: Bob cannot be paged"));
   }
   EXPECT_THAT(
-      apply("{people: {cy: {name: Cy}}, policies: {db: {steps: [{notify: [{person: cy}]}]}}}", {},
-            1),
+      apply("people: {cy: {name: Cy}}\npolicies: {db: {steps: [{notify: [{person: cy}]}]}}", {}, 1),
       HasSubstr("$.policies.db: Cy cannot be paged"));
   apply("people: {cy: {name: Cy}}");
 }
