@@ -65,7 +65,6 @@ void enable_personas(const Options& options, node::ReplicaConfig& config) {
   enable_oauth({}, config);
   config.app.of<slack::PersonaSettings>() = {options.persona_queue, options.persona_queue,
                                              kPersonaSweep};
-  if (!config.gossip.cluster_secret) config.gossip.cluster_secret = cluster_secret_of(options.seed);
 }
 
 }  // namespace
@@ -141,6 +140,9 @@ node::ReplicaConfig config_of(const Options& options, NodeIndex node, const Setu
   gossip.operators = setup.operators;
   gossip.roster = setup.roster;
   gossip.cluster_secret = setup.cluster_secret;
+  // OAuth needs one, and so do the invitations of the alert workload's people.
+  if (!gossip.cluster_secret && (options.personas > 0 || options.alerts > 0))
+    gossip.cluster_secret = cluster_secret_of(options.seed);
   if (!setup.operators.empty()) gossip.address = name_of(node);
   gossip.listen = name_of(node);
   if (options.faults.contains(FaultKind::kMove)) gossip.seeds = {kSeedName};
