@@ -2,6 +2,7 @@
 
 #include <cstdlib>
 #include <fstream>
+#include "crdt/base/byte_io.h"
 #include "crdt/repository/local_rows.h"
 
 namespace tests::incident {
@@ -76,8 +77,11 @@ void Team::stop_until(crdt::WallTime time, std::optional<std::size_t> absent) {
   run();
   for (std::size_t peer = 0; peer < cluster.size(); ++peer) {
     if (cluster.running(peer)) cluster.crash(peer);
-    // The stop stands for idle time, so the peers must not report it as an outage.
-    crdt::LocalRows(cluster.store(peer).begin(), "alerts").erase("uptime");
+    // The stop stands for idle time, so it is no outage, and it counts toward expiry.
+    crdt::Transaction& txn = cluster.store(peer).begin();
+    crdt::LocalRows(txn, "alerts").erase("uptime");
+    crdt::LocalRows(txn, "retention")
+        .put("time", crdt::big_endian(static_cast<std::uint64_t>(time.time_since_epoch().count())));
     ASSERT_TRUE(cluster.store(peer).commit());
   }
   ASSERT_GT(time, now());

@@ -120,7 +120,7 @@ TEST(Heartbeats, AMistypedSeverityIsRefusedAsInASource) {
   EXPECT_THAT(refusal(), HasSubstr("sources.c.severity.map.1: \"hgih"));
   file["sources"]["c"]["severity"]["map"]["1"] = "high";
   EXPECT_THAT(refusal(), HasSubstr("heartbeats.a.severity: \"critcal"));
-  file["heartbeats"]["a"]["severity"] = "critical";
+  file["heartbeats"]["a"]["severity"] = "error";
   EXPECT_THAT(team.apply(file)["warnings"].get<std::vector<std::string>>(),
               ElementsAre(HasSubstr("pages for them: a, b."),
                           HasSubstr("Alerts of SEV2 without a service")));

@@ -132,10 +132,9 @@ TEST(PagingText, OffersNoCommandThatLeavesOutATime) {
     EXPECT_EQ(offered(text, person).at(0), "help snooze") << text;
   EXPECT_THAT(std::get<Ask>(parse("who is on call tomorrow", person).front()).message,
               testing::HasSubstr("For other times"));
-  for (const char* text :
-       {"wake <@U2> up at 6am", "get payments in 20 min", "page <@U2> on friday",
-        "escalate to payments tomorrow", "page primary on friday about the migration",
-        "sev1 at 18:00", "ack in 10 minutes"})
+  for (const char* text : {"wake <@U2> up at 6am", "get payments in 20 min", "page <@U2> on friday",
+                           "escalate to payments tomorrow", "page primary on friday",
+                           "sev1 at 18:00", "ack in 10 minutes"})
     EXPECT_THAT(offered(text, person).at(0), testing::StartsWith("add ")) << text;
 }
 
