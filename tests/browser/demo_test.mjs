@@ -58,11 +58,20 @@ async function checkConsole(page) {
   assert.deepEqual(await page.locator(".banner").allInnerTexts(), []);
 }
 
+// Only a heartbeat and backups are missing, because both need something outside the demo.
 async function checkSetupIsComplete(demo) {
   await demo.type("wait");
   for (const peer of [1, 2, 3]) {
-    assert.deepEqual((await demo.api(peer, "GET", "/health")).findings, []);
-    assert.doesNotMatch(await muster("doctor", "--data", demo.store(peer)), /Action:/);
+    const { findings } = await demo.api(peer, "GET", "/health");
+    assert.deepEqual(
+      findings.map(({ name }) => name),
+      ["no-heartbeat"],
+    );
+    const report = await muster("doctor", "--data", demo.store(peer));
+    assert.deepEqual(report.match(/^(Note|Problem): .*/gm), [
+      "Note: no-heartbeat",
+      "Note: no-backup",
+    ]);
   }
 }
 
