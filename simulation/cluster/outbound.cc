@@ -2,7 +2,7 @@
 
 #include "gossip/protocol/seed_dial.h"
 #include "simulation/plan/setup.h"
-#include "slack/fake/tracker.h"
+#include "slack/fake/trackers/tracker.h"
 
 namespace simulation {
 

@@ -15,7 +15,7 @@
 #include "simulation/plan/options.h"
 #include "simulation/plan/plan.h"
 #include "slack/fake/core/setup.h"
-#include "slack/fake/tracker.h"
+#include "slack/fake/trackers/tracker.h"
 
 namespace simulation {
 

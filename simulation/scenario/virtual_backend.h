@@ -10,7 +10,7 @@
 #include "simulation/cluster/cluster.h"
 #include "simulation/run/diagram_recorder.h"
 #include "simulation/scenario/confirmed_changes.h"
-#include "slack/fake/tracker.h"
+#include "slack/fake/trackers/tracker.h"
 
 namespace simulation {
 

@@ -48,7 +48,7 @@ const std::vector<std::string_view> kFolderOrder = {
     "slack/workspace/persona/front",
     kAnySlackFeature,
 
-    "slack", "slack/fake/core", "slack/fake/channels", "slack/fake",
+    "slack", "slack/fake/core", "slack/fake/channels", "slack/fake/trackers", "slack/fake",
 
     "node/core", "node/state", "node/findings", "node/audit", "node/feed",
     "node/admin/settings", "node/admin",

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "simulation/providers/fake_providers.h"
-#include "slack/fake/tracker.h"
+#include "slack/fake/trackers/tracker.h"
 #include "tests/node/replica/alerts/desk.h"
 
 namespace tests::paging {

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "slack/fake/tracker.h"
+#include "slack/fake/trackers/tracker.h"
 #include "tests/support/replica_cluster.h"
 
 namespace tests::tickets {

@@ -11,7 +11,7 @@
 #include "slack/base/text/markdown.h"
 #include "slack/base/text/typed_text.h"
 #include "slack/base/text/utf8.h"
-#include "slack/fake/tracker.h"
+#include "slack/fake/trackers/tracker.h"
 #include "slack/features/tickets/exchange.h"
 
 namespace tests {
