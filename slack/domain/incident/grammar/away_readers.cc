@@ -26,7 +26,7 @@ constexpr std::size_t kAbsenceIdBytesMax = 64;
 constexpr std::string_view kTimeOffNouns =
     "away holiday holidays vacation ooo pto sick unavailable out-of-office day-off time-off";
 // These mean time off only beside one of the next two lists. "off tomorrow" may be about a job.
-constexpr std::string_view kVagueTimeOffWords = "off out leave";
+constexpr std::string_view kVagueTimeOffWords = "off out leave half";
 constexpr std::string_view kKindsOfTimeOff =
     "office day days time annual parental maternity paternity medical";
 constexpr std::string_view kAbsentSubjects = "i'm im i'll am be on";
@@ -269,10 +269,13 @@ Reading read_away_without_days(const Input& input, Tokens rest) {
   return ask_for_days(input);
 }
 
-bool is_about_days(Tokens tokens) {
-  return !tokens.empty() && std::ranges::all_of(tokens, [](const Token& token) {
-    return is_about_time({&token, 1}) || is(token, "from for to until till through and next");
-  });
+// True of no words, and of "next week except wednesday". In "I'm off 3", the number is a task.
+bool may_begin_with_days(Tokens tokens) {
+  if (tokens.size() == 1 && parse_ref(tokens[0].key)) return false;
+  return std::ranges::all_of(
+      tokens.first(std::min<std::size_t>(tokens.size(), 2)), [](const Token& token) {
+        return is_about_time({&token, 1}) || is(token, "from for to until till through and next");
+      });
 }
 
 }  // namespace
@@ -285,21 +288,23 @@ Match read_away(const Input& input, Tokens tokens) {
   if (ends_with_off) when = when.first(when.size() - 1);
   const bool has_noun = has_any(lead, kTimeOffNouns);
   if (!has_noun && !ends_with_off && !has_any(lead, kVagueTimeOffWords)) return std::nullopt;
-  const bool names_time_off = has_noun || has_any(lead, kKindsOfTimeOff);
+  const bool is_clear =
+      has_noun || has_any(lead, kKindsOfTimeOff) || has_any(lead, kAbsentSubjects);
 
   Commands options;
   for (std::vector<TimeAway>& times : times_away_in(input, when))
     options.emplace_back(PagerCommand{.kind = PagerCommand::Kind::kAway, .away = std::move(times)});
   const bool asks =
       is_question(input.line) || (lead.size() > 1 && is(lead[0], "am will") && is(lead[1], "i"));
-  if (options.empty() || asks) {
+  // "half day tomorrow" does not say which half.
+  if (options.empty() || asks || has_any(lead, "half")) {
     const Tokens verb = skip(tokens, "i i'm im i'll am will be on");
     if (!verb.empty() && is(verb[0], "away")) return read_away_without_days(input, verb.subspan(1));
-    return names_time_off && is_about_days(when) ? Match(ask_for_days(input)) : std::nullopt;
+    return is_clear && may_begin_with_days(when) ? Match(ask_for_days(input)) : std::nullopt;
   }
   if (options.size() > 1)
     return ask_or_add(input, std::move(options), "You are not marked as away. Which do you mean?");
-  if (names_time_off || has_any(lead, kAbsentSubjects)) return Reading{std::move(options[0])};
+  if (is_clear) return Reading{std::move(options[0])};
   return ask_or_add(input, std::move(options), "Are you away then?");
 }
 

@@ -38,6 +38,7 @@ bool speaks_of_joining(Tokens tokens) {
 
 constexpr std::string_view kWeekdayWords =
     "monday tuesday wednesday thursday friday saturday sunday mon tue wed thu fri sat sun";
+constexpr std::string_view kReasonWords = "about re regarding because for to if";
 
 // Whether the text begins by saying when to act. A colon ends the command, and begins its text.
 // "when users log in, they get a 500" and "join if you can" are for the responder to read.
@@ -114,42 +115,43 @@ bool has_other_time(Tokens line, std::chrono::seconds duration, std::string_view
   return false;
 }
 
-// An answer, a change of shift and a request for cover all begin now. Returns the question to ask
-// in place of a guess that would leave out what the line says about time.
-Match ask_about_other_time(const Input& input, const Reading& reading) {
-  const auto adds_task = [](const Commands& one) { return std::holds_alternative<Add>(one.at(0)); };
-  if (std::ranges::none_of(reading.options, adds_task)) return std::nullopt;  // It is no guess.
-  const Command& first = reading.options[0].at(0);
-  if (const auto* page = std::get_if<StartPage>(&first);
-      page != nullptr && !page->text.empty() && has_condition(input.line, page->text)) {
-    return ask_about_delay(input, *page);
-  }
-  const auto begins_later = [&](const Token& token) {
-    return starts_with_later_time({&token, input.line.data() + input.line.size()});
-  };
-  const auto* change = std::get_if<SetIncident>(&first);
-  const bool only_sets_severity =
-      change != nullptr && *change == SetIncident{.severity = change->severity};
-  if ((std::holds_alternative<Acknowledge>(first) || only_sets_severity) &&
-      std::ranges::any_of(input.line, begins_later)) {
-    return ask("I changed nothing, because I can't wait for a time. The second button acts now.",
-               {Add{std::string(text_of(input.line))}, first});
-  }
-  if (const auto* snooze = std::get_if<Snooze>(&first);
-      snooze != nullptr && has_other_time(input.line, snooze->duration, {})) {
+// Every command acts now. Returns whether this one would leave out what the line says about time.
+// A snooze and a shift have no text, so any other time counts. Elsewhere, only a later start does.
+bool leaves_out_time(Tokens line, const Command& command) {
+  if (const auto* page = std::get_if<StartPage>(&command))
+    return !page->text.empty() && has_condition(line, page->text);
+  if (const auto* snooze = std::get_if<Snooze>(&command))
+    return has_other_time(line, snooze->duration, {});
+  if (const auto* shift = std::get_if<OnCall>(&command))
+    return has_other_time(line, shift->duration, shift->schedule);
+  const auto* change = std::get_if<SetIncident>(&command);
+  const bool is_answer = std::holds_alternative<Acknowledge>(command);
+  if (!is_answer && (change == nullptr || change->update || change->title)) return false;
+  return std::ranges::any_of(line, [&](const Token& token) {
+    const Tokens rest(&token, line.data() + line.size());
+    return starts_with_later_time(rest) ||
+           (is_answer && is(token, "until till for") && has_other_time(rest, {}, {}));
+  });
+}
+
+// Returns the question that takes the place of such a command.
+Reading ask_about_time(const Input& input, const Command& command) {
+  if (std::holds_alternative<StartPage>(command)) return ask_about_delay(input, command);
+  if (std::holds_alternative<Snooze>(command)) {
     return ask_or_add(input, {Help{"snooze"}},
                       "I snoozed nothing. A snooze begins now and takes a duration, as in "
                       "`snooze 8h`.");
   }
-  if (std::holds_alternative<Acknowledge>(first) && has_any(input.line, "until till for") &&
-      has_other_time(input.line, {}, {})) {
-    return ask_or_add(input, {Help{"snooze"}},
-                      "I acknowledged nothing. `ack` takes no time. To be paged again later, use "
-                      "a snooze, as in `snooze 8h`.");
+  if (std::holds_alternative<Acknowledge>(command)) {
+    return ask_or_add(input, {Help{"snooze"}, command},
+                      "I acknowledged nothing. `ack` acts now and takes no time. To be paged again "
+                      "later, use a snooze, as in `snooze 8h`.");
   }
-  const auto* shift = std::get_if<OnCall>(&first);
-  if (shift == nullptr || !has_other_time(input.line, shift->duration, shift->schedule))
-    return std::nullopt;
+  const auto* shift = std::get_if<OnCall>(&command);
+  if (shift == nullptr) {
+    return ask("I changed nothing, because I can't wait for a time. The second button acts now.",
+               {Add{std::string(text_of(input.line))}, command});
+  }
   if (shift->swap == OnCall::Swap::kAsk) {
     return ask_or_add(input, {Help{"away"}},
                       "To ask for cover at a certain time, say when you are away, as in "
@@ -170,6 +172,10 @@ Match ask_about_other_time(const Input& input, const Reading& reading) {
 bool starts_with_later_time(Tokens text) {
   if (text.empty()) return false;
   if (is(text[0], "later tomorrow tonight")) return true;
+  // The time ends where the reason begins, as in "on friday about the certificate".
+  const auto begins_reason = [](const Token& token) { return is(token, kReasonWords); };
+  const bool is_vague = text.size() > 1 && is(text[0], "at") && is(text[1], "about");
+  text = {text.begin(), std::find_if(text.begin() + (is_vague ? 2 : 1), text.end(), begins_reason)};
   const Tokens day = skip(text, "on this next");
   if (!day.empty() && (is(day[0], kWeekdayWords) || is(day[0], "week"))) return is_about_time(day);
   const Tokens rest = text.subspan(1);
@@ -191,11 +197,12 @@ Reading ask_about_delay(const Input& input, Command command) {
 
 Reading with_doubts(const Input& input, Reading reading) {
   if (!input.from_person()) return reading;
-  if (const auto* page = std::get_if<StartPage>(&reading.command);
-      page != nullptr && !page->text.empty() && has_condition(input.line, page->text)) {
-    return ask_about_delay(input, *page);
-  }
-  if (Match match = ask_about_other_time(input, reading)) return *std::move(match);
+  const auto adds_task = [](const Commands& one) { return std::holds_alternative<Add>(one.at(0)); };
+  const bool is_guess = std::ranges::any_of(reading.options, adds_task);
+  const Command& first = is_guess ? reading.options[0].at(0) : reading.command;
+  // Of the commands that are read for certain, only a page has text that can hide a time.
+  if ((is_guess || std::holds_alternative<StartPage>(first)) && leaves_out_time(input.line, first))
+    return ask_about_time(input, first);
   if (asks_about_paging_first(input, reading)) return with_on_call_first(std::move(reading));
   if (reading.asks() && asks_for_facts(input.line) && offers_change_first(reading)) {
     const auto* action = std::get_if<TaskAction>(&reading.options[0][0]);

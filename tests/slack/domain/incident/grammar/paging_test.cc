@@ -128,14 +128,19 @@ TEST(PagingText, OffersNoCommandThatLeavesOutATime) {
         << text;
   }
   EXPECT_EQ(offered("cover me on 10 jan", person).at(0), "help away");
-  for (const char* text : {"mute until 9am", "ack until 9am"})
+  for (const char* text : {"mute until 9am", "ack until 9am", "ack in 10 minutes"})
     EXPECT_EQ(offered(text, person).at(0), "help snooze") << text;
   EXPECT_THAT(std::get<Ask>(parse("who is on call tomorrow", person).front()).message,
               testing::HasSubstr("For other times"));
-  for (const char* text : {"wake <@U2> up at 6am", "get payments in 20 min", "page <@U2> on friday",
-                           "escalate to payments tomorrow", "page primary on friday",
-                           "sev1 at 18:00", "ack in 10 minutes"})
+  for (const char* text :
+       {"wake <@U2> up at 6am", "get payments in 20 min", "page <@U2> on friday",
+        "escalate to payments tomorrow", "page primary on friday",
+        "page primary on friday about the certificate", "page <@U2> at 6am for the cutover",
+        "page <@U2> at about 6am", "sev1 at 18:00", "sev1 at 18:00 if it goes on"})
     EXPECT_THAT(offered(text, person).at(0), testing::StartsWith("add ")) << text;
+  EXPECT_THAT(offered("ack until 9am", person), testing::Contains("ack"));
+  for (const std::string text : {"about friday", "on friday we broke the cache", "at risk"})
+    expect_from_people({"page <@U2> " + text}, StartPage{{"U2"}, "", text});
 }
 
 TEST(PagingText, AQuestionOffersNoPageFirst) {
@@ -150,6 +155,12 @@ TEST(PagingText, AQuestionOffersNoPageFirst) {
         << text;
   }
   EXPECT_EQ(offered("can you get payments in here?", person).at(0), "page payments");
+}
+
+TEST(AwayText, AsksForTheDaysOfTimeOffThatItCannotRead) {
+  for (const char* text : {"out sick", "I'm out", "half day tomorrow", "half day off tomorrow",
+                           "ooo next week except wednesday", "on leave from 1 feb"})
+    EXPECT_EQ(offered(text, tests::with_paging(Source::kSlashCommand)).at(0), "away") << text;
 }
 
 TEST(AwayText, LeavesOtherTextAlone) {
