@@ -1787,6 +1787,7 @@ paths:
       x-roles: [operator]
       parameters:
         - $ref: '#/components/parameters/Name'
+        - $ref: '#/components/parameters/Confirm'
         - $ref: '#/components/parameters/Wait'
         - $ref: '#/components/parameters/Timeout'
       requestBody:
@@ -1804,6 +1805,7 @@ paths:
       x-roles: [operator]
       parameters:
         - $ref: '#/components/parameters/Name'
+        - $ref: '#/components/parameters/Confirm'
         - $ref: '#/components/parameters/Wait'
         - $ref: '#/components/parameters/Timeout'
       responses:
@@ -2152,6 +2154,11 @@ components:
       schema: {type: string}
     Limit: {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 200, default: 50}}
     After: {name: after, in: query, description: The `next` of the previous page., schema: {type: string}}
+    Confirm:
+      name: confirm
+      in: query
+      description: With `false`, a change gets 428 if someone on call could no longer be paged.
+      schema: {type: boolean}
     Wait:
       name: wait
       in: query

@@ -58,6 +58,7 @@ struct AdminContext {
   std::optional<crdt::WallTime> slack_now;  // Slack's time, if a recent request showed it.
   // Why this peer accepts no changes (it is joining, leaving or catching up), or empty.
   std::string_view unavailable;
+  bool has_old_copy;  // See crdt/repository/catch_up_stage.h.
   // Stores and pushes a change, and returns its log row. For a duplicate, returns the last row.
   std::function<crdt::Result<std::uint64_t>(crdt::Change)> apply;
   // Replies with `body` once log row `seq` meets `concern`, or the concern times out. Adds the

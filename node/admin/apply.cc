@@ -12,6 +12,7 @@
 #include "node/admin/people_changes.h"
 #include "node/admin/previews.h"
 #include "node/admin/settings_copy.h"
+#include "node/state/keyring.h"
 #include "slack/base/json/json_file.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/ascii.h"
@@ -199,13 +200,9 @@ std::string unknown_key_warning(const std::string& key) {
 crdt::Result<std::vector<std::string>> config_warnings(AdminContext& context,
                                                        const std::string& key,
                                                        const nlohmann::json& value) {
-  for (const slack::SharedKey& shared : slack::app_hooks().shared_keys) {
-    if (!shared.covers(key)) continue;
+  if (const nlohmann::json file = file_with_setting(key, value); !file.is_null()) {
     const auto stored = context.settings.current();
-    if (!stored || shared.section.empty()) return {};
-    nlohmann::json file;
-    nlohmann::json& section = file[std::string(shared.section)];
-    (shared.is_family() ? section[key.substr(shared.key.size())] : section) = value;
+    if (!stored) return {};
     const slack::PeerView peer = view_of_peer(context);
     const auto plan = plan_apply(file, **stored, false, &peer);
     if (plan && !plan->refusal.empty()) return crdt::Error(plan->refusal);
@@ -214,7 +211,10 @@ crdt::Result<std::vector<std::string>> config_warnings(AdminContext& context,
     return plan ? plan->warnings : std::vector{plan.error().message};
   }
   const bool reserved = slack::to_lower(key).starts_with("incident/");
-  if (!reserved || key == slack::kAppliedKey) return {};
+  const auto covers = [&](const slack::SharedKey& shared) { return shared.covers(key); };
+  if (!reserved || key == slack::kAppliedKey ||
+      std::ranges::any_of(slack::app_hooks().shared_keys, covers))
+    return {};
   return std::vector{unknown_key_warning(key)};
 }
 
@@ -241,7 +241,8 @@ slack::PeerView view_of_peer(AdminContext& context) {
           },
           [&context](std::string_view feature, std::uint16_t version) {
             return context.peer != nullptr && context.peer->knows_older(feature, version);
-          }};
+          },
+          [&context] { return member_names(context.config.name, context.peer); }};
 }
 
 void serve_section(AdminContext& context, const AdminRequest& request) {

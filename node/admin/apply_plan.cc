@@ -257,18 +257,21 @@ crdt::Result<ApplyPlan> plan_apply(const nlohmann::json& given, const StoredSett
   return plan;
 }
 
+nlohmann::json file_with_setting(const std::string& key, const nlohmann::json& value) {
+  nlohmann::json file;
+  for (const slack::SharedKey& shared : apply_sections()) {
+    if (!shared.covers(key)) continue;
+    nlohmann::json& section = file[std::string(shared.section)];
+    (shared.is_family() ? section[key.substr(shared.key.size())] : section) = value;
+  }
+  return file;
+}
+
 nlohmann::json resolved_setting(const std::string& key, const nlohmann::json& value,
                                 const StoredSettings& stored, const slack::PeerView& peer) {
-  for (const slack::SharedKey& shared : apply_sections()) {
-    if (!shared.covers(key) || !shared.is_family()) continue;
-    const std::string section(shared.section);
-    const std::string name = key.substr(shared.key.size());
-    nlohmann::json file;
-    file[section][name] = value;
-    if (const auto resolved = with_resolved_people(file, {file, {}, &peer, &stored}))
-      return resolved->at(section).at(name);
-  }
-  return value;
+  const nlohmann::json file = file_with_setting(key, value);
+  const auto resolved = with_resolved_people(file, {file, {}, &peer, &stored});
+  return resolved ? resolved->front().front() : value;
 }
 
 StoredSettings stored_sections(const nlohmann::json& file, const StoredSettings& stored) {

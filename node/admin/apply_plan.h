@@ -46,8 +46,12 @@ struct ApplyPlan {
                                                  const StoredSettings& stored, bool prune,
                                                  const slack::PeerView* peer = nullptr);
 
+// Returns the file that sets only this key, or deletes it if `value` is null. Returns null if no
+// section has the key.
+[[nodiscard]] nlohmann::json file_with_setting(const std::string& key, const nlohmann::json& value);
+
 // Returns a value for `muster config set` with its people and local times as an apply would store
-// them. Returns it unchanged if it names someone unknown.
+// them. Returns it unchanged if it names someone unknown. REQUIRES the key of a named entry.
 [[nodiscard]] nlohmann::json resolved_setting(const std::string& key, const nlohmann::json& value,
                                               const StoredSettings& stored,
                                               const slack::PeerView& peer);

@@ -5,7 +5,6 @@
 #include "node/admin/apply.h"
 #include "node/admin/grants.h"
 #include "node/admin/local_sessions.h"
-#include "node/admin/old_copy.h"
 #include "node/core/sender_token.h"
 #include "slack/base/text/utf8.h"
 #include "slack/domain/oncall/admission.h"
@@ -73,7 +72,7 @@ TokenSearch search_tokens(AdminContext& context, std::string_view authorization,
   if (!token && from_sender) token = find_service_key(context, bearer_token(authorization));
   // An old copy may lack a revocation. That is worth the risk only for alerts.
   const bool is_sender = token && token->role == AdminRole::kAlerts;
-  if (!is_sender && has_old_copy(context)) return {std::nullopt, true};
+  if (!is_sender && context.has_old_copy) return {std::nullopt, true};
   return {std::move(token)};
 }
 
@@ -111,7 +110,7 @@ std::string console_author(const slack::Caller& caller) {
   return slack::to_valid_utf8(caller.name.substr(0, kNameBytesMax)).append(kConsoleAuthorSuffix);
 }
 
-bool knows_grants(AdminContext& context) { return reads_grants(context) && !has_old_copy(context); }
+bool knows_grants(AdminContext& context) { return reads_grants(context) && !context.has_old_copy; }
 
 std::optional<AdminToken> find_valid_token(AdminContext& context, std::string_view authorization) {
   return search_tokens(context, authorization, false).token;

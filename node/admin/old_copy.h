@@ -5,8 +5,6 @@
 
 namespace node {
 
-[[nodiscard]] bool has_old_copy(const AdminContext& context);
-
 // For a request that admits a peer or a person, replaces a key or purges data. Each depends on
 // members and settings that the copy may have wrong. Returns whether it has refused.
 [[nodiscard]] bool refuse_with_old_copy(AdminContext& context, const AdminRequest& request);

@@ -144,7 +144,7 @@ bool refuse_without_roster(AdminContext& context, const AdminRequest& request) {
 // Whether the entry may be what makes this peer available: one about itself, or the removal of a
 // peer for which its old copy waits.
 bool may_end_wait(const AdminContext& context, const gossip::RosterEntry& entry) {
-  if (entry.member.state == RosterState::kRemoved && has_old_copy(context)) return true;
+  if (entry.member.state == RosterState::kRemoved && context.has_old_copy) return true;
   const gossip::RosterStatus* self = context.peer->self();
   return self != nullptr && self->member.node_key == entry.member.node_key;
 }

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "node/admin/apply.h"
 #include "node/admin/audit.h"
 #include "node/admin/caller.h"
 #include "node/admin/config_key.h"
@@ -12,6 +13,7 @@
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/comma_list.h"
 #include "slack/base/text/typed_text.h"
+#include "slack/domain/changes/unpageable.h"
 #include "slack/domain/oncall/contacts/provider.h"
 #include "slack/runtime/hooks/release.h"
 #include "slack/workspace/feature/sealed_values.h"
@@ -84,10 +86,11 @@ bool has_peer_before(const gossip::Peer& peer, const slack::Release& release) {
 }
 
 AccessRefusal unconfirmed_retention(std::int64_t days_now, std::int64_t days) {
-  return {428, crdt::concat("records are kept for ", std::to_string(days_now),
-                            " days, and those older than ", std::to_string(days),
-                            " days would be purged for good; confirm that with --yes, or with "
-                            "?confirm=true in the API")};
+  return {kNeedsConfirmation,
+          crdt::concat("records are kept for ", std::to_string(days_now),
+                       " days, and those older than ", std::to_string(days),
+                       " days would be purged for good; confirm that with --yes, or with "
+                       "?confirm=true in the API")};
 }
 
 using SectionEdited = boost::system::result<void, AccessRefusal>;
@@ -192,6 +195,36 @@ SectionEdited share_section(AdminContext& context, const AdminRequest& request,
   return store_section(context, state, form, nullptr, edit);
 }
 
+// Returns those on call whom the delta would leave without a way to be paged.
+std::vector<std::string> unpageable_after(AdminContext& context, const SectionState& state,
+                                          crdt::Document document, const crdt::Delta& delta) {
+  const std::string& name = state.section.name;
+  document.apply(delta);
+  const nlohmann::json form = read_stored_section(document, state.section, state.vault).form;
+  slack::AppSettings next = context.config.app;
+  if (state.section.provider != nullptr) {
+    SharedSettings& shared = next.of<SharedSettings>();
+    shared.forms.erase(name);
+    if (!form.empty()) shared.forms[name] = form;
+    next.of<slack::oncall::PagingSettings>().shared = shared.providers();
+  } else if (name == kSlackSection && (form.empty() || slack::child(form, "enabled") == false)) {
+    next.has_slack &= state.in_file.contains("bot_token");
+  } else {
+    return {};
+  }
+  return slack::changes::newly_unpageable(view_of_peer(context), next);
+}
+
+std::string unconfirmed_loss(std::vector<std::string> unpageable) {
+  constexpr std::size_t kNamedMax = 5;
+  const std::size_t more = unpageable.size() - std::min(unpageable.size(), kNamedMax);
+  unpageable.resize(unpageable.size() - more);
+  if (more > 0) unpageable.push_back("and " + std::to_string(more) + " more");
+  std::string why = "this change would lose pages; ";
+  for (const std::string& one : unpageable) why += one + "; ";
+  return why + "confirm that with --yes";
+}
+
 // The console can reach only the routes under /api/v1, which edit the providers and the tracker.
 crdt::Result<SettingSection> section_in_path(const AdminRequest& request) {
   const std::string_view target = request.http.target;
@@ -215,14 +248,20 @@ void edit_section(AdminContext& context, const AdminRequest& request,
 
   crdt::Edit edit = admin_edit(
       context, request, request.caller.name.substr(0, crdt::kAuthorBytesMax), key, **document);
-  const SectionEdited edited =
-      write(context, request, {context, *section, **document, vault}, edit);
-  if (!edited) return refuse(context, request, edited.error().status, edited.error().why);
+  const SectionState state(context, *section, **document, vault);
+  if (const SectionEdited edited = write(context, request, state, edit); !edited)
+    return refuse(context, request, edited.error().status, edited.error().why);
+  const bool is_unchanged = edit.empty();
+  crdt::Delta delta = edit.finish();
+  if (!is_unchanged && request.query.at("confirm") == "false") {
+    if (auto lost = unpageable_after(context, state, **document, delta); !lost.empty())
+      return refuse(context, request, kNeedsConfirmation, unconfirmed_loss(std::move(lost)));
+  }
   const bool removes = write == remove_section;
   const char* action = removes ? "settings.remove" : "settings.set";
   if (section->provider != nullptr) action = removes ? "provider.remove" : "provider.set";
-  const auto row = edit.empty() ? context.repository.head()
-                                : apply_audited(context, request, {{{key, edit.finish()}}, {}},
+  const auto row = is_unchanged ? context.repository.head()
+                                : apply_audited(context, request, {{{key, std::move(delta)}}, {}},
                                                 {action, section->name});
   if (!row) return refuse(context, request, 503, row.error().message);
   context.answer_when_replicated(
@@ -306,7 +345,7 @@ std::vector<slack::Route> with_settings_routes(std::vector<slack::Route> routes)
       {"POST", "/settings/", Access::kOperator, "Store this peer's section; ?keep=file|cluster",
        on_node(serve_share_section), lenient({"keep", "confirm", "wait", "timeout"})},
       {"DELETE", "/settings/", Access::kOperator, "Remove a section from the cluster",
-       on_node(serve_remove_section), lenient({"wait", "timeout"})},
+       on_node(serve_remove_section), lenient({"confirm", "wait", "timeout"})},
       {"GET", "/settings-findings", Access::kReader, "List problems with the cluster's settings",
        on_node(serve_settings_findings), lenient()},
   };

@@ -62,6 +62,7 @@ AdminContext AdminEndpoint::make_context() {
       status_,
       slack_time(core_.slack_clock, core_.now),
       core_.why_unavailable(),
+      core_.has_old_copy(),
       [this](const crdt::Change& change) { return apply(change); },
       answer_when_replicated,
       routes_.admin_routes(),
@@ -90,7 +91,7 @@ void AdminEndpoint::tick(const crdt::Now& now) {
   if (!core_.peer) return;
   removal_.tick(now, *core_.peer);
   // A peer that has lost its store learns of its earlier sessions only when it has caught up.
-  if (has_checked_sessions_ || !core_.why_unavailable().empty() || core_.has_old_copy()) return;
+  if (has_checked_sessions_ || !core_.is_current()) return;
   const auto change = end_replaced_sessions(core_.config, core_.repository, now.wall);
   has_checked_sessions_ = change && (change->deltas.empty() || apply(*change));
 }

@@ -49,6 +49,8 @@ struct ReplicaCore {
   [[nodiscard]] bool has_old_copy() const;
   // Returns why operators and background work may not make changes here, or "" if they may.
   [[nodiscard]] std::string_view why_unavailable() const;
+  // Whether this peer may act on its members and settings, as by purging data or sharing a secret.
+  [[nodiscard]] bool is_current() const { return why_unavailable().empty() && !has_old_copy(); }
 
   // Returns an unpredictable secret of 64 hexadecimal digits.
   [[nodiscard]] std::string draw_secret();

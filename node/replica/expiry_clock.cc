@@ -44,22 +44,31 @@ void ExpiryClock::store() {
   if (!time_ || std::chrono::abs(*time_ - stored_) < kExpiryStoreStep) return;
   stored_ = *time_;
   stored_at_ = core_.now.steady;
-  crdt::LocalRows(*core_.transaction, kExpiryRows)
+  write(*core_.transaction, stored_);
+}
+
+void ExpiryClock::write(crdt::Transaction& txn, crdt::WallTime time) {
+  crdt::LocalRows(txn, kExpiryRows)
       .put(kExpiryTimeRow,
-           crdt::big_endian(static_cast<std::uint64_t>(stored_.time_since_epoch().count())));
+           crdt::big_endian(static_cast<std::uint64_t>(time.time_since_epoch().count())));
 }
 
 // A peer that has joined, or was restored, has no stored time. It starts where nothing is due yet.
 std::optional<crdt::WallTime> ExpiryClock::starting_time(crdt::WallTime clock) {
-  const auto row = crdt::LocalRows(*core_.transaction, kExpiryRows).get(kExpiryTimeRow);
-  if (const auto value = row ? *row : std::nullopt) {
-    const auto count = static_cast<std::int64_t>(crdt::ByteReader(*value).number());
-    return stored_ = crdt::WallTime(crdt::WallTime::duration(count));
+  if (start_ == Start::kFromRow) {
+    start_ = Start::kFromClock;
+    const auto row = crdt::LocalRows(*core_.transaction, kExpiryRows).get(kExpiryTimeRow);
+    if (const auto value = row ? *row : std::nullopt) {
+      const auto count = static_cast<std::int64_t>(crdt::ByteReader(*value).number());
+      return stored_ = crdt::WallTime(crdt::WallTime::duration(count));
+    }
   }
   if (!core_.why_unavailable().empty()) return std::nullopt;
   if (const auto oldest = core_.repository.scrub().oldest_record())
     return std::min<crdt::WallTime>(clock, *oldest + core_.config.retention.keep);
-  return has_timelines() ? std::nullopt : std::optional(clock);
+  if (start_ == Start::kFromClock && !has_timelines()) return clock;
+  start_ = Start::kFromOldestRecord;
+  return std::nullopt;
 }
 
 bool ExpiryClock::has_timelines() {

@@ -10,7 +10,6 @@
 #include "node/state/retention.h"
 #include "node/state/write_concern.h"
 #include "slack/features.h"
-#include "slack/runtime/hooks/release.h"
 #include "slack/workspace/users/leavers.h"
 
 namespace node {
@@ -176,9 +175,6 @@ bool FeatureHost::has_older_peer(std::uint16_t version) const {
 
 // Releases before 0.6.0 refuse a link with two signatures, and would lose its acknowledgement.
 std::vector<slack::LinkKey> FeatureHost::link_keys() const {
-  if (core_.keyring.empty() && core_.peer &&
-      core_.peer->knows_older("alerts", slack::kRelease06.alerts))
-    return {};
   return link_keys_of(core_.keyring, core_.config.gossip);
 }
 
@@ -205,15 +201,13 @@ void FeatureHost::audit(const std::string& actor, const slack::AuditEvent& event
 }
 
 std::vector<std::string> FeatureHost::peer_names() const {
-  std::vector<std::string> names{core_.config.name};
-  if (!core_.peer) return names;
-  for (const gossip::Holder& other : core_.peer->holders(0)) names.push_back(other.name);
-  return names;
+  return member_names(core_.config.name, core_.peer ? &*core_.peer : nullptr);
 }
 
 slack::PeerFacts FeatureHost::peer_facts(std::uint16_t version) const {
   constexpr auto kActive = gossip::RosterState::kActive;
   slack::PeerFacts facts{.is_active = core_.member_state().value_or(kActive) == kActive,
+                         .has_old_copy = core_.has_old_copy(),
                          .refused_senders = core_.refused_senders};
   if (!core_.peer) return facts;
   for (const gossip::PeerStatus& peer : core_.peer->status()) {

@@ -178,9 +178,8 @@ class Replica::Impl {
     admin_.tick(now);
     for (const auto& host : features_) keep_earliest(wake_at, host->calls().flush());
     if (core_.peer) {
+      if (core_.is_current()) keep_earliest(wake_at, secrets_.tick(now.steady));
       if (core_.why_unavailable().empty()) {
-        // An old roster may still list a removed peer, which must get no secret.
-        if (!core_.has_old_copy()) keep_earliest(wake_at, secrets_.tick(now.steady));
         for (const auto& host : features_) keep_earliest(wake_at, host->tick(now));
       }
       keep_earliest(wake_at, self_check_.tick());

@@ -13,10 +13,6 @@ namespace node {
 
 using namespace std::chrono_literals;
 
-bool Retention::may_purge() const {
-  return core_.why_unavailable().empty() && !core_.has_old_copy();
-}
-
 // No correct peer purges what Slack may still retry. Without recent Slack timestamps the limit is
 // the local clock plus a day, because refusing a correct peer's cutoff closes the link to it.
 void Retention::limit_cutoff(const crdt::Now& now) {
@@ -58,13 +54,13 @@ void Retention::tick(const crdt::Now& now) {
   if (!due || !unconfirmed_.empty()) return;
   replication_check_ = {};
   // Each key has one owner among the live peers, and only that peer moves the cutoff.
-  if (may_purge() && core_.peer->owns(crdt::kCutoffKey)) move_cutoff(now, before, keep);
+  if (core_.is_current() && core_.peer->owns(crdt::kCutoffKey)) move_cutoff(now, before, keep);
 }
 
 // Purges data that arrived after its channel was purged, from an absent peer or a concurrent write.
 void Retention::repeat_purges(const crdt::Now& now) {
   constexpr int kPurgesMax = 8;  // Per check. Each purge may write a document.
-  if (!may_purge()) return;
+  if (!core_.is_current()) return;
   int checked = 0;
   const auto& documents = core_.repository.cutoff().documents();
   // Resumes after the last document checked, so that one which keeps failing cannot starve the

@@ -27,7 +27,6 @@ class Retention {
  private:
   // The longer of this peer's period and the cluster's.
   [[nodiscard]] std::chrono::seconds period() const;
-  [[nodiscard]] bool may_purge() const;
   // Edits and commits one document. Returns false if it is corrupt or the change is refused.
   [[nodiscard]] bool update(const crdt::Now& now, const std::string& key, const crdt::RequestId& id,
                             const std::function<void(crdt::Edit&)>& write);

@@ -47,6 +47,13 @@ std::vector<gossip::PublicKey> member_keys(const gossip::Peer& peer, const gossi
   return keys;
 }
 
+std::vector<std::string> member_names(const std::string& own, const gossip::Peer* peer) {
+  std::vector<std::string> names{own};
+  if (peer == nullptr) return names;
+  for (const gossip::Holder& other : peer->holders(0)) names.push_back(other.name);
+  return names;
+}
+
 std::vector<gossip::PublicKey> removed_keys(const gossip::Peer& peer) {
   std::vector<gossip::PublicKey> keys;
   for (const auto& [key, status] : peer.roster().members()) {

@@ -22,6 +22,9 @@ namespace node {
 [[nodiscard]] std::vector<slack::LinkKey> link_keys_of(const gossip::Keyring& keyring,
                                                        const gossip::Config& config);
 
+// Returns the names of all members, starting with `own`. `peer` is null while it is read-only.
+[[nodiscard]] std::vector<std::string> member_names(const std::string& own,
+                                                    const gossip::Peer* peer);
 // Returns the keys of all members, starting with this peer's.
 [[nodiscard]] std::vector<gossip::PublicKey> member_keys(const gossip::Peer& peer,
                                                          const gossip::Config& config);

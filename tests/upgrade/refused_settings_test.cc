@@ -21,9 +21,7 @@ services:
 )";
 
 TEST_F(Upgrade, SettingsThatAreNowRefusedStillPageAndCanBeAppliedAgain) {
-  if (!released_has_histories() ||
-      checked_output({released_binary(), "--version"}).starts_with("muster 0.5."))
-    GTEST_SKIP() << "release 0.6.0 is the first that takes all of these settings";
+  if (!released_is_previous()) GTEST_SKIP() << "this release does not take all of these settings";
   const WebhookPhone phone;
   const std::string mail_server = "imap" + phone.url().substr(4);  // No login succeeds there.
   const std::string file = cluster[1].file("mistakes.yaml");

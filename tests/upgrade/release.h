@@ -38,4 +38,9 @@ inline bool released_has_histories() {
          !checked_output({released_binary(), "--version"}).starts_with("muster 0.4.");
 }
 
+// Release 0.6.0 is the only one from which a rolling upgrade is promised.
+inline bool released_is_previous() {
+  return checked_output({released_binary(), "--version"}).starts_with("muster 0.6.");
+}
+
 }  // namespace tests

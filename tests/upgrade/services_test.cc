@@ -132,6 +132,34 @@ TEST_P(UpgradeServices, AnswersHoldEscalationsGoOnAndTheStatusPageStays) {
   EXPECT_TRUE(poll_until([&] { return pages_about_answered() > pages_before; }));
 }
 
+TEST_P(UpgradeServices, EachReleaseTakesTheOthersLinksButOnlyNewOnesSignIn) {
+  if (!released_is_previous()) GTEST_SKIP() << "no rolling upgrade is promised";
+  const auto use = [&](int peer, const json& page, std::string_view path) {
+    const std::string link = page.at("acknowledge_url");
+    return call(peer, {"POST", std::string(path) + link.substr(link.find('?'))});
+  };
+  const auto signs_in = [&](const json& page) {
+    const std::string next(use(1, page, "/paging/sign-in").header("location"));
+    return next.find("#/link/") != next.npos && next.find("#/link/?") == next.npos &&
+           !next.ends_with('/');
+  };
+  const json from_old = fire("old");
+  upgrade(1);
+  EXPECT_EQ(use(1, from_old, "/paging/ack").status, 200);
+  EXPECT_EQ(alert("old")["attention"], "acknowledged");
+  EXPECT_FALSE(signs_in(from_old));
+
+  ASSERT_TRUE(cluster[2].stop() && cluster[3].stop());
+  api(1, "POST", "/alerts/generic",
+      {{"title", "new"}, {"severity", GetParam()}, {"labels", {{"team", "shop"}}}});
+  const json from_new = phone.await("P-ann", "new");
+  for (const int peer : {2, 3}) cluster[peer].start().value();
+  await_convergence(cluster);
+  EXPECT_EQ(use(3, from_new, "/paging/ack").status, 200);
+  EXPECT_EQ(alert("new", 3)["attention"], "acknowledged");
+  EXPECT_TRUE(signs_in(from_new));
+}
+
 TEST_P(UpgradeServices, AnOpsgenieAlertWithoutAPriorityStaysQuietUntilItsNextFiring) {
   if (released_has_histories()) GTEST_SKIP() << "such an alert is urgent in this release";
   const auto report = [&](const char* title) {

@@ -57,8 +57,7 @@ void try_mailbox(const ProviderOptions& options, AdminClient& client) {
 int change_provider(const ProviderOptions& options, AdminClient& client, bool removes) {
   const auto query = wait_query(options.wait);
   if (!query) return failed(query.error(), kUnusable);
-  const auto answer = client.ask(removes ? "DELETE" : "PATCH", options.path() + *query,
-                                 removes ? nlohmann::json() : options.changes);
+  const auto answer = send_section_change(options, client, options.path() + *query, removes);
   if (!answer) return failed(answer.error(), client.failure());
   const std::string name = fields::text_at(*answer, "name");
   const nlohmann::json& wait = slack::child(*answer, "wait");
@@ -123,7 +122,6 @@ void add_providers(CLI::App& app, Action& action) {
           });
   set->add_option("settings", options->words, "KEY=VALUE");
   set->add_option("--test", options->test_to, "Then send a test page to this address");
-  add_wait_options(*set, options->wait);
   add("test", "Send a test page from this peer",
       "For a call, name the provider voice.\n\nExample:\n  muster providers test email "
       "ann@example.com",
@@ -138,7 +136,11 @@ void add_providers(CLI::App& app, Action& action) {
                          [](const ProviderOptions& given, AdminClient& client) {
                            return change_provider(given, client, true);
                          });
-  add_wait_options(*remove, options->wait);
+  for (CLI::App* command : {set, remove}) {
+    command->add_flag("--yes", options->yes,
+                      "Do not ask before leaving someone on call who cannot be paged");
+    add_wait_options(*command, options->wait);
+  }
 }
 
 }  // namespace node::cli

@@ -5,6 +5,7 @@
 #include <iostream>
 
 #include "crdt/base/bytes.h"
+#include "node/admin/shared_settings.h"
 #include "node/cli/cluster/prompt.h"
 #include "node/cli/common/status_table.h"
 #include "node/findings/fields.h"
@@ -42,6 +43,13 @@ std::string section_settings_text(const nlohmann::json& described) {
   return slack::escape_control(slack::trim(text));
 }
 
+bool confirms_refused_change(const HttpAnswer& answer) {
+  if (answer.status != kNeedsConfirmation || !can_prompt()) return false;
+  const std::string why = refusal_in(answer).message;
+  std::cerr << "Warning: " << slack::escape_control(why.substr(0, why.rfind(';'))) << ".\n";
+  return is_confirmed_at_terminal();
+}
+
 }  // namespace
 
 crdt::Result<void> read_section_words(const SettingSection& section, SectionOptions& options) {
@@ -66,6 +74,18 @@ crdt::Result<void> read_section_words(const SettingSection& section, SectionOpti
     }
   }
   return {};
+}
+
+crdt::Result<nlohmann::json> send_section_change(const SectionOptions& options, AdminClient& client,
+                                                 const std::string& target, bool removes) {
+  const auto send = [&](bool is_confirmed) {
+    return client.call(removes ? "DELETE" : "PATCH",
+                       target + (is_confirmed ? "&confirm=true" : "&confirm=false"),
+                       removes ? nlohmann::json() : options.changes);
+  };
+  auto response = send(options.yes);
+  if (response && confirms_refused_change(*response)) response = send(true);
+  return response ? body_in(*response, client.address()) : response.error();
 }
 
 void print_section_change(const SectionOptions& options, const nlohmann::json& answer) {

@@ -17,12 +17,20 @@ struct SectionOptions {
   std::string name;
   std::vector<std::string> words;
   nlohmann::json changes = nlohmann::json::object();  // What the words say.
+  bool yes = false;
   bool json = false;
 };
 
 // Fills in `changes`. It reads secrets, so call it before the client drops privileges.
 [[nodiscard]] crdt::Result<void> read_section_words(const SettingSection& section,
                                                     SectionOptions& options);
+
+// Sends `changes`, or with `removes` a removal, and returns the response. If the peer wants the
+// change confirmed, it asks at the terminal.
+[[nodiscard]] crdt::Result<nlohmann::json> send_section_change(const SectionOptions& options,
+                                                               AdminClient& client,
+                                                               const std::string& target,
+                                                               bool removes);
 
 // Prints the response to a change, unless it is wanted as JSON, and warns of its surprises.
 void print_section_change(const SectionOptions& options, const nlohmann::json& answer);

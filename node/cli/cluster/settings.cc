@@ -7,7 +7,6 @@
 #include <thread>
 
 #include "node/cli/cluster/commands.h"
-#include "node/cli/cluster/prompt.h"
 #include "node/cli/cluster/section_commands.h"
 #include "node/cli/common/peer_action.h"
 #include "node/config/config.h"
@@ -24,28 +23,13 @@ namespace {
 
 struct SharedSettingOptions : SectionOptions {
   std::string keep;
-  bool yes = false;
 };
 
-bool confirms_purge(const HttpAnswer& answer) {
-  constexpr int kNeedsConfirmation = 428;
-  if (answer.status != kNeedsConfirmation || !can_prompt()) return false;
-  const std::string why = refusal_in(answer).message;
-  std::cerr << "Warning: " << why.substr(0, why.find(';')) << ".\n";
-  return is_confirmed_at_terminal();
-}
-
-int change_shared_section(const SharedSettingOptions& options, AdminClient& client,
-                          const char* method) {
+int change_shared_section(const SharedSettingOptions& options, AdminClient& client, bool removes) {
   const auto query = wait_query(options.wait);
   if (!query) return failed(query.error(), kUnusable);
-  const std::string target = "/settings/" + options.name + *query;
-  auto response =
-      client.call(method, target + (options.yes ? "&confirm=true" : ""), options.changes);
-  if (response && confirms_purge(*response))
-    response = client.call(method, target + "&confirm=true", options.changes);
-  if (!response) return failed(response.error(), client.failure());
-  const auto answer = body_in(*response, client.address());
+  const auto answer =
+      send_section_change(options, client, "/settings/" + options.name + *query, removes);
   if (!answer) return failed(answer.error(), client.failure());
   if (options.json) std::cout << slack::json_text(*answer) << "\n";
   print_section_change(options, *answer);
@@ -193,7 +177,7 @@ void add_settings(CLI::App& app, Action& action) {
       "keys.\n\n" +
           example,
       [](const auto& given, AdminClient& client) {
-        return change_shared_section(given, client, "PATCH");
+        return change_shared_section(given, client, false);
       });
   add("list", "Show the settings, without their secrets", "Example:\n  muster settings list",
       [](const auto& given, AdminClient& client) {
@@ -202,7 +186,7 @@ void add_settings(CLI::App& app, Action& action) {
   CLI::App* remove = add("remove", "Remove a section from the cluster",
                          "Example:\n  muster settings remove webhooks.tickets",
                          [](const auto& given, AdminClient& client) {
-                           return change_shared_section(given, client, "DELETE");
+                           return change_shared_section(given, client, true);
                          });
   CLI::App* move = add(
       "move", "Move the settings in this peer's file to the cluster",
@@ -214,11 +198,12 @@ void add_settings(CLI::App& app, Action& action) {
                      "slack, urls, webhooks.NAME, s3, oidc, retention, heartbeat, tracker, "
                      "personas or a provider")
         ->required(command != move);
+    command->add_flag("--yes", options->yes,
+                      "Do not ask before shortening the retention, or before leaving someone on "
+                      "call who cannot be paged");
     add_wait_options(*command, options->wait);
   }
   set->add_option("settings", options->words, "KEY=VALUE");
-  for (CLI::App* command : {set, move})
-    command->add_flag("--yes", options->yes, "Shorten the retention without asking");
   move->add_option("--keep", options->keep, "Whose settings count if the two differ")
       ->transform(CLI::IsMember({"file", "cluster"}, CLI::ignore_case));
 }

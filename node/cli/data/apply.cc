@@ -4,17 +4,16 @@
 #include <iostream>
 #include <memory>
 #include "node/admin/apply_plan.h"
-#include "node/cli/cluster/prompt.h"
 #include "node/cli/common/admin_client.h"
 #include "node/cli/common/invoking_user.h"
 #include "node/cli/common/machine_time.h"
 #include "node/cli/common/wait_options.h"
 #include "node/cli/data/commands.h"
+#include "node/cli/data/risks.h"
 #include "node/core/display_text.h"
 #include "node/os/log.h"
 #include "node/os/named_file.h"
 #include "slack/base/json/json_reader.h"
-#include "slack/base/text/ascii.h"
 #include "slack/base/text/form.h"
 
 namespace node::cli {
@@ -95,29 +94,6 @@ void print_plan(const nlohmann::json& plan) {
   }
 }
 
-// Returns a sentence for each result of the plan that nobody should get by accident.
-std::vector<std::string> risks_of(const nlohmann::json& plan) {
-  std::vector<std::string> risks;
-  for (const nlohmann::json& effect : slack::child(plan, "effects")) {
-    if (slack::true_at(effect, "silences") || slack::string_at(effect, "kind") == "published")
-      risks.push_back(slack::string_at(effect, "message"));
-  }
-  for (const char* list : {"unpageable", "overwrites"}) {
-    for (const nlohmann::json& text : slack::child(plan, list))
-      risks.push_back(text.get<std::string>());
-  }
-  return risks;
-}
-
-crdt::Result<void> confirm_risks(const std::vector<std::string>& risks) {
-  if (risks.empty()) return {};
-  for (const std::string& risk : risks) std::cerr << "! " << escape_control(risk) << ".\n";
-  if (!can_prompt()) return crdt::Error("nothing was applied; if this is what you want, add --yes");
-  const auto answer = prompt_line("Apply the file anyway? [y/N]");
-  if (answer && slack::to_lower(slack::trim(*answer)).starts_with('y')) return {};
-  return crdt::Error("nothing was applied");
-}
-
 int run_apply(ApplyOptions options) {
   options.dry_run |= options.check;
   auto query = wait_query(options.wait);
@@ -139,8 +115,7 @@ int run_apply(ApplyOptions options) {
   if (!options.dry_run && !options.yes) {
     const auto tried = client->ask("POST", target + "true", *file);
     if (!tried) return failed(tried.error(), client->failure());
-    if (const auto agreed = confirm_risks(risks_of(*tried)); !agreed)
-      return failed(agreed.error(), kFailed);
+    if (const auto agreed = confirm_risks(risks_of(*tried)); !agreed) return failed(agreed.error());
   }
   const auto plan = client->ask("POST", target + (options.dry_run ? "true" : "false"), *file);
   if (!plan) return failed(plan.error(), client->failure());
@@ -174,11 +149,7 @@ void add_apply(CLI::App& app, Action& action) {
       "has. Deleting a person erases their contacts");
   command->add_flag("--strict", options->strict,
                     "Refuse a change that would silence recent urgent alerts, even with --yes");
-  command->add_flag(
-      "--yes", options->yes,
-      "Do not ask before silencing urgent alerts, making private ones public, putting "
-      "someone on call who cannot be paged, or overwriting edits made in the console. "
-      "Without a terminal, such a change needs this flag");
+  command->add_flag("--yes", options->yes, kAcceptRisksHelp);
   command->add_option("--message", options->message, "A note to record, such as a commit id");
   command->add_flag("--json", options->json, "Print the result as JSON");
   add_wait_options(*command, options->wait);

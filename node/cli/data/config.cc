@@ -6,11 +6,13 @@
 #include <nlohmann/json.hpp>
 #include <optional>
 #include <string>
+#include "node/admin/apply_plan.h"
 #include "node/cli/common/admin_client.h"
 #include "node/cli/common/machine_time.h"
 #include "node/cli/common/wait_options.h"
 #include "node/cli/data/commands.h"
 #include "node/cli/data/config_text.h"
+#include "node/cli/data/risks.h"
 #include "node/os/log.h"
 #include "node/os/named_file.h"
 #include "node/os/text_file.h"
@@ -32,6 +34,7 @@ struct ConfigOptions {
   std::optional<std::string> value;
   std::string value_file;
   std::optional<std::string> if_version;
+  bool yes = false;
   bool json = false;
 };
 
@@ -98,11 +101,30 @@ int list_keys(const ConfigOptions& options) {
   return kDone;
 }
 
+// Tries the change as `muster apply` would. `value` is null for a deletion.
+crdt::Result<void> confirm_change(AdminClient& client, const std::string& key, const json& value) {
+  const json file = file_with_setting(key, value);
+  if (file.is_null()) return {};
+  const auto tried = client.call("POST", "/apply?dry_run=true", file);
+  if (!tried) return tried.error();
+  const auto plan = body_in(*tried, client.address());
+  if (plan) return confirm_risks(risks_of(*plan));
+  if (tried->status != 400) return plan.error();
+  // Setting an invalid value fails by itself, but an entry that is in use can be deleted.
+  if (!value.is_null()) return {};
+  const std::string why = refusal_in(*tried).message;
+  return confirm_risks({why.substr(0, why.rfind(';'))});
+}
+
 int change_key(const ConfigOptions& options, std::string_view method, json body) {
   const auto query = wait_query(options.wait);
   if (!query) return failed(query.error(), kUnusable);
   auto client = AdminClient::open(options.admin, AdminClient::kWriteConcernTimeout);
   if (!client) return failed(client.error(), kUnusable);
+  if (!options.yes) {
+    const auto agreed = confirm_change(*client, options.key, slack::child(body, "value"));
+    if (!agreed) return failed(agreed.error(), client->failure());
+  }
   if (options.if_version) body["if_version"] = *options.if_version;
   const auto answer = client->ask_exact(method, target_of(options.key) + *query, body);
   return show(options, *client, answer);
@@ -168,6 +190,7 @@ void add_config_delete(CLI::App& config, Action& action) {
       add_one(config, "delete", "Delete a key on every peer", options, action, delete_key);
   command->add_option("--if-version", options->if_version,
                       "Delete the key only if it has this version on this peer");
+  command->add_flag("--yes", options->yes, kAcceptRisksHelp);
   add_wait_options(*command, options->wait);
   command->footer("A value that another peer sets concurrently survives the deletion.\n\n" +
                   std::string(wait_help()) + "\nExample:\n  muster config delete oncall/channel");
@@ -198,6 +221,7 @@ void add_config(CLI::App& app, Action& action) {
   command->add_option(
       "--if-version", setting->if_version,
       "Set the key only if it has this version on this peer; '' requires a new key");
+  command->add_flag("--yes", setting->yes, kAcceptRisksHelp);
   add_wait_options(*command, setting->wait);
   command->footer(
       "--if-version is checked on one peer only. Both sides of a network partition can set a key,\n"

@@ -1,10 +1,12 @@
 #include "slack/domain/changes/unpageable.h"
 
 #include <algorithm>
+#include <functional>
 #include <set>
 
 #include "slack/base/ids/person_id.h"
 #include "slack/domain/oncall/contacts/provider.h"
+#include "slack/domain/oncall/contacts/secret_marks.h"
 #include "slack/domain/oncall/entries/shifts.h"
 
 namespace slack::changes {
@@ -16,12 +18,12 @@ constexpr std::chrono::days kUnpageableWithin{366};
 std::string_view why_unpageable(oncall::OnCallSetup& setup, const std::string& user) {
   if (!PersonId(user).is_person()) return {};
   if (setup.is_deactivated(user)) return "they have left";
-  const AppSettings& settings = setup.peer().settings;
   const std::vector<oncall::Contact> contacts = setup.contacts(user);
   if (contacts.empty()) return "they have no contact";
   const auto works = [&](const oncall::Contact& one) {
-    return one.provider->name == oncall::kDirectMessages ? settings.has_slack
-                                                         : is_set_up(settings, one);
+    return one.provider->name == oncall::kDirectMessages
+               ? setup.peer().settings.has_slack
+               : is_set_up_on_some_peer(setup.peer(), one);
   };
   return std::ranges::any_of(contacts, works) ? "" : "no provider is set up for their contacts";
 }
@@ -51,11 +53,10 @@ std::set<std::string> people_on_call_in(oncall::OnCallSetup& setup, const EntryI
   return people;
 }
 
-}  // namespace
-
-std::vector<std::string> newly_unpageable(Proposal& proposal) {
-  oncall::OnCallSetup& before = proposal.before;
-  oncall::OnCallSetup& after = proposal.after;
+// `former` returns an entry under the name that it had before the change.
+template <class Former>
+std::vector<std::string> unpageable_only_after(oncall::OnCallSetup& before,
+                                               oncall::OnCallSetup& after, Former former) {
   // Someone who gains or loses a Slack account gets another id.
   const auto id_after = [&](const std::string& user) {
     return after.people().id_of(before.people().entry_of(user));
@@ -72,8 +73,7 @@ std::vector<std::string> newly_unpageable(Proposal& proposal) {
       const EntryId entry{family, name};
       std::set<std::string> people = people_on_call_in(after, entry, is_unpageable);
       if (people.empty()) continue;
-      for (const std::string& user :
-           people_on_call_in(before, proposal.before_renames(entry), is_no_news))
+      for (const std::string& user : people_on_call_in(before, former(entry), is_no_news))
         people.erase(id_after(user));
       for (const std::string& user : people) {
         texts.push_back(crdt::concat(entry.path(), ": ", after.label(user),
@@ -82,6 +82,20 @@ std::vector<std::string> newly_unpageable(Proposal& proposal) {
     }
   }
   return texts;
+}
+
+}  // namespace
+
+std::vector<std::string> newly_unpageable(Proposal& proposal) {
+  return unpageable_only_after(proposal.before, proposal.after,
+                               [&](const EntryId& one) { return proposal.before_renames(one); });
+}
+
+std::vector<std::string> newly_unpageable(const PeerView& peer, const AppSettings& next) {
+  oncall::OnCallSetup before(peer);
+  oncall::OnCallSetup after(PeerView{peer.now, next, peer.utc_offset, peer.document,
+                                     peer.document_keys, peer.has_older_peer, peer.peer_names});
+  return unpageable_only_after(before, after, std::identity());
 }
 
 }  // namespace slack::changes

@@ -8,6 +8,8 @@ namespace slack::oncall {
 namespace {
 
 crdt::Result<std::string> store_link(FeatureContext& context, const SignIn& sign_in) {
+  if (context.peer_facts(0).has_old_copy)
+    return crdt::Error("this peer has an old copy of its data, and signs nobody in; use another");
   const Credential link{subject_of(sign_in.caller), context.draw_secret()};
   const bool stored = context.update(link.key(), context.slack_time(), [&](crdt::Edit& edit) {
     add_sign_in(edit, SignInKind::kLink, link.secret, sign_in);

@@ -30,6 +30,7 @@ using RefusedSenders = std::map<std::string, RefusedSender>;  // By the token's 
 
 struct PeerFacts {
   bool is_active = true;
+  bool has_old_copy = false;  // See crdt/repository/catch_up_stage.h.
   std::vector<OtherPeer> others{};
   RefusedSenders refused_senders{};
 };

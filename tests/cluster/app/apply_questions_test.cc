@@ -1,4 +1,4 @@
-// `muster apply` asks before a change that can lose a page, and refuses if nobody can answer.
+// The commands ask before a change that can lose a page, and refuse if nobody can answer.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -39,7 +39,12 @@ alerts: {rules: [{service: shop}]})");
     return run_muster(words_for(text, std::move(flags)), code);
   }
 
-  std::string dump() { return run_muster({"config", "dump", "--config", cluster[1].config()}); }
+  std::string run(std::vector<std::string> words, int code = 0) {
+    words.insert(words.end(), {"--config", cluster[1].config()});
+    return run_muster(std::move(words), code);
+  }
+
+  std::string dump() { return run({"config", "dump"}); }
 
   void save_in_console(const nlohmann::json& file) {
     const nlohmann::json granted = nlohmann::json::parse(
@@ -83,7 +88,7 @@ TEST_F(ApplyQuestions, AtATerminalTheAnswerDecides) {
     std::vector<std::string> words = words_for(kSilencingFile, {});
     words.insert(words.begin(), muster_binary());
     Process process(words, Process::Input::kTerminal);
-    ASSERT_TRUE(process.read_until("[y/N]")) << process.output();
+    ASSERT_TRUE(process.read_until("Type yes")) << process.output();
     EXPECT_THAT(process.output(), HasSubstr("would page nobody"));
     process.type(agrees ? " Yes\n" : "\n");
     EXPECT_EQ(process.finish(), agrees ? 0 : 1);
@@ -120,6 +125,68 @@ TEST_F(ApplyQuestions, SomeoneWhoCannotBePagedIsAskedAboutOnlyByTheChangeThatCau
       apply("people: {cy: {name: Cy}}\npolicies: {db: {steps: [{notify: [{person: cy}]}]}}", {}, 1),
       HasSubstr("$.policies.db: Cy cannot be paged"));
   apply("people: {cy: {name: Cy}}");
+}
+
+TEST_F(ApplyQuestions, SettingOrDeletingOneKeyAsksToo) {
+  const std::string before = dump();
+  const std::string silent = R"({"policy": "web", "routes": [{"match": {}, "notify": false}]})";
+  const auto names_cause = AllOf(HasSubstr("would page nobody"), HasSubstr("--yes"));
+  EXPECT_THAT(run({"config", "set", "incident/services/shop", silent}, 1), names_cause);
+  EXPECT_THAT(run({"config", "delete", "incident/policies/web"}, 1),
+              AllOf(HasSubstr("shop"), HasSubstr("--yes")));
+  EXPECT_THAT(run({"config", "delete", "incident/alerts"}, 1), HasSubstr("--yes"));
+  EXPECT_THAT(run({"config", "set", "incident/people/ann", "{}"}, 1), HasSubstr("cannot be paged"));
+  EXPECT_THAT(run({"config", "set", "incident/services/shop", R"({"polcy": 1})"}, 2),
+              HasSubstr("polcy"));
+  EXPECT_EQ(dump(), before);
+  run({"config", "set", "incident/services/shop", R"({"policy": "web", "name": "Store"})"});
+  run({"config", "delete", "incident/people/bob"});
+  run({"config", "set", "incident/services/shop", silent, "--yes"});
+  EXPECT_THAT(dump(), HasSubstr("notify"));
+}
+
+TEST_F(ApplyQuestions, RemovingTheOnlyProviderOfSomeoneOnCallNeedsYes) {
+  const std::vector<std::string> set{"providers", "set", "ntfy", "url=" + phone.url()};
+  run(set);
+  apply("people: {ann: {contacts: [{webhook: true}, {ntfy: ann}]}}");
+  run({"providers", "remove", "ntfy"});
+  run(set);
+  apply("people: {ann: {name: Ann, contacts: [{ntfy: ann}]}}");
+  for (const char* command : {"providers", "settings"}) {
+    EXPECT_THAT(run({command, "remove", "ntfy"}, 1),
+                AllOf(HasSubstr("$.policies.web: Ann cannot be paged"), HasSubstr("--yes")));
+  }
+  EXPECT_THAT(run({"providers", "list"}), HasSubstr("the cluster"));
+  Process process({muster_binary(), "providers", "remove", "ntfy", "--config", cluster[1].config()},
+                  Process::Input::kTerminal);
+  ASSERT_TRUE(process.read_until("Type yes")) << process.output();
+  EXPECT_THAT(process.output(), HasSubstr("Ann cannot be paged"));
+  process.type("yes\n");
+  EXPECT_EQ(process.finish(), 0);
+  EXPECT_THAT(run({"providers", "list"}), Not(HasSubstr("the cluster")));
+  run(set);
+  run({"providers", "remove", "ntfy", "--yes"});
+}
+
+TEST(ApplyOnAnotherPeer, CountsAProviderThatOnlyOnePeersFileHas) {
+  const WebhookPhone phone;
+  const LocalCluster cluster = found_cluster(2);
+  cluster[1].merge_settings({{"paging", {{"webhook", {{"url", phone.url()}}}}}}).value();
+  cluster[1].start().value();
+  ASSERT_EQ(join_with_token(cluster, cluster[2], new_join_token(cluster).value()).code, 0);
+  cluster[2].merge_settings({{"paging", nullptr}}).value();
+  cluster[2].start().value();
+  await_convergence(cluster, {1, 2});
+  const auto unpageable_with = [&](const nlohmann::json& contact) {
+    auto file = nlohmann::json::parse(
+        R"({"policies": {"web": {"steps": [{"notify": [{"person": "ann"}]}]}}})");
+    file["people"]["ann"]["contacts"].push_back(contact);
+    return cluster[2].admin().ask("POST", "/apply?dry_run=true", file).value().at("unpageable");
+  };
+  await(cluster, "news of the first peer's provider", [&] {
+    return unpageable_with({{"webhook", true}}).empty();
+  });
+  EXPECT_EQ(unpageable_with({{"sms", "+15005550006"}}).size(), 1U);
 }
 
 }  // namespace

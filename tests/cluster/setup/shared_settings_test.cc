@@ -215,6 +215,19 @@ TEST_F(SetOnce, AFileCanBringSlackBackToTheCluster) {
               testing::AllOf(HasSubstr("bot_token="), Not(HasSubstr("enabled=false"))));
 }
 
+TEST_F(SetOnce, TurningSlackOffNeedsYesIfSomeoneOnCallHasNoOtherContact) {
+  run(1, {"settings", "move", "slack"});
+  const std::string file = cluster[1].file("on-call.yaml");
+  node::replace_file(file, "policies: {web: {steps: [{notify: [{person: UANN}]}]}}").value();
+  run(1, {"apply", file});
+  const Words turn_off{"settings",        "set",       "slack", "enabled=false",
+                       "signing_secret=", "bot_token="};
+  for (const Words& words : {turn_off, Words{"settings", "remove", "slack"}})
+    EXPECT_THAT(run(1, words, 1), HasSubstr("cannot be paged"));
+  run(1, {"settings", "set", "slack", "bot_token_file=" + secret_file("new", "xoxb-new")});
+  run(1, {"settings", "remove", "slack", "--yes"});
+}
+
 TEST_F(SetOnce, AMoveLosesNoKeyShortensNoRetentionAndRestoresNothing) {
   join_others();
   run(1, {"settings", "move"});

@@ -218,8 +218,9 @@ TEST_F(RestoredAlone, AcceptsNoGrantedTokenOrSessionUntilItHasCaughtUp) {
     EXPECT_EQ(team.call("GET", "/alerts", {}, {who}).status, 503) << who;
   EXPECT_EQ(team.call("POST", "/session", {{"link", link}}, {""}).status, 503);
   EXPECT_EQ(team.call("GET", "/alerts").status, 200) << "the local token";
-  for (const char* path : {"//forget", "//keys/cluster-secret"}) {
-    const auto refused = team.call("POST", path, {{"channel", "T1/C1"}});
+  EXPECT_THAT(team.ir("web", "U2"), HasSubstr("old copy"));
+  for (const char* path : {"//forget", "//keys/cluster-secret", "/sign-ins"}) {
+    const auto refused = team.call("POST", path, {{"channel", "T1/C1"}, {"user", "U1"}});
     EXPECT_EQ(refused.status, 503) << path;
     EXPECT_THAT(refused.reply.body, HasSubstr("old copy")) << path;
   }

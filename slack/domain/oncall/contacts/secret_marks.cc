@@ -7,6 +7,7 @@
 #include "crdt/document/path.h"
 #include "slack/base/text/comma_list.h"
 #include "slack/base/text/sha256.h"
+#include "slack/domain/oncall/contacts/provider.h"
 #include "slack/domain/oncall/contacts/provider_settings.h"
 #include "slack/domain/people/oidc_settings.h"
 #include "slack/runtime/feature/packed.h"
@@ -15,6 +16,7 @@ namespace slack::oncall {
 namespace {
 
 constexpr std::string_view kPeerMarksPath = "peer";
+constexpr std::string_view kProviderSectionPrefix = "paging.";
 constexpr std::size_t kMarkDigits = 4;
 constexpr auto kMarksValidFor = 3 * kSecretMarksEvery;
 
@@ -46,7 +48,7 @@ SecretMarks marks_of(const ProviderMap& providers) {
   SecretMarks marks;
   for (const auto& [key, provider] : providers) {
     if (provider.url.empty()) continue;
-    marks["paging." + key] =
+    marks[crdt::concat(kProviderSectionPrefix, key)] =
         mark_of(provider.url, provider.user,
                 provider.secret + (provider.secrets.empty() ? "" : pack(provider.secrets)));
   }
@@ -131,6 +133,22 @@ bool publish_secret_marks(FeatureContext& context) {
     if (stored == nullptr || stored->value != pack(own)) edit.write(path, pack(own));
   });
   return true;
+}
+
+bool is_set_up_on_some_peer(const PeerView& peer, const Contact& contact) {
+  const Provider& provider = *contact.provider;
+  if (provider.section == nullptr || !provider.settings_in(peer.settings).url.empty() ||
+      !peer.peer_names)
+    return is_set_up(peer.settings, contact);
+  constexpr std::size_t kKeyAt = kProviderSectionPrefix.size();
+  for (const auto& [name, marks] : marks_by_peer(peer, peer.peer_names())) {
+    for (const auto& [section, mark] : marks) {
+      if (section.starts_with(kProviderSectionPrefix) &&
+          provider.has_section(section.substr(kKeyAt)))
+        return true;
+    }
+  }
+  return false;
 }
 
 Findings review_secret_marks(const PeerView& peer, const std::set<std::string>& used) {

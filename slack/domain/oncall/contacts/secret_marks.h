@@ -6,6 +6,7 @@
 #include <chrono>
 #include <set>
 
+#include "slack/domain/oncall/contacts/contact.h"
 #include "slack/runtime/feature/context.h"
 #include "slack/runtime/hooks/hooks.h"
 
@@ -18,6 +19,9 @@ inline constexpr std::chrono::hours kSecretMarksEvery{1};
 // Call it that often, and whenever the settings or the document have changed. Further calls store
 // nothing. Returns false if no peer's file has ever had such settings.
 bool publish_secret_marks(FeatureContext& context);
+
+// Whether this peer has the contact's provider, or else another member's file has it.
+[[nodiscard]] bool is_set_up_on_some_peer(const PeerView& peer, const Contact& contact);
 
 // `used` are the sections through which someone is paged, such as "paging.ntfy".
 [[nodiscard]] Findings review_secret_marks(const PeerView& peer, const std::set<std::string>& used);

@@ -20,8 +20,8 @@ constexpr std::size_t kRequestedAddressBytesMax = 320;
 // Sending in the request's own batch would delay its response.
 constexpr std::chrono::milliseconds kLinkRequestDelay{250};
 constexpr std::string_view kNoSignInKey =
-    "links in messages sign people in only with peers.cluster_secret_file, and once all peers run "
-    "release 0.6.0 or later; an operator can make a link with `muster sign-ins link`";
+    "links in messages sign people in only with peers.cluster_secret_file; an operator can make a "
+    "link with `muster sign-ins link`";
 
 std::vector<Contact> personal_contacts(OnCallSetup& setup, const std::string& user) {
   std::vector<Contact> contacts = setup.contacts(user);

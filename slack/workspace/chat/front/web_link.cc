@@ -39,6 +39,8 @@ std::optional<Caller> sender_as_caller(Session& session) {
 
 Outcome offer_web_link(Session& session) {
   FeatureContext& context = session.context();
+  if (context.peer_facts(0).has_old_copy)
+    return reply_with("This peer has an old copy of its data, and signs nobody in. Try later.");
   const std::optional<Caller> known = sender_as_caller(session);
   if (!known) return defer_reply();
   const Caller& caller = *known;

@@ -2,8 +2,8 @@
 
 #include <cstdlib>
 #include <fstream>
-#include "crdt/base/byte_io.h"
 #include "crdt/repository/local_rows.h"
+#include "node/replica/expiry_clock.h"
 
 namespace tests::incident {
 
@@ -80,8 +80,7 @@ void Team::stop_until(crdt::WallTime time, std::optional<std::size_t> absent) {
     // The stop stands for idle time, so it is no outage, and it counts toward expiry.
     crdt::Transaction& txn = cluster.store(peer).begin();
     crdt::LocalRows(txn, "alerts").erase("uptime");
-    crdt::LocalRows(txn, "retention")
-        .put("time", crdt::big_endian(static_cast<std::uint64_t>(time.time_since_epoch().count())));
+    node::ExpiryClock::write(txn, time);
     ASSERT_TRUE(cluster.store(peer).commit());
   }
   ASSERT_GT(time, now());
