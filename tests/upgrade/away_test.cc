@@ -21,7 +21,7 @@ TEST_F(Upgrade, AnAbsenceSurvivesReleasedPeersAndOneInAFileWaitsForTheLast) {
   ASSERT_TRUE(cluster[2].admin().ask("POST", "/apply", rotation));
   upgrade(1);
   const json file{{"people", {{"UBOB", {{"away", {{{"start", day(3)}, {"end", day(4)}}}}}}}}};
-  EXPECT_FALSE(cluster[1].admin().ask("POST", "/apply", file));
+  EXPECT_EQ(cluster[1].admin().ask("POST", "/apply", file).has_value(), released_is_previous());
   const json added = api(1, "POST", "/people/UANN/away", {{"start", day(2)}, {"end", day(20)}});
   await_convergence(cluster);
   EXPECT_THAT(api(2, "GET", "/schedules/days")["shifts"], testing::Not(testing::IsEmpty()));

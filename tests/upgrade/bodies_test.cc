@@ -55,6 +55,7 @@ std::string datadog_body(const std::string& title) {
 
 TEST_F(Upgrade, AlertsResolveAlthoughTheirMonitorsKeyHasChanged) {
   if (!released_has_histories()) GTEST_SKIP() << "this release knows neither mail nor Datadog";
+  if (released_is_previous()) GTEST_SKIP() << "this release has the present keys";
   await_convergence(cluster);
   const std::string token = grant("alerts");
   // Returns how many alerts fire afterwards.

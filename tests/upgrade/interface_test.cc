@@ -148,7 +148,12 @@ TEST(ReleasedInterface, KeepsEveryRouteStatusKeyAndMetric) {
     samples.insert({"viewer GET /api/v1/schedules 200", "public POST /paging/twilio/sms 404",
                     "metric muster_page_messages_sent_total"});
   }
-  expect_kept(http_interface_of(released_binary()), http_interface_of(muster_binary()), samples);
+  Names released = http_interface_of(released_binary());
+  // The upgrade guide lists this removal.
+  std::erase_if(released, [](const std::string& name) {
+    return name.find("muster_retention_waits_for_slack") != name.npos;
+  });
+  expect_kept(released, http_interface_of(muster_binary()), samples);
 }
 
 }  // namespace

@@ -21,9 +21,9 @@ TEST_F(Upgrade, LabelsSurviveReleasedPeersAndAPlaybookWaitsForTheLast) {
   };
   await_convergence(cluster);
   upgrade(1);
-  // A released peer would run a playbook without its conditions, or ignore it. Release 0.1.0 has
-  // no playbooks.
-  if (!released_has_only_tasks()) EXPECT_FALSE(cluster[1].admin().ask("POST", "/apply", file));
+  // Releases 0.2.0 to 0.5.0 would run a playbook without its conditions, or ignore it.
+  if (!released_has_only_tasks() && !released_is_previous())
+    EXPECT_FALSE(cluster[1].admin().ask("POST", "/apply", file));
   run(1, "declare Checkout is down\nadd add a retry");
   run(1, "label region=eu\ndue 1 2099-03-01");
   EXPECT_THAT(run(2, "add call the vendor"), HasSubstr("#2"));

@@ -134,20 +134,20 @@ TEST_P(UpgradeServices, AnswersHoldEscalationsGoOnAndTheStatusPageStays) {
 
 TEST_P(UpgradeServices, EachReleaseTakesTheOthersLinksButOnlyNewOnesSignIn) {
   if (!released_is_previous()) GTEST_SKIP() << "no rolling upgrade is promised";
-  const auto use = [&](int peer, const json& page, std::string_view path) {
-    const std::string link = page.at("acknowledge_url");
-    return call(peer, {"POST", std::string(path) + link.substr(link.find('?'))});
+  const auto invite = [&]() -> std::string {
+    return api(1, "POST", "/people/ann/invitation", {{"link", true}}).at("url");
   };
-  const auto signs_in = [&](const json& page) {
-    const std::string next(use(1, page, "/paging/sign-in").header("location"));
-    return next.find("#/link/") != next.npos && next.find("#/link/?") == next.npos &&
-           !next.ends_with('/');
+  const auto signs_in = [&](const std::string& link) {
+    const auto answer = call(1, {"POST", link.substr(link.find("/paging/"))});
+    return answer.header("location").find("#/link/user-") != std::string::npos;
   };
   const json from_old = fire("old");
+  const std::string old_invitation = invite();
   upgrade(1);
-  EXPECT_EQ(use(1, from_old, "/paging/ack").status, 200);
+  EXPECT_EQ(call(1, WebhookPhone::acknowledgement_of(from_old)).status, 200);
   EXPECT_EQ(alert("old")["attention"], "acknowledged");
-  EXPECT_FALSE(signs_in(from_old));
+  EXPECT_FALSE(signs_in(old_invitation));
+  EXPECT_TRUE(signs_in(invite()));
 
   ASSERT_TRUE(cluster[2].stop() && cluster[3].stop());
   api(1, "POST", "/alerts/generic",
@@ -155,9 +155,8 @@ TEST_P(UpgradeServices, EachReleaseTakesTheOthersLinksButOnlyNewOnesSignIn) {
   const json from_new = phone.await("P-ann", "new");
   for (const int peer : {2, 3}) cluster[peer].start().value();
   await_convergence(cluster);
-  EXPECT_EQ(use(3, from_new, "/paging/ack").status, 200);
+  EXPECT_EQ(call(3, WebhookPhone::acknowledgement_of(from_new)).status, 200);
   EXPECT_EQ(alert("new", 3)["attention"], "acknowledged");
-  EXPECT_TRUE(signs_in(from_new));
 }
 
 TEST_P(UpgradeServices, AnOpsgenieAlertWithoutAPriorityStaysQuietUntilItsNextFiring) {

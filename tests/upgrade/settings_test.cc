@@ -16,8 +16,10 @@ TEST_F(Upgrade, SettingsStayInTheFileUntilEveryPeerIsUpgraded) {
   await_convergence(cluster);
   upgrade(1);
   const std::string before = file();
-  EXPECT_THAT(move_on(1, 1), HasSubstr("upgrade them first"));
-  EXPECT_EQ(file(), before);
+  if (!released_is_previous()) {
+    EXPECT_THAT(move_on(1, 1), HasSubstr("upgrade them first"));
+    EXPECT_EQ(file(), before);
+  }
 
   for (const int peer : {2, 3}) upgrade(peer);
   for (const int peer : kThreePeers) {
