@@ -211,10 +211,7 @@ crdt::Result<std::vector<std::string>> config_warnings(AdminContext& context,
     return plan ? plan->warnings : std::vector{plan.error().message};
   }
   const bool reserved = slack::to_lower(key).starts_with("incident/");
-  const auto covers = [&](const slack::SharedKey& shared) { return shared.covers(key); };
-  if (!reserved || key == slack::kAppliedKey ||
-      std::ranges::any_of(slack::app_hooks().shared_keys, covers))
-    return {};
+  if (!reserved || key == slack::kAppliedKey || slack::app_hooks().reads(key)) return {};
   return std::vector{unknown_key_warning(key)};
 }
 

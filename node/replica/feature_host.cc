@@ -173,7 +173,6 @@ bool FeatureHost::has_older_peer(std::uint16_t version) const {
   return core_.peer && core_.peer->knows_older(manifest_.name, version);
 }
 
-// Releases before 0.6.0 refuse a link with two signatures, and would lose its acknowledgement.
 std::vector<slack::LinkKey> FeatureHost::link_keys() const {
   return link_keys_of(core_.keyring, core_.config.gossip);
 }
