@@ -38,8 +38,8 @@ inline bool released_has_histories() {
          !checked_output({released_binary(), "--version"}).starts_with("muster 0.4.");
 }
 
-// Release 0.6.0 added absences, labels, the cluster's settings and the replacement of operator keys.
-// It is the only one from which a rolling upgrade is promised.
+// Release 0.6.0 added absences, labels, the cluster's settings and the replacement of operator
+// keys. It is the only one from which a rolling upgrade is promised.
 inline bool released_is_previous() {
   return checked_output({released_binary(), "--version"}).starts_with("muster 0.6.");
 }
