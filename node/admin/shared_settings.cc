@@ -335,19 +335,18 @@ void serve_remove_section(AdminContext& context, const AdminRequest& request) {
 
 std::vector<slack::Route> with_settings_routes(std::vector<slack::Route> routes) {
   using slack::Access;
-  using slack::lenient;
   const std::vector<slack::Route> own{
       {"GET", "/settings", Access::kOperator, "List the settings of the cluster and of this peer",
-       on_node(serve_shared_settings), lenient()},
+       on_node(serve_shared_settings)},
       {"PATCH", "/settings/", Access::kOperator, "Set a section for the cluster; ?confirm=true",
-       on_node(serve_set_section, BodyFormat::kRaw), lenient({"confirm", "wait", "timeout"}),
-       crdt::kValueBytesMax},
+       on_node(serve_set_section, BodyFormat::kRaw),
+       slack::QueryNames({"confirm", "wait", "timeout"}), crdt::kValueBytesMax},
       {"POST", "/settings/", Access::kOperator, "Store this peer's section; ?keep=file|cluster",
-       on_node(serve_share_section), lenient({"keep", "confirm", "wait", "timeout"})},
+       on_node(serve_share_section), slack::QueryNames({"keep", "confirm", "wait", "timeout"})},
       {"DELETE", "/settings/", Access::kOperator, "Remove a section from the cluster",
-       on_node(serve_remove_section), lenient({"confirm", "wait", "timeout"})},
+       on_node(serve_remove_section), slack::QueryNames({"confirm", "wait", "timeout"})},
       {"GET", "/settings-findings", Access::kReader, "List problems with the cluster's settings",
-       on_node(serve_settings_findings), lenient()},
+       on_node(serve_settings_findings)},
   };
   routes.insert(routes.end(), own.begin(), own.end());
   return routes;

@@ -83,7 +83,7 @@ class AlertFeature final : public Feature {
     std::vector<Route> routes = delivery_routes([this](const BeginDelivery& begin) -> RouteHandler {
       return std::bind_front(&AlertFeature::deliver, this, begin);
     });
-    const QueryNames beat_parameters = lenient({"status", "msg", "wait", "timeout"});
+    const QueryNames beat_parameters = any_parameters({"status", "msg", "wait", "timeout"});
     for (const char* method : {"POST", "GET"}) {
       routes.push_back({method, "/api/v1/alerts/heartbeats/{}", Access::kAlerts,
                         "Receive a heartbeat", with_context(serve_beat), beat_parameters,
@@ -100,17 +100,15 @@ class AlertFeature final : public Feature {
     routes.insert(
         routes.end(),
         {{"GET", kHeartbeatListPath, Access::kViewer, "List the heartbeats",
-          with_context(list_heartbeats), lenient()},
+          with_context(list_heartbeats)},
          {"GET", kSelfWarningsPath, Access::kReader, "What could hide Muster's own trouble",
           [this](const RouteRequest&) {
             return serve_self_warnings(*setup_, self_->is_paging_blocked(), sender_->error());
-          },
-          lenient()},
+          }},
          {"GET", kMailboxPath, Access::kViewer, "Show whether the mailbox is being read",
-          [this](const RouteRequest&) { return mailbox_->serve_status(); }, lenient()},
+          [this](const RouteRequest&) { return mailbox_->serve_status(); }},
          {"POST", kMailboxTestPath, Access::kOperator, "Try the mailbox's settings",
-          [this](const RouteRequest&, const Respond& respond) { mailbox_->serve_test(respond); },
-          lenient()}});
+          [this](const RouteRequest&, const Respond& respond) { mailbox_->serve_test(respond); }}});
     std::ranges::move(ServiceDesk::routes(services_), std::back_inserter(routes));
     return routes;
   }

@@ -37,7 +37,7 @@ class ApiFeature final : public Feature {
         {"GET", "/api/v1/people", Access::kViewer, "List known people; ?q=TEXT",
          with_call(get_people), QueryNames({"q"})},
         {"GET", "/api/v1/settings", Access::kViewer, "List what the forms offer",
-         with_call(get_settings), lenient()},
+         with_call(get_settings)},
         {"GET", "/api/v1/incidents", Access::kViewer, "List and search incidents",
          from_index(list_incidents),
          QueryNames({"q", "state", "severity", "phase", "lead", "participant", "since", "until",
@@ -49,7 +49,7 @@ class ApiFeature final : public Feature {
         {"GET", "/api/v1/insights", Access::kViewer, "Show figures about incidents; ?weeks=N",
          from_index(compute_insights), QueryNames({"weeks", "team", "service", "label"})},
         {"POST", "/api/v1/declaration-preview", Access::kResponder,
-         "Show whom a declaration would wake", with_call(post_declaration_preview), QueryNames({}),
+         "Show whom a declaration would wake", with_call(post_declaration_preview), QueryNames(),
          kApiBodyBytesMax},
         change("POST", "/api/v1/incidents", "Declare an incident", post_incident),
         {"GET", "/api/v1/incidents/{}/{}", Access::kViewer, "Read an incident; ?at=TIME",
@@ -66,14 +66,14 @@ class ApiFeature final : public Feature {
         change("PATCH", "/api/v1/incidents/{}/{}/postmortem", "Write the postmortem",
                patch_postmortem),
         {"GET", "/api/v1/incidents/{}/{}/tasks", Access::kViewer, "List the tasks",
-         with_call(get_tasks), lenient()},
+         with_call(get_tasks)},
         change("POST", "/api/v1/incidents/{}/{}/tasks", "Add a task", post_task),
         change("PATCH", "/api/v1/incidents/{}/{}/tasks/{}", "Change a task", patch_task),
         change("DELETE", "/api/v1/incidents/{}/{}/tasks/{}", "Remove a task", delete_task),
         change("POST", "/api/v1/incidents/{}/{}/tasks/{}/ticket", "Create a task's ticket",
                post_ticket),
         {"GET", "/api/v1/incidents/{}/{}/timeline", Access::kViewer, "Read the timeline",
-         with_call(get_timeline), lenient()},
+         with_call(get_timeline)},
         change("POST", "/api/v1/incidents/{}/{}/timeline", "Add a note", post_note),
         change("PATCH", "/api/v1/incidents/{}/{}/timeline/{}", "Edit a note", patch_note),
         change("DELETE", "/api/v1/incidents/{}/{}/timeline/{}", "Remove a note", delete_note),
@@ -102,8 +102,8 @@ class ApiFeature final : public Feature {
 
   Route change(std::string_view method, std::string_view path, std::string_view description,
                RouteResponse (*serve)(const ApiRequest&)) {
-    return {method,           path,      Access::kResponder, description,
-            with_call(serve), lenient(), kApiBodyBytesMax};
+    return {method,           path,         Access::kResponder, description,
+            with_call(serve), QueryNames(), kApiBodyBytesMax};
   }
 
   FeatureContext* context_ = nullptr;

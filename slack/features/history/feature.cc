@@ -61,19 +61,16 @@ class HistoryFeature final : public Feature {
   }
 
   [[nodiscard]] std::vector<Route> routes() override {
-    constexpr auto kOthers = QueryNames::Others::kIgnoredIfEmpty;
-    return {
-        {"GET", "/api/v1/alerts/{}/history", Access::kViewer, "Read an alert's history",
-         [this](const RouteRequest& request) { return serve_history(*context_, request); },
-         lenient()},
-        {"GET", "/api/v1/firings", Access::kViewer,
-         "Search the alerts' firings; ?person=me&since=TIME",
-         std::bind_front(&HistoryFeature::ask, this, make_search),
-         QueryNames({"service", "team", "person", "q", "state", "since", "until", "limit", "after"},
-                    kOthers)},
-        {"GET", "/api/v1/insights/alerts", Access::kViewer, "Figures about noise and pages",
-         std::bind_front(&HistoryFeature::ask, this, make_insights),
-         QueryNames({"service", "team", "since", "until"}, kOthers)}};
+    return {{"GET", "/api/v1/alerts/{}/history", Access::kViewer, "Read an alert's history",
+             [this](const RouteRequest& request) { return serve_history(*context_, request); }},
+            {"GET", "/api/v1/firings", Access::kViewer,
+             "Search the alerts' firings; ?person=me&since=TIME",
+             std::bind_front(&HistoryFeature::ask, this, make_search),
+             QueryNames(
+                 {"service", "team", "person", "q", "state", "since", "until", "limit", "after"})},
+            {"GET", "/api/v1/insights/alerts", Access::kViewer, "Figures about noise and pages",
+             std::bind_front(&HistoryFeature::ask, this, make_insights),
+             QueryNames({"service", "team", "since", "until"})}};
   }
 
   bool changed(FeatureContext&, std::string_view key, std::uint64_t row) override {

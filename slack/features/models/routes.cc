@@ -159,15 +159,16 @@ std::vector<Route> model_routes(ReadModels& models) {
         return list_models(models, catalog, request.query.at("format") == "csv");
       });
   const RouteHandler show = with_model(models, show_model);
-  return {{"GET", "/models", Access::kReader, "List the read models; ?format=json|csv", list,
-           lenient({"format"})},
-          {"GET", "/models/", Access::kReader, "Read a model's result; ?format=json|csv", show,
-           lenient({"format", "days"})},
-          {"GET", "/api/v1/models", Access::kReader, "Same as /models", list, lenient({"format"})},
-          {"GET", "/api/v1/models/", Access::kReader, "Same as /models/", show,
-           lenient({"format", "days"})},
-          {"POST", "/replay/", Access::kOperator, "Rebuild a read model on all peers",
-           with_model(models, replay_model), lenient()}};
+  return {
+      {"GET", "/models", Access::kReader, "List the read models; ?format=json|csv", list,
+       QueryNames({"format"})},
+      {"GET", "/models/", Access::kReader, "Read a model's result; ?format=json|csv", show,
+       QueryNames({"format", "days"})},
+      {"GET", "/api/v1/models", Access::kReader, "Same as /models", list, QueryNames({"format"})},
+      {"GET", "/api/v1/models/", Access::kReader, "Same as /models/", show,
+       QueryNames({"format", "days"})},
+      {"POST", "/replay/", Access::kOperator, "Rebuild a read model on all peers",
+       with_model(models, replay_model)}};
 }
 
 }  // namespace slack::models

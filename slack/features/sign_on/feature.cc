@@ -106,12 +106,11 @@ class SignOnFeature final : public Feature {
   [[nodiscard]] std::vector<Route> routes() override {
     return {
         {"POST", kOperatorLinkPath, Access::kOperator, "Create a sign-in link: {user}",
-         [this](const RouteRequest& request) { return serve_operator_link(*context_, request); },
-         lenient()},
+         [this](const RouteRequest& request) { return serve_operator_link(*context_, request); }},
         {"GET", kOidcStartPath, Access::kOpen, "Start single sign-on", with_flow(&OidcFlow::start),
-         lenient()},
+         any_parameters()},
         {"GET", kOidcCallbackPath, Access::kOpen, "Finish single sign-on",
-         with_flow(&OidcFlow::finish), lenient({"state", "code", "iss", "error"})}};
+         with_flow(&OidcFlow::finish), any_parameters({"state", "code", "iss", "error"})}};
   }
 
  private:

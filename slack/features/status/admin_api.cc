@@ -332,24 +332,24 @@ std::vector<Route> admin_routes(const std::function<StatusCall(const RouteReques
   };
   return {
       {"GET", kStatusOverviewPath, Access::kViewer, "Show the status page and its copy",
-       api(&StatusApi::overview, /*needs_page=*/false), lenient()},
+       api(&StatusApi::overview, /*needs_page=*/false)},
       {"GET", kStatusFilesPath, Access::kViewer, "Read the public files; ?after=NEXT",
-       api(&StatusApi::files), lenient({"after"})},
+       api(&StatusApi::files), QueryNames({"after"})},
       {"GET", "/api/v1/status/incidents", Access::kViewer, "List public incidents; ?source=ID",
        api(&StatusApi::list), QueryNames({"source"})},
       {"POST", "/api/v1/status/incidents", Access::kResponder,
-       "Publish an incident or a maintenance", api(&StatusApi::create), lenient(),
+       "Publish an incident or a maintenance", api(&StatusApi::create), QueryNames(),
        kPublishBodyBytesMax},
       {"GET", "/api/v1/status/incidents/{}", Access::kViewer, "Read a public incident",
-       api(&StatusApi::show), lenient()},
+       api(&StatusApi::show)},
       {"DELETE", "/api/v1/status/incidents/{}", Access::kResponder, "Withdraw a public incident",
-       api(&StatusApi::remove), lenient()},
+       api(&StatusApi::remove)},
       {"POST", "/api/v1/status/incidents/{}/updates", Access::kResponder, "Publish an update",
-       api(&StatusApi::update), lenient(), kPublishBodyBytesMax},
+       api(&StatusApi::update), QueryNames(), kPublishBodyBytesMax},
       {"PATCH", "/api/v1/status/incidents/{}/updates/{}", Access::kResponder,
-       "Correct the text of an update", api(&StatusApi::amend), lenient(), kPublishBodyBytesMax},
+       "Correct the text of an update", api(&StatusApi::amend), QueryNames(), kPublishBodyBytesMax},
       {"DELETE", "/api/v1/status/incidents/{}/updates/{}", Access::kResponder, "Withdraw an update",
-       api(&StatusApi::remove), lenient()},
+       api(&StatusApi::remove)},
   };
 }
 

@@ -46,11 +46,12 @@ std::vector<Route> site_routes(const std::function<Site&()>& site) {
     return
         [=](const RouteRequest& request) { return serve_public(site(), request, is_in_console); };
   };
-  return {{"GET", "/*", Access::kStatusPage, "", serve(false), lenient(), 0, kConditionalHeaders},
+  return {{"GET", "/*", Access::kStatusPage, "", serve(false), any_parameters(), 0,
+           kConditionalHeaders},
           {"GET", kConsoleSitePath, Access::kOpen, "Redirect to the status page", serve(true),
-           lenient()},
+           any_parameters()},
           {"GET", "/ui/status/*", Access::kOpen, "Read a file of the status page", serve(true),
-           lenient(), kSmallBodyBytesMax, kConditionalHeaders}};
+           any_parameters(), kSmallBodyBytesMax, kConditionalHeaders}};
 }
 
 bool is_served_here(const AppSettings& settings, std::string_view page_url) {

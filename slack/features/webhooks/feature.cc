@@ -104,8 +104,7 @@ class ListingFeature final : public Feature {
       return found == endpoints_.end() ? 0 : found->second->backlog().waiting;
     };
     return {{"GET", "/api/v1/webhooks", Access::kReader, "the outgoing webhooks and their failures",
-             [this, waiting](const RouteRequest&) { return list_endpoints(*context_, waiting); },
-             lenient()}};
+             [this, waiting](const RouteRequest&) { return list_endpoints(*context_, waiting); }}};
   }
 
   void add(const std::string& name, const Feature& endpoint) { endpoints_[name] = &endpoint; }

@@ -37,10 +37,9 @@ std::optional<std::string> decode_path_part(std::string_view part) {
 }
 
 crdt::Result<void> QueryNames::check(const Form& query) const {
-  if (others == Others::kIgnored) return {};
+  if (takes_others) return {};
   for (const auto& [name, value] : query.fields()) {
-    if (std::ranges::count(names, name) > 0 || (others == Others::kIgnoredIfEmpty && value.empty()))
-      continue;
+    if (std::ranges::count(names, name) > 0) continue;
     return crdt::Error("unknown parameter " + quote_typed(name) + "; this route takes " +
                        (names.empty() ? "none" : comma_list(names)));
   }

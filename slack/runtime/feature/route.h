@@ -121,19 +121,18 @@ using RouteHandler = HandlerOf<const RouteRequest&>;
 // The names that a route reads from its query. Any other gets 400, so that a mistyped condition or
 // flag is not silently ignored.
 struct QueryNames {
-  enum class Others { kRefused, kIgnoredIfEmpty, kIgnored };
-
-  QueryNames(std::initializer_list<std::string_view> known = {}, Others rule = Others::kRefused)
-      : names(known), others(rule) {}
+  QueryNames(std::initializer_list<std::string_view> known = {}) : names(known) {}
   [[nodiscard]] crdt::Result<void> check(const Form& query) const;
 
   std::vector<std::string_view> names;
-  Others others;
+  bool takes_others = false;
 };
 
-// For a route that was released without the check, or whose callers add their own parameters.
-[[nodiscard]] inline QueryNames lenient(std::initializer_list<std::string_view> names = {}) {
-  return QueryNames(names, QueryNames::Others::kIgnored);
+// For an address to which other software adds parameters: a monitor's route, a link or a callback.
+[[nodiscard]] inline QueryNames any_parameters(std::initializer_list<std::string_view> read = {}) {
+  QueryNames all(read);
+  all.takes_others = true;
+  return all;
 }
 
 // The router checks the caller's role, the body's size and the parameters, and then calls `serve`.

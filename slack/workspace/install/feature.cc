@@ -55,9 +55,9 @@ class InstallFeature final : public SlackFeature {
       };
     };
     return {{"GET", kInstallPath, Access::kPublic, "", with_flow(&OAuthFlow::redirect),
-             lenient({"for", "team"})},
+             any_parameters({"for", "team"})},
             {"GET", kOAuthCallbackPath, Access::kPublic, "", with_flow(&OAuthFlow::redeem_code),
-             lenient({"code", "state"})}};
+             any_parameters({"code", "state"})}};
   }
 
   [[nodiscard]] std::string document_key(const Request& request) const override {

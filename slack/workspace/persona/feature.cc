@@ -69,8 +69,8 @@ class PersonaFeature final : public SlackFeature {
     const auto report = [this](const RouteRequest&) {
       return follow_response(read_follow_report(parts_->context));
     };
-    routes.push_back({"GET", kFollowRoute, Access::kReader, "The state of the followed users.json",
-                      report, lenient()});
+    routes.push_back(
+        {"GET", kFollowRoute, Access::kReader, "The state of the followed users.json", report});
     return routes;
   }
 

@@ -358,7 +358,7 @@ std::vector<Route> delivery_routes(
   const auto request_status = [](IntakeSetup&, const RouteRequest& request) {
     return [&request](Budget&) { return serve_opsgenie_request_status(request); };
   };
-  const QueryNames waits = lenient({"wait", "timeout"});
+  const QueryNames waits = any_parameters({"wait", "timeout"});
   std::vector<Route> routes{
       {"POST", "/api/v1/alerts/alertmanager", Access::kAlerts, "Receive alerts from Alertmanager",
        as({.source = "alertmanager"}), waits, kAlertBodyBytesMax},
@@ -375,7 +375,7 @@ std::vector<Route> delivery_routes(
        as({DeliveryStyle::kPagerDuty, "pagerduty"}), waits, kPagerBodyBytesMax},
       {"POST", "/api/v1/alert-rules/test", Access::kOperator,
        "Show what a delivery would do; ?source=NAME&token=NAME", as({DeliveryStyle::kDryRun}),
-       lenient({"source", "token"}), kEventBodyBytesMax},
+       QueryNames({"source", "token"}), kEventBodyBytesMax},
       {"POST", "/v2/alerts", Access::kAlerts, "Create an Opsgenie alert",
        as({DeliveryStyle::kOpsgenie, "opsgenie"}), waits, kPagerBodyBytesMax},
       {"GET", "/v2/alerts/requests/", Access::kAlerts, "Show the status of an Opsgenie request",

@@ -50,14 +50,14 @@ std::vector<Route> ServiceDesk::routes(std::optional<ServiceDesk>& desk) {
     return [&desk, action](const RouteRequest& request) { return desk->serve(action, request); };
   };
   return {{"GET", "/api/v1/services/{}", Access::kViewer,
-           "Show a service's latest delivery and test", to(Action::kShow), lenient()},
+           "Show a service's latest delivery and test", to(Action::kShow)},
           {"POST", "/api/v1/services/{}/test-alert", Access::kResponder,
-           "Send a test alert to a service", to(Action::kSendTest), lenient()},
+           "Send a test alert to a service", to(Action::kSendTest)},
           {"POST", "/api/v1/services/{}/try-mapping", Access::kResponder,
-           "Show what a mapping reads from a body", to(Action::kTryMapping), lenient(),
+           "Show what a mapping reads from a body", to(Action::kTryMapping), QueryNames(),
            kTriedMappingBytesMax},
           {"GET", "/api/v1/monitors", Access::kViewer, "List the monitors that Muster knows",
-           [](const RouteRequest&) { return json_response(monitors_json()); }, lenient()}};
+           [](const RouteRequest&) { return json_response(monitors_json()); }}};
 }
 
 RouteResponse ServiceDesk::serve(Action action, const RouteRequest& request) {

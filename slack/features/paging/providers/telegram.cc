@@ -154,7 +154,7 @@ RouteResponse serve_telegram(const AppSettings& app, const RouteRequest& request
 
 std::vector<Route> telegram_routes(const Provider::Bind& bind) {
   return {{"POST", kTelegramUpdatePath, Access::kPublic, "Receive an update from Telegram",
-           bind(serve_telegram), lenient(), kTelegramBodyBytesMax, kTelegramHeaders}};
+           bind(serve_telegram), any_parameters(), kTelegramBodyBytesMax, kTelegramHeaders}};
 }
 
 }  // namespace

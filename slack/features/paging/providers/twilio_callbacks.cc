@@ -216,17 +216,18 @@ std::string twiml_to_say(std::string_view speech, std::string_view action) {
 
 std::vector<Route> text_routes(const Provider::Bind& bind) {
   return {{"POST", kTextReplyPath, Access::kPublic, "Receive a text from Twilio",
-           bind(from_twilio(serve_text_reply, /*needs_ticket=*/false)), lenient(),
+           bind(from_twilio(serve_text_reply, /*needs_ticket=*/false)), any_parameters(),
            kTwilioBodyBytesMax, kTwilioHeaders},
           {"POST", kDeliveryReportPath, Access::kPublic, "Receive a delivery report from Twilio",
-           bind(from_twilio(serve_delivery_report)), lenient({"t", "route", "attempts"}),
+           bind(from_twilio(serve_delivery_report)), any_parameters({"t", "route", "attempts"}),
            kSmallBodyBytesMax, kTwilioHeaders}};
 }
 
 std::vector<Route> call_routes(const Provider::Bind& bind) {
   return {{"POST", kKeyPressPath, Access::kPublic, "Receive a key press from Twilio",
-           bind(from_twilio(serve_key_press)), lenient({"t", "route", "attempts", "peer", "wrong"}),
-           kSmallBodyBytesMax, kTwilioHeaders}};
+           bind(from_twilio(serve_key_press)),
+           any_parameters({"t", "route", "attempts", "peer", "wrong"}), kSmallBodyBytesMax,
+           kTwilioHeaders}};
 }
 
 bool has_twilio_signature(std::string_view auth_token, const std::string& url, const Form& form,

@@ -46,7 +46,7 @@ std::vector<Route> PersonaApi::routes(const std::function<PersonaApi&()>& api) {
   };
   const QueryNames of_pair{"team", "user", "emoji"};
   const QueryNames of_file{"team", "dry_run", "user", "emoji"};  // The last two have no effect.
-  const QueryNames of_list = lenient({"team", "user", "after"});
+  const QueryNames of_list{"team", "user", "after"};
   return {
       {"POST", "/onboard", Access::kPublic, "", to(&PersonaApi::onboard_as_admin), of_file,
        kOnboardBytesMax},
@@ -56,9 +56,9 @@ std::vector<Route> PersonaApi::routes(const std::function<PersonaApi&()>& api) {
        to(&PersonaApi::list), of_list},
       {"GET", "/personas/export", Access::kOperator,
        "Export the pairs as users.json; ?team&after&stored",
-       to(&PersonaApi::export_pairs, /*needs_team=*/true), lenient({"team", "after", "stored"})},
+       to(&PersonaApi::export_pairs, /*needs_team=*/true), QueryNames({"team", "after", "stored"})},
       {"GET", "/personas/picture", Access::kReader, "Read a stored picture; ?hash",
-       to(&PersonaApi::send_picture), lenient({"hash"})},
+       to(&PersonaApi::send_picture), QueryNames({"hash"})},
       {"POST", "/personas/picture", Access::kOperator, "Set a pair's picture; ?team&user&emoji",
        to(&PersonaApi::upload_picture, /*needs_team=*/true), of_pair, kPictureUploadBytesMax},
       {"POST", "/personas/remove", Access::kOperator, "Remove a pair or a user; ?team&user&emoji",
@@ -66,7 +66,7 @@ std::vector<Route> PersonaApi::routes(const std::function<PersonaApi&()>& api) {
       {"GET", "/api/v1/personas", Access::kReader, "Same as /personas", to(&PersonaApi::list),
        of_list},
       {"GET", "/api/v1/personas/picture", Access::kReader, "Same as /personas/picture",
-       to(&PersonaApi::send_picture), lenient({"hash"})},
+       to(&PersonaApi::send_picture), QueryNames({"hash"})},
   };
 }
 

@@ -61,16 +61,30 @@ TEST(RouteParameters, AreThoseOfTheOpenApiDocument) {
   EXPECT_THAT(declared, testing::ContainerEq(documented_parameters()));
 }
 
-TEST(RouteParameters, AnUnknownOneIsRefusedUnlessTheRowIsLenient) {
-  ApiTeam team;
-  for (const std::string path :
-       {"//audit", "/incidents", "/alerts", "/firings", "/on-call/hours"}) {
-    const Answer answer = team.call("GET", path + "?typo=1");
-    EXPECT_EQ(answer.status, 400) << path;
-    EXPECT_THAT(answer.body.value("error", ""), testing::HasSubstr("typo")) << path;
+TEST(RouteParameters, OnlyMonitorsAndLinksMayAddOthers) {
+  using enum slack::Access;
+  const slack::Form typo = slack::Form::parse("typo=1").value();
+  for (const slack::Route& route : all_route_rows()) {
+    const bool is_accepted = route.parameters.check(typo).has_value();
+    if (route.access == kAlerts || route.access == kStatusPage) {
+      EXPECT_TRUE(is_accepted) << route.path;
+    } else if (route.access != kPublic && route.access != kOpen) {
+      EXPECT_FALSE(is_accepted) << route.path;
+    }
   }
-  for (const char* target : {"//status?typo=1", "/schedules?typo=1", "/firings?typo="})
-    EXPECT_EQ(team.call("GET", target).status, 200) << target;
+}
+
+TEST(RouteParameters, AnUnknownOneIsRefusedByName) {
+  ApiTeam team;
+  for (const char* target :
+       {"//audit?typo=1", "//status?typo=1", "/incidents?typo=1", "/alerts?typo=1",
+        "/firings?typo=1", "/firings?typo=", "/on-call/hours?typo=1", "/schedules?typo=1"}) {
+    const Answer answer = team.call("GET", target);
+    EXPECT_EQ(answer.status, 400) << target;
+    EXPECT_THAT(answer.body.value("error", ""), testing::HasSubstr("typo")) << target;
+  }
+  EXPECT_THAT(team.call("GET", "/schedules/primary/on-call?time=1").body.value("error", ""),
+              testing::EndsWith("this route takes at"));
 }
 
 }  // namespace
