@@ -21,6 +21,7 @@
 #include "slack/domain/changes/late_changes.h"
 #include "slack/domain/oncall/setup.h"
 #include "slack/features.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/shared_config.h"
 
 namespace node {
@@ -138,7 +139,7 @@ crdt::Result<std::uint64_t> store_plan(AdminContext& context, const AdminRequest
       changes_for(context, request, author, std::move(plan.changes), plan.proposal->renames);
   if (!parts) return parts.error();
   if (!plan.news.empty()) {
-    const std::string key(slack::oncall::kTeamNewsKey);
+    const std::string key = slack::documents::kTeamNews.key();
     const auto document = context.repository.document(key);
     if (!document) return document.error();
     crdt::Edit edit = admin_edit(context, request, author, key, **document);

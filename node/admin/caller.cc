@@ -11,6 +11,7 @@
 #include "slack/domain/oncall/service_keys.h"
 #include "slack/domain/oncall/setup.h"
 #include "slack/domain/oncall/teams.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/route.h"
 #include "slack/runtime/feature/web_page.h"
 
@@ -62,7 +63,7 @@ std::optional<AdminToken> find_service_key(AdminContext& context, std::string_vi
 
 bool reads_grants(AdminContext& context) {
   return context.unavailable.empty() &&
-         context.repository.document(std::string(kGrantsKey)).has_value();
+         context.repository.document(slack::documents::kGrants.key()).has_value();
 }
 
 TokenSearch search_tokens(AdminContext& context, std::string_view authorization, bool from_sender) {

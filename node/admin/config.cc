@@ -8,6 +8,7 @@
 #include "slack/base/json/exact_json.h"
 #include "slack/base/json/json_file.h"
 #include "slack/features.h"
+#include "slack/runtime/feature/documents.h"
 
 namespace node {
 namespace {
@@ -109,10 +110,10 @@ void serve_config_list(AdminContext& context, const AdminRequest& request) {
     if (!document) return refuse(context, request, 503, document.error().message);
     if (!slack::read_entry(*document)) continue;
     body["keys"].push_back(
-        describe_config(document_key.substr(kConfigDocumentPrefix.size()), *document));
+        describe_config(document_key.substr(slack::documents::kShared.prefix.size()), *document));
   }
   if (page.size() == kConfigPageKeys) {
-    body["next"] = page.back().substr(kConfigDocumentPrefix.size());
+    body["next"] = page.back().substr(slack::documents::kShared.prefix.size());
   }
   answer(context, request, body);
 }

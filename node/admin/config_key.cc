@@ -11,6 +11,7 @@
 #include "slack/base/text/ascii.h"
 #include "slack/domain/changes/key_table.h"
 #include "slack/features.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/long_value.h"
 
 namespace node {
@@ -55,13 +56,11 @@ crdt::Result<void> check_config_value(std::string_view key, std::string_view jso
   return slack::app_hooks().validate(key, json);
 }
 
-std::string config_document_key(std::string_view key) {
-  return std::string(kConfigDocumentPrefix).append(key);
-}
+std::string config_document_key(std::string_view key) { return slack::documents::kShared.key(key); }
 
 bool may_read_config(slack::Role role, std::string_view document_key) {
-  return role == slack::Role::kOperator ||
-         !slack::app_hooks().is_private(document_key.substr(kConfigDocumentPrefix.size()));
+  return role == slack::Role::kOperator || !slack::app_hooks().is_private(document_key.substr(
+                                               slack::documents::kShared.prefix.size()));
 }
 
 std::string config_version(const crdt::Document& document) {

@@ -13,7 +13,6 @@
 
 namespace node {
 
-inline constexpr std::string_view kConfigDocumentPrefix = "config/";
 inline constexpr std::size_t kConfigKeyBytesMax = 128;  // A document key can have 200 bytes.
 
 [[nodiscard]] crdt::Result<void> check_config_key(std::string_view key);

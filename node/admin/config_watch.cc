@@ -3,13 +3,14 @@
 #include "node/admin/config_key.h"
 #include "node/admin/streams.h"
 #include "slack/base/json/exact_json.h"
+#include "slack/runtime/feature/documents.h"
 
 namespace node {
 namespace {
 
 FeedMessage config_message(std::string_view document_key, const crdt::Document& document) {
   nlohmann::json data =
-      describe_config(document_key.substr(kConfigDocumentPrefix.size()), document);
+      describe_config(document_key.substr(slack::documents::kShared.prefix.size()), document);
   for (const auto& [replica, counter] : document.version().entries()) {
     data["version_vector"][crdt::to_hex(crdt::big_endian(replica.value))] = counter;
   }

@@ -24,6 +24,7 @@
 #include "slack/base/text/typed_text.h"
 #include "slack/domain/oncall/service_keys.h"
 #include "slack/domain/oncall/setup.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/shared_config.h"
 #include "slack/runtime/hooks/release.h"
 
@@ -175,7 +176,7 @@ json valid_names_granted_by(crdt::ReadView& repository, const std::vector<GrantE
 
 // Returns nullptr after a refusal.
 crdt::DocumentHandle read_grants(AdminContext& context, const AdminRequest& request) {
-  const auto document = context.repository.document(std::string(kGrantsKey));
+  const auto document = context.repository.document(slack::documents::kGrants.key());
   if (document) return *document;
   refuse(context, request, 503, document.error().message);
   return nullptr;
@@ -244,7 +245,7 @@ void change_grants(AdminContext& context, const AdminRequest& request, const crd
                    const std::optional<slack::AuditEvent>& event, Write write) {
   const auto concern = parse_write_concern(request.query, 1 + context.peer->holders(0).size());
   if (!concern) return refuse(context, request, 400, concern.error().message);
-  const std::string key(kGrantsKey);
+  const std::string key = slack::documents::kGrants.key();
   crdt::Edit edit =
       admin_edit(context, request,
                  request.caller.user.empty() ? request.caller.name : console_author(request.caller),
@@ -266,7 +267,7 @@ void change_grants(AdminContext& context, const AdminRequest& request, const crd
 template <class Matches>
 std::optional<AdminToken> find_valid_grant(crdt::ReadView& repository, const std::string& name,
                                            Matches matches) {
-  const auto grants = repository.document(std::string(kGrantsKey));
+  const auto grants = repository.document(slack::documents::kGrants.key());
   if (!grants || !slack::is_name(name) || !kGrantedNames.contains(**grants, name))
     return std::nullopt;
   const crdt::MvRegister tokens = token_register(name);
@@ -355,7 +356,7 @@ void grant_token(AdminContext& context, const AdminRequest& request, const json&
 
 std::string name_of_token(crdt::ReadView& repository, std::string_view token) {
   if (!is_routing_key(token)) return std::string(token.substr(0, token.rfind('.')));
-  const auto grants = repository.document(std::string(kGrantsKey));
+  const auto grants = repository.document(slack::documents::kGrants.key());
   if (!grants) return {};
   const std::string hash = crdt::to_hex(gossip::view_of(hash_token(token)));
   std::string name;
@@ -391,7 +392,7 @@ std::vector<AdminToken> granted_tokens(const crdt::Document& grants) {
 std::optional<AdminRole> role_of_name(crdt::ReadView& repository, std::string_view name) {
   if (is_local_name(name)) return name == "operator" ? AdminRole::kOperator : AdminRole::kReader;
   if (!slack::is_name(name)) return std::nullopt;
-  const auto grants = repository.document(std::string(kGrantsKey));
+  const auto grants = repository.document(slack::documents::kGrants.key());
   const std::vector<AdminToken> tokens =
       grants ? tokens_of(**grants, name) : std::vector<AdminToken>();
   return tokens.empty() ? std::nullopt : std::optional(tokens.front().role);

@@ -1,6 +1,6 @@
 // Grants: named admin tokens that are valid on every peer.
 //
-// The document kGrantsKey holds a remove-wins set of names at "who". For each name, "token/<name>"
+// documents::kGrants holds a remove-wins set of names at "who". For each name, "token/<name>"
 // holds a role, a space and the token's hash in hexadecimal. A name takes about 250 bytes and is
 // never deleted.
 //
@@ -29,8 +29,6 @@
 #include "slack/runtime/feature/token_service.h"
 
 namespace node {
-
-using slack::kGrantsKey;
 
 // Enough for an organization's operators and scrapers over many years.
 inline constexpr std::size_t kGrantsMax = 1'000;

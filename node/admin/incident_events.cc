@@ -11,6 +11,7 @@
 #include "slack/base/json/json_reader.h"
 #include "slack/domain/alert/history_text.h"
 #include "slack/domain/incident/model/history.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/timeline_key.h"
 
 namespace node {
@@ -85,7 +86,7 @@ crdt::Result<std::vector<FeedMessage>> read_alert_events(crdt::ReadView& reposit
   const auto document = repository.copy_of(key);
   if (!document) return document.error();
   const std::set<std::uint64_t> fresh = cursor.advance(key, *document);
-  const std::string alert = key.substr(slack::alerts::kHistoryPrefix.size());
+  const std::string alert(slack::documents::kAlertHistory.name_in(key));
   std::vector<FeedMessage> messages;
   for (const auto& firing : split_firings(slack::alerts::read_history(*document))) {
     if (!filter.incident.empty() && !firing.homes.contains(filter.incident)) continue;
@@ -113,7 +114,7 @@ crdt::Result<Feed> incident_feed(const slack::Form& query) {
     if (!since || *since < 0) return crdt::Error("\"since\" must be a time in Unix seconds");
     filter.since = *since;
   }
-  std::string prefix = slack::kTimelineKind + std::string(incident::kChannelKeyPrefix);
+  std::string prefix = slack::documents::kActivityRecords;
   if (query.has("incident")) {
     const auto id = incident::ChannelId::from_name(query.at("incident"));
     if (!id || id->installation.empty() || id->channel.empty()) {
@@ -132,7 +133,7 @@ crdt::Result<Feed> incident_feed(const slack::Form& query) {
                            ? read_incident_events(source.repository, key, filter)
                            : read_alert_events(source.repository, key, filter, cursor);
               },
-              std::string(has_alerts ? slack::alerts::kHistoryPrefix : "")};
+              std::string(has_alerts ? slack::documents::kAlertHistory.prefix : "")};
 }
 
 }  // namespace

@@ -5,6 +5,7 @@
 #include "slack/domain/oncall/service.h"
 #include "slack/domain/oncall/service_keys.h"
 #include "slack/domain/people/people_list.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/token_service.h"
 
 namespace node {
@@ -30,7 +31,7 @@ std::optional<KnownSender> find_known_sender(crdt::ReadView& repository, std::st
   const std::string name = name_of_token(repository, token);
   if (role_of_name(repository, name).value_or(AdminRole::kReader) == AdminRole::kReader)
     return std::nullopt;
-  const auto grants = repository.document(std::string(kGrantsKey));
+  const auto grants = repository.document(slack::documents::kGrants.key());
   if (!grants) return std::nullopt;
   const std::string hash = crdt::to_hex(gossip::view_of(hash_token(token)));
   for (const crdt::Leaf& leaf : (*grants)->at(crdt::child_path(slack::kTokensPath, name))) {

@@ -1,6 +1,7 @@
 #include "node/admin/previews.h"
 
 #include "slack/domain/changes/impact.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/long_work.h"
 
 namespace node {
@@ -18,7 +19,7 @@ struct ScannedPreview {
     };
     const std::size_t count = budget.left() / slack::Budget::kDocument + 1;
     for (const auto prefix :
-         {slack::alerts::kGroupedRecordPrefix, slack::alerts::kEventRecordPrefix}) {
+         {slack::documents::kGroupedAlert.prefix, slack::documents::kKeyedAlert.prefix}) {
       for (const std::string& key : repository.document_keys(prefix, last_key, count)) {
         scan->add(key, read);
         last_key = key;

@@ -7,6 +7,7 @@
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/typed_text.h"
 #include "slack/domain/oncall/teams.h"
+#include "slack/runtime/feature/documents.h"
 
 namespace node {
 namespace {
@@ -74,7 +75,7 @@ void serve_new_service_token(AdminContext& context, const AdminRequest& request)
     return refuse(context, request, 503, why);
   const std::string service = managed_service(context, request);
   if (service.empty()) return;
-  if (const auto grants = context.repository.document(std::string(kGrantsKey));
+  if (const auto grants = context.repository.document(slack::documents::kGrants.key());
       grants && request.caller.role != slack::Role::kOperator) {
     if (const std::string why = why_no_more_grants(**grants, request.caller.user); !why.empty())
       return refuse(context, request, 409, why + "; use a token that you have, or ask an operator");

@@ -3,6 +3,7 @@
 #include "node/admin/config_key.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/features.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/shared_entry.h"
 
 namespace node {
@@ -16,7 +17,7 @@ std::set<std::string> SettingsCopy::outdated_keys() const {
   std::set<std::string> keys;
   const auto add = [&](std::uint64_t, const crdt::LogRow& row) {
     for (const std::string& key : row.documents) {
-      if (key.starts_with(kConfigDocumentPrefix)) keys.insert(key);
+      if (slack::documents::kShared.has(key)) keys.insert(key);
     }
     return true;
   };
@@ -33,7 +34,7 @@ std::set<std::string> SettingsCopy::outdated_keys() const {
 
 crdt::Result<const StoredSettings*> SettingsCopy::current() {
   for (const std::string& document_key : outdated_keys()) {
-    const std::string key = document_key.substr(kConfigDocumentPrefix.size());
+    const std::string key(slack::documents::kShared.name_in(document_key));
     if (!slack::app_hooks().reads(key)) continue;
     const auto document = repository_.copy_of(document_key);
     if (!document) return document.error();

@@ -9,6 +9,7 @@
 #include "node/admin/revocation.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/domain/alert/history.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/timeline_key.h"
 
 namespace node {
@@ -101,9 +102,9 @@ bool AdminStreams::scan_new_rows() {
   bool grants_changed = false;
   const auto scanned = repository_.scan_log(after, [&](std::uint64_t seq, const crdt::LogRow& row) {
     for (const std::string& key : row.documents) {
-      if (key.starts_with(kConfigDocumentPrefix)) wake_idle(Feed::Kind::kDocuments, seq - 1);
-      if (key.starts_with(slack::alerts::kHistoryPrefix)) wake_idle(Feed::Kind::kRecords, seq - 1);
-      grants_changed = grants_changed || key == kGrantsKey;
+      if (slack::documents::kShared.has(key)) wake_idle(Feed::Kind::kDocuments, seq - 1);
+      if (slack::documents::kAlertHistory.has(key)) wake_idle(Feed::Kind::kRecords, seq - 1);
+      grants_changed = grants_changed || key == slack::documents::kGrants.prefix;
     }
     for (const crdt::Bytes& key : row.records) {
       if (crdt::kind_of(key) == slack::kTimelineKind) wake_idle(Feed::Kind::kRecords, seq - 1);
@@ -135,7 +136,7 @@ void AdminStreams::end_revoked() {
     if (!entry->second) revoked.push_back(exchange);
   }
   for (const ExchangeId exchange : revoked) {
-    if (const auto grants = repository_.document(std::string(kGrantsKey))) {
+    if (const auto grants = repository_.document(slack::documents::kGrants.key())) {
       end(exchange, "revoked", "the token is no longer valid");
     } else {
       end(exchange, "unavailable", grants.error().message);

@@ -16,6 +16,7 @@
 #include "node/os/clock.h"
 #include "node/state/records.h"
 #include "slack/base/text/calendar.h"
+#include "slack/runtime/feature/documents.h"
 
 namespace node {
 namespace {
@@ -176,7 +177,7 @@ bool is_of_channel(const std::string& text) {
   const auto line = parse_export(std::string_view(text));
   if (!line) return true;  // The importer reports the error.
   if (const auto* document = std::get_if<DocumentImport>(&*line)) {
-    return document->key.starts_with("channel/");
+    return slack::documents::kIncident.has(document->key);
   }
   const auto* record = std::get_if<crdt::Record>(&*line);
   if (record == nullptr || record->key.empty()) return false;

@@ -7,13 +7,14 @@
 #include "node/backup/file.h"
 #include "node/disk/store_marker.h"
 #include "node/engine/memory_store.h"
+#include "slack/runtime/feature/documents.h"
 
 namespace node {
 
 crdt::Result<SettingsInBackup> read_settings_in_backup(const NamedFile& file) {
   MemoryStore store;
   crdt::Transaction& txn = store.begin();
-  const crdt::Bytes prefix = crdt::keyspace::documents().append(kConfigDocumentPrefix);
+  const crdt::Bytes prefix = crdt::keyspace::documents().append(slack::documents::kShared.prefix);
   const auto summary = read_backup(file, [&](crdt::BytesView key, crdt::BytesView value) {
     if (key.starts_with(prefix)) txn.put(key, value);
     return crdt::Result<void>();

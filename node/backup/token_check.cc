@@ -4,6 +4,7 @@
 #include "crdt/repository/keyspace.h"
 #include "crdt/repository/repository.h"
 #include "node/state/keyring.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/workspace/feature/sealed_values.h"
 #include "slack/workspace/feature/token_store.h"
 
@@ -17,7 +18,7 @@ void TokenCheck::read(crdt::BytesView key, crdt::BytesView value) {
       shares_.push_back(*std::move(share));
   }
   if (bytes_ > kSampleBytesMax || !key.starts_with(crdt::keyspace::documents()) ||
-      !crdt::keyspace::tail_of(key).starts_with(slack::kTokenKeyPrefix)) {
+      !slack::documents::kSlackToken.has(crdt::keyspace::tail_of(key))) {
     return;
   }
   const std::string document(crdt::keyspace::document_of(key));

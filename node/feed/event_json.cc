@@ -3,6 +3,7 @@
 #include "slack/base/json/json_writer.h"
 #include "slack/domain/incident/render/event_fields.h"
 #include "slack/domain/incident/vocabulary/channel_key.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/timeline_key.h"
 
 namespace node {
@@ -24,7 +25,7 @@ std::string request_version(crdt::BytesView key, const slack::incident::Activity
 std::string event_json(crdt::BytesView key, const slack::incident::Activity& activity,
                        std::size_t index) {
   const std::string_view incident =
-      slack::timeline_document(key).substr(slack::incident::kChannelKeyPrefix.size());
+      slack::timeline_document(key).substr(slack::documents::kIncident.prefix.size());
   const std::string request = to_string(activity.request);
   std::string out;
   slack::JsonWriter json(out);

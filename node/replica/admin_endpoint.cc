@@ -11,6 +11,7 @@
 #include "node/replica/slack_calls.h"
 #include "node/state/retention.h"
 #include "node/web/routes.h"
+#include "slack/runtime/feature/documents.h"
 
 namespace node {
 
@@ -99,7 +100,7 @@ void AdminEndpoint::tick(const crdt::Now& now) {
 void AdminEndpoint::publish_grants() {
   crdt::ReadView& repository = core_.repository;
   if (std::exchange(grants_checked_at_, repository.head()) == repository.head()) return;
-  const std::string key(kGrantsKey);
+  const std::string key = slack::documents::kGrants.key();
   const auto version = repository.version(key);
   if (!version || *version == grants_published_) return;
   const auto grants = repository.copy_of(key);

@@ -15,6 +15,7 @@
 #include "node/state/records.h"
 #include "slack/domain/incident/model/timeline.h"
 #include "slack/domain/incident/vocabulary/channel_key.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/timeline_key.h"
 
 namespace node {
@@ -98,7 +99,7 @@ void ReplicaCore::on_insert(const crdt::Record& record) {
   if (keyring.add(record)) adopt_keyring();
   // Each Slack request that changes an incident leaves one Entry.
   if (crdt::kind_of(record.key) == kTimelineKind &&
-      slack::timeline_document(record.key).starts_with(slack::incident::kChannelKeyPrefix) &&
+      slack::documents::kIncident.has(slack::timeline_document(record.key)) &&
       slack::incident::decode_entry(record.value)) {
     ++counters.timeline_events;
   }

@@ -5,6 +5,8 @@
 #include "node/admin/grants.h"
 #include "node/replica/default_check.h"
 #include "slack/base/text/form.h"
+#include "slack/runtime/feature/documents.h"
+#include "slack/runtime/feature/shared_config.h"
 
 namespace node {
 namespace {
@@ -16,7 +18,8 @@ constexpr std::chrono::seconds kClockAheadMax{60};
 constexpr std::chrono::seconds kStartMax{2};
 
 // Every delivery of alerts reads these documents, and is refused while one of them is corrupt.
-constexpr std::string_view kIntakeDocuments[] = {kGrantsKey, "config/incident/alerts"};
+const std::string kIntakeDocuments[] = {slack::documents::kGrants.key(),
+                                        slack::documents::kShared.key(slack::kRulesKey)};
 
 // The purpose is a parameter and not a path, so that older peers answer with their readiness.
 std::string purpose_of_check(std::string_view target) {

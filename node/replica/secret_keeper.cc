@@ -8,6 +8,7 @@
 #include "node/admin/settings/sections.h"
 #include "node/core/display_text.h"
 #include "node/state/keyring.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/hooks/release.h"
 #include "slack/runtime/work/key_scan.h"
 #include "slack/workspace/feature/sealed_values.h"
@@ -18,7 +19,7 @@ namespace {
 
 constexpr std::string_view kSecretWork = "cluster-secret";
 constexpr std::array kSealedPrefixes{kSettingsDocuments[0], kSettingsDocuments[1],
-                                     slack::kTokenKeyPrefix};
+                                     slack::documents::kSlackToken.prefix};
 constexpr std::chrono::milliseconds kSecretPoll{500};
 // How long a peer leaves a replacement to each peer that ranks before it.
 constexpr std::chrono::seconds kSecretTakeover{2};
@@ -96,7 +97,7 @@ void SecretKeeper::reseal_document(const std::string& key) {
   for (const crdt::Leaf& leaf : stored->leaves()) paths.insert(leaf.path);
   for (const std::string& path : paths) {
     const std::string purpose =
-        key.starts_with(slack::kTokenKeyPrefix) ? key : crdt::concat(key, "/", path);
+        slack::documents::kSlackToken.has(key) ? key : crdt::concat(key, "/", path);
     for (const crdt::Leaf& copy : slack::resealed_copies(*stored, path, purpose, core_.vault)) {
       const auto document = core_.repository.document(key);
       if (!document) return;

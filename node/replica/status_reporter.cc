@@ -6,6 +6,7 @@
 #include "node/state/token_check.h"
 #include "slack/domain/incident/model/tasks.h"
 #include "slack/domain/incident/vocabulary/channel_key.h"
+#include "slack/runtime/feature/documents.h"
 
 namespace node {
 namespace {
@@ -17,7 +18,7 @@ constexpr std::uint64_t kCountConflictsMax = 1'000;
 }  // namespace
 
 std::optional<std::uint64_t> StatusReporter::count_conflicts() {
-  constexpr std::string_view kPrefix = slack::incident::kChannelKeyPrefix;
+  constexpr std::string_view kPrefix = slack::documents::kIncident.prefix;
   crdt::ReadView& repository = core_.repository;
   if (repository.document_keys(kPrefix, {}, kCountConflictsMax + 1).size() > kCountConflictsMax) {
     return std::nullopt;

@@ -5,6 +5,7 @@
 #include <string_view>
 
 #include "node/state/keyring.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/workspace/feature/sealed_values.h"
 #include "slack/workspace/feature/token_store.h"
 
@@ -20,7 +21,7 @@ TokenCounts check_tokens(crdt::ReadView& repository, const gossip::Config& confi
   const slack::Vault vault = vault_of(repository, config);
   TokenCounts counts;
   for (const std::string& key :
-       repository.document_keys(slack::kTokenKeyPrefix, {}, kTokensCheckedMax)) {
+       repository.document_keys(slack::documents::kSlackToken.prefix, {}, kTokensCheckedMax)) {
     const auto document = repository.copy_of(key);
     if (!document) continue;
     auto leaves = slack::sealed_values(*document, kEncryptedTokenPath);

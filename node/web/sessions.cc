@@ -15,6 +15,7 @@
 #include "slack/base/text/calendar.h"
 #include "slack/domain/people/people_list.h"
 #include "slack/features.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/route.h"
 
 namespace node {
@@ -255,7 +256,7 @@ void serve_sign_out(AdminContext& context, const AdminRequest& request) {
 }
 
 void serve_sign_ins(AdminContext& context, const AdminRequest& request) {
-  const std::string prefix(slack::kSignInKeyPrefix);
+  const std::string prefix = slack::documents::kSignIns.key();
   const std::vector<std::string> keys = context.repository.document_keys(
       prefix, prefix + std::string(request.query.at("after")), kSubjectsPerPage);
   nlohmann::json page = {{"sign_ins", nlohmann::json::array()},

@@ -10,6 +10,7 @@
 #include "slack/domain/incident/model/incident.h"
 #include "slack/domain/incident/model/tasks.h"
 #include "slack/fake/workspace.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/workspace/view/board.h"
 
 namespace simulation {
@@ -100,10 +101,10 @@ bool is_board_affected(const AffectedDocuments& affected, const slack::incident:
 bool is_post_affected(const AffectedDocuments& affected,
                       const slack::fake::SlackWebApi::Posted& posted) {
   if (is_notice_id(post_id(posted.metadata))) {
-    return has_key_with_prefix(affected, slack::incident::kNoticeKeyPrefix);
+    return has_key_with_prefix(affected, slack::documents::kNotices.prefix);
   }
   if (posted.channel.starts_with("CNEW")) {
-    return has_key_with_prefix(affected, slack::incident::kBoardKeyPrefix);
+    return has_key_with_prefix(affected, slack::documents::kBoard.prefix);
   }
   const std::string key = slack::fake::SlackWorkspace::document_key(posted.channel);
   return is_board_affected(affected, slack::incident::ChannelId::from_key(key).value());

@@ -2,14 +2,13 @@
 
 #include <algorithm>
 
+#include "slack/runtime/feature/documents.h"
 #include "slack/workspace/feature/token_store.h"
 #include "slack/workspace/persona/model/picture_document.h"
 #include "slack/workspace/persona/model/user.h"
 
 namespace simulation {
 namespace {
-
-using slack::persona::kUserKeyPrefix;
 
 // Concatenates the values under the two prefixes.
 std::string stored_values(const StoreView& view, std::string_view keys, std::string_view paths) {
@@ -39,8 +38,8 @@ std::string token_in_clear(const Disk::Contents& disk, const std::vector<std::st
 
 std::string unreferenced_picture(const StoreView& view, const PictureLabels& labels) {
   const std::string stored = stored_values(view, "", "");
-  const std::string references =
-      stored_values(view, kUserKeyPrefix, "pair/") + stored_values(view, kUserKeyPrefix, "copy/");
+  const std::string references = stored_values(view, slack::documents::kPersonas.prefix, "pair/") +
+                                 stored_values(view, slack::documents::kPersonas.prefix, "copy/");
   for (const auto& [hash, label] : labels) {
     if (references.find(hash) == std::string::npos &&
         stored.find(picture_of_label(label)) != std::string::npos)
@@ -72,14 +71,14 @@ std::string claimed_picture_without_bytes(const StoreView& view, const PictureLa
 
 std::string remaining_user_data(const StoreView& view) {
   for (const auto& [key, document] : view.documents) {
-    if (!key.starts_with(slack::kTokenKeyPrefix) || !document.leaves.contains("token")) continue;
+    if (!slack::documents::kSlackToken.has(key) || !document.leaves.contains("token")) continue;
     // After a rotation of the cluster secret, an erased token is an empty value.
     for (const crdt::Leaf& leaf : document.leaves.at("token")) {
       if (!leaf.value.empty()) return key;
     }
   }
   for (const char* paths : {"pair/", "copy/", "seen/", "base/", "write/"}) {
-    if (!stored_values(view, kUserKeyPrefix, paths).empty())
+    if (!stored_values(view, slack::documents::kPersonas.prefix, paths).empty())
       return std::string("values under ") + paths;
   }
   return "";
@@ -89,7 +88,7 @@ std::set<std::string> unreplicated_persona_data(const Outline& node,
                                                 const std::vector<Outline>& others) {
   std::set<std::string> subjects;
   for (const auto& [key, version] : node.versions) {
-    if (!key.starts_with(kUserKeyPrefix) && !key.starts_with(slack::kTokenKeyPrefix)) continue;
+    if (!slack::documents::kPersonas.has(key) && !slack::documents::kSlackToken.has(key)) continue;
     for (const auto& [replica, counter] : version.entries()) {
       bool shared = false;
       for (const Outline& other : others) {

@@ -8,6 +8,7 @@
 #include <string_view>
 
 #include "slack/domain/incident/vocabulary/channel_key.h"
+#include "slack/runtime/feature/documents.h"
 
 namespace simulation {
 
@@ -16,7 +17,7 @@ inline constexpr std::string_view kPastTaskPaths = "t0";
 
 // In other documents, "t/" can stand for the peer with that letter.
 [[nodiscard]] inline bool can_have_tasks(std::string_view key) {
-  return key.starts_with(slack::incident::kChannelKeyPrefix);
+  return slack::documents::kIncident.has(key);
 }
 
 // Returns "3f2a" for "t/3f2a/status".

@@ -5,6 +5,7 @@
 #include <nlohmann/json.hpp>
 
 #include "slack/base/text/sha256.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/workspace/persona/follow/source.h"
 #include "slack/workspace/persona/model/user.h"
 
@@ -161,8 +162,7 @@ std::optional<Failure> FollowWorkload::audit(const Pass& pass, const AffectedDoc
     operate("PUT", "/config/incident/personas", kFollowConfig, {});
   }
   const bool own_pair_lost = std::ranges::any_of(affected.lost, [](const std::string& key) {
-    return key.starts_with(slack::persona::kUserKeyPrefix) &&
-           key.ends_with(std::string("/") + kKeptUser);
+    return slack::documents::kPersonas.has(key) && key.ends_with(std::string("/") + kKeptUser);
   });
   const bool needs_own_pair = coverage_.runs_unless(own_pair_lost, Check::kPairsEqualFollowedFile);
   for (const auto& [user, pairs] : file_)

@@ -12,6 +12,7 @@
 #include "slack/domain/incident/model/legacy.h"
 #include "slack/domain/incident/model/tasks.h"
 #include "slack/domain/incident/settings/store.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/timeline_key.h"
 
 namespace simulation {
@@ -259,7 +260,7 @@ std::optional<ReferenceFacts> read_reference_facts(node::Store& store) {
   slack::incident::Settings settings = slack::incident::Settings::standard();
   const auto on_document = [&](const std::string& key, const crdt::Document& document) {
     const std::string value = slack::config_value(document);
-    if (key.starts_with(slack::incident::kChannelKeyPrefix)) {
+    if (slack::documents::kIncident.has(key)) {
       channels[ChannelId::from_key(key).value()].document = document;
     } else if (key == slack::incident::kSettingsDocument) {
       if (auto parsed = slack::parse_stored(value, slack::incident::read_settings))

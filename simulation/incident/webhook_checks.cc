@@ -11,6 +11,7 @@
 #include "slack/domain/incident/model/events.h"
 #include "slack/domain/incident/model/incident.h"
 #include "slack/features/webhooks/ledger.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/packed.h"
 #include "slack/runtime/feature/timeline_key.h"
 #include "slack/runtime/work/ledger.h"
@@ -164,8 +165,7 @@ class WebhookIdChecker {
 std::optional<Failure> check_webhook_queues(const StoreView& store, Coverage& coverage) {
   for (const auto& [key, document] : store.documents) {
     const auto status = document.leaves.find("status");
-    if (!key.starts_with(slack::webhooks::kLedgerKeyPrefix) || status == document.leaves.end())
-      continue;
+    if (!slack::documents::kWebhook.has(key) || status == document.leaves.end()) continue;
     coverage.ran(Check::kWebhookQueuesDrain);
     const crdt::Leaf& latest =
         *std::ranges::max_element(status->second, {}, &crdt::Leaf::timestamp);

@@ -14,6 +14,7 @@
 #include "slack/base/json/json_reader.h"
 #include "slack/domain/incident/model/notice_record.h"
 #include "slack/domain/people/people.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/timeline_key.h"
 #include "slack/workspace/chat/front/new_channel.h"
 
@@ -296,7 +297,7 @@ IncidentEvidence IncidentWorkload::evidence(NodeIndex node) {
   for (std::uint64_t i = 0; i < kResponders; ++i) {
     evidence.messages[responder(i)] = slack_.direct_messages(responder(i));
     const slack::fake::SlackUser& user = slack_.users().at(responder(i));
-    const std::string key = std::string(slack::users::kPersonKeyPrefix) + user.id;
+    const std::string key = slack::documents::kPerson.key(user.id);
     if (auto document = stored_document(cluster_.machine(node).store(), key)) {
       evidence.people[user.id] = {user.real_name, user.time_zone, *std::move(document)};
     }

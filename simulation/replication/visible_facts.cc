@@ -19,6 +19,7 @@
 #include "slack/domain/oncall/setup.h"
 #include "slack/domain/oncall/swaps.h"
 #include "slack/domain/status/public_incident.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/packed.h"
 #include "slack/runtime/feature/settings.h"
 #include "slack/runtime/feature/shared_config.h"
@@ -206,15 +207,16 @@ VisibleFacts visible_facts(const std::string& key, const crdt::Document& documen
     return facts_of_alert(slack::alerts::read_record(key, document));
   }
   const std::string name = key.substr(key.rfind('/') + 1);
-  if (key.starts_with(slack::oncall::kScheduleDocuments)) return facts_of_schedule(name, document);
+  if (slack::documents::kSchedule.has(key)) return facts_of_schedule(name, document);
   if (key == slack::oncall::person_key(name)) return facts_of_absences(name, document);
-  if (key == slack::oncall::kMaintenanceKey) return facts_of_windows(document);
-  if (key == crdt::concat(slack::status_page::kPublicIncidentPrefix, name))
+  if (key == slack::documents::kMaintenance.prefix) return facts_of_windows(document);
+  if (key == slack::documents::kPublicIncident.key(name))
     return facts_of_public_incident(name, document);
-  if (key.starts_with(slack::kSharedKeyPrefix)) {
-    return opaque_facts("Setting `" + key.substr(slack::kSharedKeyPrefix.size()) + "`", document);
+  if (slack::documents::kShared.has(key)) {
+    return opaque_facts("Setting `" + key.substr(slack::documents::kShared.prefix.size()) + "`",
+                        document);
   }
-  if (key.starts_with(slack::persona::kUserKeyPrefix)) {
+  if (slack::documents::kPersonas.has(key)) {
     return opaque_facts("Personas of " + incident::mention(name), document);
   }
   return {};

@@ -3,6 +3,7 @@
 #include <nlohmann/json.hpp>
 
 #include "slack/base/json/json_reader.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/workspace/selftest/run.h"
 
 namespace simulation {
@@ -55,7 +56,8 @@ void SelftestWorkload::audit(const HealedCluster& healed) {
   }
   for (const auto& [id, channel] : context_.cluster.api().slack().directory().all()) {
     if (!channel.name.starts_with("muster-selftest-") ||
-        !context_.coverage.runs_unless(healed.affected.contains(slack::selftest::kRunsKey), kCheck))
+        !context_.coverage.runs_unless(
+            healed.affected.contains(slack::documents::kSelftestRuns.key()), kCheck))
       continue;
     if (!channel.archived && report.value().find('#' + channel.name + ' ') == std::string::npos)
       return fail('#' + channel.name + " is open, and the report does not name it");

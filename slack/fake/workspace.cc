@@ -6,6 +6,7 @@
 
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/form.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/workspace/inbound/request.h"
 
 namespace slack::fake {
@@ -76,7 +77,7 @@ crdt::RequestId SlackWorkspace::request_id(std::uint64_t trigger) {
 }
 
 std::string SlackWorkspace::document_key(std::string_view channel) {
-  return "channel/" + std::string(kTeam) + "/" + std::string(channel);
+  return documents::kIncident.key(crdt::concat(kTeam, "/", channel));
 }
 
 Answer SlackWorkspace::classify_reply(int status, std::string_view body) {

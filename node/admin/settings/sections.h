@@ -16,6 +16,7 @@
 #include <vector>
 
 #include "crdt/base/result.h"
+#include "slack/runtime/feature/documents.h"
 
 namespace slack::oncall {
 struct ProviderSection;
@@ -23,9 +24,8 @@ struct ProviderSection;
 
 namespace node {
 
-// Release 0.5.0 reads the first, which has the providers.
-inline constexpr std::array<std::string_view, 2> kSettingsDocuments{"paging/providers",
-                                                                    "cluster/settings"};
+inline constexpr std::array kSettingsDocuments{slack::documents::kProviders.prefix,
+                                               slack::documents::kClusterSettings.prefix};
 
 inline constexpr const char* kSlackSection = "slack";
 // A value of slack.enabled in a file. It takes no precedence over the cluster's settings.

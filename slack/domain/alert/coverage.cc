@@ -1,4 +1,5 @@
 #include "slack/domain/alert/coverage.h"
+#include "slack/runtime/feature/shared_config.h"
 
 #include <algorithm>
 #include <map>
@@ -14,6 +15,7 @@
 #include "slack/domain/alert/model/self_alerts.h"
 #include "slack/domain/alert/silent_routes.h"
 #include "slack/domain/oncall/references.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/token_service.h"
 
 namespace slack::alerts {
@@ -184,7 +186,7 @@ class RouteReview {
     std::size_t unknown_senders = 0;
     for (const std::string& name : heartbeats) {
       if (tokens.size() <= unknown_senders) break;
-      const auto beats = setup_.peer().document(std::string(kBeatKeyPrefix) + name);
+      const auto beats = setup_.peer().document(documents::kHeartbeat.key(name));
       if (const crdt::Leaf* sender = beats ? beats->winner(kBeatSenderPath) : nullptr) {
         tokens.erase(sender->value);
       } else {
@@ -196,7 +198,7 @@ class RouteReview {
 
   // Returns the names of the senders' tokens that have no service.
   [[nodiscard]] std::set<std::string> unbound_tokens() const {
-    const crdt::Document grants = setup_.reader().document(std::string(kGrantsKey));
+    const crdt::Document grants = setup_.reader().document(documents::kGrants.key());
     std::set<std::string> unbound;
     for (const std::string& token : sender_tokens(grants)) {
       if (token_service_in(grants, token).empty()) unbound.insert(token);

@@ -19,14 +19,14 @@
 #include "slack/domain/alert/model/scope.h"
 #include "slack/domain/incident/vocabulary/history_type.h"
 #include "slack/runtime/feature/context.h"
+#include "slack/runtime/feature/documents.h"
 
 namespace slack::alerts {
 
-inline constexpr std::string_view kHistoryPrefix = "history/";
 inline constexpr std::size_t kHistoryEventsMax = 1000;
 
 [[nodiscard]] inline std::string history_key(std::string_view alert) {
-  return std::string(kHistoryPrefix).append(alert);
+  return documents::kAlertHistory.key(alert);
 }
 
 // What an alert was called at some time, and where it was shown.

@@ -1,6 +1,7 @@
 #include "slack/domain/alert/index.h"
 
 #include "slack/domain/incident/model/incident.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/token_service.h"
 
 namespace slack::alerts {
@@ -53,7 +54,7 @@ void AlertIndex::set_in_group(std::uint64_t source, const std::string& key, bool
 }
 
 void AlertIndex::set_in_groups(const AlertRecord& record, bool is_member) const {
-  if (!record.details || !record.key.starts_with(kGroupedRecordPrefix)) return;
+  if (!record.details || !documents::kGroupedAlert.has(record.key)) return;
   if (const std::uint64_t source = record.pattern().group_source; source != 0)
     set_in_group(source, record.key, is_member && record.firing());
   const AlertDetails& details = *record.details;

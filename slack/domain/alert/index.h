@@ -9,6 +9,7 @@
 #include "slack/domain/alert/model/record.h"
 #include "slack/domain/alert/model/scope.h"
 #include "slack/domain/incident/vocabulary/home.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/work/key_scan.h"
 
 namespace slack::alerts {
@@ -45,7 +46,7 @@ class AlertIndex {
 
  private:
   FeatureContext& context_;
-  work::KeyScan scan_{"alert/"};
+  work::KeyScan scan_{documents::kAlertPrefix};
   bool complete_ = false;
   bool has_keys_ = false;  // Without any, the next scan costs nothing.
 };

@@ -6,10 +6,10 @@
 #include <tuple>
 
 #include "crdt/base/instant.h"
+#include "slack/runtime/feature/documents.h"
 
 namespace slack::alerts {
 
-inline constexpr std::string_view kServiceStatusPrefix = "service-status/";
 inline constexpr std::string_view kLatestDeliveryPath = "delivery";
 inline constexpr std::string_view kUnreadableBodyPath = "unreadable";
 
@@ -36,7 +36,7 @@ struct UnreadableBody {
 
 // `service` is the first name that it had.
 [[nodiscard]] inline std::string status_key_of(const std::string& service) {
-  return std::string(kServiceStatusPrefix) + service;
+  return documents::kServiceStatus.key(service);
 }
 
 }  // namespace slack::alerts

@@ -10,6 +10,7 @@
 #include "slack/domain/oncall/overrides.h"
 #include "slack/domain/oncall/review.h"
 #include "slack/domain/oncall/swaps.h"
+#include "slack/runtime/feature/documents.h"
 
 namespace slack::changes {
 namespace {
@@ -40,7 +41,7 @@ crdt::Error missing_entry_error(const oncall::Reference& one, Proposal& proposal
 // Returns one of the people who can see some private incident, or "".
 std::string find_in_private_incident(users::SharedReader& reader,
                                      const std::set<std::string>& people) {
-  for (const std::string& key : reader.peer().document_keys(incident::kChannelKeyPrefix)) {
+  for (const std::string& key : reader.peer().document_keys(documents::kIncident.prefix)) {
     const auto id = incident::ChannelId::from_key(key);
     if (!id) continue;
     const crdt::Document document = reader.document(key);

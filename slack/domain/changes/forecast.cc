@@ -1,4 +1,5 @@
 #include "slack/domain/changes/forecast.h"
+#include "slack/runtime/feature/shared_config.h"
 
 #include <algorithm>
 
@@ -76,8 +77,8 @@ void Forecaster::read_routes(const ApplyPreview& values, oncall::OnCallSetup& se
   for (const auto& [window, hours] : oncall::declared_windows(setup.reader()))
     windows_.emplace_back(window,
                           hours ? times_of(hours.value()) : Times{{window.start, window.end}});
-  for (const std::string& name : setup.names(alerts::kHeartbeatKeys)) {
-    const nlohmann::json entry = setup.reader().json(alerts::kHeartbeatKeys, name);
+  for (const std::string& name : setup.names(kHeartbeatKeys)) {
+    const nlohmann::json entry = setup.reader().json(kHeartbeatKeys, name);
     senders_[name] = {to_lower(trim(string_at(entry, "service"))),
                       alerts::labels_of_heartbeat(name, entry)};
   }

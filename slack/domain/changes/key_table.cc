@@ -1,4 +1,5 @@
 #include "slack/domain/changes/key_table.h"
+#include "slack/runtime/feature/shared_config.h"
 
 #include <algorithm>
 #include <nlohmann/json.hpp>
@@ -137,8 +138,8 @@ struct KeyCheck {
 }  // namespace
 
 std::size_t value_bytes_max(std::string_view key) {
-  const bool may_be_long = key == alerts::kRulesKey || key == incident::kFieldsKey ||
-                           key.starts_with(incident::kPlaybookKeyPrefix);
+  const bool may_be_long =
+      key == kRulesKey || key == incident::kFieldsKey || key.starts_with(kPlaybookKeyPrefix);
   return may_be_long ? kLongValueBytesMax : crdt::kValueBytesMax;
 }
 

@@ -1,4 +1,5 @@
 #include "slack/domain/changes/mistakes.h"
+#include "slack/runtime/feature/shared_config.h"
 
 #include <re2/re2.h>
 
@@ -144,7 +145,7 @@ crdt::Result<void> refuse_mistakes(const SharedKey& shared, std::string_view jso
 crdt::Result<void> review_mistakes(const SharedKey& shared, const ApplyPreview& before,
                                    const ApplyPreview& after, const std::vector<Rename>& renames,
                                    std::vector<std::string>& warnings) {
-  const auto settings = parse_stored(after.value(incident::kSettingsKey), incident::read_settings);
+  const auto settings = parse_stored(after.value(kSettingsKey), incident::read_settings);
   if (!settings) return {};
   for (const std::string& name : names_to_review(shared, after)) {
     std::string key = crdt::concat(shared.key, name);

@@ -16,6 +16,7 @@
 #include "slack/domain/incident/settings/store.h"
 #include "slack/domain/oncall/review.h"
 #include "slack/domain/people/people_list.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/shared_config.h"
 
 namespace slack::incident {
@@ -28,7 +29,7 @@ crdt::Result<std::vector<std::string>> incident_keys_of(crdt::ReadView& reposito
                                                         const std::string& name) {
   const ChannelId asked{installation, name};
   const ChannelId channel = asked.numbered(1);
-  const auto links = repository.copy_of(std::string(kLinkKeyPrefix) + channel.channel);
+  const auto links = repository.copy_of(documents::kChannelLink.key(channel.channel));
   if (!links) return links.error();
   std::vector<ChannelId> firsts = linked_incidents(*links, {installation});
   firsts.insert(firsts.begin(), channel);
@@ -46,7 +47,7 @@ crdt::Result<std::vector<std::string>> incident_keys_of(crdt::ReadView& reposito
 void warn_of_moved_severities(const ApplyPreview& preview, std::vector<std::string>& warnings) {
   constexpr std::array kWordsByPosition{"critical", "error", "warning", "info"};
   if (preview.peer == nullptr) return;
-  const auto stored = preview.peer->document(std::string(kSettingsDocument));
+  const auto stored = preview.peer->document(kSettingsDocument);
   if (!stored) return;
   const auto settings_in = [](std::string_view json) {
     const auto parsed = parse_stored(json, read_settings);
@@ -172,7 +173,8 @@ Hooks incident_hooks() {
                            .validate = validate_single<read_review_settings>,
                            .read = read_review_settings,
                            .section = "reviews"}},
-          .purge_rules = {{kChannelKeyPrefix, incident_keys_of, newest_content, purge_incident}}};
+          .purge_rules = {
+              {documents::kIncident.prefix, incident_keys_of, newest_content, purge_incident}}};
 }
 
 void warn_unless_severity(const Settings& settings, const std::string& path,

@@ -6,6 +6,7 @@
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/typed_text.h"
 #include "slack/domain/oncall/setup.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/shared_config.h"
 #include "slack/runtime/feature/sign_in.h"
 
@@ -44,12 +45,11 @@ void AddressBook::update(Index& index, std::string_view prefix, ReadContacts rea
 }
 
 void AddressBook::update_listed() {
-  update(listed_, std::string(kSharedKeyPrefix).append(kPeopleKeys),
-         [](const crdt::Document& config) {
-           auto person = parse_stored(config_value(config), read_pageable);
-           if (person && person->email) person->contacts.push_back(*person->email);
-           return person ? person->contacts : std::vector<Contact>();
-         });
+  update(listed_, documents::kShared.key(kPeopleKeys), [](const crdt::Document& config) {
+    auto person = parse_stored(config_value(config), read_pageable);
+    if (person && person->email) person->contacts.push_back(*person->email);
+    return person ? person->contacts : std::vector<Contact>();
+  });
 }
 
 std::vector<AddressBook::Entry> AddressBook::listed_with(std::string_view address) {
@@ -66,7 +66,7 @@ std::vector<AddressBook::Entry> AddressBook::listed_with(std::string_view addres
 std::map<std::string, std::set<std::string>> AddressBook::users_with(
     const std::set<std::string>& addresses) {
   update_listed();
-  update(chosen_, kPersonDocuments, chosen_contacts);
+  update(chosen_, documents::kResponder.prefix, chosen_contacts);
   users::PeopleList people(context_);
   std::map<std::string, std::set<std::string>> users;
   for (const std::string& address : addresses) {

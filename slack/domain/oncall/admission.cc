@@ -3,6 +3,7 @@
 #include "slack/base/text/form.h"
 #include "slack/domain/oncall/setup.h"
 #include "slack/domain/people/people.h"
+#include "slack/runtime/feature/documents.h"
 
 namespace slack::oncall {
 namespace {
@@ -23,7 +24,7 @@ crdt::Result<std::string> store_link(FeatureContext& context, const SignIn& sign
 crdt::Result<Caller> admit_user(FeatureContext& context, const std::string& given) {
   using users::AccountStatus;
   const std::string user = users::PeopleList(context).id_of(given);
-  const auto stored = context.copy_of(std::string(users::kPersonKeyPrefix) + user);
+  const auto stored = context.copy_of(documents::kPerson.key(user));
   OnCallSetup setup(context);
   const bool deactivated = setup.is_deactivated(user);
   if (!stored || setup.incomplete())

@@ -6,6 +6,7 @@
 
 #include "crdt/document/path.h"
 #include "slack/domain/oncall/contacts/provider.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/packed.h"
 
 namespace slack::oncall {
@@ -16,7 +17,7 @@ constexpr std::string_view kContactStatusPath = "status";
 constexpr std::chrono::minutes kStatusLeadMax{5};
 
 std::string contact_status_key(const std::string& user) {
-  return crdt::child_path("paging/contact", user);
+  return documents::kContactStatus.key(crdt::escape_part(user));
 }
 
 std::string contact_status_path(const std::string& user, const Contact& contact) {

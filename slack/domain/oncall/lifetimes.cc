@@ -7,6 +7,7 @@
 #include "slack/domain/oncall/swaps.h"
 #include "slack/domain/people/notice_choices.h"
 #include "slack/domain/people/removed_contacts.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/sign_in.h"
 #include "slack/runtime/feature/token_service.h"
 
@@ -113,7 +114,7 @@ DocumentWrites writes_for_people(OnCallSetup& before, OnCallSetup& after,
     };
   }
   if (reused.empty()) return writes;
-  for (const std::string& key : before.peer().document_keys(kScheduleDocuments)) {
+  for (const std::string& key : before.peer().document_keys(documents::kSchedule.prefix)) {
     writes[key] = [reused](crdt::Edit& edit) {
       for (const std::string& id : reused) {
         erase_overrides_of(edit, id);
@@ -137,7 +138,7 @@ bool is_reused_handle(OnCallSetup& before, OnCallSetup& after, const std::string
 
 Findings review_tokens_of_leavers(OnCallSetup& setup) {
   Findings findings;
-  const crdt::Document grants = setup.people().reader().document(std::string(kGrantsKey));
+  const crdt::Document grants = setup.people().reader().document(documents::kGrants.key());
   for (const std::string& name :
        crdt::RemoveWinsSet(std::string(kGrantedNamesPath)).elements(grants)) {
     const crdt::Leaf* token = grants.winner(crdt::child_path(kTokensPath, name));

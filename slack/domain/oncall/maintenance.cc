@@ -13,6 +13,7 @@
 #include "slack/domain/oncall/entries/values.h"
 #include "slack/domain/oncall/names.h"
 #include "slack/runtime/feature/decisions.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/packed.h"
 
 namespace slack::oncall {
@@ -211,7 +212,7 @@ std::string shown_scope(users::SharedReader& reader, Window window) {
 
 Maintenance::Maintenance(const PeerView& peer, const std::vector<DeclaredWindow>& declared,
                          const Renames& renames) {
-  const auto document = peer.document(std::string(kMaintenanceKey));
+  const auto document = peer.document(documents::kMaintenance.key());
   if (!document) return;
   windows_ = stored_windows(*document);
   for (const DeclaredWindow& one : declared) {
@@ -252,7 +253,7 @@ std::optional<crdt::WallTime> Maintenance::next_change(crdt::WallTime after) con
 crdt::Result<void> add_window(FeatureContext& context, const Window& window) {
   const crdt::WallTime now = context.cluster_time();
   bool full = false;
-  const bool stored = context.update(std::string(kMaintenanceKey), now, [&](crdt::Edit& edit) {
+  const bool stored = context.update(documents::kMaintenance.key(), now, [&](crdt::Edit& edit) {
     std::vector<Window> others = stored_windows(edit.document());
     std::ranges::sort(others, std::greater(), &Window::end);
     full = others.size() >= kWindowsMax && others[kWindowsMax - 1].end > now;
@@ -278,13 +279,13 @@ crdt::Result<void> add_window(FeatureContext& context, const Window& window) {
 bool end_window(FeatureContext& context, Window window) {
   const crdt::WallTime now = context.cluster_time();
   window.end = std::min(window.end, now);
-  return context.update(std::string(kMaintenanceKey), now,
+  return context.update(documents::kMaintenance.key(), now,
                         [&](crdt::Edit& edit) { write_window(edit, window); });
 }
 
 void note_end_of_maintenance(FeatureContext& context, const std::string& service,
                              const RequestOrigin& origin) {
-  const std::string key(kMaintenanceKey);
+  const std::string key = documents::kMaintenance.key();
   auto edit = context.edit(key, origin);
   if (!edit) return;
   write_decision(*edit, {.at = origin.signed_at,

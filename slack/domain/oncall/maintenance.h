@@ -20,7 +20,6 @@
 
 namespace slack::oncall {
 
-inline constexpr std::string_view kMaintenanceKey = "paging/maintenance";
 inline constexpr std::string_view kDeclaredWindowKeys = "incident/maintenance/";
 inline constexpr std::chrono::days kWindowLengthMax{7};
 

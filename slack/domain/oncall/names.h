@@ -14,6 +14,7 @@
 #include "slack/domain/oncall/contacts/room.h"
 #include "slack/domain/oncall/service.h"
 #include "slack/domain/people/people_list.h"
+#include "slack/runtime/feature/documents.h"
 
 namespace slack::oncall {
 
@@ -21,6 +22,7 @@ namespace slack::oncall {
 using users::kPeopleKeys;
 inline constexpr std::string_view kTeamKeys = "incident/teams/";
 inline constexpr std::string_view kScheduleKeys = "incident/schedules/";
+inline const std::string kScheduleEntries = documents::kShared.key(kScheduleKeys);
 inline constexpr std::string_view kPolicyKeys = "incident/policies/";
 inline constexpr std::string_view kNameHistoryKeys = "incident/names/";
 

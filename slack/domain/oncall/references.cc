@@ -13,6 +13,7 @@
 #include "slack/domain/oncall/maintenance.h"
 #include "slack/domain/oncall/overrides.h"
 #include "slack/domain/oncall/swaps.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/packed.h"
 #include "slack/runtime/feature/shared_config.h"
 #include "slack/runtime/feature/token_service.h"
@@ -22,13 +23,6 @@ namespace slack::oncall {
 namespace {
 
 using Required = ReferenceKind::Required;
-
-// The libraries that read these depend on this one.
-constexpr std::string_view kOfRules = "incident/alerts";
-constexpr std::string_view kOfHeartbeats = "incident/heartbeats/";
-constexpr std::string_view kOfPlaybooks = "incident/playbooks/";
-constexpr std::string_view kOfSettings = "incident/settings";
-constexpr std::string_view kOfStatusPage = "incident/status_page";
 
 constexpr ReferenceKind kReferenceKinds[] = {
     {kTeamKeys, "managers", kPeopleKeys, Required::kAlways},
@@ -49,24 +43,24 @@ constexpr ReferenceKind kReferenceKinds[] = {
     {kServiceKeys, "routes/service", kServiceKeys, Required::kInFile},
     {kServiceKeys, "rooms", kRoomKeys, Required::kNever, "unknown-room"},
     {kServiceKeys, "team", kTeamKeys, Required::kAlways},
-    {kOfRules, "rules/page", kPolicyKeys},
-    {kOfRules, "rules/service", kServiceKeys, Required::kNever, "route-to-nobody"},
-    {kOfRules, "rules/playbook", kOfPlaybooks},
-    {kOfRules, "rules/lead", kPeopleKeys, Required::kInPrivateRule},
-    {kOfRules, "rules/lead/schedule", kScheduleKeys},
-    {kOfRules, "rules/roles/*", kPeopleKeys, Required::kInPrivateRule},
-    {kOfSettings, "severities/page", kPolicyKeys},
-    {kOfSettings, "permissions/*", kPeopleKeys},
-    {kOfPlaybooks, "page", kPolicyKeys},
-    {kOfPlaybooks, "tasks/assignees", kPeopleKeys},
-    {kOfPlaybooks, "tasks/on_call", kPolicyKeys, Required::kInFile},
-    {kOfPlaybooks, "invite", kPeopleKeys},
-    {kOfPlaybooks, "invite/on_call", kPolicyKeys, Required::kInFile},
-    {kOfPlaybooks, "invite/team", kTeamKeys, Required::kInFile},
+    {kRulesKey, "rules/page", kPolicyKeys},
+    {kRulesKey, "rules/service", kServiceKeys, Required::kNever, "route-to-nobody"},
+    {kRulesKey, "rules/playbook", kPlaybookKeyPrefix},
+    {kRulesKey, "rules/lead", kPeopleKeys, Required::kInPrivateRule},
+    {kRulesKey, "rules/lead/schedule", kScheduleKeys},
+    {kRulesKey, "rules/roles/*", kPeopleKeys, Required::kInPrivateRule},
+    {kSettingsKey, "severities/page", kPolicyKeys},
+    {kSettingsKey, "permissions/*", kPeopleKeys},
+    {kPlaybookKeyPrefix, "page", kPolicyKeys},
+    {kPlaybookKeyPrefix, "tasks/assignees", kPeopleKeys},
+    {kPlaybookKeyPrefix, "tasks/on_call", kPolicyKeys, Required::kInFile},
+    {kPlaybookKeyPrefix, "invite", kPeopleKeys},
+    {kPlaybookKeyPrefix, "invite/on_call", kPolicyKeys, Required::kInFile},
+    {kPlaybookKeyPrefix, "invite/team", kTeamKeys, Required::kInFile},
     {kSafeguardsKey, "fallback", kPolicyKeys},
-    {kOfHeartbeats, "service", kServiceKeys, Required::kInFile, "route-to-nobody"},
+    {kHeartbeatKeys, "service", kServiceKeys, Required::kInFile, "route-to-nobody"},
     {kDeclaredWindowKeys, "services", kServiceKeys, Required::kInFile},
-    {kOfStatusPage, "publishers", kPeopleKeys},
+    {kPageSettingsKey, "publishers", kPeopleKeys},
 };
 
 // Returns "" for what needs no entry, such as a Slack id.
@@ -287,7 +281,7 @@ void add_named_people(work::Steps& steps, OnCallSetup& setup, std::set<std::stri
 
 std::set<std::string> mailed_names(users::SharedReader& reader) {
   std::set<std::string> names;
-  for (const crdt::Leaf& leaf : reader.document(kMailedNamesKey).leaves()) {
+  for (const crdt::Leaf& leaf : reader.document(documents::kMailedNames.key()).leaves()) {
     if (unpack<crdt::WallTime>(leaf.value) + kMailedNameLifetime > reader.peer().now)
       names.insert(leaf.path);
     if (crdt::injected(crdt::Bug::kMailedNameLost)) break;
@@ -308,7 +302,7 @@ std::vector<StoredUse> stored_uses_of_services(users::SharedReader& reader) {
     if (!service.empty())
       uses.push_back({{kServiceKeys, present_name(reader, kServiceKeys, service)}, noun, name});
   };
-  const crdt::Document grants = reader.document(std::string(kGrantsKey));
+  const crdt::Document grants = reader.document(documents::kGrants.key());
   for (const std::string& token : sender_tokens(grants))
     add(token_service_in(grants, token), "token", token);
   const Maintenance maintenance(reader.peer(), {}, {});
@@ -366,9 +360,9 @@ void review_references(work::Steps& steps, users::SharedReader& reader, Findings
                                              use.entry));
   });
   steps.then([&] { review_mailbox_namesake(reader, findings); });
-  steps.then([&] { review_leavers_in(reader, {kOfRules}, findings); });
-  reader.visit_names(steps, kOfPlaybooks, [&](const std::string& name) {
-    review_leavers_in(reader, {kOfPlaybooks, name}, findings);
+  steps.then([&] { review_leavers_in(reader, {kRulesKey}, findings); });
+  reader.visit_names(steps, kPlaybookKeyPrefix, [&](const std::string& name) {
+    review_leavers_in(reader, {kPlaybookKeyPrefix, name}, findings);
   });
   if (reader.is_preview()) return;
   review_lost_edits(steps, reader, kPeopleKeys, findings);

@@ -83,9 +83,8 @@ struct StoredUse {
   std::string name{};  // Empty if such things are only counted.
 };
 
-// Has a leaf for each name by which a recipient of the mailbox's mail has selected a service, or
-// would have if it existed. The value is the packed time of such a message.
-inline constexpr const char* kMailedNamesKey = "mailbox/names";
+// documents::kMailedNames has a leaf for each name by which a recipient of the mailbox's mail has
+// selected a service, or would have if it existed. The value is the packed time of such a message.
 inline constexpr std::chrono::days kMailedNameLifetime{30};
 
 // Returns those names that have not expired.

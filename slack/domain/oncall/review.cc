@@ -19,6 +19,7 @@
 #include "slack/domain/oncall/entries/user_group.h"
 #include "slack/domain/oncall/lifetimes.h"
 #include "slack/domain/oncall/maintenance.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/packed.h"
 #include "slack/runtime/feature/token_service.h"
 #include "slack/runtime/work/ledger.h"
@@ -26,8 +27,7 @@
 namespace slack::oncall {
 namespace {
 
-// The path "<letter>/<zone>" holds the ZoneRules of the peer with that letter.
-constexpr const char* kZoneRulesKey = "paging/zones";
+// In documents::kZoneRules, "<letter>/<zone>" holds the ZoneRules of the peer with that letter.
 constexpr std::chrono::days kZoneRulesValidFor{2};
 constexpr std::size_t kFindingsPerKindMax = 20;
 
@@ -164,7 +164,8 @@ class OnCallReview {
   }
 
   void review_user_group(const std::string& name, const std::string& group) {
-    const auto document = group.empty() ? crdt::Document() : peer_.document(kUserGroupsKey);
+    const auto document =
+        group.empty() ? crdt::Document() : peer_.document(documents::kUserGroups.key());
     const crdt::Leaf* stored = document ? document->winner(user_group_path(group)) : nullptr;
     const std::string error = stored == nullptr ? "" : unpack<UserGroupStatus>(stored->value).error;
     if (error.empty()) return;
@@ -364,7 +365,7 @@ class OnCallReview {
   }
 
   void review_zones() {
-    const auto published = peer_.document(kZoneRulesKey);
+    const auto published = peer_.document(documents::kZoneRules.key());
     std::map<std::string, std::set<char>> differing;  // Peers' letters by zone.
     for (const crdt::Leaf& leaf : published ? published->leaves() : std::vector<crdt::Leaf>()) {
       const std::string zone = crdt::unescape_part(leaf.path.substr(leaf.path.find('/') + 1));
@@ -419,7 +420,7 @@ void publish_zone_rules(FeatureContext& context, const std::string& zone) {
   const auto day = static_cast<std::uint64_t>(
       std::chrono::floor<std::chrono::days>(peer.now.time_since_epoch()).count());
   const std::string path = crdt::child_path(std::string(1, context.cluster().suffix), zone);
-  context.update(kZoneRulesKey, peer.now, [&](crdt::Edit& edit) {
+  context.update(documents::kZoneRules.key(), peer.now, [&](crdt::Edit& edit) {
     const crdt::Leaf* stored = edit.document().winner(path);
     if (stored != nullptr && unpack<ZoneRules>(stored->value).day == day) return;
     edit.write(path, pack(ZoneRules{day, hash_of_offsets(peer.utc_offset, zone, day)}));

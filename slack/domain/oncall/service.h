@@ -12,10 +12,12 @@
 #include "slack/base/json/read_value.h"
 #include "slack/domain/oncall/entries/hours.h"
 #include "slack/domain/oncall/entries/matcher.h"
+#include "slack/runtime/feature/documents.h"
 
 namespace slack::oncall {
 
 inline constexpr std::string_view kServiceKeys = "incident/services/";
+inline const std::string kServiceEntries = documents::kShared.key(kServiceKeys);
 
 // Sends some of a service's alerts to another policy or service.
 struct ServiceRoute {

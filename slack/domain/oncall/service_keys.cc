@@ -9,6 +9,7 @@
 #include "slack/domain/oncall/entries/spelling.h"
 #include "slack/domain/oncall/entries/values.h"
 #include "slack/domain/oncall/setup.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/token_service.h"
 
 namespace slack::oncall {
@@ -21,7 +22,7 @@ constexpr std::size_t kServiceKeysMax = 100;
 constexpr std::string_view kKeyOwnerPath = "is";
 
 std::string hint_key_of(const std::string& hash) {
-  return "service-key/" + hash.substr(kKeyHashPrefix.size());
+  return documents::kServiceKey.key(hash.substr(kKeyHashPrefix.size()));
 }
 
 }  // namespace

@@ -21,6 +21,7 @@
 #include "slack/domain/people/decoded_entries.h"
 #include "slack/domain/people/people.h"
 #include "slack/domain/people/removed_contacts.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/packed.h"
 #include "slack/runtime/feature/shared_config.h"
 #include "slack/runtime/feature/sign_in.h"
@@ -279,7 +280,7 @@ std::optional<crdt::WallTime> OnCallSetup::left_slack_at(const std::string& user
                                                          const crdt::Document& own) {
   if (own.winner(kDeactivationPath) != nullptr) return deactivation_in(own);
   if (PersonId(user).is_local()) return std::nullopt;
-  const std::string key = std::string(users::kPersonKeyPrefix) + user;
+  const std::string key = documents::kPerson.key(user);
   reader().note_read(key);
   users::SharedReader directory(peer());  // A corrupt entry there leaves the setup complete.
   const auto account = users::decoded_document<&read_slack_account>(directory, key);
@@ -389,7 +390,7 @@ bool OnCallSetup::may_override(const std::string& user, const Schedule& schedule
 bool OnCallSetup::admits(const std::string& user) {
   if (!PersonId(user).is_person() || lists(user)) return true;
   if (peer().settings.workspaces.contains("*") || PersonId(user).is_local()) return false;
-  const auto directory = peer().document(std::string(users::kPersonKeyPrefix) + user);
+  const auto directory = peer().document(documents::kPerson.key(user));
   const users::Person account =
       directory ? users::account_in(users::read_person_entries(*directory)) : users::Person();
   return account.account_status != users::AccountStatus::kGuest || named_people().contains(user);

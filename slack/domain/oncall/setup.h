@@ -32,22 +32,21 @@
 #include "slack/domain/people/home_zone.h"
 #include "slack/domain/people/people_list.h"
 #include "slack/runtime/feature/context.h"
+#include "slack/runtime/feature/documents.h"
 
 namespace slack::oncall {
 
-using users::kPersonDocuments;
-inline constexpr std::string_view kScheduleDocuments = "paging/schedule/";
 inline constexpr std::chrono::minutes kSetupValidityMax{15};
 // The built-in policy that notifies all operators at once. No setting has a capital letter.
 inline constexpr const char* kOperatorsTarget = "Operators";
 
 [[nodiscard]] inline std::string person_key(std::string_view user) {
-  return std::string(kPersonDocuments).append(user);
+  return documents::kResponder.key(user);
 }
 
 [[nodiscard]] inline std::string schedule_key(users::SharedReader& reader,
                                               const std::string& name) {
-  return std::string(kScheduleDocuments) + first_name(reader, kScheduleKeys, name);
+  return documents::kSchedule.key(first_name(reader, kScheduleKeys, name));
 }
 
 using users::view_of;

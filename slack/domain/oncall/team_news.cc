@@ -4,6 +4,7 @@
 
 #include "slack/base/text/utf8.h"
 #include "slack/domain/oncall/teams.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/packed.h"
 
 namespace slack::oncall {
@@ -42,13 +43,13 @@ void write_news(crdt::Edit& edit, TeamNews news) {
 }
 
 void store_news(FeatureContext& context, const TeamNews& news) {
-  context.update(std::string(kTeamNewsKey), news.at,
+  context.update(documents::kTeamNews.key(), news.at,
                  [&](crdt::Edit& edit) { write_news(edit, news); });
 }
 
 std::vector<TeamNews> read_news(users::SharedReader& reader) {
   std::vector<TeamNews> all;
-  const crdt::Document document = reader.document(std::string(kTeamNewsKey));
+  const crdt::Document document = reader.document(documents::kTeamNews.key());
   for (const crdt::Leaf& leaf : document.leaves()) {
     auto news = unpack<TeamNews>(leaf.value);
     if (reader.peer().now < news.at + kTeamNewsFor) all.push_back(std::move(news));

@@ -1,6 +1,6 @@
 // Tells a team when someone outside it changes whom its alerts wake.
 //
-// The document kTeamNewsKey has the latest TeamNews, each under a hash. Paging sends them.
+// documents::kTeamNews has the latest TeamNews, each under a hash. Paging sends them.
 #pragma once
 
 #include <set>
@@ -11,7 +11,6 @@
 
 namespace slack::oncall {
 
-inline constexpr std::string_view kTeamNewsKey = "paging/news";
 inline constexpr std::chrono::hours kTeamNewsFor{20};  // Less than an outbox keeps a message.
 
 struct TeamNews {

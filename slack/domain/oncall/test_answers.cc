@@ -3,22 +3,22 @@
 #include <optional>
 
 #include "crdt/document/path.h"
+#include "slack/runtime/feature/documents.h"
 
 namespace slack::oncall {
 namespace {
 
-constexpr const char* kTestAnswersKey = "paging/tests";
 constexpr const char* kTestAnswered = "answered";
 
 // Returns nothing if no answer is expected.
 std::optional<std::string> read_test_answer(FeatureContext& context, const std::string& user) {
-  const auto document = context.copy_of(kTestAnswersKey);
+  const auto document = context.copy_of(documents::kTestAnswers.key());
   const crdt::Leaf* leaf = document ? document->winner(crdt::escape_part(user)) : nullptr;
   return leaf == nullptr ? std::nullopt : std::optional(leaf->value);
 }
 
 void write_test_answer(FeatureContext& context, const std::string& user, const char* value) {
-  context.update(kTestAnswersKey, context.cluster_time(), [&](crdt::Edit& edit) {
+  context.update(documents::kTestAnswers.key(), context.cluster_time(), [&](crdt::Edit& edit) {
     const std::string path = crdt::escape_part(user);
     value == nullptr ? edit.remove(path) : edit.write(path, value);
   });

@@ -5,6 +5,7 @@
 
 #include "slack/base/ids/person_id.h"
 #include "slack/domain/oncall/names.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/packed.h"
 #include "slack/runtime/feature/shared_config.h"
 
@@ -12,7 +13,7 @@ namespace slack::oncall {
 namespace {
 
 std::string turns_key(users::SharedReader& reader, const std::string& policy) {
-  return "paging/turns/" + first_name(reader, kPolicyKeys, policy);
+  return documents::kTurns.key(first_name(reader, kPolicyKeys, policy));
 }
 
 std::uint64_t latest_turn(const crdt::Document& turns, const std::string& user) {

@@ -6,6 +6,7 @@
 
 #include "slack/base/ids/person_id.h"
 #include "slack/domain/people/people.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/sign_in.h"
 
 namespace slack::users {
@@ -16,8 +17,8 @@ void AccountLinks::entry_changed(const std::string& name) {
 
 AccountLinks::Accounts AccountLinks::read_accounts() const {
   Accounts accounts;
-  for (const std::string& key : context_.document_keys(kPersonKeyPrefix, {}, SIZE_MAX)) {
-    const std::string user = key.substr(kPersonKeyPrefix.size());
+  for (const std::string& key : context_.document_keys(documents::kPerson.prefix, {}, SIZE_MAX)) {
+    const std::string user(documents::kPerson.name_in(key));
     const Person account = account_in(find_person_entries(context_, user));
     if (!account.mail_hash.empty() && account.account_status != AccountStatus::kDeactivated &&
         account.is_at_home()) {
@@ -28,12 +29,11 @@ AccountLinks::Accounts AccountLinks::read_accounts() const {
 }
 
 void AccountLinks::store(const std::string& id, const std::string& link) {
-  context_.update(
-      std::string(kAccountDocuments) + id, context_.cluster_time(), [&](crdt::Edit& edit) {
-        const crdt::Leaf* stored = edit.document().winner(kAccountLinkPath);
-        if (stored == nullptr ? link.empty() : stored->value == link) return;
-        link.empty() ? edit.remove(kAccountLinkPath) : edit.write(kAccountLinkPath, link);
-      });
+  context_.update(documents::kAccount.key(id), context_.cluster_time(), [&](crdt::Edit& edit) {
+    const crdt::Leaf* stored = edit.document().winner(kAccountLinkPath);
+    if (stored == nullptr ? link.empty() : stored->value == link) return;
+    link.empty() ? edit.remove(kAccountLinkPath) : edit.write(kAccountLinkPath, link);
+  });
 }
 
 void AccountLinks::update() {

@@ -4,6 +4,7 @@
 
 #include "slack/domain/people/decoded_entries.h"
 #include "slack/domain/people/people.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/packed.h"
 
 namespace slack::users {
@@ -36,17 +37,16 @@ std::string home_zone(PeopleList& people, const std::string& user) {
   const std::string listed = people.profile(user).zone;
   SharedReader reader(people.reader().peer());  // A corrupt document leaves `people` complete.
   for (const std::string& id : {user, people.former_id_of(user)}) {
-    const auto chosen =
-        *decoded_document<&read_chosen_zone>(reader, std::string(kPersonDocuments) + id);
+    const auto chosen = *decoded_document<&read_chosen_zone>(reader, documents::kResponder.key(id));
     if (chosen && chosen->replaces == listed) return chosen->zone;
   }
   if (!listed.empty()) return listed;
-  return *decoded_document<&read_zone_in_slack>(reader, std::string(kPersonKeyPrefix) + user);
+  return *decoded_document<&read_zone_in_slack>(reader, documents::kPerson.key(user));
 }
 
 bool choose_home_zone(FeatureContext& context, const std::string& user, const std::string& zone) {
   const ChosenZone chosen{zone, PeopleList(context).profile(user).zone};
-  return context.update(std::string(kPersonDocuments) + user, context.cluster_time(),
+  return context.update(documents::kResponder.key(user), context.cluster_time(),
                         [&](crdt::Edit& edit) { edit.write(kChosenZonePath, pack(chosen)); });
 }
 

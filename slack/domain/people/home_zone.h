@@ -11,8 +11,6 @@
 
 namespace slack::users {
 
-inline constexpr std::string_view kPersonDocuments = "paging/person/";
-
 // Returns their own choice, or else the zone in their entry, or else the one in Slack, or "".
 [[nodiscard]] std::string home_zone(PeopleList& people, const std::string& user);
 // Returns false if the store failed.

@@ -8,6 +8,7 @@
 #include <string_view>
 
 #include "slack/runtime/feature/context.h"
+#include "slack/runtime/feature/documents.h"
 
 namespace slack::users {
 
@@ -16,7 +17,7 @@ inline constexpr std::array<std::string_view, 9> kNoticeKinds{"shift_ahead", "ha
                                                               "alert_ended", "update",  "reminder"};
 
 [[nodiscard]] inline std::string notice_choices_key(const std::string& user) {
-  return "notices/" + user;
+  return documents::kNoticeChoices.key(user);
 }
 
 // Is true for any other kind.

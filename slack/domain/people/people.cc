@@ -7,6 +7,7 @@
 #include "slack/base/text/sha256.h"
 #include "slack/base/text/utf8.h"
 #include "slack/domain/people/people_list.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/packed.h"
 
 namespace slack::users {
@@ -63,7 +64,7 @@ Person account_in(const PersonEntries& entries) {
 
 PersonEntries find_person_entries(FeatureContext& context, std::string_view user) {
   if (!is_slack_id(user)) return {};
-  const auto document = context.copy_of(std::string(kPersonKeyPrefix).append(user));
+  const auto document = context.copy_of(documents::kPerson.key(user));
   return document ? read_person_entries(*document) : PersonEntries();
 }
 
@@ -79,7 +80,7 @@ bool store_person(FeatureContext& context, const std::string& user, Person perso
   person.name = to_valid_utf8(person.name.substr(0, kPersonNameBytesMax));
   if (person.time_zone.size() > kTimeZoneBytesMax) person.time_zone.clear();
   person.asked = context.slack_time();
-  return context.update(std::string(kPersonKeyPrefix) + user, person.asked, [&](crdt::Edit& edit) {
+  return context.update(documents::kPerson.key(user), person.asked, [&](crdt::Edit& edit) {
     const PersonEntries entries = read_person_entries(edit.document());
     const auto own = entry_of_installation(entries, person.installation);
     if (own == entries.end()) return add_person_entry(edit, entries, person);

@@ -20,7 +20,6 @@
 
 namespace slack::users {
 
-inline constexpr std::string_view kPersonKeyPrefix = "person/";
 // Only Slack Connect and Enterprise Grid give a user several. A further one replaces the oldest.
 inline constexpr std::size_t kPersonEntriesMax = 8;
 

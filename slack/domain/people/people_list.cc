@@ -13,6 +13,7 @@
 #include "slack/base/text/unicode.h"
 #include "slack/domain/people/decoded_entries.h"
 #include "slack/domain/people/people.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/shared_config.h"
 
 namespace slack::users {
@@ -114,7 +115,7 @@ PeerView view_of(FeatureContext& context) {
 }
 
 std::string config_key_of(std::string_view family, std::string_view name) {
-  return std::string(kSharedKeyPrefix).append(family).append(name);
+  return documents::kShared.key().append(family).append(name);
 }
 
 void SharedReader::note_read(std::string_view key) { keys_read_.push_back(crdt::hash64(key)); }
@@ -185,7 +186,7 @@ const Profile& PeopleList::entry(const std::string& name) {
 }
 
 std::string PeopleList::link_of(const std::string& id) {
-  return *decoded_document<&read_account_link>(reader_, std::string(kAccountDocuments) + id);
+  return *decoded_document<&read_account_link>(reader_, documents::kAccount.key(id));
 }
 
 std::string PeopleList::id_of(const std::string& name) {
@@ -242,7 +243,7 @@ std::string PeopleList::name_of(const std::string& id) {
   std::string name = entry_of(id);
   if (const Profile& profile = entry(name); !profile.name.empty()) return profile.name;
   Person newest;
-  const auto directory = reader_.peer().document(std::string(kPersonKeyPrefix) + id_of(id));
+  const auto directory = reader_.peer().document(documents::kPerson.key() + id_of(id));
   for (const auto& [path, person] : directory ? read_person_entries(*directory) : PersonEntries()) {
     if (!person.name.empty() && person.asked >= newest.asked) newest = person;
   }

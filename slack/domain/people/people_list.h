@@ -18,13 +18,14 @@
 
 #include "slack/base/text/known_names.h"
 #include "slack/runtime/feature/context.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/hooks/hooks.h"
 #include "slack/runtime/work/steps.h"
 
 namespace slack::users {
 
 inline constexpr std::string_view kPeopleKeys = "incident/people/";  // A family of shared keys.
-inline constexpr std::string_view kAccountDocuments = "account/";
+inline const std::string kPeopleEntries = documents::kShared.key(kPeopleKeys);
 inline constexpr std::string_view kAccountLinkPath = "is";
 
 // What an entry says besides its contacts.
@@ -122,7 +123,7 @@ class PeopleList {
   // Returns the names of the entries that have the address, as `email` or else as a contact.
   [[nodiscard]] std::vector<std::string> entries_with(std::string_view address);
 
-  // Returns what the document of `id` in kAccountDocuments holds, or "".
+  // Returns what the document of `id` in documents::kAccount holds, or "".
   [[nodiscard]] std::string link_of(const std::string& id);
 
  private:

@@ -2,12 +2,13 @@
 
 #include <algorithm>
 
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/packed.h"
 
 namespace slack::status_page {
 
 crdt::Result<ComponentStarts> load_component_starts(FeatureContext& context) {
-  return context.inspect(kComponentStartsKey, [](const crdt::Document& document) {
+  return context.inspect(documents::kComponentStarts.key(), [](const crdt::Document& document) {
     ComponentStarts starts;
     for (const crdt::Leaf& leaf : document.leaves()) {
       const auto time = unpack<crdt::WallTime>(leaf.value);
@@ -20,11 +21,13 @@ crdt::Result<ComponentStarts> load_component_starts(FeatureContext& context) {
 
 bool record_component_starts(FeatureContext& context, const PageSettings& settings,
                              crdt::WallTime declared_at) {
-  return context.update(kComponentStartsKey, context.cluster_time(), [&](crdt::Edit& edit) {
-    for (const Component& one : settings.components) {
-      if (edit.document().at(one.id).empty()) edit.write(one.id, pack(declared_at));
-    }
-  });
+  return context.update(documents::kComponentStarts.key(), context.cluster_time(),
+                        [&](crdt::Edit& edit) {
+                          for (const Component& one : settings.components) {
+                            if (edit.document().at(one.id).empty())
+                              edit.write(one.id, pack(declared_at));
+                          }
+                        });
 }
 
 }  // namespace slack::status_page

@@ -11,8 +11,6 @@
 
 namespace slack::status_page {
 
-inline constexpr const char* kComponentStartsKey = "status/components";
-
 using ComponentStarts = std::map<std::string, crdt::WallTime>;
 
 [[nodiscard]] crdt::Result<ComponentStarts> load_component_starts(FeatureContext& context);

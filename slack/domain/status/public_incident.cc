@@ -7,6 +7,7 @@
 #include "crdt/document/path.h"
 #include "slack/base/text/ascii.h"
 #include "slack/domain/incident/model/field.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/packed.h"
 
 namespace slack::status_page {
@@ -186,9 +187,7 @@ bool is_public_id(std::string_view text) {
   return text.size() == kPublicIdChars && text.find_first_not_of("0123456789abcdef") == text.npos;
 }
 
-std::string public_incident_key(std::string_view id) {
-  return std::string(kPublicIncidentPrefix).append(id);
-}
+std::string public_incident_key(std::string_view id) { return documents::kPublicIncident.key(id); }
 
 PublicIncident read_public_incident(const crdt::Document& document, std::string id) {
   PublicIncident incident{std::move(id)};

@@ -23,7 +23,6 @@
 
 namespace slack::status_page {
 
-inline constexpr std::string_view kPublicIncidentPrefix = "status/";
 inline constexpr std::string_view kPublicSourcePath = "source";
 inline constexpr std::size_t kPublicIdChars = 12;
 

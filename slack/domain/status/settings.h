@@ -10,11 +10,11 @@
 
 #include "slack/domain/incident/settings/settings.h"
 #include "slack/runtime/feature/context.h"
+#include "slack/runtime/feature/documents.h"
 
 namespace slack::status_page {
 
-inline constexpr std::string_view kPageSettingsKey = "incident/status_page";
-inline constexpr std::string_view kPageSettingsDocument = "config/incident/status_page";
+inline const std::string kPageSettingsDocument = documents::kShared.key(kPageSettingsKey);
 inline constexpr std::size_t kComponentsMax = 80;  // Slack's form has one block for each.
 
 struct Component {

@@ -5,7 +5,9 @@
 #include "crdt/base/deadline.h"
 #include "slack/domain/alert/index.h"
 #include "slack/domain/incident/links/links.h"
+#include "slack/domain/oncall/entries/safeguards.h"
 #include "slack/domain/oncall/review.h"
+#include "slack/domain/oncall/service.h"
 #include "slack/domain/oncall/service_keys.h"
 #include "slack/features/alerts/front/deliveries.h"
 #include "slack/features/alerts/front/services.h"
@@ -23,14 +25,13 @@
 #include "slack/features/alerts/store/follow_up.h"
 #include "slack/features/alerts/store/inherited.h"
 #include "slack/features/alerts/store/sender_alerts.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/hooks/release.h"
 #include "slack/runtime/work/queue.h"
 
 namespace slack::alerts {
 namespace {
 
-constexpr std::string_view kSafeguardsDocument = "config/incident/safeguards";
-constexpr std::string_view kServiceConfigPrefix = "config/incident/services/";
 constexpr std::size_t kRepairsWaitingMax = 2000;     // Beyond this, the log waits.
 constexpr std::size_t kBeatBodyBytesMax = 16 << 20;  // A job can send its whole log.
 constexpr int kRepairAttemptsMax = 8;                // They span about three minutes.
@@ -49,9 +50,11 @@ class AlertFeature final : public Feature {
     return {
         .name = "alerts",
         .version = kThisRelease.alerts,
-        .key_prefixes = {kGroupKeyPrefix, kChannelKeyPrefix, kEventRecordPrefix,
-                         kGroupedRecordPrefix, kBeatKeyPrefix, kHeartbeatConfigPrefix,
-                         kSafeguardsDocument, kServiceConfigPrefix, kTroubleKey},
+        .key_prefixes = {documents::kAlertGroup.prefix, documents::kIncident.prefix,
+                         documents::kKeyedAlert.prefix, documents::kGroupedAlert.prefix,
+                         documents::kHeartbeat.prefix, kHeartbeatConfigPrefix,
+                         oncall::kSafeguardsDocument, oncall::kServiceEntries,
+                         documents::kTrouble.prefix},
         .initial_rows = 10'000,  // As for boards.
         .counters =
             {{"alert_deliveries", "Deliveries of alerts that were accepted."},
@@ -114,24 +117,24 @@ class AlertFeature final : public Feature {
   }
 
   bool changed(FeatureContext& context, std::string_view key, std::uint64_t row) override {
-    if (key.starts_with(kBeatKeyPrefix) || key.starts_with(kHeartbeatConfigPrefix)) {
+    if (documents::kHeartbeat.has(key) || key.starts_with(kHeartbeatConfigPrefix)) {
       monitor_->changed(std::string(key.substr(key.rfind('/') + 1)));
       return true;
     }
-    if (key == kTroubleKey) {
+    if (key == documents::kTrouble.prefix) {
       self_->episodes_changed();
       return true;
     }
-    if (key == kSafeguardsDocument) {
+    if (key == oncall::kSafeguardsDocument) {
       expiry_->config_changed();
       return true;
     }
-    if (key.starts_with(kServiceConfigPrefix)) {
-      oncall::index_service_keys(context, std::string(key.substr(kServiceConfigPrefix.size())));
+    if (key.starts_with(oncall::kServiceEntries)) {
+      oncall::index_service_keys(context, std::string(key.substr(oncall::kServiceEntries.size())));
       return true;
     }
     if (repairs_->full()) return false;
-    if (!key.starts_with(kChannelKeyPrefix)) {
+    if (!documents::kIncident.has(key)) {
       if (!is_record_key(key) || index_record(std::string(key))) schedule(std::string(key), row);
       return true;
     }
@@ -139,7 +142,7 @@ class AlertFeature final : public Feature {
     const auto document = context.document(std::string(key));
     if (!id || !document) return true;
     const crdt::Leaf* group = id->is_placeholder() ? (*document)->winner(kGroupPath) : nullptr;
-    const bool has_group = group != nullptr && group->value.starts_with(kGroupKeyPrefix);
+    const bool has_group = group != nullptr && documents::kAlertGroup.has(group->value);
     if (has_group) schedule(group->value, row);
     if (has_group || has_had_alerts(**document)) schedule(std::string(key), row);
     if (!has_group) return true;
@@ -198,7 +201,7 @@ class AlertFeature final : public Feature {
 
   void index_stored(const std::string& key) {
     if (is_record_key(key)) index_record(key);
-    if (!key.starts_with(kGroupKeyPrefix)) return;
+    if (!documents::kAlertGroup.has(key)) return;
     const auto group = load_group(*context_, key);
     for (const Episode& episode : group ? group->episodes : std::vector<Episode>()) {
       if (!episode.closed_at) inherit_pages(*context_, episode.incident);
@@ -215,7 +218,7 @@ class AlertFeature final : public Feature {
 
   void repair(const std::string& key) {
     bool done = true;
-    if (key.starts_with(kGroupKeyPrefix)) {
+    if (documents::kAlertGroup.has(key)) {
       done = reconcile_group(*context_, setup_->settings(), key) &&
              resolve_after_recovery(*context_, setup_->settings(), *index_, key);
     } else if (is_record_key(key)) {

@@ -2,6 +2,8 @@
 
 #include <array>
 
+#include "slack/runtime/feature/documents.h"
+
 namespace slack::alerts {
 
 std::string_view action_name(IntakeAction action) {
@@ -11,7 +13,7 @@ std::string_view action_name(IntakeAction action) {
 }
 
 std::string service_of_token(FeatureContext& context, std::string_view token) {
-  const auto grants = context.document(std::string(kGrantsKey));
+  const auto grants = context.document(documents::kGrants.key());
   return grants ? token_service_in(**grants, token) : "";
 }
 

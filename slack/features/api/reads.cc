@@ -16,6 +16,7 @@
 #include "slack/domain/people/people_list.h"
 #include "slack/features/api/inputs.h"
 #include "slack/features/api/render.h"
+#include "slack/runtime/feature/documents.h"
 
 namespace slack::api {
 namespace {
@@ -131,13 +132,13 @@ RouteResponse get_people(const ApiRequest& call) {
     seen.insert(id);
   }
   const std::string_view typed = call.request.query.at("q");
-  const std::string own_key = std::string(users::kPersonKeyPrefix).append(typed);
+  const std::string own_key = documents::kPerson.key(typed);
   std::vector<std::string> keys;
   if (is_slack_id(typed)) keys = call.context.document_keys(own_key, {}, 1);
   if (keys.empty() || keys.front() != own_key)
-    keys = call.context.document_keys(users::kPersonKeyPrefix, {}, kPeopleReadMax);
+    keys = call.context.document_keys(documents::kPerson.prefix, {}, kPeopleReadMax);
   for (const std::string& key : keys) {
-    const std::string id = key.substr(users::kPersonKeyPrefix.size());
+    const std::string id(documents::kPerson.name_in(key));
     if (people.size() == kPeopleListedMax) break;
     if (seen.contains(id)) continue;
     users::Person person;

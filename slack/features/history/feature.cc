@@ -6,13 +6,14 @@
 #include "slack/base/text/calendar.h"
 #include "slack/domain/alert/history_text.h"
 #include "slack/domain/alert/service_status.h"
+#include "slack/domain/oncall/entries/safeguards.h"
 #include "slack/domain/people/people_list.h"
 #include "slack/features/history/query.h"
+#include "slack/runtime/feature/documents.h"
 
 namespace slack::history {
 namespace {
 
-constexpr std::string_view kKeepEndedDocument = "config/incident/safeguards";
 constexpr LongKind kFiringQueries{"this peer cannot search now; try another peer"};
 constexpr std::chrono::seconds kIndexPatience{1};
 constexpr std::size_t kRecentFiringsMax = 5000;  // Slack's `why` must answer at once.
@@ -49,9 +50,10 @@ class HistoryFeature final : public Feature {
 
   [[nodiscard]] Manifest manifest() const override {
     return {.name = "history",
-            .key_prefixes = {alerts::kHistoryPrefix, alerts::kEventRecordPrefix,
-                             alerts::kGroupedRecordPrefix, crdt::kCutoffKey, kKeepEndedDocument,
-                             alerts::kServiceStatusPrefix, incident::kServicePagesPrefix}};
+            .key_prefixes = {documents::kAlertHistory.prefix, documents::kKeyedAlert.prefix,
+                             documents::kGroupedAlert.prefix, crdt::kCutoffKey,
+                             oncall::kSafeguardsDocument, documents::kServiceStatus.prefix,
+                             documents::kServicePages.prefix}};
   }
 
   void start(FeatureContext& context) override {
@@ -76,10 +78,9 @@ class HistoryFeature final : public Feature {
   bool changed(FeatureContext&, std::string_view key, std::uint64_t row) override {
     if (alerts::is_record_key(key)) {
       index_->changed(alerts::alert_id(key), row);
-    } else if (key.starts_with(alerts::kHistoryPrefix)) {
-      index_->changed(std::string(key.substr(alerts::kHistoryPrefix.size())), row);
-    } else if (key.starts_with(alerts::kServiceStatusPrefix) ||
-               key.starts_with(incident::kServicePagesPrefix)) {
+    } else if (documents::kAlertHistory.has(key)) {
+      index_->changed(std::string(documents::kAlertHistory.name_in(key)), row);
+    } else if (documents::kServiceStatus.has(key) || documents::kServicePages.has(key)) {
       index_->service_changed(key);
     } else {
       index_->retention_changed();

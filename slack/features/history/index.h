@@ -13,6 +13,7 @@
 
 #include "slack/domain/alert/firings.h"
 #include "slack/features/history/purger.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/work/key_scan.h"
 
 namespace slack::history {
@@ -87,7 +88,7 @@ class FiringIndex {
   std::optional<std::uint64_t> changed_row_;
   std::optional<std::uint64_t> stale_row_;
   crdt::Instant refresh_at_ = crdt::Instant::max();
-  work::KeyScan scan_{"alert/"};
+  work::KeyScan scan_{documents::kAlertPrefix};
   bool is_complete_ = false;
   crdt::Instant sweep_at_ = crdt::Instant::min();
   std::optional<std::string> swept_;  // A position, during a sweep.

@@ -7,6 +7,7 @@
 
 #include "slack/domain/alert/decide/attention.h"
 #include "slack/domain/alert/service_status.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/packed.h"
 
 namespace slack::history {
@@ -188,8 +189,8 @@ void AlertPurger::service_changed(std::string_view key) {
 crdt::Instant AlertPurger::tick(std::chrono::seconds keep) {
   const crdt::Instant now = context_.now().steady;
   if (due_.empty() && std::exchange(needs_all_, false)) {
-    for (const auto prefix : {alerts::kServiceStatusPrefix, incident::kServicePagesPrefix}) {
-      if (prefix == incident::kServicePagesPrefix && context_.cutoff().empty()) continue;
+    for (const auto prefix : {documents::kServiceStatus.prefix, documents::kServicePages.prefix}) {
+      if (prefix == documents::kServicePages.prefix && context_.cutoff().empty()) continue;
       for (std::string& key : context_.document_keys(prefix, {}, SIZE_MAX))
         due_.insert(std::move(key));
     }
@@ -207,7 +208,7 @@ crdt::Instant AlertPurger::tick(std::chrono::seconds keep) {
     const auto document = context_.copy_of(key);
     if (!document) continue;  // The log reports the repair.
     PurgedCopies copies(context_, *document);
-    const bool has_pages = key.starts_with(incident::kServicePagesPrefix);
+    const bool has_pages = documents::kServicePages.has(key);
     if (!alerts::is_record_key(key)) {
       has_pages ? copies.find_in_pages() : copies.find_in_status(context_.expiry_time() - keep);
     } else if (document->at(alerts::kUnmatchedPath).empty()) {

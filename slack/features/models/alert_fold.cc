@@ -5,6 +5,7 @@
 #include "slack/base/markup/mrkdwn.h"
 #include "slack/domain/alert/firings.h"
 #include "slack/domain/alert/incident_facts.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/packed.h"
 
 namespace slack::models {
@@ -51,8 +52,8 @@ bool reads_alerts(const Catalog& catalog) {
 
 crdt::Result<Work> fold_alert(FeatureContext& context, const Catalog& catalog,
                               const ReplayState& state, const std::string& key) {
-  const auto history = load_alert_history(context, key.substr(alerts::kHistoryPrefix.size()),
-                                          alerts::SharedPages::kOnce);
+  const auto history = load_alert_history(
+      context, key.substr(documents::kAlertHistory.prefix.size()), alerts::SharedPages::kOnce);
   if (!history) return history.error();
   const crdt::LocalRows rows = context.local_rows();
   const alerts::IncidentLookup incidents = alerts::closures_of(context);

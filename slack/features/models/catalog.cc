@@ -8,6 +8,7 @@
 #include "slack/base/text/ascii.h"
 #include "slack/domain/incident/model/field.h"
 #include "slack/domain/incident/settings/store.h"
+#include "slack/runtime/feature/documents.h"
 
 namespace slack::models {
 namespace {
@@ -52,7 +53,7 @@ std::string stats_inputs(const Settings& settings) {
 
 crdt::Result<void> add_model(FeatureContext& context, DeclaredModel declared,
                              const std::string& inputs, Catalog& catalog) {
-  const auto replays = context.version(std::string(kReplayDocumentPrefix) + declared.name);
+  const auto replays = context.version(documents::kReplay.key(declared.name));
   if (!replays) return replays.error();
   declared.fingerprint = crdt::hash64(std::string(kFoldVersion) + inputs) ^ crdt::mix64(*replays);
   const auto running = std::ranges::count(catalog.models, "", &DeclaredModel::error);
@@ -71,7 +72,7 @@ const DeclaredModel* Catalog::find(std::string_view name) const {
 }
 
 crdt::Result<CatalogPtr> read_catalog(FeatureContext& context) {
-  const auto stored = context.copy_of(std::string(kSettingsDocument));
+  const auto stored = context.copy_of(kSettingsDocument);
   if (!stored) return stored.error();
   const auto parsed = parse_stored(config_value(*stored), read_settings);
   const Settings& settings = parsed ? *parsed : Settings::standard();

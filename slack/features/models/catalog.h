@@ -12,12 +12,11 @@
 #include "slack/domain/incident/vocabulary/status_set.h"
 #include "slack/features/models/scope.h"
 #include "slack/runtime/feature/context.h"
+#include "slack/runtime/feature/documents.h"
 
 namespace slack::models {
 
-inline constexpr std::string_view kModelDocumentPrefix = "config/incident/models/";
-// Any change to "replay/<model>" makes every peer rebuild that model.
-inline constexpr std::string_view kReplayDocumentPrefix = "replay/";
+inline const std::string kModelDocumentPrefix = documents::kShared.key(kModelKeyPrefix);
 
 struct DeclaredModel {
   std::string name;

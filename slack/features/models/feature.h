@@ -5,6 +5,7 @@
 #include "slack/features/models/hooks.h"
 #include "slack/features/models/read_models.h"
 #include "slack/features/models/routes.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/feature.h"
 
 namespace slack::models {
@@ -16,7 +17,7 @@ class ModelFeature final : public Feature {
   // The replayer reads changes to incidents from the log itself, when it needs them.
   [[nodiscard]] Manifest manifest() const override {
     return {.name = "models",
-            .key_prefixes = {kModelDocumentPrefix, kReplayDocumentPrefix, kSettingsDocument},
+            .key_prefixes = {kModelDocumentPrefix, documents::kReplay.prefix, kSettingsDocument},
             .initial_rows = 0,
             .hooks = model_hooks()};
   }

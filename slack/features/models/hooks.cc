@@ -1,4 +1,5 @@
 #include "slack/features/models/hooks.h"
+#include "slack/runtime/feature/shared_config.h"
 
 #include <nlohmann/json.hpp>
 

@@ -8,6 +8,7 @@
 #include "crdt/base/injected_bugs.h"
 #include "slack/domain/alert/history.h"
 #include "slack/features/models/alert_fold.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/packed.h"
 #include "slack/runtime/feature/timeline_key.h"
 
@@ -20,18 +21,18 @@ constexpr std::size_t kRowsPerStep = 256;
 std::string_view incident_named_by(std::string_view key) {
   if (key.starts_with(kTimelineKind)) key = timeline_document(key);
   // That document says who may see the incident.
-  if (key.starts_with(kNoticeKeyPrefix)) return key.substr(kNoticeKeyPrefix.size());
-  return key.starts_with(kChannelKeyPrefix) ? key.substr(kChannelKeyPrefix.size()) : "";
+  if (documents::kNotices.has(key)) return key.substr(documents::kNotices.prefix.size());
+  return documents::kIncident.has(key) ? key.substr(documents::kIncident.prefix.size()) : "";
 }
 
 // Returns the first incident key after `after` that has a document or records, or "". Records can
 // arrive before their document, or outlive it when a disk is lost.
 crdt::Result<std::string> next_incident_key(FeatureContext& context, const std::string& after) {
-  const auto documents = context.document_keys(kChannelKeyPrefix, after, 1);
+  const auto documents = context.document_keys(documents::kIncident.prefix, after, 1);
   std::string next = documents.empty() ? "" : documents.front();
   const auto read =
-      context.scan_records(kTimelineKind + std::string(kChannelKeyPrefix),
-                           kTimelineKind + after + '\1', [&](crdt::BytesView key, crdt::BytesView) {
+      context.scan_records(kTimelineKind + documents::kIncident.key(), kTimelineKind + after + '\1',
+                           [&](crdt::BytesView key, crdt::BytesView) {
                              const std::string_view owner = timeline_document(key);
                              if (next.empty() || owner < next) next = owner;
                              return false;
@@ -126,7 +127,7 @@ crdt::Result<Work> Replayer::step_fold() {
 
 crdt::Result<Work> Replayer::step_back_fill() {
   if (counted_) {
-    const auto keys = context_.document_keys(kChannelKeyPrefix, *counted_, kRowsPerStep);
+    const auto keys = context_.document_keys(documents::kIncident.prefix, *counted_, kRowsPerStep);
     left_ += keys.size();
     counted_ = keys.size() == kRowsPerStep ? std::optional(keys.back()) : std::nullopt;
     return static_cast<Work>(keys.size());
@@ -135,7 +136,8 @@ crdt::Result<Work> Replayer::step_back_fill() {
   if (!next) return next.error();
   if (next->empty() && reads_alerts(*catalog_)) {
     // The keys of histories sort after those of incidents.
-    const auto keys = context_.document_keys(alerts::kHistoryPrefix, state_.back_filled, 1);
+    const auto keys =
+        context_.document_keys(documents::kAlertHistory.prefix, state_.back_filled, 1);
     if (!keys.empty()) {
       auto work = fold_alert(context_, *catalog_, state_, keys.front());
       if (work) state_.back_filled = keys.front();
@@ -172,7 +174,7 @@ crdt::Result<Work> Replayer::step_round() {
   if (next.empty()) {
     covered_ = round_->target;
     round_.reset();
-  } else if (next.starts_with(row_of(kQueueRows, alerts::kHistoryPrefix))) {
+  } else if (next.starts_with(row_of(kQueueRows, documents::kAlertHistory.prefix))) {
     return fold_alert(context_, *catalog_, state_, next.substr(kQueueRows.size()));
   } else if (const auto id = ChannelId::from_name(next.substr(kQueueRows.size()))) {
     fold_.emplace(catalog_, *id);
@@ -192,7 +194,7 @@ crdt::Result<Work> Replayer::queue_changed() {
     for (const auto* keys : {&row.documents, &row.records}) {
       if (crdt::injected(crdt::Bug::kLateRecordsNotFolded) && keys == &row.records) continue;
       for (const std::string& key : *keys) {
-        const std::string_view name = has_alerts && key.starts_with(alerts::kHistoryPrefix)
+        const std::string_view name = has_alerts && documents::kAlertHistory.has(key)
                                           ? std::string_view(key)
                                           : incident_named_by(key);
         if (!name.empty() && !incidents.contains(name)) incidents.emplace(name);
@@ -219,7 +221,7 @@ Work Replayer::queue_expired() {
     const std::string name(key.substr(kMarkRows.size()));
     const crdt::WallTime oldest = mark ? unpack<FoldMark>(*mark).oldest : crdt::WallTime::min();
     if (oldest != crdt::WallTime{} &&
-        oldest < context_.cutoff().of(std::string(kChannelKeyPrefix) + name)) {
+        oldest < context_.cutoff().of(documents::kIncident.key(name))) {
       stale.push_back(name);
     }
     round_->checked = key;

@@ -4,6 +4,7 @@
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/comma_list.h"
 #include "slack/domain/incident/render/phrases.h"
+#include "slack/runtime/feature/documents.h"
 
 namespace slack::models {
 namespace {
@@ -93,9 +94,8 @@ void show_model(ReadModels& models, const DeclaredModel& model, const RouteReque
 RouteResponse replay_model(ReadModels& models, const DeclaredModel& model,
                            const RouteRequest& request) {
   FeatureContext& context = models.context();
-  const bool stored =
-      context.update(std::string(kReplayDocumentPrefix) + model.name, context.now().wall,
-                     [](crdt::Edit& edit) { edit.write("requested", ""); });
+  const bool stored = context.update(documents::kReplay.key(model.name), context.now().wall,
+                                     [](crdt::Edit& edit) { edit.write("requested", ""); });
   if (!stored) return error_response(503, "the request could not be stored");
   request.audit({"model.replay", model.name});
   if (const auto catalog = models.catalog(); !catalog) {

@@ -9,11 +9,14 @@
 #include "slack/domain/changes/late_changes.h"
 #include "slack/domain/incident/settings/store.h"
 #include "slack/domain/oncall/contacts/provider.h"
+#include "slack/domain/oncall/contacts/room.h"
 #include "slack/domain/oncall/contacts/secret_marks.h"
 #include "slack/domain/oncall/maintenance.h"
+#include "slack/domain/oncall/names.h"
 #include "slack/domain/oncall/team_news.h"
 #include "slack/domain/people/account_links.h"
 #include "slack/domain/people/people.h"
+#include "slack/domain/people/people_list.h"
 #include "slack/domain/status/public_incident.h"
 #include "slack/features/paging/crossings/crossing_notices.h"
 #include "slack/features/paging/crossings/merge_watch.h"
@@ -40,16 +43,13 @@
 #include "slack/features/paging/results/loss_watch.h"
 #include "slack/features/paging/send/provider_setup.h"
 #include "slack/features/paging/send/tickets.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/hooks/release.h"
 
 namespace slack::paging {
 namespace {
 
-constexpr std::string_view kPeopleConfigPrefix = "config/incident/people/";
-constexpr std::string_view kScheduleConfigPrefix = "config/incident/schedules/";
-constexpr std::string_view kRoomConfigPrefix = "config/incident/rooms/";
-constexpr std::string_view kPagingReceiptPrefix = "tpaging/outbox/";
-constexpr std::string_view kIncidentConfigPrefix = "config/incident/";
+const std::string kIncidentConfigPrefix = documents::kShared.key("incident/");
 
 struct PagingParts {
   explicit PagingParts(FeatureContext& context)
@@ -112,12 +112,14 @@ class PagingFeature final : public Feature {
   [[nodiscard]] Manifest manifest() const override {
     return {.name = "paging",
             .version = kThisRelease.paging,
-            .key_prefixes = {kChannelKeyPrefix, kServicePagesPrefix, kIncidentConfigPrefix,
-                             alerts::kEventRecordPrefix, alerts::kGroupedRecordPrefix,
-                             kScheduleDocuments, kPersonDocuments, kPagingReceiptPrefix,
-                             kDutyDocuments, kMaintenanceKey, kTeamNewsKey, kSecretMarksKey,
-                             users::kPersonKeyPrefix, users::kAccountDocuments, kActivityPrefix,
-                             status_page::kPublicIncidentPrefix},
+            .key_prefixes = {documents::kIncident.prefix, documents::kServicePages.prefix,
+                             kIncidentConfigPrefix, documents::kKeyedAlert.prefix,
+                             documents::kGroupedAlert.prefix, documents::kSchedule.prefix,
+                             documents::kResponder.prefix, documents::kPageReceipts,
+                             documents::kDuties.prefix, documents::kMaintenance.prefix,
+                             documents::kTeamNews.prefix, documents::kSecretMarks.prefix,
+                             documents::kPerson.prefix, documents::kAccount.prefix,
+                             documents::kActivityRecords, documents::kPublicIncident.prefix},
             .initial_rows = 10'000,  // As for boards.
             .counters = {kPageMessagesSent, kPageAttemptsFailed},
             .hooks = paging_hooks()};
@@ -153,7 +155,7 @@ class PagingFeature final : public Feature {
   bool changed(FeatureContext&, std::string_view key, std::uint64_t row) override {
     parts_->crossings.changed(key, row);
     parts_->duties.changed(key);
-    if (key.starts_with(kChannelKeyPrefix) || key.starts_with(kServicePagesPrefix)) {
+    if (documents::kIncident.has(key) || documents::kServicePages.has(key)) {
       const auto id = Home::from_key(key);
       if (id) parts_->alert_pager.incident_changed(*id);
       if (id) parts_->escalator.changed(*id, row);
@@ -161,19 +163,18 @@ class PagingFeature final : public Feature {
       if (id && !id->is_service()) parts_->reminders.changed(id->as_incident());
     } else if (alerts::is_record_key(key)) {
       parts_->alert_pager.record_changed(std::string(key));
-    } else if (key.starts_with(kActivityPrefix)) {
+    } else if (key.starts_with(documents::kActivityRecords)) {
       parts_->appointments.stored(key, row);
-    } else if (key == kSecretMarksKey) {
+    } else if (key == documents::kSecretMarks.prefix) {
       parts_->provider_setup.marks_changed();
-    } else if (key == kTeamNewsKey) {
+    } else if (key == documents::kTeamNews.prefix) {
       has_news_ = true;
-    } else if (key.starts_with(kPagingReceiptPrefix)) {
+    } else if (key.starts_with(documents::kPageReceipts)) {
       parts_->dispatcher.outboxes().receipt_stored(key);
-    } else if (key.starts_with(users::kPersonKeyPrefix)) {
+    } else if (documents::kPerson.has(key)) {
       recheck_after(key);
-      parts_->accounts.account_changed(std::string(key.substr(users::kPersonKeyPrefix.size())));
-    } else if (!key.starts_with(status_page::kPublicIncidentPrefix) &&
-               !key.starts_with(kDutyDocuments)) {
+      parts_->accounts.account_changed(std::string(documents::kPerson.name_in(key)));
+    } else if (!documents::kPublicIncident.has(key) && !documents::kDuties.has(key)) {
       setup_changed(key);
     }
     return true;
@@ -405,7 +406,8 @@ class PagingFeature final : public Feature {
 
   void recheck_after(std::string_view key) {
     const alerts::AlertConfig* config = parts_->watch.config();
-    if (config == nullptr || key == kMaintenanceKey || !is_apart_from_routes(key, *config))
+    if (config == nullptr || key == documents::kMaintenance.prefix ||
+        !is_apart_from_routes(key, *config))
       parts_->alert_pager.rechecks().all_changed();
     parts_->alert_pager.rechecks().changed(key);
     parts_->escalator.rechecks().changed(key);
@@ -417,19 +419,19 @@ class PagingFeature final : public Feature {
     if (key == kSettingsDocument || key.ends_with(kReviewsKey))
       parts_->reminders.settings_changed();
     const bool is_schedule =
-        key.starts_with(kScheduleConfigPrefix) || key.starts_with(kScheduleDocuments);
+        key.starts_with(oncall::kScheduleEntries) || documents::kSchedule.has(key);
     const std::string name(key.substr(key.rfind('/') + 1));
     if (is_schedule) parts_->handoffs.changed(name);
-    if (key.starts_with(kPersonDocuments)) parts_->handoffs.person_changed(name);
-    if (key.starts_with(kPeopleConfigPrefix) || key.starts_with(users::kAccountDocuments)) {
+    if (documents::kResponder.has(key)) parts_->handoffs.person_changed(name);
+    if (key.starts_with(users::kPeopleEntries) || documents::kAccount.has(key)) {
       for (const std::string& user : ids_of_entry(name)) parts_->handoffs.person_changed(user);
     }
-    if (key.starts_with(kPeopleConfigPrefix)) {
+    if (key.starts_with(users::kPeopleEntries)) {
       changed_people_.insert(name);
       parts_->accounts.entry_changed(name);
     }
-    needs_key_ |= is_schedule || !changed_people_.empty() || key.starts_with(kPersonDocuments) ||
-                  key.starts_with(kRoomConfigPrefix);
+    needs_key_ |= is_schedule || !changed_people_.empty() || documents::kResponder.has(key) ||
+                  key.starts_with(oncall::kRoomEntries);
   }
 
   std::shared_ptr<alerts::PageDirectory> directory_;

@@ -10,6 +10,7 @@
 #include "slack/domain/oncall/contacts/provider.h"
 #include "slack/domain/oncall/setup.h"
 #include "slack/domain/people/people.h"
+#include "slack/runtime/feature/documents.h"
 
 namespace slack::sign_on {
 namespace {
@@ -21,8 +22,8 @@ using NamesById = std::map<std::string, std::string>;
 NamesById active_users_where(FeatureContext& context,
                              const std::function<bool(const users::Person&)>& matches) {
   NamesById found;
-  for (const std::string& key : context.document_keys(users::kPersonKeyPrefix, {}, SIZE_MAX)) {
-    const std::string id = key.substr(users::kPersonKeyPrefix.size());
+  for (const std::string& key : context.document_keys(documents::kPerson.prefix, {}, SIZE_MAX)) {
+    const std::string id(documents::kPerson.name_in(key));
     for (const auto& [path, person] : users::find_person_entries(context, id)) {
       if (person.account_status != users::AccountStatus::kDeactivated && matches(person))
         found.emplace(id, person.name);

@@ -10,6 +10,7 @@
 #include "slack/domain/status/publishing.h"
 #include "slack/features/status/admin_api.h"
 #include "slack/features/status/listener.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/shared_config.h"
 #include "slack/runtime/work/wait_list.h"
 
@@ -65,7 +66,7 @@ class StatusFeature final : public Feature {
  public:
   [[nodiscard]] Manifest manifest() const override {
     return {.name = "status",
-            .key_prefixes = {kPublicIncidentPrefix, kPageSettingsDocument},
+            .key_prefixes = {documents::kPublicIncident.prefix, kPageSettingsDocument},
             .initial_rows = 0,  // Site reads everything when it is first used.
             .hooks = {.shared_keys = {{.key = kPageSettingsKey,
                                        .validate = validate_single<read_page_settings>,

@@ -8,6 +8,7 @@
 #include "slack/base/text/calendar.h"
 #include "slack/domain/incident/links/merge.h"
 #include "slack/domain/incident/model/audience.h"
+#include "slack/runtime/feature/documents.h"
 
 namespace slack::tickets {
 namespace {
@@ -83,7 +84,7 @@ class Creator::Message final : public work::Message {
 Creator::Creator(FeatureContext& context)
     : context_(context),
       outbox_(context,
-              {std::string(kTicketLedgerKey), "tickets", "tracker",
+              {documents::kTickets.key(), "tickets", "tracker",
                [&context](work::OutboxEvent event) {
                  if (event == work::OutboxEvent::kAttemptFailed)
                    context.count("ticket_attempts_failed");

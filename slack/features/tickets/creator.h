@@ -16,7 +16,6 @@
 
 namespace slack::tickets {
 
-inline constexpr std::string_view kTicketLedgerKey = "tickets/tracker";
 inline constexpr std::size_t kTicketsWaitingMax = 1'000;  // Further requests wait in the store.
 inline constexpr int kFindPagesMax = 20;
 // A tracker is assumed to execute a request within this time, or never.

@@ -9,6 +9,7 @@
 #include "slack/features/tickets/poller.h"
 #include "slack/features/tickets/routes.h"
 #include "slack/features/tickets/settings.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/work/key_scan.h"
 
 namespace slack::tickets {
@@ -24,13 +25,13 @@ constexpr std::chrono::hours kGivenUpAfter{72};
 // By the monotonic clock, so that a wrong date or a long stop ends no request untried.
 constexpr std::chrono::hours kTriedForAtLeast{1};
 constexpr std::size_t kTrackerTestsMax = 2;  // At a time.
-constexpr std::string_view kTicketReceiptPrefix = "ttickets/tracker";
 
 class TicketFeature final : public Feature {
  public:
   [[nodiscard]] Manifest manifest() const override {
     return {.name = "tickets",
-            .key_prefixes = {incident::kChannelKeyPrefix, kTicketLedgerKey, kTicketReceiptPrefix},
+            .key_prefixes = {documents::kIncident.prefix, documents::kTickets.prefix,
+                             documents::kTicketReceipts},
             .initial_rows = 0,
             .counters = {{"tickets_created", "Tickets that were created or found for tasks."},
                          {"tickets_refused", "Requests for a ticket that were refused."},
@@ -58,9 +59,9 @@ class TicketFeature final : public Feature {
   }
 
   bool changed(FeatureContext&, std::string_view key, std::uint64_t row) override {
-    if (key == kTicketLedgerKey) poller_->observe();
-    if (key.starts_with(kTicketReceiptPrefix)) creator_->outbox().receipt_stored(key);
-    if (!key.starts_with(incident::kChannelKeyPrefix)) return true;
+    if (key == documents::kTickets.prefix) poller_->observe();
+    if (key.starts_with(documents::kTicketReceipts)) creator_->outbox().receipt_stored(key);
+    if (!documents::kIncident.has(key)) return true;
     // Without a tracker, no incident is read. Setting one then reads them all.
     if (settings().kind.empty()) {
       if (!std::exchange(is_index_dropped_, true)) index_->set_complete(false);
@@ -107,7 +108,7 @@ class TicketFeature final : public Feature {
     review_waiting();
     creator_->outbox().configure(settings().url, "");
     if (settings().kind.empty()) return;
-    if (!index_->is_complete()) scan_.emplace(incident::kChannelKeyPrefix);
+    if (!index_->is_complete()) scan_.emplace(documents::kIncident.prefix);
     poller_->wake();
   }
 

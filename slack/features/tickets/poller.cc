@@ -5,6 +5,7 @@
 #include "slack/base/text/comma_list.h"
 #include "slack/domain/incident/vocabulary/status_set.h"
 #include "slack/features/tickets/creator.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/packed.h"
 
 namespace slack::tickets {
@@ -46,8 +47,8 @@ std::optional<crdt::Instant> Poller::tick() {
 
   const OwnerRank rank = context_.live_rank("tickets");
   const crdt::Instant turn = *idle_since_ + kRoundEvery + kTurnAfter * static_cast<int>(rank.index);
-  const auto pause = work::Ledger(context_, std::string(kTicketLedgerKey)).status().paused_until -
-                     context_.now().wall;
+  const auto pause =
+      work::Ledger(context_, documents::kTickets.key()).status().paused_until - context_.now().wall;
   if (pause.count() > 0 && pause <= kThrottledWaitMax) idle_since_ = now;
   if (now < turn || idle_since_ == now) return check_at_ = now + kTurnCheckEvery;
   Round& round = round_.emplace(Round{*connection, std::move(status), std::move(rows)});
@@ -59,7 +60,7 @@ std::optional<crdt::Instant> Poller::tick() {
 
 PollStatus Poller::stored_status(const Connection& connection) const {
   const auto stored =
-      context_.inspect(std::string(kTicketLedgerKey), [](const crdt::Document& document) {
+      context_.inspect(documents::kTickets.key(), [](const crdt::Document& document) {
         const crdt::Leaf* leaf = document.winner(kPollStatusPath);
         return leaf == nullptr ? PollStatus() : unpack<PollStatus>(leaf->value);
       });
@@ -133,7 +134,7 @@ void Poller::stop_round(Round& round, const Answer& answer) {
   round.has_reached |=
       answer.kind != Answer::Kind::kUnreachable && answer.kind != Answer::Kind::kUnsent;
   if (answer.wait.count() > 0) {
-    work::Ledger ledger(context_, std::string(kTicketLedgerKey));
+    work::Ledger ledger(context_, documents::kTickets.key());
     work::DestinationStatus shared = ledger.status();
     shared.paused_until = context_.now().wall + answer.wait;
     shared.error = answer.public_error();
@@ -166,7 +167,7 @@ void Poller::end_round(Round& round, const std::string& error) {
   status.error = error;
   status.failed_rounds = error.empty() ? 0 : status.failed_rounds + 1;
   if (round.has_reached) ++status.rounds;
-  context_.update(std::string(kTicketLedgerKey), context_.slack_time(),
+  context_.update(documents::kTickets.key(), context_.slack_time(),
                   [&](crdt::Edit& edit) { edit.write(kPollStatusPath, pack(status)); });
   rounds_seen_ = status.rounds;
   round_.reset();

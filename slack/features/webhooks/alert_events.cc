@@ -8,6 +8,7 @@
 #include "slack/domain/alert/history_text.h"
 #include "slack/domain/incident/model/audience.h"
 #include "slack/features/webhooks/payload.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/packed.h"
 
 namespace slack::webhooks {
@@ -85,7 +86,7 @@ bool collect_alert_events(Pipeline& pipeline, alerts::HistoryCursor& cursor, con
   const auto document = pipeline.context.copy_of(key);
   if (!document) return true;  // The log reports the repair.
   const std::set<std::uint64_t> fresh = cursor.advance(key, *document);
-  const std::string alert = key.substr(alerts::kHistoryPrefix.size());
+  const std::string alert(documents::kAlertHistory.name_in(key));
   for (const alerts::HistoryEvent& event : alerts::read_history(*document)) {
     const auto type = pipeline.subscription.find(name_of(event.type));
     if (!fresh.contains(event.id) || type == pipeline.subscription.end() ||

@@ -17,6 +17,7 @@
 #include "slack/features/webhooks/ledger.h"
 #include "slack/features/webhooks/settings.h"
 #include "slack/runtime/feature/context.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/route.h"
 #include "slack/runtime/feature/timeline_key.h"
 #include "slack/runtime/work/ledger.h"
@@ -57,8 +58,9 @@ RouteResponse list_endpoints(FeatureContext& context,
                              const std::function<std::size_t(const std::string& name)>& waiting) {
   std::map<std::string, work::DestinationStatus> statuses;
   const std::vector<OtherPeer> others = context.peer_facts(0).others;
-  for (const std::string& key : context.document_keys(kLedgerKeyPrefix, "", kLedgersListedMax)) {
-    const std::string name = key.substr(kLedgerKeyPrefix.size());
+  for (const std::string& key :
+       context.document_keys(documents::kWebhook.prefix, "", kLedgersListedMax)) {
+    const std::string name(documents::kWebhook.name_in(key));
     work::DestinationStatus status = work::Ledger(context, key).status();
     const bool in_use = context.now().wall < status.written_at + 2 * work::kStatusRefresh;
     const auto may_have_it = [&](const OtherPeer& peer) {
@@ -77,8 +79,6 @@ RouteResponse list_endpoints(FeatureContext& context,
   for (const auto& [name, status] : statuses) list.push_back(endpoint_json(name, status));
   return json_response({{"webhooks", std::move(list)}});
 }
-
-constexpr std::string_view kIncidentRecordPrefix = "tchannel/";
 
 // Indexed by work::OutboxEvent.
 constexpr std::array<CounterInfo, 4> kWebhookCounters{{
@@ -131,8 +131,8 @@ class EndpointFeature final : public Feature {
   [[nodiscard]] Manifest manifest() const override {
     return {.name = feature_name_,
             .version = 2,  // Version 1 ignores hand-overs, so it must not be an owner.
-            .key_prefixes = {kIncidentRecordPrefix, alerts::kHistoryPrefix, ledger_key_,
-                             receipt_prefix_}};
+            .key_prefixes = {documents::kActivityRecords, documents::kAlertHistory.prefix,
+                             ledger_key_, receipt_prefix_}};
   }
 
   void start(FeatureContext& context) override {
@@ -143,10 +143,10 @@ class EndpointFeature final : public Feature {
   }
 
   bool changed(FeatureContext& context, std::string_view key, std::uint64_t row) override {
-    if (key.starts_with(kIncidentRecordPrefix)) {
+    if (key.starts_with(documents::kActivityRecords)) {
       return refresh(context) && collector_->collect(key, row);
     }
-    if (key.starts_with(alerts::kHistoryPrefix))
+    if (documents::kAlertHistory.has(key))
       return refresh(context) && collect_alert_events(*pipeline_, cursor_, std::string(key), row);
     if (key == ledger_key_) subscribed_ = false;  // Another peer may have subscribed earlier.
     if (key.starts_with(receipt_prefix_)) pipeline_->outbox.receipt_stored(key);

@@ -11,13 +11,12 @@
 
 #include "slack/features/webhooks/settings.h"
 #include "slack/runtime/feature/context.h"
+#include "slack/runtime/feature/documents.h"
 
 namespace slack::webhooks {
 
-inline constexpr std::string_view kLedgerKeyPrefix = "webhook/";
-
 [[nodiscard]] inline std::string ledger_key(std::string_view name) {
-  return std::string(kLedgerKeyPrefix).append(name);
+  return documents::kWebhook.key(name);
 }
 
 // The rest of a URL can be a secret.

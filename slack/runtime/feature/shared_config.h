@@ -14,8 +14,14 @@
 
 namespace slack {
 
-inline constexpr std::string_view kSharedKeyPrefix = "config/";
 inline constexpr std::string_view kAppliedKey = "incident/applied";  // Describes the last apply.
+
+// The keys whose values can name entries of on-call. One that ends with a slash is a family.
+inline constexpr std::string_view kSettingsKey = "incident/settings";
+inline constexpr std::string_view kPlaybookKeyPrefix = "incident/playbooks/";
+inline constexpr std::string_view kRulesKey = "incident/alerts";
+inline constexpr std::string_view kHeartbeatKeys = "incident/heartbeats/";
+inline constexpr std::string_view kPageSettingsKey = "incident/status_page";
 
 // The JSON text in a key's document, or "null".
 [[nodiscard]] inline std::string config_value(const crdt::Document& document) {

@@ -11,6 +11,7 @@
 #include "crdt/document/path.h"
 #include "crdt/repository/keyspace.h"
 #include "crdt/types/counter.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/packed.h"
 
 namespace slack {
@@ -77,7 +78,7 @@ std::string subject_of(const Caller& caller) {
 }
 
 std::string sign_in_key_of(const std::string& user) {
-  return std::string(kSignInKeyPrefix) + subject_of({.user = user});
+  return documents::kSignIns.key() + subject_of({.user = user});
 }
 
 std::optional<SignIn> find_sign_in(const crdt::Document& document, SignInKind kind,

@@ -24,10 +24,10 @@
 #include "crdt/base/instant.h"
 #include "crdt/document/edit.h"
 #include "slack/runtime/feature/caller.h"
+#include "slack/runtime/feature/documents.h"
 
 namespace slack {
 
-inline constexpr std::string_view kSignInKeyPrefix = "signin/";
 inline constexpr std::chrono::minutes kLinkLifetime{10};
 // From a session's last renewal. Long enough that a responder is still signed in when Slack goes
 // down.
@@ -66,7 +66,7 @@ struct Credential {
 
   [[nodiscard]] static std::optional<Credential> parse(std::string_view text);
   [[nodiscard]] std::string text() const { return subject + '.' + secret; }
-  [[nodiscard]] std::string key() const { return std::string(kSignInKeyPrefix) + subject; }
+  [[nodiscard]] std::string key() const { return documents::kSignIns.key(subject); }
 };
 
 // "user-U012AB3CD" or "token-alice".

@@ -14,7 +14,6 @@
 
 namespace slack {
 
-inline constexpr std::string_view kGrantsKey = "cluster/admins";
 inline constexpr std::string_view kGrantedNamesPath = "who";  // A remove-wins set.
 inline constexpr std::string_view kTokensPath = "token";      // Each value begins with the role.
 

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "slack/domain/incident/model/audience.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/shared_config.h"
 #include "slack/runtime/work/queue.h"
 #include "slack/workspace/alert_messages/poster.h"
@@ -38,15 +39,15 @@ class ChannelKeeper {
       : context_(context),
         roster_(context),
         workspaces_(context),
-        channels_(context, {.rests = true, .owner_prefix = kBoardKeyPrefix}) {}
+        channels_(context, {.rests = true, .owner_prefix = documents::kBoard.prefix}) {}
 
   void changed(std::string_view key) {
     if (alerts::is_record_key(key)) {
       roster_.record_changed(std::string(key));
-    } else if (key.starts_with(kSharedKeyPrefix)) {
+    } else if (documents::kShared.has(key)) {
       roster_.config_changed();
-    } else if (key.starts_with(kLedgerKeyPrefix)) {
-      schedule(std::string(key.substr(kLedgerKeyPrefix.size())));
+    } else if (documents::kAlertMessages.has(key)) {
+      schedule(std::string(documents::kAlertMessages.name_in(key)));
     } else if (const auto id = channels_.size() == 0 ? std::nullopt : Home::from_key(key)) {
       for (const auto& [channel, item] : channels_.items()) {
         if (item.state.homes.contains(*id)) schedule(channel);
@@ -56,7 +57,8 @@ class ChannelKeeper {
 
   std::optional<crdt::Instant> tick() {
     if (!std::exchange(is_started_, true)) {
-      for (const std::string& key : context_.document_keys(kLedgerKeyPrefix, {}, SIZE_MAX))
+      for (const std::string& key :
+           context_.document_keys(documents::kAlertMessages.prefix, {}, SIZE_MAX))
         changed(key);
     }
     roster_.catch_up();
@@ -159,9 +161,10 @@ class AlertMessageFeature final : public SlackFeature {
   // The roster finds what is older than the cursor.
   [[nodiscard]] Manifest manifest() const override {
     return {.name = "alert_messages",
-            .key_prefixes = {alerts::kEventRecordPrefix, alerts::kGroupedRecordPrefix,
-                             kSharedKeyPrefix, kLedgerKeyPrefix, kServicePagesPrefix,
-                             kChannelKeyPrefix, kNoticeKeyPrefix},
+            .key_prefixes = {documents::kKeyedAlert.prefix, documents::kGroupedAlert.prefix,
+                             documents::kShared.prefix, documents::kAlertMessages.prefix,
+                             documents::kServicePages.prefix, documents::kIncident.prefix,
+                             documents::kNotices.prefix},
             .initial_rows = 0};
   }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "crdt/document/path.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/packed.h"
 
 namespace slack::alert_messages {
@@ -45,7 +46,7 @@ bool is_only_call(const crdt::Document& document, const PostedMessage& message) 
 }
 
 std::string topic_of(const alerts::AlertRecord& record, const std::string& service) {
-  if (record.key.starts_with(alerts::kEventRecordPrefix)) return alerts::alert_id(record.key);
+  if (documents::kKeyedAlert.has(record.key)) return alerts::alert_id(record.key);
   const alerts::AlertDetails& details = record.details.value();
   return to_string(crdt::request_id_of({service, details.token, details.group_key}));
 }

@@ -12,11 +12,11 @@
 
 #include "crdt/document/edit.h"
 #include "slack/domain/alert/model/record.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/workspace/alert_messages/scope.h"
 
 namespace slack::alert_messages {
 
-inline constexpr std::string_view kLedgerKeyPrefix = "alert_messages/";
 // A *topic* is what one message is about: an alert, a group, or all that have no message.
 inline constexpr std::string_view kSummaryTopic = "summary";
 // A message's buttons answer at most this many alerts, whose stamps must fit into a button.
@@ -44,7 +44,7 @@ struct PostedMessage {
 };
 
 [[nodiscard]] inline std::string ledger_key(std::string_view channel) {
-  return std::string(kLedgerKeyPrefix).append(channel);
+  return documents::kAlertMessages.key(channel);
 }
 
 // Returns the messages in Slack's order, and then those without a `ts`.

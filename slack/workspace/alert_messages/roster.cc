@@ -3,12 +3,13 @@
 #include <vector>
 
 #include "slack/domain/alert/decide/attention.h"
+#include "slack/runtime/feature/documents.h"
 
 namespace slack::alert_messages {
 namespace {
 
-constexpr std::string_view kAlertKeyPrefix = "alert/";  // A firing alert's row has its key.
-constexpr std::string_view kScannedRow = "scanned";     // Has the routes of the last full scan.
+// Has the routes of the last full scan. A firing alert's row has the key of its record.
+constexpr std::string_view kScannedRow = "scanned";
 
 }  // namespace
 
@@ -80,7 +81,7 @@ void Roster::configure() {
   scan_.reset();
   if (scanned == routes_) return;
   context_.local_rows().erase(kScannedRow);
-  if (!routes_.empty()) scan_.emplace(kAlertKeyPrefix);
+  if (!routes_.empty()) scan_.emplace(documents::kAlertPrefix);
 }
 
 void Roster::catch_up() {

@@ -7,6 +7,7 @@
 #include "slack/base/json/json_reader.h"
 #include "slack/domain/incident/links/series.h"
 #include "slack/domain/incident/settings/store.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/workspace/chat/notify/channel_facts.h"
 #include "slack/workspace/feature/slack_feature.h"
 
@@ -92,12 +93,12 @@ class Archiver final : public SlackFeature {
     if (delay.count() == 0) return next_step_.reset();
     // The other side may have reopened an incident.
     if (context.cluster().partitioned()) return;
-    const auto keys = context.document_keys(kChannelKeyPrefix, passed_key_, 1);
+    const auto keys = context.document_keys(documents::kIncident.prefix, passed_key_, 1);
     if (keys.empty()) return begin_round(now + kArchiveRoundEvery);
     const auto id = ChannelId::from_key(keys.front());
     const auto channel =
         id ? idle_channel_of(context, *id, context.cluster_time() - delay) : std::nullopt;
-    if (id && channel && context.owns(std::string(kBoardKeyPrefix) + channel->installation))
+    if (id && channel && context.owns(documents::kBoard.key() + channel->installation))
       return call(context, *id, *channel);
     passed_key_ = keys.front();
     next_step_ = now + kArchiveSkipPause;

@@ -5,8 +5,11 @@
 #include "crdt/base/deadline.h"
 #include "slack/base/ids/slack_id.h"
 #include "slack/domain/oncall/admission.h"
+#include "slack/domain/oncall/names.h"
 #include "slack/domain/oncall/setup.h"
 #include "slack/domain/people/oidc_settings.h"
+#include "slack/domain/people/people_list.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/sign_in.h"
 #include "slack/runtime/work/queue.h"
 #include "slack/workspace/directory/member_list.h"
@@ -16,8 +19,7 @@
 namespace slack::directory {
 namespace {
 
-constexpr std::string_view kOnCallPeoplePrefix = "config/incident/people/";
-constexpr std::string_view kUserSignInPrefix = "signin/user-";
+const std::string kUserSignInPrefix = documents::kSignIns.key("user-");
 constexpr std::chrono::seconds kSignInCheckRetry{30};
 
 struct SignInCheck {
@@ -30,8 +32,8 @@ class DirectoryFeature final : public SlackFeature {
  public:
   [[nodiscard]] Manifest manifest() const override {
     return {.name = "directory",
-            .key_prefixes = {kSignInKeyPrefix, kOnCallPeoplePrefix, kScheduleSettingPrefix,
-                             oncall::kScheduleDocuments},
+            .key_prefixes = {documents::kSignIns.prefix, users::kPeopleEntries,
+                             oncall::kScheduleEntries, documents::kSchedule.prefix},
             .initial_rows = 10'000};  // As for boards.
   }
 
@@ -49,13 +51,13 @@ class DirectoryFeature final : public SlackFeature {
   }
 
   bool changed(FeatureContext& context, std::string_view key, std::uint64_t row) override {
-    if (key.starts_with(kScheduleSettingPrefix) || key.starts_with(oncall::kScheduleDocuments)) {
+    if (key.starts_with(oncall::kScheduleEntries) || documents::kSchedule.has(key)) {
       groups_->changed(std::string(key.substr(key.rfind('/') + 1)));
       return true;
     }
     members_->hurry();
     const std::string_view prefix =
-        key.starts_with(kOnCallPeoplePrefix) ? kOnCallPeoplePrefix : kUserSignInPrefix;
+        key.starts_with(users::kPeopleEntries) ? users::kPeopleEntries : kUserSignInPrefix;
     if (!key.starts_with(prefix) || !is_slack_id(key.substr(prefix.size()))) return true;
     const std::string user(key.substr(prefix.size()));
     signed_in_->set_row(user, row);

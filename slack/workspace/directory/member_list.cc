@@ -8,6 +8,7 @@
 #include "slack/base/json/json_reader.h"
 #include "slack/domain/oncall/setup.h"
 #include "slack/domain/people/oidc_settings.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/packed.h"
 #include "slack/workspace/feature/slack_services.h"
 #include "slack/workspace/feature/token_store.h"
@@ -16,7 +17,6 @@
 namespace slack::directory {
 namespace {
 
-constexpr const char* kMemberListsKey = "directory/lists";  // When each workspace's was read.
 constexpr std::chrono::hours kMemberListEvery{24};
 constexpr std::chrono::hours kMemberListCheckEvery{1};
 constexpr std::chrono::seconds kMemberListRetry{30};
@@ -56,11 +56,12 @@ void MemberList::start_round() {
     calling_ = false;
     std::set<std::string> all(context_.settings().workspaces);
     all.insert(only);
-    for (const std::string& key : context_.document_keys(kTokenKeyPrefix, {}, SIZE_MAX)) {
-      const auto account = Account::from_key(kTokenKeyPrefix, key);
+    for (const std::string& key :
+         context_.document_keys(documents::kSlackToken.prefix, {}, SIZE_MAX)) {
+      const auto account = Account::from_key(documents::kSlackToken.prefix, key);
       if (account && *account == account->bot()) all.insert(account->installation);
     }
-    const auto lists = context_.copy_of(kMemberListsKey);
+    const auto lists = context_.copy_of(documents::kMemberLists.key());
     for (const std::string& workspace : all) {
       const std::string path =
           needs_addresses(context_.settings()) ? with_addresses_path(workspace) : workspace;
@@ -130,7 +131,7 @@ void MemberList::take_page(const ApiOutcome& outcome) {
     return context_.warn("Slack refused to list the members of " + workspace + ": " +
                          outcome.error);
   }
-  context_.update(kMemberListsKey, context_.slack_time(), [&](crdt::Edit& edit) {
+  context_.update(documents::kMemberLists.key(), context_.slack_time(), [&](crdt::Edit& edit) {
     edit.write(workspace, pack(context_.slack_time()));
     if (had_addresses) edit.write(with_addresses_path(workspace), pack(context_.slack_time()));
   });

@@ -8,8 +8,10 @@
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/ascii.h"
 #include "slack/domain/oncall/entries/user_group.h"
+#include "slack/domain/oncall/names.h"
 #include "slack/domain/oncall/setup.h"
 #include "slack/domain/people/people.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/packed.h"
 #include "slack/workspace/outbound/arguments.h"
 #include "slack/workspace/users/lookup.h"
@@ -39,7 +41,7 @@ void UserGroups::changed(const std::string& schedule) {
 
 std::optional<crdt::Instant> UserGroups::tick() {
   for (const std::string& key : scan_.next(context_))
-    changed(key.substr(kScheduleSettingPrefix.size()));
+    changed(key.substr(oncall::kScheduleEntries.size()));
   if (!scan_.done()) return context_.now().steady + work::kSlicePause;
   return queue_.run([this](const std::string& group) { examine(group); });
 }
@@ -63,7 +65,7 @@ void UserGroups::examine(const std::string& group) {
         people.insert(user);
     }
   }
-  const auto statuses = context_.copy_of(oncall::kUserGroupsKey);
+  const auto statuses = context_.copy_of(documents::kUserGroups.key());
   // Slack refuses to empty a group.
   if (people.empty() || !statuses || setup.incomplete()) return;
   Update update{group, "", users::installation_for(context_, *people.begin())};
@@ -115,9 +117,9 @@ void UserGroups::finish(const Update& update, const ApiOutcome& outcome) {
   work::Attempts& attempts = queue_.at(update.group);
   const oncall::UserGroupStatus status{context_.cluster_time(), is_done ? update.members : "",
                                        is_done || outcome.transient() ? "" : outcome.error};
-  const bool is_stored = context_.update(oncall::kUserGroupsKey, status.at, [&](crdt::Edit& edit) {
-    edit.write(oncall::user_group_path(update.group), pack(status));
-  });
+  const bool is_stored = context_.update(
+      documents::kUserGroups.key(), status.at,
+      [&](crdt::Edit& edit) { edit.write(oncall::user_group_path(update.group), pack(status)); });
   if (is_done && is_stored) {
     attempts = {};
   } else {

@@ -6,12 +6,11 @@
 #include <optional>
 #include <string>
 
+#include "slack/domain/oncall/names.h"
 #include "slack/runtime/work/queue.h"
 #include "slack/workspace/feature/slack_services.h"
 
 namespace slack::directory {
-
-inline constexpr std::string_view kScheduleSettingPrefix = "config/incident/schedules/";
 
 class UserGroups {
  public:
@@ -35,7 +34,7 @@ class UserGroups {
   void finish(const Update& update, const ApiOutcome& outcome);
 
   FeatureContext& context_;
-  work::KeyScan scan_{kScheduleSettingPrefix};
+  work::KeyScan scan_{oncall::kScheduleEntries};
   work::Queue<std::string, work::Attempts> queue_;  // By group.
   std::map<std::string, std::string> groups_;       // By schedule.
 };

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "slack/base/ids/slack_id.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/packed.h"
 #include "slack/workspace/feature/sealed_values.h"
 
@@ -26,11 +27,12 @@ crdt::WallTime latest_time_at(const crdt::Document& document, std::string_view p
 crdt::Result<TokenState> TokenStore::read(const Account& account) const {
   TokenState state;
   if (!is_slack_id(account.installation) || !is_slack_id(account.user)) return state;
-  const std::string key = account.key(kTokenKeyPrefix);
+  const std::string key = account.key(documents::kSlackToken.prefix);
   const auto own = context_.copy_of(key);
   if (!own) return own.error();
-  const auto bot =
-      account == account.bot() ? own : context_.copy_of(account.bot().key(kTokenKeyPrefix));
+  const auto bot = account == account.bot()
+                       ? own
+                       : context_.copy_of(account.bot().key(documents::kSlackToken.prefix));
   if (!bot) return bot.error();
   state.revoked =
       std::max(latest_time_at(*own, kRevokedPath), latest_time_at(*bot, kUninstalledPath));
@@ -82,7 +84,7 @@ bool TokenStore::erase(const Account& account) {
     if (!is_rotated) return edit.remove(kTokenPath);
     edit.write(kTokenPath, {});
   };
-  return context_.update(account.key(kTokenKeyPrefix), context_.slack_time(), remove);
+  return context_.update(account.key(documents::kSlackToken.prefix), context_.slack_time(), remove);
 }
 
 // invalid_auth does not count: Slack also returns it for a call from a disallowed IP address.
@@ -94,7 +96,7 @@ bool TokenStore::erase_if_revoked(const Account& account, const std::string& acc
 }
 
 bool TokenStore::write(const Account& account, const OAuthToken& token) {
-  const std::string key = account.key(kTokenKeyPrefix);
+  const std::string key = account.key(documents::kSlackToken.prefix);
   const crdt::Bytes cipher = context_.slack().vault().encrypt(key, pack(token));
   if (cipher.size() > crdt::kValueBytesMax) return false;
   return context_.update(key, token.issued,
@@ -102,7 +104,7 @@ bool TokenStore::write(const Account& account, const OAuthToken& token) {
 }
 
 bool TokenStore::raise(const Account& account, std::string_view path, crdt::WallTime time) {
-  return context_.update(account.key(kTokenKeyPrefix), time, [&](crdt::Edit& edit) {
+  return context_.update(account.key(documents::kSlackToken.prefix), time, [&](crdt::Edit& edit) {
     if (time > latest_time_at(edit.document(), path)) edit.write(path, pack(time));
   });
 }

@@ -14,8 +14,6 @@
 
 namespace slack {
 
-inline constexpr std::string_view kTokenKeyPrefix = "token/";
-
 struct OAuthToken {
   std::string access;
   std::string refresh{};     // Empty unless the app rotates tokens.

@@ -5,6 +5,7 @@
 
 #include "slack/base/ids/slack_id.h"
 #include "slack/base/json/json_reader.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/workspace/install/oauth_flow.h"
 #include "slack/workspace/install/token_keeper.h"
 
@@ -33,7 +34,7 @@ class InstallFeature final : public SlackFeature {
 
   [[nodiscard]] Manifest manifest() const override {
     return {.name = "install",
-            .key_prefixes = {kTokenKeyPrefix},
+            .key_prefixes = {documents::kSlackToken.prefix},
             .initial_rows = 0,  // TokenKeeper scans the store.
             .counters = {{"oauth_grants", "Installations and user consents."},
                          {"oauth_refreshes", "Tokens rotated."}}};
@@ -64,13 +65,14 @@ class InstallFeature final : public SlackFeature {
     const Tenant tenant = std::get<EventCallback>(request).tenant();
     const Account bot{tenant.organization_wide || tenant.team.empty() ? tenant.enterprise
                                                                       : tenant.team};
-    return is_slack_id(bot.installation) ? bot.key(kTokenKeyPrefix) : "";
+    return is_slack_id(bot.installation) ? bot.key(documents::kSlackToken.prefix) : "";
   }
 
   [[nodiscard]] Outcome handle(FeatureContext& context, const Request& request,
                                const std::string& key) override {
-    const bool stored = record_revocation(context, *Account::from_key(kTokenKeyPrefix, key),
-                                          std::get<EventCallback>(request));
+    const bool stored =
+        record_revocation(context, *Account::from_key(documents::kSlackToken.prefix, key),
+                          std::get<EventCallback>(request));
     return {.overload = stored ? Overload::kNone : Overload::kRetry};
   }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "slack/base/json/json_reader.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/work/backoff.h"
 #include "slack/workspace/feature/slack_services.h"
 #include "slack/workspace/install/oauth_access.h"
@@ -26,7 +27,7 @@ TokenKeeper::TokenKeeper(FeatureContext& context)
     : context_(context),
       tokens_(context),
       queue_(context, {.items_per_pass = kTokensPerSlice,
-                       .owner_prefix = kTokenKeyPrefix,
+                       .owner_prefix = documents::kSlackToken.prefix,
                        .gate = [&context](const work::Lane& lane) {
                          return lane.method.empty() ? context.now().steady
                                                     : context.slack().next_call_at(
@@ -34,17 +35,17 @@ TokenKeeper::TokenKeeper(FeatureContext& context)
                        }}) {}
 
 void TokenKeeper::changed(std::string_view key) {
-  const auto account = Account::from_key(kTokenKeyPrefix, key);
+  const auto account = Account::from_key(documents::kSlackToken.prefix, key);
   if (!account) return;
   // The bot's document records an uninstallation, which affects the users' tokens too.
-  if (*account == account->bot()) scan_ = work::KeyScan(kTokenKeyPrefix);
+  if (*account == account->bot()) scan_ = work::KeyScan(documents::kSlackToken.prefix);
   queue_.wait_until(*account, context_.now().steady);
 }
 
 std::optional<crdt::Instant> TokenKeeper::tick() {
   const crdt::Instant now = context_.now().steady;
   for (const std::string& key : scan_.next(context_)) {
-    if (const auto account = Account::from_key(kTokenKeyPrefix, key))
+    if (const auto account = Account::from_key(documents::kSlackToken.prefix, key))
       queue_.wait_until(*account, now);
   }
   const auto deadline = queue_.run([this](const Account& account) { examine(account); });

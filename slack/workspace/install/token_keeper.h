@@ -9,6 +9,7 @@
 #include <string>
 
 #include "slack/runtime/feature/backlog.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/work/queue.h"
 #include "slack/workspace/feature/token_store.h"
 
@@ -31,7 +32,7 @@ class TokenKeeper {
 
   FeatureContext& context_;
   TokenStore tokens_;
-  work::KeyScan scan_{kTokenKeyPrefix};
+  work::KeyScan scan_{documents::kSlackToken.prefix};
   work::Queue<Account> queue_;
   std::map<Account, work::Attempts> rotations_;  // Those that have started and not yet succeeded.
 };

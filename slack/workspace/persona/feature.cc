@@ -5,6 +5,7 @@
 #include "slack/base/ids/slack_id.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/domain/oncall/setup.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/workspace/inbound/slash_command.h"
 #include "slack/workspace/persona/follow/follower.h"
 #include "slack/workspace/persona/follow/report.h"
@@ -38,8 +39,9 @@ class PersonaFeature final : public SlackFeature {
   [[nodiscard]] Manifest manifest() const override {
     return {.name = "persona",
             .version = 2,  // Version 1 follows no file and checks no emoji.
-            .key_prefixes = {kUserKeyPrefix, kPictureKeyPrefix, kTokenKeyPrefix,
-                             oncall::kPersonDocuments, kFollowDocument},
+            .key_prefixes = {documents::kPersonas.prefix, documents::kPicture.prefix,
+                             documents::kSlackToken.prefix, documents::kResponder.prefix,
+                             kFollowDocument},
             .initial_rows = 0,  // Worker scans the store.
             .counters = {{"persona_requests", "Status changes queued."},
                          {"persona_requests_deferred", "Status changes refused by a full queue."},
@@ -82,12 +84,12 @@ class PersonaFeature final : public SlackFeature {
         event ? changed_user(*event) : command->user_id};
     const bool valid =
         is_slack_id(account.installation) && is_slack_id(account.user) && account != account.bot();
-    return valid ? account.key(kUserKeyPrefix) : "";
+    return valid ? account.key(documents::kPersonas.prefix) : "";
   }
 
   [[nodiscard]] Outcome handle(FeatureContext& context, const Request& request,
                                const std::string& key) override {
-    const Account account = *Account::from_key(kUserKeyPrefix, key);
+    const Account account = *Account::from_key(documents::kPersonas.prefix, key);
     const auto* event = std::get_if<EventCallback>(&request);
     if (event == nullptr) return serve_user(context, account, request);
     const nlohmann::json change = parse_json(event->event_json).value_or(nullptr);

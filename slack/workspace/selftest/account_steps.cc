@@ -8,6 +8,7 @@
 #include "slack/base/text/base64.h"
 #include "slack/domain/oncall/entries/user_group.h"
 #include "slack/domain/oncall/setup.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/packed.h"
 #include "slack/workspace/feature/token_store.h"
 #include "slack/workspace/feature/workspaces.h"
@@ -118,7 +119,7 @@ StepResult take_group_id(Trial& trial, const ApiOutcome& outcome) {
 // It repeats the members that Muster has last given the group.
 Prepared prepare_group_update(Trial& trial) {
   if (!trial.facts.contains("group")) return crdt::Error("No schedule names a user group.");
-  const auto statuses = trial.context.copy_of(oncall::kUserGroupsKey);
+  const auto statuses = trial.context.copy_of(documents::kUserGroups.key());
   const crdt::Leaf* stored =
       statuses ? statuses->winner(oncall::user_group_path(trial.fact("group"))) : nullptr;
   const auto status = unpack<oncall::UserGroupStatus>(stored == nullptr ? "" : stored->value);

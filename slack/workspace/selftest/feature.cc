@@ -7,6 +7,7 @@
 #include "crdt/base/deadline.h"
 #include "slack/base/json/read_value.h"
 #include "slack/domain/oncall/setup.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/packed.h"
 #include "slack/workspace/selftest/arrivals.h"
 #include "slack/workspace/selftest/driver.h"
@@ -30,7 +31,7 @@ class SelftestFeature final : public SlackFeature {
 
   [[nodiscard]] Manifest manifest() const override {
     return {.name = "selftest",
-            .key_prefixes = {kRunsKey},
+            .key_prefixes = {documents::kSelftestRuns.prefix},
             .initial_rows = 0,
             .is_announced = false,
             .hooks = {.requests_max = 1}};
@@ -68,7 +69,9 @@ class SelftestFeature final : public SlackFeature {
     for (const Run& run : active_) take_arrival(context, arrival, run);
   }
 
-  [[nodiscard]] std::string document_key(const Request&) const override { return kRunsKey; }
+  [[nodiscard]] std::string document_key(const Request&) const override {
+    return documents::kSelftestRuns.key();
+  }
 
   [[nodiscard]] Outcome handle(FeatureContext& context, const Request& request,
                                const std::string&) override {
@@ -119,7 +122,8 @@ class SelftestFeature final : public SlackFeature {
     if (is_own(run)) return context_->cluster_time();
     const auto stopped = run.stopped_at();
     return (stopped ? *stopped + kStopAbandonedAfter : run.plan.started + kAbandonedAfter) +
-           kCleanerStagger * static_cast<int>(context_->live_rank(kRunsKey).index);
+           kCleanerStagger *
+               static_cast<int>(context_->live_rank(documents::kSelftestRuns.key()).index);
   }
 
   [[nodiscard]] RouteResponse show(int status = 200) const {

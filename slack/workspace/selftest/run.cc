@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "crdt/document/path.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/packed.h"
 
 namespace slack::selftest {
@@ -13,7 +14,7 @@ constexpr std::string_view kRunPaths = "run";
 std::string path_of_run(const std::string& id) { return crdt::child_path(kRunPaths, id); }
 
 bool write_run_leaf(FeatureContext& context, const std::string& path, const crdt::Bytes& value) {
-  return context.update(kRunsKey, context.cluster_time(),
+  return context.update(documents::kSelftestRuns.key(), context.cluster_time(),
                         [&](crdt::Edit& edit) { edit.write(path, value); });
 }
 
@@ -39,7 +40,7 @@ std::string Run::channel_name(bool is_private) const {
 }
 
 std::vector<Run> read_runs(FeatureContext& context) {
-  const auto document = context.copy_of(kRunsKey);
+  const auto document = context.copy_of(documents::kSelftestRuns.key());
   if (!document) return {};
   std::map<std::string, Run> by_id;
   const auto read = [&](const std::string& path, const auto&, std::string_view rest) {
@@ -69,7 +70,7 @@ std::optional<Run> find_run(FeatureContext& context, std::string_view id) {
 }
 
 bool store_plan(FeatureContext& context, const Plan& plan) {
-  return context.update(kRunsKey, plan.started, [&](crdt::Edit& edit) {
+  return context.update(documents::kSelftestRuns.key(), plan.started, [&](crdt::Edit& edit) {
     const crdt::Document& document = edit.document();
     const auto remove_if_ended = [&](const std::string& path, const auto&, std::string_view rest) {
       const std::string run = path_of_run(std::string(rest.substr(0, rest.find('/'))));

@@ -19,8 +19,6 @@
 
 namespace slack::selftest {
 
-inline constexpr const char* kRunsKey = "selftest/runs";
-
 inline constexpr const char* kPublicNote = "public";  // These three hold the id of a channel.
 inline constexpr const char* kPrivateNote = "private";
 inline constexpr const char* kDirectNote = "direct";

@@ -8,6 +8,7 @@
 #include "crdt/document/edit.h"
 #include "crdt/repository/repository.h"
 #include "gossip/crypto/noise_keys.h"
+#include "slack/runtime/feature/documents.h"
 #include "tests/support/admin_tokens.h"
 #include "tests/support/replica_cluster.h"
 
@@ -80,7 +81,7 @@ struct AdminGrants : testing::Test {
     ASSERT_TRUE(repository.open());
     repository.begin_epoch({99});
     write_leaves([&](const std::string& path, const std::string& value) {
-      const std::string key(node::kGrantsKey);
+      const std::string key = slack::documents::kGrants.key();
       crdt::Edit edit(*repository.document(key).value(), {99}, {{1, 1}, "U1"}, {1});
       edit.write(path, value);
       const auto outcome = repository.apply({{{key, edit.finish()}}, {}});

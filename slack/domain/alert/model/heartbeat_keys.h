@@ -9,8 +9,6 @@
 
 namespace slack::alerts {
 
-inline constexpr std::string_view kHeartbeatKeys = "incident/heartbeats/";
-inline constexpr std::string_view kBeatKeyPrefix = "alert/beat/";
 inline constexpr std::string_view kBeatSenderPath = "by";
 
 // Adds to the labels that the heartbeat's entry gives.

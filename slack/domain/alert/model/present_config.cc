@@ -6,6 +6,7 @@
 
 #include "slack/domain/incident/settings/store.h"
 #include "slack/runtime/feature/decoded_values.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/shared_config.h"
 
 namespace slack::alerts {
@@ -47,8 +48,8 @@ bool is_current_config(FeatureContext& context, const ConfigInForce& known) {
 }  // namespace
 
 bool is_apart_from_routes(std::string_view key, const AlertConfig& config) {
-  if (!key.starts_with(kSharedKeyPrefix)) return true;
-  key.remove_prefix(kSharedKeyPrefix.size());
+  if (!documents::kShared.has(key)) return true;
+  key.remove_prefix(documents::kShared.prefix.size());
   if (key.starts_with(oncall::kScheduleKeys) || key.starts_with(oncall::kPolicyKeys)) {
     // Where a former name leads depends on which entries exist.
     return !config.renames.present_target.changed.contains(key.substr(key.rfind('/') + 1));

@@ -10,6 +10,7 @@
 #include "crdt/document/path.h"
 #include "slack/domain/alert/model/self_alerts.h"
 #include "slack/domain/incident/vocabulary/alert_source.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/packed.h"
 
 namespace slack::alerts {
@@ -104,12 +105,13 @@ std::string alert_id(std::string_view key) {
 std::string record_key(std::string_view id) {
   if (id.size() != kRecordHashChars + 1 || id.find_first_not_of("0123456789abcdef", 1) != id.npos)
     return "";
-  const std::string key = std::string("alert/") + id.front() + '/' + std::string(id.substr(1));
+  const std::string key =
+      std::string(documents::kAlertPrefix) + id.front() + '/' + std::string(id.substr(1));
   return is_record_key(key) ? key : "";
 }
 
 std::string inherited_record_key(const std::string& incident, const std::string& firing) {
-  return std::string(kGroupedRecordPrefix) +
+  return documents::kGroupedAlert.key() +
          to_string(crdt::request_id_of({"inherited", incident, firing}));
 }
 

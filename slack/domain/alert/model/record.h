@@ -36,11 +36,10 @@
 #include "slack/domain/incident/model/pages.h"
 #include "slack/domain/incident/vocabulary/home.h"
 #include "slack/runtime/feature/decoded.h"
+#include "slack/runtime/feature/documents.h"
 
 namespace slack::alerts {
 
-inline constexpr std::string_view kEventRecordPrefix = "alert/k/";
-inline constexpr std::string_view kGroupedRecordPrefix = "alert/a/";
 inline constexpr std::chrono::milliseconds kTick{1};
 inline constexpr std::string_view kAnswerPath = "ack";
 inline constexpr std::size_t kListingsKept = 8;
@@ -54,7 +53,7 @@ struct PageLimits {
 };
 
 [[nodiscard]] inline bool is_record_key(std::string_view key) {
-  return key.starts_with(kEventRecordPrefix) || key.starts_with(kGroupedRecordPrefix);
+  return documents::kKeyedAlert.has(key) || documents::kGroupedAlert.has(key);
 }
 // An alert's id is its key without "alert/" and the slash. The second returns "" for no id.
 [[nodiscard]] std::string alert_id(std::string_view key);

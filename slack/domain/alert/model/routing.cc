@@ -13,6 +13,7 @@
 #include "slack/domain/incident/settings/store.h"
 #include "slack/domain/oncall/setup.h"
 #include "slack/domain/people/decoded_entries.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/shared_config.h"
 
 namespace slack::alerts {
@@ -299,7 +300,7 @@ std::size_t urgency_rank(const Settings& settings, const std::string& severity) 
 }
 
 crdt::Result<AlertConfig> load_alert_config(FeatureContext& context, Settings settings) {
-  const auto rules_document = context.copy_of(std::string(kSharedKeyPrefix).append(kRulesKey));
+  const auto rules_document = context.copy_of(documents::kShared.key(kRulesKey));
   if (!rules_document) return rules_document.error();
   AlertConfig config{.settings = std::move(settings), .playbooks = read_playbooks(context)};
   if (auto rules = parse_stored(config_value(*rules_document), read_rules)) {

@@ -17,8 +17,6 @@
 
 namespace slack::alerts {
 
-inline constexpr std::string_view kRulesKey = "incident/alerts";
-
 struct Rule {
   oncall::Matcher match;
   bool ignore = false;

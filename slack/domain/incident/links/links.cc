@@ -7,6 +7,7 @@
 #include "slack/domain/incident/links/merge.h"
 #include "slack/domain/incident/links/series.h"
 #include "slack/domain/incident/model/incident.h"
+#include "slack/runtime/feature/documents.h"
 
 namespace slack::incident {
 namespace {
@@ -17,8 +18,8 @@ struct Link {
   crdt::LwwTimestamp timestamp;
 };
 
-std::string link_key(const std::string& channel) { return std::string(kLinkKeyPrefix) + channel; }
-std::string grid_key(const Tenant& tenant) { return "grid/" + tenant.enterprise; }
+std::string link_key(const std::string& channel) { return documents::kChannelLink.key(channel); }
+std::string grid_key(const Tenant& tenant) { return documents::kGrid.key(tenant.enterprise); }
 
 std::set<std::string> link_scopes(const Tenant& tenant) {
   std::set<std::string> scopes{tenant.team, tenant.enterprise};

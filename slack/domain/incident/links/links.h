@@ -23,8 +23,6 @@
 
 namespace slack::incident {
 
-inline constexpr std::string_view kLinkKeyPrefix = "link/";
-
 // Returns the incidents that a link document has for these scopes, the one to use first.
 [[nodiscard]] std::vector<ChannelId> linked_incidents(const crdt::Document& links,
                                                       std::set<std::string> scopes);

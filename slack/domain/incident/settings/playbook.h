@@ -16,7 +16,6 @@
 
 namespace slack::incident {
 
-inline constexpr std::string_view kPlaybookKeyPrefix = "incident/playbooks/";
 inline constexpr std::size_t kPlaybookTasksMax = 30;  // More than a board shows.
 inline constexpr std::string_view kLeadRole = "lead";
 

@@ -19,7 +19,6 @@
 
 namespace slack::incident {
 
-inline constexpr std::string_view kSettingsKey = "incident/settings";
 inline constexpr std::size_t kSettingListMax = 16;  // Of statuses and severities. Help lists all.
 inline constexpr std::size_t kUrgentByDefault = 2;  // Of the severities, from the first.
 

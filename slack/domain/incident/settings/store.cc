@@ -1,4 +1,5 @@
 #include "slack/domain/incident/settings/store.h"
+#include "slack/runtime/feature/shared_config.h"
 
 #include <cstdint>
 #include <optional>
@@ -6,6 +7,7 @@
 
 #include "slack/domain/incident/settings/tracker.h"
 #include "slack/runtime/feature/decoded_values.h"
+#include "slack/runtime/feature/documents.h"
 
 namespace slack::incident {
 namespace {
@@ -38,7 +40,7 @@ const Settings& settings_of(FeatureContext& context) {
 }
 
 std::vector<Playbook> read_playbooks(FeatureContext& context) {
-  const std::string prefix = "config/" + std::string(kPlaybookKeyPrefix);
+  const std::string prefix = documents::kShared.key(kPlaybookKeyPrefix);
   std::vector<Playbook> playbooks;
   for (const std::string& key : context.document_keys(prefix, {}, SIZE_MAX)) {
     if (playbooks.size() == kPlaybooksMax) break;  // Deleted ones keep their keys and do not count.
@@ -54,13 +56,13 @@ std::vector<Playbook> read_playbooks(FeatureContext& context) {
 }
 
 std::vector<LabelField> fields_of(FeatureContext& context) {
-  const auto document = context.copy_of(crdt::concat(kSharedKeyPrefix, kFieldsKey));
+  const auto document = context.copy_of(documents::kShared.key(kFieldsKey));
   auto fields = document ? parse_stored(config_value(*document), read_fields) : document.error();
   return fields ? *std::move(fields) : std::vector<LabelField>();
 }
 
 crdt::Result<ReviewSettings> reviews_of(FeatureContext& context) {
-  const auto document = context.copy_of(crdt::concat(kSharedKeyPrefix, kReviewsKey));
+  const auto document = context.copy_of(documents::kShared.key(kReviewsKey));
   if (!document) return document.error();
   return parse_stored(config_value(*document), read_review_settings);
 }

@@ -8,10 +8,11 @@
 #include "slack/domain/incident/settings/reviews.h"
 #include "slack/domain/incident/settings/settings.h"
 #include "slack/runtime/feature/context.h"
+#include "slack/runtime/feature/documents.h"
 
 namespace slack::incident {
 
-inline constexpr std::string_view kSettingsDocument = "config/incident/settings";
+inline const std::string kSettingsDocument = documents::kShared.key(kSettingsKey);
 inline constexpr std::size_t kPlaybooksMax = 100;  // Further ones are ignored.
 
 // An invalid or corrupt value leaves the previous settings in force. The result lasts as long as

@@ -16,12 +16,9 @@
 #include "crdt/base/parse_integer.h"
 #include "crdt/base/request_id.h"
 #include "crdt/repository/keyspace.h"
+#include "slack/runtime/feature/documents.h"
 
 namespace slack::incident {
-
-inline constexpr std::string_view kChannelKeyPrefix = "channel/";
-inline constexpr std::string_view kBoardKeyPrefix = "board/";
-inline constexpr std::string_view kNoticeKeyPrefix = "notice/";
 
 // Stands for the installation in the name of an incident that began outside Slack. Slack may be
 // down then, and peers must agree on the name without asking it.
@@ -45,7 +42,7 @@ struct ChannelId {
   [[nodiscard]] static std::optional<ChannelId> from_name(std::string_view name) {
     const std::size_t slash = name.find('/');
     const bool fits =
-        kChannelKeyPrefix.size() + name.size() <= crdt::keyspace::kDocumentKeyBytesMax;
+        documents::kIncident.prefix.size() + name.size() <= crdt::keyspace::kDocumentKeyBytesMax;
     if (slash == std::string_view::npos || !fits || !crdt::keyspace::valid_document_key(name)) {
       return std::nullopt;
     }
@@ -80,9 +77,9 @@ struct ChannelId {
     return crdt::concat(prefix, installation, "/", channel);
   }
   [[nodiscard]] std::string name() const { return key({}); }
-  [[nodiscard]] std::string incident_key() const { return key(kChannelKeyPrefix); }
-  [[nodiscard]] std::string board_key() const { return key(kBoardKeyPrefix); }
-  [[nodiscard]] std::string notice_key() const { return key(kNoticeKeyPrefix); }
+  [[nodiscard]] std::string incident_key() const { return key(documents::kIncident.prefix); }
+  [[nodiscard]] std::string board_key() const { return key(documents::kBoard.prefix); }
+  [[nodiscard]] std::string notice_key() const { return key(documents::kNotices.prefix); }
 
   auto operator<=>(const ChannelId&) const = default;
 };

@@ -9,10 +9,10 @@
 #include <utility>
 
 #include "slack/domain/incident/vocabulary/channel_key.h"
+#include "slack/runtime/feature/documents.h"
 
 namespace slack::incident {
 
-inline constexpr std::string_view kServicePagesPrefix = "pages/";
 inline constexpr std::string_view kServiceHome = "service";
 
 class Home {
@@ -40,7 +40,7 @@ class Home {
 
   [[nodiscard]] std::string name() const { return id_.name(); }
   [[nodiscard]] std::string pages_key() const {
-    return id_.key(is_service() ? kServicePagesPrefix : kChannelKeyPrefix);
+    return id_.key(is_service() ? documents::kServicePages.prefix : documents::kIncident.prefix);
   }
 
   auto operator<=>(const Home&) const = default;

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
+#include "slack/runtime/feature/documents.h"
+
 namespace slack::oncall {
 
 nlohmann::json ProviderSection::copy_of(const ProviderSettings& provider) const {
@@ -28,7 +30,7 @@ const ProviderSettings& Provider::settings_in(const AppSettings& app) const {
   return app.of<PagingSettings>().section(section == nullptr ? "" : section_in(app)->key);
 }
 
-std::string Provider::outbox_key() const { return std::string(kOutboxKeyPrefix).append(name); }
+std::string Provider::outbox_key() const { return documents::kPageOutbox.key(name); }
 
 const Provider* find_provider(std::string_view name) {
   const auto found = std::ranges::find(providers(), name, &Provider::name);

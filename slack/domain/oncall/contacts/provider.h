@@ -129,7 +129,6 @@ struct Provider {
   [[nodiscard]] std::string outbox_key() const;
 };
 
-inline constexpr std::string_view kOutboxKeyPrefix = "paging/outbox/";
 // In an outbox: why the provider has refused Provider::registration, until it accepts one.
 inline constexpr std::string_view kUnregisteredPath = "unregistered";
 

@@ -10,6 +10,7 @@
 #include "slack/domain/oncall/contacts/provider.h"
 #include "slack/domain/oncall/contacts/provider_settings.h"
 #include "slack/domain/people/oidc_settings.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/packed.h"
 
 namespace slack::oncall {
@@ -66,7 +67,7 @@ SecretMarks marks_of_file(const AppSettings& settings) {
 std::map<std::string, SecretMarks> marks_by_peer(const PeerView& peer,
                                                  const std::vector<std::string>& members) {
   std::map<std::string, SecretMarks> all{{members.front(), marks_of_file(peer.settings)}};
-  const auto published = peer.document(kSecretMarksKey);
+  const auto published = peer.document(documents::kSecretMarks.key());
   if (!published) return all;
   crdt::for_each_below(*published, kPeerMarksPath, [&](const auto& path, auto, auto letter) {
     const auto theirs = unpack<PeerMarks>(published->winner(path)->value);
@@ -125,10 +126,10 @@ bool publish_secret_marks(FeatureContext& context) {
   const crdt::WallTime now = context.cluster_time();
   const PeerMarks own{std::chrono::floor<std::chrono::hours>(now),
                       marks_of_file(context.settings()), context.peer_names().front()};
-  if (own.marks.empty() && !context.is_stored(kSecretMarksKey)) return false;
+  if (own.marks.empty() && !context.is_stored(documents::kSecretMarks.key())) return false;
   const std::string path =
       crdt::child_path(kPeerMarksPath, std::string(1, context.cluster().suffix));
-  context.update(kSecretMarksKey, now, [&](crdt::Edit& edit) {
+  context.update(documents::kSecretMarks.key(), now, [&](crdt::Edit& edit) {
     const crdt::Leaf* stored = edit.document().winner(path);
     if (stored == nullptr || stored->value != pack(own)) edit.write(path, pack(own));
   });

@@ -12,8 +12,7 @@
 
 namespace slack::oncall {
 
-// The path "peer/<letter>" holds the marks of the peer with that letter.
-inline constexpr const char* kSecretMarksKey = "paging/marks";
+// In documents::kSecretMarks, "peer/<letter>" holds the marks of the peer with that letter.
 inline constexpr std::chrono::hours kSecretMarksEvery{1};
 
 // Call it that often, and whenever the settings or the document have changed. Further calls store

@@ -8,10 +8,12 @@
 #include <string_view>
 
 #include "slack/base/json/read_value.h"
+#include "slack/runtime/feature/documents.h"
 
 namespace slack::oncall {
 
 inline constexpr std::string_view kSafeguardsKey = "incident/safeguards";
+inline const std::string kSafeguardsDocument = documents::kShared.key(kSafeguardsKey);
 
 struct Safeguards {
   std::string fallback;  // A policy, or "".

@@ -9,8 +9,6 @@
 
 namespace slack::oncall {
 
-inline constexpr const char* kUserGroupsKey = "paging/groups";
-
 // `group` is the `slack_group` of a schedule.
 [[nodiscard]] inline std::string user_group_path(const std::string& group) {
   return crdt::child_path("g", group);

@@ -1,4 +1,5 @@
 #include "slack/features/alerts/front/deliveries.h"
+#include "slack/runtime/feature/shared_config.h"
 
 #include <algorithm>
 #include <iterator>

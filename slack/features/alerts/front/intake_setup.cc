@@ -1,4 +1,5 @@
 #include "slack/features/alerts/front/intake_setup.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/shared_config.h"
 
 #include <algorithm>
@@ -16,7 +17,7 @@ const Sources& IntakeSetup::sources() {
   if (std::exchange(sources_generation_, generation) == generation && sources_.corrupt.empty())
     return sources_;
   sources_ = {};
-  const std::string prefix = std::string(kSharedKeyPrefix).append(kSourceKeys);
+  const std::string prefix = documents::kShared.key(kSourceKeys);
   for (const std::string& key : context_.document_keys(prefix, {}, SIZE_MAX)) {
     const auto document = context_.copy_of(key);
     if (!document) {

@@ -5,6 +5,7 @@
 
 #include "slack/features/alerts/store/events.h"
 #include "slack/features/alerts/store/groups.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/hooks/release.h"
 
 namespace slack::alerts {
@@ -15,7 +16,7 @@ using RecordKeysOf = std::function<std::vector<std::string>(const std::string& s
 
 crdt::Result<std::string> choose_sender(const Intake& intake, const RecordKeysOf& keys_of) {
   FeatureContext& context = intake.recording.context;
-  const auto grants = context.document(std::string(kGrantsKey));
+  const auto grants = context.document(documents::kGrants.key());
   std::vector<std::string> names;
   if (grants) names = former_senders(**grants, intake.token);
   if (names.empty()) return intake.token;

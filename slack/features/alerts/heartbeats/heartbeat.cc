@@ -6,6 +6,7 @@
 #include "slack/domain/incident/model/field.h"
 #include "slack/domain/oncall/entries/values.h"
 #include "slack/runtime/feature/decoded.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/packed.h"
 #include "slack/runtime/feature/shared_config.h"
 
@@ -92,9 +93,8 @@ crdt::WallTime HeartbeatState::due(const ZoneLookup& zones) const {
 
 crdt::Result<HeartbeatState> load_heartbeat(FeatureContext& context, const std::string& name) {
   if (!is_setting_name(name)) return HeartbeatState();
-  const auto declared =
-      decoded<&read_declaration>(context, std::string(kHeartbeatConfigPrefix) + name);
-  const auto beats = context.copy_of(std::string(kBeatKeyPrefix) + name);
+  const auto declared = decoded<&read_declaration>(context, kHeartbeatConfigPrefix + name);
+  const auto beats = context.copy_of(documents::kHeartbeat.key(name));
   if (!declared || !beats) return declared ? beats.error() : declared.error();
   HeartbeatState state = *declared;
   for (const crdt::Leaf& leaf : beats->at("at"))
@@ -116,7 +116,7 @@ std::vector<std::string> heartbeat_names(FeatureContext& context) {
 bool store_beat(FeatureContext& context, const std::string& name, const std::string& token,
                 const std::optional<std::string>& failure) {
   const crdt::WallTime now = context.cluster_time();
-  return context.update(std::string(kBeatKeyPrefix) + name, now, [&](crdt::Edit& edit) {
+  return context.update(documents::kHeartbeat.key(name), now, [&](crdt::Edit& edit) {
     edit.write("at", pack(now));
     if (failure && !failure->empty()) {
       edit.write(kJobOutputPath, *failure);
@@ -133,12 +133,12 @@ bool store_beat(FeatureContext& context, const std::string& name, const std::str
 }
 
 bool store_missed(FeatureContext& context, const std::string& name, crdt::WallTime beat) {
-  return context.update(std::string(kBeatKeyPrefix) + name, context.cluster_time(),
+  return context.update(documents::kHeartbeat.key(name), context.cluster_time(),
                         [&](crdt::Edit& edit) { edit.write("missed", pack(beat)); });
 }
 
 void drop_job_output(FeatureContext& context, const std::string& name) {
-  context.update(std::string(kBeatKeyPrefix) + name, context.cluster_time(),
+  context.update(documents::kHeartbeat.key(name), context.cluster_time(),
                  [](crdt::Edit& edit) { edit.remove(kJobOutputPath); });
 }
 

@@ -22,10 +22,11 @@
 #include "slack/domain/oncall/entries/zone.h"
 #include "slack/features/alerts/formats/event.h"
 #include "slack/runtime/feature/context.h"
+#include "slack/runtime/feature/documents.h"
 
 namespace slack::alerts {
 
-inline constexpr std::string_view kHeartbeatConfigPrefix = "config/incident/heartbeats/";
+inline const std::string kHeartbeatConfigPrefix = documents::kShared.key(kHeartbeatKeys);
 inline constexpr std::size_t kHeartbeatsMax = 1000;
 
 struct Heartbeat {

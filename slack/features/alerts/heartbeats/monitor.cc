@@ -14,6 +14,7 @@
 #include "slack/features/alerts/self/uptime.h"
 #include "slack/features/alerts/show/demands.h"
 #include "slack/features/alerts/store/events.h"
+#include "slack/runtime/feature/documents.h"
 
 namespace slack::alerts {
 namespace {
@@ -218,7 +219,7 @@ void HeartbeatMonitor::examine(const std::string& name) {
   const crdt::Instant since = wrong_since.value_or(now);
   wrong_since = since;
   const std::size_t ahead =
-      std::min(context_.owner_rank(std::string(kBeatKeyPrefix) + name).index, kHeartbeatTurnsMax);
+      std::min(context_.owner_rank(documents::kHeartbeat.key(name)).index, kHeartbeatTurnsMax);
   // Other heartbeats wait for the alert of a cut-off peer, and so do the pages of a returning one.
   const bool takes_turns = !cut_off_page_.has(name) && !context_.isolation().is_returning;
   if (takes_turns && !queue_.reached(name, since + kHeartbeatTurn * ahead)) return;

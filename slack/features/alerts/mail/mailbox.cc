@@ -10,6 +10,7 @@
 #include "slack/features/alerts/mail/recipients.h"
 #include "slack/features/alerts/mail/settings.h"
 #include "slack/features/alerts/store/events.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/packed.h"
 
 namespace slack::alerts {
@@ -74,8 +75,8 @@ void Mailbox::adopt(const oncall::ProviderSettings& settings) {
     return folder_.reset();
   }
   folder_.emplace(context_, settings, [this](std::string_view message) { return store(message); });
-  key_ = "mailbox/" +
-         to_string(crdt::request_id_of({settings.url, settings.user, settings.at("folder")}));
+  key_ = documents::kMailbox.key(
+      to_string(crdt::request_id_of({settings.url, settings.user, settings.at("folder")})));
   every_ = poll_interval(settings);
   next_pass_ = marked_at_ = context_.now().steady;
   is_own_mark_ = false;

@@ -4,6 +4,7 @@
 
 #include "slack/base/text/typed_text.h"
 #include "slack/domain/oncall/references.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/packed.h"
 
 namespace slack::alerts {
@@ -32,18 +33,19 @@ std::vector<std::string> without_own_name(std::vector<std::string> recipients,
 
 void note_mailed_names(FeatureContext& context, const std::vector<std::string>& recipients) {
   const crdt::WallTime now = context.cluster_time();
-  const auto due = context.inspect(oncall::kMailedNamesKey, [&](const crdt::Document& stored) {
-    std::set<std::string> names;
-    for (const std::string& address : recipients) {
-      const std::string name = name_in_address(address);
-      if (!is_name(name)) continue;
-      const crdt::Leaf* leaf = stored.winner(name);
-      if (leaf == nullptr || mailed_at(*leaf) + kMailedNameRenewal <= now) names.insert(name);
-    }
-    return names;
-  });
+  const auto due =
+      context.inspect(documents::kMailedNames.key(), [&](const crdt::Document& stored) {
+        std::set<std::string> names;
+        for (const std::string& address : recipients) {
+          const std::string name = name_in_address(address);
+          if (!is_name(name)) continue;
+          const crdt::Leaf* leaf = stored.winner(name);
+          if (leaf == nullptr || mailed_at(*leaf) + kMailedNameRenewal <= now) names.insert(name);
+        }
+        return names;
+      });
   if (!due || due->empty()) return;
-  context.update(oncall::kMailedNamesKey, now, [&](crdt::Edit& edit) {
+  context.update(documents::kMailedNames.key(), now, [&](crdt::Edit& edit) {
     std::vector<crdt::Leaf> leaves = edit.document().leaves();
     std::ranges::stable_sort(leaves, std::greater(), mailed_at);
     std::set<std::string> seen = *due;

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "crdt/document/path.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/packed.h"
 
 namespace slack::alerts {
@@ -39,7 +40,7 @@ void store_trouble_episode(FeatureContext& context, const std::string& key,
                            const TroubleEpisode& before, const TroubleEpisode& after) {
   if (before == after) return;
   const std::string root = crdt::escape_part(key) + '/';
-  context.update(kTroubleKey, context.cluster_time(), [&](crdt::Edit& edit) {
+  context.update(documents::kTrouble.key(), context.cluster_time(), [&](crdt::Edit& edit) {
     auto stored = leaves_of_episode(before);
     for (const auto& [path, value] : leaves_of_episode(after)) {
       const auto known = stored.extract(path);

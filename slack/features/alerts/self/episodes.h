@@ -1,7 +1,7 @@
 // What the peers share about each self-alert, besides its record.
 //
-// An *episode* lasts from the raising of the alert until no peer sees its cause. The document
-// kTroubleKey has these paths below the episode's key:
+// An *episode* lasts from the raising of the alert until no peer sees its cause. In
+// documents::kTrouble, it has these paths below its key:
 //
 //   witness/<peer>  present while that peer sees the cause
 //   member/<hash>   for each of Trouble::members that the alert has reported
@@ -16,8 +16,6 @@
 #include "slack/runtime/feature/context.h"
 
 namespace slack::alerts {
-
-inline constexpr const char* kTroubleKey = "trouble/episodes";
 
 struct TroubleEpisode {
   std::set<std::string> witnesses{};

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "slack/features/alerts/store/events.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/packed.h"
 #include "slack/runtime/hooks/release.h"
 
@@ -89,7 +90,7 @@ bool SelfMonitor::reached(crdt::Instant time) {
 }
 
 std::chrono::seconds SelfMonitor::turn() const {
-  return kSelfTurn * std::min(context_.live_rank(kTroubleKey).index, kSelfTurnsMax);
+  return kSelfTurn * std::min(context_.live_rank(documents::kTrouble.key()).index, kSelfTurnsMax);
 }
 
 void SelfMonitor::share_page(const std::string& key, Trouble& trouble) {
@@ -129,7 +130,7 @@ void SelfMonitor::review() {
       facts_.others, [](const OtherPeer& peer) { return peer.is_reachable && peer.is_older; });
   uptime_.note_running(has_older_peer);
   const std::map<std::string, Trouble> troubles = find_troubles();
-  const auto stored = decoded<&read_trouble_episodes>(context_, kTroubleKey);
+  const auto stored = decoded<&read_trouble_episodes>(context_, documents::kTrouble.key());
   if (!stored) return;
   std::map<std::string, TroubleEpisode> episodes = *stored;
   for (const auto& [key, trouble] : troubles) episodes.try_emplace(key);

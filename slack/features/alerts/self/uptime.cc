@@ -6,12 +6,12 @@
 #include "crdt/base/injected_bugs.h"
 #include "crdt/document/path.h"
 #include "slack/domain/oncall/setup.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/packed.h"
 
 namespace slack::alerts {
 namespace {
 
-constexpr const char* kDowntimeKey = "trouble/downtime";  // Has a Downtime for each peer's name.
 constexpr std::string_view kUptimeRow = "uptime";
 constexpr std::chrono::minutes kUptimeNotedEvery{5};
 constexpr std::chrono::minutes kDowntimeMin{15};
@@ -19,8 +19,9 @@ constexpr std::chrono::hours kOutageReportedFor{12};
 
 }  // namespace
 
+// documents::kDowntime has a Downtime for each peer's name.
 std::optional<Downtime> recent_outage(FeatureContext& context) {
-  const auto stored = context.document(kDowntimeKey);
+  const auto stored = context.document(documents::kDowntime.key());
   if (!stored || (*stored)->empty()) return std::nullopt;
   const crdt::Document& document = **stored;
   Downtime all{{}, crdt::WallTime::max()};
@@ -54,7 +55,7 @@ void Uptime::note_running(bool has_older_peer) {
     }
     if (row_.ran_at != crdt::WallTime() && row_.ran_at + kDowntimeMin <= now) {
       const std::string path = crdt::child_path("peer", context_.peer_names().front());
-      context_.update(kDowntimeKey, now, [&](crdt::Edit& edit) {
+      context_.update(documents::kDowntime.key(), now, [&](crdt::Edit& edit) {
         edit.write(path, pack(Downtime{row_.ran_at, now}));
       });
     }

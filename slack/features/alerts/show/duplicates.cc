@@ -9,6 +9,7 @@
 #include "slack/features/alerts/show/demands.h"
 #include "slack/features/alerts/show/episodes.h"
 #include "slack/features/alerts/show/timeline_writer.h"
+#include "slack/runtime/feature/documents.h"
 
 namespace slack::alerts {
 namespace {
@@ -39,7 +40,7 @@ std::vector<Ending> recorded_endings(const Group& group) {
 // Among links of the lowest rank, the smaller name is used.
 void link_channel_to(FeatureContext& context, const std::string& channel, const ChannelId& source,
                      const ChannelId& target) {
-  context.update(std::string(kLinkKeyPrefix) + channel, {}, [&](crdt::Edit& edit) {
+  context.update(documents::kChannelLink.key(channel), {}, [&](crdt::Edit& edit) {
     for (const crdt::Leaf& link : edit.document().leaves()) {
       const std::string path = link.path.substr(0, link.path.find('/') + 1) + target.name();
       if (ChannelId::from_key(link.path) != source || !edit.document().at(path).empty()) continue;

@@ -7,6 +7,7 @@
 #include "slack/domain/incident/links/merge.h"
 #include "slack/domain/incident/model/incident.h"
 #include "slack/domain/incident/model/pages.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/packed.h"
 
 namespace slack::alerts {
@@ -106,7 +107,7 @@ Episode* Group::open_episode() {
 }
 
 std::string group_key(std::initializer_list<std::string_view> parts) {
-  return std::string(kGroupKeyPrefix) + crdt::to_string(crdt::request_id_of(parts));
+  return documents::kAlertGroup.key(crdt::to_string(crdt::request_id_of(parts)));
 }
 
 crdt::Result<std::optional<Episode>> load_episode(FeatureContext& context, ChannelId id) {

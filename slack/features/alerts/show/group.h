@@ -26,7 +26,6 @@
 
 namespace slack::alerts {
 
-inline constexpr std::string_view kGroupKeyPrefix = "alert/g/";
 inline constexpr std::string_view kGroupPath = "c/alerts";
 inline constexpr std::string_view kFollowsAlertsPath = "c/recovers";  // In an incident.
 inline constexpr std::string_view kAllEndedNote = "all";  // The unlisted alerts have ended.

@@ -5,11 +5,10 @@
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/features/alerts/show/demands.h"
 #include "slack/features/alerts/show/episodes.h"
+#include "slack/runtime/feature/documents.h"
 
 namespace slack::alerts {
 namespace {
-
-constexpr std::string_view kOpenedKey = "alert/opened";
 
 // An opening from the future, by a wrong clock, must not count forever.
 bool is_within_period(const crdt::Document::Group& opening, const StormLimit& limit,
@@ -27,7 +26,7 @@ std::string summary_title(const StormLimit& limit) {
 
 bool is_storm(const Recording& recording, const StormLimit& limit, std::string_view severity) {
   FeatureContext& context = recording.context;
-  const auto document = context.copy_of(std::string(kOpenedKey));
+  const auto document = context.copy_of(documents::kStormCount.key());
   if (!document) return false;
   const auto count = std::ranges::count_if(document->groups(), [&](const auto& opening) {
     return is_within_period(opening.second, limit, context.slack_time()) &&
@@ -39,7 +38,7 @@ bool is_storm(const Recording& recording, const StormLimit& limit, std::string_v
 bool count_opening(FeatureContext& context, const StormLimit& limit, const ChannelId& incident,
                    const std::string& severity) {
   const crdt::WallTime now = context.slack_time();
-  return context.update(std::string(kOpenedKey), now, [&](crdt::Edit& edit) {
+  return context.update(documents::kStormCount.key(), now, [&](crdt::Edit& edit) {
     for (const auto& [path, leaves] : edit.document().groups()) {
       if (!is_within_period(leaves, limit, now)) edit.remove(path);
     }

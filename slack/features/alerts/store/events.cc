@@ -16,6 +16,7 @@
 #include "slack/features/alerts/store/report_writer.h"
 #include "slack/features/alerts/store/sender_alerts.h"
 #include "slack/features/alerts/store/tested_labels.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/packed.h"
 #include "slack/runtime/hooks/release.h"
 
@@ -335,7 +336,7 @@ crdt::Result<Receipt> resolve_former_alerts(const Intake& intake, const AlertEve
 
 std::string key_state_key(std::string_view actor, std::string_view token, std::string_view key) {
   if (crdt::injected(crdt::Bug::kSendersShareAlerts)) token = "";
-  return std::string(kEventRecordPrefix) +
+  return documents::kKeyedAlert.key() +
          to_string(crdt::request_id_of({actor, sender_of(token), key}));
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "slack/domain/alert/collect.h"
+#include "slack/runtime/feature/documents.h"
 
 namespace slack::alerts {
 namespace {
@@ -35,7 +36,7 @@ std::optional<crdt::Instant> AlertExpiry::tick() {
     rested_since_ = rested_since_.value_or(now);
     next_at_ = *rested_since_ + std::min(keep, kExpiryRestMax);
     if (now < next_at_) return next_at_;
-    scan_.emplace("alert/");
+    scan_.emplace(documents::kAlertPrefix);
   }
   for (const std::string& key : scan_->next(context)) {
     if (is_record_key(key)) examine(key, **config);

@@ -4,6 +4,7 @@
 
 #include "slack/domain/alert/decide/attention.h"
 #include "slack/features/alerts/store/report_writer.h"
+#include "slack/runtime/feature/documents.h"
 
 namespace slack::alerts {
 namespace {
@@ -28,7 +29,7 @@ crdt::Result<void> list_again(FeatureContext& context, const AlertConfig& config
                               const AlertRecord& record, const IncidentLookup& incidents) {
   const AlertDetails& details = record.details.value();
   const Listing& listing = record.current();
-  const bool is_grouped = record.key.starts_with(kGroupedRecordPrefix);
+  const bool is_grouped = documents::kGroupedAlert.has(record.key);
   const Intake intake{
       {context, config.settings, listing.actor}, config, details.token, details.token_service};
   Payload payload{details.group_key, details.group_labels, {details.alert}, 0, is_grouped};
@@ -100,7 +101,7 @@ crdt::Result<std::optional<crdt::WallTime>> repair_alert(FeatureContext& context
 
 void copy_noted_resolution(FeatureContext& context, const std::string& key) {
   const auto record = view_record(context, key);
-  if (!record || !record->firing() || !key.starts_with(kGroupedRecordPrefix)) return;
+  if (!record || !record->firing() || !documents::kGroupedAlert.has(key)) return;
   const Listing& listing = record->current();
   if (listing.group.empty()) return;
   const auto group = load_group(context, listing.group);

@@ -8,6 +8,7 @@
 #include "slack/domain/alert/history_events.h"
 #include "slack/domain/alert/index.h"
 #include "slack/features/alerts/store/omissions.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/hooks/release.h"
 
 namespace slack::alerts {
@@ -88,7 +89,7 @@ std::optional<AlertRecord> record_from_other_group(const Intake& intake, const P
 
 std::string grouped_record_key(std::string_view actor, std::string_view token,
                                const Payload& payload, const Alert& alert) {
-  return std::string(kGroupedRecordPrefix) +
+  return documents::kGroupedAlert.key() +
          to_string(crdt::request_id_of(
              {actor, sender_of(token), payload.group_key, std::to_string(alert.id.fingerprint)}));
 }

@@ -8,14 +8,14 @@
 #include "slack/base/text/typed_text.h"
 #include "slack/domain/alert/index.h"
 #include "slack/features/alerts/store/groups.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/packed.h"
 #include "slack/runtime/hooks/release.h"
 
 namespace slack::alerts {
 namespace {
 
-// The path "token/<name>" holds the time of the latest suspicious delivery.
-constexpr const char* kSharedTokensKey = "trouble/shared-tokens";
+// In documents::kSharedTokens, "token/<name>" holds the time of the latest suspicious delivery.
 constexpr std::string_view kSharedTokenPath = "token";
 constexpr std::chrono::days kSharedTokenSuspectedFor{3};
 
@@ -68,14 +68,14 @@ bool is_recent_suspicion(const FeatureContext& context, crdt::BytesView noted) {
 
 bool is_token_suspected(const Intake& intake) {
   FeatureContext& context = intake.recording.context;
-  const auto document = context.copy_of(kSharedTokensKey);
+  const auto document = context.copy_of(documents::kSharedTokens.key());
   const crdt::Leaf* noted =
       document ? document->winner(crdt::child_path(kSharedTokenPath, intake.token)) : nullptr;
   return noted != nullptr && is_recent_suspicion(context, noted->value);
 }
 
 void note_shared_token(const Intake& intake, crdt::WallTime time) {
-  intake.recording.context.update(kSharedTokensKey, time, [&](crdt::Edit& edit) {
+  intake.recording.context.update(documents::kSharedTokens.key(), time, [&](crdt::Edit& edit) {
     edit.write(crdt::child_path(kSharedTokenPath, intake.token), pack(time));
   });
 }
@@ -119,7 +119,7 @@ bool store_omissions(const Intake& intake, const Payload& payload, ReportFacts& 
 
 Findings shared_token_findings(FeatureContext& context) {
   Findings findings;
-  const auto document = context.copy_of(kSharedTokensKey);
+  const auto document = context.copy_of(documents::kSharedTokens.key());
   if (!document) return findings;
   crdt::for_each_below(
       *document, kSharedTokenPath, [&](const std::string& path, auto leaves, auto) {

@@ -7,6 +7,7 @@
 #include "slack/features/alerts/formats/mail_event.h"
 #include "slack/features/alerts/formats/monitors.h"
 #include "slack/features/alerts/store/events.h"
+#include "slack/runtime/feature/documents.h"
 
 namespace slack::alerts {
 namespace {
@@ -60,7 +61,7 @@ std::vector<std::string> firing_in_set(FeatureContext& context, std::uint64_t se
 }  // namespace
 
 void index_sender_alert(FeatureContext& context, const AlertRecord& record) {
-  if (!record.details || !record.key.starts_with(kEventRecordPrefix)) return;
+  if (!record.details || !documents::kKeyedAlert.has(record.key)) return;
   const AlertDetails& details = *record.details;
   const AlertIndex index(context);
   const bool is_firing = record.firing();

@@ -5,6 +5,7 @@
 
 #include "crdt/base/hash64.h"
 #include "slack/domain/incident/settings/store.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/packed.h"
 #include "slack/runtime/feature/timeline_key.h"
 
@@ -123,11 +124,11 @@ crdt::Result<void> IncidentIndex::follow_log(std::size_t count, const StatusSet&
   std::uint64_t last = context_.log_head();
   const auto read = context_.scan_log(state().log_row, [&](std::uint64_t seq, const auto& row) {
     for (const std::string& key : row.documents) {
-      if (!key.starts_with(kChannelKeyPrefix) && !key.starts_with(kNoticeKeyPrefix)) continue;
+      if (!documents::kIncident.has(key) && !documents::kNotices.has(key)) continue;
       if (auto id = ChannelId::from_key(key)) changed.insert(*std::move(id));
     }
     for (const crdt::Bytes& key : row.records) {
-      if (!key.starts_with(kTimelineKind) || !timeline_document(key).starts_with(kChannelKeyPrefix))
+      if (!key.starts_with(kTimelineKind) || !documents::kIncident.has(timeline_document(key)))
         continue;
       if (auto id = ChannelId::from_key(timeline_document(key))) changed.insert(*std::move(id));
     }

@@ -7,6 +7,7 @@
 #include "slack/domain/oncall/overrides.h"
 #include "slack/features/paging/pages/step_people.h"
 #include "slack/features/paging/pages/steps.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/packed.h"
 
 namespace slack::paging {
@@ -22,7 +23,7 @@ Decisions overrides_missed_by(const Page& page, FeatureContext& context, OnCallS
     for (const std::string& schedule : step.schedules) {
       if (left_out.empty()) return missed;
       const auto all =
-          context.inspect(crdt::concat(kScheduleDocuments, schedule),
+          context.inspect(documents::kSchedule.key(schedule),
                           [](const crdt::Document& one) { return read_decisions(one); });
       for (const Decision& one : all ? *all : Decisions()) {
         const auto shift = unpack<ShiftDecision>(one.detail);

@@ -11,6 +11,7 @@
 #include "slack/features/paging/crossings/crossed_changes.h"
 #include "slack/features/paging/crossings/crossed_steps.h"
 #include "slack/features/paging/crossings/discovery.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/packed.h"
 
 namespace slack::paging {
@@ -21,19 +22,18 @@ constexpr std::chrono::seconds kCrossingSettlesIn{3};
 constexpr std::size_t kCrossedDecisionsNamedMax = 8;
 
 std::optional<Home> home_with_key(std::string_view key) {
-  const bool is_home = key.starts_with(kChannelKeyPrefix) || key.starts_with(kServicePagesPrefix);
+  const bool is_home = documents::kIncident.has(key) || documents::kServicePages.has(key);
   return is_home ? Home::from_key(key) : std::nullopt;
 }
 
 }  // namespace
 
 void CrossingNotices::changed(std::string_view key, std::uint64_t row) {
-  if (key.starts_with(kChannelKeyPrefix)) {
+  if (documents::kIncident.has(key)) {
     const auto document = context_.document(std::string(key));
     if (!document || !has_pages(**document)) return;
-  } else if (key != kMaintenanceKey && !key.starts_with(kServicePagesPrefix) &&
-             !key.starts_with(kScheduleDocuments) &&
-             !key.starts_with(status_page::kPublicIncidentPrefix)) {
+  } else if (key != documents::kMaintenance.prefix && !documents::kServicePages.has(key) &&
+             !documents::kSchedule.has(key) && !documents::kPublicIncident.has(key)) {
     return;
   }
   queue_.set_row(std::string(key), row);
@@ -59,10 +59,10 @@ std::vector<Crossing> CrossingNotices::settle(const std::string& key) {
   const auto all =
       context_.inspect(key, [](const crdt::Document& one) { return read_decisions(one); });
   if (!all || all->size() < 2) return {};
-  if (key == kMaintenanceKey) return settle_windows(context_, *all);
+  if (key == documents::kMaintenance.prefix) return settle_windows(context_, *all);
   const std::string name = key.substr(key.rfind('/') + 1);
-  return key.starts_with(kScheduleDocuments) ? crossed_shifts(context_, name, *all)
-                                             : crossed_publications(context_, name, *all);
+  return documents::kSchedule.has(key) ? crossed_shifts(context_, name, *all)
+                                       : crossed_publications(context_, name, *all);
 }
 
 void CrossingNotices::tell(const std::string& key, const Crossing& crossing) {

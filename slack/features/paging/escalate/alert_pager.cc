@@ -12,6 +12,7 @@
 #include "slack/features/paging/pages/page_history.h"
 #include "slack/features/paging/pages/page_text.h"
 #include "slack/features/paging/pages/steps.h"
+#include "slack/runtime/feature/documents.h"
 
 namespace slack::paging {
 namespace {
@@ -98,7 +99,8 @@ void AlertPager::incident_changed(const Home& incident) {
 std::optional<crdt::Instant> AlertPager::tick() {
   if (!started_at_) {
     started_at_ = context_.now().steady;
-    for (const std::string& key : context_.document_keys(kServicePagesPrefix, {}, SIZE_MAX)) {
+    for (const std::string& key :
+         context_.document_keys(documents::kServicePages.prefix, {}, SIZE_MAX)) {
       if (const auto id = Home::from_key(key)) schedule(*id);
     }
     for (const Home& id : watch_.active_incidents()) schedule(id);

@@ -24,6 +24,7 @@
 #include "slack/features/paging/front/command_api.h"
 #include "slack/features/paging/pages/page_text.h"
 #include "slack/features/paging/pages/steps.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/long_work.h"
 
 namespace slack::paging {
@@ -246,7 +247,7 @@ class AlertLister {
            ++at)
         keys.insert(keys.end(), *at);
     } else {
-      for (const auto prefix : {alerts::kGroupedRecordPrefix, alerts::kEventRecordPrefix}) {
+      for (const auto prefix : {documents::kGroupedAlert.prefix, documents::kKeyedAlert.prefix}) {
         for (std::string& key : context_.document_keys(prefix, query.after, query.limit + 1))
           keys.insert(std::move(key));
       }

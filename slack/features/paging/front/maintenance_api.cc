@@ -12,6 +12,7 @@
 #include "slack/domain/oncall/teams.h"
 #include "slack/domain/oncall/typed_names.h"
 #include "slack/domain/people/people.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/hooks/release.h"
 
 namespace slack::paging {
@@ -161,7 +162,7 @@ RouteResponse serve_new_window(const OnCallRequest& call, bool is_preview) {
 }  // namespace
 
 OrDenial<std::vector<Window>> open_windows(const OnCallScope& call) {
-  const auto document = call.context.copy_of(std::string(kMaintenanceKey));
+  const auto document = call.context.copy_of(documents::kMaintenance.key());
   if (!document) return Denial(503, document.error().message);
   std::vector<Window> windows = Maintenance(call.setup.people().reader()).windows();
   std::erase_if(windows, [&](const Window& one) { return one.end <= call.context.cluster_time(); });

@@ -15,6 +15,7 @@
 #include "slack/features/paging/front/away_commands.h"
 #include "slack/features/paging/front/command_api.h"
 #include "slack/features/paging/front/maintenance_api.h"
+#include "slack/runtime/feature/documents.h"
 
 namespace slack::paging {
 namespace {
@@ -61,7 +62,7 @@ struct PagerDesk {
   // Returns "" unless exactly one alert's id starts like this.
   [[nodiscard]] std::string whole_id(const std::string& start) const {
     const auto keys = context.document_keys(
-        crdt::concat("alert/", start.substr(0, 1), "/", start.substr(1)), {}, 2);
+        crdt::concat(documents::kAlertPrefix, start.substr(0, 1), "/", start.substr(1)), {}, 2);
     return keys.size() == 1 ? alerts::alert_id(keys.front()) : "";
   }
 

@@ -10,8 +10,6 @@
 
 namespace slack::paging {
 
-inline constexpr std::string_view kActivityPrefix = "tchannel/";
-
 class Appointments {
  public:
   Appointments(FeatureContext& context, Outboxes& outboxes)
@@ -19,7 +17,7 @@ class Appointments {
         outboxes_(outboxes),
         queue_(context, {.items_per_pass = 8, .rests = true}) {}
 
-  // For each record below kActivityPrefix that the log reports.
+  // For each record below documents::kActivityRecords that the log reports.
   void stored(std::string_view key, std::uint64_t row);
   [[nodiscard]] std::optional<std::uint64_t> oldest_row() const { return queue_.oldest_row(); }
   [[nodiscard]] std::optional<crdt::Instant> tick();

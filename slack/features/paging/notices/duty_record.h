@@ -17,15 +17,15 @@
 
 #include "slack/domain/oncall/duties.h"
 #include "slack/features/paging/scope.h"
+#include "slack/runtime/feature/documents.h"
 
 namespace slack::paging {
 
-inline constexpr std::string_view kDutyDocuments = "paging/duties/";
 inline constexpr std::chrono::days kDutiesRecordedFor{366};
 inline constexpr std::chrono::hours kDutyNewsFor{20};  // Less than an outbox keeps a message.
 
 [[nodiscard]] inline std::string duty_record_key(const std::string& user) {
-  return std::string(kDutyDocuments) + user;
+  return documents::kDuties.key(user);
 }
 
 // One person's duties from `since` to `until`.

@@ -7,6 +7,7 @@
 #include "slack/domain/people/notice_choices.h"
 #include "slack/domain/people/people.h"
 #include "slack/features/paging/notices/duty_news.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/packed.h"
 
 namespace slack::paging {
@@ -83,7 +84,7 @@ DutyWatch::DutyWatch(FeatureContext& context, Outboxes& outboxes)
       outboxes_(outboxes),
       schedule_scan_(users::config_key_of(kScheduleKeys, "")),
       policy_scan_(users::config_key_of(kPolicyKeys, "")),
-      record_scan_(kDutyDocuments),
+      record_scan_(documents::kDuties.prefix),
       unread_(context, {.items_per_pass = 4, .rests = true}),
       people_(context, {.items_per_pass = 8, .rests = true}),
       unsent_(context, {.items_per_pass = 8, .rests = true}),
@@ -96,10 +97,10 @@ void DutyWatch::changed(std::string_view key) {
   const auto is_in = [&](std::string_view family) {
     return key.starts_with(users::config_key_of(family, ""));
   };
-  if (key.starts_with(kDutyDocuments)) {
+  if (documents::kDuties.has(key)) {
     has_records_ = true;
     unsent_.wait_until(name, context_.now().steady);
-  } else if (is_in(kScheduleKeys) || key.starts_with(kScheduleDocuments)) {
+  } else if (is_in(kScheduleKeys) || documents::kSchedule.has(key)) {
     entry_changed({kScheduleKeys, name});
   } else if (is_in(kPolicyKeys)) {
     entry_changed({kPolicyKeys, name});
@@ -107,8 +108,7 @@ void DutyWatch::changed(std::string_view key) {
     for (const auto& [id, entry] : entries_) {
       if (entry.uses.contains({kTeamKeys, name})) entry_changed(id);
     }
-  } else if (is_in(kPeopleKeys) || key.starts_with(kPersonDocuments) ||
-             key.starts_with(users::kAccountDocuments)) {
+  } else if (is_in(kPeopleKeys) || documents::kResponder.has(key) || documents::kAccount.has(key)) {
     person_changed(name);
   }
 }

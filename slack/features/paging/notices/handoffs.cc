@@ -64,8 +64,6 @@ std::string leaver_text(const Addressee& to, const std::string& schedule, const 
          " Add an override, or ask an operator to change the rotation.";
 }
 
-std::string schedule_config_prefix() { return std::string(kSharedKeyPrefix).append(kScheduleKeys); }
-
 void store_shift_persona(FeatureContext& context, const std::string& user,
                          const std::string& schedule, const std::string& emoji) {
   if (user.empty()) return;
@@ -79,12 +77,12 @@ Handoffs::Handoffs(AlertWatch& watch, Outboxes& outboxes)
     : context_(watch.context()),
       watch_(watch),
       outboxes_(outboxes),
-      scan_(schedule_config_prefix()),
+      scan_(kScheduleEntries),
       queue_(context_, {.items_per_pass = 4, .rests = true}) {}
 
 std::optional<crdt::Instant> Handoffs::tick() {
   for (const std::string& key : scan_.next(context_)) {
-    changed(key.substr(schedule_config_prefix().size()));
+    changed(key.substr(kScheduleEntries.size()));
   }
   return queue_.run([this](const std::string& name) { examine(name); });
 }

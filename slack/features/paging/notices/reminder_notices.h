@@ -9,6 +9,7 @@
 #include <string>
 
 #include "slack/features/paging/notices/incident_news.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/work/key_scan.h"
 #include "slack/runtime/work/queue.h"
 
@@ -20,7 +21,7 @@ class ReminderNotices {
 
   void changed(const ChannelId& id);
   // Reads all incidents again. It also does that at the start.
-  void settings_changed() { scan_ = work::KeyScan(kChannelKeyPrefix); }
+  void settings_changed() { scan_ = work::KeyScan(documents::kIncident.prefix); }
   [[nodiscard]] std::optional<crdt::Instant> tick();
 
  private:
@@ -34,7 +35,7 @@ class ReminderNotices {
 
   FeatureContext& context_;
   Outboxes& outboxes_;
-  work::KeyScan scan_{kChannelKeyPrefix};
+  work::KeyScan scan_{documents::kIncident.prefix};
   crdt::Instant scan_at_;
   work::Queue<ChannelId> incidents_;
   work::Queue<std::string> owners_;                        // Of follow-ups.

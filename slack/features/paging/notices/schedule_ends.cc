@@ -7,12 +7,11 @@
 #include "crdt/document/path.h"
 #include "slack/features/paging/notices/duty_news.h"
 #include "slack/features/paging/send/notices.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/packed.h"
 
 namespace slack::paging {
 namespace {
-
-constexpr const char* kScheduleEndsKey = "paging/ends";
 
 struct ToldEnd {
   crdt::WallTime end{};
@@ -83,7 +82,7 @@ void ScheduleEnds::examine(const std::string& name) {
     edit.write(path, pack(told));
   };
   if (setup.incomplete() || !context_.owner_rank(kPagingOwnerKey).working ||
-      !context_.update(kScheduleEndsKey, now, record))
+      !context_.update(documents::kScheduleEnds.key(), now, record))
     return examine_later(name, work::kOwnerWait);
   if (is_near) tell_schedule_end(context_, outboxes_, setup, name, told);
   if (end && !is_near) {

@@ -37,7 +37,7 @@ class Outboxes {
   // a time. Ignores a message that is waiting or has been sent.
   void add(const Provider& provider, const std::string& lane, crdt::WallTime time,
            const crdt::RequestId& id, std::unique_ptr<work::Message> message);
-  // For each record below kOutboxKeyPrefix that the log reports.
+  // For each record below documents::kPageReceipts that the log reports.
   void receipt_stored(std::string_view key);
   // Shows the result of a test page in the provider's status.
   void record_test(const Provider& provider, const SendResult& result);

@@ -6,6 +6,7 @@
 
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/features/paging/send/sent_message.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/packed.h"
 
 namespace slack::paging {
@@ -116,7 +117,7 @@ class Reviser::Revision final : public work::Message {
   [[nodiscard]] Pace own_pace() const {
     const auto installation = unpack<std::string>(sent_.id);  // A message's id begins with it.
     const int others = static_cast<int>(context_.cluster().peers) - 1;
-    if (others == 0 || context_.owns(crdt::concat(kBoardKeyPrefix, installation)))
+    if (others == 0 || context_.owns(documents::kBoard.key(installation)))
       return {kRevisionEvery, kRevisionBurst};
     const bool is_first = context_.owner_rank(kPagingOwnerKey).index == 0;
     return {kSpareRevisionEvery * others, is_first ? kRevisionBurst : 1};

@@ -9,19 +9,19 @@
 #include "slack/base/text/sha256.h"
 #include "slack/domain/oncall/address_book.h"
 #include "slack/domain/oncall/lifetimes.h"
+#include "slack/runtime/feature/documents.h"
 
 namespace slack::paging {
 namespace {
 
 // Peers that write a key concurrently leave siblings. All are accepted, and the oldest signs.
-constexpr const char* kTicketKeysKey = "paging/keys";
 constexpr std::string_view kTicketKeyPath = "key";
 constexpr std::size_t kTicketSignatureBytes = 12;
 // The lifetime and the tag of the address are above the bits that releases up to 0.4.0 read.
 constexpr unsigned kReleasedTicketBits = 32;
 
 std::vector<std::string> stored_ticket_keys(FeatureContext& context) {
-  const auto document = context.copy_of(kTicketKeysKey);
+  const auto document = context.copy_of(documents::kLinkKeys.key());
   if (!document) return {};
   const auto stored = document->at(kTicketKeyPath);
   std::vector<crdt::Leaf> leaves(stored.begin(), stored.end());
@@ -113,7 +113,7 @@ bool has_tagged_address(FeatureContext& context, const std::string& user, const 
 void ensure_ticket_key(FeatureContext& context) {
   if (!stored_ticket_keys(context).empty()) return;
   const std::string key = context.draw_secret();
-  context.update(kTicketKeysKey, context.cluster_time(),
+  context.update(documents::kLinkKeys.key(), context.cluster_time(),
                  [&](crdt::Edit& edit) { edit.write(kTicketKeyPath, key); });
 }
 

@@ -8,6 +8,7 @@
 #include "slack/domain/people/people_list.h"
 #include "slack/features/status/site/formats.h"
 #include "slack/features/status/site/html.h"
+#include "slack/runtime/feature/documents.h"
 
 namespace slack::status_page {
 namespace {
@@ -29,16 +30,16 @@ std::string incident_id_in(std::string_view path) {
 }  // namespace
 
 void Site::changed(std::string_view key) {
-  if (key == kPageSettingsDocument || key == kComponentStartsKey) {
+  if (key == kPageSettingsDocument || key == documents::kComponentStarts.prefix) {
     has_current_settings_ = false;
-  } else if (key.starts_with(kPublicIncidentPrefix) && has_listed_incidents_) {
-    changed_.emplace(key.substr(kPublicIncidentPrefix.size()));
+  } else if (documents::kPublicIncident.has(key) && has_listed_incidents_) {
+    changed_.emplace(key.substr(documents::kPublicIncident.prefix.size()));
   }
 }
 
 crdt::Result<void> Site::read_settings() {
   auto settings = load_page_settings(context_);
-  const auto document = context_.copy_of(std::string(kPageSettingsDocument));
+  const auto document = context_.copy_of(kPageSettingsDocument);
   if (!settings || !document) return settings ? document.error() : settings.error();
   auto starts = load_component_starts(context_);
   if (!starts) return starts.error();
@@ -65,8 +66,9 @@ bool Site::record_new_components() {
 
 crdt::Result<void> Site::read_changed_incidents() {
   if (!std::exchange(has_listed_incidents_, true)) {
-    for (const std::string& key : context_.document_keys(kPublicIncidentPrefix, {}, SIZE_MAX))
-      changed_.insert(key.substr(kPublicIncidentPrefix.size()));
+    for (const std::string& key :
+         context_.document_keys(documents::kPublicIncident.prefix, {}, SIZE_MAX))
+      changed_.insert(key.substr(documents::kPublicIncident.prefix.size()));
   }
   for (; !changed_.empty(); changed_.erase(changed_.begin())) {
     const std::string& id = *changed_.begin();

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <optional>
 
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/work/queue.h"
 #include "slack/workspace/chat/board/board.h"
 #include "slack/workspace/chat/board/step_timers.h"
@@ -53,7 +54,7 @@ class BoardFeature final : public SlackFeature {
   [[nodiscard]] Manifest manifest() const override {
     return {.name = kBoardFeature,
             .version = 2,
-            .key_prefixes = {kChannelKeyPrefix, kBoardKeyPrefix},
+            .key_prefixes = {documents::kIncident.prefix, documents::kBoard.prefix},
             .initial_rows = 10'000,  // About a minute of changes in a busy cluster.
             .counters = {{"boards_posted", "Boards posted."},
                          {"boards_updated", "Board updates."},
@@ -75,7 +76,7 @@ class BoardFeature final : public SlackFeature {
                                                  .pause = kPassPause,
                                                  .rests = true,
                                                  .size_max = channels_max_,
-                                                 .owner_prefix = kBoardKeyPrefix,
+                                                 .owner_prefix = documents::kBoard.prefix,
                                                  .gate = gate});
   }
 
@@ -86,7 +87,7 @@ class BoardFeature final : public SlackFeature {
     const Instant now = context.now().steady;
     PendingChannel& channel = channels_->add(*id, *id, now);
     channels_->set_row(*id, row);
-    if (key.starts_with(kChannelKeyPrefix)) {
+    if (documents::kIncident.has(key)) {
       channel.timers.tasks_changed();
       // A queued call draws the newest state when its turn comes.
       for (const std::string_view method : {kUpdateMessage, kPostMessage}) {

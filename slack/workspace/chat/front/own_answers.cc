@@ -8,6 +8,7 @@
 #include "slack/domain/incident/change/page_changes.h"
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/domain/oncall/setup.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/workspace/view/message.h"
 #include "slack/workspace/view/respond.h"
 
@@ -109,7 +110,8 @@ std::optional<Outcome> refuse_late_answer(Session& session, const PagerCommand& 
   if (command.kind != PagerCommand::Kind::kAnswer || seen_until == crdt::WallTime::max())
     return std::nullopt;
   const auto keys = session.context().document_keys(
-      crdt::concat("alert/", command.name.substr(0, 1), "/", command.name.substr(1)), {}, 1);
+      crdt::concat(documents::kAlertPrefix, command.name.substr(0, 1), "/", command.name.substr(1)),
+      {}, 1);
   if (keys.empty()) return std::nullopt;
   const auto record = alerts::load_record(session.context(), keys.front());
   if (!record || !record->firing() || record->current().first_report() <= seen_until)

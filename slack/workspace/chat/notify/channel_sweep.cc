@@ -4,6 +4,7 @@
 #include <nlohmann/json.hpp>
 
 #include "slack/base/json/json_reader.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/workspace/feature/slack_services.h"
 #include "slack/workspace/outbound/arguments.h"
 
@@ -84,7 +85,7 @@ std::optional<ChannelId> ChannelSweep::next_of_all() {
     all_ = {crdt::Instant::max(), ""};
     all_rests_until_ = context_.now().steady + kAllEvery;
   }
-  const auto keys = context_.document_keys(kChannelKeyPrefix, all_.last_key.value(), 1);
+  const auto keys = context_.document_keys(documents::kIncident.prefix, all_.last_key.value(), 1);
   all_.last_key.reset();
   if (keys.empty()) return std::nullopt;
   all_.last_key = keys.front();
@@ -114,7 +115,7 @@ void ChannelSweep::plan_round_of_all() {
 
 // The work moves when a peer fails, is cut off or cannot reach Slack. Events can be lost then.
 bool ChannelSweep::is_owner(const std::string& installation) {
-  const bool owns = context_.owns(std::string(kBoardKeyPrefix) + installation);
+  const bool owns = context_.owns(documents::kBoard.key(installation));
   bool& owned = was_owner_.try_emplace(installation, owns).first->second;
   if (!std::exchange(owned, owns) && owns) plan_round_of_all();
   return owns;

@@ -4,6 +4,7 @@
 
 #include "slack/domain/incident/links/links.h"
 #include "slack/domain/incident/settings/store.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/timeline_key.h"
 #include "slack/workspace/chat/notify/channel_sweep.h"
 #include "slack/workspace/chat/notify/notices.h"
@@ -13,7 +14,6 @@
 namespace slack::chat {
 namespace {
 
-constexpr std::string_view kActivityKeyPrefix = "tchannel/";
 constexpr std::chrono::milliseconds kGatherFor{800};  // Changes in a row become one message.
 // An activity that is this old on arrival comes from a partition or a restart. Whether it has been
 // delivered is in another document, which gets time to arrive too.
@@ -32,8 +32,9 @@ class NoticeFeature final : public SlackFeature {
 
   [[nodiscard]] Manifest manifest() const override {
     return {.name = "notices",
-            .key_prefixes = {kChannelKeyPrefix, kNoticeKeyPrefix, kActivityKeyPrefix,
-                             kLinkKeyPrefix, kSettingsDocument},
+            .key_prefixes = {documents::kIncident.prefix, documents::kNotices.prefix,
+                             documents::kActivityRecords, documents::kChannelLink.prefix,
+                             kSettingsDocument},
             .initial_rows = 10'000,  // As for boards.
             .counters = {{"notices_posted", "Channel messages, DMs and summaries posted."}}};
   }
@@ -55,14 +56,14 @@ class NoticeFeature final : public SlackFeature {
                                                   .pause = kPauseBetweenPasses,
                                                   .rests = true,
                                                   .size_max = limits_.incidents,
-                                                  .owner_prefix = kBoardKeyPrefix,
+                                                  .owner_prefix = documents::kBoard.prefix,
                                                   .gate = bot_call_gate(context)});
   }
 
   bool changed(FeatureContext& context, std::string_view key, std::uint64_t row) override {
-    if (key.starts_with(kActivityKeyPrefix)) return add_activity(key, row);
-    if (key.starts_with(kLinkKeyPrefix)) {
-      const std::string channel(key.substr(kLinkKeyPrefix.size()));
+    if (key.starts_with(documents::kActivityRecords)) return add_activity(key, row);
+    if (documents::kChannelLink.has(key)) {
+      const std::string channel(documents::kChannelLink.name_in(key));
       link_stray_incidents(context, channel);
       request_merge(context, *shared_, channel);
       return true;
@@ -73,9 +74,9 @@ class NoticeFeature final : public SlackFeature {
     }
     const auto id = ChannelId::from_key(key);
     if (!id) return true;
-    if (sweep_ && key.starts_with(kChannelKeyPrefix)) sweep_->changed(*id);
+    if (sweep_ && documents::kIncident.has(key)) sweep_->changed(*id);
     WatchedIncident* incident = watch(*id);
-    if (incident != nullptr) incident->changed(row, key.starts_with(kChannelKeyPrefix));
+    if (incident != nullptr) incident->changed(row, documents::kIncident.has(key));
     return incident != nullptr;
   }
 
@@ -153,7 +154,7 @@ class NoticeFeature final : public SlackFeature {
   // Fills the directory, and finds the open incidents, whose reminders need no change to come due.
   void scan() {
     const auto keys =
-        context_->document_keys(kChannelKeyPrefix, *scanned_until_, kIncidentsPerPass);
+        context_->document_keys(documents::kIncident.prefix, *scanned_until_, kIncidentsPerPass);
     scanned_until_ = keys.empty() ? std::nullopt : std::optional(keys.back());
     for (const std::string& key : keys) {
       const auto id = ChannelId::from_key(key);

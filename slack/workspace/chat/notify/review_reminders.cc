@@ -13,6 +13,7 @@
 #include "slack/domain/incident/render/task_lines.h"
 #include "slack/domain/incident/settings/store.h"
 #include "slack/domain/people/people.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/packed.h"
 #include "slack/workspace/chat/notify/courier.h"
 #include "slack/workspace/feature/slack_services.h"
@@ -25,7 +26,7 @@ constexpr int kReviewedIncidentsPerStep = 8;
 constexpr std::size_t kDigestLinesMax = 10;      // Of each kind.
 constexpr std::chrono::seconds kDigestPause{2};  // Leaves most of the rate limit to incidents.
 
-std::string reminded_key(const std::string& user) { return "reminded/" + user; }
+std::string reminded_key(const std::string& user) { return documents::kReminded.key(user); }
 
 std::string weekly_reminder_path(const std::string& installation) { return "week/" + installation; }
 
@@ -98,7 +99,7 @@ void ReviewReminders::read(Round& round, const ChannelId& id) {
   shared_.directory.update(id, *document, incident, settings.statuses, now);
   if (!incident.resolved() || !incident.channel) return;
   const std::string& installation = incident.channel->installation;
-  if (!context_.owns(std::string(kBoardKeyPrefix) + installation)) return;
+  if (!context_.owns(documents::kBoard.key(installation))) return;
   const auto readable = [&](const std::string& user) {
     return can_read_channel(context_, *document, incident, *notices, user);
   };
@@ -142,7 +143,7 @@ std::optional<crdt::WallTime> ReviewReminders::last_reminded(Round& round, const
 }
 
 void ReviewReminders::send(const Account& account, const Digest& digest) {
-  if (!context_.owns(std::string(kBoardKeyPrefix) + account.installation)) return;
+  if (!context_.owns(documents::kBoard.key(account.installation))) return;
   ReplyBuilder out;
   std::vector<std::string> paths;
   for (const auto& [path, line] : digest.postmortems) {

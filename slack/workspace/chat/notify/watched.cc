@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "slack/domain/incident/settings/store.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/work/backoff.h"
 #include "slack/workspace/chat/notify/announcer.h"
 #include "slack/workspace/chat/notify/channel_maker.h"
@@ -24,7 +25,7 @@ constexpr std::chrono::minutes kReviewEvery{1};
 }  // namespace
 
 void request_merge(FeatureContext& context, Shared& shared, const std::string& channel) {
-  if (context.owns(std::string(kLinkKeyPrefix) + channel)) return merge_linked(context, channel);
+  if (context.owns(documents::kChannelLink.key(channel))) return merge_linked(context, channel);
   shared.merges->wait_until(channel, context.now().steady + work::kOwnerWait);
 }
 

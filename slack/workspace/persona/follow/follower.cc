@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/work/wait_list.h"
 #include "slack/workspace/feature/token_store.h"
 #include "slack/workspace/persona/follow/report.h"
@@ -23,7 +24,8 @@ std::string pair_problem(const std::string& user, const std::string& emoji,
 void Follower::changed(std::string_view key) {
   if (key == kFollowDocument) source_known_ = false;
   if (!session_) return;
-  for (const std::string_view prefix : {kUserKeyPrefix, kTokenKeyPrefix}) {
+  for (const std::string_view prefix :
+       {documents::kPersonas.prefix, documents::kSlackToken.prefix}) {
     const auto account = Account::from_key(prefix, key);
     if (account && *account != account->bot() && account->installation == session_->reader->team())
       session_->touched.insert(account->user);
@@ -69,7 +71,7 @@ void Follower::on_polled(const crdt::Result<bool>& changed) {
   session.changed = 0;
   if (*changed) {
     session.import_retries = {};
-    session.scan.emplace(Account{session.reader->team(), ""}.key(kUserKeyPrefix));
+    session.scan.emplace(Account{session.reader->team(), ""}.key(documents::kPersonas.prefix));
     for (const auto& [id, entry] : session.reader->file().users) session.due.insert(id);
   }
   session.retries_imports = now >= session.import_retries.retry_at;

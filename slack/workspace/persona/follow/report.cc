@@ -7,13 +7,13 @@
 #include "slack/base/text/calendar.h"
 #include "slack/base/text/typed_text.h"
 #include "slack/base/text/utf8.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/packed.h"
 #include "slack/workspace/persona/follow/source.h"
 
 namespace slack::persona {
 namespace {
 
-const std::string kReportDocument = "follow/personas";
 constexpr std::string_view kReportPath = "report";
 // With these two, a report fits in one leaf.
 constexpr std::size_t kSampledMessagesMax = 10;
@@ -48,7 +48,7 @@ FollowReport read_follow_report(FeatureContext& context) {
   const auto source = stored_follow_source(context);
   if (!source) return {std::string(kFollowKey), reported_text(source.error().message)};
   if (!*source) return {};
-  const auto document = context.copy_of(kReportDocument);
+  const auto document = context.copy_of(documents::kFollowReport.key());
   const crdt::Leaf* leaf = document ? document->winner(kReportPath) : nullptr;
   const auto report = leaf == nullptr ? FollowReport{} : unpack<FollowReport>(leaf->value);
   return report.url == (*source)->url() ? report : FollowReport{(*source)->url()};
@@ -60,7 +60,7 @@ void publish_follow_report(FeatureContext& context, FollowReport report) {
   const FollowReport old = read_follow_report(context);
   if (report == old) return;
   const auto write = [&](crdt::Edit& edit) { edit.write(kReportPath, pack(report)); };
-  if (!context.update(kReportDocument, context.cluster_time(), write)) return;
+  if (!context.update(documents::kFollowReport.key(), context.cluster_time(), write)) return;
   if (report.error != old.error && !report.error.empty())
     context.warn(report.url + " is not applied: " + report.error);
   if (report.error != old.error && report.error.empty())

@@ -8,12 +8,13 @@
 
 #include "crdt/base/result.h"
 #include "slack/base/json/read_value.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/workspace/feature/slack_services.h"
 
 namespace slack::persona {
 
 inline constexpr std::string_view kFollowKey = "incident/personas";
-inline constexpr std::string_view kFollowDocument = "config/incident/personas";
+inline const std::string kFollowDocument = documents::kShared.key(kFollowKey);
 
 struct FollowSource {
   std::string bucket;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
+#include "slack/runtime/feature/documents.h"
 #include "slack/workspace/feature/token_store.h"
 #include "slack/workspace/persona/front/overview.h"
 
@@ -18,7 +19,7 @@ constexpr std::size_t kUsersPerPage = 250;  // A few milliseconds of work.
 std::set<Account> accounts_of_page(FeatureContext& context, const Selection& selection) {
   const std::string start = selection.team.empty() ? "" : selection.team + '/' + selection.user;
   std::set<Account> accounts;
-  for (const std::string_view kind : {kUserKeyPrefix, kTokenKeyPrefix}) {
+  for (const std::string_view kind : {documents::kPersonas.prefix, documents::kSlackToken.prefix}) {
     const std::string prefix(kind);
     for (const auto& key :
          context.document_keys(prefix + start, prefix + selection.after, kUsersPerPage)) {
@@ -36,7 +37,7 @@ crdt::Result<std::string> visit_page(FeatureContext& context, const Selection& s
   for (const Account& account : accounts) {
     if (account == account.bot() || (!selection.user.empty() && account.user != selection.user))
       continue;
-    const auto document = context.copy_of(account.key(kUserKeyPrefix));
+    const auto document = context.copy_of(account.key(documents::kPersonas.prefix));
     if (!document) return document.error();
     const User user = read_user(*document);
     if (user.mode != Mode::kAbsent || !TokenStore(context).access_token(account).empty())

@@ -7,6 +7,7 @@
 #include "slack/base/markup/reply_phrases.h"
 #include "slack/base/text/ascii.h"
 #include "slack/runtime/feature/decisions.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/workspace/outbound/arguments.h"
 #include "slack/workspace/outbound/reply.h"
 #include "slack/workspace/persona/front/admin_check.h"
@@ -189,7 +190,8 @@ class Dialogue {
 }  // namespace
 
 Outcome serve_user(FeatureContext& context, const Account& account, const Request& request) {
-  crdt::Edit edit = context.edit(account.key(kUserKeyPrefix), request_origin(request)).value();
+  crdt::Edit edit =
+      context.edit(account.key(documents::kPersonas.prefix), request_origin(request)).value();
   const User before = read_user(edit.document());
   User user = before;
   Dialogue dialogue(context, account, request, user);

@@ -2,6 +2,7 @@
 
 #include "crdt/base/injected_bugs.h"
 #include "crdt/document/path.h"
+#include "slack/runtime/feature/documents.h"
 
 namespace slack::persona {
 namespace {
@@ -27,9 +28,7 @@ void delete_data(crdt::Edit& edit) {
 
 }  // namespace
 
-std::string picture_key(std::string_view hash) {
-  return std::string(kPictureKeyPrefix).append(hash);
-}
+std::string picture_key(std::string_view hash) { return documents::kPicture.key(hash); }
 
 std::optional<Picture> read_picture(const crdt::Document& document) {
   const crdt::Leaf* fingerprint = document.winner(kFingerprintPath);

@@ -13,8 +13,6 @@
 
 namespace slack::persona {
 
-inline constexpr std::string_view kPictureKeyPrefix = "picture/";
-
 // `hash` is the sha256_hex() of the picture.
 [[nodiscard]] std::string picture_key(std::string_view hash);
 

@@ -4,6 +4,7 @@
 #include "slack/base/text/sha256.h"
 #include "slack/domain/oncall/setup.h"
 #include "slack/domain/people/shift_personas.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/workspace/persona/input/emoji.h"
 #include "slack/workspace/persona/model/picture_document.h"
 
@@ -15,7 +16,7 @@ std::string PersonaStore::new_id() {
 
 crdt::Result<User> PersonaStore::user(const Account& account) {
   // A copy, so that a scan of all users does not displace incidents from the cache.
-  const auto document = context_.copy_of(account.key(kUserKeyPrefix));
+  const auto document = context_.copy_of(account.key(documents::kPersonas.prefix));
   if (!document) return document.error();
   User found = read_user(*document);
   if (found.mode != Mode::kActive) return found;
@@ -73,7 +74,7 @@ crdt::Result<crdt::Edit> PersonaStore::edit(const std::string& key) {
 }
 
 bool PersonaStore::commit(const Account& account, const Change& change, crdt::Change others) {
-  const std::string key = account.key(kUserKeyPrefix);
+  const std::string key = account.key(documents::kPersonas.prefix);
   auto changed = edit(key);
   if (!changed) return false;
   const User before = read_user(changed->document());

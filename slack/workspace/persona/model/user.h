@@ -18,8 +18,6 @@
 
 namespace slack::persona {
 
-inline constexpr std::string_view kUserKeyPrefix = "persona/";
-
 // The values of these enums are stored.
 enum class Mode { kAbsent = 0, kActive = 1, kPaused = 2, kDisconnecting = 3 };
 enum class Queue { kNone = 0, kRequest = 1, kDeadLetter = 2 };

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "slack/runtime/feature/documents.h"
 #include "slack/workspace/persona/model/user.h"
 
 namespace slack::persona {
@@ -15,7 +16,7 @@ constexpr std::size_t kConcurrentDownloads = 4;  // Per lane and workspace.
 Agenda::Agenda(FeatureContext& context)
     : work::Queue<Account>(
           context, {.items_per_pass = kUsersPerSlice,
-                    .owner_prefix = kUserKeyPrefix,
+                    .owner_prefix = documents::kPersonas.prefix,
                     .gate = [this](const work::Lane& lane) { return gate_opens_at(lane); }}),
       context_(context) {}
 

@@ -4,6 +4,7 @@
 
 #include "slack/base/json/json_reader.h"
 #include "slack/base/markup/mrkdwn.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/workspace/feature/slack_services.h"
 #include "slack/workspace/outbound/block_kit.h"
 
@@ -42,7 +43,7 @@ bool Notifier::advance(const PersonaTurn& turn) {
   std::ranges::copy(emoji_problems(user), std::back_inserter(problems));
   std::ranges::copy(profile_problems(user, turn.plan), std::back_inserter(problems));
   const auto crossed = bench_.context.inspect(
-      turn.account.key(kUserKeyPrefix),
+      turn.account.key(documents::kPersonas.prefix),
       [&](const crdt::Document& one) { return crossing_problems(user, read_decisions(one)); });
   if (crossed) std::ranges::copy(*crossed, std::back_inserter(problems));
   if (!turn.token && user.mode == Mode::kActive) problems.push_back(missing_consent(user));

@@ -3,22 +3,23 @@
 #include <algorithm>
 
 #include "slack/domain/oncall/setup.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/workspace/persona/model/picture_document.h"
 #include "slack/workspace/persona/model/settings.h"
 
 namespace slack::persona {
 
 void Worker::changed(std::string_view key) {
-  if (const auto account = Account::from_key(kUserKeyPrefix, key)) {
+  if (const auto account = Account::from_key(documents::kPersonas.prefix, key)) {
     const auto user = bench_.store.index(*account);
     const bool queued = user && user->request.queue == Queue::kRequest;
     bench_.agenda.wake(*account, queued ? kStatusLane : kOwnerLane);
-  } else if (const auto holder = Account::from_key(kTokenKeyPrefix, key)) {
+  } else if (const auto holder = Account::from_key(documents::kSlackToken.prefix, key)) {
     if (*holder != holder->bot()) bench_.agenda.wake(*holder);
-  } else if (key.starts_with(oncall::kPersonDocuments)) {
-    const std::string_view user = key.substr(oncall::kPersonDocuments.size());
+  } else if (documents::kResponder.has(key)) {
+    const std::string_view user = key.substr(documents::kResponder.prefix.size());
     for (const Account& one : bench_.store.directory().accounts_of(user)) bench_.agenda.wake(one);
-  } else if (key.starts_with(kPictureKeyPrefix)) {
+  } else if (documents::kPicture.has(key)) {
     bench_.context.update(std::string(key), bench_.context.slack_time(), delete_if_unclaimed);
   }
 }

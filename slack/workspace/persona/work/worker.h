@@ -5,6 +5,7 @@
 #include <optional>
 #include <string_view>
 
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/work/key_scan.h"
 #include "slack/workspace/persona/work/cleaner.h"
 #include "slack/workspace/persona/work/emoji_checker.h"
@@ -37,7 +38,7 @@ class Worker {
   Importer importer_{bench_};
   Notifier notifier_{bench_};
   Cleaner cleaner_{bench_, applier_};
-  work::KeyScan scan_{kUserKeyPrefix};
+  work::KeyScan scan_{documents::kPersonas.prefix};
   std::optional<Directory::Totals> reported_;
 };
 

@@ -3,6 +3,7 @@
 #include "node/state/records.h"
 #include "slack/base/text/calendar.h"
 #include "slack/domain/alert/incident_facts.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/packed.h"
 #include "tests/node/replica/alerts/desk.h"
 
@@ -204,7 +205,8 @@ TEST(AlertPartition, ASummaryClosesAnAlertThatAnotherPeerHasAlsoListed) {
       .seen_flags = slack::incident::read_seen_flags(
           documents_of(desk, 2, summary.incident_key()).at(summary.incident_key()))};
   int closed = 0;
-  for (const auto& [key, document] : documents_of(desk, 0, slack::alerts::kGroupedRecordPrefix)) {
+  for (const auto& [key, document] :
+       documents_of(desk, 0, slack::documents::kGroupedAlert.prefix)) {
     slack::alerts::AlertRecord record{key};
     crdt::for_each_below(document, "l", [&](const auto&, auto leaves, auto) {
       record.listings.push_back(slack::unpack<slack::alerts::Listing>(leaves.front().value));

@@ -12,6 +12,7 @@
 #include "slack/domain/alert/model/wording.h"
 #include "slack/domain/incident/render/narrate.h"
 #include "slack/features.h"
+#include "slack/runtime/feature/shared_config.h"
 
 namespace slack::alerts {
 namespace {
@@ -89,7 +90,7 @@ TEST(AlertRules, AnErrorStartsWithThePathOfItsValue) {
       {R"({"rules": [{"workspace": "acme"}]})", "$.rules[0].workspace: "},
       {R"({"storm": {"minutes": 0}})", "$.storm.minutes: "}};
   for (const auto& [json, start] : cases) {
-    const auto checked = app_hooks().validate(kRulesKey, json);
+    const auto checked = app_hooks().validate(slack::kRulesKey, json);
     ASSERT_FALSE(checked) << json;
     EXPECT_THAT(checked.error().message, testing::StartsWith(start));
   }

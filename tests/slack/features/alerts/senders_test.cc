@@ -10,6 +10,7 @@
 #include "slack/features/alerts/front/reception.h"
 #include "slack/features/alerts/store/events.h"
 #include "slack/features/alerts/store/groups.h"
+#include "slack/runtime/feature/documents.h"
 
 namespace slack::alerts {
 namespace {
@@ -88,7 +89,7 @@ TEST_F(KeySenders, KeepAGroupTogether) {
 }
 
 TEST_F(KeySenders, ACycleOfContinuedSendersEnds) {
-  const std::string key(kGrantsKey);
+  const std::string key = slack::documents::kGrants.key();
   context.update(key, context.clock.wall, [](crdt::Edit& edit) {
     edit.write(continued_sender_path("a.v2"), "b");
     edit.write(continued_sender_path("b"), "a");

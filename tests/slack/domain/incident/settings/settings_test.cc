@@ -1,5 +1,6 @@
 #include "slack/domain/incident/settings/settings.h"
 #include "slack/features.h"
+#include "slack/runtime/feature/shared_config.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -46,7 +47,7 @@ TEST(IncidentSettings, NamesThePathOfAnInvalidValue) {
       {R"({"severities": [{"name": "a b", "label": "A"}]})", "$.severities[0].name:"},
       {R"({"reactions": {"take": "pushpin"}})", "$.reactions: two actions use :pushpin:"}};
   for (const auto& [json, message] : cases) {
-    const auto checked = app_hooks().validate(kSettingsKey, json);
+    const auto checked = app_hooks().validate(slack::kSettingsKey, json);
     ASSERT_FALSE(checked) << json;
     EXPECT_THAT(checked.error().message, StartsWith(message));
   }
