@@ -54,7 +54,6 @@ FeatureHost::FeatureHost(ReplicaCore& core, SlackCalls& calls,
       log_(core.repository, core.repository.cursors(), manifest_) {
   if (manifest_.is_announced && (!slack_manifest_.prefers_oauth || core.config.app.oauth()))
     requirement_.feature = manifest_.name;
-  requirement_.predates_announcements = manifest_.predates_announcements;
   for (const slack::CounterInfo& counter : manifest_.counters) counters_[counter.name] = 0;
   feature_->start(*this);
 }
@@ -165,14 +164,6 @@ slack::OwnerRank FeatureHost::live_rank(std::string_view key) const {
   return for_feature(core_.peer->live_rank(key, requirement_));
 }
 
-bool FeatureHost::all_peers_support(std::uint16_t version) const {
-  return core_.peer && core_.peer->all_support(manifest_.name, version);
-}
-
-bool FeatureHost::has_older_peer(std::uint16_t version) const {
-  return core_.peer && core_.peer->knows_older(manifest_.name, version);
-}
-
 std::vector<slack::LinkKey> FeatureHost::link_keys() const {
   return link_keys_of(core_.keyring, core_.config.gossip);
 }
@@ -203,19 +194,16 @@ std::vector<std::string> FeatureHost::peer_names() const {
   return member_names(core_.config.name, core_.peer ? &*core_.peer : nullptr);
 }
 
-slack::PeerFacts FeatureHost::peer_facts(std::uint16_t version) const {
+slack::PeerFacts FeatureHost::peer_facts() const {
   constexpr auto kActive = gossip::RosterState::kActive;
   slack::PeerFacts facts{.is_active = core_.member_state().value_or(kActive) == kActive,
-                         .has_old_copy = core_.has_old_copy(),
                          .refused_senders = core_.refused_senders};
   if (!core_.peer) return facts;
   for (const gossip::PeerStatus& peer : core_.peer->status()) {
     const gossip::RosterStatus* entry = core_.peer->roster().find(peer.public_key);
-    const auto theirs = peer.features.find(std::string(manifest_.name));
     facts.others.push_back({.name = peer.name,
                             .is_reachable = peer.state == "linked" || peer.member == "alive",
-                            .is_active = entry == nullptr || entry->member.state == kActive,
-                            .is_older = theirs != peer.features.end() && theirs->second < version});
+                            .is_active = entry == nullptr || entry->member.state == kActive});
     for (const auto& feature : peer.features) facts.others.back().features.insert(feature.first);
   }
   return facts;

@@ -90,13 +90,12 @@ class FeatureHost final : private slack::FeatureContext {
   bool owns(std::string_view key) const override;
   slack::OwnerRank owner_rank(std::string_view key) const override;
   slack::OwnerRank live_rank(std::string_view key) const override;
-  bool all_peers_support(std::uint16_t version) const override;
-  [[nodiscard]] bool has_older_peer(std::uint16_t version) const override;
   std::uint64_t log_head() const override { return core_.repository.head(); }
   bool all_peers_hold(std::uint64_t row) override;
   slack::ClusterView cluster() const override { return cluster_view(core_); }
   std::vector<std::string> peer_names() const override;
-  slack::PeerFacts peer_facts(std::uint16_t version) const override;
+  slack::PeerFacts peer_facts() const override;
+  bool has_old_copy() const override { return core_.has_old_copy(); }
   slack::Isolation isolation() const override {
     return core_.isolation_watch.isolation(core_.now.steady);
   }

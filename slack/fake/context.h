@@ -66,8 +66,6 @@ class Context : public FeatureContext, public SlackServices {
   bool owns(std::string_view) const override { return position.working && position.index == 0; }
   OwnerRank owner_rank(std::string_view) const override { return position; }
   OwnerRank live_rank(std::string_view) const override { return position; }
-  bool all_peers_support(std::uint16_t) const override { return true; }
-  bool has_older_peer(std::uint16_t) const override { return false; }
   std::uint64_t log_head() const override { return 0; }
   bool all_peers_hold(std::uint64_t) override { return true; }
   ClusterView cluster() const override { return view; }

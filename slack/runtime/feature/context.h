@@ -151,11 +151,6 @@ class FeatureContext {
   // The rank among all live peers, which a failure of Slack does not change. A peer ahead may be
   // unable to work, so the others must take over from it after a time.
   [[nodiscard]] virtual OwnerRank live_rank(std::string_view key) const = 0;
-  // Whether every other peer is known to run at least this version of the feature.
-  [[nodiscard]] virtual bool all_peers_support(std::uint16_t version) const = 0;
-  // Whether some peer is known to run an older version. Unlike the above, it ignores the peers that
-  // have not been heard from.
-  [[nodiscard]] virtual bool has_older_peer(std::uint16_t version) const = 0;
   // The newest row of this peer's log, and whether every member has stored all changes up to a row.
   [[nodiscard]] virtual std::uint64_t log_head() const = 0;
   [[nodiscard]] virtual bool all_peers_hold(std::uint64_t row) = 0;
@@ -191,8 +186,9 @@ class FeatureContext {
   // One key for each rotation of the cluster secret: the current one, then the latest first. Before
   // a rotation, the key of the first secret, if this peer has one.
   [[nodiscard]] virtual std::vector<LinkKey> link_keys() const { return {}; }
-  // `version` is that of the feature, for OtherPeer::is_older.
-  [[nodiscard]] virtual PeerFacts peer_facts(std::uint16_t /*version*/) const { return {}; }
+  [[nodiscard]] virtual PeerFacts peer_facts() const { return {}; }
+  // See crdt/repository/catch_up_stage.h.
+  [[nodiscard]] virtual bool has_old_copy() const { return false; }
 };
 
 }  // namespace slack

@@ -15,7 +15,6 @@ struct OtherPeer {
   std::string name;
   bool is_reachable = false;
   bool is_active = false;            // It is neither joining nor drained.
-  bool is_older = false;             // It runs an older version of the feature.
   std::set<std::string> features{};  // Empty if they are unknown.
 };
 
@@ -30,7 +29,6 @@ using RefusedSenders = std::map<std::string, RefusedSender>;  // By the token's 
 
 struct PeerFacts {
   bool is_active = true;
-  bool has_old_copy = false;  // See crdt/repository/catch_up_stage.h.
   std::vector<OtherPeer> others{};
   RefusedSenders refused_senders{};
 };

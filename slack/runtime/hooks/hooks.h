@@ -43,8 +43,7 @@ struct PeerView {
   ZoneLookup utc_offset;
   ReadDocument document;
   std::function<std::vector<std::string>(std::string_view prefix)> document_keys;
-  // Whether some peer is known to run an older version of a feature. May be unset.
-  std::function<bool(std::string_view feature, std::uint16_t version)> has_older_peer{};
+  bool has_older_peer = false;  // A member is known to run the previous release (release.h).
   // Returns the names of the cluster's members, this peer's first. May be unset.
   std::function<std::vector<std::string>()> peer_names{};
   FeatureContext* context = nullptr;  // If set, it has the same documents, and decodes them once.
