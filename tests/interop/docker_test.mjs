@@ -14,7 +14,7 @@ import { newChild, ON_CALL, releasedFile, shell, sourcePath, until } from "./sup
 const { INTEROP_TOOLS, PATH } = process.env;
 const [CONSOLE, SLACK] = ["http://127.0.0.1:8081", "127.0.0.1:8080"];
 const GUIDE = readFileSync(sourcePath("docs/guides/containers.md"), "utf8");
-const UPGRADING = readFileSync(sourcePath("docs/guides/upgrade.md"), "utf8");
+const UPGRADING = readFileSync(sourcePath("docs/guides/upgrade-earlier.md"), "utf8");
 const [IMAGE] = GUIDE.match(/muster:\d+\.\d+\.\d+/);
 const UP = "docker compose up --detach --wait";
 

@@ -13,7 +13,7 @@ const env = { ...process.env, KUBECONFIG: at("kubeconfig"), KUBECACHEDIR: at("ca
 const sh = (script) => shell(script, { env, cwd: etcd.folder });
 
 const GUIDE = readFileSync(sourcePath("docs/guides/containers.md"), "utf8");
-const UPGRADING = readFileSync(sourcePath("docs/guides/upgrade.md"), "utf8");
+const UPGRADING = readFileSync(sourcePath("docs/guides/upgrade-earlier.md"), "utf8");
 const commandFor = (task) => GUIDE.match(new RegExp(`\\| ${task} \\|[^\`]*\`(kubectl [^\`]+)\``))[1];
 const APPLY = GUIDE.match(/kubectl apply .*kubernetes\.yaml/)[0];
 
