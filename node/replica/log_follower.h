@@ -9,20 +9,21 @@
 
 #include "crdt/repository/cursor_table.h"
 #include "crdt/repository/read_view.h"
-#include "slack/runtime/feature/feature.h"
+#include "slack/runtime/feature/manifest.h"
+#include "slack/runtime/work/worker.h"
 
 namespace node {
 
 class LogFollower {
  public:
-  // Both arguments must outlive this object.
+  // The arguments must outlive this object.
   LogFollower(crdt::ReadView& repository, crdt::CursorTable& cursors,
-              const slack::Manifest& manifest);
+              const slack::Manifest& manifest, slack::work::Workers& workers);
 
-  // Reports a bounded number of new rows to the feature.
-  void deliver(slack::Feature& feature, slack::FeatureContext& context);
+  // Reports a bounded number of new rows to the workers.
+  void deliver(crdt::Instant now);
   // Call at the end of every batch. Saves the cursor if that is due.
-  void checkpoint(crdt::Instant now, const slack::Feature& feature);
+  void checkpoint(crdt::Instant now);
 
   // Returns when to call deliver() again, if rows remain.
   [[nodiscard]] std::optional<crdt::Instant> wake_at(crdt::Instant now) const;
@@ -33,6 +34,7 @@ class LogFollower {
   crdt::ReadView& repository_;
   crdt::CursorTable& cursors_;
   const slack::Manifest& manifest_;
+  slack::work::Workers& workers_;
   std::uint64_t last_head_;  // The end of the log after the previous batch.
   std::uint64_t delivered_;
   crdt::Instant paused_until_ = crdt::Instant::min();

@@ -20,8 +20,6 @@ struct Manifest {
   std::string_view name;  // Announced to peers and stored with the log cursor. Never rename it.
   std::uint16_t version = 1;
 
-  // Prefixes of the document and record keys to report to Feature::changed().
-  std::vector<std::string_view> key_prefixes{};
   // How many of the newest log rows to report if the store has no cursor for this feature.
   std::uint64_t initial_rows = std::numeric_limits<std::uint64_t>::max();
 
@@ -29,8 +27,6 @@ struct Manifest {
 
   // Unset for a feature that has no background work and no versions to tell apart.
   bool is_announced = true;
-  // If set, releases that announce no features run this one too and may own its work.
-  bool predates_announcements = false;
 
   Hooks hooks{};
 };

@@ -95,7 +95,7 @@ class Queue {
     if (waited) wait_until(key, now());
   }
 
-  // For Feature::oldest_pending_row().
+  // For Worker::oldest_row().
   [[nodiscard]] std::optional<std::uint64_t> oldest_row() const {
     std::optional<std::uint64_t> oldest;
     for (const auto& [key, one] : items_) {
