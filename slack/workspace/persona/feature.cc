@@ -16,7 +16,7 @@
 #include "slack/workspace/persona/front/views.h"
 #include "slack/workspace/persona/hooks.h"
 #include "slack/workspace/persona/model/picture_document.h"
-#include "slack/workspace/persona/work/worker.h"
+#include "slack/workspace/persona/work/examiner.h"
 #include "slack/workspace/users/lookup.h"
 
 namespace slack::persona {
@@ -28,7 +28,7 @@ struct PersonaParts {
   FeatureContext& context;
   PersonaStore store{context};
   EmojiCatalog emoji{context};
-  Worker worker{context, store, emoji};
+  Examiner examiner{context, store, emoji};
   Follower follower{context, store};
   Onboarding onboarding{context, store, emoji};
   PersonaApi api{context, store, onboarding};
@@ -42,7 +42,7 @@ class PersonaFeature final : public SlackFeature {
             .key_prefixes = {documents::kPersonas.prefix, documents::kPicture.prefix,
                              documents::kSlackToken.prefix, documents::kResponder.prefix,
                              kFollowDocument},
-            .initial_rows = 0,  // Worker scans the store.
+            .initial_rows = 0,  // Examiner scans the store.
             .counters = {{"persona_requests", "Status changes queued."},
                          {"persona_requests_deferred", "Status changes refused by a full queue."},
                          {"persona_requests_dropped", "Status changes refused by both queues."},
@@ -103,13 +103,13 @@ class PersonaFeature final : public SlackFeature {
   }
 
   bool changed(FeatureContext&, std::string_view key, std::uint64_t) override {
-    parts_->worker.changed(key);
+    parts_->examiner.changed(key);
     parts_->follower.changed(key);
     return true;
   }
 
   std::optional<crdt::Instant> tick(FeatureContext& context) override {
-    std::optional<crdt::Instant> deadline = parts_->worker.tick();
+    std::optional<crdt::Instant> deadline = parts_->examiner.tick();
     keep_earliest(deadline, parts_->follower.tick());
     if (parts_->onboarding.work())
       keep_earliest(deadline, context.now().steady + work::kSlicePause);
@@ -118,7 +118,7 @@ class PersonaFeature final : public SlackFeature {
   }
 
   [[nodiscard]] Backlog backlog() const override {
-    Backlog backlog = parts_->worker.backlog();
+    Backlog backlog = parts_->examiner.backlog();
     backlog.gauges = follow_gauges(read_follow_report(parts_->context));
     return backlog;
   }

@@ -15,9 +15,9 @@
 
 namespace slack::persona {
 
-class Worker {
+class Examiner {
  public:
-  Worker(FeatureContext& context, PersonaStore& store, EmojiCatalog& emoji)
+  Examiner(FeatureContext& context, PersonaStore& store, EmojiCatalog& emoji)
       : bench_{context, store}, emoji_(emoji) {}
 
   // `key` names a user, a token, a picture or a user's on-call state.

@@ -1,4 +1,4 @@
-#include "slack/workspace/persona/work/worker.h"
+#include "slack/workspace/persona/work/examiner.h"
 
 #include <algorithm>
 
@@ -9,7 +9,7 @@
 
 namespace slack::persona {
 
-void Worker::changed(std::string_view key) {
+void Examiner::changed(std::string_view key) {
   if (const auto account = Account::from_key(documents::kPersonas.prefix, key)) {
     const auto user = bench_.store.index(*account);
     const bool queued = user && user->request.queue == Queue::kRequest;
@@ -24,7 +24,7 @@ void Worker::changed(std::string_view key) {
   }
 }
 
-std::optional<crdt::Instant> Worker::tick() {
+std::optional<crdt::Instant> Examiner::tick() {
   for (const std::string& key : scan_.next(bench_.context)) changed(key);
   const auto deadline = bench_.agenda.run([this](const Account& account) { examine(account); });
   if (!scan_.done()) return bench_.now() + work::kSlicePause;
@@ -33,14 +33,14 @@ std::optional<crdt::Instant> Worker::tick() {
   return deadline;
 }
 
-Backlog Worker::backlog() const {
+Backlog Examiner::backlog() const {
   const Directory::Totals totals = bench_.store.directory().totals();
   Backlog backlog{totals.requests + totals.dead_letters, notifier_.errors(), {}};
   backlog.refused.merge(applier_.errors());
   return backlog;
 }
 
-void Worker::examine(const Account& account) {
+void Examiner::examine(const Account& account) {
   FeatureContext& context = bench_.context;
   if (!bench_.agenda.owns(account.installation)) return bench_.agenda.wake(account);
   auto user = bench_.store.user(account);
@@ -67,7 +67,7 @@ void Worker::examine(const Account& account) {
 }
 
 // The calls for a stuck user continue, but must not keep the dead letters waiting.
-void Worker::finish_request(const PersonaTurn& turn) {
+void Examiner::finish_request(const PersonaTurn& turn) {
   if (!turn.plan.done() && !applier_.stuck(turn.account)) return;
   if (!bench_.store.update(turn.account, [](User& user) { user.request = {}; })) return;
   if (!turn.plan.done())
@@ -79,7 +79,7 @@ void Worker::finish_request(const PersonaTurn& turn) {
                      "finished the status change of " + turn.account.name());
 }
 
-void Worker::refill_queues() {
+void Examiner::refill_queues() {
   const std::size_t room = bench_.context.settings().of<PersonaSettings>().queue_size;
   for (const Account& account : bench_.store.directory().refill_candidates(room)) {
     if (!bench_.agenda.owns(account.installation)) continue;
@@ -89,7 +89,7 @@ void Worker::refill_queues() {
   }
 }
 
-void Worker::report_sizes() {
+void Examiner::report_sizes() {
   const Directory::Totals totals = bench_.store.directory().totals();
   const auto report = [&](Metric metric, std::size_t Directory::Totals::*size) {
     if (!reported_ || totals.*size != (*reported_).*size)
