@@ -10,7 +10,6 @@
 #include "slack/domain/alert/decide/attention.h"
 #include "slack/domain/alert/model/heartbeat_keys.h"
 #include "slack/domain/alert/model/severity_names.h"
-#include "slack/domain/oncall/contacts/secret_marks.h"
 #include "slack/domain/oncall/entries/shifts.h"
 #include "slack/domain/oncall/service_keys.h"
 #include "slack/runtime/feature/token_service.h"
@@ -32,7 +31,7 @@ std::optional<FirstRing> first_ring_of(const std::vector<std::string>& people,
   for (const std::string& user : people) {
     if (PersonId(user).is_room()) continue;
     for (const oncall::Contact& contact : setup.contacts(user)) {
-      const FirstRing ring{!is_set_up_on_some_peer(setup.peer(), contact), contact.after};
+      const FirstRing ring{!setup.is_set_up_on_some_peer(contact), contact.after};
       first = std::min(first.value_or(ring), ring);
     }
   }

@@ -6,7 +6,6 @@
 
 #include "slack/base/ids/person_id.h"
 #include "slack/domain/oncall/contacts/provider.h"
-#include "slack/domain/oncall/contacts/secret_marks.h"
 #include "slack/domain/oncall/entries/shifts.h"
 
 namespace slack::changes {
@@ -21,9 +20,8 @@ std::string_view why_unpageable(oncall::OnCallSetup& setup, const std::string& u
   const std::vector<oncall::Contact> contacts = setup.contacts(user);
   if (contacts.empty()) return "they have no contact";
   const auto works = [&](const oncall::Contact& one) {
-    return one.provider->name == oncall::kDirectMessages
-               ? setup.peer().settings.has_slack
-               : is_set_up_on_some_peer(setup.peer(), one);
+    return one.provider->name == oncall::kDirectMessages ? setup.peer().settings.has_slack
+                                                         : setup.is_set_up_on_some_peer(one);
   };
   return std::ranges::any_of(contacts, works) ? "" : "no provider is set up for their contacts";
 }

@@ -5,6 +5,7 @@
 
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/typed_text.h"
+#include "slack/domain/oncall/contacts/own_contacts.h"
 #include "slack/domain/oncall/setup.h"
 #include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/shared_config.h"
@@ -82,10 +83,10 @@ bool AddressBook::belongs_to(const std::string& user, std::string_view address) 
   if (const std::vector<Entry> listed = listed_with(address); !listed.empty())
     return std::ranges::all_of(listed, [&](const Entry& entry) { return entry.user == user; });
   const auto person = context_.copy_of(person_key(user));
-  const auto chosen_at = person ? contacts_chosen_at(*person) : std::nullopt;
-  if (!chosen_at) return false;
+  const auto own = person ? read_own_contacts(*person) : std::nullopt;
+  if (!own) return false;
   const auto sign_ins = context_.copy_of(sign_in_key_of(user));
-  return !sign_ins || !is_revoked(*sign_ins, *chosen_at);
+  return !sign_ins || !is_revoked(*sign_ins, own->chosen_at);
 }
 
 }  // namespace slack::oncall

@@ -3,6 +3,7 @@
 #include "crdt/types/remove_wins_set.h"
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/sha256.h"
+#include "slack/domain/oncall/contacts/own_contacts.h"
 #include "slack/domain/oncall/overrides.h"
 #include "slack/domain/oncall/swaps.h"
 #include "slack/domain/people/notice_choices.h"
@@ -46,19 +47,23 @@ bool had_entry(users::PeopleList& people, std::string_view handle) {
   return !people.reader().document(users::config_key_of(kPeopleKeys, handle)).empty();
 }
 
+// Returns the id of the person who has granted the token, or "".
+std::string read_grantor(users::PeopleList& people, const crdt::Document& grants,
+                         const std::string& name, const crdt::Leaf& token) {
+  if (const crdt::Leaf* grantor = grants.winner(token_grantor_path(name)))
+    return people.id_of(grantor->value);
+  // Release 0.4.0 stored only the name of someone in the console.
+  const std::size_t end = token.origin.author.rfind(" (");
+  return end == std::string::npos ? "" : people.id_named(token.origin.author.substr(0, end));
+}
+
 // Returns whom the token is named after, and who has granted it.
 std::set<std::string> token_holders(OnCallSetup& setup, const crdt::Document& grants,
                                     const std::string& name, const crdt::Leaf& token) {
-  std::set<std::string> holders;
+  std::set<std::string> holders{read_grantor(setup.people(), grants, name, token)};
   if (const std::string handle = to_lower(sender_of(name));
       is_handle(handle) && had_entry(setup.people(), handle))
     holders.insert(setup.people().id_of(handle));
-  if (const crdt::Leaf* grantor = grants.winner(token_grantor_path(name))) {
-    holders.insert(setup.people().id_of(grantor->value));
-  } else if (const std::size_t end = token.origin.author.rfind(" ("); end != std::string::npos) {
-    // Release 0.4.0 stores only the name of someone in the console.
-    holders.insert(setup.people().id_named(token.origin.author.substr(0, end)));
-  }
   holders.erase("");
   return holders;
 }
@@ -84,7 +89,7 @@ DocumentWrites writes_for_people(OnCallSetup& before, OnCallSetup& after,
   for (const std::string& id : ids) {
     const PersonId who(id);
     if (!who.is_person() || (who.is_local() && !had_entry(before.people(), who.name()))) continue;
-    // Reusing a handle counts too, because an earlier release may have deleted its entry.
+    // Reusing a handle counts too, because a stored deletion need not have erased anything.
     const bool erases = before.lists(id) != after.lists(id) && (who.is_local() || !after.lists(id));
     const std::string& email = before.people().profile(id).email;
     if (erases || before.is_deactivated(id) != after.is_deactivated(id)) {

@@ -6,15 +6,16 @@
 
 #include "crdt/base/injected_bugs.h"
 #include "crdt/document/path.h"
-#include "crdt/types/counter.h"
 #include "slack/base/ids/person_id.h"
 #include "slack/base/ids/slack_id.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/typed_text.h"
 #include "slack/domain/oncall/colleagues.h"
+#include "slack/domain/oncall/contacts/own_contacts.h"
 #include "slack/domain/oncall/contacts/provider.h"
 #include "slack/domain/oncall/contacts/room.h"
+#include "slack/domain/oncall/contacts/secret_marks.h"
 #include "slack/domain/oncall/overrides.h"
 #include "slack/domain/oncall/references.h"
 #include "slack/domain/oncall/teams.h"
@@ -31,10 +32,8 @@ namespace {
 
 using users::config_key_of;
 
-constexpr std::string_view kOwnContactsPath = "contacts";
 constexpr std::string_view kDeactivationPath = "left";  // The epoch after a reactivation.
 constexpr std::string_view kDeparturePath = "departed";
-const crdt::Counter kContactErasures("erased");
 constexpr std::size_t kDirectPageRepeats = 2;
 
 std::optional<crdt::WallTime> deactivation_in(const crdt::Document& person) {
@@ -66,60 +65,23 @@ std::string listed_contacts(std::string_view listed) {
   return person ? json_text(to_json(person->contacts)) : "";
 }
 
-struct OwnContacts {
-  std::string json;                        // Like an entry of `people`.
-  std::string basis;                       // The listed_contacts() that they replaced.
-  std::optional<std::int64_t> erasures{};  // Releases up to 0.4.0 do not set it.
-  bool has_voted = false;                  // Releases up to 0.5.0 do not vote on contacts.
-
-  static auto fields(auto& self) {
-    return std::tie(self.json, self.basis, self.erasures, self.has_voted);
-  }
-};
-
-// Returns the concurrent lists, the latest first, without those of someone who has been deleted.
-std::vector<const crdt::Leaf*> own_lists_in(const crdt::Document& person) {
-  std::vector<const crdt::Leaf*> lists;
-  for (const crdt::Leaf& leaf : person.at(kOwnContactsPath)) {
-    const auto erasures = unpack<OwnContacts>(leaf.value).erasures;
-    if (!erasures || *erasures >= kContactErasures.total(person)) lists.push_back(&leaf);
-  }
-  std::ranges::stable_sort(lists, std::greater(), &crdt::Leaf::timestamp);
-  return lists;
-}
-
-const crdt::Leaf* own_contacts_in(const crdt::Document& person) {
-  const auto lists = own_lists_in(person);
-  return lists.empty() ? nullptr : lists.front();
-}
-
-bool is_voting_list(const crdt::Leaf* own) { return unpack<OwnContacts>(own->value).has_voted; }
-
 // Whether an operator has since changed the person's contacts or removed the person. `listed` is
 // the value in `config`, or the one that an apply would leave.
-bool is_replaced(const crdt::Leaf& own, const crdt::Document& config, std::string_view listed) {
+bool is_replaced(const OwnContacts& own, const crdt::Document& config, std::string_view listed) {
   const crdt::Leaf* applied = config.winner("value");
   if (listed == config_value(config) && applied != nullptr && applied->timestamp < own.timestamp)
     return false;
-  const std::string basis = unpack<OwnContacts>(own.value).basis;
   const std::string current = listed_contacts(listed);
-  return current != basis && !(basis.empty() && current == "[]");
-}
-
-users::ContactIds basis_of(const crdt::Leaf& own) {
-  return contact_ids(
-      contacts_in_entry(R"({"contacts":)" + unpack<OwnContacts>(own.value).basis + '}'));
+  return current != own.basis && !(own.basis.empty() && current == "[]");
 }
 
 // Returns the contacts that the person has added, and that the operator's peer did not have when it
 // replaced their list. It has voted against all others that `config` lacks.
-std::vector<Contact> unseen_additions(const crdt::Document& person, const crdt::Document& config) {
+std::vector<Contact> unseen_additions(const OwnContacts& own, const crdt::Document& person,
+                                      const crdt::Document& config) {
   std::vector<Contact> added;
-  const crdt::Leaf* own = own_contacts_in(person);
-  if (own == nullptr || !is_voting_list(own) || config_value(config) == "null") return added;
-  users::ContactIds listed = contact_ids(contacts_in_entry(config_value(config)));
-  listed.merge(basis_of(*own));
-  add_other_contacts(added, chosen_contacts(person), std::move(listed));
+  if (config_value(config) == "null") return added;
+  add_other_contacts(added, own.additions, contact_ids(contacts_in_entry(config_value(config))));
   std::erase_if(added,
                 [&](const Contact& one) { return users::is_removed_contact(person, one.id()); });
   return added;
@@ -302,23 +264,26 @@ Pageable OnCallSetup::person(const std::string& user) {
   // They may have chosen their contacts before they had a Slack account.
   const bool is_linked = PersonId(id).is_slack_user() && is_handle(entry);
   const auto local = is_linked ? *read(person_key(PersonId::of_handle(entry))) : crdt::Document();
-  const crdt::Document& chosen = own_contacts_in(own) == nullptr ? local : own;
-  const auto lists = own_lists_in(chosen);
-  const auto config = lists.empty() ? crdt::Document() : *read(entry_key_of(people_, id));
-  const bool is_chosen = !lists.empty() && !is_replaced(*lists.front(), config, listed);
+  std::optional<OwnContacts> chosen = read_own_contacts(own);
+  const crdt::Document& holder = chosen ? own : local;
+  if (!chosen) chosen = read_own_contacts(local);
+  const auto config = chosen ? *read(entry_key_of(people_, id)) : crdt::Document();
+  const bool is_chosen = chosen && !is_replaced(*chosen, config, listed);
   if (is_chosen) {
     // An operator may have added contacts concurrently, in place of those that they removed.
-    const auto given = std::exchange(person.contacts, chosen_contacts(chosen));
+    const auto given = std::exchange(person.contacts, chosen->contacts);
     if (users::heeds_contact_votes(own, contact_ids(given)))
-      add_other_contacts(person.contacts, given, basis_of(*lists.front()));
-  } else if (!lists.empty() && listed_contacts(listed) == listed_contacts(config_value(config))) {
+      add_other_contacts(person.contacts, given, chosen->replaced);
+  } else if (chosen && listed_contacts(listed) == listed_contacts(config_value(config))) {
     // The two differ in the preview of an apply, which would vote against these too.
-    add_other_contacts(person.contacts, unseen_additions(chosen, config));
+    add_other_contacts(person.contacts, unseen_additions(*chosen, holder, config));
   }
-  if (is_chosen ? std::ranges::any_of(lists, is_voting_list)
-                : !own.empty() && users::heeds_contact_votes(own, contact_ids(person.contacts))) {
+  if (is_chosen ||
+      (!own.empty() && users::heeds_contact_votes(own, contact_ids(person.contacts)))) {
     std::erase_if(person.contacts, [&](const Contact& one) {
-      return users::is_removed_contact(own, one.id()) || users::is_removed_contact(local, one.id());
+      const std::string contact = one.id();
+      if (is_chosen && chosen->exempt.contains(contact)) return false;
+      return users::is_removed_contact(own, contact) || users::is_removed_contact(local, contact);
     });
   }
   if (is_chosen && PersonId(id).is_slack_user()) return person;
@@ -327,10 +292,9 @@ Pageable OnCallSetup::person(const std::string& user) {
 }
 
 std::vector<std::string> OnCallSetup::skipped_in_own_contacts(const std::string& user) {
-  const crdt::DocumentHandle own = read(person_key(user));
-  const crdt::Leaf* edited = own_contacts_in(*own);
-  if (edited == nullptr) return {};
-  return skipped_parts(unpack<OwnContacts>(edited->value).json, read_pageable);
+  const auto own = read_own_contacts(*read(person_key(user)));
+  if (!own) return {};
+  return skipped_parts(own->json, read_pageable);
 }
 
 std::vector<Contact> OnCallSetup::contacts(const std::string& user) {
@@ -358,6 +322,15 @@ std::vector<Contact> OnCallSetup::contacts_for_page(const std::string& user, boo
   if (is_quiet && !crdt::injected(crdt::Bug::kQuietPageRings))
     std::erase_if(found, std::mem_fn(&Contact::is_urgent_only));
   return found;
+}
+
+bool OnCallSetup::is_set_up_on_some_peer(const Contact& contact) {
+  const Provider& provider = *contact.provider;
+  if (provider.section == nullptr || !provider.settings_in(peer().settings).url.empty())
+    return is_set_up(peer().settings, contact);
+  if (!providers_in_files_) providers_in_files_ = providers_in_files(peer());
+  return std::ranges::any_of(*providers_in_files_,
+                             [&](const std::string& key) { return provider.has_section(key); });
 }
 
 // This runs for every command, so it reads no contacts.
@@ -394,21 +367,6 @@ bool OnCallSetup::admits(const std::string& user) {
   const users::Person account =
       directory ? users::account_in(users::read_person_entries(*directory)) : users::Person();
   return account.account_status != users::AccountStatus::kGuest || named_people().contains(user);
-}
-
-std::vector<Contact> chosen_contacts(const crdt::Document& person) {
-  std::vector<Contact> contacts;
-  for (const crdt::Leaf* list : own_lists_in(person)) {
-    add_other_contacts(contacts, contacts_in_entry(unpack<OwnContacts>(list->value).json));
-    if (!is_voting_list(list)) break;  // An earlier list could bring back what it has removed.
-  }
-  return contacts;
-}
-
-std::optional<crdt::WallTime> contacts_chosen_at(const crdt::Document& person) {
-  const auto lists = own_lists_in(person);
-  if (lists.empty()) return std::nullopt;
-  return crdt::WallTime(std::chrono::microseconds(lists.back()->timestamp.micros));
 }
 
 bool store_deactivation(FeatureContext& context, const std::string& user, bool deactivated,
@@ -449,16 +407,8 @@ bool store_contacts(FeatureContext& context, const std::string& user,
   }
   return context.update(person_key(user), time, [&](crdt::Edit& edit) {
     vote(edit);
-    edit.write(kOwnContactsPath, pack(OwnContacts{json_text({{"contacts", to_json(contacts)}}),
-                                                  listed_contacts(config_value(*config)),
-                                                  kContactErasures.total(edit.document()), true}));
+    write_own_contacts(edit, contacts, listed_contacts(config_value(*config)));
   });
-}
-
-void erase_own_contacts(crdt::Edit& edit) {
-  kContactErasures.add(edit, 1);
-  users::erase_contact_votes(edit);
-  edit.remove(kOwnContactsPath);
 }
 
 void write_departure(crdt::Edit& edit, std::optional<crdt::WallTime> time) {
@@ -468,14 +418,15 @@ void write_departure(crdt::Edit& edit, std::optional<crdt::WallTime> time) {
 
 void remove_replaced_contacts(FeatureContext& context, const std::string& user) {
   const auto person = context.copy_of(person_key(user));
-  if (!person || person->at(kOwnContactsPath).empty()) return;
-  const crdt::Leaf* own = own_contacts_in(*person);
+  if (!person || !stores_own_contacts(*person)) return;
   users::PeopleList people(context);
   const auto config = context.copy_of(entry_key_of(people, user));
-  if (!config || (own != nullptr && !is_replaced(*own, *config, config_value(*config)))) return;
-  if (!unseen_additions(*person, *config).empty()) return;
-  context.update(person_key(user), context.cluster_time(),
-                 [](crdt::Edit& edit) { edit.remove(kOwnContactsPath); });
+  if (!config) return;
+  const auto own = read_own_contacts(*person);
+  if (own && (!is_replaced(*own, *config, config_value(*config)) ||
+              !unseen_additions(*own, *person, *config).empty()))
+    return;
+  context.update(person_key(user), context.cluster_time(), remove_own_contacts);
 }
 
 }  // namespace slack::oncall

@@ -141,6 +141,8 @@ class OnCallSetup {
   [[nodiscard]] std::vector<Contact> contacts(const std::string& user);
   // The same, without those that a quiet page does not use.
   [[nodiscard]] std::vector<Contact> contacts_for_page(const std::string& user, bool is_quiet);
+  // Whether this peer has the contact's provider, or else another member's file has it.
+  [[nodiscard]] bool is_set_up_on_some_peer(const Contact& contact);
 
   // Whether the user surely has no contact any more, so that no page waits for them.
   [[nodiscard]] bool has_left(const std::string& user) {
@@ -177,16 +179,11 @@ class OnCallSetup {
   std::map<std::string, std::optional<crdt::WallTime>> deactivations_;
   std::map<std::string, bool> reaches_anyone_;  // By target.
   std::optional<std::set<std::string>> backed_schedules_;
+  std::optional<std::set<std::string>> providers_in_files_;
   crdt::WallTime next_handoff_ = crdt::WallTime::max();
 };
 
-// Both read the user's own list from the document at person_key(), even if it has been replaced.
-// Concurrent lists are united, and count as chosen when the earliest was.
-[[nodiscard]] std::vector<Contact> chosen_contacts(const crdt::Document& person);
-[[nodiscard]] std::optional<crdt::WallTime> contacts_chosen_at(const crdt::Document& person);
-
-// Both edit the document at person_key(). The first also voids what is chosen concurrently.
-void erase_own_contacts(crdt::Edit& edit);
+// Edits the document at person_key().
 void write_departure(crdt::Edit& edit, std::optional<crdt::WallTime> time);
 
 // Deletes the user's own contacts if an operator has since changed theirs or removed the user.

@@ -7,7 +7,6 @@
 #include "crdt/document/path.h"
 #include "slack/base/text/comma_list.h"
 #include "slack/base/text/sha256.h"
-#include "slack/domain/oncall/contacts/provider.h"
 #include "slack/domain/oncall/contacts/provider_settings.h"
 #include "slack/domain/people/oidc_settings.h"
 #include "slack/runtime/feature/documents.h"
@@ -32,7 +31,7 @@ struct SecretMark {
 struct PeerMarks {
   crdt::WallTime hour;
   std::map<std::string, SecretMark> marks;  // By the section of the configuration.
-  std::string name{};                       // Release 0.4.0 does not set it.
+  std::string name{};
 
   static auto fields(auto& self) { return std::tie(self.hour, self.marks, self.name); }
 };
@@ -56,6 +55,12 @@ SecretMarks marks_of(const ProviderMap& providers) {
   return marks;
 }
 
+// Returns "ntfy" for "paging.ntfy", and "" for a section that is not a provider's.
+std::string provider_key_in(const std::string& section) {
+  return section.starts_with(kProviderSectionPrefix) ? section.substr(kProviderSectionPrefix.size())
+                                                     : "";
+}
+
 SecretMarks marks_of_file(const AppSettings& settings) {
   SecretMarks marks = marks_of(settings.of<PagingSettings>().providers);
   if (const auto& oidc = settings.of<OidcSettings>(); !oidc.issuer.empty())
@@ -69,14 +74,10 @@ std::map<std::string, SecretMarks> marks_by_peer(const PeerView& peer,
   std::map<std::string, SecretMarks> all{{members.front(), marks_of_file(peer.settings)}};
   const auto published = peer.document(documents::kSecretMarks.key());
   if (!published) return all;
-  crdt::for_each_below(*published, kPeerMarksPath, [&](const auto& path, auto, auto letter) {
+  crdt::for_each_below(*published, kPeerMarksPath, [&](const auto& path, auto, auto) {
     const auto theirs = unpack<PeerMarks>(published->winner(path)->value);
-    if (theirs.hour + kMarksValidFor < peer.now) return;
-    if (theirs.name.empty()) {
-      all.emplace("the one with the letter " + std::string(letter), theirs.marks);
-    } else if (std::ranges::count(members, theirs.name) > 0) {
+    if (theirs.hour + kMarksValidFor >= peer.now && std::ranges::count(members, theirs.name) > 0)
       all.emplace(theirs.name, theirs.marks);
-    }
   });
   return all;
 }
@@ -91,8 +92,9 @@ struct SectionPeers {
 
 void report_section(const std::string& section, const SectionPeers& peers, bool is_shared,
                     bool is_used, Findings& findings) {
-  const bool is_provider = section != "oidc";
-  const std::string share = "`muster providers set " + section.substr(section.find('.') + 1) + '`';
+  const std::string key = provider_key_in(section);
+  const bool is_provider = !key.empty();
+  const std::string share = "`muster providers set " + key + '`';
   const std::string differ =
       is_shared ? ". These differ from the cluster's: " : ". These differ from this one: ";
   std::string remedy =
@@ -136,20 +138,14 @@ bool publish_secret_marks(FeatureContext& context) {
   return true;
 }
 
-bool is_set_up_on_some_peer(const PeerView& peer, const Contact& contact) {
-  const Provider& provider = *contact.provider;
-  if (provider.section == nullptr || !provider.settings_in(peer.settings).url.empty() ||
-      !peer.peer_names)
-    return is_set_up(peer.settings, contact);
-  constexpr std::size_t kKeyAt = kProviderSectionPrefix.size();
+std::set<std::string> providers_in_files(const PeerView& peer) {
+  std::set<std::string> keys;
+  if (!peer.peer_names) return keys;
   for (const auto& [name, marks] : marks_by_peer(peer, peer.peer_names())) {
-    for (const auto& [section, mark] : marks) {
-      if (section.starts_with(kProviderSectionPrefix) &&
-          provider.has_section(section.substr(kKeyAt)))
-        return true;
-    }
+    for (const auto& [section, mark] : marks) keys.insert(provider_key_in(section));
   }
-  return false;
+  keys.erase("");
+  return keys;
 }
 
 Findings review_secret_marks(const PeerView& peer, const std::set<std::string>& used) {
@@ -176,7 +172,8 @@ Findings review_secret_marks(const PeerView& peer, const std::set<std::string>& 
     for (const auto& [name, marks] : by_peer) {
       if (!marks.contains(section)) peers.lacking.push_back(name);
     }
-    report_section(section, peers, shared.contains(section), used.contains(section), findings);
+    report_section(section, peers, shared.contains(section),
+                   used.contains(provider_key_in(section)), findings);
   }
   return findings;
 }

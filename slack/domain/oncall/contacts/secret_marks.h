@@ -5,8 +5,8 @@
 
 #include <chrono>
 #include <set>
+#include <string>
 
-#include "slack/domain/oncall/contacts/contact.h"
 #include "slack/runtime/feature/context.h"
 #include "slack/runtime/hooks/hooks.h"
 
@@ -19,10 +19,10 @@ inline constexpr std::chrono::hours kSecretMarksEvery{1};
 // nothing. Returns false if no peer's file has ever had such settings.
 bool publish_secret_marks(FeatureContext& context);
 
-// Whether this peer has the contact's provider, or else another member's file has it.
-[[nodiscard]] bool is_set_up_on_some_peer(const PeerView& peer, const Contact& contact);
+// Returns the ProviderSection::key of each provider that some member's file sets up.
+[[nodiscard]] std::set<std::string> providers_in_files(const PeerView& peer);
 
-// `used` are the sections through which someone is paged, such as "paging.ntfy".
+// `used` has the ProviderSection::key of each provider through which someone is paged.
 [[nodiscard]] Findings review_secret_marks(const PeerView& peer, const std::set<std::string>& used);
 
 }  // namespace slack::oncall
