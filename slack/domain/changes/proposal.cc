@@ -47,7 +47,7 @@ std::set<EntryId> with_their_users(std::vector<EntryId> entries, users::SharedRe
   std::set<std::string> renamed;
   for (const std::string& history : reader.names(oncall::kNameHistoryKeys))
     renamed.insert(history.substr(history.find('/') + 1));
-  const std::vector<oncall::Reference> references = oncall::references_except(reader, unreached);
+  const std::vector<oncall::Reference> references = oncall::all_references(reader, unreached);
   std::multimap<std::string, const oncall::Reference*> by_name;
   for (const oncall::Reference& one : references)
     by_name.emplace(renamed.contains(one.name) ? entry_named_by(one, reader).name : one.name, &one);

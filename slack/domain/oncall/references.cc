@@ -1,7 +1,7 @@
 #include "slack/domain/oncall/references.h"
 
 #include <algorithm>
-#include <iterator>
+#include <memory>
 #include <nlohmann/json.hpp>
 
 #include "crdt/base/injected_bugs.h"
@@ -99,6 +99,14 @@ void for_each_use(const EntryId& entry, nlohmann::json& value,
   }
 }
 
+// Previews parse a stored entry only once.
+std::shared_ptr<const std::vector<Reference>> kept_references_in(users::SharedReader& reader,
+                                                                 const EntryId& entry) {
+  const auto parse = [&] { return references_in(reader, entry); };
+  if (reader.is_preview()) return derived_from(*reader.preview(), entry.key(), parse);
+  return std::make_shared<const std::vector<Reference>>(parse());
+}
+
 // `entry` is a playbook or the alert rules, which give work to the people whom they name.
 void review_leavers_in(users::SharedReader& reader, const EntryId& entry, Findings& findings) {
   OnCallSetup setup =
@@ -148,7 +156,7 @@ std::string mailbox_service(users::SharedReader& reader) {
   return reader.peer().settings.of<PagingSettings>().section(kMailboxSection).at("service");
 }
 
-// In release 0.5.0, such a service got that mail.
+// Whoever names a service after the mailbox's login probably expects it to get that mail.
 void review_mailbox_namesake(users::SharedReader& reader, Findings& findings) {
   const std::string own = mailbox_own_name(reader.peer().settings);
   if (own.empty() || !mailbox_service(reader).empty()) return;
@@ -215,10 +223,12 @@ void for_each_reference(const EntryId& entry, nlohmann::json& value,
   });
 }
 
-std::vector<Reference> all_references(users::SharedReader& reader) {
+std::vector<Reference> all_references(users::SharedReader& reader,
+                                      const std::set<std::string_view>& except) {
   std::vector<Reference> all;
   work::Steps steps;
-  visit_references(steps, reader, [&](Reference one) { all.push_back(std::move(one)); });
+  visit_references(
+      steps, reader, [&](const Reference& one) { all.push_back(one); }, except);
   steps.run_all();
   return all;
 }
@@ -231,31 +241,17 @@ std::vector<Reference> references_in(users::SharedReader& reader, const EntryId&
   return found;
 }
 
-std::vector<Reference> references_except(users::SharedReader& reader,
-                                         const std::set<std::string_view>& families) {
-  std::set<std::string_view> holders;
-  std::vector<Reference> found;
-  for (const ReferenceKind& kind : kReferenceKinds) {
-    if (families.contains(kind.to) || !holders.insert(kind.from).second) continue;
-    for (const std::string& name :
-         kind.from.ends_with('/') ? reader.names(kind.from) : std::vector<std::string>(1)) {
-      const EntryId entry{kind.from, name};
-      const auto own = derived_from(*reader.preview(), entry.key(),
-                                    [&] { return references_in(reader, entry); });
-      std::ranges::copy_if(*own, std::back_inserter(found),
-                           [&](const Reference& one) { return !families.contains(one.kind->to); });
-    }
-  }
-  return found;
-}
-
 void visit_references(work::Steps& steps, users::SharedReader& reader,
-                      const std::function<void(Reference)>& visit) {
+                      const std::function<void(const Reference&)>& visit,
+                      const std::set<std::string_view>& except) {
   std::set<std::string_view> families;
   for (const ReferenceKind& kind : kReferenceKinds) {
-    if (!families.insert(kind.from).second) continue;
-    const auto visit_entry = [&reader, visit, family = kind.from](const std::string& name) {
-      for (Reference& one : references_in(reader, {family, name})) visit(std::move(one));
+    if (except.contains(kind.to) || !families.insert(kind.from).second) continue;
+    const auto visit_entry = [&reader, visit, except, family = kind.from](const std::string& name) {
+      const auto found = kept_references_in(reader, {family, name});
+      for (const Reference& one : *found) {
+        if (!except.contains(one.kind->to)) visit(one);
+      }
     };
     if (kind.from.ends_with('/')) {
       reader.visit_concerned(steps, kind.from, visit_entry);
