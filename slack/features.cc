@@ -61,7 +61,7 @@ Finding mistake_finding(const std::string& key, const ValueWarning& warning) {
           warning.is_harmful};
 }
 
-// Release 0.2.0 accepts any key and any value, and a later release may know more than this one.
+// A store can have keys and values that this release would refuse, also from a later one.
 Findings check_stored_keys(const nlohmann::json& response) {
   Findings findings;
   for (const nlohmann::json& entry : child(response, "keys")) {

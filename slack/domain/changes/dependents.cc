@@ -8,7 +8,6 @@
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/domain/oncall/lifetimes.h"
 #include "slack/domain/oncall/overrides.h"
-#include "slack/domain/oncall/review.h"
 #include "slack/domain/oncall/swaps.h"
 #include "slack/runtime/feature/documents.h"
 
@@ -118,13 +117,6 @@ std::vector<std::string> reference_warnings(Proposal& proposal) {
           entry.path() +
           ": the overrides and requests for cover of a deleted schedule of this name apply "
           "again; end those that you do not want");
-  }
-  if (!oncall::has_peer_without_paging(proposal.new_values)) return warnings;
-  for (const oncall::Reference& one : proposal.references) {
-    if (one.is_target())
-      warnings.push_back(one.path +
-                         ": some peers run a release without paging, and ignore this section until "
-                         "they are upgraded");
   }
   return warnings;
 }

@@ -1,4 +1,5 @@
-// The table of the keys that an older peer lacks, or that name a time zone.
+// Refuses valid values that the cluster cannot use now: a time zone that this peer does not know,
+// and whatever a peer of the previous release would misread.
 #pragma once
 #include <cstddef>
 #include <string_view>
@@ -7,7 +8,7 @@
 
 namespace slack::changes {
 
-// Refuses a key of the section that the cluster cannot use now. REQUIRES `preview.peer`.
+// Checks one section. REQUIRES `preview.peer`.
 [[nodiscard]] crdt::Result<void> admit_keys(const ApplyPreview& preview, const SharedKey& shared);
 
 // As compact JSON. It is larger for the keys whose lists can need more than one leaf.

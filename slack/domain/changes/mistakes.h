@@ -1,7 +1,7 @@
 // Finds the parts of a valid value that cannot do what its author meant: patterns in another
 // syntax, unknown severities, and a list of urgent severities that skips one.
 //
-// An earlier release may have stored them, so a change is refused only for those that it adds.
+// Stored entries may have them, so a change is refused only for those that it adds.
 #pragma once
 
 #include <string>

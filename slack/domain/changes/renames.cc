@@ -7,7 +7,6 @@
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/typed_text.h"
 #include "slack/domain/changes/key_table.h"
-#include "slack/domain/oncall/review.h"
 #include "slack/runtime/feature/shared_config.h"
 
 namespace slack::changes {
@@ -105,9 +104,6 @@ class Renamer {
   }
 
   crdt::Result<void> record(const Rename& rename) {
-    const auto ready =
-        oncall::require_release(stored_, kRelease05, rename.to.path(), "does not follow a rename");
-    if (!ready) return ready;
     const std::string_view family = rename.from.family;
     std::vector<std::string> was = oncall::history_of(before_, family, rename.from.name).was;
     if (std::ranges::count(was, rename.from.name) == 0) was.push_back(rename.from.name);

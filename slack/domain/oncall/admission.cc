@@ -9,8 +9,7 @@ namespace slack::oncall {
 namespace {
 
 crdt::Result<std::string> store_link(FeatureContext& context, const SignIn& sign_in) {
-  if (context.peer_facts(0).has_old_copy)
-    return crdt::Error("this peer has an old copy of its data, and signs nobody in; use another");
+  if (const auto allowed = may_sign_in(context); !allowed) return allowed.error();
   const Credential link{subject_of(sign_in.caller), context.draw_secret()};
   const bool stored = context.update(link.key(), context.slack_time(), [&](crdt::Edit& edit) {
     add_sign_in(edit, SignInKind::kLink, link.secret, sign_in);
@@ -20,6 +19,12 @@ crdt::Result<std::string> store_link(FeatureContext& context, const SignIn& sign
 }
 
 }  // namespace
+
+crdt::Result<void> may_sign_in(FeatureContext& context) {
+  if (!context.has_old_copy()) return {};
+  return crdt::Error(
+      "this peer has an old copy of its data, and signs nobody in; use another, or try later");
+}
 
 crdt::Result<Caller> admit_user(FeatureContext& context, const std::string& given) {
   using users::AccountStatus;

@@ -10,6 +10,9 @@
 
 namespace slack::oncall {
 
+// Fails, with a message for the user, while this peer must not make a link for anyone.
+[[nodiscard]] crdt::Result<void> may_sign_in(FeatureContext& context);
+
 // Returns the rights of a user, from what Slack and the operators last said. Fails, with a message
 // for that user or an operator, if the user is deactivated.
 [[nodiscard]] crdt::Result<Caller> admit_user(FeatureContext& context, const std::string& given);

@@ -299,7 +299,7 @@ class OnCallReview {
                std::string(provider.section->key) + '`'});
     }
     const auto ledger = peer_.document(provider.outbox_key());
-    // The value is not shown, because one from release 0.5.0 or earlier can quote a token.
+    // The value is not shown, because a stored one can quote a token.
     if (ledger && ledger->winner(kUnregisteredPath) != nullptr &&
         provider.registration != nullptr && provider.registration(peer_.settings)) {
       add({"failing-provider",
@@ -321,7 +321,7 @@ class OnCallReview {
     std::set<std::string> sections;
     for (const Provider& provider : providers()) {
       if (provider.section != nullptr && used_.contains(provider.name))
-        sections.insert("paging." + std::string(provider.section_in(peer_.settings)->key));
+        sections.emplace(provider.section_in(peer_.settings)->key);
     }
     for (Finding& finding : review_secret_marks(peer_, sections)) add(std::move(finding));
     for (const auto& [key, problem] : peer_.settings.of<PagingSettings>().shared.problems) {
@@ -425,18 +425,6 @@ void publish_zone_rules(FeatureContext& context, const std::string& zone) {
     if (stored != nullptr && unpack<ZoneRules>(stored->value).day == day) return;
     edit.write(path, pack(ZoneRules{day, hash_of_offsets(peer.utc_offset, zone, day)}));
   });
-}
-
-crdt::Result<void> require_release(const ApplyPreview& preview, Release release,
-                                   const std::string& path, std::string_view harm) {
-  const auto& has_older_peer = preview.peer->has_older_peer;
-  if (!has_older_peer || !has_older_peer("alerts", release.alerts)) return {};
-  if (harm.empty()) {
-    harm = release.alerts > kRelease04.alerts ? "would ignore this"
-                                              : "does not understand this, and would page nobody";
-  }
-  return crdt::Error(
-      crdt::concat(path, ": some peers run a release that ", harm, "; upgrade them first"));
 }
 
 }  // namespace slack::oncall

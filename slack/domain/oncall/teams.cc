@@ -10,8 +10,6 @@
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/typed_text.h"
 #include "slack/domain/oncall/entries/values.h"
-#include "slack/domain/oncall/references.h"
-#include "slack/domain/oncall/review.h"
 #include "slack/runtime/feature/shared_config.h"
 
 namespace slack::oncall {
@@ -64,48 +62,6 @@ crdt::Result<void> authorize_for_teams(OnCallSetup& setup, const std::set<std::s
       return crdt::Error("only an operator can set `" + std::string(key) + '`');
   }
   return {};
-}
-
-// What is already stored must not block an unrelated change, so only the file's people count.
-crdt::Result<void> admit_profiles(const ApplyPreview& preview) {
-  const nlohmann::json& listed = child(preview.file, "people");
-  if (listed.empty()) return {};
-  OnCallSetup setup(preview);
-  std::map<std::string, std::string> owners;  // By Slack id or e-mail address.
-  for (const std::string& name : setup.names(kPeopleKeys)) {
-    const std::string path = "$.people." + name;
-    const users::Profile& profile =
-        setup.people().profile(is_handle(name) ? PersonId::of_handle(name) : name);
-    for (const std::string& key :
-         {is_handle(name) ? profile.slack : name, to_lower(profile.email)}) {
-      const auto [owner, added] = owners.try_emplace(key, name);
-      if (added || key.empty() || !(listed.contains(name) || listed.contains(owner->second)))
-        continue;
-      return crdt::Error(path + ": " + owner->second + " has the same " +
-                         (key.find('@') == key.npos ? "Slack account" : "e-mail address"));
-    }
-    if (!listed.contains(name)) continue;
-    if (!is_handle(name) && !profile.slack.empty())
-      return crdt::Error(path +
-                         ".slack: only an entry that is named by a handle can have this key");
-  }
-  return {};
-}
-
-// Whether release 0.3.0 would ignore the entry.
-bool needs_teams(const std::string& section, const std::string& name, nlohmann::json value) {
-  if (!name.empty() && is_digit(name.front())) return true;
-  const auto entry = entry_at(crdt::concat("incident/", section, "/", name));
-  if (!entry || !value.is_object()) return false;
-  if (entry->family == kPeopleKeys) {
-    return is_handle(name) || true_at(value, "operator") || value.contains("name") ||
-           value.contains("email") || value.contains("zone");
-  }
-  bool is_new = entry->family == kTeamKeys || value.contains("name");
-  for_each_reference(*entry, value, [&](const Reference& one, nlohmann::json&) {
-    is_new |= one.kind->to == kTeamKeys;
-  });
-  return is_new;
 }
 
 }  // namespace
@@ -195,14 +151,28 @@ AuthorizeEdit authorize_manager(const PeerView& peer, const std::string& user) {
   };
 }
 
-crdt::Result<void> admit_people_and_teams(const ApplyPreview& preview) {
-  if (const auto admitted = admit_profiles(preview); !admitted) return admitted;
-  for (const auto& section : preview.file.items()) {
-    if (!section.value().is_object()) continue;
-    for (const auto& entry : section.value().items()) {
-      if (needs_teams(section.key(), entry.key(), entry.value()))
-        return require_release(preview, kRelease04, "$." + section.key() + '.' + entry.key());
+// What is already stored must not block an unrelated change, so only the file's people count.
+crdt::Result<void> admit_profiles(const ApplyPreview& preview) {
+  const nlohmann::json& listed = child(preview.file, "people");
+  if (listed.empty()) return {};
+  OnCallSetup setup(preview);
+  std::map<std::string, std::string> owners;  // By Slack id or e-mail address.
+  for (const std::string& name : setup.names(kPeopleKeys)) {
+    const std::string path = "$.people." + name;
+    const users::Profile& profile =
+        setup.people().profile(is_handle(name) ? PersonId::of_handle(name) : name);
+    for (const std::string& key :
+         {is_handle(name) ? profile.slack : name, to_lower(profile.email)}) {
+      const auto [owner, added] = owners.try_emplace(key, name);
+      if (added || key.empty() || !(listed.contains(name) || listed.contains(owner->second)))
+        continue;
+      return crdt::Error(path + ": " + owner->second + " has the same " +
+                         (key.find('@') == key.npos ? "Slack account" : "e-mail address"));
     }
+    if (!listed.contains(name)) continue;
+    if (!is_handle(name) && !profile.slack.empty())
+      return crdt::Error(path +
+                         ".slack: only an entry that is named by a handle can have this key");
   }
   return {};
 }

@@ -57,8 +57,7 @@ class Teams {
 
 // For SharedKey::authorize. A manager can change their team and what it owns, and can add people.
 [[nodiscard]] AuthorizeEdit authorize_manager(const PeerView& peer, const std::string& user);
-// For SharedKey::admit. Refuses people who share an account or an address, and whatever about
-// people, teams and names release 0.3.0 would not understand.
-[[nodiscard]] crdt::Result<void> admit_people_and_teams(const ApplyPreview& preview);
+// For SharedKey::admit. Refuses people who share an account or an address.
+[[nodiscard]] crdt::Result<void> admit_profiles(const ApplyPreview& preview);
 
 }  // namespace slack::oncall

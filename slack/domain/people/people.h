@@ -1,8 +1,8 @@
 // The replicated directory of Slack users, which supplies names while Slack is down.
 //
 // The document "person/<user>" has one entry for each installation that has asked Slack about the
-// user. The first is at the path "facts", which release 0.2.0 also reads and writes. The others are
-// at "via/<installation>". Sign-ins without Slack, and paging, rely on a stored AccountStatus.
+// user. The first is at the path "facts", and the others are at "via/<installation>".
+// Sign-ins without Slack, and paging, rely on a stored AccountStatus.
 #pragma once
 
 #include <chrono>

@@ -25,8 +25,8 @@ void vote_on_listed_contacts(crdt::Edit& edit, const ContactIds& before, const C
 void erase_contact_votes(crdt::Edit& edit);
 
 [[nodiscard]] bool is_removed_contact(const crdt::Document& person, const std::string& id);
-// Whether the votes apply to the operator's list. Releases up to 0.5.0 withdraw no vote when they
-// add a contact again, so their lists count as they are.
+// Whether the votes apply to the operator's list. One that was not stored together with its votes,
+// such as that of a preview, may have added a contact again, so it counts as it is.
 [[nodiscard]] bool heeds_contact_votes(const crdt::Document& person, const ContactIds& listed);
 
 }  // namespace slack::users

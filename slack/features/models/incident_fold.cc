@@ -11,7 +11,7 @@ namespace {
 
 constexpr Work kRecordsPerStep = 256;
 constexpr Work kWorkPerFold = 16;
-constexpr Work kWorkPerLegacyRequest = 3;  // Its text has to be parsed.
+constexpr Work kWorkPerStoredCommand = 3;  // Its text has to be parsed.
 
 // Returns the incident whose fold includes this document's events: the end of its chain of merges
 // if that lists the document as a source, or else the document itself.
@@ -105,7 +105,7 @@ crdt::Result<Work> IncidentFold::step(FeatureContext& context) {
              : static_cast<std::uint64_t>(unix_seconds(next_reader()->position));
   while (const auto activity = order_.take(complete_before)) {
     facts_->add(*activity);
-    if (activity->command) *work += kWorkPerLegacyRequest;
+    if (activity->command) *work += kWorkPerStoredCommand;
     *work += static_cast<Work>(activity->events.size() * totals_.size() / 4);
   }
   return work;

@@ -79,10 +79,9 @@ bool TokenStore::uninstall(const std::string& installation, crdt::WallTime time)
 }
 
 bool TokenStore::erase(const Account& account) {
-  // Releases up to 0.5.0 cannot read an empty value. None of them runs after a rotation.
-  const auto remove = [is_rotated = context_.slack().vault().is_rotated()](crdt::Edit& edit) {
-    if (!is_rotated) return edit.remove(kTokenPath);
-    edit.write(kTokenPath, {});
+  // A removal must leave an empty value. See sealed_values.h.
+  const auto remove = [](crdt::Edit& edit) {
+    if (!edit.document().at(kTokenPath).empty()) edit.write(kTokenPath, {});
   };
   return context_.update(account.key(documents::kSlackToken.prefix), context_.slack_time(), remove);
 }

@@ -20,8 +20,6 @@ class Vault {
   // is empty, decrypt() and redeem() accept nothing.
   explicit Vault(crdt::BytesView secrets) : secrets_(secrets) {}
 
-  [[nodiscard]] bool is_rotated() const { return secrets_.size() > kSecretBytes; }
-
   // XChaCha20-Poly1305. The nonce is a keyed hash of the input, so that a VM snapshot rollback
   // cannot reuse it for other data.
   [[nodiscard]] crdt::Bytes encrypt(std::string_view purpose, crdt::BytesView plain) const;

@@ -82,7 +82,7 @@ nlohmann::json to_json(const std::vector<Contact>& contacts) {
         {{contact.provider->name,
           contact.address.empty() ? nlohmann::json(true) : nlohmann::json(contact.address)},
          {"after", crdt::compact_duration(contact.after)}});
-    // Release 0.3.0 does not read a list that has this key.
+    // Stored lists are compared in this form, so the default must stay implicit.
     if (contact.overrides_urgency) list.back()["urgent_only"] = contact.is_urgent_only();
   }
   return list;

@@ -19,8 +19,9 @@
 namespace slack::oncall {
 namespace {
 
-// Release 0.3.0 knows only these units and the starts of their names.
-bool has_only_released_units(const std::string& text) {
+// A delay in these units, or the starts of their names, is stored as it was typed. With other units
+// here, a file that has been applied would differ from the stored values.
+bool has_only_plain_units(const std::string& text) {
   const auto size_of = [](std::string_view unit) -> std::int64_t {
     return std::ranges::any_of(
         std::array<std::string_view, 4>{"days", "hours", "minutes", "seconds"},
@@ -33,7 +34,7 @@ std::string respelled_delay(const std::string& typed) {
   std::string text(trim(typed));
   std::erase(text, ' ');
   const auto delay = crdt::parse_whole<std::chrono::seconds>(text);
-  return delay && !has_only_released_units(text) ? crdt::compact_duration(*delay) : typed;
+  return delay && !has_only_plain_units(text) ? crdt::compact_duration(*delay) : typed;
 }
 
 // No zone's name starts with a small letter, so this changes no valid name.

@@ -1,4 +1,4 @@
-// Rewrites what people type in on-call settings to the one form that every release reads.
+// Rewrites what people type in on-call settings to the form in which it is stored.
 #pragma once
 
 #include <nlohmann/json_fwd.hpp>

@@ -58,7 +58,7 @@ crdt::WallTime read_instant(const ValueReader& value) {
 std::chrono::seconds read_delay(const ValueReader& value, std::chrono::seconds min,
                                 std::chrono::seconds max) {
   std::string text = text_or_empty(value, 40);
-  std::erase(text, ' ');  // Released peers have stored values such as "3 600s".
+  std::erase(text, ' ');  // A stored value can be like "3 600s".
   const auto delay = crdt::parse_whole<std::chrono::seconds>(text);
   // Where that many months would fit, they may have been meant.
   const auto months = text.ends_with('M')

@@ -108,8 +108,7 @@ Findings check_followed_file(const nlohmann::json& response) {
   }
   if (state == "waiting") {
     findings.push_back({"unread-persona-file", "No peer has read " + url + " yet",
-                        "If this lasts, check that an upgraded peer with OAuth settings is ready",
-                        false});
+                        "If this lasts, check that a peer with OAuth settings is ready", false});
   }
   if (const std::string text = sample_summary(child(response, "problems")); !text.empty()) {
     findings.push_back({"incomplete-persona", url + " is applied, except for " + text,

@@ -1,6 +1,4 @@
 // Archiving the channels of resolved incidents.
-#include "slack/domain/changes/key_table.h"
-#include "slack/features.h"
 #include "tests/node/replica/services/shop.h"
 
 namespace tests::paging {
@@ -88,22 +86,6 @@ TEST_F(Archiving, ReportsARefusalAndTriesAgain) {
   team.slack.refuse("conversations.archive", "");
   pass(7h);
   EXPECT_TRUE(is_archived(channel));
-}
-
-TEST(ArchivingKey, IsRefusedWhileAnOlderPeerWouldIgnoreAllSettings) {
-  const slack::AppSettings settings;
-  const json file;
-  slack::PeerView peer{{}, settings};
-  const auto& keys = slack::app_hooks().shared_keys;
-  const auto key = std::ranges::find(keys, "incident/settings", &slack::SharedKey::key);
-  const auto admits = [&](const char* value, bool has_older_peer) {
-    peer.has_older_peer = [=](std::string_view, std::uint16_t) { return has_older_peer; };
-    return slack::changes::admit_keys({file, {{"incident/settings", value}}, &peer}, *key)
-        .has_value();
-  };
-  EXPECT_FALSE(admits(R"({"archive_after_days": 0})", true));
-  EXPECT_TRUE(admits(R"({"archive_after_days": 7})", false));
-  EXPECT_TRUE(admits(R"({"channel_prefix": "x-"})", true));
 }
 
 }  // namespace

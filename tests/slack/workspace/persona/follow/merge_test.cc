@@ -61,7 +61,7 @@ TEST(FollowMerge, ReachesTheFileAfterPeersAppliedDifferentVersions) {
   }
 }
 
-TEST(FollowMerge, RespectsADisconnectionThatAnOlderPeerStarted) {
+TEST(FollowMerge, RespectsAStoredDisconnectionThatLeftTheFollowedPairs) {
   FileMerge merge{true, {{":a:", {"A"}}}};
   User user;
   merge_file(merge, user);
