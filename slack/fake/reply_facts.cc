@@ -46,9 +46,9 @@ ReplyFacts read_reply(std::string_view body) {
     facts.added_label = rest->substr(0, rest->find(phrase::kLabelEnd));
   }
   if (std::ranges::any_of(phrase::kRefusals, has)) {
-    facts.kind = Answer::kRefused;
+    facts.kind = ReplyKind::kRefused;
   } else if (facts.added_label || has(text_key + phrase::kChanged + ' ')) {
-    facts.kind = Answer::kChanged;
+    facts.kind = ReplyKind::kChanged;
   }
   facts.tasks_known = read_tasks_known(body);
   facts.unknown_number = read_unknown_number(body);

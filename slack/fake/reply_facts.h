@@ -9,15 +9,15 @@
 
 namespace slack::fake {
 
-// What an answer means to the user who sent the command.
-enum class Answer {
+// What a reply means to the user who sent the command.
+enum class ReplyKind {
   kChanged,    // The reply reports a change.
   kUnchanged,  // A list, a question, or nothing to change.
   kRefused,    // The user should try again, on another peer.
 };
 
 struct ReplyFacts {
-  Answer kind = Answer::kUnchanged;
+  ReplyKind kind = ReplyKind::kUnchanged;
   std::optional<std::string> added_label;       // Of the first new task, such as "7b".
   std::optional<std::size_t> tasks_known;       // A list's total of the channel's tasks.
   std::optional<std::uint32_t> unknown_number;  // No task has this number, which has no suffix.

@@ -80,8 +80,8 @@ std::string SlackWorkspace::document_key(std::string_view channel) {
   return documents::kIncident.key(crdt::concat(kTeam, "/", channel));
 }
 
-Answer SlackWorkspace::classify_reply(int status, std::string_view body) {
-  return status == 200 ? read_reply(body).kind : Answer::kRefused;
+ReplyKind SlackWorkspace::classify_reply(int status, std::string_view body) {
+  return status == 200 ? read_reply(body).kind : ReplyKind::kRefused;
 }
 
 std::optional<std::string> SlackWorkspace::added_label(std::string_view body) {

@@ -57,7 +57,7 @@ class SlackWorkspace {
   [[nodiscard]] static crdt::RequestId request_id(std::uint64_t trigger);
   [[nodiscard]] static std::string document_key(std::string_view channel);
 
-  [[nodiscard]] static Answer classify_reply(int status, std::string_view body);
+  [[nodiscard]] static ReplyKind classify_reply(int status, std::string_view body);
 
   // Returns ReplyFacts::added_label.
   [[nodiscard]] static std::optional<std::string> added_label(std::string_view body);

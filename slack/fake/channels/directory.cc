@@ -102,29 +102,29 @@ std::string_view Directory::access_error(const std::string& id, bool writes) {
 }
 
 std::optional<json> Directory::call(std::string_view method, const json& arguments) {
-  using Answer = std::optional<json>;
+  using Handled = std::optional<json>;
   if (method == "conversations.create" || method == "users.conversations") {
     if (setup_.organization_install && string_at(arguments, "team_id").empty()) {
-      return Answer(refusal("missing_argument", "missing required field: team_id"));
+      return Handled(refusal("missing_argument", "missing required field: team_id"));
     }
-    return Answer(method == "users.conversations" ? list(arguments) : create(arguments));
+    return Handled(method == "users.conversations" ? list(arguments) : create(arguments));
   }
-  if (method == "conversations.open") return Answer(open(arguments));
+  if (method == "conversations.open") return Handled(open(arguments));
   const bool reads = method == "conversations.info" || method == "conversations.members";
   const bool joins = method == "conversations.join";
   const bool invites = method == "conversations.invite";
   if (!reads && !joins && !invites && method != "conversations.setTopic") return std::nullopt;
   SlackChannel* channel = find(string_at(arguments, "channel"));
-  if (!is_visible_to_bot(channel)) return Answer(refusal("channel_not_found"));
-  if (method == "conversations.members") return Answer(members(*channel, arguments));
-  if (reads) return Answer(json{{"ok", true}, {"channel", describe(*channel)}});
-  if (channel->archived) return Answer(refusal("is_archived"));
-  if (joins || invites) return Answer(joins ? join(*channel) : invite(*channel, arguments));
-  if (!channel->contains(kBotUserId)) return Answer(refusal("not_in_channel"));
+  if (!is_visible_to_bot(channel)) return Handled(refusal("channel_not_found"));
+  if (method == "conversations.members") return Handled(members(*channel, arguments));
+  if (reads) return Handled(json{{"ok", true}, {"channel", describe(*channel)}});
+  if (channel->archived) return Handled(refusal("is_archived"));
+  if (joins || invites) return Handled(joins ? join(*channel) : invite(*channel, arguments));
+  if (!channel->contains(kBotUserId)) return Handled(refusal("not_in_channel"));
   if (utf8_length(string_at(arguments, "topic")) > kTopicCharsMax)
-    return Answer(refusal("too_long"));
+    return Handled(refusal("too_long"));
   channel->topic = string_at(arguments, "topic");
-  return Answer(json{{"ok", true}, {"channel", describe(*channel)}});
+  return Handled(json{{"ok", true}, {"channel", describe(*channel)}});
 }
 
 json Directory::create(const json& arguments) {

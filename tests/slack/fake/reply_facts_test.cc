@@ -29,7 +29,7 @@ TEST(ReplyFacts, IncludeTheWinnerOfATie) {
 
 TEST(ReplyFacts, DistinguishAReadOnlyPeerFromOtherRefusals) {
   for (const std::string_view refusal : phrase::kRefusals) {
-    EXPECT_EQ(read_reply(refusal).kind, Answer::kRefused);
+    EXPECT_EQ(read_reply(refusal).kind, ReplyKind::kRefused);
     EXPECT_EQ(read_reply(refusal).read_only, refusal == phrase::kReadOnly);
   }
 }

@@ -8,7 +8,7 @@
 
 namespace {
 
-using slack::fake::Answer;
+using slack::fake::ReplyKind;
 using slack::fake::SlackWorkspace;
 
 const crdt::WallTime kPostedAt{std::chrono::seconds(1'790'000'000)};
@@ -31,12 +31,12 @@ TEST(SlackWorkspace, SignsWhatMusterTakesForASlashCommand) {
 }
 
 TEST(SlackWorkspace, TellsChangesFromAnswersFromRefusals) {
-  EXPECT_EQ(SlackWorkspace::classify_reply(200, R"({"text":"Added *#7b*"})"), Answer::kChanged);
-  EXPECT_EQ(SlackWorkspace::classify_reply(200, R"({"text":"Changed #7"})"), Answer::kChanged);
+  EXPECT_EQ(SlackWorkspace::classify_reply(200, R"({"text":"Added *#7b*"})"), ReplyKind::kChanged);
+  EXPECT_EQ(SlackWorkspace::classify_reply(200, R"({"text":"Changed #7"})"), ReplyKind::kChanged);
   EXPECT_EQ(SlackWorkspace::classify_reply(200, R"({"text":"Nothing changed #7"})"),
-            Answer::kUnchanged);
-  EXPECT_EQ(SlackWorkspace::classify_reply(401, "Refused"), Answer::kRefused);
-  EXPECT_EQ(SlackWorkspace::classify_reply(200, slack::phrase::kReadOnly), Answer::kRefused);
+            ReplyKind::kUnchanged);
+  EXPECT_EQ(SlackWorkspace::classify_reply(401, "Refused"), ReplyKind::kRefused);
+  EXPECT_EQ(SlackWorkspace::classify_reply(200, slack::phrase::kReadOnly), ReplyKind::kRefused);
   EXPECT_EQ(SlackWorkspace::added_label(R"({"text":"Added *#7b*"})"), "7b");
 }
 
