@@ -10,30 +10,36 @@
 
 namespace slack::models {
 
-class ModelFeature final : public Feature {
+class ModelFeature final : public Feature, private work::Worker {
  public:
   [[nodiscard]] ReadModels& models() { return models_; }
 
-  // The replayer reads changes to incidents from the log itself, when it needs them.
   [[nodiscard]] Manifest manifest() const override {
-    return {.name = "models",
-            .key_prefixes = {kModelDocumentPrefix, documents::kReplay.prefix, kSettingsDocument},
-            .initial_rows = 0,
-            .hooks = model_hooks()};
+    return {.name = "models", .initial_rows = 0, .hooks = model_hooks()};
   }
 
   void start(FeatureContext& context) override { models_.start(context); }
 
   [[nodiscard]] std::vector<Route> routes() override { return model_routes(models_); }
 
-  bool changed(FeatureContext&, std::string_view, std::uint64_t) override {
+  [[nodiscard]] work::Workers workers() override { return {this}; }
+
+ private:
+  // The replayer reads changes to incidents from the log itself, when it needs them.
+  [[nodiscard]] work::Prefixes follows() const override {
+    return {kModelDocumentPrefix, documents::kReplay.prefix, kSettingsDocument};
+  }
+
+  bool changed(const work::Change&) override {
     models_.catalog_changed();
     return true;
   }
 
-  std::optional<crdt::Instant> tick(FeatureContext&) override { return models_.tick(); }
+  std::optional<crdt::Instant> tick() override { return models_.tick(); }
 
- private:
+  // The catalog is read again after a restart.
+  [[nodiscard]] std::optional<std::uint64_t> oldest_row() const override { return std::nullopt; }
+
   ReadModels models_;
 };
 

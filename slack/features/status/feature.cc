@@ -62,11 +62,10 @@ Findings check_status_page(const nlohmann::json& response) {
   return findings;
 }
 
-class StatusFeature final : public Feature {
+class StatusFeature final : public Feature, private work::Worker {
  public:
   [[nodiscard]] Manifest manifest() const override {
     return {.name = "status",
-            .key_prefixes = {documents::kPublicIncident.prefix, kPageSettingsDocument},
             .initial_rows = 0,  // Site reads everything when it is first used.
             .hooks = {.shared_keys = {{.key = kPageSettingsKey,
                                        .validate = validate_single<read_page_settings>,
@@ -93,21 +92,7 @@ class StatusFeature final : public Feature {
     return routes;
   }
 
-  bool changed(FeatureContext&, std::string_view key, std::uint64_t) override {
-    site_->changed(key);
-    return true;
-  }
-
-  std::optional<crdt::Instant> tick(FeatureContext& context) override {
-    const crdt::Instant now = context.now().steady;
-    const auto page = site_->refresh();
-    if (!page) return now + work::kRepairWait;
-    std::optional<crdt::Instant> deadline = copy_->tick(*page);
-    if (!site_->record_new_components()) keep_earliest(deadline, now + work::kRepairWait);
-    if (*page != nullptr && !(*page)->settings.bucket.empty())
-      keep_earliest(deadline, now + ((*page)->valid_until - context.cluster_time()));
-    return deadline;
-  }
+  [[nodiscard]] work::Workers workers() override { return {this}; }
 
   [[nodiscard]] Backlog backlog() const override {
     return {
@@ -119,6 +104,30 @@ class StatusFeature final : public Feature {
   }
 
  private:
+  [[nodiscard]] work::Prefixes follows() const override {
+    return {documents::kPublicIncident.prefix, documents::kComponentStarts.prefix,
+            kPageSettingsDocument};
+  }
+
+  bool changed(const work::Change& change) override {
+    site_->changed(change.key);
+    return true;
+  }
+
+  std::optional<crdt::Instant> tick() override {
+    const crdt::Instant now = context_->now().steady;
+    const auto page = site_->refresh();
+    if (!page) return now + work::kRepairWait;
+    std::optional<crdt::Instant> deadline = copy_->tick(*page);
+    if (!site_->record_new_components()) keep_earliest(deadline, now + work::kRepairWait);
+    if (*page != nullptr && !(*page)->settings.bucket.empty())
+      keep_earliest(deadline, now + ((*page)->valid_until - context_->cluster_time()));
+    return deadline;
+  }
+
+  // Site reads everything when it is first used.
+  [[nodiscard]] std::optional<std::uint64_t> oldest_row() const override { return std::nullopt; }
+
   [[nodiscard]] std::size_t stale_count() const {
     const auto page = site_->refresh();
     if (!page || *page == nullptr) return 0;

@@ -34,7 +34,7 @@ void send_to_tracker(FeatureContext& context, const std::shared_ptr<TrackerExcha
     auto target = redirect_target(exchange->call.url, location);
     if (!target || ++exchange->redirects > kTrackerRedirectsMax) {
       return exchange->on_answer(
-          {Answer::Kind::kRefused,
+          {TrackerAnswer::Kind::kRefused,
            crdt::concat(exchange->connection.tracker->title, " redirects ",
                         target ? "too often" : "to another server, port or scheme",
                         ". Check the url")});
@@ -61,12 +61,12 @@ void find_site(FeatureContext& context, Connection& connection, OnTrackerAnswer 
   const Tracker& tracker = *connection.tracker;
   if (!matches_pattern(tracker.site_for_url, connection.settings.url)) return on_answer({});
   ask_tracker(context, connection, tracker.site, {},
-              [&connection, on_answer = std::move(on_answer)](const Answer& answer) {
-                if (answer.kind != Answer::Kind::kOk) return on_answer(answer);
+              [&connection, on_answer = std::move(on_answer)](const TrackerAnswer& answer) {
+                if (answer.kind != TrackerAnswer::Kind::kOk) return on_answer(answer);
                 std::string site = answer.value.is_string() ? answer.value.get<std::string>() : "";
                 if (site.ends_with('/')) site.pop_back();
                 if (!is_web_address(site)) {
-                  return on_answer({Answer::Kind::kRefused,
+                  return on_answer({TrackerAnswer::Kind::kRefused,
                                     connection.tracker->title + " did not name its site"});
                 }
                 connection.site = std::move(site);

@@ -10,7 +10,7 @@ namespace slack::tickets {
 
 inline constexpr int kTrackerRedirectsMax = 5;
 
-using OnTrackerAnswer = std::function<void(const Answer&)>;
+using OnTrackerAnswer = std::function<void(const TrackerAnswer&)>;
 
 // Repeats the request wherever the tracker redirects it within its own origin. kTrackerTimeout
 // covers all of that. REQUIRES a `request` that belongs to the connection's tracker.

@@ -141,8 +141,8 @@ work::Attempt Creator::start(const std::shared_ptr<Job>& job, work::Message::OnA
   run->is_settled = !run->is_in_doubt ||
                     now >= job->known_since + kAttemptSettles + connection->tracker->find_lag;
   run->values = marker_values(*connection, run->attempt.marker);
-  find_site(context_, run->connection, [this, run](const Answer& answer) {
-    answer.kind == Answer::Kind::kOk ? look(run, 1) : fail(run, answer);
+  find_site(context_, run->connection, [this, run](const TrackerAnswer& answer) {
+    answer.kind == TrackerAnswer::Kind::kOk ? look(run, 1) : fail(run, answer);
   });
   return {};
 }
@@ -153,12 +153,12 @@ void Creator::look(const RunPtr& run, int page) {
   run->values["since"] =
       page == 1 ? "2000-01-01T00:00:00Z" : timestamp_text(run->attempt.since - kTrackerClockError);
   ask(run, run->connection.tracker->find,
-      [this, run, page](const Answer& answer) { on_listed(run, page, answer); });
+      [this, run, page](const TrackerAnswer& answer) { on_listed(run, page, answer); });
 }
 
-void Creator::on_listed(const RunPtr& run, int page, const Answer& answer) {
+void Creator::on_listed(const RunPtr& run, int page, const TrackerAnswer& answer) {
   const Tracker& tracker = *run->connection.tracker;
-  if (answer.kind != Answer::Kind::kOk) return fail(run, answer);
+  if (answer.kind != TrackerAnswer::Kind::kOk) return fail(run, answer);
   if (!answer.value.is_array())
     return refuse(run, tracker.title + " did not list its tickets. Check the url");
   if (crdt::injected(crdt::Bug::kTicketIsNotLookedFor)) return find_project(run);
@@ -182,8 +182,8 @@ void Creator::find_project(const RunPtr& run) {
   const Tracker& tracker = *run->connection.tracker;
   if (!tracker.create.uses("project_id") && !tracker.create.uses("issue_type_id"))
     return announce(run);
-  ask(run, tracker.project, [this, run](const Answer& answer) {
-    if (answer.kind != Answer::Kind::kOk) return fail(run, answer);
+  ask(run, tracker.project, [this, run](const TrackerAnswer& answer) {
+    if (answer.kind != TrackerAnswer::Kind::kOk) return fail(run, answer);
     const auto values = project_in(run->connection, answer.value);
     if (!values) return refuse(run, values.error().message);
     run->values.insert(values->begin(), values->end());
@@ -209,11 +209,11 @@ void Creator::create(const RunPtr& run) {
     run->values[name] = std::move(value);
   if (run->omits_due) run->values["due"] = run->values["due_time"] = "";
   ask(run, run->connection.tracker->create,
-      [this, run](const Answer& answer) { on_created(run, answer); });
+      [this, run](const TrackerAnswer& answer) { on_created(run, answer); });
 }
 
-void Creator::on_created(const RunPtr& run, const Answer& answer) {
-  using Kind = Answer::Kind;
+void Creator::on_created(const RunPtr& run, const TrackerAnswer& answer) {
+  using Kind = TrackerAnswer::Kind;
   if (answer.kind == Kind::kOk) {
     if (const auto link = link_in(run->connection, answer.value)) return finish(run, *link);
     // Another attempt could create a ticket that cannot be recognized either.
@@ -266,10 +266,10 @@ void Creator::refuse(const RunPtr& run, const std::string& reason) {
   run->on_answer({});
 }
 
-void Creator::fail(const RunPtr& run, const Answer& answer) {
+void Creator::fail(const RunPtr& run, const TrackerAnswer& answer) {
   if (answer.is_refusal()) return refuse(run, answer.error);
   Outcome outcome{Outcome::Kind::kUnreachable, answer.public_error(), answer.wait};
-  if (answer.kind == Answer::Kind::kUnavailable) outcome.kind = Outcome::Kind::kUnavailable;
+  if (answer.kind == TrackerAnswer::Kind::kUnavailable) outcome.kind = Outcome::Kind::kUnavailable;
   if (answer.wait.count() > 0) outcome.kind = Outcome::Kind::kThrottled;
   run->on_answer(outcome);
 }

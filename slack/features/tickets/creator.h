@@ -12,7 +12,9 @@
 
 #include "slack/features/tickets/client.h"
 #include "slack/features/tickets/task_store.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/work/outbox.h"
+#include "slack/runtime/work/worker.h"
 
 namespace slack::tickets {
 
@@ -21,7 +23,7 @@ inline constexpr int kFindPagesMax = 20;
 // A tracker is assumed to execute a request within this time, or never.
 inline constexpr std::chrono::seconds kAttemptSettles{60};
 
-class Creator {
+class Creator final : public work::Worker {
  public:
   explicit Creator(FeatureContext& context);
 
@@ -33,7 +35,15 @@ class Creator {
   [[nodiscard]] bool has_waited(std::chrono::seconds time) const {
     return waiting() > 0 && context_.now().steady >= busy_since_ + time;
   }
-  [[nodiscard]] std::optional<crdt::Instant> tick();
+
+  [[nodiscard]] work::Prefixes follows() const override { return {documents::kTicketReceipts}; }
+  bool changed(const work::Change& change) override {
+    outbox_.receipt_stored(change.key);
+    return true;
+  }
+  [[nodiscard]] std::optional<crdt::Instant> tick() override;
+  // The index lists the waiting requests, and they are added again after a restart.
+  [[nodiscard]] std::optional<std::uint64_t> oldest_row() const override { return std::nullopt; }
 
  private:
   class Message;
@@ -51,11 +61,11 @@ class Creator {
   [[nodiscard]] work::Attempt start(const std::shared_ptr<Job>& job,
                                     work::Message::OnAnswer on_answer);
   void look(const RunPtr& run, int page);
-  void on_listed(const RunPtr& run, int page, const Answer& answer);
+  void on_listed(const RunPtr& run, int page, const TrackerAnswer& answer);
   void find_project(const RunPtr& run);
   void announce(const RunPtr& run);
   void create(const RunPtr& run);
-  void on_created(const RunPtr& run, const Answer& answer);
+  void on_created(const RunPtr& run, const TrackerAnswer& answer);
 
   // Ends the run and returns false, unless the task still needs the ticket, its text may leave, and
   // its attempts are those that the run knows.
@@ -63,7 +73,7 @@ class Creator {
   void close_attempt(const RunPtr& run);
   void finish(const RunPtr& run, const incident::TicketLink& link);
   void refuse(const RunPtr& run, const std::string& reason);
-  void fail(const RunPtr& run, const Answer& answer);
+  void fail(const RunPtr& run, const TrackerAnswer& answer);
   void ask(const RunPtr& run, const RequestTemplate& request, OnTrackerAnswer on_answer);
 
   FeatureContext& context_;

@@ -98,11 +98,11 @@ std::string login_of(const incident::TrackerSettings& settings) {
   return to_base64(settings.user + ':' + settings.token);
 }
 
-std::string refusal_text(const Connection& connection, Answer::Kind kind, const HttpResult& result,
-                         const nlohmann::json& body) {
+std::string refusal_text(const Connection& connection, TrackerAnswer::Kind kind,
+                         const HttpResult& result, const nlohmann::json& body) {
   const std::string& title = connection.tracker->title;
   // With another status, the body is about something else, such as a project that is not found.
-  if (kind == Answer::Kind::kBadToken && result.status != 401)
+  if (kind == TrackerAnswer::Kind::kBadToken && result.status != 401)
     return title + " refuses the token, which is wrong or has expired";
   std::vector<std::string> parts;
   for (const std::string& path : connection.tracker->reasons)
@@ -110,14 +110,15 @@ std::string refusal_text(const Connection& connection, Answer::Kind kind, const 
   HttpResult shown;
   shown.reason = reason_in(parts.empty() ? result.body : json_text(parts),
                            {connection.settings.token, login_of(connection.settings)});
-  const char* verb = kind == Answer::Kind::kBadToken    ? " refuses the token with"
-                     : kind == Answer::Kind::kThrottled ? " is at its rate limit, and answered"
-                                                        : " answered";
+  const char* verb = kind == TrackerAnswer::Kind::kBadToken ? " refuses the token with"
+                     : kind == TrackerAnswer::Kind::kThrottled
+                         ? " is at its rate limit, and answered"
+                         : " answered";
   return with_reason(crdt::concat(title, verb, " HTTP ", std::to_string(result.status)), shown);
 }
 
-Answer::Kind kind_of_answer(const HttpResult& result, const AnswerRule* rule) {
-  using Kind = Answer::Kind;
+TrackerAnswer::Kind kind_of_answer(const HttpResult& result, const AnswerRule* rule) {
+  using Kind = TrackerAnswer::Kind;
   const int status = result.status;
   const std::string_view means = rule == nullptr ? "status" : std::string_view(rule->means);
   const bool asks_to_wait = status == 403 && result.retry_after.count() > 0;
@@ -176,7 +177,7 @@ std::string Connection::identity() const {
   return to_string(hash).substr(0, 16);
 }
 
-std::string Answer::public_error() const { return std::string(without_reason(error)); }
+std::string TrackerAnswer::public_error() const { return std::string(without_reason(error)); }
 
 HttpCall call_for(const Connection& connection, const RequestTemplate& request, Values values) {
   const incident::TrackerSettings& settings = connection.settings;
@@ -234,16 +235,16 @@ std::string_view header_in(const HttpResult& result, std::string_view name) {
   return {};
 }
 
-Answer read_answer(const Connection& connection, const RequestTemplate& request,
-                   const HttpResult& result) {
-  using Kind = Answer::Kind;
+TrackerAnswer read_answer(const Connection& connection, const RequestTemplate& request,
+                          const HttpResult& result) {
+  using Kind = TrackerAnswer::Kind;
   const std::string& title = connection.tracker->title;
   if (result.status == 0)
     return {result.unsent ? Kind::kUnsent : Kind::kUnreachable,
             title + " did not answer: " + single_line(result.error)};
   const nlohmann::json body = parse_json(result.body).value_or(nullptr);
   const AnswerRule* rule = first_match(connection.tracker->errors, body, result);
-  Answer answer{.kind = kind_of_answer(result, rule), .wait = result.retry_after};
+  TrackerAnswer answer{.kind = kind_of_answer(result, rule), .wait = result.retry_after};
   if (answer.kind == Kind::kThrottled && answer.wait.count() <= 0)
     answer.wait = std::max(kThrottledWait, rule == nullptr ? kThrottledWait : rule->wait);
   answer.wait = std::min(answer.wait, kThrottledWaitMax);

@@ -31,7 +31,7 @@ struct Connection {
   [[nodiscard]] std::string identity() const;
 };
 
-struct Answer {
+struct TrackerAnswer {
   enum class Kind {
     kOk,
     kRefused,      // Repeating the request would not help.
@@ -74,8 +74,8 @@ enum class TicketState { kOpen, kDone, kCanceled, kMissing, kElsewhere };
                                                          std::string_view location);
 // `name` is in lower case. Returns "" if there is no such header.
 [[nodiscard]] std::string_view header_in(const HttpResult& result, std::string_view name);
-[[nodiscard]] Answer read_answer(const Connection& connection, const RequestTemplate& request,
-                                 const HttpResult& result);
+[[nodiscard]] TrackerAnswer read_answer(const Connection& connection,
+                                        const RequestTemplate& request, const HttpResult& result);
 // Returns nothing unless the ticket has an id, a name and a web address that are safe to show.
 [[nodiscard]] std::optional<incident::TicketLink> link_in(const Connection& connection,
                                                           const nlohmann::json& ticket);

@@ -26,12 +26,11 @@ constexpr std::chrono::hours kGivenUpAfter{72};
 constexpr std::chrono::hours kTriedForAtLeast{1};
 constexpr std::size_t kTrackerTestsMax = 2;  // At a time.
 
-class TicketFeature final : public Feature {
+// As a worker, it keeps the index current, and passes what it finds to the other two.
+class TicketFeature final : public Feature, private work::Worker {
  public:
   [[nodiscard]] Manifest manifest() const override {
     return {.name = "tickets",
-            .key_prefixes = {documents::kIncident.prefix, documents::kTickets.prefix,
-                             documents::kTicketReceipts},
             .initial_rows = 0,
             .counters = {{"tickets_created", "Tickets that were created or found for tasks."},
                          {"tickets_refused", "Requests for a ticket that were refused."},
@@ -58,22 +57,26 @@ class TicketFeature final : public Feature {
          [this](const RouteRequest&) { return list_findings(findings()); }}};
   }
 
-  bool changed(FeatureContext&, std::string_view key, std::uint64_t row) override {
-    if (key == documents::kTickets.prefix) poller_->observe();
-    if (key.starts_with(documents::kTicketReceipts)) creator_->outbox().receipt_stored(key);
-    if (!documents::kIncident.has(key)) return true;
+  [[nodiscard]] work::Workers workers() override { return {this, creator_.get(), poller_.get()}; }
+
+  [[nodiscard]] Backlog backlog() const override { return {creator_->waiting(), {}, {}}; }
+
+ private:
+  [[nodiscard]] work::Prefixes follows() const override { return {documents::kIncident.prefix}; }
+
+  bool changed(const work::Change& change) override {
     // Without a tracker, no incident is read. Setting one then reads them all.
     if (settings().kind.empty()) {
       if (!std::exchange(is_index_dropped_, true)) index_->set_complete(false);
       return true;
     }
     if (changed_.size() >= kChangedIncidentsMax) return false;
-    std::optional<std::uint64_t>& oldest = changed_[std::string(key)];
-    oldest = oldest.value_or(row);
+    std::optional<std::uint64_t>& oldest = changed_[std::string(change.key)];
+    oldest = oldest.value_or(change.row);
     return true;
   }
 
-  [[nodiscard]] std::optional<std::uint64_t> oldest_pending_row() const override {
+  [[nodiscard]] std::optional<std::uint64_t> oldest_row() const override {
     std::optional<std::uint64_t> oldest;
     for (const auto& [key, row] : changed_) {
       if (row) oldest = std::min(oldest.value_or(*row), *row);
@@ -81,21 +84,16 @@ class TicketFeature final : public Feature {
     return oldest;
   }
 
-  std::optional<crdt::Instant> tick(FeatureContext& context) override {
-    const crdt::Instant now = context.now().steady;
+  std::optional<crdt::Instant> tick() override {
+    const crdt::Instant now = context_->now().steady;
     if (adopted_ != settings()) adopt_settings();
     if (review_at_ && now >= *review_at_) review_waiting();
     if (now >= pass_at_ && (scan_ || !changed_.empty())) run_index_pass();
-    std::optional<crdt::Instant> deadline = creator_->tick();
-    keep_earliest(deadline, poller_->tick());
-    keep_earliest(deadline, review_at_);
+    std::optional<crdt::Instant> deadline = review_at_;
     if (scan_ || !changed_.empty()) keep_earliest(deadline, pass_at_);
     return deadline;
   }
 
-  [[nodiscard]] Backlog backlog() const override { return {creator_->waiting(), {}, {}}; }
-
- private:
   [[nodiscard]] const incident::TrackerSettings& settings() const {
     return context_->settings().of<incident::TrackerSettings>();
   }

@@ -28,12 +28,13 @@ void Poller::wake() {
   check_at_ = *idle_since_ + kRoundEvery;
 }
 
-void Poller::observe() {
+bool Poller::changed(const work::Change&) {
   const auto connection = Connection::of(context_.settings().of<incident::TrackerSettings>());
-  if (!connection) return;
+  if (!connection) return true;
   const std::uint64_t rounds = stored_status(*connection).rounds;
   if (std::exchange(rounds_seen_, rounds) != rounds && idle_since_)
     idle_since_ = context_.now().steady;
+  return true;
 }
 
 std::optional<crdt::Instant> Poller::tick() {
@@ -52,8 +53,8 @@ std::optional<crdt::Instant> Poller::tick() {
   if (pause.count() > 0 && pause <= kThrottledWaitMax) idle_since_ = now;
   if (now < turn || idle_since_ == now) return check_at_ = now + kTurnCheckEvery;
   Round& round = round_.emplace(Round{*connection, std::move(status), std::move(rows)});
-  find_site(context_, round.connection, [this, &round](const Answer& answer) {
-    answer.kind == Answer::Kind::kOk ? poll_task(round) : stop_round(round, answer);
+  find_site(context_, round.connection, [this, &round](const TrackerAnswer& answer) {
+    answer.kind == TrackerAnswer::Kind::kOk ? poll_task(round) : stop_round(round, answer);
   });
   return round_ ? std::nullopt : std::optional(check_at_);
 }
@@ -100,11 +101,11 @@ void Poller::poll_task(Round& round) {
 void Poller::poll_link(Round& round) {
   ask_tracker(context_, round.connection, round.connection.tracker->read,
               {{"ticket", round.links.at(round.states.size()).id}},
-              [this, &round](const Answer& answer) { on_read(round, answer); });
+              [this, &round](const TrackerAnswer& answer) { on_read(round, answer); });
 }
 
-void Poller::on_read(Round& round, const Answer& answer) {
-  using Kind = Answer::Kind;
+void Poller::on_read(Round& round, const TrackerAnswer& answer) {
+  using Kind = TrackerAnswer::Kind;
   // The id of a ticket from another tracker can be refused as malformed.
   const bool is_foreign = round.links.at(round.states.size()).tracker != round.status.tracker;
   const bool is_absent =
@@ -130,9 +131,9 @@ TicketState Poller::follow_link(Round& round, const nlohmann::json& ticket) {
   return state_of(round.connection, ticket);
 }
 
-void Poller::stop_round(Round& round, const Answer& answer) {
-  round.has_reached |=
-      answer.kind != Answer::Kind::kUnreachable && answer.kind != Answer::Kind::kUnsent;
+void Poller::stop_round(Round& round, const TrackerAnswer& answer) {
+  round.has_reached |= answer.kind != TrackerAnswer::Kind::kUnreachable &&
+                       answer.kind != TrackerAnswer::Kind::kUnsent;
   if (answer.wait.count() > 0) {
     work::Ledger ledger(context_, documents::kTickets.key());
     work::DestinationStatus shared = ledger.status();

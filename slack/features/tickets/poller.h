@@ -15,7 +15,9 @@
 
 #include "slack/features/tickets/client.h"
 #include "slack/features/tickets/index.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/hooks/finding.h"
+#include "slack/runtime/work/worker.h"
 
 namespace slack::tickets {
 
@@ -38,15 +40,19 @@ struct PollStatus {
   }
 };
 
-class Poller {
+class Poller final : public work::Worker {
  public:
   Poller(FeatureContext& context, TicketIndex& index) : context_(context), index_(index) {}
 
   // Call it when there may be a ticket to watch.
   void wake();
-  // Call it when the ledger's document has changed.
-  void observe();
-  [[nodiscard]] std::optional<crdt::Instant> tick();
+
+  [[nodiscard]] work::Prefixes follows() const override { return {documents::kTickets.prefix}; }
+  bool changed(const work::Change& change) override;
+  [[nodiscard]] std::optional<crdt::Instant> tick() override;
+  // The index lists the watched tickets.
+  [[nodiscard]] std::optional<std::uint64_t> oldest_row() const override { return std::nullopt; }
+
   [[nodiscard]] Findings findings(const Connection& connection) const;
 
  private:
@@ -65,9 +71,9 @@ class Poller {
   [[nodiscard]] std::deque<std::string> next_rows(const PollStatus& status) const;
   void poll_task(Round& round);
   void poll_link(Round& round);
-  void on_read(Round& round, const Answer& answer);
+  void on_read(Round& round, const TrackerAnswer& answer);
   [[nodiscard]] TicketState follow_link(Round& round, const nlohmann::json& ticket);
-  void stop_round(Round& round, const Answer& answer);
+  void stop_round(Round& round, const TrackerAnswer& answer);
   void conclude_task(Round& round);
   void end_round(Round& round, const std::string& error);
 

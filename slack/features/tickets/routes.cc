@@ -15,9 +15,9 @@ void test_listing(FeatureContext& context, const Connection& connection, const R
   Values values = marker_values(connection, "mustertest");
   values["since"] = timestamp_text(context.cluster_time());
   values["page"] = "1";
-  const auto on_result = [connection, respond](const Answer& answer) {
+  const auto on_result = [connection, respond](const TrackerAnswer& answer) {
     const Tracker& tracker = *connection.tracker;
-    if (answer.kind != Answer::Kind::kOk) return respond(test_result(false, answer.error));
+    if (answer.kind != TrackerAnswer::Kind::kOk) return respond(test_result(false, answer.error));
     if (!answer.value.is_array())
       return respond(test_result(false, tracker.title + " did not list its tickets"));
     respond(test_result(true, tracker.title + " accepts the token, and shows it the tickets of " +
@@ -60,8 +60,8 @@ void test_tracker(FeatureContext& context, const std::optional<Connection>& conn
                   const Respond& respond) {
   if (!connection) return respond(test_result(false, "No tracker is set"));
   if (connection->tracker->project.path.empty()) return test_listing(context, *connection, respond);
-  const auto on_result = [&context, tested = *connection, respond](const Answer& answer) {
-    if (answer.kind != Answer::Kind::kOk) return respond(test_result(false, answer.error));
+  const auto on_result = [&context, tested = *connection, respond](const TrackerAnswer& answer) {
+    if (answer.kind != TrackerAnswer::Kind::kOk) return respond(test_result(false, answer.error));
     const auto project = project_in(tested, answer.value);
     if (!project) return respond(test_result(false, project.error().message));
     test_listing(context, tested, respond);

@@ -57,7 +57,7 @@ nlohmann::json endpoint_json(const std::string& name, const work::DestinationSta
 RouteResponse list_endpoints(FeatureContext& context,
                              const std::function<std::size_t(const std::string& name)>& waiting) {
   std::map<std::string, work::DestinationStatus> statuses;
-  const std::vector<OtherPeer> others = context.peer_facts(0).others;
+  const std::vector<OtherPeer> others = context.peer_facts().others;
   for (const std::string& key :
        context.document_keys(documents::kWebhook.prefix, "", kLedgersListedMax)) {
     const std::string name(documents::kWebhook.name_in(key));
@@ -117,7 +117,7 @@ class ListingFeature final : public Feature {
   std::map<std::string, const Feature*> endpoints_;
 };
 
-class EndpointFeature final : public Feature {
+class EndpointFeature final : public Feature, private work::Worker {
  public:
   EndpointFeature(const WebhookEndpoint& endpoint, const work::OutboxPolicy& policy,
                   ListingFeature& listing)
@@ -128,12 +128,7 @@ class EndpointFeature final : public Feature {
         policy_(policy),
         listing_(listing) {}
 
-  [[nodiscard]] Manifest manifest() const override {
-    return {.name = feature_name_,
-            .version = 2,  // Version 1 ignores hand-overs, so it must not be an owner.
-            .key_prefixes = {documents::kActivityRecords, documents::kAlertHistory.prefix,
-                             ledger_key_, receipt_prefix_}};
-  }
+  [[nodiscard]] Manifest manifest() const override { return {.name = feature_name_, .version = 2}; }
 
   void start(FeatureContext& context) override {
     const auto count = [this](work::OutboxEvent event) { listing_.count(event); };
@@ -142,35 +137,43 @@ class EndpointFeature final : public Feature {
     collector_.emplace(*pipeline_);
   }
 
-  bool changed(FeatureContext& context, std::string_view key, std::uint64_t row) override {
-    if (key.starts_with(documents::kActivityRecords)) {
-      return refresh(context) && collector_->collect(key, row);
-    }
-    if (documents::kAlertHistory.has(key))
-      return refresh(context) && collect_alert_events(*pipeline_, cursor_, std::string(key), row);
-    if (key == ledger_key_) subscribed_ = false;  // Another peer may have subscribed earlier.
-    if (key.starts_with(receipt_prefix_)) pipeline_->outbox.receipt_stored(key);
-    return true;
-  }
-
-  [[nodiscard]] std::optional<std::uint64_t> oldest_pending_row() const override {
-    return collector_->oldest_row();
-  }
-
-  std::optional<crdt::Instant> tick(FeatureContext& context) override {
-    if (!refresh(context)) return context.now().steady + work::kRepairWait;
-    std::optional<crdt::Instant> deadline = collector_->tick();
-    keep_earliest(deadline, pipeline_->outbox.tick());
-    return deadline;
-  }
+  [[nodiscard]] work::Workers workers() override { return {this}; }
 
   [[nodiscard]] Backlog backlog() const override {
     return {pipeline_->outbox.deliveries().size(), {}, {}};
   }
 
  private:
+  [[nodiscard]] work::Prefixes follows() const override {
+    return {documents::kActivityRecords, documents::kAlertHistory.prefix, ledger_key_,
+            receipt_prefix_};
+  }
+
+  bool changed(const work::Change& change) override {
+    const auto [key, row] = change;
+    if (key.starts_with(documents::kActivityRecords))
+      return refresh() && collector_->collect(key, row);
+    if (documents::kAlertHistory.has(key))
+      return refresh() && collect_alert_events(*pipeline_, cursor_, std::string(key), row);
+    if (key == ledger_key_) subscribed_ = false;  // Another peer may have subscribed earlier.
+    if (key.starts_with(receipt_prefix_)) pipeline_->outbox.receipt_stored(key);
+    return true;
+  }
+
+  [[nodiscard]] std::optional<std::uint64_t> oldest_row() const override {
+    return collector_->oldest_row();
+  }
+
+  std::optional<crdt::Instant> tick() override {
+    if (!refresh()) return pipeline_->now() + work::kRepairWait;
+    std::optional<crdt::Instant> deadline = collector_->tick();
+    keep_earliest(deadline, pipeline_->outbox.tick());
+    return deadline;
+  }
+
   // Adopts reloaded settings. Returns false if the endpoint is gone or its ledger is corrupt.
-  bool refresh(FeatureContext& context) {
+  bool refresh() {
+    FeatureContext& context = pipeline_->context;
     const auto& endpoints = context.settings().of<WebhookEndpoints>();
     const auto endpoint = std::ranges::find(endpoints, name_, &WebhookEndpoint::name);
     if (endpoint == endpoints.end()) return false;
@@ -193,7 +196,7 @@ class EndpointFeature final : public Feature {
   }
 
   std::string name_;
-  // The manifest refers to these three.
+  // The manifest and follows() refer to these three.
   std::string feature_name_;
   std::string ledger_key_;
   std::string receipt_prefix_;

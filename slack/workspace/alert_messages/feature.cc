@@ -33,7 +33,7 @@ struct AlertChannel {
   crdt::Instant planned_at = crdt::Instant::min();
 };
 
-class ChannelKeeper {
+class ChannelKeeper final : public work::Worker {
  public:
   explicit ChannelKeeper(FeatureContext& context)
       : context_(context),
@@ -41,7 +41,15 @@ class ChannelKeeper {
         workspaces_(context),
         channels_(context, {.rests = true, .owner_prefix = documents::kBoard.prefix}) {}
 
-  void changed(std::string_view key) {
+  [[nodiscard]] work::Prefixes follows() const override {
+    return {documents::kKeyedAlert.prefix,   documents::kGroupedAlert.prefix,
+            documents::kShared.prefix,       documents::kAlertMessages.prefix,
+            documents::kServicePages.prefix, documents::kIncident.prefix,
+            documents::kNotices.prefix};
+  }
+
+  bool changed(const work::Change& change) override {
+    const std::string_view key = change.key;
     if (alerts::is_record_key(key)) {
       roster_.record_changed(std::string(key));
     } else if (documents::kShared.has(key)) {
@@ -53,13 +61,17 @@ class ChannelKeeper {
         if (item.state.homes.contains(*id)) schedule(channel);
       }
     }
+    return true;
   }
 
-  std::optional<crdt::Instant> tick() {
+  // The roster finds the open alerts after a restart.
+  [[nodiscard]] std::optional<std::uint64_t> oldest_row() const override { return std::nullopt; }
+
+  std::optional<crdt::Instant> tick() override {
     if (!std::exchange(is_started_, true)) {
       for (const std::string& key :
            context_.document_keys(documents::kAlertMessages.prefix, {}, SIZE_MAX))
-        changed(key);
+        changed({key});
     }
     roster_.catch_up();
     for (const std::string& channel : roster_.take_changed()) schedule(channel);
@@ -160,12 +172,7 @@ class AlertMessageFeature final : public SlackFeature {
  public:
   // The roster finds what is older than the cursor.
   [[nodiscard]] Manifest manifest() const override {
-    return {.name = "alert_messages",
-            .key_prefixes = {documents::kKeyedAlert.prefix, documents::kGroupedAlert.prefix,
-                             documents::kShared.prefix, documents::kAlertMessages.prefix,
-                             documents::kServicePages.prefix, documents::kIncident.prefix,
-                             documents::kNotices.prefix},
-            .initial_rows = 0};
+    return {.name = "alert_messages", .initial_rows = 0};
   }
 
   [[nodiscard]] SlackManifest slack_manifest() const override {
@@ -178,12 +185,7 @@ class AlertMessageFeature final : public SlackFeature {
     keeper_ = std::make_unique<ChannelKeeper>(context);
   }
 
-  bool changed(FeatureContext&, std::string_view key, std::uint64_t) override {
-    keeper_->changed(key);
-    return true;
-  }
-
-  std::optional<crdt::Instant> tick(FeatureContext&) override { return keeper_->tick(); }
+  [[nodiscard]] work::Workers workers() override { return {keeper_.get()}; }
 
   [[nodiscard]] Backlog backlog() const override { return keeper_->backlog(); }
 

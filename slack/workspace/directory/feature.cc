@@ -2,12 +2,9 @@
 
 #include <algorithm>
 
-#include "crdt/base/deadline.h"
 #include "slack/base/ids/slack_id.h"
 #include "slack/domain/oncall/admission.h"
-#include "slack/domain/oncall/names.h"
 #include "slack/domain/oncall/setup.h"
-#include "slack/domain/people/oidc_settings.h"
 #include "slack/domain/people/people_list.h"
 #include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/sign_in.h"
@@ -28,13 +25,11 @@ struct SignInCheck {
   bool begun = false;
 };
 
-class DirectoryFeature final : public SlackFeature {
+// As a worker, it checks the users who have signed in.
+class DirectoryFeature final : public SlackFeature, private work::Worker {
  public:
   [[nodiscard]] Manifest manifest() const override {
-    return {.name = "directory",
-            .key_prefixes = {documents::kSignIns.prefix, users::kPeopleEntries,
-                             oncall::kScheduleEntries, documents::kSchedule.prefix},
-            .initial_rows = 10'000};  // As for boards.
+    return {.name = "directory", .initial_rows = 10'000};  // As for boards.
   }
 
   [[nodiscard]] SlackManifest slack_manifest() const override {
@@ -50,34 +45,32 @@ class DirectoryFeature final : public SlackFeature {
     signed_in_.emplace(context, work::QueuePolicy{});
   }
 
-  bool changed(FeatureContext& context, std::string_view key, std::uint64_t row) override {
-    if (key.starts_with(oncall::kScheduleEntries) || documents::kSchedule.has(key)) {
-      groups_->changed(std::string(key.substr(key.rfind('/') + 1)));
-      return true;
-    }
-    members_->hurry();
+  [[nodiscard]] work::Workers workers() override { return {this, &*members_, &*groups_}; }
+
+ private:
+  [[nodiscard]] work::Prefixes follows() const override {
+    return {kUserSignInPrefix, users::kPeopleEntries};
+  }
+
+  bool changed(const work::Change& change) override {
+    const auto [key, row] = change;
     const std::string_view prefix =
         key.starts_with(users::kPeopleEntries) ? users::kPeopleEntries : kUserSignInPrefix;
-    if (!key.starts_with(prefix) || !is_slack_id(key.substr(prefix.size()))) return true;
+    if (!is_slack_id(key.substr(prefix.size()))) return true;
     const std::string user(key.substr(prefix.size()));
     signed_in_->set_row(user, row);
-    signed_in_->wait_until(user, context.now().steady + work::kOwnerWait);
+    signed_in_->wait_until(user, context_->now().steady + work::kOwnerWait);
     return true;
   }
 
-  [[nodiscard]] std::optional<std::uint64_t> oldest_pending_row() const override {
+  [[nodiscard]] std::optional<std::uint64_t> oldest_row() const override {
     return signed_in_->oldest_row();
   }
 
-  std::optional<crdt::Instant> tick(FeatureContext& context) override {
-    if (!context.settings().of<OidcSettings>().issuer.empty()) members_->hurry();
-    auto deadline = signed_in_->run([this](const std::string& user) { check(user); });
-    keep_earliest(deadline, members_->tick());
-    keep_earliest(deadline, groups_->tick());
-    return deadline;
+  std::optional<crdt::Instant> tick() override {
+    return signed_in_->run([this](const std::string& user) { check(user); });
   }
 
- private:
   // Asks Slack about a user whose session has begun or been renewed, because the event about a
   // deactivation can be lost.
   void check(const std::string& user) {

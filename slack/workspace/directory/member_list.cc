@@ -39,6 +39,7 @@ void MemberList::hurry() {
 
 std::optional<crdt::Instant> MemberList::tick() {
   const crdt::Instant now = context_.now().steady;
+  if (!context_.settings().of<OidcSettings>().issuer.empty()) hurry();
   if (calling_) return std::nullopt;
   if (!next_round_) next_round_ = now + kFirstRoundAfter;
   if (now < *next_round_) return next_round_;

@@ -8,13 +8,16 @@
 #include <string>
 #include <vector>
 
+#include "slack/domain/people/people_list.h"
+#include "slack/runtime/feature/documents.h"
+#include "slack/runtime/work/worker.h"
 #include "slack/workspace/feature/workspaces.h"
 
 namespace slack::directory {
 
 inline constexpr std::string_view kDirectoryOwnerKey = "directory";
 
-class MemberList {
+class MemberList final : public work::Worker {
  public:
   // Of one workspace. Further members are stored once they take part in an incident.
   static constexpr std::size_t kMembersMax = 5'000;
@@ -25,11 +28,20 @@ class MemberList {
 
   explicit MemberList(FeatureContext& context) : context_(context) {}
 
-  // Starts the first round now. Call it when names may soon be needed without Slack.
-  void hurry();
-  [[nodiscard]] std::optional<crdt::Instant> tick();
+  [[nodiscard]] work::Prefixes follows() const override {
+    return {documents::kSignIns.prefix, users::kPeopleEntries};
+  }
+  bool changed(const work::Change&) override {
+    hurry();
+    return true;
+  }
+  [[nodiscard]] std::optional<crdt::Instant> tick() override;
+  // A change only brings the first round forward.
+  [[nodiscard]] std::optional<std::uint64_t> oldest_row() const override { return std::nullopt; }
 
  private:
+  // Starts the first round now, because names may soon be needed without Slack.
+  void hurry();
   void start_round();
   void read_page();
   void take_page(const ApiOutcome& outcome);

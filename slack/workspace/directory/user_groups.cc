@@ -28,20 +28,21 @@ constexpr std::chrono::minutes kGroupRecheckEvery{15};
 UserGroups::UserGroups(FeatureContext& context)
     : context_(context), queue_(context, {.items_per_pass = 4, .rests = true}) {}
 
-void UserGroups::changed(const std::string& schedule) {
+bool UserGroups::changed(const work::Change& change) {
+  const std::string schedule(change.key.substr(change.key.rfind('/') + 1));
   users::SharedReader reader(users::view_of(context_));
   const std::string present = oncall::present_name(reader, oncall::kScheduleKeys, schedule);
   const auto stored =
       parse_stored(reader.value(oncall::kScheduleKeys, present), oncall::read_schedule);
   if (const auto earlier = groups_.extract(schedule))
     queue_.wait_until(earlier.mapped(), context_.now().steady);
-  if (!stored || stored->slack_group.empty()) return;
-  queue_.wait_until(groups_[present] = stored->slack_group, context_.now().steady);
+  if (stored && !stored->slack_group.empty())
+    queue_.wait_until(groups_[present] = stored->slack_group, context_.now().steady);
+  return true;
 }
 
 std::optional<crdt::Instant> UserGroups::tick() {
-  for (const std::string& key : scan_.next(context_))
-    changed(key.substr(oncall::kScheduleEntries.size()));
+  for (const std::string& key : scan_.next(context_)) changed({key});
   if (!scan_.done()) return context_.now().steady + work::kSlicePause;
   return queue_.run([this](const std::string& group) { examine(group); });
 }

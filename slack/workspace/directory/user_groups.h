@@ -7,18 +7,25 @@
 #include <string>
 
 #include "slack/domain/oncall/names.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/work/queue.h"
+#include "slack/runtime/work/worker.h"
 #include "slack/workspace/feature/slack_services.h"
 
 namespace slack::directory {
 
-class UserGroups {
+class UserGroups final : public work::Worker {
  public:
   explicit UserGroups(FeatureContext& context);
 
-  // For a change to the schedule, its overrides or its latest handoff.
-  void changed(const std::string& schedule);
-  [[nodiscard]] std::optional<crdt::Instant> tick();
+  // A schedule, or its overrides and its latest handoff.
+  [[nodiscard]] work::Prefixes follows() const override {
+    return {oncall::kScheduleEntries, documents::kSchedule.prefix};
+  }
+  bool changed(const work::Change& change) override;
+  [[nodiscard]] std::optional<crdt::Instant> tick() override;
+  // It scans the schedules after a restart.
+  [[nodiscard]] std::optional<std::uint64_t> oldest_row() const override { return std::nullopt; }
 
  private:
   struct Update {

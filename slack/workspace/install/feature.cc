@@ -34,7 +34,6 @@ class InstallFeature final : public SlackFeature {
 
   [[nodiscard]] Manifest manifest() const override {
     return {.name = "install",
-            .key_prefixes = {documents::kSlackToken.prefix},
             .initial_rows = 0,  // TokenKeeper scans the store.
             .counters = {{"oauth_grants", "Installations and user consents."},
                          {"oauth_refreshes", "Tokens rotated."}}};
@@ -76,12 +75,7 @@ class InstallFeature final : public SlackFeature {
     return {.overload = stored ? Overload::kNone : Overload::kRetry};
   }
 
-  bool changed(FeatureContext&, std::string_view key, std::uint64_t) override {
-    keeper_->changed(key);
-    return true;
-  }
-
-  std::optional<crdt::Instant> tick(FeatureContext&) override { return keeper_->tick(); }
+  [[nodiscard]] work::Workers workers() override { return {&*keeper_}; }
 
   [[nodiscard]] Backlog backlog() const override { return keeper_->backlog(); }
 

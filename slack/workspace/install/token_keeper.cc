@@ -34,12 +34,13 @@ TokenKeeper::TokenKeeper(FeatureContext& context)
                                                           refresh_target(lane.installation));
                        }}) {}
 
-void TokenKeeper::changed(std::string_view key) {
-  const auto account = Account::from_key(documents::kSlackToken.prefix, key);
-  if (!account) return;
+bool TokenKeeper::changed(const work::Change& change) {
+  const auto account = Account::from_key(documents::kSlackToken.prefix, change.key);
+  if (!account) return true;
   // The bot's document records an uninstallation, which affects the users' tokens too.
   if (*account == account->bot()) scan_ = work::KeyScan(documents::kSlackToken.prefix);
   queue_.wait_until(*account, context_.now().steady);
+  return true;
 }
 
 std::optional<crdt::Instant> TokenKeeper::tick() {

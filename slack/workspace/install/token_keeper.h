@@ -11,16 +11,21 @@
 #include "slack/runtime/feature/backlog.h"
 #include "slack/runtime/feature/documents.h"
 #include "slack/runtime/work/queue.h"
+#include "slack/runtime/work/worker.h"
 #include "slack/workspace/feature/token_store.h"
 
 namespace slack::install {
 
-class TokenKeeper {
+class TokenKeeper final : public work::Worker {
  public:
   explicit TokenKeeper(FeatureContext& context);
 
-  void changed(std::string_view key);
-  [[nodiscard]] std::optional<crdt::Instant> tick();
+  [[nodiscard]] work::Prefixes follows() const override { return {documents::kSlackToken.prefix}; }
+  bool changed(const work::Change& change) override;
+  [[nodiscard]] std::optional<crdt::Instant> tick() override;
+  // It scans the store after a restart.
+  [[nodiscard]] std::optional<std::uint64_t> oldest_row() const override { return std::nullopt; }
+
   [[nodiscard]] Backlog backlog() const;
 
  private:

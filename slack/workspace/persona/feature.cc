@@ -38,10 +38,7 @@ class PersonaFeature final : public SlackFeature {
  public:
   [[nodiscard]] Manifest manifest() const override {
     return {.name = "persona",
-            .version = 2,  // Version 1 follows no file and checks no emoji.
-            .key_prefixes = {documents::kPersonas.prefix, documents::kPicture.prefix,
-                             documents::kSlackToken.prefix, documents::kResponder.prefix,
-                             kFollowDocument},
+            .version = 2,
             .initial_rows = 0,  // Examiner scans the store.
             .counters = {{"persona_requests", "Status changes queued."},
                          {"persona_requests_deferred", "Status changes refused by a full queue."},
@@ -102,19 +99,8 @@ class PersonaFeature final : public SlackFeature {
     return {.overload = record_user_change(context, parts_->store, account, *event, change)};
   }
 
-  bool changed(FeatureContext&, std::string_view key, std::uint64_t) override {
-    parts_->examiner.changed(key);
-    parts_->follower.changed(key);
-    return true;
-  }
-
-  std::optional<crdt::Instant> tick(FeatureContext& context) override {
-    std::optional<crdt::Instant> deadline = parts_->examiner.tick();
-    keep_earliest(deadline, parts_->follower.tick());
-    if (parts_->onboarding.work())
-      keep_earliest(deadline, context.now().steady + work::kSlicePause);
-    keep_earliest(deadline, parts_->emoji.tick());
-    return deadline;
+  [[nodiscard]] work::Workers workers() override {
+    return {&parts_->examiner, &parts_->follower, &parts_->onboarding, &parts_->emoji};
   }
 
   [[nodiscard]] Backlog backlog() const override {

@@ -24,17 +24,14 @@ constexpr std::chrono::minutes kAbandonedAfter{10};
 constexpr std::chrono::seconds kStopAbandonedAfter{30};
 constexpr std::chrono::seconds kCleanerStagger{15};
 
-class SelftestFeature final : public SlackFeature {
+class SelftestFeature final : public SlackFeature, private work::Worker {
  public:
   SelftestFeature(AppNeeds app, std::shared_ptr<alerts::PageDirectory> pages)
       : app_(std::move(app)), pages_(std::move(pages)) {}
 
   [[nodiscard]] Manifest manifest() const override {
-    return {.name = "selftest",
-            .key_prefixes = {documents::kSelftestRuns.prefix},
-            .initial_rows = 0,
-            .is_announced = false,
-            .hooks = {.requests_max = 1}};
+    return {
+        .name = "selftest", .initial_rows = 0, .is_announced = false, .hooks = {.requests_max = 1}};
   }
 
   [[nodiscard]] SlackManifest slack_manifest() const override {
@@ -81,12 +78,23 @@ class SelftestFeature final : public SlackFeature {
     return {};
   }
 
-  bool changed(FeatureContext&, std::string_view, std::uint64_t) override {
+  [[nodiscard]] work::Workers workers() override { return {this}; }
+
+ private:
+  [[nodiscard]] work::Prefixes follows() const override {
+    return {documents::kSelftestRuns.prefix};
+  }
+
+  bool changed(const work::Change&) override {
     is_stale_ = true;
     return true;
   }
 
-  std::optional<crdt::Instant> tick(FeatureContext& context) override {
+  // The runs are read again after a restart.
+  [[nodiscard]] std::optional<std::uint64_t> oldest_row() const override { return std::nullopt; }
+
+  std::optional<crdt::Instant> tick() override {
+    FeatureContext& context = *context_;
     const crdt::Instant now = context.now().steady;
     is_stale_ |= driver_.has_value();
     if (driver_ && !driver_->advance()) driver_.reset();
@@ -104,7 +112,6 @@ class SelftestFeature final : public SlackFeature {
     return driver_ ? now + kDriveEvery : deadline;
   }
 
- private:
   [[nodiscard]] Script script_of(const Plan& plan) const {
     return make_script(app_, plan.has_slack, pages_);
   }

@@ -21,15 +21,16 @@ std::string pair_problem(const std::string& user, const std::string& emoji,
 
 }  // namespace
 
-void Follower::changed(std::string_view key) {
-  if (key == kFollowDocument) source_known_ = false;
-  if (!session_) return;
+bool Follower::changed(const work::Change& change) {
+  if (change.key == kFollowDocument) source_known_ = false;
+  if (!session_) return true;
   for (const std::string_view prefix :
        {documents::kPersonas.prefix, documents::kSlackToken.prefix}) {
-    const auto account = Account::from_key(prefix, key);
+    const auto account = Account::from_key(prefix, change.key);
     if (account && *account != account->bot() && account->installation == session_->reader->team())
       session_->touched.insert(account->user);
   }
+  return true;
 }
 
 std::optional<crdt::Instant> Follower::tick() {

@@ -10,22 +10,29 @@
 #include <optional>
 #include <set>
 #include <string>
-#include <string_view>
 
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/work/backoff.h"
 #include "slack/runtime/work/key_scan.h"
+#include "slack/runtime/work/worker.h"
 #include "slack/workspace/persona/follow/merge.h"
 #include "slack/workspace/persona/follow/reader.h"
+#include "slack/workspace/persona/follow/source.h"
 #include "slack/workspace/persona/model/store.h"
 
 namespace slack::persona {
 
-class Follower {
+class Follower final : public work::Worker {
  public:
   Follower(FeatureContext& context, PersonaStore& store) : context_(context), store_(store) {}
 
-  void changed(std::string_view key);
-  [[nodiscard]] std::optional<crdt::Instant> tick();
+  [[nodiscard]] work::Prefixes follows() const override {
+    return {kFollowDocument, documents::kPersonas.prefix, documents::kSlackToken.prefix};
+  }
+  bool changed(const work::Change& change) override;
+  [[nodiscard]] std::optional<crdt::Instant> tick() override;
+  // The first poll after a restart merges all users.
+  [[nodiscard]] std::optional<std::uint64_t> oldest_row() const override { return std::nullopt; }
 
  private:
   enum class Phase { kResting, kPolling, kMerging };

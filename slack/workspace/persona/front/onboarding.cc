@@ -3,6 +3,7 @@
 #include <nlohmann/json.hpp>
 #include <utility>
 
+#include "slack/runtime/work/key_scan.h"
 #include "slack/workspace/feature/token_store.h"
 #include "slack/workspace/persona/model/problems.h"
 
@@ -66,7 +67,7 @@ void Onboarding::respond_with_warnings(const std::string& team, std::set<std::st
   });
 }
 
-bool Onboarding::work() {
+std::optional<crdt::Instant> Onboarding::tick() {
   for (int i = 0; i < kOnboardingSlice && !jobs_.empty(); ++i) {
     if (auto response = step(jobs_.front())) {
       const OnboardRequest& request = jobs_.front().request;
@@ -75,7 +76,8 @@ bool Onboarding::work() {
       jobs_.pop_front();
     }
   }
-  return !jobs_.empty();
+  if (jobs_.empty()) return std::nullopt;
+  return context_.now().steady + work::kSlicePause;
 }
 
 std::optional<RouteResponse> Onboarding::step(Job& job) {

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "slack/runtime/feature/route.h"
+#include "slack/runtime/work/worker.h"
 #include "slack/workspace/persona/model/emoji_catalog.h"
 #include "slack/workspace/persona/model/store.h"
 
@@ -21,7 +22,7 @@ struct OnboardRequest {
   Audit audit;
 };
 
-class Onboarding {
+class Onboarding final : public work::Ticker {
  public:
   Onboarding(FeatureContext& context, PersonaStore& store, EmojiCatalog& emoji)
       : context_(context), store_(store), emoji_(emoji) {}
@@ -30,8 +31,8 @@ class Onboarding {
   // Sends `response`. If it reports success, it first gets "warnings" about the pairs' `emoji`.
   void respond_with_warnings(const std::string& team, std::set<std::string> emoji,
                              const RouteResponse& response, const Respond& respond);
-  // Does one slice of work. Returns whether more remains.
-  bool work();
+  // Does one slice of work.
+  [[nodiscard]] std::optional<crdt::Instant> tick() override;
 
  private:
   struct Job {

@@ -13,13 +13,14 @@
 #include <string>
 #include <vector>
 
+#include "slack/runtime/work/worker.h"
 #include "slack/workspace/feature/slack_services.h"
 
 namespace slack::persona {
 
 enum class EmojiVerdict { kExists, kMissing, kUnchecked, kPending };
 
-class EmojiCatalog {
+class EmojiCatalog final : public work::Ticker {
  public:
   // For a new pair. Nobody adds an emoji to Slack and enters a pair for it in less time.
   static constexpr std::chrono::seconds kFresh{5};
@@ -38,7 +39,7 @@ class EmojiCatalog {
   // Describes the keys that are missing or unchecked. Waits a few seconds for Slack if necessary.
   void review(const std::string& installation, std::set<std::string> keys, OnWarnings done);
   // Finishes reviews. Returns the next deadline.
-  [[nodiscard]] std::optional<crdt::Instant> tick();
+  [[nodiscard]] std::optional<crdt::Instant> tick() override;
 
  private:
   struct EmojiList {

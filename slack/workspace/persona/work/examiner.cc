@@ -9,7 +9,8 @@
 
 namespace slack::persona {
 
-void Examiner::changed(std::string_view key) {
+bool Examiner::changed(const work::Change& change) {
+  const std::string_view key = change.key;
   if (const auto account = Account::from_key(documents::kPersonas.prefix, key)) {
     const auto user = bench_.store.index(*account);
     const bool queued = user && user->request.queue == Queue::kRequest;
@@ -22,10 +23,11 @@ void Examiner::changed(std::string_view key) {
   } else if (documents::kPicture.has(key)) {
     bench_.context.update(std::string(key), bench_.context.slack_time(), delete_if_unclaimed);
   }
+  return true;
 }
 
 std::optional<crdt::Instant> Examiner::tick() {
-  for (const std::string& key : scan_.next(bench_.context)) changed(key);
+  for (const std::string& key : scan_.next(bench_.context)) changed({key});
   const auto deadline = bench_.agenda.run([this](const Account& account) { examine(account); });
   if (!scan_.done()) return bench_.now() + work::kSlicePause;
   refill_queues();

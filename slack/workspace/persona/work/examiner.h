@@ -3,10 +3,10 @@
 #pragma once
 
 #include <optional>
-#include <string_view>
 
 #include "slack/runtime/feature/documents.h"
 #include "slack/runtime/work/key_scan.h"
+#include "slack/runtime/work/worker.h"
 #include "slack/workspace/persona/work/cleaner.h"
 #include "slack/workspace/persona/work/emoji_checker.h"
 #include "slack/workspace/persona/work/importer.h"
@@ -15,14 +15,20 @@
 
 namespace slack::persona {
 
-class Examiner {
+class Examiner final : public work::Worker {
  public:
   Examiner(FeatureContext& context, PersonaStore& store, EmojiCatalog& emoji)
       : bench_{context, store}, emoji_(emoji) {}
 
-  // `key` names a user, a token, a picture or a user's on-call state.
-  void changed(std::string_view key);
-  [[nodiscard]] std::optional<crdt::Instant> tick();
+  [[nodiscard]] work::Prefixes follows() const override {
+    return {documents::kPersonas.prefix, documents::kPicture.prefix, documents::kSlackToken.prefix,
+            documents::kResponder.prefix};
+  }
+  bool changed(const work::Change& change) override;
+  [[nodiscard]] std::optional<crdt::Instant> tick() override;
+  // It scans the store after a restart.
+  [[nodiscard]] std::optional<std::uint64_t> oldest_row() const override { return std::nullopt; }
+
   [[nodiscard]] Backlog backlog() const;
 
  private:

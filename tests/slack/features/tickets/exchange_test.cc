@@ -13,7 +13,7 @@ Connection connection_to(const std::string& kind) {
   return {&trackers().at(kind), fake::IssueTracker(kind).settings()};
 }
 
-Answer answer_from(const std::string& kind, int status, const std::string& body) {
+TrackerAnswer answer_from(const std::string& kind, int status, const std::string& body) {
   return read_answer(connection_to(kind), trackers().at(kind).create,
                      {.status = status, .body = body});
 }
@@ -85,8 +85,8 @@ TEST(TrackerAnswers, GiveEachTrackersOwnReasonWithoutTheToken) {
 }
 
 TEST(TrackerAnswers, AreClassifiedByTheRulesOfTheFile) {
-  using Kind = Answer::Kind;
-  const Answer secondary =
+  using Kind = TrackerAnswer::Kind;
+  const TrackerAnswer secondary =
       answer_from("github", 403, R"({"message":"You have exceeded a secondary rate limit."})");
   EXPECT_EQ(secondary.kind, Kind::kThrottled);
   EXPECT_EQ(secondary.wait, std::chrono::seconds(60));
