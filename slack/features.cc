@@ -122,8 +122,6 @@ bool has_same_features(const AppSettings& a, const AppSettings& b) {
                                      &WebhookEndpoint::name, &WebhookEndpoint::name);
 }
 
-bool has_webhooks(const AppSettings& settings) { return !settings.of<WebhookEndpoints>().empty(); }
-
 bool sends_heartbeat(const AppSettings& settings) {
   return !settings.of<HeartbeatSettings>().url.empty();
 }

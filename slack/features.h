@@ -14,7 +14,6 @@ namespace slack {
 [[nodiscard]] bool has_same_features(const AppSettings& a, const AppSettings& b);
 
 // What the node must know of the features' settings.
-[[nodiscard]] bool has_webhooks(const AppSettings& settings);
 [[nodiscard]] bool sends_heartbeat(const AppSettings& settings);
 [[nodiscard]] bool fetches_private_addresses(const AppSettings& settings);  // For pictures.
 // The response that tells the console how people can sign in without Slack.

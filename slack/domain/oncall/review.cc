@@ -296,7 +296,7 @@ class OnCallReview {
       add({"missing-provider",
            "People have " + name + " contacts, but this peer cannot send to them",
            "Set it up under Settings > Paging, or with `muster providers set " +
-               std::string(provider.section->key) + '`'});
+               std::string(provider.section->name) + '`'});
     }
     const auto ledger = peer_.document(provider.outbox_key());
     // The value is not shown, because a stored one can quote a token.
@@ -321,7 +321,7 @@ class OnCallReview {
     std::set<std::string> sections;
     for (const Provider& provider : providers()) {
       if (provider.section != nullptr && used_.contains(provider.name))
-        sections.emplace(provider.section_in(peer_.settings)->key);
+        sections.emplace(provider.section_in(peer_.settings)->name);
     }
     for (Finding& finding : review_secret_marks(peer_, sections)) add(std::move(finding));
     for (const auto& [key, problem] : peer_.settings.of<PagingSettings>().shared.problems) {

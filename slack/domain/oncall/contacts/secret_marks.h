@@ -19,10 +19,10 @@ inline constexpr std::chrono::hours kSecretMarksEvery{1};
 // nothing. Returns false if no peer's file has ever had such settings.
 bool publish_secret_marks(FeatureContext& context);
 
-// Returns the ProviderSection::key of each provider that some member's file sets up.
+// Returns the ConfigSection::name of each provider that some member's file sets up.
 [[nodiscard]] std::set<std::string> providers_in_files(const PeerView& peer);
 
-// `used` has the ProviderSection::key of each provider through which someone is paged.
+// `used` has the ConfigSection::name of each provider through which someone is paged.
 [[nodiscard]] Findings review_secret_marks(const PeerView& peer, const std::set<std::string>& used);
 
 }  // namespace slack::oncall
