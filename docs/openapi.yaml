@@ -3568,6 +3568,10 @@ components:
               remedy: {type: string}
               about: {type: string, description: The shared key or the person that it concerns.}
               urgent: {type: boolean}
+              self_alert:
+                type: string
+                enum: [for_each_peer, after_a_day, by_paging, never]
+                description: When it raises an alert about Muster. Absent if it does once it lasts.
     Contact:
       description: >-
         One channel with its address, `after`, and `urgent_only` if that is not the default. In a

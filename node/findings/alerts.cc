@@ -38,12 +38,13 @@ void add_refused_deliveries(const nlohmann::json& status, Findings& findings) {
     if (age > kRefusalShownSeconds) continue;
     const std::string cause = fields::text_at(refusal, "cause");
     const std::uint64_t count = fields::count_at(refusal, "count");
-    findings.push_back(
+    findings.push_back(with_self_alert(
+        slack::SelfAlert::kNever,
         {"refused-alerts",
          "This peer refused " + std::to_string(count) + (count == 1 ? " delivery" : " deliveries") +
              " of alerts with the token " + fields::text_at(refusal, "token") + ", the last " +
              fields::seconds_text(age) + " ago: " + fields::text_at(refusal, "error"),
-         delivery_advice(cause), age <= kRefusalCurrentSeconds && cause != "unavailable"});
+         delivery_advice(cause), age <= kRefusalCurrentSeconds && cause != "unavailable"}));
   }
 }
 

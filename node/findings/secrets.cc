@@ -31,12 +31,14 @@ void add_bad_signatures(const nlohmann::json& status, Findings& findings) {
   const std::string counts = plural(forged, "request") + " had an invalid signature, and " +
                              std::to_string(genuine) + " had a valid one";
   if (forged >= kForgedMin && forged > genuine) {
-    findings.push_back(
-        {"wrong-secret", "The signing secret is probably wrong: " + counts, kCopySigningSecret});
+    findings.push_back(with_self_alert(
+        slack::SelfAlert::kNever,
+        {"wrong-secret", "The signing secret is probably wrong: " + counts, kCopySigningSecret}));
   } else if (forged >= kForgedNoise) {
-    findings.push_back({"forged-requests",
-                        "A client other than Slack reaches the Slack listener: " + counts,
-                        "Allow only the load balancer to connect to slack.listen"});
+    findings.push_back(with_self_alert(
+        slack::SelfAlert::kNever,
+        {"forged-requests", "A client other than Slack reaches the Slack listener: " + counts,
+         "Allow only the load balancer to connect to slack.listen"}));
   }
 }
 

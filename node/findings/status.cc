@@ -16,11 +16,12 @@ Findings check_reload(const nlohmann::json& status) {
   const nlohmann::json& config = fields::child(status, "config");
   Findings findings;
   if (const std::string error = fields::text_at(config, "error"); !error.empty()) {
-    findings.push_back(
+    findings.push_back(with_self_alert(
+        slack::SelfAlert::kForEachPeer,
         {"failed-reload",
          "The running peer keeps its old settings, because the reload failed: " + error,
          "Correct or revert the change; the peer then reloads automatically. Do not "
-         "restart it before that, because it would not start"});
+         "restart it before that, because it would not start"}));
   }
   const auto keys = fields::texts_at(config, "restart_needed");
   if (!keys.empty()) {

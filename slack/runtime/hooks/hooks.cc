@@ -56,11 +56,19 @@ std::string HealthCheck::take(const nlohmann::json& response, Findings& all) con
   return std::string(path) + '&' + form_encode("after", next);
 }
 
+// The usual value has no name in a response.
+NLOHMANN_JSON_SERIALIZE_ENUM(SelfAlert, {{SelfAlert::kIfItLasts, nullptr},
+                                         {SelfAlert::kForEachPeer, "for_each_peer"},
+                                         {SelfAlert::kAfterADay, "after_a_day"},
+                                         {SelfAlert::kByPaging, "by_paging"},
+                                         {SelfAlert::kNever, "never"}})
+
 Findings listed_warnings(const nlohmann::json& response) {
   Findings findings;
   for (const nlohmann::json& one : child(response, "warnings")) {
     findings.push_back({string_at(one, "code"), string_at(one, "message"), string_at(one, "remedy"),
-                        true_at(one, "urgent"), string_at(one, "about")});
+                        true_at(one, "urgent"), string_at(one, "about"),
+                        child(one, "self_alert").get<SelfAlert>()});
   }
   return findings;
 }
@@ -71,6 +79,7 @@ nlohmann::json warning_of(const Finding& finding) {
                          {"remedy", finding.remedy},
                          {"urgent", finding.is_problem}};
   if (!finding.about.empty()) warning["about"] = finding.about;
+  if (finding.self_alert != SelfAlert::kIfItLasts) warning["self_alert"] = finding.self_alert;
   return warning;
 }
 

@@ -1,7 +1,6 @@
 #include "slack/features/alerts/self/causes.h"
 
 #include <algorithm>
-#include <array>
 #include <utility>
 
 #include "slack/base/text/utf8.h"
@@ -20,18 +19,6 @@ constexpr std::chrono::hours kRefusalLastsFor{1};
 // Longer than between a monitor's repeats, and shorter than an acknowledgement holds.
 constexpr std::chrono::hours kRevokedUseLastsFor{23};
 constexpr std::size_t kFindingDetailBytesMax = 200;  // A page must have room for the remedy.
-
-constexpr auto kFindingsWithoutAlert = std::to_array<std::string_view>(
-    {// A stranger can cause these.
-     "forged-requests", "refused-alerts", "unknown-peer", "unmatched-resolution", "wrong-secret",
-     // People are told of these in other ways.
-     "missing-heartbeat", "status-page-stale", "unattended-alerts", "recent-outage"});
-// The page of a self-alert can cause these, so only paging decides when they raise an alert.
-constexpr auto kFindingsOfPages =
-    std::to_array<std::string_view>({"failing-contact", "failing-provider"});
-// It is news when a second peer has one of these.
-constexpr auto kFindingsOfOneMachine = std::to_array<std::string_view>(
-    {"damaged-values", "failed-reload", "full-disk", "nearly-full-disk", "rolled-back"});
 
 Trouble trouble_of_finding(const Finding& finding) {
   const std::string& message = finding.message;
@@ -113,18 +100,18 @@ void TroubleCauses::add_findings(Troubles& troubles) {
   Sightings before = std::exchange(found_since_, {});
   for (const Finding& finding : *findings) {
     const std::string& code = finding.code;
-    if (!finding.is_problem || std::ranges::count(kFindingsWithoutAlert, code) > 0) continue;
+    if (!finding.is_problem || finding.self_alert == SelfAlert::kNever) continue;
     auto trouble = std::ranges::find(troubles, code, &Trouble::code);
     const bool is_first = trouble == troubles.end();
     if (is_first) trouble = troubles.insert(trouble, trouble_of_finding(finding));
-    if (std::ranges::count(kFindingsOfPages, code) > 0) continue;
+    if (finding.self_alert == SelfAlert::kByPaging) continue;
     if (!finding.about.empty()) trouble->members.insert(finding.about);
     if (!is_first) continue;
     found_since_[code] = before.try_emplace(code, context_.now().steady).first->second;
     trouble->due = found_since_[code] + kFindingLastsAfter;
-    if (code == "mixed-versions") trouble->due += kUpgradeTakesMax;
+    if (finding.self_alert == SelfAlert::kAfterADay) trouble->due += kUpgradeTakesMax;
     const std::string own = context_.peer_names().front();
-    if (std::ranges::count(kFindingsOfOneMachine, code) > 0) trouble->members.insert(own);
+    if (finding.self_alert == SelfAlert::kForEachPeer) trouble->members.insert(own);
     if (context_.cluster().peers > 1) trouble->title.insert(0, crdt::concat("Peer ", own, ": "));
     trouble->advice += " `muster doctor` lists all findings.";
   }

@@ -39,14 +39,17 @@ bool quiet_self_alerts_arrive(FeatureContext& context, const AlertConfig& config
 
 }  // namespace
 
+// TroubleCauses raises its alert at once, without waiting for a health check.
 Finding outage_finding(FeatureContext& context, const Downtime& outage) {
   const bool is_watched = sends_own_heartbeat(context);
-  return {"recent-outage",
-          crdt::concat("Muster was down from about ", absolute_time(outage.from), " to ",
-                       absolute_time(outage.until), ". No peer took alerts in that time"),
-          crdt::concat("Check your monitors for what was missed", is_watched ? "" : ". ",
-                       is_watched ? "" : kSetOwnHeartbeat),
-          !is_watched};
+  return with_self_alert(
+      SelfAlert::kNever,
+      {"recent-outage",
+       crdt::concat("Muster was down from about ", absolute_time(outage.from), " to ",
+                    absolute_time(outage.until), ". No peer took alerts in that time"),
+       crdt::concat("Check your monitors for what was missed", is_watched ? "" : ". ",
+                    is_watched ? "" : kSetOwnHeartbeat),
+       !is_watched});
 }
 
 RouteResponse serve_self_warnings(IntakeSetup& setup, bool is_paging_blocked,

@@ -1,17 +1,24 @@
-// Which unreachable peers are trouble.
+// Which unreachable peers and which findings are trouble.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <nlohmann/json.hpp>
+
 #include "slack/fake/context.h"
 #include "slack/features/alerts/self/causes.h"
+#include "slack/runtime/hooks/hooks.h"
 
 namespace slack::alerts {
 namespace {
 
-std::vector<std::string> codes_due_after_an_hour(const PeerFacts& facts) {
+std::vector<std::string> codes_due_after_an_hour(const PeerFacts& facts,
+                                                 const Findings& found = {}) {
   struct NamedContext : fake::Context {
+    Findings findings;
+    [[nodiscard]] const Findings* own_findings() const override { return &findings; }
     [[nodiscard]] std::vector<std::string> peer_names() const override { return {"a", "b"}; }
   } context;
+  context.findings = found;
   TroubleCauses causes(context);
   Troubles troubles;
   causes.add_to(troubles, facts);
@@ -31,6 +38,21 @@ TEST(SelfCauses, ADrainWakesNobody) {
   EXPECT_THAT(codes_due_after_an_hour({.others = {drained}}), testing::IsEmpty());
   EXPECT_THAT(codes_due_after_an_hour({.is_active = false, .others = {active}}),
               testing::ElementsAre("dead-peer"));
+}
+
+TEST(SelfCauses, AFindingSaysWhenItRaisesAnAlertEvenInAListOfWarnings) {
+  Findings findings;
+  nlohmann::json response;
+  for (const auto& [code, when] : {std::pair{"lasts", SelfAlert::kIfItLasts},
+                                   {"each", SelfAlert::kForEachPeer},
+                                   {"day", SelfAlert::kAfterADay},
+                                   {"paging", SelfAlert::kByPaging},
+                                   {"never", SelfAlert::kNever}}) {
+    findings.push_back(with_self_alert(when, {code, "It is broken", "Repair it"}));
+    response["warnings"].push_back(warning_of(findings.back()));
+  }
+  EXPECT_TRUE(listed_warnings(response) == findings);
+  EXPECT_THAT(codes_due_after_an_hour({}, findings), testing::ElementsAre("lasts", "each"));
 }
 
 }  // namespace
