@@ -10,11 +10,14 @@
 
 #include "slack/base/json/yaml.h"
 #include "slack/base/text/ascii.h"
+#include "slack/base/text/charset.h"
 #include "slack/base/text/typed_text.h"
 #include "slack/base/text/utf8.h"
 
 namespace slack {
 namespace {
+
+constexpr const char* kEmptyFileError = "the file is empty";
 
 // An error about the character that follows `before`.
 crdt::Error located_error(std::string_view before, std::string_view what) {
@@ -22,26 +25,6 @@ crdt::Error located_error(std::string_view before, std::string_view what) {
   const std::size_t column = 1 + utf8_length(before.substr(before.rfind('\n') + 1));
   return crdt::Error("line " + std::to_string(line) + ", column " + std::to_string(column) + ": " +
                      std::string(what));
-}
-
-crdt::Result<std::string> utf16_to_utf8(std::string_view bytes, bool big_endian) {
-  const auto unit_at = [&](std::size_t at) -> char32_t {
-    if (at + 1 >= bytes.size()) return 0;
-    return static_cast<unsigned char>(bytes[at + !big_endian]) << 8 |
-           static_cast<unsigned char>(bytes[at + big_endian]);
-  };
-  std::string text;
-  for (std::size_t at = 0; at < bytes.size(); at += 2) {
-    char32_t point = unit_at(at);
-    if ((point & 0xFC00) == 0xD800 && (unit_at(at + 2) & 0xFC00) == 0xDC00) {
-      at += 2;
-      point = 0x10000 + ((point & 0x3FF) << 10) + (unit_at(at) & 0x3FF);
-    } else if (point == 0 || (point & 0xF800) == 0xD800) {
-      return located_error(text, "invalid UTF-16; save the file as UTF-8");
-    }
-    append_code_point(text, point);
-  }
-  return text;
 }
 
 // Explains a syntax error between `before` and `rest`, given the library's `message`.
@@ -146,56 +129,42 @@ class JsonFileParser {
   std::optional<crdt::Error> error_;
 };
 
-crdt::Result<nlohmann::json> parse_decoded_json(const std::string& text, RepeatedKeys repeated) {
-  if (trim(text).empty()) return crdt::Error(kEmptyFileError);
-  return JsonFileParser(text, repeated).parse();
+// Returns a discarded value if the file has no document.
+crdt::Result<nlohmann::json> parse_json_or_yaml(std::string_view bytes) {
+  const auto text = decode_text_file(bytes);
+  if (!text) return text.error();
+  // Comments and backticks before JSON have better messages from the JSON parser.
+  const std::string_view start = trim_typed(*text);
+  if (start.find_first_of("{[/`") == 0) return JsonFileParser(*text, RepeatedKeys::kRefuse).parse();
+  return parse_yaml(start.empty() ? start : std::string_view(*text), kJsonFileDepthMax);
 }
 
 }  // namespace
 
 crdt::Result<std::string> decode_text_file(std::string_view bytes) {
-  if (bytes.starts_with("\xFF\xFE") || bytes.starts_with("\xFE\xFF")) {
-    return utf16_to_utf8(bytes.substr(2), bytes[0] == '\xFE');
-  }
-  // Such files start with an ASCII character, so UTF-16 has a zero in its first two bytes.
-  if (bytes.size() >= 2 && (bytes[0] == 0 || bytes[1] == 0)) {
-    return utf16_to_utf8(bytes, bytes[0] == 0);
-  }
-  while (bytes.starts_with("\xEF\xBB\xBF")) bytes.remove_prefix(3);
-  for (std::size_t at = 0; at < bytes.size();) {
-    if (static_cast<signed char>(bytes[at]) > 0) {
-      ++at;
-      continue;
-    }
-    const CodePoint point = first_code_point(bytes.substr(at));
-    if (!point.valid || point.value == 0) {
-      return located_error(bytes.substr(0, at), "not UTF-8 text; save the file as UTF-8");
-    }
-    at += point.bytes;
-  }
-  return std::string(bytes);
+  auto [text, rest] = convert_text(bytes);
+  const std::size_t nul = text.find('\0');
+  if (rest.empty() && nul == std::string::npos) return std::move(text);
+  return located_error(std::string_view(text).substr(0, nul),
+                       "not UTF-8 text; save the file as UTF-8");
 }
 
 crdt::Result<nlohmann::json> parse_edited_file(std::string_view bytes) {
-  const auto text = decode_text_file(bytes);
-  if (!text) return text.error();
-  // Comments and backticks before JSON have better messages from the JSON parser.
-  const std::string_view start = trim_typed(*text);
-  if (start.empty() || start.find_first_of("{[/`") == 0) {
-    return parse_decoded_json(*text, RepeatedKeys::kRefuse);
-  }
-  return parse_yaml(*text, kJsonFileDepthMax);
+  auto parsed = parse_json_or_yaml(bytes);
+  if (parsed && parsed->is_discarded()) return crdt::Error(kEmptyFileError);
+  return parsed;
 }
 
 bool is_empty_edited_file(std::string_view bytes) {
-  const auto parsed = parse_edited_file(bytes);
-  return parsed ? parsed->is_null() : parsed.error().message == kEmptyFileError;
+  const auto parsed = parse_json_or_yaml(bytes);
+  return parsed && (parsed->is_null() || parsed->is_discarded());
 }
 
 crdt::Result<nlohmann::json> parse_json_file(std::string_view bytes, RepeatedKeys repeated) {
   const auto text = decode_text_file(bytes);
   if (!text) return text.error();
-  return parse_decoded_json(*text, repeated);
+  if (trim(*text).empty()) return crdt::Error(kEmptyFileError);
+  return JsonFileParser(*text, repeated).parse();
 }
 
 }  // namespace slack

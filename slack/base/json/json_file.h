@@ -1,5 +1,5 @@
-// Parses a JSON or YAML file that a person edited. Unlike parse_json(), it detects the encoding,
-// locates syntax errors and refuses repeated keys.
+// Parses a JSON or YAML file that a person edited. Unlike parse_json(), it reads a byte order
+// mark, locates syntax errors and refuses repeated keys.
 #pragma once
 
 #include <cstddef>
@@ -15,7 +15,7 @@ inline constexpr std::size_t kJsonFileDepthMax = 16;  // No file format needs mo
 
 enum class RepeatedKeys { kRefuse, kKeepLastInArrays };
 
-// Accepts UTF-8 and UTF-16, with or without a byte order mark. An error quotes no value.
+// Accepts what decode_text_file() does. An error quotes no value.
 [[nodiscard]] crdt::Result<nlohmann::json> parse_json_file(
     std::string_view bytes, RepeatedKeys repeated = RepeatedKeys::kRefuse);
 
@@ -24,7 +24,8 @@ enum class RepeatedKeys { kRefuse, kKeepLastInArrays };
 // Whether parse_edited_file() finds no value, as in a file with only comments.
 [[nodiscard]] bool is_empty_edited_file(std::string_view bytes);
 
-// Converts UTF-8 or UTF-16 to UTF-8 without a byte order mark. Refuses text with a NUL.
+// Takes UTF-8, or UTF-16 with a byte order mark, and returns UTF-8 without one. The error gives the
+// line and column of the first other byte or NUL.
 [[nodiscard]] crdt::Result<std::string> decode_text_file(std::string_view bytes);
 
 }  // namespace slack

@@ -51,7 +51,7 @@ class YamlReader {
   crdt::Result<nlohmann::json> read() {
     nlohmann::json root;
     if (next() && next() && event_.type == YAML_STREAM_END_EVENT) {
-      return crdt::Error(kEmptyFileError);
+      return nlohmann::json(nlohmann::json::value_t::discarded);
     }
     // A closing "---" begins a document without content.
     while (!error_ && event_.type == YAML_DOCUMENT_START_EVENT && next()) {
@@ -209,7 +209,7 @@ class YamlReader {
 }  // namespace
 
 crdt::Result<nlohmann::json> parse_yaml(std::string_view text, std::size_t depth_max) {
-  if (text.empty()) return crdt::Error(kEmptyFileError);
+  if (text.empty()) return nlohmann::json(nlohmann::json::value_t::discarded);
   return YamlReader(text, depth_max).read();
 }
 

@@ -10,10 +10,10 @@
 namespace slack {
 
 inline constexpr std::size_t kYamlCopiedBytesMax = 1 << 20;  // By all anchors and aliases, as JSON.
-inline constexpr const char* kEmptyFileError = "the file is empty";
 
 // Takes one document in UTF-8. Supports anchors and merge keys. Refuses repeated keys, and all tags
-// but !!str. An error starts with the line and column, and quotes no value.
+// but !!str. An error starts with the line and column, and quotes no value. Returns a discarded
+// value if the text has no document.
 [[nodiscard]] crdt::Result<nlohmann::json> parse_yaml(std::string_view text, std::size_t depth_max);
 
 }  // namespace slack

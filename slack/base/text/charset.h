@@ -1,4 +1,5 @@
-// Decodes text whose character set may be missing or wrong.
+// Turns bytes into UTF-8 without guessing. A text is in the character set that its byte order mark
+// or its sender states, and otherwise in UTF-8. *Other bytes* are those that are not valid in it.
 #pragma once
 
 #include <string>
@@ -8,13 +9,23 @@ namespace slack {
 
 [[nodiscard]] bool is_utf8(std::string_view bytes);
 
-// Returns valid UTF-8 for any bytes, and drops none. The first of these that fits applies:
-//
-//   1. UTF-8, unless `charset` explains the bytes better, as ISO-2022-JP does its escapes.
-//      The remains of a character that the sender has cut are read as in 3.
-//   2. `charset`, if it is known and nearly all bytes are valid in it. ISO-8859-1 and
-//      Windows-1252 fit any bytes, so they are read as in 3.
-//   3. Windows-1252 for the bytes that are not UTF-8. A script can mix both in one text.
+struct ConvertedText {
+  std::string text;       // UTF-8, without a byte order mark.
+  std::string_view rest;  // The input from the first of its other bytes on.
+};
+
+// A byte order mark overrules `charset`. An unknown `charset` counts as none.
+[[nodiscard]] ConvertedText convert_text(std::string_view bytes, std::string_view charset = {});
+// Returns both parts of that result as one, so it can have other bytes.
+[[nodiscard]] std::string recode_text(std::string_view bytes, std::string_view charset = {});
+
+// Writes each byte that is not UTF-8 as `prefix` and two hexadecimal digits, such as \xE9.
+[[nodiscard]] std::string escape_other_bytes(std::string_view bytes,
+                                             std::string_view prefix = "\\x");
+// Whether the text has what that function writes.
+[[nodiscard]] bool shows_other_bytes(std::string_view text);
+
+// Recodes and escapes. Returns valid UTF-8 for any bytes, and drops none but a byte order mark.
 [[nodiscard]] std::string decode_text(std::string_view bytes, std::string_view charset = {});
 
 }  // namespace slack

@@ -74,7 +74,7 @@ TEST_F(AlertCommands, RulesInYamlAndUtf16CanBeTried) {
 }
 
 TEST_F(AlertCommands, ABodyIsTriedAsTheRouteReadsIt) {
-  for (const char* body : {"{\"title\": \"Caf\xE9: C:\\Data\",}", R"(title=Café: C:\Data)",
+  for (const char* body : {"{\"title\": \"Café: C:\\Data\",}", R"(title=Café: C:\Data)",
                            R"(title: 'Café: C:\Data')"}) {
     node::replace_file(file("body"), body).value();
     EXPECT_THAT(muster({"alerts", "test", "--source", "generic", "--file", file("body")}),

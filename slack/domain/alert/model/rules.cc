@@ -190,6 +190,9 @@ Rule Rules::rule_for(const Labels& labels) const {
   for (const Rule& other : rules) {
     if (other.is_private && other.match.matches(labels)) adopt_privacy(other, chosen);
   }
+  if (labels.contains(kOtherBytesLabel)) {
+    for (const Rule& other : rules) adopt_privacy(other, chosen);
+  }
   if (const auto assumed = with_default_priority(labels)) adopt_privacy(rule_for(*assumed), chosen);
   return chosen;
 }

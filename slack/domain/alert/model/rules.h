@@ -17,6 +17,9 @@
 
 namespace slack::alerts {
 
+// An alert has this label if its sender's bytes were not all text. No rule could match those.
+inline constexpr const char* kOtherBytesLabel = "undecoded_bytes";
+
 struct Rule {
   oncall::Matcher match;
   bool ignore = false;
@@ -53,7 +56,8 @@ struct Rules {
 
   // Returns the rule that takes the alert, or the default one. That is the first that matches,
   // unless it would silence the alert for a doubtful reason. It is private if any rule that matches
-  // is. Conditions compare the monitor's own word for a severity; see AlertConfig::rule_for().
+  // is, or with kOtherBytesLabel, if any rule is. Conditions compare the monitor's own word for a
+  // severity; see AlertConfig::rule_for().
   [[nodiscard]] Rule rule_for(const Labels& labels) const;
 };
 

@@ -1,11 +1,11 @@
 #include "slack/features/alerts/formats/body.h"
 
 #include <algorithm>
-#include <functional>
 #include <nlohmann/json.hpp>
+#include <optional>
+#include <utility>
 
 #include "crdt/base/parse_integer.h"
-#include "slack/base/json/json_file.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/charset.h"
@@ -58,11 +58,6 @@ bool clearly_ends_string(std::string_view rest) {
 // Where a quote after a backslash ends its string, as in "C:\".
 enum class EscapedQuoteEnds { kWhereClear, kNever, kWherePossible };
 
-struct JsonRepair {
-  EscapedQuoteEnds quote_ends = EscapedQuoteEnds::kWhereClear;
-  bool keeps_valid_escapes = false;  // Also in a string with an invalid one.
-};
-
 struct SentString {
   std::string_view content;
   bool is_literal = false;  // Its backslashes stand for themselves.
@@ -104,7 +99,7 @@ void append_repaired_string(std::string& out, std::string_view content, bool is_
   }
 }
 
-std::string apply_json_repair(std::string_view text, JsonRepair repair) {
+std::string apply_json_repair(std::string_view text, EscapedQuoteEnds quote_ends) {
   std::string out;
   while (!text.empty()) {
     if (const std::string_view word = non_finite_word(text); !word.empty()) {
@@ -116,8 +111,8 @@ std::string apply_json_repair(std::string_view text, JsonRepair repair) {
     text.remove_prefix(1);
     if (c != ',' || after_blanks(text).substr(0, 1).find_first_of("}]") != 0) out += c;
     if (c != '"') continue;
-    const auto [content, is_literal] = find_sent_string(text, repair.quote_ends);
-    append_repaired_string(out, content, is_literal && !repair.keeps_valid_escapes);
+    const auto [content, is_literal] = find_sent_string(text, quote_ends);
+    append_repaired_string(out, content, is_literal);
     if (content.size() == text.size()) break;
     out += '"';
     text.remove_prefix(content.size() + 1);
@@ -125,8 +120,9 @@ std::string apply_json_repair(std::string_view text, JsonRepair repair) {
   return out;
 }
 
-std::optional<nlohmann::json> parse_repaired(std::string_view text, JsonRepair repair) {
-  const std::string repaired = without_lone_surrogates(apply_json_repair(text, repair));
+std::optional<nlohmann::json> parse_repaired(std::string_view text, EscapedQuoteEnds quote_ends) {
+  const std::string repaired =
+      without_lone_surrogates(decode_json_body(apply_json_repair(text, quote_ends)));
   auto parsed =
       json_limit_exceeded(repaired, kEventValuesMax) ? std::nullopt : parse_json(repaired);
   return parsed && parsed->is_structured() ? parsed : std::nullopt;
@@ -137,7 +133,7 @@ crdt::Result<nlohmann::json> parse_structure(std::string_view text) {
   if (object) return object;
   for (const auto quote_ends : {EscapedQuoteEnds::kWhereClear, EscapedQuoteEnds::kNever,
                                 EscapedQuoteEnds::kWherePossible}) {
-    if (auto parsed = parse_repaired(text, {quote_ends}))
+    if (auto parsed = parse_repaired(text, quote_ends))
       return {boost::system::in_place_value, *std::move(parsed)};
     if (text.find('\\') == text.npos) break;
   }
@@ -161,10 +157,19 @@ bool is_form_body(std::string_view text) {
   return !text.starts_with('#') && text.find('=') < text.find_first_of(" \n\"'<{");
 }
 
-// Each field is parsed alone, because a Form has the limits of Slack's requests.
-crdt::Result<nlohmann::json> parse_form_body(
-    std::string_view text, const std::function<std::string(std::string_view)>& decode) {
+struct FormBody {
   nlohmann::json fields = nlohmann::json::object();
+  std::string last_value{};  // Its other bytes are not escaped.
+  bool has_other_bytes = false;
+
+  [[nodiscard]] bool wraps_json() const {
+    return fields.size() == 1 && child(fields, "payload").is_string();
+  }
+};
+
+// Each field is parsed alone, because a Form has the limits of Slack's requests.
+crdt::Result<FormBody> parse_form_body(std::string_view text, std::string_view charset) {
+  FormBody body;
   text = trim(text);
   for (std::size_t count = 0; !text.empty();) {
     const std::size_t end = std::min(text.find('&'), text.size());
@@ -175,61 +180,48 @@ crdt::Result<nlohmann::json> parse_form_body(
       return crdt::Error("the form has more than " + std::to_string(kEventValuesMax) + " fields");
     const auto form = Form::parse(piece);
     if (!form) return form.error();
-    nlohmann::json& field = fields[decode(form->fields().front().name)];
-    nlohmann::json value = decode(form->fields().front().value);
+    const std::string name = recode_text(form->fields().front().name, charset);
+    body.last_value = recode_text(form->fields().front().value, charset);
+    body.has_other_bytes |= !is_utf8(name) || !is_utf8(body.last_value);
+    nlohmann::json& field = body.fields[escape_other_bytes(name)];
+    nlohmann::json value = escape_other_bytes(body.last_value);
     if (field.is_string() && field != value) field = nlohmann::json::array({field});
     (field.is_array() ? field.emplace_back() : field) = std::move(value);
   }
-  return {boost::system::in_place_value, std::move(fields)};
-}
-
-bool wraps_json(const nlohmann::json& form) {
-  return form.size() == 1 && child(form, "payload").is_string();
+  return body;
 }
 
 }  // namespace
 
-std::string decode_body(std::string_view bytes, std::string_view charset) {
-  if (auto unicode = decode_text_file(bytes)) return *std::move(unicode);
-  if (bytes.starts_with("\xEF\xBB\xBF")) bytes.remove_prefix(3);
-  return decode_text(bytes, charset);
+std::string decode_json_body(std::string_view bytes) {
+  return escape_other_bytes(recode_text(bytes), R"(\\x)");
 }
 
-std::string recoded_body(std::string_view bytes, std::string_view charset) {
-  std::string text = decode_body(bytes, charset);
-  if (!is_form_body(text)) return text;
-  const auto form =
-      parse_form_body(text, [&](std::string_view part) { return decode_text(part, charset); });
-  if (!form) return text;
-  return wraps_json(*form) ? string_at(*form, "payload") : json_text(*form);
+RecodedBody recode_body(std::string_view bytes, std::string_view charset) {
+  std::string text = recode_text(bytes, charset);
+  if (is_form_body(text)) {
+    // What has been converted must not be converted again.
+    if (const auto form = parse_form_body(text, text == bytes ? charset : std::string_view()))
+      return {form->wraps_json() ? form->last_value : json_text(form->fields),
+              form->has_other_bytes};
+  }
+  const bool has_other_bytes = !is_utf8(text);
+  return {std::move(text), has_other_bytes};
 }
 
-std::string repaired_json(std::string_view text) { return apply_json_repair(text, {}); }
+std::string repaired_json(std::string_view text) {
+  return apply_json_repair(text, EscapedQuoteEnds::kWhereClear);
+}
 
 crdt::Result<nlohmann::json> parse_sent_body(std::string_view body) {
-  const std::string text = decode_body(body);
+  const std::string text = recode_text(body);
   if (!is_form_body(text)) return parse_structure(text);
-  auto form = parse_form_body(text, [](std::string_view part) { return decode_text(part); });
-  if (!form || !wraps_json(*form)) return form;
-  auto wrapped = parse_structure(string_at(*form, "payload"));
+  auto form = parse_form_body(text, {});
+  if (!form) return form.error();
+  if (!form->wraps_json()) return {boost::system::in_place_value, std::move(form->fields)};
+  auto wrapped = parse_structure(form->last_value);
   if (!wrapped) return crdt::Error("the form's payload: " + wrapped.error().message);
   return wrapped;
-}
-
-std::optional<nlohmann::json> former_body(std::string_view bytes) {
-  constexpr JsonRepair kFormer{.quote_ends = EscapedQuoteEnds::kNever, .keeps_valid_escapes = true};
-  const auto unicode = decode_text_file(bytes);
-  const std::string text = unicode ? *unicode : to_valid_utf8(bytes);
-  if (is_form_body(text)) {
-    auto form = parse_form_body(text, to_valid_utf8);
-    if (!form) return std::nullopt;
-    if (wraps_json(*form)) return parse_repaired(string_at(*form, "payload"), kFormer);
-    return std::make_optional(*std::move(form));
-  }
-  if (unicode &&
-      (text.find('\\') == text.npos || repaired_json(text) == apply_json_repair(text, kFormer)))
-    return std::nullopt;
-  return parse_repaired(text, kFormer);
 }
 
 }  // namespace slack::alerts

@@ -2,7 +2,6 @@
 #pragma once
 
 #include <nlohmann/json_fwd.hpp>
-#include <optional>
 #include <string>
 #include <string_view>
 
@@ -10,10 +9,16 @@
 
 namespace slack::alerts {
 
-// Returns UTF-8 without a byte order mark. Recognizes UTF-16, and is otherwise decode_text().
-[[nodiscard]] std::string decode_body(std::string_view bytes, std::string_view charset = {});
-// Returns a body that says the same without `charset`, which also applies to a form's escapes.
-[[nodiscard]] std::string recoded_body(std::string_view bytes, std::string_view charset);
+// As decode_text(), but its escapes are valid in JSON's strings.
+[[nodiscard]] std::string decode_json_body(std::string_view bytes);
+
+struct RecodedBody {
+  std::string text;              // It says the same without a character set. A form becomes JSON.
+  bool has_other_bytes = false;  // See charset.h.
+};
+
+// `charset` also applies to a form's escapes.
+[[nodiscard]] RecodedBody recode_body(std::string_view bytes, std::string_view charset);
 
 // Escapes the line breaks, backslashes and quotes that a template has put into strings, and drops
 // trailing commas. NaN and Infinity become strings. Leaves valid JSON as it is.
@@ -23,8 +28,5 @@ namespace slack::alerts {
 
 // Returns an object or a list. A form becomes an object, with a list for a repeated field.
 [[nodiscard]] crdt::Result<nlohmann::json> parse_sent_body(std::string_view body);
-
-// Returns the body as release 0.5.0 read it, or nothing if that cannot have differed.
-[[nodiscard]] std::optional<nlohmann::json> former_body(std::string_view bytes);
 
 }  // namespace slack::alerts

@@ -1,19 +1,42 @@
 #include "slack/features/alerts/formats/delivery.h"
 
 #include <algorithm>
+#include <string>
 
-#include "slack/base/json/json_reader.h"
+#include "slack/base/text/charset.h"
 #include "slack/base/text/typed_text.h"
+#include "slack/domain/alert/model/rules.h"
 #include "slack/features/alerts/formats/body.h"
-#include "slack/features/alerts/mail/message.h"
 
 namespace slack::alerts {
 namespace {
 
-void add_former_keys(SentBody& sent, const SentBody& former) {
-  if (former.items.size() != sent.items.size()) return;
-  for (std::size_t i = 0; i < sent.items.size(); ++i)
-    take_former_key(sent.items[i].event, former.items[i].event);
+bool has_label_with_other_bytes(const Labels& labels) {
+  return std::ranges::any_of(labels, [](const auto& label) {
+    return shows_other_bytes(label.first) || shows_other_bytes(label.second);
+  });
+}
+
+bool has_text_with_other_bytes(const AlertEvent& event) {
+  return shows_other_bytes(event.key + event.title + event.severity + event.description) ||
+         has_label_with_other_bytes(event.labels) ||
+         has_label_with_other_bytes(event.hidden_labels);
+}
+
+// Of several alerts in one body, only those that show the bytes are marked.
+void mark_other_bytes(SentBody& sent) {
+  const auto mark = [](Labels& labels) { set_label(labels, kOtherBytesLabel, "true"); };
+  for (SentItem& item : sent.items) {
+    if (item.group) {
+      for (Alert& alert : item.group->alerts) {
+        if (has_label_with_other_bytes(alert.labels) ||
+            has_label_with_other_bytes(alert.annotations))
+          mark(alert.labels);
+      }
+    } else if (sent.items.size() == 1 || has_text_with_other_bytes(item.event)) {
+      mark(item.event.labels);
+    }
+  }
 }
 
 }  // namespace
@@ -22,13 +45,13 @@ SentBody read_sent_bytes(const Sources& sources, std::string_view source, std::s
                          std::string_view charset) {
   // A message states the character set of each part itself.
   const bool is_mail = source == kMailSource && !without_padding(bytes).starts_with('{');
-  SentBody sent = is_mail || charset.empty() ? sources.read(source, bytes)
-                                             : sources.read(source, recoded_body(bytes, charset));
-  sent.unread = decode_body(sent.unread);
-  if (std::ranges::all_of(sent.items, [](const SentItem& one) { return one.group.has_value(); }))
-    return sent;
-  if (const auto former = is_mail ? former_mail_fields(bytes) : former_body(bytes))
-    add_former_keys(sent, sources.read(source, json_text(*former)));
+  const RecodedBody body = is_mail ? RecodedBody() : recode_body(bytes, charset);
+  SentBody sent =
+      sources.read(source, is_mail || charset.empty() ? bytes : std::string_view(body.text));
+  const std::string unread = recode_text(sent.unread);
+  sent.unread = escape_other_bytes(unread);
+  sent.has_other_bytes |= body.has_other_bytes || !is_utf8(unread);
+  if (sent.has_other_bytes) mark_other_bytes(sent);
   return sent;
 }
 

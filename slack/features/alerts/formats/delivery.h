@@ -7,7 +7,8 @@
 
 namespace slack::alerts {
 
-// As Sources::read(), with the `charset` that the sender has stated. Sets each event's former_key.
+// As Sources::read(), with the `charset` that the sender has stated. An alert with other bytes
+// gets kOtherBytesLabel.
 [[nodiscard]] SentBody read_sent_bytes(const Sources& sources, std::string_view source,
                                        std::string_view bytes, std::string_view charset = {});
 

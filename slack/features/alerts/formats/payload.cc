@@ -134,7 +134,7 @@ std::optional<crdt::WallTime> parse_alert_time(const std::string& raw) {
 }
 
 crdt::Result<Payload> parse_payload(std::string_view body) {
-  const std::string text = decode_body(body);
+  const std::string text = decode_json_body(body);
   if (trim(text).empty()) return crdt::Error("$: the body is empty; expected a JSON object");
   if (const auto limit = json_limit_exceeded(text)) return crdt::Error("$: the body " + *limit);
   const auto parsed = parse_json_file(text, RepeatedKeys::kKeepLastInArrays);

@@ -8,9 +8,9 @@
 
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/ascii.h"
+#include "slack/base/text/charset.h"
 #include "slack/base/text/media_type.h"
 #include "slack/base/text/typed_text.h"
-#include "slack/features/alerts/formats/body.h"
 #include "slack/features/alerts/formats/delivery.h"
 #include "slack/features/alerts/front/dry_run.h"
 #include "slack/features/alerts/front/opsgenie.h"
@@ -272,15 +272,19 @@ class DeliveryRequest {
     }
     if (setup_.sources().find(source_) == nullptr) {
       refusal_status_ = dry_run_ ? 400 : 404;
+      const std::string text = recode_text(request_.body, charset);
       return {.error = "there is no source " + quote_typed(source_) +
                        "; use generic, which recognizes monitors such as alertmanager and "
                        "uptime-kuma, or declare one under \"sources\" with `muster apply`",
-              .unread = decode_body(request_.body, charset)};
+              .unread = escape_other_bytes(text),
+              .has_other_bytes = !is_utf8(text)};
     }
     const std::string in_query =
         style_.api == DeliveryStyle::kSourceInPath ? fields_in_query(request_) : "";
-    SentBody sent = read_sent_bytes(setup_.sources(), source_,
-                                    in_query.empty() ? request_.body : in_query, charset);
+    // The stated character set is that of the body, and not of the address.
+    SentBody sent = in_query.empty()
+                        ? read_sent_bytes(setup_.sources(), source_, request_.body, charset)
+                        : read_sent_bytes(setup_.sources(), source_, in_query);
     for (SentItem& item : sent.items) {
       if (!item.group && item.event.key.empty()) item.event.key = to_string(context_.unique_id());
     }

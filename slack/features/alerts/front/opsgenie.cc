@@ -7,7 +7,6 @@
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/charset.h"
 #include "slack/base/text/utf8.h"
-#include "slack/features/alerts/formats/body.h"
 #include "slack/features/alerts/formats/pager_formats.h"
 #include "slack/features/alerts/front/senders.h"
 #include "slack/features/alerts/store/events.h"
@@ -19,10 +18,9 @@ crdt::Result<AlertEvent> read_opsgenie_action(const OpsgenieAction& chosen,
                                               std::string_view charset) {
   const auto alias = decode_path_part(request.parts.at(0));
   if (!alias) return crdt::Error("the URL is malformed; encode special characters as %XX");
-  AlertEvent event{chosen.action, decode_text(trim(*alias), charset)};
-  if (!is_utf8(*alias)) event.former_key = to_valid_utf8(trim(*alias));
+  AlertEvent event{chosen.action, escape_other_bytes(trim(*alias))};
   if (chosen.text == nullptr) return event;
-  const auto body = parse_event_body(decode_body(request.body, charset));
+  const auto body = parse_event_body(recode_text(request.body, charset));
   if (!body) return body.error();
   event.*chosen.text = scalar_text(child(*body, chosen.key));
   if (chosen.sets_priority() && event.severity.empty())

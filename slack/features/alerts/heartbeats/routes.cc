@@ -9,6 +9,7 @@
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/calendar.h"
+#include "slack/base/text/charset.h"
 #include "slack/base/text/printable.h"
 #include "slack/base/text/typed_text.h"
 #include "slack/base/text/utf8.h"
@@ -51,10 +52,11 @@ std::optional<BeatKind> kind_of_beat(const RouteRequest& request) {
 
 // Returns the end of the body, where a log has its error, without what looks like a credential.
 std::string job_output(const RouteRequest& request) {
-  std::string_view text = trim(request.body);
+  const std::string body = recode_text(request.body);
+  std::string_view text = trim(body);
   if (text.empty()) text = request.query.at("msg");
   text.remove_prefix(text.size() - std::min(text.size(), kSampleBytesMax / 2));
-  std::string whole(trim(sample_of_text(printable_text(decode_body(text)))));
+  std::string whole(trim(sample_of_text(printable_text(escape_other_bytes(text)))));
   if (whole.size() <= kJobOutputBytesMax) return whole;
   const std::size_t first = whole.size() - kJobOutputBytesMax;
   const std::size_t blank = whole.find_first_of(" \n", first);

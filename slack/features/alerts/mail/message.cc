@@ -1,9 +1,8 @@
 #include "slack/features/alerts/mail/message.h"
 
-#include <cstdint>
+#include <optional>
 #include <set>
 
-#include "slack/base/json/json_file.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/charset.h"
@@ -47,19 +46,17 @@ bool is_own_mail(const nlohmann::json& headers, std::string_view from, std::stri
          has_id(string_at(headers, "references"));
 }
 
-std::optional<MimeMessage> decode_mail(std::string_view bytes, CharsetDecoder decode) {
+std::optional<MimeMessage> decode_mail(std::string_view bytes) {
   // Windows PowerShell saves a whole message as UTF-16.
-  const auto unicode = decode_text_file(bytes);
-  std::string message(without_padding(unicode ? *unicode : bytes));
+  std::string message(without_padding(recode_text(bytes)));
   if (message.find('\n') == message.npos) std::ranges::replace(message, '\r', '\n');
   // A mail server's pipe can put this line before the headers.
   if (message.starts_with("From ")) message.erase(0, message.find('\n') + 1);
-  return decode_mime(message, decode);
+  return decode_mime(message);
 }
 
-// The field "to" names up to `named_max` recipients.
 crdt::Result<MailMessage> message_of_mime(const std::optional<MimeMessage>& mime,
-                                          std::string_view bytes, std::size_t named_max) {
+                                          std::string_view bytes) {
   nlohmann::json headers = nlohmann::json::object();
   for (std::size_t i = 0; mime && i < mime->headers.size(); ++i)
     headers.emplace(to_lower(header_line(mime->headers[i].first)),
@@ -71,13 +68,13 @@ crdt::Result<MailMessage> message_of_mime(const std::optional<MimeMessage>& mime
   std::set<std::string> seen;
   for (const std::string& one : mime->recipients) {
     const std::string address = to_lower(header_line(one));
-    if (seen.size() < named_max && seen.insert(address).second)
-      message.recipients.push_back(address);
+    if (seen.insert(address).second) message.recipients.push_back(address);
   }
   std::string text = to_valid_utf8(trim(mime->text));
   if (text.empty()) text = text_of_html(to_valid_utf8(mime->html));
   std::erase(text, '\r');
   const std::string from = to_lower(header_line(mime->from));
+  message.has_other_bytes = mime->has_other_bytes;
   message.is_own = is_own_mail(headers, from, bytes);
   message.is_automatic_reply =
       to_lower(string_at(headers, "auto-submitted")).starts_with("auto-replied");
@@ -95,21 +92,14 @@ crdt::Result<MailMessage> message_of_mime(const std::optional<MimeMessage>& mime
 
 crdt::Result<MailMessage> read_mail(std::string_view bytes) {
   bytes = bytes.substr(0, kMailReadBytesMax);
-  auto mime = decode_mail(bytes, decode_text);
+  auto mime = decode_mail(bytes);
   if (mime) {
     // A color or a no-break space would hide the state at the start of a subject.
     for (auto& [name, value] : mime->headers)
       value = without_padding(without_terminal_codes(to_valid_utf8(value)));
     mime->text = without_trailing_blanks(without_terminal_codes(std::move(mime->text)));
   }
-  return message_of_mime(mime, bytes, SIZE_MAX);
-}
-
-std::optional<nlohmann::json> former_mail_fields(std::string_view bytes) {
-  bytes = bytes.substr(0, kMailReadBytesMax);
-  auto message = message_of_mime(decode_mail(bytes, nullptr), bytes, kMailRecipientsMax);
-  if (!message) return std::nullopt;
-  return std::make_optional(std::move(message->fields));
+  return message_of_mime(mime, bytes);
 }
 
 }  // namespace slack::alerts

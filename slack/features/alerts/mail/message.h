@@ -2,7 +2,6 @@
 #pragma once
 
 #include <nlohmann/json.hpp>
-#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -18,10 +17,9 @@ struct MailMessage {
   std::vector<std::string> recipients{};  // In lower case.
   bool is_own = false;              // It is Muster's own mail, a reply to that, or its bounce.
   bool is_automatic_reply = false;  // Such as a note that someone is out of the office.
+  bool has_other_bytes = false;     // See charset.h.
 };
 
 [[nodiscard]] crdt::Result<MailMessage> read_mail(std::string_view bytes);
-// Returns the fields as release 0.5.0 decoded them.
-[[nodiscard]] std::optional<nlohmann::json> former_mail_fields(std::string_view bytes);
 
 }  // namespace slack::alerts

@@ -1,10 +1,12 @@
 #include "slack/features/alerts/mail/mime.h"
-#include "slack/base/text/ascii.h"
 
 #include <gmime/gmime.h>
 #include <algorithm>
 #include <memory>
 #include <set>
+
+#include "slack/base/text/ascii.h"
+#include "slack/base/text/charset.h"
 
 namespace slack::alerts {
 namespace {
@@ -65,24 +67,18 @@ void add_addresses(InternetAddressList* list, std::vector<std::string>& out) {
 struct MimeReading {
   std::string_view bytes;
   std::size_t parsed_bytes;  // Those within the limits.
-  CharsetDecoder decode;
-  std::string charset{};  // Of the first text.
   MimeMessage message{};
+
+  std::string decode(std::string_view sent, std::string_view charset) {
+    const std::string text = recode_text(sent, charset);
+    message.has_other_bytes |= !is_utf8(text);
+    return escape_other_bytes(text);
+  }
 };
 
 // GMime knows the names that only mail programs use.
 std::string converter_name(const char* charset) {
   return charset == nullptr ? "" : or_empty(g_mime_charset_iconv_name(charset));
-}
-
-std::string text_by_gmime(GMimeTextPart* part) {
-  const std::string text = taken_text(g_mime_text_part_get_text(part));
-  const GlibText converted(
-      g_utf8_validate(text.c_str(), -1, nullptr) != 0
-          ? nullptr
-          : g_convert(text.c_str(), -1, "UTF-8", "WINDOWS-1252", nullptr, nullptr, nullptr),
-      g_free);
-  return converted ? converted.get() : text;
 }
 
 // The lines of a log look like headers, and can exceed the limits. Such a part is read to its end.
@@ -102,7 +98,6 @@ void restore_cut_content(GMimeObject* parent, GMimeDataWrapper* content,
 }
 
 std::string text_of_part(GMimeObject* parent, GMimeTextPart* part, MimeReading& reading) {
-  if (reading.decode == nullptr) return text_by_gmime(part);
   GMimeDataWrapper* content = g_mime_part_get_content(reinterpret_cast<GMimePart*>(part));
   if (content == nullptr) return "";
   if (reading.parsed_bytes < reading.bytes.size()) restore_cut_content(parent, content, reading);
@@ -110,9 +105,8 @@ std::string text_of_part(GMimeObject* parent, GMimeTextPart* part, MimeReading& 
   g_mime_data_wrapper_write_to_stream(content, stream.get());
   const GByteArray* bytes =
       g_mime_stream_mem_get_byte_array(reinterpret_cast<GMimeStreamMem*>(stream.get()));
-  const std::string charset = converter_name(g_mime_text_part_get_charset(part));
-  if (reading.charset.empty()) reading.charset = charset;
-  return reading.decode({reinterpret_cast<const char*>(bytes->data), bytes->len}, charset);
+  return reading.decode({reinterpret_cast<const char*>(bytes->data), bytes->len},
+                        converter_name(g_mime_text_part_get_charset(part)));
 }
 
 // Labels each encoded word, such as "=?koi8-r?b?...?=", as Latin-1, in which every byte is valid.
@@ -133,15 +127,14 @@ std::pair<std::string, std::set<std::string>> relabel_words(std::string_view hea
   return {relabelled.append(header), charsets};
 }
 
-// Bytes outside an encoded word have no label, and are most likely in that of the text.
-std::string text_of_header(GMimeHeader* header, const MimeReading& reading) {
-  if (reading.decode == nullptr) return or_empty(g_mime_header_get_value(header));
+// Bytes outside an encoded word have no label, so they are UTF-8.
+std::string text_of_header(GMimeHeader* header, MimeReading& reading) {
   const auto decode_words = [](const std::string& text) {
     return taken_text(g_mime_utils_header_decode_text(nullptr, text.c_str()));
   };
   const std::string raw =
       taken_text(g_mime_utils_header_unfold(or_empty(g_mime_header_get_raw_value(header)).c_str()));
-  if (g_str_is_ascii(raw.c_str()) == 0) return decode_words(reading.decode(raw, reading.charset));
+  if (g_str_is_ascii(raw.c_str()) == 0) return decode_words(reading.decode(raw, {}));
   const auto [relabelled, charsets] = relabel_words(raw);
   // UTF-16 has NULs, which would end the text.
   if (charsets.size() != 1 || charsets.begin()->starts_with("utf-16")) return decode_words(raw);
@@ -185,9 +178,9 @@ void add_mime_headers(GMimeHeaderList* list, MimeReading& reading) {
 
 }  // namespace
 
-std::optional<MimeMessage> decode_mime(std::string_view bytes, CharsetDecoder decode) {
+std::optional<MimeMessage> decode_mime(std::string_view bytes) {
   [[maybe_unused]] static const bool kIsInitialized = (g_mime_init(), true);
-  MimeReading reading{bytes, within_mime_limits(bytes).size(), decode};
+  MimeReading reading{bytes, within_mime_limits(bytes).size()};
   const std::string input = std::string(bytes.substr(0, reading.parsed_bytes)) + "\n\n";
   const auto stream = owned(g_mime_stream_mem_new_with_buffer(input.data(), input.size()));
   const auto parser = owned(g_mime_parser_new_with_stream(stream.get()));

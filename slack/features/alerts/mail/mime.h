@@ -16,12 +16,10 @@ struct MimeMessage {
   std::string text;                     // The first part of each type that is not an attachment.
   std::string html;
   std::vector<std::string> attachments;  // The names of their files.
+  bool has_other_bytes = false;          // A header or a text shows them as escapes. See charset.h.
 };
 
-using CharsetDecoder = std::string (*)(std::string_view bytes, std::string_view charset);
-
 // Takes any bytes, also a message that has been cut. Returns nothing if they begin with no header.
-// If `decode` is null, GMime converts the texts. It trusts each label, and drops what does not fit.
-[[nodiscard]] std::optional<MimeMessage> decode_mime(std::string_view bytes, CharsetDecoder decode);
+[[nodiscard]] std::optional<MimeMessage> decode_mime(std::string_view bytes);
 
 }  // namespace slack::alerts

@@ -77,7 +77,7 @@ Labels true_labels_of(const AlertEvent& event, std::string_view source) {
 void restore_privacy(const Rules& rules, const Labels& whole, Labels& kept) {
   if (rules.rule_for(kept).is_private || !rules.rule_for(whole).is_private) return;
   LabelRestorer restorer(whole, kept);
-  std::set<std::string> tested{"integration", "severity"};
+  std::set<std::string> tested{"integration", "severity", kOtherBytesLabel};
   for (const Rule& rule : rules.rules) {
     restorer.restore(rule.match);
     for (const auto& condition : rule.match.patterns) tested.insert(to_lower(condition.first));

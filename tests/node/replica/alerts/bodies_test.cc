@@ -1,9 +1,7 @@
 // An alert says what its sender wrote, however the body is encoded or escaped.
 #include <array>
 
-#include "slack/domain/alert/model/record.h"
 #include "tests/node/replica/services/shop.h"
-#include "tests/support/restart_with.h"
 
 namespace tests::paging {
 namespace {
@@ -24,38 +22,27 @@ json alert_from_body(Shop& team, const std::string& body, const std::string& sou
   return team.read("/alerts/" + reply.at("alert").get<std::string>());
 }
 
-// Leaves the alert's record as release 0.5.0 writes it.
-void forget_stored_key(Shop& team, const json& id) {
-  restart_with(team.cluster, 0, [&](crdt::Repository& repository) {
-    const std::string key = slack::alerts::record_key(id.get<std::string>());
-    const crdt::DocumentHandle document = repository.document(key).value();
-    auto details = slack::alerts::read_record(key, *document).details.value();
-    details.key.clear();
-    crdt::Edit edit(*document, repository.epoch(), {}, {});
-    slack::alerts::write_details(edit, details);
-    ASSERT_TRUE(repository.apply({{{key, edit.finish()}}, {}}));
-  });
-  team.wait(5s);
-}
-
-TEST(AlertBodies, AreUtf8OrInTheStatedCharsetOrWindows1252) {
+TEST(AlertBodies, AreInTheStatedCharsetOrUtf8AndShowOtherBytes) {
   Shop team;
   const std::string russian = "text/plain; Charset=\"Windows-1251\"";
   for (const auto& [body, type, title] : std::vector<std::array<std::string, 3>>{
-           {titled_body("Caf\xE9 m\xFCnchen \x84gro\xDF\x93"), "", "Café münchen „groß“"},
-           {titled_body("Диск, caf\xE9"), "application/json; charset=utf-8", "Диск, café"},
+           {titled_body("Caf\xE9 \x84gro\xDF\x93"), "text/plain; charset=latin1", "Café „groß“"},
+           {titled_body("m\xFCnchen"), "", R"(m\xFCnchen)"},
+           {titled_body("C:\\temp\\\xC4rger"), "", R"(C:\temp\\xC4rger)"},
+           {titled_body("Диск, caf\xE9"), "application/json; charset=utf-8", R"(Диск, caf\xE9)"},
            {titled_body("\xC4\xE8\xF1\xEA"), russian, "Диск"},
-           {titled_body("Сеть"), russian, "Сеть"},
+           {"\xEF\xBB\xBF" + titled_body("Сеть"), russian, "Сеть"},
            {"title=%D1%E0%E9%F2", russian, "Сайт"},
-           {"title=5+%80", "text/plain; charset=unknown", "5 €"},
-           {"payload=" + titled_body("Th%E9"), "", "Thé"},
-           {"No caf\xE9", "", "No café (unreadable alert)"}})
+           {"title=\xC1\xE0\xE7\xE0", russian, "База"},
+           {"title=5+%80", "text/plain; charset=unknown", R"(5 \x80)"},
+           {"payload=" + titled_body(R"(\u0054h%E9)"), "", R"(Th\xE9)"},
+           {"No caf\xE9", "", R"(No caf\xE9 (unreadable alert))"}})
     EXPECT_EQ(alert_from_body(team, body, "generic", type)["title"], title);
   team.send_body(
       "{\"groupKey\": \"g\", \"alerts\": [{\"labels\": {\"alertname\": \"\xC9t\xE9\"}, "
       R"("startsAt": "2026-03-01T14:05:09Z"}]})",
       "alertmanager");
-  EXPECT_EQ(team.listed("Été")["state"], "firing");
+  EXPECT_EQ(team.listed(R"(\xC9t\xE9)")["state"], "firing");
 }
 
 TEST(AlertBodies, DifferentBytesAreDifferentAlerts) {
@@ -65,33 +52,41 @@ TEST(AlertBodies, DifferentBytesAreDifferentAlerts) {
   EXPECT_EQ(team.attentions().size(), 4U);
 }
 
-TEST(AlertBodies, AnAlertThatAnEarlierReleaseGarbledIsRepeatedAndResolved) {
+TEST(AlertBodies, AnAlertWithOtherBytesPagesAndResolves) {
   Shop team;
-  // The first body of each row has the text that release 0.5.0 found in the second.
-  for (const auto& [garbled, repeat, end, source] : std::vector<std::array<std::string, 4>>{
-           {titled_body("Caf\uFFFD"), titled_body("Caf\xE9"), titled_body("Caf\xE9", "ok"),
-            "generic"},
-           {titled_body(R"(C:\temp D:\\Data)"), titled_body(R"(C:\temp D:\Data)"),
-            titled_body(R"(C:\temp D:\Data)", "ok"), "generic"},
-           {"title=a&key=\uFFFD", "title=a&key=%E9", "key=%E9&status=ok", "generic"},
-           {"Subject: 5 \xC2\x80 due", "Subject: 5 \x80 due", "Subject: OK: 5 \x80 due",
-            "email"}}) {
-    const json id = alert_from_body(team, garbled, source).at("id");
-    forget_stored_key(team, id);
-    EXPECT_EQ(alert_from_body(team, repeat, source)["id"], id) << garbled;
+  for (const auto& [failure, end, source] : std::vector<std::array<std::string, 3>>{
+           {titled_body("Caf\xE9"), titled_body("Caf\xE9", "ok"), "generic"},
+           {"title=a&key=%E9", "key=%E9&status=ok", "generic"},
+           {"Subject: 5 \x80 due", "Subject: OK: 5 \x80 due", "email"}}) {
+    const json alert = alert_from_body(team, failure, source);
+    EXPECT_EQ(alert.at("attention"), "escalating") << failure;
+    EXPECT_EQ(alert_from_body(team, failure, source)["id"], alert.at("id")) << failure;
     team.send_body(end, source);
-    EXPECT_THAT(team.attentions(), IsEmpty()) << garbled;
+    EXPECT_THAT(team.attentions(), IsEmpty()) << failure;
   }
 }
 
-TEST(AlertBodies, AGarbledMailToAServiceIsResolved) {
-  Shop team;
-  team.post_alerts("To: alerts+shop@a.test\nSubject: 5 \xC2\x80 due", 0, "email");
-  team.wait(1s);
-  forget_stored_key(team, team.read("/alerts").at("alerts").at(0).at("id"));
-  team.post_alerts("To: alerts+shop@a.test\nSubject: OK: 5 \x80 due", 0, "email");
-  team.wait(1s);
-  EXPECT_THAT(team.attentions(), IsEmpty());
+TEST(AlertBodies, AnAlertWithOtherBytesIsPrivateIfAnyRuleIs) {
+  Shop team(R"({"alerts": {"rules": [
+      {"match": {"site": "zürich"}, "private": true, "lead": "U1"}]}})");
+  std::string many = "title=Many&labels=site:z%FCrich";
+  for (int i = 0; i < 150; ++i) many += "&labels=a" + std::to_string(i) + ":1";
+  team.send_body(many);
+  team.send_body("{\"title\": \"Text\", \"description\": \"z\xFCrich\"}");
+  team.send_body("Subject: Mail\n\nz\xFCrich", "email");
+  team.send_body('[' + titled_body("z\xFCrich") + ',' + titled_body("In a list") + ']');
+  team.send_body(titled_body(R"(Typed \\xFC)"));
+  const std::string start = R"("startsAt": "2026-03-01T14:05:09Z"})";
+  team.send_body(R"({"groupKey": "g", "alerts": [{"labels": {"alertname": "In a group"}, )" +
+                     start + ", {\"labels\": {\"site\": \"z\xFCrich\"}, " + start + "]}",
+                 "alertmanager");
+  team.send_body("Down in z\xFCrich");
+  EXPECT_EQ(team.attentions().size(), 9U);
+  const json listed = team.read("/alerts", {team.sign_in_from_slack("U3")});
+  std::vector<std::string> titles;
+  for (const json& alert : listed.at("alerts")) titles.push_back(alert.at("title"));
+  EXPECT_THAT(titles, testing::UnorderedElementsAre("In a list", "In a group", R"(Typed \xFC)",
+                                                    testing::StartsWith("Unreadable alert from")));
 }
 
 TEST(AlertBodies, OneInvalidEscapeMakesTheBackslashesOfItsStringLiteral) {
@@ -114,12 +109,11 @@ TEST(AlertBodies, ADescriptionDoesNotChangeHowTheTitleIsRead) {
            {R"(Got {\"a\": \"b\"})", R"(C:\)", ""},
            {R"(C:\temp on D:\Data)", R"(D:\Data {\"a\": 1})", ""},
            {R"(C:\new\)", R"({\"a\": 1})", ""},
-           {"Café", "Caf\xC3", latin},
-           {"Thé", "m\xFCnchen", latin},
+           {"Café", "Caf\xC3", ""},
+           {"Th\xE9", R"(C:\temp\)", ""},
            {"gro\xDF\x93", "m\xFCnchen", latin},
-           {"Диск", "по\xD0…", russian},
-           {"Сеть", "\xBFол", russian},
-           {"5 €", "6 \xE2\x82", "text/plain; charset=iso-8859-15"}}) {
+           {"\xC4\xE8\xF1\xEA", "\x98", russian},
+           {"Сеть", "\xBFол", ""}}) {
     const std::string named = R"("title": ")" + title + '"';
     const std::string described = R"("description": ")" + description + '"';
     for (const std::string& body : {crdt::concat("{", named, ", ", described, "}"),

@@ -12,6 +12,7 @@
 #include "slack/base/markup/markup.h"
 #include "slack/base/text/charset.h"
 #include "slack/base/text/utf8.h"
+#include "slack/domain/alert/model/rules.h"
 #include "slack/domain/alert/model/wording.h"
 #include "slack/domain/oncall/maintenance.h"
 #include "slack/features/alerts/formats/body.h"
@@ -79,12 +80,18 @@ inline std::string broken_body_law(std::string_view bytes) {
 }
 
 inline std::string broken_decoding_law(std::string_view bytes) {
-  for (const char* charset : {"", "us-ascii", "windows-1251", "shift_jis", "no such"}) {
+  for (const char* charset : {"", "us-ascii", "windows-1251", "shift_jis", "utf-16", "no such"}) {
     const std::string text = slack::decode_text(bytes, charset);
     if (slack::to_valid_utf8(text) != text) return "decoded text is UTF-8";
-    if (slack::to_valid_utf8(bytes) == bytes && text != bytes) return "UTF-8 stays as it is";
-    if (text.size() < bytes.size()) return "no byte is dropped";
+    if (!bytes.ends_with(slack::convert_text(bytes, charset).rest)) return "the rest is the end";
   }
+  const std::string unmarked = 'a' + std::string(bytes);
+  const std::string text = slack::decode_text(unmarked);
+  const bool is_valid = slack::to_valid_utf8(bytes) == bytes;
+  if (is_valid ? text != unmarked : !slack::shows_other_bytes(text))
+    return "UTF-8 stays as it is, and other bytes are shown";
+  if (text.size() < unmarked.size()) return "no byte is dropped";
+  if (slack::decode_text(unmarked, "no such") != text) return "an unknown name counts as none";
   const std::string title =
       alert_of(slack::alerts::AlertEvent{.title = std::string(bytes)}, "source").title;
   for (const char* unprintable : {"\x1b", "\a", "\xC2\x9B", "\xEF\xBF\xBF"}) {
@@ -114,6 +121,9 @@ inline std::string broken_delivery_law(std::string_view source, std::string_view
   std::string broken = broken_decoding_law(bytes) + broken_subject_law(bytes);
   for (SentItem& item : sent.items) {
     item.event.is_also_generic = false;
+    if (sent.has_other_bytes && sent.items.size() == 1 && !item.group &&
+        !item.event.labels.contains(kOtherBytesLabel))
+      return "an alert with other bytes is marked";
     if (!item.group) broken += broken_event_law(item.event);
   }
   if (sent.error.empty()) return broken;

@@ -52,7 +52,7 @@ TEST(EventBody, IsReadAsPeopleAndScriptsWriteIt) {
 }
 
 TEST(EventBody, KeepsTheAlertIfItsTextIsBroken) {
-  EXPECT_EQ(generic_event("{\"title\": \"Gr\xFC\xDF\"}").value().title, "Grüß");
+  EXPECT_EQ(generic_event("{\"title\": \"Gr\xFC\xDF\"}").value().title, R"(Gr\xFC\xDF)");
   EXPECT_EQ(generic_event(tests::alert_sample("surrogates")).value().title,
             "😀 \uFFFD \\ud83d \uFFFD");
   EXPECT_EQ(mapped_event(R"({"title": "${a.b}"})", R"({"a": "{\"b\": \"\\ud83d\"}"})")->title,

@@ -10,7 +10,7 @@ namespace {
 TEST(MailMessages, OrdinaryEncodingsGiveTheSameText) {
   for (const char* rest :
        {"\r\nGrüße: 5 € < 6\r\n",
-        "\nGr\xFC\xDF"
+        "Content-Type: text/plain; charset=iso-8859-1\n\nGr\xFC\xDF"
         "e: 5 \x80 < 6",
         "Content-Type: text/plain; charset=windows-1252\nContent-Transfer-Encoding: "
         "quoted-printable\n\nGr=FC=DFe: 5 =80 <=\n 6",

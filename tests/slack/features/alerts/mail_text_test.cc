@@ -1,4 +1,4 @@
-// No letter of a message is lost to a wrong label or to a limit.
+// No letter of a message is lost to a missing label or to a limit.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -25,16 +25,16 @@ nlohmann::json fields_of_labelled(const std::string& charset, const std::string&
       .fields;
 }
 
-TEST(MailText, ALabelCountsOnlyIfItFits) {
+TEST(MailText, IsInItsStatedCharsetAndOtherwiseInUtf8) {
   const std::string russian = "Ошибка: диск полон";
   for (const auto& [charset, bytes, text] :
        std::vector<std::array<std::string, 3>>{{"us-ascii", russian, russian},
                                                {"ANSI_X3.4-1968", russian, russian},
-                                               {"iso-8859-1", russian, russian},
+                                               {"iso-8859-1", "Caf\xC3\xA9", "CafÃ©"},
                                                {"iso-8859-1", "5 \x80", "5 €"},
-                                               {"us-ascii", "Caf\xE9 1", "Café 1"},
-                                               {"utf-8", "Caf\xE9 1", "Café 1"},
-                                               {"x-unknown", "Caf\xE9 1", "Café 1"},
+                                               {"us-ascii", "Caf\xE9 1", R"(Caf\xE9 1)"},
+                                               {"utf-8", "Caf\xE9 1", R"(Caf\xE9 1)"},
+                                               {"x-unknown", "Caf\xE9 1", R"(Caf\xE9 1)"},
                                                {"windows-1251", "\xC4\xE8\xF1\xEA", "Диск"},
                                                {"windows-1255", "\xF9\xEC", "של"},
                                                {"Shift_JIS", "\x93\xFA\x96\x7B", "日本"},
@@ -46,11 +46,15 @@ TEST(MailText, ALabelCountsOnlyIfItFits) {
   }
 }
 
-TEST(MailText, ASubjectWithoutALabelHasThatOfTheText) {
-  EXPECT_EQ(read_mail("Subject: \xC4\xE8\xF1\xEA\nContent-Type: text/plain; charset=cp1251\n\na")
-                .value()
-                .fields["subject"],
-            "Диск");
+TEST(MailText, ASubjectWithoutALabelIsUtf8) {
+  const std::string rest = "\nContent-Type: text/plain; charset=cp1251\n\n\xC4\xE0";
+  const MailMessage valid = read_mail("Subject: Диск" + rest).value();
+  EXPECT_EQ(valid.fields["subject"], "Диск");
+  EXPECT_FALSE(valid.has_other_bytes);
+  const MailMessage other = read_mail("Subject: \xC4\xE8" + rest).value();
+  EXPECT_EQ(other.fields["subject"], R"(\xC4\xE8)");
+  EXPECT_EQ(other.fields["text"], "Да");
+  EXPECT_TRUE(other.has_other_bytes);
 }
 
 TEST(MailText, NothingInvisibleHidesTheStateInASubject) {

@@ -47,9 +47,9 @@ TEST(PersonaUsersFile, ReadsUtf16InBothByteOrders) {
       bytes += static_cast<char>(unit >> (8 - first_shift));
     }
     EXPECT_EQ(accepted_users(bytes), kOnVacation);
-    EXPECT_EQ(accepted_users(bytes.substr(2)), kOnVacation);
-    EXPECT_THAT(users_error(bytes + "x"), HasSubstr("invalid UTF-16"));
-    EXPECT_THAT(users_error(bytes.substr(0, 20)), HasSubstr("column 9: invalid UTF-16"));
+    EXPECT_THAT(users_error(bytes.substr(2)), HasSubstr("save the file as UTF-8"));
+    EXPECT_THAT(users_error(bytes + "x"), HasSubstr("not UTF-8 text"));
+    EXPECT_THAT(users_error(bytes.substr(0, 20)), HasSubstr("column 9: not UTF-8 text"));
   }
 }
 
