@@ -10,6 +10,7 @@
 #include "slack/domain/people/people_list.h"
 #include "slack/features/history/query.h"
 #include "slack/runtime/feature/documents.h"
+#include "slack/runtime/work/worker.h"
 
 namespace slack::history {
 namespace {
@@ -43,18 +44,12 @@ RouteResponse serve_history(FeatureContext& context, const RouteRequest& request
   return json_response(body);
 }
 
-class HistoryFeature final : public Feature {
+class HistoryFeature final : public Feature, private work::Worker {
  public:
   explicit HistoryFeature(std::shared_ptr<alerts::PageDirectory> directory)
       : directory_(std::move(directory)) {}
 
-  [[nodiscard]] Manifest manifest() const override {
-    return {.name = "history",
-            .key_prefixes = {documents::kAlertHistory.prefix, documents::kKeyedAlert.prefix,
-                             documents::kGroupedAlert.prefix, crdt::kCutoffKey,
-                             oncall::kSafeguardsDocument, documents::kServiceStatus.prefix,
-                             documents::kServicePages.prefix}};
-  }
+  [[nodiscard]] Manifest manifest() const override { return {.name = "history"}; }
 
   void start(FeatureContext& context) override {
     context_ = &context;
@@ -75,7 +70,18 @@ class HistoryFeature final : public Feature {
              QueryNames({"service", "team", "since", "until"})}};
   }
 
-  bool changed(FeatureContext&, std::string_view key, std::uint64_t row) override {
+  [[nodiscard]] work::Workers workers() override { return {this}; }
+
+ private:
+  [[nodiscard]] work::Prefixes follows() const override {
+    return {documents::kAlertHistory.prefix, documents::kKeyedAlert.prefix,
+            documents::kGroupedAlert.prefix, crdt::kCutoffKey,
+            oncall::kSafeguardsDocument,     documents::kServiceStatus.prefix,
+            documents::kServicePages.prefix};
+  }
+
+  bool changed(const work::Change& change) override {
+    const auto [key, row] = change;
     if (alerts::is_record_key(key)) {
       index_->changed(alerts::alert_id(key), row);
     } else if (documents::kAlertHistory.has(key)) {
@@ -89,13 +95,12 @@ class HistoryFeature final : public Feature {
     return true;
   }
 
-  [[nodiscard]] std::optional<std::uint64_t> oldest_pending_row() const override {
+  [[nodiscard]] std::optional<std::uint64_t> oldest_row() const override {
     return index_->oldest_row();
   }
 
-  std::optional<crdt::Instant> tick(FeatureContext&) override { return index_->tick(); }
+  std::optional<crdt::Instant> tick() override { return index_->tick(); }
 
- private:
   void ask(decltype(&make_search) make, const RouteRequest& request, const Respond& respond) {
     const std::shared_ptr<FiringQuery> query = make(*context_, request.caller);
     if (const auto read = query->read_parameters(request.query); !read)

@@ -33,17 +33,26 @@ HeartbeatMonitor::HeartbeatMonitor(IntakeSetup& setup)
       context_(setup.context()),
       queue_(context_, {.items_per_pass = 16, .rests = true}) {}
 
+work::Prefixes HeartbeatMonitor::follows() const {
+  return {documents::kHeartbeat.prefix, kHeartbeatConfigPrefix};
+}
+
+bool HeartbeatMonitor::changed(const work::Change& change) {
+  examine_soon(std::string(change.key.substr(change.key.rfind('/') + 1)));
+  return true;
+}
+
 std::optional<crdt::Instant> HeartbeatMonitor::tick() {
   if (!started_) {
     started_ = context_.now().steady;
     started_at_ = context_.cluster_time();
-    for (const std::string& name : heartbeat_names(context_)) changed(name);
+    for (const std::string& name : heartbeat_names(context_)) examine_soon(name);
   }
   const auto config = [this]() -> const AlertConfig* {
     const auto loaded = setup_.config();
     return loaded ? *loaded : nullptr;
   };
-  for (const std::string& name : cut_off_page_.review(config)) changed(name);
+  for (const std::string& name : cut_off_page_.review(config)) examine_soon(name);
   auto deadline = queue_.run([this](const std::string& name) { examine(name); });
   keep_earliest(deadline, cut_off_page_.review_at());
   return deadline;

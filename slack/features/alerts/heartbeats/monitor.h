@@ -3,6 +3,7 @@
 // Every peer watches every heartbeat. The peers only take turns to avoid needless writes.
 #pragma once
 
+#include <cstdint>
 #include <optional>
 #include <set>
 #include <string>
@@ -11,20 +12,24 @@
 #include "slack/features/alerts/heartbeats/cut_off_page.h"
 #include "slack/features/alerts/heartbeats/heartbeat.h"
 #include "slack/runtime/work/queue.h"
+#include "slack/runtime/work/worker.h"
 
 namespace slack::alerts {
 
-class HeartbeatMonitor {
+class HeartbeatMonitor final : public work::Worker {
  public:
   explicit HeartbeatMonitor(IntakeSetup& setup);
 
-  // For a change to the heartbeat's declaration or its beats.
-  void changed(const std::string& name) { queue_.wait_until(name, context_.now().steady); }
+  [[nodiscard]] work::Prefixes follows() const override;
+  bool changed(const work::Change& change) override;
+  [[nodiscard]] std::optional<crdt::Instant> tick() override;
+  // The first tick examines every heartbeat.
+  [[nodiscard]] std::optional<std::uint64_t> oldest_row() const override { return std::nullopt; }
+
   // For a change to an incident, which may have closed the alert of a missing heartbeat.
   void incident_changed() {
-    for (const std::string& name : missing_) changed(name);
+    for (const std::string& name : missing_) examine_soon(name);
   }
-  [[nodiscard]] std::optional<crdt::Instant> tick();
   [[nodiscard]] std::size_t missing_count() const { return missing_.size(); }
   [[nodiscard]] CutOffPage& cut_off_page() { return cut_off_page_; }
 
@@ -38,6 +43,7 @@ class HeartbeatMonitor {
     std::string preface{};  // The CutOffPage::text() that this peer has given the alert.
   };
 
+  void examine_soon(const std::string& name) { queue_.wait_until(name, context_.now().steady); }
   void examine(const std::string& name);
   [[nodiscard]] bool shares_page(const std::string& name, const HeartbeatState& state);
   void update_description(const std::string& name, const HeartbeatState& state);

@@ -14,17 +14,18 @@
 #include "slack/features/alerts/front/intake_setup.h"
 #include "slack/features/alerts/mail/folder.h"
 #include "slack/runtime/feature/route.h"
+#include "slack/runtime/work/worker.h"
 
 namespace slack::alerts {
 
 inline constexpr std::string_view kMailboxPath = "/api/v1/mailbox";
 inline constexpr std::string_view kMailboxTestPath = "/api/v1/mailbox/test";
 
-class Mailbox {
+class Mailbox final : public work::Ticker {
  public:
   explicit Mailbox(IntakeSetup& setup) : setup_(setup), context_(setup.context()) {}
 
-  [[nodiscard]] std::optional<crdt::Instant> tick();
+  [[nodiscard]] std::optional<crdt::Instant> tick() override;
   [[nodiscard]] RouteResponse serve_status();
   // Tries the settings from this peer, after any pass that is running.
   void serve_test(const Respond& respond);

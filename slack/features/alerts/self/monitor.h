@@ -4,28 +4,35 @@
 // when it has no witness left, so peers that disagree do not raise and resolve it in turns.
 #pragma once
 
+#include <cstdint>
 #include <map>
 #include <optional>
 #include <string>
+#include <utility>
 
 #include "slack/features/alerts/front/intake_setup.h"
 #include "slack/features/alerts/heartbeats/cut_off_page.h"
 #include "slack/features/alerts/self/causes.h"
 #include "slack/features/alerts/self/episodes.h"
 #include "slack/features/alerts/self/uptime.h"
+#include "slack/runtime/work/worker.h"
 
 namespace slack::alerts {
 
-class SelfMonitor {
+class SelfMonitor final : public work::Worker {
  public:
   // The arguments must outlive it.
   SelfMonitor(IntakeSetup& setup, const PagingHealthSource& paging, CutOffPage& cut_off_page)
       : setup_(setup), context_(setup.context()), paging_(paging), cut_off_page_(cut_off_page) {}
 
-  void episodes_changed();
+  [[nodiscard]] work::Prefixes follows() const override;
+  bool changed(const work::Change& change) override;
+  [[nodiscard]] std::optional<crdt::Instant> tick() override;
+  // Each review reads all episodes.
+  [[nodiscard]] std::optional<std::uint64_t> oldest_row() const override { return std::nullopt; }
+
   // For a change to any alert.
   void record_changed(const AlertRecord& record);
-  [[nodiscard]] crdt::Instant tick();
 
   // See PagingHealth.
   [[nodiscard]] bool is_paging_blocked() const { return is_paging_blocked_; }
@@ -45,6 +52,7 @@ class SelfMonitor {
     Memory& memory;
   };
 
+  void review_soon();
   void review();
   [[nodiscard]] std::map<std::string, Trouble> find_troubles();
   void share_page(const std::string& key, Trouble& trouble);
@@ -72,7 +80,7 @@ class SelfMonitor {
   PeerFacts facts_;
   crdt::Instant due_at_;  // When something that it waits for is due.
   std::uint64_t log_head_ = 0;
-  std::tuple<std::size_t, bool, bool> view_;
+  std::pair<std::size_t, bool> view_;  // How many peers it reaches, and whether it is returning.
   bool is_paging_blocked_ = false;
 };
 
