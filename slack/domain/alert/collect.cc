@@ -7,7 +7,6 @@
 #include "crdt/base/injected_bugs.h"
 #include "slack/domain/alert/decide/answer_rules.h"
 #include "slack/domain/alert/decide/attention.h"
-#include "slack/domain/alert/decide/older_releases.h"
 
 namespace slack::alerts {
 namespace {
@@ -24,7 +23,7 @@ class Collector {
     if (crdt::injected(crdt::Bug::kAnswerCoversLaterAlerts) && !record_.pages.empty()) {
       for (const Page& page : home_.pages) add_answers(record_.pages.back(), page);
     }
-    if (has_undated_acknowledgements(record_)) date_acknowledgements(now);
+    date_acknowledgements(now);
     add_closure(config);
     return std::move(collected_);
   }
@@ -91,8 +90,10 @@ class Collector {
     collected_.answers.insert(path);
   }
 
-  // They had no end, so they count from the upgrade.
+  // Converts those that a release up to 0.4.0 has stored. They had no end, so they count from the
+  // upgrade.
   void date_acknowledgements(crdt::WallTime now) {
+    if (record_.pattern().is_from_start) return;
     for (RecordedAnswer answer : std::vector(record_.answers)) {
       if (!answer.acknowledges() || answer.renewed_at != crdt::WallTime()) continue;
       answer.renewed_at = now;

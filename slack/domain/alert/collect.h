@@ -3,7 +3,7 @@
 // One answer can cover a thousand alerts, and can be given on a peer that has none of them. It is
 // therefore written once, in its page, and any peer copies it into the records. Closures and the
 // outcomes of pages are copied in the same way. The copy is idempotent, so it also converts the
-// records of release 0.4.0, whether they come from an upgrade, a backup or a peer that still runs.
+// records that release 0.4.0 has stored, in a store or in a backup.
 #pragma once
 
 #include <set>

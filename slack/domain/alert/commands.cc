@@ -413,17 +413,8 @@ Command parse_answer(const AlertRequest& request, std::string_view text) {
   Vocabulary vocabulary{request.settings.statuses, request.settings.severities};
   vocabulary.on_call_names = on_call_names_for(request.context, request.actor);
   vocabulary.shown_names = shown_names_for(request.context, request.actor);
-  const auto parse_from = [&](Source source) {
-    vocabulary.source = source;
-    const std::vector<Command> commands = parse(text, vocabulary);
-    return commands.size() == 1 ? commands.front() : Command();
-  };
-  Command command = parse_from(Source::kProgram);
-  if (is_answer(command)) return command;
-  // No text becomes a task here, so a program may also name a person without the @.
-  Command typed = parse_from(Source::kSlashCommand);
-  const auto* steer = std::get_if<SteerPage>(&typed);
-  return steer != nullptr && !steer->user.empty() ? typed : command;
+  const std::vector<Command> commands = parse(text, vocabulary);
+  return commands.size() == 1 ? commands.front() : Command();
 }
 
 AlertReply run_alert_command(const AlertRequest& request, const Moment& moment,

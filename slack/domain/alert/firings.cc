@@ -7,7 +7,7 @@
 namespace slack::alerts {
 namespace {
 
-// The record knows the latest firing even if an earlier release took its reports.
+// The record knows the latest firing even if the history lacks its reports.
 void complete_from_record(std::vector<AlertFiring>& firings, const AlertRecord& record) {
   if (record.details && firings.empty()) firings.push_back({.started = start_of_firing(record)});
   if (firings.empty()) return;

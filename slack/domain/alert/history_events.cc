@@ -91,14 +91,13 @@ crdt::WallTime start_of_firing(const AlertRecord& record) {
 }
 
 HistoryEvent end_event(const AlertRecord& record) {
-  HistoryEvent event{
-      .type = HistoryType::kEnded,
-      .at = record.end.stored_at == crdt::WallTime() ? record.end.at : record.end.stored_at,
-      .actor = record.end.closed_by,
-      .value = record.end.closed_by.empty() ? kEndedBySender : kEndedByClosing,
-      .number = record.pattern().reports,
-      .time = start_of_firing(record),
-      .heading = heading_of(record)};
+  HistoryEvent event{.type = HistoryType::kEnded,
+                     .at = record.end.stored_at,
+                     .actor = record.end.closed_by,
+                     .value = record.end.closed_by.empty() ? kEndedBySender : kEndedByClosing,
+                     .number = record.pattern().reports,
+                     .time = start_of_firing(record),
+                     .heading = heading_of(record)};
   if (record.firing() && record.closure) {
     event.at = record.closure->at;
     event.actor = record.closure->by;

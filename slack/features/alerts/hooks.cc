@@ -148,21 +148,7 @@ void review_coverage(const ApplyPreview& preview, std::vector<std::string>& warn
   review_close_after(preview, config, setup, warnings);
 }
 
-crdt::Result<void> admit_rules(const ApplyPreview& preview) {
-  const auto rules = parse_stored(preview.value(kRulesKey), read_rules);
-  if (!rules || !oncall::has_peer_without_paging(preview)) return {};
-  const auto is_new = [](const Rule& rule) {
-    return !rule.page.empty() || !rule.lead_schedule.empty();
-  };
-  if (std::ranges::none_of(rules->rules, is_new) ||
-      std::ranges::none_of(rules->rules, &Rule::is_private))
-    return {};
-  return crdt::Error(
-      "$.alerts: some peers run a release without paging. They would ignore these rules, and give "
-      "private alerts public channels; upgrade them first");
-}
-
-// Release 0.2.0 has accepted what is refused now.
+// Stored rules can have what `muster apply` refuses now.
 Findings check_stored_rules(const nlohmann::json& response) {
   Findings findings;
   for (const nlohmann::json& entry : child(response, "keys")) {
@@ -220,9 +206,10 @@ Findings check_heartbeats(const nlohmann::json& response) {
     if (string_at(one, "state") == "missing") missing.push_back(string_at(one, "name"));
   }
   if (missing.empty()) return {};
-  return {{"missing-heartbeat",
-           "These heartbeats are missing: " + escape_control(comma_list(missing)),
-           "Repair the jobs that send them, or delete them with `muster apply`"}};
+  return {with_self_alert(
+      SelfAlert::kNever,
+      {"missing-heartbeat", "These heartbeats are missing: " + escape_control(comma_list(missing)),
+       "Repair the jobs that send them, or delete them with `muster apply`"})};
 }
 
 constexpr std::size_t kSourcesMax = 200;
@@ -259,26 +246,6 @@ crdt::Result<void> admit_services(const ApplyPreview& preview) {
   return {};
 }
 
-// Release 0.4.0 would read such a mapping in part, and give the same alert another key.
-bool extends_released_mappings(const Mapping& mapping) {
-  const auto extends = [](const MappedField& field) {
-    return std::ranges::any_of(field, [&](const FieldRule& rule) {
-      return rule.regex || rule.decodes_html || (field.size() > 1 && !rule.map.empty());
-    });
-  };
-  return !mapping.when.empty() || extends(mapping.title) || extends(mapping.key) ||
-         extends(mapping.status) || extends(mapping.severity);
-}
-
-crdt::Result<void> admit_sources(const ApplyPreview& preview) {
-  for (const auto& entry : child(preview.file, "sources").items()) {
-    const auto mapping = parse_stored(json_text(entry.value()), read_mapping);
-    if (mapping && extends_released_mappings(*mapping))
-      return oncall::require_release(preview, kRelease05, "$.sources." + entry.key());
-  }
-  return {};
-}
-
 crdt::Result<void> validate_source(std::string_view name, std::string_view json) {
   for (const std::string_view taken :
        {"alertmanager", "grafana", "heartbeat", "heartbeats", "opsgenie", "pagerduty"}) {
@@ -295,7 +262,6 @@ Hooks alert_hooks() {
                            .read = read_rules,
                            .section = "alerts",
                            .review = review_rules,
-                           .admit = admit_rules,
                            .resolve = users::resolve_to_ids},
                           {.key = oncall::kServiceKeys,
                            .validate = validate_named<oncall::read_service>,
@@ -317,8 +283,7 @@ Hooks alert_hooks() {
                            .read = read_mapping,
                            .section = "sources",
                            .count_max = kSourcesMax,
-                           .review = review_quieted_sources,
-                           .admit = admit_sources},
+                           .review = review_quieted_sources},
                           {.key = kHeartbeatKeys,
                            .validate = validate_named<read_heartbeat>,
                            .read = read_heartbeat,

@@ -159,7 +159,7 @@ bool AlertPurger::purge_record(const alerts::AlertHistory& history) {
            });
   }
   if (!record.details || record.details->alert.title != kPurgedAlertTitle) return true;
-  // Releases up to 0.5.0 do not read a stand-in.
+  // A stand-in is read only while the alert fires, and a closed one must be able to reopen.
   return context_.update(record.key, context_.cluster_time(), [&](crdt::Edit& edit) {
     write_details(edit, record.details.value(), false);
   });

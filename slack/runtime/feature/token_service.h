@@ -17,8 +17,8 @@ namespace slack {
 inline constexpr std::string_view kGrantedNamesPath = "who";  // A remove-wins set.
 inline constexpr std::string_view kTokensPath = "token";      // Each value begins with the role.
 
-// "key:<service>:<start of the hash>" names the sender who has one of a service's `keys`. Release
-// 0.4.0 has the shared name "key:<service>" for all of them. No grant can have such a name.
+// "key:<service>:<start of the hash>" names the sender who has one of a service's `keys`. No grant
+// can have such a name. Release 0.4.0 has stored "key:<service>" for all of them.
 inline constexpr std::string_view kServiceKeyTokenPrefix = "key:";
 inline constexpr std::size_t kFormerSendersMax = 8;
 
@@ -86,10 +86,6 @@ inline constexpr std::size_t kFormerSendersMax = 8;
                                                              std::string token) {
   std::vector<std::string> names;
   while (!token.empty() && names.size() < kFormerSendersMax) {
-    if (token.starts_with(kServiceKeyTokenPrefix)) {
-      names.emplace_back(shared_key_name(token));
-      break;
-    }
     const crdt::Leaf* continued = grants.winner(continued_sender_path(token));
     if (continued == nullptr) break;
     token = names.emplace_back(continued->value);

@@ -5,7 +5,6 @@
 
 #include "crdt/base/injected_bugs.h"
 #include "slack/base/ids/person_id.h"
-#include "slack/domain/alert/decide/older_releases.h"
 
 namespace slack::alerts {
 namespace {
@@ -101,7 +100,7 @@ std::optional<Silence> silence_of_acknowledgement(AlertCase& alert, const Record
   crdt::WallTime lapses = timeout ? last_sign_of(alert, answer, *timeout) + *timeout : kNever;
   const crdt::WallTime half_time =
       timeout ? lapses - std::chrono::milliseconds(*timeout) / 2 : kNever;
-  if (const auto leaves = alert.around.leaves_at(given.by); leaves && heeds_departures(record))
+  if (const auto leaves = alert.around.leaves_at(given.by))
     lapses = std::min(lapses, std::max(*leaves, given.at));
   if (crdt::injected(crdt::Bug::kAcknowledgementNeverEnds)) lapses = kNever;
 

@@ -7,7 +7,7 @@
 #include "crdt/base/injected_bugs.h"
 #include "slack/domain/alert/decide/answer_rules.h"
 #include "slack/domain/alert/decide/escalation.h"
-#include "slack/domain/alert/decide/older_releases.h"
+#include "slack/domain/alert/decide/stored_silence.h"
 #include "slack/domain/alert/model/self_alerts.h"
 #include "slack/domain/incident/model/audience.h"
 
@@ -30,10 +30,6 @@ bool silence_by_closure(AlertCase& alert) {
   const auto until = muted_by_closure(alert.record, alert.routing, alert.around.config);
   const auto is_later = [&](const PageEntry& entry) { return alert.is_covered(entry.version); };
   if (!until || std::ranges::any_of(alert.record.pages, is_later)) return false;
-  if (*until == crdt::WallTime::max()) {
-    alert.raise(Attention::kUnattended);
-    return true;
-  }
   if (alert.has_passed(*until)) return false;
   alert.silence({Silence::Reason::kClosed, alert.record.closure.value().by, "", until});
   return true;
@@ -128,7 +124,7 @@ Routing routing_of(const AlertDetails& details, const AlertConfig& config, crdt:
 
 Routing routing_of(const AlertRecord& record, const AlertConfig& config) {
   Routing routing = routing_of(record.details.value(), config, record.routed_at());
-  if (was_left_unpaged(record, routing, config)) routing.silence = {Silence::Reason::kStale};
+  if (has_stored_silence(record, routing, config)) routing.silence = {Silence::Reason::kStale};
   return routing;
 }
 
@@ -178,9 +174,8 @@ std::optional<crdt::WallTime> muted_by_closure(const AlertRecord& record, const 
       !covers_severity(closure->version, routing, config.settings)) {
     return std::nullopt;
   }
-  if (is_closed_for_good(record) || crdt::injected(crdt::Bug::kResolvedAlertStaysClosed)) {
-    return crdt::WallTime::max();
-  }
+  if (crdt::injected(crdt::Bug::kResolvedAlertStaysClosed))
+    return closure->at + std::chrono::years(1);
   // A fast clock may have dated the closure.
   return std::min(closure->at, closure->version.reported) + config.safeguards.mute_after_resolve;
 }

@@ -156,7 +156,7 @@ struct Assessment {
                                    const Settings& settings);
 
 // Returns the time until which a closure mutes the firing alert, or nothing if none does. The time
-// can be past, and is WallTime::max() if is_closed_for_good().
+// can be past.
 [[nodiscard]] std::optional<crdt::WallTime> muted_by_closure(const AlertRecord& record,
                                                              const Routing& routing,
                                                              const AlertConfig& config);

@@ -5,7 +5,6 @@
 #include <variant>
 
 #include "crdt/base/injected_bugs.h"
-#include "slack/domain/alert/decide/older_releases.h"
 #include "slack/domain/alert/decide/resume.h"
 #include "slack/domain/alert/decide/waits.h"
 #include "slack/domain/incident/model/audience.h"
@@ -68,9 +67,7 @@ Ruling decide_in(const RanOut& at, const ChainPart& part, AlertCase& alert) {
       !at.page.is_waiting && at.entry.version.reported < alert.record.pattern().relisted;
   if ((due && alert.has_passed(*due)) || is_relisted) return start_when_due(part.next, part, alert);
   PageNeed need = part.next;
-  const bool may_go_on = heeds_handoffs(alert.record, at.page) ||
-                         std::ranges::any_of(at.page.people, alert.around.has_left);
-  if (may_go_on && go_to_untried_step(at.page, alert.around, need))
+  if (go_to_untried_step(at.page, alert.around, need))
     return start_when_due(std::move(need), part, alert);
   return {.kept = &at.entry};
 }
@@ -87,8 +84,6 @@ Ruling decide_in(const Interrupted& at, const ChainPart& part, AlertCase& alert)
   ruling.keeps_moved_pages = is_moved;
   return ruling;
 }
-
-Ruling decide_in(const Abandoned& at, const ChainPart&, AlertCase&) { return {.kept = &at.entry}; }
 
 }  // namespace
 

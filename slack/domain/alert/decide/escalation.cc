@@ -3,7 +3,6 @@
 #include <set>
 #include <string_view>
 #include <utility>
-#include <variant>
 
 #include "crdt/base/injected_bugs.h"
 #include "slack/domain/alert/decide/decision.h"
@@ -86,10 +85,6 @@ void run_round(AlertCase& alert, const Chain& chain, const Round& round) {
   if (escalates(round.fallback)) keep_page(alert, chain, round.fallback);
   const Position position = position_of(round.own);
   const ChainPart own{round.next, true, chain.has_own_page};
-  if (std::holds_alternative<Abandoned>(position)) {
-    carry_out(alert, chain, decide(position, own, alert));
-    return alert.raise(Attention::kUnattended);
-  }
   const bool has_policy = !round.next.target.empty() || round.own != nullptr;
   const bool may_fall_back = has_fallback(alert, round) && !escalates(round.fallback);
   // The next round can be due at once, after a gap or an outage. It must not skip the fallback.

@@ -3,8 +3,6 @@
 #include <string_view>
 #include <tuple>
 
-#include "slack/domain/alert/decide/older_releases.h"
-
 namespace slack::alerts {
 
 // Two peers can start a page for the same need, and all peers that have both choose the same one.
@@ -27,7 +25,6 @@ const PageEntry* latest_page(const PageEntries& pages, bool is_fallback) {
 
 Position position_of(const PageEntry* entry) {
   if (entry == nullptr) return NotStarted{};
-  if (is_abandoned(*entry)) return Abandoned{*entry};
   const Progress* page = entry->progress();
   if (page == nullptr) return Missing{*entry};
   const KnownPage known{*entry, *page};

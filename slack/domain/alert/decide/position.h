@@ -28,12 +28,8 @@ struct Held : KnownPage {};
 struct RanOut : KnownPage {};
 // A flap, a closure or a move has stopped it before its last step ended.
 struct Interrupted : KnownPage {};
-// See is_abandoned().
-struct Abandoned {
-  const PageEntry& entry;
-};
 
-using Position = std::variant<NotStarted, Missing, Running, Held, RanOut, Interrupted, Abandoned>;
+using Position = std::variant<NotStarted, Missing, Running, Held, RanOut, Interrupted>;
 
 using PageEntries = std::vector<const PageEntry*>;
 

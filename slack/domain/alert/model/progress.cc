@@ -3,7 +3,6 @@
 #include <iterator>
 #include <set>
 
-#include <algorithm>
 #include "slack/domain/incident/model/audience.h"
 #include "slack/runtime/feature/packed.h"
 
@@ -31,7 +30,6 @@ Progress progress_of(const Page& page) {
                     .ended_windows = join_names(page.ended_windows),
                     .is_waiting = page.waiting(),
                     .is_answered = !page.acknowledgements.empty() || page.other_answer,
-                    .is_stopped_for_good = page.is_stopped_for_good,
                     .has_moved = page.has_moved,
                     .people = page.people()};
   for (const auto& [route, accepted] : page.sent) {
@@ -39,8 +37,6 @@ Progress progress_of(const Page& page) {
         (progress.reached_at == crdt::WallTime() || accepted.at < progress.reached_at))
       progress.reached_at = accepted.at;
   }
-  progress.has_empty_step =
-      std::ranges::count(page.steps, "", &PageStep::people) > page.start.first_step;
   if (pack(progress.tried).size() > kTriedBytesMax) {
     progress.tried = {{std::string(kEveryone)}};
     progress.last_step.people.clear();

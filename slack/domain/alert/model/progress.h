@@ -25,13 +25,12 @@ struct Progress {
   std::string ended_windows{};  // See Page::ended_windows and join_names().
   bool is_waiting = true;
   bool is_answered = false;
-  bool is_stopped_for_good = false;  // By release 0.3.0.
+  bool is_stopped_for_good = false;  // No longer set. Only stored_silence.cc reads it.
   bool has_moved = false;
 
   // These are not stored.
   std::vector<std::string> people{};  // See Page::people().
-  bool has_empty_step = false;
-  crdt::WallTime reached_at{};  // When the oldest message that has not failed was accepted.
+  crdt::WallTime reached_at{};        // When the oldest message that has not failed was accepted.
 
   static auto fields(auto& self) {
     return std::tie(self.started_at, self.steps, self.last_step, self.tried, self.tried_from,

@@ -79,6 +79,7 @@ Resolution read_resolution(const crdt::Document& document, const std::vector<Lis
   Resolution latest;
   for (const crdt::Leaf& leaf : document.at("end")) {
     auto end = unpack<Resolution>(leaf.value);
+    if (end.stored_at == crdt::WallTime()) end.stored_at = end.at;  // Release 0.3.0 stored none.
     for (const Listing& listing : listings) {
       if (listing.sent_start > std::max(end.sent_end, end.known_start))
         end.at = std::min(end.at, listing.first_report() - kTick);
@@ -307,10 +308,8 @@ void write_answer(crdt::Edit& edit, const RecordedAnswer& answer) {
   edit.write(answer.path(), pack(answer));
 }
 
-void write_closure(crdt::Edit& edit, const Closure& closure, bool has_older_peer) {
+void write_closure(crdt::Edit& edit, const Closure& closure) {
   edit.write(kClosurePath, pack(closure));
-  if (has_older_peer && closure.is_reported_again)
-    return edit.write(kReleasedClosurePath, pack(closure));
   // A fast clock may have dated an earlier closure, which must not hide this one.
   const auto is_other = [&](const crdt::Leaf& leaf) {
     return !closure.is_reported_again || unpack<Closure>(leaf.value).at != closure.at;

@@ -78,12 +78,12 @@ struct AlertDetails {
   Labels scope{};  // What the labels of the firing's reports have in common, if they differ.
   // The labels of those of the firing's other reports that page another policy.
   std::vector<Labels> other_labels{};
-  // Set if the labels do not tell them: see is_inherited() and is_abridged().
+  // Set if the labels do not tell them: they were too large to store whole, or the alert stands
+  // for a page of release 0.3.0 (see store/inherited.h).
   std::vector<std::string> fixed_policies{};
   std::string token_service{};  // To which the token is bound.
   std::string last_service{};   // It keeps a firing alert that the rules no longer give to anyone.
-  // An event's key as this release reads it, even if the record is that of an earlier key. Releases
-  // up to 0.5.0 do not set it.
+  // Of an event. Releases up to 0.5.0 have not stored it.
   std::string key{};
 
   static auto fields(auto& self) {
@@ -92,10 +92,6 @@ struct AlertDetails {
                     self.token_service, self.last_service, self.alert, self.key);
   }
 
-  // It stands for a page of release 0.3.0, and no sender has reported it.
-  [[nodiscard]] bool is_inherited() const { return !fixed_policies.empty() && group_key.empty(); }
-  // Its labels were too large to store whole, so they cannot route it again.
-  [[nodiscard]] bool is_abridged() const { return !fixed_policies.empty() && !is_inherited(); }
   // Those that a maintenance window must match.
   [[nodiscard]] const Labels& window_labels() const { return scope.empty() ? alert.labels : scope; }
 };
@@ -139,7 +135,7 @@ struct Listing {
 struct Resolution {
   crdt::WallTime at{};
   crdt::WallTime sent_end{};     // The sender's own time, for an alert of a group.
-  crdt::WallTime stored_at{};    // Release 0.3.0 does not set it, and its records never expire.
+  crdt::WallTime stored_at{};    // Zero only if there is no resolution.
   std::string closed_by{};       // Set unless the sender has resolved the alert.
   crdt::WallTime known_start{};  // The latest Listing::sent_start that the resolving peer had.
 
@@ -171,7 +167,7 @@ struct PageEntry {
   std::uint32_t number = 0;  // Above all that the starting peer had for the alert.
   bool is_fallback = false;
   bool begins_again = false;  // It is the first page after an answer or a closure.
-  bool had_ended = false;     // Release 0.3.0 ended the page unanswered. It is not repeated.
+  bool had_ended = false;     // Under release 0.3.0. Only stored_silence.cc reads it.
   crdt::WallTime follows{};   // The time of the answer after whose end it was started.
   // If a person has passed the alert on: to whom, and the step with which its policy goes on if
   // they do not answer.
@@ -202,7 +198,7 @@ struct PageEntry {
 // An answer from a person, or through the sender's own protocol.
 struct RecordedAnswer {
   AlertVersion version{};
-  std::uint32_t number = 0;  // As for pages. Release 0.4.0 orders answers by it.
+  std::uint32_t number = 0;  // As for pages.
   Answer given{};
   crdt::WallTime renewed_at{};  // Of an acknowledgement.
   // These are set for an answer to a page: PageEntry::policy, whom the page was for, and the
@@ -231,7 +227,7 @@ struct Closure {
   AlertVersion version{};  // The one that was closed, or the first that was reported afterwards.
   std::string incident{};
   crdt::WallTime at{};
-  bool had_ended = false;  // Release 0.3.0 had closed the alert for good.
+  bool had_ended = false;  // Before the alert had a record. Only stored_silence.cc reads it.
   bool is_reported_again = false;
   bool is_void = false;  // The incident has been reopened, or the alert has moved on.
   std::string by{};
@@ -374,7 +370,7 @@ void write_resolution(crdt::Edit& edit, const AlertRecord& record, Resolution en
 void write_page_entry(crdt::Edit& edit, const AlertRecord& record, const PageEntry& entry,
                       const PageLimits& limits = {});
 void write_answer(crdt::Edit& edit, const RecordedAnswer& answer);
-void write_closure(crdt::Edit& edit, const Closure& closure, bool has_older_peer = false);
+void write_closure(crdt::Edit& edit, const Closure& closure);
 void write_omission(crdt::Edit& edit, const std::optional<Omission>& omission);
 void write_trial(crdt::Edit& edit, const std::optional<TrialResult>& trial);
 void write_turn(crdt::Edit& edit, const std::optional<GroupTurn>& turn);

@@ -72,11 +72,6 @@ bool is_part_of_date(const std::string& word) {
 
 }  // namespace
 
-void take_former_key(AlertEvent& event, const AlertEvent& former) {
-  event.former_key = former.former_key.empty() ? former.key : former.former_key;
-  if (event.former_key == event.key) event.former_key.clear();
-}
-
 std::string without_lone_surrogates(std::string json) {
   const auto half_at = [&](std::size_t at) { return escaped_unit(json, at) & 0xFC00U; };
   for (std::size_t at = 0; (at = json.find('\\', at)) != json.npos; at += 2) {
@@ -90,7 +85,7 @@ std::string without_lone_surrogates(std::string json) {
 }
 
 crdt::Result<nlohmann::json> parse_event_body(std::string_view body) {
-  const std::string text = without_lone_surrogates(decode_body(body));
+  const std::string text = without_lone_surrogates(decode_json_body(body));
   if (trim(text).empty()) return crdt::Error("$: the body is empty; expected a JSON object");
   if (const auto limit = json_limit_exceeded(text, kEventValuesMax)) {
     return crdt::Error("$: the body " + *limit);

@@ -37,12 +37,8 @@ struct AlertEvent {
   std::optional<crdt::WallTime> failing_since{};
   // If the key stands for a group of alerts: a text that identifies each one that fires.
   std::vector<std::string> members{};
-  bool has_members_severity = false;  // The event has none of its own.
-  // Release 0.4.0 read this monitor's body as a generic one, and rules may rely on that label.
+  // This monitor's body is also a valid generic one, so rules for either source apply to it.
   bool is_also_generic = false;
-  // The key that release 0.5.0 found, if it differs. That release had other keys for some monitors,
-  // and garbled or cut some texts.
-  std::string former_key{};
   // The true values that `labels` leaves out or redacts, because they may be credentials.
   Labels hidden_labels{};
   SourceKind source = SourceKind::kEvents;
@@ -51,14 +47,11 @@ struct AlertEvent {
   bool is_guessed = false;  // As a resolution, it is not expected to match an alert.
 };
 
-// `former` is the same body as release 0.5.0 has read it.
-void take_former_key(AlertEvent& event, const AlertEvent& former);
-
 // Replaces each escape of half a surrogate pair, which the parser refuses, with U+FFFD. JavaScript
 // writes one when it cuts a text within an emoji.
 [[nodiscard]] std::string without_lone_surrogates(std::string json);
 
-// Returns a JSON object. It uses decode_body(). The size and the depth are checked first.
+// Returns a JSON object. It uses decode_json_body(). The size and the depth are checked first.
 [[nodiscard]] crdt::Result<nlohmann::json> parse_event_body(std::string_view body);
 
 // Keeps the name's other values. Does nothing if the value is empty.

@@ -31,9 +31,8 @@ std::vector<std::string> mailed_members(const MailFormat& format, BodyReader& re
 }  // namespace
 
 nlohmann::json with_subject_parts(nlohmann::json fields) {
-  const std::string subject = BodyReader(fields).read(FieldRule{{"${subject}"}});
-  SubjectParts parts = split_subject(subject);
-  fields["sent_subject"] = without_gateway_tag(subject);
+  SubjectParts parts = split_subject(BodyReader(fields).read(FieldRule{{"${subject}"}}));
+  fields["sent_subject"] = std::move(parts.whole);
   fields["state"] = std::move(parts.state);
   fields["topic"] = std::move(parts.topic);
   return fields;
@@ -49,8 +48,6 @@ crdt::Result<AlertEvent> read_mail_event(const nlohmann::json& fields) {
   if (event->has_own_key) event->key.insert(0, reader.read(FieldRule{{"${from}", "nobody"}}) + ' ');
   event->has_own_key &= format != nullptr;
   if (format != nullptr) event->members = mailed_members(*format, reader);
-  if (const auto former = apply_mapping(any.former.value(), fields))
-    take_former_key(*event, *former);
   return event;
 }
 

@@ -97,54 +97,40 @@ nlohmann::json unmapped_values(const Mapping& mapping, const nlohmann::json& bod
 
 // Combines the labels that a mapping sets with a body's tags.
 struct CollectedLabels {
-  decltype(&add_label) add;
   Labels all{};
   Labels mapped{};
   Labels identifying{};  // They make the key of an alert that has none.
+  Labels hidden{};
 
   void add_mapped(std::string_view name, std::string_view value) {
-    for (Labels* labels : {&all, &mapped, &identifying}) add(*labels, name, value);
+    for (Labels* labels : {&all, &mapped, &identifying}) add_label(*labels, name, value);
   }
 
   // A tag does not add to a label that the mapping sets. A list in the object `given` does not
   // identify an alert, because senders resolve with other lists.
   void add_tags(const LabelList& list, const nlohmann::json& given, bool identifies) {
     Labels tags;
-    for (const auto& [name, value] : list) add(tags, name, value);
+    for (const auto& [name, value] : list) add_label(tags, name, value);
     for (const auto& [name, value] : tags) {
       if (mapped.contains(name)) continue;
-      add(all, name, value);
-      if (identifies && !child(given, name).is_array()) add(identifying, name, value);
+      add_label(all, name, value);
+      if (identifies && !child(given, name).is_array()) add_label(identifying, name, value);
     }
   }
 };
 
-struct BodyLabels {
-  CollectedLabels whole{add_label};
-  CollectedLabels former{add_limited_label};  // Within the limits of release 0.5.0.
-  Labels hidden{};
-};
-
-BodyLabels read_body_labels(const Mapping& mapping, BodyReader& reader, bool needs_former) {
-  BodyLabels labels;
-  for (const auto& [name, field] : mapping.labels) {
-    const std::string value = reader.read(field, kUncut);
-    labels.whole.add_mapped(name, value);
-    if (needs_former) labels.former.add_mapped(name, value);
-  }
+CollectedLabels read_body_labels(const Mapping& mapping, BodyReader& reader) {
+  CollectedLabels labels;
+  for (const auto& [name, field] : mapping.labels)
+    labels.add_mapped(name, reader.read(field, kUncut));
   for (const FieldRule& rule : mapping.labels_from) {
     const bool is_rest = rule.only_path() == "*";
-    const std::string found = rule.regex ? reader.read(rule, kUncut) : "";
     nlohmann::json made;
     if (is_rest) made = unmapped_values(mapping, reader.find(""), labels.hidden);
-    if (rule.regex) made = found;
+    if (rule.regex) made = reader.read(rule, kUncut);
     const nlohmann::json& given =
         made.is_null() ? reader.unwrap(reader.find(rule.only_path())) : made;
-    LabelList tags = list_labels(given);
-    labels.whole.add_tags(tags, given, !is_rest);
-    if (!needs_former) continue;
-    if (found.size() > kKeptValueBytesMax) tags = list_labels(found.substr(0, kKeptValueBytesMax));
-    labels.former.add_tags(tags, given, !is_rest);
+    labels.add_tags(list_labels(given), given, !is_rest);
   }
   return labels;
 }
@@ -239,8 +225,8 @@ crdt::Result<AlertEvent> apply_mapping(const Mapping& mapping, const nlohmann::j
   }
   event.runbook_url = reader.read(mapping.runbook_url);
   event.time = parse_alert_time(reader.read(mapping.time));
-  BodyLabels labels = read_body_labels(mapping, reader, event.key.empty());
-  event.labels = std::move(labels.whole.all);
+  CollectedLabels labels = read_body_labels(mapping, reader);
+  event.labels = std::move(labels.all);
   event.hidden_labels = std::move(labels.hidden);
   // Rules see the title under this name.
   if (reader.has_cut() && label_value(event.labels, "alertname").empty()) {
@@ -260,11 +246,9 @@ crdt::Result<AlertEvent> apply_mapping(const Mapping& mapping, const nlohmann::j
                        escape_control(comma_list(templates_of(mapping.title))));
   }
   if (event.key.empty()) {
-    Labels& identifying = labels.whole.identifying;
+    Labels& identifying = labels.identifying;
     for (auto& label : identifying) label.second = without_terminal_codes(label.second);
     event.key = key_from_labels(without_terminal_codes(event.title), identifying);
-    event.former_key = key_from_labels(event.title, labels.former.identifying);
-    if (event.former_key == event.key) event.former_key.clear();
   }
   return event;
 }

@@ -46,8 +46,6 @@ Monitor read_monitor(const nlohmann::json& json, const nlohmann::json& any_mail)
   if (root.has("mapping")) monitor.mapping = read_mapping(root["mapping"]);
   oncall::RegexBudget budget;
   if (root.has("when")) monitor.mapping.when = read_when(root["when"], budget);
-  if (root.has("former_key"))
-    monitor.former.emplace(monitor.mapping).key = read_mapped_field(root["former_key"], budget);
   if (root.has("mail")) monitor.mail = read_mail_format(root["mail"].json(), any_mail);
   root.refuse_unknown();
   CHECK(!error);
@@ -58,10 +56,7 @@ Monitor read_monitor(const nlohmann::json& json, const nlohmann::json& any_mail)
 
 crdt::Result<AlertEvent> Monitor::read(const nlohmann::json& body) const {
   auto event = apply_mapping(mapping, body);
-  if (!event) return event;
-  event->has_own_key &= !has_vague_key;
-  if (!former) return event;
-  if (const auto before = apply_mapping(*former, body)) take_former_key(*event, *before);
+  if (event) event->has_own_key &= !has_vague_key;
   return event;
 }
 

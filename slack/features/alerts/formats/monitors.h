@@ -42,7 +42,6 @@ struct Monitor {
   bool has_vague_key = false;  // Its key may be the same for two things that fail.
   bool is_generic = false;     // Its alerts belong to that source, unless the address names it.
   Mapping mapping{};           // For a protocol that has a reader of its own, only `when` is set.
-  std::optional<Mapping> former{};  // The same with the key of release 0.5.0, if that differs.
   std::optional<MailFormat> mail{};
 
   [[nodiscard]] bool only_mails() const { return mail && mapping.when.empty(); }

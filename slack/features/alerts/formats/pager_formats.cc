@@ -186,10 +186,8 @@ crdt::Result<AlertEvent> read_opsgenie_alert(const nlohmann::json& body) {
   if (!alerts.empty() || source.find("/#/alerts?receiver=") != source.npos || source == "Grafana")
     event.source = SourceKind::kRepeats;
   // The details have only the labels that all alerts of the group share.
-  if (!alerts.empty() && event.severity.empty() && label_value(event.labels, "severity").empty()) {
+  if (!alerts.empty() && event.severity.empty() && label_value(event.labels, "severity").empty())
     event.severity = highest_listed_severity(alerts);
-    event.has_members_severity = true;
-  }
   return event;
 }
 

@@ -135,6 +135,7 @@ SentBody read_sent_mail(const Sources& sources, std::string_view body) {
   SentBody sent =
       body_of_one(read_sent_item(sources, kMailSource, mail->fields), json_text(mail->fields));
   sent.recipients = mail->recipients;
+  sent.has_other_bytes = mail->has_other_bytes;
   sent.from = string_at(mail->fields, "from");
   if (mail->is_automatic_reply) make_quiet(sent, "It is an automatic reply");
   return sent;
@@ -146,7 +147,6 @@ void make_quiet(SentBody& sent, const std::string& reason) {
   for (SentItem& item : sent.items) {
     AlertEvent& event = item.event;
     event.key.insert(0, "quiet ");
-    event.former_key.clear();
     event.severity = "info";
     event.note = reason + ", so it is quiet.";
     event.is_guessed = true;

@@ -26,7 +26,8 @@ struct SentBody {
   std::vector<std::string> recipients{};  // Of an e-mail message.
   std::string from{};                     // Its sender's address, in lower case.
   std::string error{};
-  std::string unread{};  // The part of the body that the error is about.
+  std::string unread{};          // The part of the body that the error is about.
+  bool has_other_bytes = false;  // See charset.h.
 };
 
 // Makes an e-mail message's alerts wake nobody, and keeps them apart from all that do.

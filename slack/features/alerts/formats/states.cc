@@ -69,6 +69,14 @@ bool lists_failure(const std::string& text) {
   return false;
 }
 
+std::string without_gateway_tag(std::string_view subject) {
+  static const re2::RE2 kTag(
+      R"((?i)^(?:\[ext(?:ern\w*[^\]]*)?\]:?|\*+ ?external ?\*+|external(?: e-?mail| sender)?:) +)");
+  std::string rest(subject);
+  re2::RE2::Replace(&rest, kTag, "");
+  return rest;
+}
+
 class SubjectSplitter {
  public:
   explicit SubjectSplitter(std::string_view subject)
@@ -86,12 +94,12 @@ class SubjectSplitter {
       others_.push_back(std::move(alone));
       rest_.clear();
     }
-    SubjectParts parts{state(), std::string(trim(tags_ + rest_))};
+    SubjectParts parts{state(), std::string(trim(tags_ + rest_)), subject_};
     // A needless page is the lesser harm if the subject says both.
     const bool is_doubtful =
         action_of_status(parts.state) == EventAction::kResolve && !reports_an_end(parts.state) &&
         (leading_.empty() ? mentions_failure(parts.topic) : lists_failure(subject_));
-    if (is_doubtful) return {"", subject_};
+    if (is_doubtful) return {"", subject_, subject_};
     return parts;
   }
 
@@ -185,14 +193,6 @@ std::optional<EventAction> action_of_status(std::string_view status) {
     if (words.find(word) != words.npos) return action;
   }
   return std::nullopt;
-}
-
-std::string without_gateway_tag(std::string_view subject) {
-  static const re2::RE2 kTag(
-      R"((?i)^(?:\[ext(?:ern\w*[^\]]*)?\]:?|\*+ ?external ?\*+|external(?: e-?mail| sender)?:) +)");
-  std::string rest(subject);
-  re2::RE2::Replace(&rest, kTag, "");
-  return rest;
 }
 
 SubjectParts split_subject(std::string_view subject) { return SubjectSplitter(subject).split(); }

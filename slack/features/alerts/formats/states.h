@@ -14,12 +14,10 @@ namespace slack::alerts {
 
 struct SubjectParts {
   std::string state;  // A word that action_of_status() knows, in lower case, or "".
-  std::string
-      topic;  // The subject without any state. It is the same in a failure and its recovery.
+  // The subject without any state. It is the same in a failure and its recovery.
+  std::string topic;
+  std::string whole;  // The subject without a mail server's tag, such as "[EXTERNAL]".
 };
-
-// A mail server can put a tag such as "[EXTERNAL]" before any subject.
-[[nodiscard]] std::string without_gateway_tag(std::string_view subject);
 
 // Finds the state in the subject of an e-mail message. docs/guides/email.md has the rules.
 // REQUIRES valid UTF-8.

@@ -12,10 +12,8 @@
 #include "slack/features/alerts/mail/recipients.h"
 #include "slack/features/alerts/store/events.h"
 #include "slack/features/alerts/store/groups.h"
-#include "slack/features/alerts/store/sender_alerts.h"
 #include "slack/features/alerts/store/unmatched.h"
 #include "slack/runtime/feature/packed.h"
-#include "slack/runtime/hooks/release.h"
 
 namespace slack::alerts {
 namespace {
@@ -27,9 +25,11 @@ constexpr std::size_t kQuotedBodyBytesMax = 500;
 constexpr std::size_t kQuotedErrorBytesMax = 300;
 
 // Its labels are unknown, so a private rule may apply if the body has the values that it asks for.
-// A body that is too long to search may have any.
-bool may_be_private(const Rules& rules, std::string_view body) {
-  if (body.size() > kEventBodyBytesMax) return std::ranges::any_of(rules.rules, &Rule::is_private);
+// A body that is too long to search, or that is not all text, may have any.
+bool may_be_private(const Rules& rules, const SentBody& sent) {
+  const std::string& body = sent.unread;
+  if (body.size() > kEventBodyBytesMax || sent.has_other_bytes)
+    return std::ranges::any_of(rules.rules, &Rule::is_private);
   const std::string text = to_lower(body);
   const auto may_hold = [&](const auto& condition) {
     // The body need not quote these: a severity has several names.
@@ -113,21 +113,9 @@ std::set<std::string> services_addressed(const AlertConfig& config, const SentBo
   return tagged.empty() ? plain : tagged;
 }
 
-MailboxServices services_of_mail(const FeatureContext& context, const AlertConfig& config,
-                                 const SentBody& sent, const std::string& otherwise) {
-  const SentBody others{.recipients = without_own_name(sent.recipients, context.settings())};
-  MailboxServices services{services_addressed(config, others, otherwise),
-                           services_addressed(config, sent, otherwise)};
-  // An older peer can read the recovery, and looks only where it would have stored the alert.
-  if (context.has_older_peer(kRelease06.alerts)) services.addressed.swap(services.for_recoveries);
-  for (const std::string& name : services.addressed) services.for_recoveries.erase(name);
-  return services;
-}
-
 SentItem item_for_service(SentItem item, const Intake& intake) {
-  const std::string suffix = service_suffix(intake);
-  item.event.key += suffix;
-  if (!item.event.former_key.empty()) item.event.former_key += suffix;
+  const oncall::Renames& renames = intake.config.renames;
+  item.event.key += " for " + renames.first_service(renames.present_service(intake.service));
   return item;
 }
 
@@ -161,7 +149,7 @@ crdt::Result<std::string> receive_unreadable(IntakeSetup& setup, Intake intake,
   UnreadableBody body{
       intake.arrival(),
       to_valid_utf8(sample_of_body(sent.error, secrets).substr(0, kQuotedErrorBytesMax)),
-      sample_of_body(sent.unread, secrets), may_be_private(intake.config.rules, sent.unread)};
+      sample_of_body(sent.unread, secrets), may_be_private(intake.config.rules, sent)};
   AlertEvent event = event_for_unreadable(intake, body);
   // An answer to one body must not cover a different one.
   event.key = to_string(crdt::request_id_of({intake.service, sent.unread}));

@@ -16,16 +16,6 @@ namespace slack::alerts {
                                                        const SentBody& sent,
                                                        const std::string& otherwise);
 
-// In release 0.5.0, the mailbox's own address selects a service, whose alerts must still end.
-struct MailboxServices {
-  std::set<std::string> addressed;
-  std::set<std::string> for_recoveries;  // Others, in which the same mail may have raised an alert.
-};
-// As services_addressed(), for a message from the mailbox.
-[[nodiscard]] MailboxServices services_of_mail(const FeatureContext& context,
-                                               const AlertConfig& config, const SentBody& sent,
-                                               const std::string& otherwise);
-
 // One sender can mail the same subject to several services, and each gets an alert of its own.
 [[nodiscard]] SentItem item_for_service(SentItem item, const Intake& intake);
 

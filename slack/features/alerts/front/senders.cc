@@ -6,7 +6,6 @@
 #include "slack/features/alerts/store/events.h"
 #include "slack/features/alerts/store/groups.h"
 #include "slack/runtime/feature/documents.h"
-#include "slack/runtime/hooks/release.h"
 
 namespace slack::alerts {
 namespace {
@@ -28,9 +27,6 @@ crdt::Result<std::string> choose_sender(const Intake& intake, const RecordKeysOf
       if (keeps_its_name(intake, *record)) return name;
     }
   }
-  // An older peer can get the next report, and knows only the shared name.
-  if (intake.token.starts_with(kServiceKeyTokenPrefix) && context.has_older_peer(kRelease05.alerts))
-    return std::string(shared_key_name(intake.token));
   return intake.token;
 }
 
@@ -38,10 +34,7 @@ crdt::Result<std::string> choose_sender(const Intake& intake, const RecordKeysOf
 
 crdt::Result<std::string> sender_for(const Intake& intake, const AlertEvent& event) {
   return choose_sender(intake, [&](const std::string& sender) {
-    std::vector keys{key_state_key(intake.recording.actor, sender, event.key)};
-    if (!event.former_key.empty())
-      keys.push_back(key_state_key(intake.recording.actor, sender, event.former_key));
-    return keys;
+    return std::vector{key_state_key(intake.recording.actor, sender, event.key)};
   });
 }
 

@@ -3,7 +3,7 @@
 // The shared key incident/heartbeats/<name> declares one. The document alert/beat/<name> has:
 //
 //   at      the time of the latest beat
-//   by      the name of the token that sent it. Release 0.4.0 does not write this.
+//   by      the name of the token that sent it. Release 0.4.0 has not stored it.
 //   missed  the value of `at` for which an alert was last raised
 //   failed  the value of `at` for which the job last reported a failure
 //   output  what the job has said about that failure, until its alert has the text

@@ -35,22 +35,6 @@ std::string leaf_text(const crdt::Document& document, std::string_view path) {
   return leaf == nullptr ? "" : leaf->value;
 }
 
-// Stores only the recoveries of alerts that are firing in the service of `intake`.
-crdt::Result<void> receive_recoveries(Intake intake, const SentBody& sent) {
-  for (const SentItem& one : sent.items) {
-    if (one.event.action != EventAction::kResolve) continue;
-    const SentItem item = item_for_service(one, intake);
-    for (const std::string& key : {item.event.key, item.event.former_key}) {
-      const auto record =
-          view_record(intake.recording.context, key_state_key(actor_of(item), intake.token, key));
-      if (!record) return record.error();
-      if (!record->firing()) continue;
-      if (const auto done = receive_item(intake, item); !done) return done.error();
-    }
-  }
-  return {};
-}
-
 }  // namespace
 
 crdt::Document Mailbox::status() const {
@@ -134,23 +118,17 @@ crdt::Result<void> Mailbox::store(std::string_view message) {
   SentBody sent = read_sent_bytes(setup_.sources(), kMailSource, message);
   if (!is_listed_sender(folder_.value().settings(), sent.from))
     make_quiet(sent, "Its address is not among the mailbox's senders");
-  note_mailed_names(context_, without_own_name(sent.recipients, context_.settings()));
+  sent.recipients = without_own_name(sent.recipients, context_.settings());
+  note_mailed_names(context_, sent.recipients);
   Allowance& allowance = setup_.allowance_of(kMailboxSender, (*config)->safeguards.alerts_per_hour);
-  const auto intake_for = [&](const std::string& service) {
-    return Intake{{context_, (*config)->settings, ""},
+  for (const std::string& service :
+       services_addressed(**config, sent, folder_.value().settings().at("service"))) {
+    Intake intake{{context_, (*config)->settings, ""},
                   **config,
                   kMailboxSender,
                   service,
                   &allowance,
                   &setup_.turns()};
-  };
-  const MailboxServices services =
-      services_of_mail(context_, **config, sent, folder_.value().settings().at("service"));
-  for (const std::string& service : services.for_recoveries) {
-    if (const auto done = receive_recoveries(intake_for(service), sent); !done) return done;
-  }
-  for (const std::string& service : services.addressed) {
-    Intake intake = intake_for(service);
     for (const SentItem& item : sent.items) {
       if (const auto done = receive_item(intake, item_for_service(item, intake)); !done)
         return done.error();

@@ -34,7 +34,6 @@ mapping:
   url: ${data.essentials.investigationLink}
   labels: {resource: "${data.essentials.alertTargetIDs.0}", rule: "${data.essentials.alertRule}"}
   labels_from: ${data.customProperties}
-former_key: ${data.essentials.alertId}
 tests:
   - body:
       data: {essentials: {alertId: a1, alertRule: CPU, severity: Sev2, monitorCondition: Fired}}

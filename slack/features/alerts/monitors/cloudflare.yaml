@@ -20,7 +20,6 @@ mapping:
   severity: {from: ["${policy_id}", "${alert_type}"], map: {"": info, "*": ""}}
   description: ${text}
   labels: {type: "${alert_type}", policy: "${name}"}
-former_key: ["${alert_correlation_id}", "${policy_id} ${text}"]
 tests:
   - body:
       alert_type: health_check_status_notification

@@ -34,7 +34,6 @@ mapping:
     - ${labels}
     - ${tags}
     - {from: "${title}", regex: '^(?:\[P\d\] )?\[[a-z -]+ on \{(.*?)\}\]'}
-former_key: ["${alert_id} ${alert_scope}", *name]
 tests:
   - body:
       org: {id: "9"}

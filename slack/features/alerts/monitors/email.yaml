@@ -14,14 +14,6 @@ mapping:
   severity: {from: "${sent_subject}", regex: '^\[?(critical)[\]:]| is (critical|warning)(?: \*\*|!)$', as: \1\2}
   description: ${text}
   labels: {from: "${from}"}
-former_key:
-  - from: &subject ["${from}\n${subject}", "nobody\n${subject}"]
-    regex: '^([^\n]*)\n(?:\[ext\w*\] )?\*\* \w+ ((?:host|service) alert: .+) is \w+ \*\*$'
-    as: \1 \2
-  - from: *subject
-    regex: '^([^\n]*)\n(?:\[ext\w*\] )?\[?(?:firing(?::\d+)?|alert(?:ing)?|alarm|problem|triggered|down|failed|failure|critical|error|warning|resolved(?: in [^:]+)?|recovery|recovered|cleared|closed|ok|up)[\]:]:?\s*(.+?)(?: is (?:critical|warning|unknown|down|ok|up)!)?$'
-    as: \1 \2
-  - {from: *subject, regex: '^([^\n]*)\n(?:\[ext\w*\] )?(.+)$', as: \1 \2}
 tests:
   - mail: "From: ups@example.com\nSubject: [FIRING] On battery\n\n9 minutes are left"
     title: "[FIRING] On battery"

@@ -18,7 +18,6 @@ mapping:
   severity: ${severity}
   # OnCall's routes can test any field.
   labels_from: ["${labels}", "${*}"]
-former_key: ${alert_uid}
 tests:
   - body: {alert_uid: u1, title: Shop is down, state: alerting, severity: critical, team: web}
     title: Shop is down

@@ -6,7 +6,6 @@
 #include "slack/features/alerts/store/events.h"
 #include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/packed.h"
-#include "slack/runtime/hooks/release.h"
 
 namespace slack::alerts {
 namespace {
@@ -14,7 +13,7 @@ namespace {
 constexpr std::chrono::seconds kSelfReviewEvery{20};
 constexpr std::chrono::seconds kIdleSelfReviewEvery{60};
 constexpr std::chrono::milliseconds kSelfReviewAfterChange{200};
-// Peers learn at different times that an older one is back.
+// Peers learn at different times that a lost one is back.
 constexpr std::chrono::seconds kRaisedAgainAfter{20};
 constexpr std::chrono::seconds kWitnessAwaited{15};  // Longer than a request to a provider takes.
 constexpr std::chrono::seconds kSelfTurn{1};
@@ -52,7 +51,14 @@ bool is_closed_by_hand(const AlertRecord& record) {
 
 }  // namespace
 
-void SelfMonitor::episodes_changed() {
+work::Prefixes SelfMonitor::follows() const { return {documents::kTrouble.prefix}; }
+
+bool SelfMonitor::changed(const work::Change&) {
+  review_soon();
+  return true;
+}
+
+void SelfMonitor::review_soon() {
   review_at_ = std::min(review_at_, context_.now().steady + kSelfReviewAfterChange);
 }
 
@@ -62,20 +68,19 @@ void SelfMonitor::record_changed(const AlertRecord& record) {
   const Labels& labels = record.details->alert.labels;
   memories_.try_emplace(
       self_alert_key(label_value(labels, "finding"), label_value(labels, "about")));
-  episodes_changed();
+  review_soon();
 }
 
-crdt::Instant SelfMonitor::tick() {
+std::optional<crdt::Instant> SelfMonitor::tick() {
   const crdt::Instant now = context_.now().steady;
   started_at_ = started_at_.value_or(now);
   const bool is_returning = context_.isolation().is_returning;
   const std::size_t reachable = context_.cluster().reachable;
   // Links return one by one, and the first may not end the cut.
-  const bool was_alone = std::get<0>(view_) == 1 && !facts_.others.empty() &&
-                         causes_.is_lost(facts_.others.front().name);
+  const bool was_alone =
+      view_.first == 1 && !facts_.others.empty() && causes_.is_lost(facts_.others.front().name);
   if (is_returning || (was_alone && reachable > 1)) returned_at_ = now;
-  const std::tuple view(reachable, is_returning,
-                        !memories_.empty() && context_.has_older_peer(kRelease06.alerts));
+  const std::pair view(reachable, is_returning);
   if (std::exchange(view_, view) == view && now < review_at_) return review_at_;
   const bool has_changes = std::exchange(log_head_, context_.log_head()) != context_.log_head();
   review();
@@ -124,11 +129,8 @@ void SelfMonitor::review() {
   review_at_ = context_.now().steady + kSelfReviewEvery;
   due_at_ = crdt::Instant::max();
   name_ = context_.peer_names().front();
-  facts_ = context_.peer_facts(kRelease06.alerts);
-  // Such a peer would take every self-alert for urgent, and does not know the operators' policy.
-  const bool has_older_peer = std::ranges::any_of(
-      facts_.others, [](const OtherPeer& peer) { return peer.is_reachable && peer.is_older; });
-  uptime_.note_running(has_older_peer);
+  facts_ = context_.peer_facts();
+  uptime_.note_running();
   const std::map<std::string, Trouble> troubles = find_troubles();
   const auto stored = decoded<&read_trouble_episodes>(context_, documents::kTrouble.key());
   if (!stored) return;
@@ -148,8 +150,6 @@ void SelfMonitor::review() {
     const auto trouble = troubles.find(key);
     if (!before.members.empty() && !before.is_closed && is_closed_by_hand(*record)) {
       episode.is_closed = true;
-    } else if (has_older_peer) {
-      end(one);
     } else if (trouble == troubles.end()) {
       withdraw(one);
     } else {

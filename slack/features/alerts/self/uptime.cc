@@ -42,7 +42,7 @@ bool is_used_for_paging(FeatureContext& context) {
   return has_any(oncall::kPolicyKeys) || has_any(oncall::kScheduleKeys);
 }
 
-void Uptime::note_running(bool has_older_peer) {
+void Uptime::note_running() {
   const crdt::WallTime now = context_.cluster_time();
   if (!std::exchange(has_started_, true)) {
     const auto stored = context_.local_rows().get(kUptimeRow);
@@ -62,7 +62,7 @@ void Uptime::note_running(bool has_older_peer) {
   } else if (row_.ran_at != crdt::WallTime() && crdt::injected(crdt::Bug::kRestartIsOutage)) {
     return;
   }
-  row_.upgraded_at = has_older_peer ? now : std::min(row_.upgraded_at, now);
+  row_.upgraded_at = std::min(row_.upgraded_at, now);
   if (std::chrono::abs(now - row_.ran_at) < kUptimeNotedEvery || !is_used_for_paging(context_))
     return;
   row_.ran_at = now;

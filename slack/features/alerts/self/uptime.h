@@ -28,7 +28,7 @@ class Uptime {
   explicit Uptime(FeatureContext& context) : context_(context) {}
 
   // Call it at the start, and then regularly.
-  void note_running(bool has_older_peer);
+  void note_running();
   // Since when the cluster has been able to raise self-alerts, as far as this peer knows.
   [[nodiscard]] crdt::WallTime upgraded_at() const { return row_.upgraded_at; }
 

@@ -74,7 +74,6 @@ crdt::Bytes Demand::encode() const {
   out.varint(rule.is_private ? 1 : 0);
   out.varint(rule.roles.size());
   for (const auto& [role, user] : rule.roles) out.length_prefixed(role).length_prefixed(user);
-  for (const std::string& policy : policies) out.length_prefixed(policy);
   return out.take();
 }
 
@@ -90,7 +89,6 @@ Demand Demand::decode(crdt::BytesView bytes) {
     const std::string role(in.length_prefixed());
     rule.roles[role] = in.length_prefixed();
   }
-  while (in.left() > 0 && !in.bad()) demand.policies.emplace(in.length_prefixed());
   return demand;
 }
 

@@ -43,12 +43,12 @@ struct EpisodeRecord {
 
 // What an alert asks of its incident.
 struct Demand {
-  std::string severity{};            // A name, or "" for none.
-  Rule rule{};                       // Without `match` and `page`.
-  std::set<std::string> policies{};  // Tells a peer of release 0.3.0 that they have been paged.
-  bool has_service = false;          // Not stored.
+  std::string severity{};    // A name, or "" for none.
+  Rule rule{};               // Without `match` and `page`.
+  bool has_service = false;  // Not stored.
 
   [[nodiscard]] crdt::Bytes encode() const;
+  // Skips the names of policies, with which a value of a release up to 0.6.0 ends.
   [[nodiscard]] static Demand decode(crdt::BytesView bytes);
 };
 

@@ -11,7 +11,6 @@
 #include "slack/features/alerts/show/demands.h"
 #include "slack/features/alerts/show/episodes.h"
 #include "slack/features/alerts/show/storm.h"
-#include "slack/runtime/hooks/release.h"
 
 namespace slack::alerts {
 namespace {
@@ -51,8 +50,8 @@ std::vector<FiringId> ids_of(const Alerts& alerts) {
   return ids;
 }
 
-// Release 0.2.0 has one group for all tokens. It stays in use while such a peer runs, and for as
-// long as its alerts are delivered.
+// Release 0.2.0 has stored one group for all tokens. It is read for as long as its alerts are
+// delivered.
 crdt::Result<Group> find_group(const Intake& intake, const Payload& payload, const Batch& batch) {
   FeatureContext& context = intake.recording.context;
   const std::string& actor = intake.recording.actor;
@@ -68,7 +67,7 @@ crdt::Result<Group> find_group(const Intake& intake, const Payload& payload, con
   if (!own || !payload.repeats || knows_any(*own) || own->open_episode() != nullptr) return own;
   auto shared =
       load_group(context, group_key({actor, payload.group_key, batch.workspace, visibility}));
-  if (!shared || knows_any(*shared) || context.has_older_peer(kRelease03.alerts)) return shared;
+  if (!shared || knows_any(*shared)) return shared;
   return own;
 }
 
@@ -81,7 +80,6 @@ Demand demand_of(const Intake& intake, const Alert& alert) {
            .roles = rule.roles,
            .workspace = rule.workspace,
            .is_private = rule.is_private},
-          std::move(routing.policies),
           !routing.service.empty()};
 }
 
@@ -287,7 +285,6 @@ class BatchIntake {
     if (has_private_summary()) entry.demand.rule = highest_demand(alerts).rule;
     entry.demand.rule.workspace = batch_.workspace;
     entry.demand.has_service = highest_demand(alerts).has_service;
-    for (auto& [alert, demand] : rank(alerts)) entry.demand.policies.merge(demand.policies);
     const StormLimit& limit = intake_.config.rules.storm;
     const crdt::WallTime now = intake_.recording.context.slack_time();
     const Episode* open = current_summary(summary.group(), entry.id, limit, now);

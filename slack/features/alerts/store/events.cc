@@ -14,11 +14,9 @@
 #include "slack/domain/incident/vocabulary/alert_source.h"
 #include "slack/features/alerts/show/demands.h"
 #include "slack/features/alerts/store/report_writer.h"
-#include "slack/features/alerts/store/sender_alerts.h"
 #include "slack/features/alerts/store/tested_labels.h"
 #include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/packed.h"
-#include "slack/runtime/hooks/release.h"
 
 namespace slack::alerts {
 namespace {
@@ -99,19 +97,6 @@ ReportFacts facts_of(const AlertEvent& event, crdt::WallTime time) {
           .key = event.key};
 }
 
-// Up to release 0.4.0, an Opsgenie alert without a priority was P3. Its repeats after the
-// upgrade must not count as a rise.
-void keep_released_priority(Alert& alert, const AlertEvent& event, const AlertRecord& record) {
-  if (record.firing() && record.details && !record.pattern().is_from_start &&
-      record.current().actor == event_actor("opsgenie") &&
-      (event.has_members_severity || label_value(alert.labels, "severity").empty()) &&
-      label_value(record.details->alert.labels, "severity") == "P3") {
-    const std::vector<std::uint32_t>& known = record.pattern().members;
-    if (known.empty() || std::ranges::includes(known, facts_of(event, {}).members))
-      set_label(alert.labels, "severity", "P3");
-  }
-}
-
 // A report with an unknown status is often a mistyped resolution, which has little besides the key.
 void keep_known_details(Alert& alert, const AlertEvent& event, const AlertRecord& record) {
   if (!event.has_unknown_status || !record.firing() || !record.details) return;
@@ -155,7 +140,6 @@ crdt::Result<Receipt> receive_trigger(const Intake& intake, const AlertEvent& ev
   if (event.time && time < record.end.at) return Receipt{IntakeAction::kRepeated};
   Alert alert = alert_to_route(intake, event,
                                std::string_view(recording.actor).substr(kAlertActorPrefix.size()));
-  keep_released_priority(alert, event, record);
   keep_known_details(alert, event, record);
   const auto firing =
       firing_for_trigger(recording, record, time, intake.route(alert.labels).severity);
@@ -288,25 +272,9 @@ crdt::Result<Receipt> receive_amendment(const Intake& intake, const AlertEvent& 
   return receipt;
 }
 
-// An alert keeps the key with which it began to fire. An older peer can get the next report, and
-// knows only the former key.
-crdt::Result<std::string> stored_key_of(const Intake& intake, const AlertEvent& event) {
-  if (event.former_key.empty()) return event.key;
-  FeatureContext& context = intake.recording.context;
-  for (const std::string& key : {event.key, event.former_key}) {
-    const auto record =
-        view_record(context, key_state_key(intake.recording.actor, intake.token, key));
-    if (!record) return record.error();
-    if (keeps_its_name(intake, *record))
-      return key == event.key || is_other_failure(intake, *record, event) ? event.key : key;
-  }
-  return context.has_older_peer(kRelease06.alerts) ? event.former_key : event.key;
-}
-
-crdt::Result<Receipt> receive_under_key(const Intake& intake, const AlertEvent& event,
-                                        std::string_view key) {
+crdt::Result<Receipt> receive_under_key(const Intake& intake, const AlertEvent& event) {
   auto record = load_record(intake.recording.context,
-                            key_state_key(intake.recording.actor, intake.token, key));
+                            key_state_key(intake.recording.actor, intake.token, event.key));
   if (record && event.action == EventAction::kTrigger)
     record = close_if_overdue(intake, *std::move(record));
   if (!record) return record.error();
@@ -317,19 +285,6 @@ crdt::Result<Receipt> receive_under_key(const Intake& intake, const AlertEvent& 
   return receive_answer(intake, *record,
                         event.action == EventAction::kAcknowledge ? Answer::Kind::kAcknowledge
                                                                   : Answer::Kind::kUnacknowledge);
-}
-
-// Release 0.5.0 could raise several alerts for one failure, under keys that no recovery has.
-crdt::Result<Receipt> resolve_former_alerts(const Intake& intake, const AlertEvent& event,
-                                            Receipt receipt) {
-  for (const std::string& key : former_alerts_of(intake, event)) {
-    auto record = load_record(intake.recording.context, key);
-    if (!record) return record.error();
-    const auto ended = receive_resolution(intake, event, *std::move(record));
-    if (!ended) return ended.error();
-    if (ended->action > receipt.action) receipt = *ended;
-  }
-  return receipt;
 }
 
 }  // namespace
@@ -353,12 +308,8 @@ bool keeps_its_name(const Intake& intake, const AlertRecord& record) {
 
 crdt::Result<Receipt> receive_event(const Intake& intake, const AlertEvent& event) {
   if (event.action == EventAction::kIgnore) return Receipt{.key = event.key};
-  const auto key = stored_key_of(intake, event);
-  if (!key) return key.error();
-  auto receipt = receive_under_key(intake, event, *key);
-  if (receipt && event.action == EventAction::kResolve)
-    receipt = resolve_former_alerts(intake, event, *receipt);
-  if (receipt) receipt->key = *key;
+  auto receipt = receive_under_key(intake, event);
+  if (receipt) receipt->key = event.key;
   return receipt;
 }
 

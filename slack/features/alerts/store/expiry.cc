@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "slack/domain/alert/collect.h"
+#include "slack/domain/oncall/entries/safeguards.h"
 #include "slack/runtime/feature/documents.h"
 
 namespace slack::alerts {
@@ -11,19 +12,26 @@ namespace {
 constexpr std::chrono::seconds kExpiryRestMax = std::chrono::hours(12);
 constexpr std::chrono::milliseconds kExpirySlicePause{20};
 
-// Returns nothing if the alert has not ended, or if release 0.3.0 has stored its end.
+// Returns nothing if the alert has not ended.
 std::optional<crdt::WallTime> ended_at(const AlertRecord& record) {
   crdt::WallTime time = std::max(record.end.stored_at, record.reported());
   for (const RecordedAnswer& answer : record.answers)
     time = std::max(time, answer.given.at + answer.given.duration);
   if (!record.firing())
     return record.end.stored_at == crdt::WallTime() ? std::nullopt : std::optional(time);
-  if (!record.details || record.details->is_inherited()) return std::nullopt;
-  if (!record.closure || record.state() != AlertState::kClosed) return std::nullopt;
+  if (!record.details || !record.closure || record.state() != AlertState::kClosed)
+    return std::nullopt;
   return std::max(time, record.closure->at);
 }
 
 }  // namespace
+
+work::Prefixes AlertExpiry::follows() const { return {oncall::kSafeguardsDocument}; }
+
+bool AlertExpiry::changed(const work::Change&) {
+  next_at_ = crdt::Instant::min();
+  return true;
+}
 
 std::optional<crdt::Instant> AlertExpiry::tick() {
   FeatureContext& context = setup_.context();

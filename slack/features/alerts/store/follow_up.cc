@@ -85,38 +85,17 @@ crdt::Result<std::optional<crdt::WallTime>> repair_alert(FeatureContext& context
   collect(*record, incidents, config, context.cluster_time());
   if (shown_in.is_purged && record->state() != AlertState::kFiring)
     context.update(key, context.cluster_time(), remove_details);
-  const AlertDetails& details = record->details.value();
-  if (!is_unlisted(*record, incidents) || details.is_inherited() || details.is_abridged())
+  if (!is_unlisted(*record, incidents) || !record->details.value().fixed_policies.empty())
     return done;
   // What a person has closed gets another incident only when it pages.
   const Routing routing = routing_of(*record, config);
   if (const auto until = muted_by_closure(*record, routing, config)) {
-    if (routing.silence || *until == crdt::WallTime::max()) return done;
+    if (routing.silence) return done;
     if (*until > context.cluster_time()) return until;
   }
   const auto listed = list_again(context, config, *record, incidents);
   if (!listed) return listed.error();
   return done;
-}
-
-void copy_noted_resolution(FeatureContext& context, const std::string& key) {
-  const auto record = view_record(context, key);
-  if (!record || !record->firing() || !documents::kGroupedAlert.has(key)) return;
-  const Listing& listing = record->current();
-  if (listing.group.empty()) return;
-  const auto group = load_group(context, listing.group);
-  if (!group || record->has_ended(listing) || !record->details || record->details->is_inherited()) {
-    return;
-  }
-  for (const Episode& episode : group->episodes) {
-    const auto firing = episode.firings.find(listing.id());
-    if (firing == episode.firings.end() || !firing->second.end) continue;
-    context.update(key, context.cluster_time(), [&](crdt::Edit& edit) {
-      write_resolution(edit, *record,
-                       {record->reported() + kTick, *firing->second.end, context.cluster_time()});
-    });
-    return;
-  }
 }
 
 }  // namespace slack::alerts

@@ -18,7 +18,4 @@ namespace slack::alerts {
     FeatureContext& context, const AlertConfig& config, const std::string& key,
     const IncidentLookup& incidents);
 
-// A peer of release 0.3.0 notes the resolution of a group's alert only on its timeline.
-void copy_noted_resolution(FeatureContext& context, const std::string& key);
-
 }  // namespace slack::alerts

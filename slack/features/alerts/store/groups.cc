@@ -9,7 +9,6 @@
 #include "slack/domain/alert/index.h"
 #include "slack/features/alerts/store/omissions.h"
 #include "slack/runtime/feature/documents.h"
-#include "slack/runtime/hooks/release.h"
 
 namespace slack::alerts {
 namespace {
@@ -68,13 +67,11 @@ bool is_grouped_by_own_labels(const Labels& group_labels, const Labels& labels) 
 }
 
 // Returns the record in which another group of the sender has reported this firing since `after`.
-// That follows an edit of its routes. An older peer would not find it, and would never resolve it.
+// That follows an edit of its routes.
 std::optional<AlertRecord> record_from_other_group(const Intake& intake, const Payload& payload,
                                                    const Alert& alert, crdt::WallTime after) {
   FeatureContext& context = intake.recording.context;
-  if (context.has_older_peer(kRelease06.alerts) ||
-      !is_grouped_by_own_labels(payload.group_labels, alert.labels))
-    return std::nullopt;
+  if (!is_grouped_by_own_labels(payload.group_labels, alert.labels)) return std::nullopt;
   for (const std::string& key : AlertIndex(context).keys_in_group(
            identity_of(intake.recording.actor, intake.token, alert.id.fingerprint))) {
     const auto record = view_record(context, key);

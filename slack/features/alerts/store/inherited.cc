@@ -72,7 +72,7 @@ void inherit_alert(FeatureContext& context, const Group& group, const Episode& e
                       .policy = page.start.target,
                       .version = {listing.triggered, {}, details.severity},
                       .number = page.start.generation + 1,
-                      .had_ended = page.exhausted.has_value()});
+                      .had_ended = page.exhausted || page.is_stopped_for_good});
   });
 }
 

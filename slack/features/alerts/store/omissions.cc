@@ -10,7 +10,6 @@
 #include "slack/features/alerts/store/groups.h"
 #include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/packed.h"
-#include "slack/runtime/hooks/release.h"
 
 namespace slack::alerts {
 namespace {
@@ -23,8 +22,7 @@ constexpr std::chrono::days kSharedTokenSuspectedFor{3};
 std::vector<AlertRecord> omitted_alerts(const Intake& intake, const Payload& payload,
                                         std::uint64_t source) {
   FeatureContext& context = intake.recording.context;
-  if (source == 0 || intake.recording.dry_run || context.has_older_peer(kRelease05.alerts))
-    return {};
+  if (source == 0 || intake.recording.dry_run) return {};
   std::set<std::string> listed;
   std::set<std::uint64_t> fingerprints;  // An alert from another group has another key.
   for (const Alert& alert : payload.alerts) {

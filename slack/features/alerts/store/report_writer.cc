@@ -14,7 +14,6 @@
 #include "slack/features/alerts/store/inherited.h"
 #include "slack/features/alerts/store/tested_labels.h"
 #include "slack/runtime/feature/packed.h"
-#include "slack/runtime/hooks/release.h"
 
 namespace slack::alerts {
 namespace {
@@ -97,8 +96,7 @@ ReportWriter::ReportWriter(const Intake& intake, const Payload& payload)
     : intake_(intake),
       context_(intake.recording.context),
       payload_(payload),
-      incidents_(closures_of(context_)),
-      has_older_peer_(context_.has_older_peer(kRelease05.alerts)) {}
+      incidents_(closures_of(context_)) {}
 
 Listing ReportWriter::listing_for(const AlertRecord& record, const Placement& placement,
                                   crdt::WallTime time) {
@@ -152,7 +150,7 @@ AlertDetails ReportWriter::details_for(const AlertRecord& record, const Alert& a
                        intake_.token, placement.is_private, placement.severity};
   details.token_service = intake_.service;
   details.key = facts.key;
-  // A peer of an older release that gets the record then applies no rule to it.
+  // Previews and repairs then do not route it by its labels.
   if (intake_.service == kSelfService) details.fixed_policies = {oncall::kOperatorsTarget};
   details.last_service = placement.incident.is_service() ? placement.incident.service()
                                                          : intake_.route(alert.labels).service;
@@ -167,8 +165,7 @@ AlertDetails ReportWriter::details_for(const AlertRecord& record, const Alert& a
   // A new firing drops the earlier routes, unless it would then wake nobody.
   if (is_new && own.is_urgent && !own.policies.empty())
     return within_limit(std::move(details), config, began);
-  const bool keeps_highest = has_older_peer_ ||
-                             (facts.is_dated && facts.time < record.reported()) ||
+  const bool keeps_highest = (facts.is_dated && facts.time < record.reported()) ||
                              crdt::injected(crdt::Bug::kHighestSeverityStays);
   const bool is_below_highest =
       !is_new && is_more_severe(config.settings, stored.severity, details.severity);
@@ -200,7 +197,6 @@ AlertDetails ReportWriter::details_for(const AlertRecord& record, const Alert& a
 
 bool ReportWriter::add_pattern(Listing& listing, const AlertRecord& record,
                                const AlertDetails& details, const ReportFacts& facts) const {
-  if (has_older_peer_) return false;
   ReportedChange change{.kind = kind_of_report(record, listing, details, intake_.config),
                         .reported = std::max(listing.triggered, record.reported() + kTick),
                         .arrived = intake_.arrival(),
@@ -292,7 +288,7 @@ bool ReportWriter::store(AlertRecord record, const Alert& alert, const Placement
     // A record that has expired is empty too, but its document stays.
     closure->had_ended = !context_.is_stored(record.key) && !inherited;
     // A key's report after a closure is a new firing.
-    if (!payload_.repeats && !has_older_peer_) {
+    if (!payload_.repeats) {
       listing.pattern.is_from_start = true;
       listing.pattern.source = facts.source;
     }
@@ -317,7 +313,7 @@ bool ReportWriter::store(AlertRecord record, const Alert& alert, const Placement
         write_details(edit, details, !record.firing() || closure);
         write_omission(edit, std::nullopt);
         write_listing(edit, record, listing);
-        if (closure) return write_closure(edit, *closure, has_older_peer_);
+        if (closure) return write_closure(edit, *closure);
         for (PageEntry& entry : inherited.value_or(std::vector<PageEntry>())) {
           entry.version = {listing.triggered, listing.sent_start, listing.severity};
           write_page_entry(edit, record, entry);

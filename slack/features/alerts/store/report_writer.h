@@ -53,7 +53,6 @@ class ReportWriter {
   FeatureContext& context_;
   const Payload& payload_;
   IncidentLookup incidents_;
-  bool has_older_peer_;                     // See kRelease05.
   std::map<ChannelId, std::string> marks_;  // One serves all alerts of the delivery.
 };
 

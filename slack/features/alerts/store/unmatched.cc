@@ -67,10 +67,9 @@ std::vector<AlertRecord> latest_unmatched(FeatureContext& context,
   return records;
 }
 
-// Releases up to 0.5.0 have not stored an alert's key.
 std::string named_with_key(const std::string& title, const std::string& key) {
   std::string text = title.empty() ? "" : '"' + escape_control(short_text(title)) + "\" ";
-  return text + (key.empty() ? "from before the upgrade"
+  return text + (key.empty() ? "with an unknown key"
                              : "with the key \"" + escape_control(short_text(key)) + '"');
 }
 
@@ -128,14 +127,15 @@ Findings unmatched_resolution_findings(FeatureContext& context) {
   for (const AlertRecord& record : latest_unmatched(context, [](auto&) { return true; })) {
     const AlertDetails& details = record.details.value();
     const auto& [at, key, title, alert] = record.unmatched.value();
-    findings.push_back(
+    findings.push_back(with_self_alert(
+        SelfAlert::kNever,
         {"unmatched-resolution",
          crdt::concat("A resolution from ", escape_control(details.token),
                       " has ended nothing. It is ", named_with_key(title, key), ", and the alert ",
                       named_with_key(details.alert.title, details.key), " still fires"),
          "If that alert has recovered, close it, and make the monitor or its mapping use one key "
          "for both",
-         context.cluster_time() < at + kUnmatchedIsProblemFor});
+         context.cluster_time() < at + kUnmatchedIsProblemFor}));
   }
   return findings;
 }

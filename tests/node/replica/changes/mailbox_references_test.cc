@@ -37,19 +37,6 @@ TEST_F(MailReferences, TheMailboxsOwnAddressSelectsNoService) {
   EXPECT_THAT(team.doctor("failing-mailbox"), HasSubstr("service=monitoring"));
 }
 
-TEST_F(MailReferences, ARecoveryEndsWhatTheOwnAddressRaisedInAnEarlierRelease) {
-  team.apply(new_service("monitoring"));
-  // These are stored as release 0.5.0 stored mail to the plain address.
-  mail("monitoring+monitoring@example.com", "Disk");
-  mail("monitoring+monitoring@example.com", "Load");
-  mail("monitoring@example.com", "Disk");
-  mail("monitoring+shop@example.com", "OK: Load");
-  EXPECT_EQ(team.attentions().size(), 3U);
-  mail("monitoring@example.com", "OK: Disk");
-  EXPECT_EQ(team.attentions().size(), 1U);
-  EXPECT_EQ(team.listed("Load")["state"], "firing");
-}
-
 TEST_F(MailReferences, OnlyAnOperatorAddsAServiceThatWouldTakeRecentMail) {
   mail("noc@example.com", "Alias");
   mail("monitoring+db@example.com", "Tag");

@@ -1,5 +1,4 @@
 // Self-alerts about peers and their findings.
-#include "slack/features.h"
 #include "tests/node/replica/self/operated_shop.h"
 
 namespace tests::paging {
@@ -10,23 +9,6 @@ constexpr const char* kLonePeerC = "Peer c reaches no other peer";
 void leave_c_alone(OperatedShop& team) {
   team.cluster.crash(0);
   team.cluster.crash(1);
-}
-
-// Restarts the peer as one that announces release 0.5.0, and does no work.
-void downgrade_peer(OperatedShop& team, std::size_t peer) {
-  struct OlderAlerts final : slack::Feature {
-    [[nodiscard]] slack::Manifest manifest() const override {
-      return {.name = "alerts", .version = 5};
-    }
-  };
-  team.cluster.crash(peer);
-  team.cluster.config(peer).make_features = [] {
-    slack::Features features;
-    features.push_back(std::make_unique<OlderAlerts>());
-    return features;
-  };
-  team.cluster.start(peer);
-  team.wait(5s);
 }
 
 TEST(SelfPeers, ADeadOneIsQuietAndALoneOneIsUrgent) {
@@ -125,23 +107,22 @@ TEST(SelfFindings, OfOnePeerAreOneAlertThatTheOthersLeaveAlone) {
   EXPECT_THAT(team.own(), ElementsAre("Muster cannot reach its peer c"));
 }
 
-TEST(SelfUpgrade, WaitsForOlderPeersAndWakesNobodyForEarlierTrouble) {
+TEST(SelfUpgrade, WakesNobodyForEarlierTrouble) {
   OperatedShop team(R"({"people": {"U3": {"contacts": []}},
                         "services": {"shop": {"policy": "managers"}}})");
-  downgrade_peer(team, 2);
   team.trigger("Disk");
+  for (std::size_t peer = 0; peer < 3; ++peer) team.cluster.crash(peer);
+  // The store of a release without self-alerts has no row about its uptime.
+  for (std::size_t peer = 0; peer < 3; ++peer) {
+    crdt::LocalRows(team.cluster.store(peer).begin(), "alerts").erase("uptime");
+    ASSERT_TRUE(team.cluster.store(peer).commit());
+    team.cluster.start(peer);
+  }
   team.idle(2min);
-  EXPECT_THAT(team.own(), IsEmpty());
-  team.cluster.crash(2);
-  team.cluster.config(2).make_features = {};
-  team.idle(30s);
   EXPECT_THAT(team.own(), ElementsAre("Nobody can be paged for an alert"));
   team.trigger("Queue");
   team.idle(1min);
   EXPECT_THAT(team.own(), ElementsAre(testing::StartsWith("!Nobody")));
-  team.cluster.start(2);
-  downgrade_peer(team, 2);
-  EXPECT_THAT(team.own(), IsEmpty());
 }
 
 // The peers may share one machine.

@@ -148,5 +148,62 @@ TEST(AssessLaws, AnAcknowledgementOfAnEarlierReleaseCountsFromItsConversion) {
   EXPECT_EQ(alert.result().until, kFiredAt + 24h);
 }
 
+// Its alert pages "web", and was firing under release 0.3.0.
+struct InheritedRecord : AssessedRecord {
+  InheritedRecord() {
+    record.listings.back().pattern = {};
+    record.details.value().fixed_policies = {"web"};
+  }
+
+  // Whether it is listed as stale. Fails if it then needs a page.
+  bool is_stale() {
+    routing = routing_of(record, config);
+    const Assessment now = result();
+    EXPECT_EQ(now.state, AlertState::kFiring);
+    if (!now.silence || now.silence->reason != Silence::Reason::kStale) return false;
+    EXPECT_TRUE(now.needs.empty());
+    return true;
+  }
+};
+
+TEST(StoredSilence, APageThatHadEndedIsNotRepeatedUntilSomethingChanges) {
+  InheritedRecord ended;
+  ended.name_page("web", 1);
+  ended.record.details.value().severity = ended.config.settings.severities.at(1).name;
+  EXPECT_FALSE(ended.is_stale());
+  InheritedRecord stopped = ended;
+  stopped.record.pages.back().outcome = Progress{.is_waiting = false, .is_stopped_for_good = true};
+  EXPECT_TRUE(stopped.is_stale());
+  ended.record.pages.back().had_ended = true;
+  EXPECT_TRUE(ended.is_stale());
+
+  InheritedRecord risen = ended;
+  risen.record.details.value().severity = risen.config.settings.severities.front().name;
+  EXPECT_FALSE(risen.is_stale());
+  EXPECT_EQ(risen.result().needs.size(), 1U);
+  InheritedRecord running = ended;
+  running.receive({running.name_page("web", 1)});
+  EXPECT_FALSE(running.is_stale());
+  EXPECT_EQ(running.result().attention, Attention::kEscalating);
+  ended.record.answers = {
+      {version_of(ended.record, ended.routing), 2, {.at = kFiredAt + 1s, .by = "U1"}}};
+  EXPECT_FALSE(ended.is_stale());
+  EXPECT_EQ(ended.result().attention, Attention::kAcknowledged);
+}
+
+TEST(StoredSilence, AnAlertThatWasClosedBeforeItHadARecordPagesOnlyInItsNextFiring) {
+  InheritedRecord alert;
+  alert.record.closure = Closure{.version = version_of(alert.record, alert.routing),
+                                 .at = kFiredAt - 900h,
+                                 .is_reported_again = true};
+  EXPECT_FALSE(alert.is_stale());
+  alert.record.closure->had_ended = true;
+  EXPECT_TRUE(alert.is_stale());
+  alert.record.end.at = kFiredAt + 1s;
+  alert.record.listings.back().start = alert.record.listings.back().triggered = kFiredAt + 2s;
+  EXPECT_FALSE(alert.is_stale());
+  EXPECT_EQ(alert.result().needs.size(), 1U);
+}
+
 }  // namespace
 }  // namespace slack::alerts

@@ -12,6 +12,7 @@
 #include "slack/domain/alert/model/wording.h"
 #include "slack/domain/incident/render/narrate.h"
 #include "slack/features.h"
+#include "slack/features/alerts/formats/payload.h"
 #include "slack/runtime/feature/shared_config.h"
 
 namespace slack::alerts {

@@ -1,13 +1,10 @@
-// The name under which a delivery is stored, before, during and after an upgrade.
+// The name under which a delivery is stored.
 #include "slack/features/alerts/front/senders.h"
 
 #include <gtest/gtest.h>
 
 #include "node/engine/memory_store.h"
-#include "slack/domain/oncall/contacts/provider.h"
-#include "slack/domain/oncall/contacts/provider_settings.h"
 #include "slack/fake/context.h"
-#include "slack/features/alerts/front/reception.h"
 #include "slack/features/alerts/store/events.h"
 #include "slack/features/alerts/store/groups.h"
 #include "slack/runtime/feature/documents.h"
@@ -17,19 +14,18 @@ namespace {
 
 class KeySenders : public testing::Test {
  protected:
-  struct MixedContext : fake::Context {
-    bool is_mixed = false;
-    AppSettings app;
+  struct StoringContext : fake::Context {
     node::MemoryStore store;
     crdt::Transaction& rows = store.begin();
     crdt::LocalRows local_rows() override { return {rows, "alerts"}; }
-    const AppSettings& settings() const override { return app; }
-    bool has_older_peer(std::uint16_t) const override { return is_mixed; }
   };
 
   KeySenders() {
     context.clock.wall += std::chrono::days(20'000);
     config.services["shop"].policy = "web";
+    context.update(slack::documents::kGrants.key(), context.clock.wall, [](crdt::Edit& edit) {
+      edit.write(continued_sender_path("new"), "key:shop:1");
+    });
   }
 
   // Stores an event or a group, and returns the sender's name.
@@ -45,35 +41,16 @@ class KeySenders : public testing::Test {
     return send(token, AlertEvent{action, "disk", "Disk"}, receive_event);
   }
 
-  MixedContext context;
+  StoringContext context;
   AlertConfig config{.settings = Settings::standard()};
 };
 
-TEST_F(KeySenders, ShareAnAlertFromBeforeTheEndOfAnUpgradeUntilItResolves) {
-  context.is_mixed = true;
-  EXPECT_EQ(send("key:shop:1"), "key:shop");
-  context.is_mixed = false;
-  EXPECT_EQ(send("key:shop:1"), "key:shop");
-  EXPECT_EQ(send("key:shop:1", EventAction::kResolve), "key:shop");
+TEST_F(KeySenders, AnAlertKeepsItsSenderUntilItResolves) {
   EXPECT_EQ(send("key:shop:1"), "key:shop:1");
   EXPECT_EQ(send("key:shop:2"), "key:shop:2");
-  context.is_mixed = true;
-  EXPECT_EQ(send("key:shop:2", EventAction::kResolve), "key:shop:2");
-}
-
-TEST_F(KeySenders, TheMailboxsOwnAddressSelectsAServiceUntilTheEndOfAnUpgrade) {
-  using Names = std::set<std::string>;
-  auto& providers = context.app.of<oncall::PagingSettings>().providers;
-  providers[std::string(oncall::kMailboxSection)].user = "shop@a.test";
-  const auto services = [&](const char* otherwise) {
-    const auto found =
-        services_of_mail(context, config, {.recipients = {"shop@a.test"}}, otherwise);
-    return std::pair(found.addressed, found.for_recoveries);
-  };
-  EXPECT_EQ(services("ops"), std::pair(Names{"ops"}, Names{"shop"}));
-  EXPECT_EQ(services("shop"), std::pair(Names{"shop"}, Names{}));
-  context.is_mixed = true;
-  EXPECT_EQ(services("ops"), std::pair(Names{"shop"}, Names{"ops"}));
+  EXPECT_EQ(send("new"), "key:shop:1");
+  EXPECT_EQ(send("new", EventAction::kResolve), "key:shop:1");
+  EXPECT_EQ(send("new"), "new");
 }
 
 TEST_F(KeySenders, KeepAGroupTogether) {
@@ -81,11 +58,11 @@ TEST_F(KeySenders, KeepAGroupTogether) {
     return GroupReceiver(payload).next_part(intake);
   };
   Payload group{"web", {}, {Alert{.id = {context.clock.wall, 2}}}};
-  send("key:shop", group, receive_group);
+  send("key:shop:1", group, receive_group);
   group.alerts.insert(group.alerts.begin(), Alert{.id = {context.clock.wall, 1}});
-  EXPECT_EQ(send("key:shop:1", group, receive_group), "key:shop");
+  EXPECT_EQ(send("new", group, receive_group), "key:shop:1");
   group.group_key = "db";
-  EXPECT_EQ(send("key:shop:1", group, receive_group), "key:shop:1");
+  EXPECT_EQ(send("new", group, receive_group), "new");
 }
 
 TEST_F(KeySenders, ACycleOfContinuedSendersEnds) {
