@@ -269,11 +269,13 @@ class OnCallReview {
     for (const Contact& contact : setup_.contacts(user)) {
       const auto status = read_contact_status(peer_, user, contact);
       if (!status || status->state != DeliveryState::kFailed) continue;
-      add({"failing-contact",
+      add(with_self_alert(
+          SelfAlert::kByPaging,
+          {"failing-contact",
            "The last message to " + setup_.label(user) + " by " +
                std::string(contact.provider->name) + ", at " + absolute_time(status->sent_at) +
                ", did not arrive: " + escape_control(status->error),
-           "Correct or remove the contact, then send a test page"});
+           "Correct or remove the contact, then send a test page"}));
     }
   }
 
@@ -302,19 +304,22 @@ class OnCallReview {
     // The value is not shown, because a stored one can quote a token.
     if (ledger && ledger->winner(kUnregisteredPath) != nullptr &&
         provider.registration != nullptr && provider.registration(peer_.settings)) {
-      add({"failing-provider",
+      add(with_self_alert(
+          SelfAlert::kByPaging,
+          {"failing-provider",
            "Pages by " + name +
                " have no button, because it refuses Muster's address for answers. It calls only "
                "public hosts, and only on ports 80, 88, 443 and 8443",
-           "Correct paging.public_url. Until then, people acknowledge with the link"});
+           "Correct paging.public_url. Until then, people acknowledge with the link"}));
     }
     const auto status = ledger ? work::read_destination_status(*ledger) : work::DestinationStatus();
     const bool is_unused = provider.section != nullptr && !used_.contains(provider.name);
     if (status.failed_at <= status.succeeded_at || is_unused) return;
-    add({"failing-provider",
-         "The last attempt to page by " + name + ", at " + absolute_time(status.failed_at) +
-             ", failed: " + escape_control(status.error),
-         std::string(provider.failure_advice)});
+    add(with_self_alert(SelfAlert::kByPaging, {"failing-provider",
+                                               "The last attempt to page by " + name + ", at " +
+                                                   absolute_time(status.failed_at) +
+                                                   ", failed: " + escape_control(status.error),
+                                               std::string(provider.failure_advice)}));
   }
 
   void review_peers() {

@@ -54,10 +54,11 @@ Findings check_status_page(const nlohmann::json& response) {
                         "may get, put and list objects there"});
   }
   for (const nlohmann::json& url : child(page, "stale")) {
-    findings.push_back({"status-page-stale",
-                        "The status page has an open incident without a recent update: " +
-                            escape_control(url.is_string() ? url.get<std::string>() : ""),
-                        "Publish an update or resolve it, on the console's Status page"});
+    findings.push_back(with_self_alert(
+        SelfAlert::kNever, {"status-page-stale",
+                            "The status page has an open incident without a recent update: " +
+                                escape_control(url.is_string() ? url.get<std::string>() : ""),
+                            "Publish an update or resolve it, on the console's Status page"}));
   }
   return findings;
 }
