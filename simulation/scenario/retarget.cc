@@ -22,7 +22,7 @@ std::string task_called(const VisibleIncident& incident, const ir::TaskRef& ref)
 
 ir::Command command_as_read_in(const VisibleIncident& incident, const std::string& text) {
   const auto has_task = [&](const ir::TaskRef& ref) { return !task_called(incident, ref).empty(); };
-  return ir::parse(text, {.has_task = has_task, .source = ir::Source::kSlashCommand}).front();
+  return ir::parse(text, {.has_task = has_task}).front();
 }
 
 std::span<ir::TaskRef> tasks_changed_by(ir::Command& command) {

@@ -99,9 +99,9 @@ test("a page goes to a shown name, and its incident is resolved by its id", asyn
   await assert.rejects(command("page", "tom", "Refunds fail"), /could be Tom Sato/);
   const paged = await command("page", "Checkout API", "Login fails");
   const [, id] = paged.match(/^Paging Checkout API, in the incident (\S+)\./);
-  assert.match(
-    await command("ir", "run", id, "publish investigating: Login fails"),
-    /Added #1.*nothing was published.*Status in the console/s,
+  await assert.rejects(
+    command("ir", "run", id, "publish investigating: Login fails"),
+    /Nothing was published.*Status in the console/s,
   );
   await assert.rejects(command("ir", "resolve"), /id or --older-than is required/);
   await assert.rejects(command("ir", "resolve", id, "--dry-run"), /requires --older-than/);

@@ -1,6 +1,8 @@
 #include "slack/domain/incident/shown_names.h"
 
-#include "slack/base/ids/person_id.h"
+#include <utility>
+
+#include "slack/domain/incident/settings/store.h"
 #include "slack/domain/oncall/setup.h"
 #include "slack/domain/oncall/typed_names.h"
 
@@ -8,7 +10,6 @@ namespace slack::incident {
 
 std::function<KnownNames(NameKind)> shown_names_for(FeatureContext& context,
                                                     const std::string& actor) {
-  if (!PersonId(actor).is_person()) return {};
   return [&context, actor](NameKind kind) {
     oncall::OnCallSetup setup(context);
     if (!setup.admits(actor)) return KnownNames();
@@ -16,6 +17,15 @@ std::function<KnownNames(NameKind)> shown_names_for(FeatureContext& context,
     // The other kinds are in the order of their families.
     return oncall::known_names(setup.reader(),
                                oncall::kPageableKeys.at(static_cast<std::size_t>(kind) - 1));
+  };
+}
+
+std::function<std::map<std::string, std::vector<std::string>>()> label_choices_for(
+    FeatureContext& context) {
+  return [&context] {
+    std::map<std::string, std::vector<std::string>> choices;
+    for (LabelField& field : fields_of(context)) choices[field.name] = std::move(field.choices);
+    return choices;
   };
 }
 

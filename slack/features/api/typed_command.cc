@@ -4,7 +4,7 @@
 
 #include "slack/domain/incident/answer.h"
 #include "slack/domain/incident/change/apply.h"
-#include "slack/domain/incident/english/tokens.h"
+#include "slack/domain/incident/grammar/grammar.h"
 #include "slack/domain/incident/on_call_command.h"
 #include "slack/domain/incident/shown_names.h"
 #include "slack/domain/people/local_time.h"
@@ -23,15 +23,16 @@ concept SlackOnlyCommand = T::kNeedsSlack;
 
 // Returns why the API cannot run the command, or "".
 std::string why_not_runnable(const Command& command) {
-  if (const auto* ask = std::get_if<Ask>(&command)) {
-    std::string message = ask->message;
-    for (const Choice& choice : ask->choices) message.append("\n• ").append(choice.command);
-    return message;
+  if (const auto* ask = std::get_if<Ask>(&command)) return with_choices(*ask);
+  if (std::holds_alternative<Publish>(command)) {
+    return "Nothing was published. To publish, use Status in the console, `/ir publish` in Slack, "
+           "or POST /api/v1/status/incidents.";
   }
   const auto* declare = std::get_if<Declare>(&command);
   const auto* show = std::get_if<Show>(&command);
   const bool elsewhere = (declare != nullptr && declare->place != Place::kHere) ||
                          (show != nullptr && (show->report >= Report::kHealth)) ||
+                         std::holds_alternative<PagerCommand>(command) ||
                          std::visit([]<class T>(const T&) { return SlackOnlyCommand<T>; }, command);
   return elsewhere ? "This command works only in Slack." : "";
 }
@@ -44,23 +45,6 @@ bool concerns_on_call(const Command& command) {
 
 std::string plain_reply(const ApiRequest& call, const Reply& reply) {
   return Renderer(call.context, call.settings).reply(reply.text());
-}
-
-// Returns a remark if a task was added for what would be a command in Slack, or else "".
-std::string remark_on_task(std::string_view text, Vocabulary vocabulary, const Command& added) {
-  if (!std::holds_alternative<Add>(added)) return "";
-  vocabulary.source = Source::kSlashCommand;
-  const Command typed = parse(text, vocabulary).front();
-  const std::vector<grammar::Token> words = grammar::tokenize(text);
-  if (std::holds_alternative<Publish>(typed) || (!words.empty() && words[0].key == "publish")) {
-    return "\nThat became a task, and nothing was published. To publish, use Status in the "
-           "console, `/ir publish` in Slack, or POST /api/v1/status/incidents.";
-  }
-  if (std::holds_alternative<Add>(typed) || std::holds_alternative<Ask>(typed)) return "";
-  return crdt::concat(
-      "\nThat became a task, and nothing else happened. Only a person in Slack can "
-      "give `",
-      verb_of(typed), "` in these words.");
 }
 
 // A token has no time zone, so its times are in UTC.
@@ -79,8 +63,13 @@ RouteResponse post_command(const ApiRequest& call) {
   const std::string text =
       markup_from_plain(Inputs::text(in.required("text"), kMarkupBytesMax).value_or(""));
   if (auto refusal = in.refusal()) return *refusal;
+  if (after_previous(text))
+    return error_response(422,
+                          "`previous` works only in Slack; put that incident's id in the path");
   const std::string actor = call.request.caller.actor();
   Vocabulary vocabulary = vocabulary_of(kApiCommandName, call.settings, incident->document);
+  vocabulary.source = Source::kProgram;
+  vocabulary.label_choices = label_choices_for(call.context);
   const bool is_guest = call.request.caller.guest;
   if (!is_guest) vocabulary.on_call_names = on_call_names_for(call.context, actor);
   if (!is_guest) vocabulary.shown_names = shown_names_for(call.context, actor);
@@ -106,8 +95,7 @@ RouteResponse post_command(const ApiRequest& call) {
     return std::nullopt;
   };
   if (auto failure = transaction.run(*incident, write, caller_offset(call))) return *failure;
-  std::string reply = plain_reply(call, answer.value_or(transaction.reply()));
-  if (transaction.changed()) reply += remark_on_task(text, vocabulary, commands.front());
+  const std::string reply = plain_reply(call, answer.value_or(transaction.reply()));
   return transaction.finish(
       json_response({{"reply", reply.empty() ? "That has already been done." : reply},
                      {"changed", transaction.changed()}}));

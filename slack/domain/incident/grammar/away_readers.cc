@@ -92,19 +92,19 @@ TimeWords with_spelled_dates(Tokens tokens, bool is_month_first) {
   return all;
 }
 
-ClockTime clock_in_word(const Input& input, const Token& token) {
+ClockTime clock_in_word(const Token& token) {
   // time_in() would also take the "6.10" that may be a date.
   if (token.kind != Kind::kWord || is_numeric(token)) return std::nullopt;
-  const auto time = time_in(input, tokenize(token.key));
+  const auto time = time_in(tokenize(token.key));
   if (!time || !time->clock || *time != TypedTime{.clock = time->clock}) return std::nullopt;
   return std::chrono::floor<std::chrono::minutes>(*time->clock);
 }
 
 // Removes the first time of day from `words`, and the words that only introduce it or the day.
-ClockTime take_clock(const Input& input, TimeWords& words) {
+ClockTime take_clock(TimeWords& words) {
   std::erase_if(words, [](const Token& token) { return is(token, "from starting between"); });
   for (auto word = words.begin(); word != words.end(); ++word) {
-    if (const ClockTime clock = clock_in_word(input, *word)) {
+    if (const ClockTime clock = clock_in_word(*word)) {
       words.erase(word);
       return clock;
     }
@@ -157,10 +157,10 @@ std::optional<TimeAway> named_period_in(Tokens tokens) {
 }
 
 // "friday 2pm" and "monday", or "tomorrow 2" and "4pm"
-std::optional<TimeAway> time_between(const Input& input, TimeWords start, TimeWords end) {
-  const bool ends_at_clock = !end.empty() && clock_in_word(input, end[0]);
-  ClockTime from = take_clock(input, start);
-  const ClockTime until = take_clock(input, end);
+std::optional<TimeAway> time_between(TimeWords start, TimeWords end) {
+  const bool ends_at_clock = !end.empty() && clock_in_word(end[0]);
+  ClockTime from = take_clock(start);
+  const ClockTime until = take_clock(end);
   if (until && ends_at_clock && !from && !start.empty() && !day_beside(start, {}))
     from = take_bare_hour(start, *until);
   auto first = start.empty() ? DueDay() : day_beside(start, end);
@@ -172,11 +172,11 @@ std::optional<TimeAway> time_between(const Input& input, TimeWords start, TimeWo
 }
 
 // "monday" or nothing, and "3 days"
-std::optional<TimeAway> time_lasting(const Input& input, TimeWords start, Tokens amount) {
+std::optional<TimeAway> time_lasting(TimeWords start, Tokens amount) {
   using std::chrono::days;
   const auto length = duration_in(amount);
   if (!length || length->count() == 0 || *length > kAwayLengthMax) return std::nullopt;
-  const ClockTime from = take_clock(input, start);
+  const ClockTime from = take_clock(start);
   const auto first = start.empty() ? DueDay() : day_beside(start, {});
   if (!first) return std::nullopt;
   TimeAway time{.first = *first, .from = from};
@@ -192,23 +192,23 @@ std::optional<TimeAway> time_lasting(const Input& input, TimeWords start, Tokens
 }
 
 // `others` are all the words, which may have the month.
-std::optional<TimeAway> time_away_in(const Input& input, Tokens tokens, Tokens others) {
+std::optional<TimeAway> time_away_in(Tokens tokens, Tokens others) {
   if (auto period = named_period_in(tokens)) return period;
   for (auto word = tokens.begin(); word != tokens.end(); ++word) {
     const TimeWords before(tokens.begin(), word);
     const TimeWords after(word + 1, tokens.end());
-    if (is(*word, "for") && duration_in(after)) return time_lasting(input, before, after);
+    if (is(*word, "for") && duration_in(after)) return time_lasting(before, after);
     if (is(*word, "to until till til through thru") ||
         (word->kind == Kind::kDash && !before.empty()) ||
         (is(*word, "and") && has_any(before, "between")))
-      return time_between(input, before, after);
+      return time_between(before, after);
   }
   // Two words are two days in "2027-08-02 2027-08-16".
   if (tokens.size() == 2 && parse_date(tokens[0].key) && parse_date(tokens[1].key))
-    return time_between(input, {tokens[0]}, {tokens[1]});
+    return time_between({tokens[0]}, {tokens[1]});
   // "tomorrow from 3pm" ends with the day, but "from monday" does not say when.
   const bool has_start = tokens.size() > 1 && is(tokens[tokens.size() - 2], "from");
-  const ClockTime from = has_start ? clock_in_word(input, tokens.back()) : std::nullopt;
+  const ClockTime from = has_start ? clock_in_word(tokens.back()) : std::nullopt;
   if (from) tokens = tokens.first(tokens.size() - 2);
   const auto day = from && tokens.empty() ? DueDay() : day_beside(skip(tokens, "for"), others);
   if (!day || duration_in(tokens)) return std::nullopt;
@@ -216,13 +216,13 @@ std::optional<TimeAway> time_away_in(const Input& input, Tokens tokens, Tokens o
 }
 
 // "monday and friday". Returns nothing unless it can read all.
-std::vector<TimeAway> list_of_times_away(const Input& input, Tokens tokens) {
-  if (const auto whole = time_away_in(input, tokens, {})) return {*whole};
+std::vector<TimeAway> list_of_times_away(Tokens tokens) {
+  if (const auto whole = time_away_in(tokens, {})) return {*whole};
   std::vector<TimeAway> times;
   for (auto begin = tokens.begin(); times.size() < kTimesAwayMax;) {
     const auto end =
         std::find_if(begin, tokens.end(), [](const Token& token) { return is(token, "and"); });
-    const auto time = time_away_in(input, Tokens(begin, end), tokens);
+    const auto time = time_away_in(Tokens(begin, end), tokens);
     if (!time) break;
     times.push_back(*time);
     if (end == tokens.end()) return times;
@@ -232,12 +232,12 @@ std::vector<TimeAway> list_of_times_away(const Input& input, Tokens tokens) {
 }
 
 // Returns each possible reading, of which "6/7" has two.
-std::vector<std::vector<TimeAway>> times_away_in(const Input& input, Tokens tokens) {
+std::vector<std::vector<TimeAway>> times_away_in(Tokens tokens) {
   std::vector<std::vector<TimeAway>> readings;
   if (tokens.size() > kAwayTokensMax) return readings;
   const TimeWords words = with_split_ranges(with_whole_clocks(skip(tokens)));
   for (const bool is_month_first : {true, false}) {
-    auto times = list_of_times_away(input, with_spelled_dates(words, is_month_first));
+    auto times = list_of_times_away(with_spelled_dates(words, is_month_first));
     if (!times.empty() && std::ranges::count(readings, times) == 0)
       readings.push_back(std::move(times));
   }
@@ -292,7 +292,7 @@ Match read_away(const Input& input, Tokens tokens) {
       has_noun || has_any(lead, kKindsOfTimeOff) || has_any(lead, kAbsentSubjects);
 
   Commands options;
-  for (std::vector<TimeAway>& times : times_away_in(input, when))
+  for (std::vector<TimeAway>& times : times_away_in(when))
     options.emplace_back(PagerCommand{.kind = PagerCommand::Kind::kAway, .away = std::move(times)});
   const bool asks =
       is_question(input.line) || (lead.size() > 1 && is(lead[0], "am will") && is(lead[1], "i"));

@@ -28,14 +28,14 @@ Match read_key_time(const Input& input, Tokens tokens) {
   const Tokens rest = skip(tokens, "set change the this it incident was actually");
   if (rest.size() < 2) return std::nullopt;
   const auto names = [&](std::string_view words) { return is(rest[0], words); };
-  const bool is_noun = input.from_person() && std::ranges::any_of(kNouns, names);
+  const bool is_noun = std::ranges::any_of(kNouns, names);
   const auto& words = is_noun ? kNouns : kVerbs;
   const auto* verb = std::ranges::find_if(words, names);
   const Tokens when = skip(rest.subspan(1), is_noun ? "time to was is" : "");
   if (verb == std::end(words) || when.empty()) return std::nullopt;
   if (is(rest[0], "resolve") && rest[1].kind == Kind::kColon) return std::nullopt;  // An update.
   const auto which = static_cast<KeyTime>(verb - std::begin(words));
-  if (const auto time = time_in(input, when)) {
+  if (const auto time = time_in(when)) {
     const SetTime timed{which, *time};
     if (is_question(tokens)) return ask_or_add(input, {Show{}, timed});
     // "start at 14:00" can be an instruction.
@@ -46,7 +46,7 @@ Match read_key_time(const Input& input, Tokens tokens) {
   const bool numbers = std::ranges::all_of(
       when, [](const Token& token) { return is_padding(token) || parse_ref(token.key); });
   const bool may_be_tasks = numbers || (which == KeyTime::kResolved && is(when[0], "a the"));
-  if (!input.from_person() || may_be_tasks || !is_about_time(when)) return std::nullopt;
+  if (may_be_tasks || !is_about_time(when)) return std::nullopt;
   return ask(in_quotes(text_of(when)) +
                  " is not a time that I can read. Give one such as `13:50`, `yesterday 9pm`, "
                  "`2026-03-01 13:50 UTC` or `20m ago`.",
@@ -94,7 +94,6 @@ Match read_mark(const Input& input, Tokens tokens) {
     return std::nullopt;
   if (negated) mark = {};
   if (mark.kind == MarkKind::kDuplicate && mark.original.empty()) {
-    if (!input.from_person()) return std::nullopt;
     return ask_or_add(input, {},
                       "Of which incident? Pick its channel from the list that Slack opens when you "
                       "type `duplicate of #`.");
@@ -128,7 +127,7 @@ Match read_note_change(const Input& input, Tokens tokens) {
   }
   if (!edits) {
     if (skip(rest).empty() && (!plural || !change.note.empty())) return Reading{change};
-    if (change.note.empty() || !input.from_person()) return std::nullopt;
+    if (change.note.empty()) return std::nullopt;
     return ask_or_add(input, {Show{Report::kNotes}}, "Please remove one note at a time.");
   }
   if (skip(rest).empty()) {
@@ -141,15 +140,15 @@ Match read_note_change(const Input& input, Tokens tokens) {
 }
 
 // Only "at" or "ago" show that a time is not part of the text, as it is in "note 1.25 - load".
-Match split_past_note(const Input& input, std::optional<TaskRef> task, Tokens rest) {
+Match split_past_note(std::optional<TaskRef> task, Tokens rest) {
   if (rest.size() < 2 || rest[0].kind != Kind::kWord || rest[0].literal) return std::nullopt;
   for (std::size_t size = std::min(kTimeTokensMax, rest.size() - 1); size > 0; --size) {
     const Token& last = rest[size - 1];
     if (!is(rest[0], "at") && !is(last, "ago")) continue;
     if (is(last, "at on about around") || is(last, kCourtesies)) continue;
     const bool marked = ends_head(rest, size) && size + 1 < rest.size();
-    if (!marked && !(input.from_person() && rest[size].starts_word)) continue;
-    const auto time = time_in(input, rest.first(size));
+    if (!marked && !rest[size].starts_word) continue;
+    const auto time = time_in(rest.first(size));
     if (!time) continue;
     return Reading{Note{task, std::string(text_of(rest.subspan(marked ? size + 1 : size))), time,
                         std::string(marked ? "" : text_of(rest))}};
@@ -160,10 +159,10 @@ Match split_past_note(const Input& input, std::optional<TaskRef> task, Tokens re
 // "note at 13:50: text", "note 3 at 13:50: text", "note 20m ago text"
 Match read_past_note(const Input& input, Tokens tokens) {
   if (tokens.size() < 3 || !is(tokens[0], "note")) return std::nullopt;
-  if (Match match = split_past_note(input, std::nullopt, tokens.subspan(1))) return match;
+  if (Match match = split_past_note(std::nullopt, tokens.subspan(1))) return match;
   const auto task = parse_ref(tokens[1].key);
   const bool names_task = task && (input.has_task(*task) || is(tokens[2], "at"));
-  return names_task ? split_past_note(input, task, tokens.subspan(2)) : std::nullopt;
+  return names_task ? split_past_note(task, tokens.subspan(2)) : std::nullopt;
 }
 
 // Tells "checkout failed for an hour" from the rest of a task such as "cause of the failed deploy".
@@ -182,18 +181,14 @@ Match read_section(const Input& input, Tokens tokens) {
   const std::string section = is(tokens[0], "lesson") ? "lessons" : tokens[0].key;
   if (tokens[0].literal || std::ranges::count(kPostmortemSections, section) == 0)
     return std::nullopt;
-  // From a program, "Summary: disk full" is more likely a field of a ticket.
-  if (!input.from_person() && tokens[0].raw != section) return std::nullopt;
   const Tokens rest = tokens.subspan(tokens.size() > 1 && is(tokens[1], "learned learnt") ? 2 : 1);
-  if (rest.size() > 1 && rest[0].kind != Kind::kColon && input.from_person() &&
-      reads_as_section_text(rest)) {
+  if (rest.size() > 1 && rest[0].kind != Kind::kColon && reads_as_section_text(rest)) {
     return ask_or_add(input, {AddToPostmortem{section, std::string(text_of(rest))}});
   }
   // "summary" alone asks for the incident's status.
   if (rest.empty() ? section == "summary" : rest[0].kind != Kind::kColon) return std::nullopt;
   if (rest.size() > 1)
     return Reading{AddToPostmortem{section, std::string(text_of(rest.subspan(1)))}};
-  if (!input.from_person()) return std::nullopt;
   return ask_or_add(input, {},
                     "To add to the postmortem, give the text, as in `" + section + ": TEXT`.");
 }
@@ -207,7 +202,7 @@ Match read_postmortem_state(const Input& input, Tokens tokens) {
            is_function_word(token);
   };
   // "draft the postmortem" and "review the postmortem" are tasks.
-  if (!input.from_person() || is(tokens[0], "review draft")) return std::nullopt;
+  if (is(tokens[0], "review draft")) return std::nullopt;
   if (!std::ranges::all_of(tokens, is_part) || !has_any(tokens, kPostmortem) ||
       !has_any(tokens, kStates)) {
     return std::nullopt;

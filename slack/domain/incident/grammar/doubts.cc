@@ -1,4 +1,4 @@
-// Catches the lines whose literal reading is probably not what a person meant.
+// Catches the lines whose literal reading is probably not what the sender meant.
 #include <algorithm>
 #include <utility>
 
@@ -36,9 +36,14 @@ bool speaks_of_joining(Tokens tokens) {
          std::ranges::count_if(tokens, is_other) <= 1;
 }
 
-constexpr std::string_view kWeekdayWords =
+constexpr std::string_view kDayWords =
+    "today morning afternoon evening night noon midnight week weekend month "
     "monday tuesday wednesday thursday friday saturday sunday mon tue wed thu fri sat sun";
 constexpr std::string_view kReasonWords = "about re regarding because for to if";
+
+bool starts_with_digit(const Token& token) {
+  return token.kind == Kind::kWord && !token.key.empty() && is_digit(token.key[0]);
+}
 
 // Whether the text begins by saying when to act. A colon ends the command, and begins its text.
 // "when users log in, they get a 500" and "join if you can" are for the responder to read.
@@ -50,7 +55,7 @@ bool has_condition(Tokens line, std::string_view text) {
   if (first == line.end() || first == line.begin() || first[-1].kind == Kind::kColon) return false;
   const Tokens rest = skip({first, line.end()}, "only but again");
   if (rest.empty() || rest[0].literal) return false;
-  return is(rest[0], "if unless") || starts_with_later_time(rest);
+  return is(rest[0], "if unless") || starts_with_time(rest);
 }
 
 // "is this resolved?", but not "can you resolve this?"
@@ -92,46 +97,48 @@ Reading with_on_call_first(Reading reading) {
   return reading;
 }
 
-// Whether the line has a time other than `duration` from now. It may name `schedule`.
-bool has_other_time(Tokens line, std::chrono::seconds duration, std::string_view schedule) {
+// Returns the line without the duration and the schedule that a command has taken from it.
+std::vector<Token> unread_words(Tokens line, std::chrono::seconds duration,
+                                std::string_view schedule) {
   constexpr std::size_t kDurationTokensMax = 8;  // "for the next 1 hour and 30 minutes"
-  constexpr std::string_view kOtherTimeWords =
-      "today tonight tomorrow next until till morning afternoon evening night noon midnight hour "
-      "hours day days week weeks weekend month months";
-  for (std::size_t at = 0; at < line.size(); ++at) {
+  std::vector<Token> words;
+  for (std::size_t at = 0; at < line.size();) {
     // "in 2 hours" is a start, except in "remind me in 2 hours".
-    const bool is_start = is(line[at], "in after") && !has_any(line, "remind");
-    if (is_start && starts_with_later_time(line.subspan(at))) return true;
-    std::size_t size = std::min(line.size() - at, kDurationTokensMax);
+    const bool is_start = at > 0 && is(line[at - 1], "in after") && !has_any(line, "remind");
+    std::size_t size = is_start ? 0 : std::min(line.size() - at, kDurationTokensMax);
     while (size > 0 && duration_in(line.subspan(at, size)) != duration) --size;
-    const Token& token = line[at];
-    if (size > 0) {
-      at += size - 1;
-    } else if (token.kind == Kind::kWord && !token.key.empty() && token.key != schedule &&
-               (is_digit(token.key[0]) || is(token, kOtherTimeWords) || is(token, kWeekdayWords))) {
-      return true;
-    }
+    if (size == 0 && line[at].key != schedule) words.push_back(line[at]);
+    at += std::max<std::size_t>(size, 1);
   }
-  return false;
+  return words;
 }
 
-// Every command acts now. Returns whether this one would leave out what the line says about time.
-// A snooze and a shift have no text, so any other time counts. Elsewhere, only a later start does.
+// Every command acts now. Returns whether this one would leave out a time that the line names.
 bool leaves_out_time(Tokens line, const Command& command) {
   if (const auto* page = std::get_if<StartPage>(&command))
     return !page->text.empty() && has_condition(line, page->text);
-  if (const auto* snooze = std::get_if<Snooze>(&command))
-    return has_other_time(line, snooze->duration, {});
-  if (const auto* shift = std::get_if<OnCall>(&command))
-    return has_other_time(line, shift->duration, shift->schedule);
+  const auto* snooze = std::get_if<Snooze>(&command);
+  const auto* shift = std::get_if<OnCall>(&command);
   const auto* change = std::get_if<SetIncident>(&command);
-  const bool is_answer = std::holds_alternative<Acknowledge>(command);
-  if (!is_answer && (change == nullptr || change->update || change->title)) return false;
-  return std::ranges::any_of(line, [&](const Token& token) {
-    const Tokens rest(&token, line.data() + line.size());
-    return starts_with_later_time(rest) ||
-           (is_answer && is(token, "until till for") && has_other_time(rest, {}, {}));
+  const bool has_duration = snooze != nullptr || shift != nullptr;
+  if (!has_duration && !std::holds_alternative<Acknowledge>(command) &&
+      (change == nullptr || change->update || change->title))
+    return false;
+  std::vector<Token> words(line.begin(), line.end());
+  if (snooze != nullptr) words = unread_words(line, snooze->duration, {});
+  if (shift != nullptr) words = unread_words(line, shift->duration, shift->schedule);
+  return std::ranges::any_of(words, [&](const Token& word) {
+    // Beside a duration, even a single word or a number can only be another time.
+    return starts_with_time({&word, std::as_const(words).data() + words.size()}) ||
+           (has_duration && (starts_with_time({&word, 1}) || starts_with_digit(word)));
   });
+}
+
+// "snooze the alert" may be meant as a task, and would silence a page that went to someone else.
+bool silences_in_other_words(Tokens line, const Command& command) {
+  const auto* snooze = std::get_if<Snooze>(&command);
+  return snooze != nullptr && snooze->subject == Snooze::Subject::kPages &&
+         snooze->duration.count() > 0 && !(line.size() > 1 && is(line[1], "page"));
 }
 
 // Returns the question that takes the place of such a command.
@@ -169,22 +176,21 @@ Reading ask_about_time(const Input& input, const Command& command) {
 
 }  // namespace
 
-bool starts_with_later_time(Tokens text) {
+bool starts_with_time(Tokens text) {
   if (text.empty()) return false;
   if (is(text[0], "later tomorrow tonight")) return true;
   // The time ends where the reason begins, as in "on friday about the certificate".
   const auto begins_reason = [](const Token& token) { return is(token, kReasonWords); };
   const bool is_vague = text.size() > 1 && is(text[0], "at") && is(text[1], "about");
   text = {text.begin(), std::find_if(text.begin() + (is_vague ? 2 : 1), text.end(), begins_reason)};
-  const Tokens day = skip(text, "on this next");
-  if (!day.empty() && (is(day[0], kWeekdayWords) || is(day[0], "week"))) return is_about_time(day);
-  const Tokens rest = text.subspan(1);
-  if (rest.empty() || !is(text[0], "in at after")) return false;
-  if (is(text[0], "at")) return is_about_time(rest);
-  for (std::size_t size = std::min(rest.size(), kDelayTokensMax); size > 0; --size) {
-    if (duration_in(rest.first(size))) return true;
+  if (is(text[0], "for")) return duration_in(text).has_value();
+  for (std::size_t size = std::min(text.size() - 1, kDelayTokensMax); size > 0; --size) {
+    if (is(text[0], "in after") && duration_in(text.subspan(1, size))) return true;
   }
-  return false;
+  // Any other time can be past, as in "on friday we broke the cache", so nothing may follow it.
+  const Tokens when = skip(text.subspan(is_vague ? 2 : 0), "at until till on this next");
+  return !when.empty() && is_about_time(when.subspan(1)) &&
+         (is(when[0], kDayWords) || (is(text[0], "at until till") && starts_with_digit(when[0])));
 }
 
 Reading ask_about_delay(const Input& input, Command command) {
@@ -196,13 +202,16 @@ Reading ask_about_delay(const Input& input, Command command) {
 }
 
 Reading with_doubts(const Input& input, Reading reading) {
-  if (!input.from_person()) return reading;
   const auto adds_task = [](const Commands& one) { return std::holds_alternative<Add>(one.at(0)); };
   const bool is_guess = std::ranges::any_of(reading.options, adds_task);
   const Command& first = is_guess ? reading.options[0].at(0) : reading.command;
   // Of the commands that are read for certain, only a page has text that can hide a time.
-  if ((is_guess || std::holds_alternative<StartPage>(first)) && leaves_out_time(input.line, first))
+  const bool may_hide_time =
+      std::holds_alternative<StartPage>(first) && input.vocabulary.has_buttons();
+  if ((is_guess || may_hide_time) && leaves_out_time(input.line, first))
     return ask_about_time(input, first);
+  if (!input.vocabulary.has_buttons() && silences_in_other_words(input.line, reading.command))
+    return ask("A program can snooze a page only with `snooze page`.", {reading.command});
   if (asks_about_paging_first(input, reading)) return with_on_call_first(std::move(reading));
   if (reading.asks() && asks_for_facts(input.line) && offers_change_first(reading)) {
     const auto* action = std::get_if<TaskAction>(&reading.options[0][0]);
@@ -216,7 +225,7 @@ Reading with_doubts(const Input& input, Reading reading) {
 bool may_ask_for_people(std::string_view text) { return speaks_of_joining(tokenize(text)); }
 
 Match ask_about_added_people(const Input& input, Tokens rest) {
-  if (!input.from_person() || !speaks_of_joining(rest)) return std::nullopt;
+  if (!speaks_of_joining(rest)) return std::nullopt;
   const std::vector<std::string> names = input.vocabulary.on_call_names().all();
   StartPage page;
   for (const Token& token : rest) {

@@ -128,7 +128,6 @@ std::optional<DueDay> due_day_in(Tokens tokens) {
 }
 
 Match read_follow_up_command(const Input& input, Tokens tokens) {
-  if (!input.from_person()) return std::nullopt;
   const Match match = read_due(input, tokens);
   return match ? match : read_ticket_command(input, tokens);
 }

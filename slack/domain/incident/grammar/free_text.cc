@@ -72,7 +72,7 @@ bool reads_as_task(SentenceForm form, const Add& add, Source source) {
   const bool marked = !add.users.empty() || add.status;
   if (form == kInstruction) return true;
   if (form == kQuestion || form == kChatter) return false;
-  if (source == Source::kSlashCommand) return marked || form == kPhrase;
+  if (source != Source::kMention) return marked || form == kPhrase;
   return marked && form != kStatement;
 }
 

@@ -55,6 +55,12 @@ std::vector<Command> parse(std::string_view text, const Vocabulary& vocabulary) 
   return std::move(message.commands);
 }
 
+std::string with_choices(const Ask& ask) {
+  std::string message = ask.message;
+  for (const Choice& choice : ask.choices) message.append("\n• ").append(choice.command);
+  return message;
+}
+
 bool is_greeting(std::string_view text) {
   return grammar::skip(grammar::tokenize(text), grammar::kInterjections).empty();
 }
@@ -76,8 +82,7 @@ std::optional<std::string> after_previous(std::string_view text) {
   if (rest[0].kind == Kind::kColon) return std::string(text_of(rest.subspan(1)));
   const bool commands =
       is(rest[0], "summary impact root cause lesson lessons")
-          ? std::holds_alternative<AddToPostmortem>(
-                parse(text_of(rest), {.source = Source::kSlashCommand}).front())
+          ? std::holds_alternative<AddToPostmortem>(parse(text_of(rest)).front())
           : !verbs_called(rest[0].key).empty() || parse_ref(rest[0].key) || is(rest[0], "false");
   return commands ? std::optional(std::string(text_of(rest))) : std::nullopt;
 }

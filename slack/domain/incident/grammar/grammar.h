@@ -35,7 +35,7 @@ struct OpenTask {
 };
 
 enum class Source {
-  kProgram,  // It cannot press a button, so text that is not a command becomes a task.
+  kProgram,  // A workflow or the API. Its text is read as that of a slash command.
   kSlashCommand,
   kMention,  // Or a direct message. It is usually conversation, so a task needs `add`.
 };
@@ -49,18 +49,24 @@ struct Vocabulary {
   std::function<bool(const TaskRef&)> has_task{};
   std::function<OnCallNames()> on_call_names = [] { return OnCallNames(); };
   std::function<std::vector<OpenTask>()> open_tasks = [] { return std::vector<OpenTask>(); };
-  Source source = Source::kProgram;
+  Source source = Source::kSlashCommand;
   // The choices of each declared field.
   std::function<std::map<std::string, std::vector<std::string>>()> label_choices = [] {
     return std::map<std::string, std::vector<std::string>>();
   };
-  // Set only if a person has typed the text, who can then write "Checkout API" for `checkout`.
+  // If set, the text can have "Checkout API" for `checkout`.
   std::function<KnownNames(NameKind)> shown_names{};
+
+  // A program cannot answer a question, so `add` and a page for a known name never ask it one.
+  [[nodiscard]] bool has_buttons() const { return source != Source::kProgram; }
 };
 
 // Accepts any bytes. Returns 1 to kCommandsMax commands, to be run in order. If there are several,
 // each is one that can change something, and none is Undo or declares in a new channel.
 [[nodiscard]] std::vector<Command> parse(std::string_view text, const Vocabulary& vocabulary = {});
+
+// Returns the question with its choices as text, in markup, for a sender that has no buttons.
+[[nodiscard]] std::string with_choices(const Ask& ask);
 
 // Whether the text has only words such as "hey", or none.
 [[nodiscard]] bool is_greeting(std::string_view text);

@@ -150,9 +150,8 @@ Match read_role(const Call& call) {
   return ask_or_add(call.input, {command});
 }
 
-// "call the vendor" is a task, and so is any such line from a program.
+// "call the vendor" is a task.
 Match read_call_link(const Call& call) {
-  if (!call.input.from_person()) return std::nullopt;
   const Tokens rest = skip(call.arguments, "link is at");
   if (rest.empty())
     return ask(

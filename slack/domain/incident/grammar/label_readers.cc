@@ -118,7 +118,6 @@ Match read_labels(const Input& input, Tokens rest) {
 }  // namespace
 
 Match read_label_command(const Input& input, Tokens tokens) {
-  if (!input.from_person()) return std::nullopt;
   const bool removes = is(tokens[0], "remove delete clear");
   const Tokens named = removes ? skip(tokens.subspan(1), "the") : skip(tokens, "set change the");
   if (named.empty() || (named.size() < tokens.size() && is(tokens[0], "the"))) return std::nullopt;

@@ -148,7 +148,7 @@ Match read_unknown_verb(const Input& input, Tokens tokens) {
       !std::all_of(word.key.begin(), word.key.end(), is_lower))
     return std::nullopt;
   if (!parse_ref(tokens[1].key) && !is(tokens[1], "task")) return std::nullopt;
-  if (input.from_person() && duration_in(tokens.subspan(1))) return std::nullopt;  // "mute 1h"
+  if (duration_in(tokens.subspan(1))) return std::nullopt;  // "mute 1h"
   const Phrase phrase = scan_phrase(tokens.subspan(1), input.vocabulary.statuses);
   const auto exists = [&](const TaskRef& task) { return input.has_task(task); };
   if (!phrase.rest.empty() || phrase.tasks.empty() ||
@@ -185,7 +185,7 @@ Reading read_tokens(const Input& input, bool listed) {
   if (!match) match = read_unknown_verb(input, tokens);
   if (match) return *std::move(match);
   Reading reading = read_bare_text(input);
-  if (!reading.by_default || listed || !input.from_person()) return reading;
+  if (!reading.by_default || listed) return reading;
   return read_free_text(input, tokens, std::get<Add>(std::move(reading.command)));
 }
 
@@ -231,7 +231,8 @@ Line read_unwrapped(std::string_view markup, const Vocabulary& vocabulary, bool 
       body = body.subspan(1);
     }
     line.reading = {body.empty() ? Command(OpenForm{}) : to_task(body, vocabulary.statuses)};
-    const bool may_ask = !listed && !line.bullet && size == 1 && is(tokens[first], "add");
+    const bool may_ask = vocabulary.has_buttons() && !listed && !line.bullet && size == 1 &&
+                         is(tokens[first], "add");
     if (Match match = may_ask ? ask_about_added_people({body, vocabulary}, body) : std::nullopt)
       line.reading = *std::move(match);
   } else {
@@ -259,16 +260,15 @@ std::string_view inside_formatting(std::string_view line) {
 }  // namespace
 
 Match read_command(const Input& input, Tokens tokens) {
-  if (Match match = input.from_person() ? read_pager_command(input, tokens) : std::nullopt)
-    return match;
-  for (const auto read : {read_follow_up_command, read_label_command, read_correction}) {
+  for (const auto read :
+       {read_pager_command, read_follow_up_command, read_label_command, read_correction}) {
     if (Match match = read(input, tokens)) return match;
   }
   // A phrase with task numbers comes next: "resolve 3" finishes a task.
   const Phrase phrase = scan_phrase(tokens, input.vocabulary.statuses);
   const bool numbered = !phrase.tasks.empty();
   if (Match match = numbered ? read_task_phrase(input, tokens, phrase) : std::nullopt) return match;
-  Match match = input.from_person() ? read_steering(input, tokens) : std::nullopt;
+  Match match = read_steering(input, tokens);
   if (!match) match = read_introduced_call(input, tokens);
   if (!match) match = read_call(input, tokens, /*marked=*/false);
   if (!match) match = read_on_call_question(input, tokens);

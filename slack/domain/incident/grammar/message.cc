@@ -108,16 +108,6 @@ bool starts_with_assignee(const Line& line, const Add& add) {
          std::ranges::count(add.users, first->key) > 0;
 }
 
-// In release 0.3.0, these words became tasks. They still do unless they are the whole message.
-Match read_steering_of_program(std::string_view markup, const Vocabulary& vocabulary) {
-  if (vocabulary.source != Source::kProgram || trim(markup).find('\n') != markup.npos)
-    return std::nullopt;
-  const std::vector<Token> tokens = tokenize(markup);
-  if (tokens.empty() || tokens[0].literal) return std::nullopt;
-  const auto joined = join_names(tokens, vocabulary);
-  return joined ? read_steering({*joined, vocabulary}, *joined) : std::nullopt;
-}
-
 class MessageReader {
  public:
   MessageReader(std::string_view markup, const Vocabulary& vocabulary)
@@ -328,8 +318,6 @@ class MessageReader {
 }  // namespace
 
 Message read_message(std::string_view markup, const Vocabulary& vocabulary) {
-  if (Match match = read_steering_of_program(markup, vocabulary))
-    return {{std::move(match->command)}, std::move(match->options)};
   return MessageReader(markup, vocabulary).read();
 }
 

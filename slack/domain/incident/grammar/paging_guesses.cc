@@ -205,7 +205,7 @@ Match ask_about_paging(const Input& input, Tokens tokens) {
   const std::optional<Summons> summons = find_summons(tokens, names);
   if (summons && summons->whom != nullptr) {
     Commands options = commands_for(input, *summons, names);
-    return starts_with_later_time(skip(summons->rest, "up"))
+    return starts_with_time(skip(summons->rest, "up"))
                ? ask_about_delay(input, std::move(options[0]))
                : offer(std::move(options));
   }

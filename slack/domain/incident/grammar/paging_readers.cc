@@ -48,7 +48,8 @@ Match read_known_targets(const Call& call, const std::vector<std::string>& names
   if (!page.users.empty()) return Reading{std::move(page)};
   if (page.name.empty()) return std::nullopt;
   const bool clear = is_complete_page(rest) || rest[0].kind == Kind::kColon;
-  return clear ? Reading{page} : ask_or_add(call.input, {page});
+  return clear || !call.input.vocabulary.has_buttons() ? Reading{page}
+                                                       : ask_or_add(call.input, {page});
 }
 
 // Reads "ann" and "ann@example.com: it is down".
@@ -86,11 +87,11 @@ Reading ask_whom(const Input& input, Command command, std::vector<std::string> n
   return ask_or_add(input, std::move(options), std::move(message));
 }
 
-// A task in place of a page would wake nobody, so near misses get a question. A program's
-// near miss of a service is a task, as in release 0.3.0.
+// A task in place of a page would wake nobody, so near misses get a question.
 Match read_page(const Call& call) {
-  OnCallNames known = call.input.vocabulary.on_call_names();
-  std::vector<std::string> pageable = known.all();
+  const OnCallNames known = call.input.vocabulary.on_call_names();
+  const std::vector<std::string> names = known.all();
+  std::vector<std::string> pageable = names;
   for (const std::string& team : known.teams) {
     if (!known.find_person || known.find_person(team).empty()) pageable.push_back(team);
   }
@@ -98,10 +99,6 @@ Match read_page(const Call& call) {
   if (!match)
     match = read_known_targets(
         {call.input, call.verb, skip(call.arguments, "the team service"), call.marked}, pageable);
-  if (match && (call.input.from_person() || !match->asks())) return match;
-  if (!call.input.from_person()) known.services.clear();
-  const std::vector<std::string> names = known.all();
-  match = read_known_targets(call, names);
   const Tokens rest = skip(call.arguments, "the");
   if (!match) match = read_page_for_handle(rest, known);
   if (match || names.empty()) return match;
@@ -110,20 +107,18 @@ Match read_page(const Call& call) {
   const bool alone = is_complete_page(rest.subspan(1));
   if (!alone && rest[1].kind != Kind::kColon) return std::nullopt;
   const auto is_near = [&](const std::string& name) { return one_edit_apart(rest[0].key, name); };
-  const bool likely = (alone && call.input.from_person()) || std::ranges::any_of(names, is_near) ||
-                      is(rest[0], "oncall on-call");
+  const bool likely = alone || std::ranges::any_of(names, is_near) || is(rest[0], "oncall on-call");
   return likely ? Match(ask_whom(call.input, StartPage{}, names)) : std::nullopt;
 }
 
 Match read_acknowledgement(const Call& call) {
   const Tokens all = call.arguments;
-  const bool person = call.input.from_person();
   if (!all.empty() && is(all[0], "all everything") &&
-      (person ? skip(all.subspan(1), "of my the pages alerts").empty() : all.size() == 1)) {
+      skip(all.subspan(1), "of my the pages alerts").empty()) {
     return Reading{Acknowledge{.everywhere = true}};
   }
   if (skip(all, "the this it all page pages alert incident").empty()) return Reading{Acknowledge{}};
-  if (!person || call.input.vocabulary.on_call_names().all().empty()) return std::nullopt;
+  if (call.input.vocabulary.on_call_names().all().empty()) return std::nullopt;
   return ask_or_add(call.input, {Acknowledge{}}, "Do you want to acknowledge the page?");
 }
 
@@ -132,8 +127,7 @@ Match read_on_call_question(const Input& input, Tokens tokens) {
   const Tokens subject = is(tokens[0], "when am is") ? skip(tokens, "when am is") : Tokens();
   const bool is_own = !subject.empty() && is(subject[0], "i");
   const bool has_subject = is_own || (!subject.empty() && subject[0].kind == Kind::kUser);
-  if (!input.from_person() || (!asks_who && !has_subject && on_call_size(skip(tokens, "is")) == 0))
-    return std::nullopt;
+  if (!asks_who && !has_subject && on_call_size(skip(tokens, "is")) == 0) return std::nullopt;
   bool is_about_later = is_own && is(tokens[0], "when");
   if (has_subject) tokens = subject.subspan(1);
   const OnCallNames known = input.vocabulary.on_call_names();
@@ -195,7 +189,7 @@ Match read_on_call(const Call& call) {
   if (is(tokens[0], "take")) command.user = std::string(kMe);
   if (gives || command.user) tokens = tokens.subspan(1);
   const OnCallNames known = call.input.vocabulary.on_call_names();
-  const bool shows = call.input.from_person() && !gives && !command.user;
+  const bool shows = !gives && !command.user;
   const std::vector<std::string> schedules = shows ? known.all() : known.schedules;
   for (; !tokens.empty(); tokens = tokens.subspan(1)) {
     const Token& token = tokens[0];
@@ -216,7 +210,7 @@ Match read_on_call(const Call& call) {
   if (!gives && !command.user) {
     const Tokens whole(&call.verb, tokens.data() + tokens.size());
     if (Match match = read_on_call_question(call.input, whole)) return match;
-    if (!shows || known.schedules.empty() || !skip(tokens.subspan(1)).empty()) return std::nullopt;
+    if (known.schedules.empty() || !skip(tokens.subspan(1)).empty()) return std::nullopt;
     return ask_or_add(call.input, {OnCall{}},
                       "There is no schedule " + in_quotes(tokens[0].raw) + '.');
   }

@@ -87,7 +87,6 @@ Match read_withdrawal(Tokens arguments) {
 }  // namespace
 
 Match read_publication(const Call& call) {
-  if (!call.input.from_person()) return std::nullopt;
   const Tokens all = call.arguments;
   if (call.verb.key == "unpublish") return read_withdrawal(all);
   const auto colon = std::ranges::find(all, Kind::kColon, &Token::kind);

@@ -129,7 +129,7 @@ Match read_filter(const Input& input, Tokens tokens, bool has_verb) {
   if (!filter.rest.empty()) {
     const bool first = filter.rest.data() == tokens.data();
     const bool incidents = is(filter.rest[0], "incidents") && skip(filter.rest.subspan(1)).empty();
-    if (incidents && input.from_person()) return Reading{Show{Report::kIncidents}};
+    if (incidents) return Reading{Show{Report::kIncidents}};
     if (!has_verb && !first) return std::nullopt;
     if (const std::optional<List> list = corrected(filter, statuses))
       return ask_or_add(input, {*list});

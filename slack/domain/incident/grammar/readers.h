@@ -36,9 +36,8 @@ struct Call {
 [[nodiscard]] Match read_moment(const Call& call);
 // Reads tokens such as "for 2 hours".
 [[nodiscard]] std::optional<std::chrono::minutes> duration_in(Tokens tokens);
-// Reads tokens such as "13:50", "yesterday at 9pm UTC" or "20 minutes ago". A person can also type
-// a shown_time().
-[[nodiscard]] std::optional<TypedTime> time_in(const Input& input, Tokens tokens);
+// Reads tokens such as "13:50", "yesterday at 9pm UTC", "20 minutes ago" or a shown_time().
+[[nodiscard]] std::optional<TypedTime> time_in(Tokens tokens);
 // Whether all words could belong to a time. "at 14:05 restart the database" is a task.
 [[nodiscard]] bool is_about_time(Tokens tokens);
 
@@ -50,7 +49,7 @@ struct Call {
 
 // --- label_readers.cc and follow_up_readers.cc ---
 
-// Both read only text from a person, and REQUIRE at least one token.
+// Both REQUIRE at least one token.
 [[nodiscard]] Match read_label_command(const Input& input, Tokens tokens);
 [[nodiscard]] Match read_follow_up_command(const Input& input, Tokens tokens);
 
@@ -76,12 +75,12 @@ struct Call {
 [[nodiscard]] std::optional<DueDay> due_day_in(Tokens tokens);
 // Reads "away 2 aug to 16 aug", "I am on holiday next week" and "away end".
 [[nodiscard]] Match read_away(const Input& input, Tokens tokens);
-// Reads a PagerCommand. REQUIRES at least one token, from a person.
+// Reads a PagerCommand. REQUIRES at least one token.
 [[nodiscard]] Match read_pager_command(const Input& input, Tokens tokens);
 
 // --- paging_guesses.cc ---
 
-// Returns a question if a person's text asks for people, answers a page or changes a shift.
+// Returns a question if the text asks for people, answers a page or changes a shift.
 [[nodiscard]] Match ask_about_paging(const Input& input, Tokens tokens);
 
 // --- declaration.cc ---
@@ -123,14 +122,14 @@ struct Call {
 
 // --- doubts.cc ---
 
-// Takes the reading of a person's line, and asks instead where it would act too soon, leave out a
+// Takes the reading of a line, and asks instead where it would act too soon, leave out a
 // time, or answer a question with a change.
 [[nodiscard]] Reading with_doubts(const Input& input, Reading reading);
-// Whether the tokens begin as "in 20 min", "at 14:00" or "on friday" do.
-[[nodiscard]] bool starts_with_later_time(Tokens text);
+// Whether the tokens begin as "in 20 min", "at 14:00", "until noon" or "on friday" do.
+[[nodiscard]] bool starts_with_time(Tokens text);
 // For a line that wants `command` later.
 [[nodiscard]] Reading ask_about_delay(const Input& input, Command command);
-// Returns a question if a person's `add` asks for people, as "add @bob to this incident" does.
+// Returns a question if `add` asks for people, as "add @bob to this incident" does.
 // `rest` follows the verb.
 [[nodiscard]] Match ask_about_added_people(const Input& input, Tokens rest);
 // Whether that could ask about a task with this text, under some Vocabulary.
@@ -142,7 +141,7 @@ struct Call {
 
 // --- free_text.cc ---
 
-// Reads a line from a person that is not a command. `add` is the task that it would become.
+// Reads a line that is not a command. `add` is the task that it would become.
 [[nodiscard]] Reading read_free_text(const Input& input, Tokens tokens, Add add);
 
 // --- guesses.cc ---

@@ -33,7 +33,6 @@ struct Input {
   [[nodiscard]] bool has_task(const TaskRef& task) const {
     return !vocabulary.has_task || vocabulary.has_task(task);
   }
-  [[nodiscard]] bool from_person() const { return vocabulary.source != Source::kProgram; }
 };
 
 // `message` is markup. Each option is one command.

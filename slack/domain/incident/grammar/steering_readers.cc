@@ -8,11 +8,6 @@
 namespace slack::incident::grammar {
 namespace {
 
-// Whether the tokens add nothing to a command. A program's text has to be the command exactly.
-bool adds_nothing(const Input& input, Tokens tokens, std::string_view fillers) {
-  return (input.from_person() ? skip(tokens, fillers) : tokens).empty();
-}
-
 // "escalate", "escalate this to the payments team", "reassign @ann", "reassign ann"
 Match read_redirection(const Input& input, SteerPage steer, Tokens rest) {
   const OnCallNames known = input.vocabulary.on_call_names();
@@ -24,15 +19,13 @@ Match read_redirection(const Input& input, SteerPage steer, Tokens rest) {
     } else if (token.kind == Kind::kWord && std::ranges::count(names, token.key) > 0) {
       steer.name = token.key;
     } else if (is(token, "to") ? rest.size() > 1
-                               : adds_nothing(input, {&token, 1}, "this it the my page now")) {
+                               : skip({&token, 1}, "this it the my page now").empty()) {
       continue;
     } else {
-      // From a program, a handle without its @ makes the line a task, as in release 0.5.0.
-      if (input.from_person() && known.find_person)
-        steer.user = known.find_person(plain_text(token.raw));
+      if (known.find_person) steer.user = known.find_person(plain_text(token.raw));
       if (steer.user.empty()) return std::nullopt;
     }
-    if (!adds_nothing(input, rest.subspan(1), "now team oncall on-call")) return std::nullopt;
+    if (!skip(rest.subspan(1), "now team oncall on-call").empty()) return std::nullopt;
     return Reading{std::move(steer)};
   }
   if (steer.kind == SteerPage::Kind::kEscalate) return Reading{std::move(steer)};
@@ -48,21 +41,20 @@ Match read_steering_words(const Input& input, Tokens tokens) {
   if (is(verb, "escalate")) return read_redirection(input, {kEscalate}, rest);
   if (is(verb, "reassign")) return read_redirection(input, {kReassign}, rest);
   if (is(verb, "unack unacknowledge")) {
-    if (!adds_nothing(input, rest, "this it that the my page alert")) return std::nullopt;
+    if (!skip(rest, "this it that the my page alert").empty()) return std::nullopt;
     return Reading{SteerPage{kUnacknowledge}};
   }
-  if (is(verb, "unpage") && input.from_person()) {
+  if (is(verb, "unpage")) {
     const SteerPage unpage{.kind = kCancel, .is_for_own = true};
-    if (adds_nothing(input, rest, "now all")) return Reading{unpage};
+    if (skip(rest, "now all").empty()) return Reading{unpage};
     return ask_or_add(input, {unpage},
                       "`unpage` takes no name. It ends all pages that you have started here.");
   }
   if (!is(verb, "cancel stop") || rest.empty()) return std::nullopt;
   const bool cancels = is(verb, "cancel");
-  if (cancels && is(rest[0], input.from_person() ? "the this that my" : "the"))
-    rest = rest.subspan(1);
+  if (cancels && is(rest[0], "the this that my")) rest = rest.subspan(1);
   if (rest.empty() || !is(rest[0], cancels ? "page" : "paging") ||
-      !adds_nothing(input, rest.subspan(1), "now")) {
+      !skip(rest.subspan(1), "now").empty()) {
     return std::nullopt;
   }
   return Reading{SteerPage{kCancel}};
@@ -73,7 +65,6 @@ Match read_steering_words(const Input& input, Tokens tokens) {
 Match read_steering(const Input& input, Tokens tokens) {
   Match match = read_steering_words(input, tokens);
   if (!match || match->asks() || !is_question(tokens)) return match;
-  if (!input.from_person()) return std::nullopt;
   return ask_or_add(input, {std::move(match->command)},
                     "That reads like a question, so I changed nothing.");
 }

@@ -130,9 +130,8 @@ std::optional<std::chrono::minutes> duration_in(Tokens tokens) {
   return text ? parse_minutes(*text) : std::nullopt;
 }
 
-std::optional<TypedTime> time_in(const Input& input, Tokens tokens) {
-  if (const auto shown = input.from_person() ? parse_shown_time(text_of(tokens)) : std::nullopt)
-    return typed_time_of(*shown);
+std::optional<TypedTime> time_in(Tokens tokens) {
+  if (const auto shown = parse_shown_time(text_of(tokens))) return typed_time_of(*shown);
   TypedTime time;
   std::string rest = take_day_and_zone(to_lower(text_of(tokens)), time);
   if (rest.ends_with("ago") && time == TypedTime{}) {
@@ -158,7 +157,7 @@ Snooze::Subject subject_of_snooze(Tokens arguments) {
 
 // "snooze for 10 min getting to my laptop"
 Match ask_about_snooze_with_reason(const Call& call) {
-  if (call.arguments.empty() || !call.input.from_person()) return std::nullopt;
+  if (call.arguments.empty()) return std::nullopt;
   const Snooze::Subject subject = subject_of_snooze(call.arguments.first(1));
   const Tokens rest = call.arguments.subspan(subject == Snooze::Subject::kUnnamed ? 0 : 1);
   for (std::size_t size = std::min<std::size_t>(rest.size(), 4); size > 0; --size) {
@@ -171,10 +170,8 @@ Match ask_about_snooze_with_reason(const Call& call) {
 }  // namespace
 
 Match read_duration(const Call& call) {
-  const auto text = joined_amount(
-      call.arguments, call.input.from_person()
-                          ? "for all the reminder reminders and this it my page pages alert"
-                          : "for all the reminder reminders and");
+  const auto text = joined_amount(call.arguments,
+                                  "for all the reminder reminders and this it my page pages alert");
   if (!text) return std::nullopt;
   const Snooze::Subject subject = subject_of_snooze(call.arguments);
   const Snooze resume{std::chrono::minutes(0), subject};
@@ -215,7 +212,7 @@ Match read_period(const Call& call) {
 Match read_moment(const Call& call) {
   const std::string_view how =
       "Give a time such as `at 14:05`, `at yesterday 9pm` or `at 20m ago`.";
-  if (const auto time = time_in(call.input, call.arguments)) return Reading{ShowPast{*time}};
+  if (const auto time = time_in(call.arguments)) return Reading{ShowPast{*time}};
   TypedTime hour;
   const std::string rest = take_day_and_zone(to_lower(text_of(call.arguments)), hour);
   if (rest.empty()) return ask(std::string(how), {ShowTimeline{}});

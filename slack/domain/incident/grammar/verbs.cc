@@ -33,8 +33,6 @@ Match read_list_call(const Call& call) {
   return read_filter(call.input, call.arguments, /*has_verb=*/true);
 }
 
-constexpr bool kOnlyPeople = true;
-
 constexpr Verb kVerbTable[] = {
     {Section::kTasks, Shape::kDescription, "add +", "", "add TEXT [@user] [!status]",
      "Add a task. The word `add` is optional if the text reads as one.",
@@ -143,8 +141,8 @@ constexpr Verb kVerbTable[] = {
      "console."},
     {Section::kIncident, read_format, "export", "postmortem post-mortem", "export [json]",
      "Export the postmortem as Markdown or JSON."},
-    {Section::kIncident, Shows{Report::kFollowUps, kOnlyPeople}, "follow-ups followups", "",
-     "follow-ups", "List the open tasks of this channel's resolved incidents."},
+    {Section::kIncident, Shows{Report::kFollowUps}, "follow-ups followups", "", "follow-ups",
+     "List the open tasks of this channel's resolved incidents."},
     {Section::kIncident, Shape::kPrevious, "previous", "", "previous [COMMAND]",
      "Show the channel's previous incident, or run a command on it.",
      "For example, `previous done 3` or `previous export`."},
@@ -154,7 +152,7 @@ constexpr Verb kVerbTable[] = {
      "Set when the incident started, was detected or was resolved.",
      "Times are in your time zone, and have the same forms as for `at`. The last command also "
      "resolves an open incident."},
-    {Section::kCorrections, Shows{Report::kNotes, kOnlyPeople}, "notes", "",
+    {Section::kCorrections, Shows{Report::kNotes}, "notes", "",
      "notes;note at 13:50: TEXT;edit note 2: TEXT;remove note 2",
      "List the notes, add one at a past time, or change one.",
      "Without a number, `edit note` and `remove note` mean your latest note."},
@@ -207,7 +205,7 @@ constexpr Verb kVerbTable[] = {
      "List the maintenance windows, or hold a service's pages."},
     {Section::kOther, read_undo, "undo", "", "undo", "Revert your latest change.",
      "After a page, it cancels that page."},
-    {Section::kOther, Shows{Report::kIncidents, kOnlyPeople, "open"}, "incidents", "", "incidents",
+    {Section::kOther, Shows{Report::kIncidents, "open"}, "incidents", "", "incidents",
      "List the open incidents."},
     {Section::kOther, read_period, "stats", "statistics", "stats [30d]",
      "Show statistics of this workspace's incidents.",
@@ -246,7 +244,7 @@ VerbIndex make_verb_index() {
 Match Verb::read(const Call& call) const {
   if (const auto* reader = std::get_if<CallReader>(&syntax)) return (*reader)(call);
   const auto* shows = std::get_if<Shows>(&syntax);
-  if (shows == nullptr || (shows->needs_person && !call.input.from_person())) return std::nullopt;
+  if (shows == nullptr) return std::nullopt;
   return without_arguments(call, shows->fillers, Show{shows->report});
 }
 

@@ -37,7 +37,6 @@ using CallReader = Match (*)(const Call&);
 // A verb without arguments that shows a report.
 struct Shows {
   Report report;
-  bool needs_person = false;   // From a program, the word becomes a task.
   std::string_view fillers{};  // Words that may follow the verb.
 };
 

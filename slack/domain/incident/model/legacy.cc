@@ -37,7 +37,11 @@ void append_events(const Entry& entry, const Update& update, const Event& about,
 
 std::vector<Event> events_of_command(const Entry& entry) {
   std::vector<Event> events;
-  const Command command = parse(entry.text).front();
+  const Vocabulary vocabulary{.source = Source::kProgram};
+  Command command = parse(entry.text, vocabulary).front();
+  // The entry's verb says that this text became a task, whatever it would do now.
+  if (entry.verb == Add::kVerb && !std::holds_alternative<Add>(command))
+    command = parse("add " + std::string(entry.text), vocabulary).front();
   if (verb_of(command) != entry.verb) return events;
   if (const auto* add = std::get_if<Add>(&command)) {
     const Event added{.task = task_id(entry.request), .after = add->text};

@@ -8,7 +8,6 @@
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/domain/incident/render/settings_report.h"
 #include "slack/domain/incident/render/task_lines.h"
-#include "slack/domain/incident/settings/store.h"
 #include "slack/domain/incident/shown_names.h"
 #include "slack/domain/oncall/setup.h"
 #include "slack/domain/people/people_list.h"
@@ -191,15 +190,9 @@ Vocabulary vocabulary_for(Session& session, Source source) {
   Vocabulary vocabulary =
       vocabulary_of(sender.command, session.situation().settings, session.document());
   vocabulary.on_call_names = on_call_names_for(session.context(), sender.user_id);
-  if (source != Source::kProgram)
-    vocabulary.shown_names = shown_names_for(session.context(), sender.user_id);
+  vocabulary.shown_names = shown_names_for(session.context(), sender.user_id);
   vocabulary.source = source;
-  vocabulary.label_choices = [&session] {
-    std::map<std::string, std::vector<std::string>> choices;
-    for (LabelField& field : fields_of(session.context()))
-      choices[field.name] = std::move(field.choices);
-    return choices;
-  };
+  vocabulary.label_choices = label_choices_for(session.context());
   return vocabulary;
 }
 
@@ -221,9 +214,9 @@ Outcome read_and_run(Session& session, std::string_view text, Source source, boo
   const SlashCommand& sender = session.sender();
   const Situation& situation = session.situation();
   const Vocabulary vocabulary = vocabulary_for(session, source);
-  std::string choice = source == Source::kProgram ? "" : take_on_call_choice(text);
+  std::string choice = take_on_call_choice(text);
   // IncidentRouter has chosen the previous incident, if there is one.
-  const auto earlier = source == Source::kProgram ? std::nullopt : after_previous(text);
+  const auto earlier = after_previous(text);
   if (earlier && series_of(session.context(), situation.id).back() == situation.id)
     return reply_with("This channel has no earlier incident.");
   if (earlier && after_previous(*earlier)) {
@@ -232,9 +225,10 @@ Outcome read_and_run(Session& session, std::string_view text, Source source, boo
   }
   const std::vector<Command> commands = parse(earlier ? *earlier : text, vocabulary);
   const Command& first = commands.front();
-  // Everyone in the channel could read the answer to a query.
-  if (source == Source::kProgram && !is_change(first) && !std::holds_alternative<Ask>(first)) {
-    return reply_with("A workflow can only run commands that change something.");
+  if (source == Source::kProgram && !is_change(first)) {
+    if (const auto* ask = std::get_if<Ask>(&first)) return reply_with(with_choices(*ask));
+    // Everyone in the channel could read the answer to a query.
+    return reply_with("A workflow can only run commands that change the incident.");
   }
   if (source != Source::kProgram && commands.size() == 1) {
     if (auto question = ask_what_is_meant(session, earlier ? *earlier : text, first, vocabulary))
@@ -279,10 +273,9 @@ Outcome read_and_run(Session& session, std::string_view text, Source source, boo
   }
   if (const auto* past = std::get_if<ShowPast>(&first)) return show_past(session, *past);
   if (const auto* stats = std::get_if<ShowStats>(&first)) return show_stats(session, *stats);
-  return command_outcome(
-      sender, situation, session.edit(), commands,
-      source != Source::kProgram && !session.is_confirmed,
-      source == Source::kProgram ? "" : remark_on_bare_task(commands, earlier ? *earlier : text));
+  return command_outcome(sender, situation, session.edit(), commands,
+                         source != Source::kProgram && !session.is_confirmed,
+                         remark_on_bare_task(commands, earlier ? *earlier : text));
 }
 
 }  // namespace

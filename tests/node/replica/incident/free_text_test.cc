@@ -27,13 +27,37 @@ TEST(FreeText, AMentionGetsButtonsAndOneOfThemAddsTheTask) {
   EXPECT_THAT(team.ir("the disk on db-3 was full, now fixed"), HasSubstr("Finish #1"));
 }
 
-TEST(FreeText, FromAProgramStillBecomesATask) {
+TEST(FreeText, FromAProgramIsReadAsAPersons) {
   api::ApiTeam team;
   team.ir("declare Checkout is down");
-  for (const char* text : {"thanks", "incidents", "is the db down?", "identified: the disk"}) {
+  for (const char* text :
+       {"purge the queue", "add why", "due 1 2099-03-01", "identified: the disk"})
     team.write("POST", "/incidents/T1/C1/commands", {{"text", text}});
-    EXPECT_EQ(team.read("/incidents/T1/C1/tasks")["tasks"].back()["text"], text);
+  const nlohmann::json incident = team.read("/incidents/T1/C1");
+  EXPECT_EQ(incident["phase"], "identified");
+  ASSERT_EQ(incident["tasks"].size(), 2U);
+  EXPECT_EQ(incident["tasks"][0]["due"], "2099-03-01");
+  EXPECT_EQ(incident["tasks"][1]["text"], "why");
+}
+
+TEST(FreeText, FromAProgramIsRefusedWithItsChoicesAndStoresNothing) {
+  api::ApiTeam team;
+  team.ir("declare Checkout is down");
+  const nlohmann::json timeline = team.read("/incidents/T1/C1/timeline");
+  const std::pair<const char*, const char*> cases[] = {
+      {"thanks", "• add thanks"},
+      {"fix dns\nis the db down?", "I changed nothing"},
+      {"why", "only in Slack"},
+      {"incidents", "only in Slack"},
+      {"maintenance end checkout", "only in Slack"},
+      {"previous done 1", "only in Slack"},
+      {"publish investigating: Login fails", "Nothing was published"}};
+  for (const auto& [text, error] : cases) {
+    const auto refusal = team.call("POST", "/incidents/T1/C1/commands", {{"text", text}});
+    EXPECT_EQ(refusal.status, 422) << text;
+    EXPECT_THAT(refusal.body.dump(), HasSubstr(error)) << text;
   }
+  EXPECT_EQ(team.read("/incidents/T1/C1/timeline"), timeline);
 }
 
 TEST(FreeText, APastedUpdateKeepsItsLinesEverywhere) {

@@ -235,6 +235,11 @@ TEST(Onboarding, AWorkflowCanMakeChangesAndAnotherAppCannot) {
   EXPECT_THAT(team.ir("status"), HasSubstr("SEV2 · From a workflow"));
   EXPECT_THAT(mention("sev 9", "workflow_id"), ElementsAre(HasSubstr("no such severity")));
   EXPECT_THAT(mention("web", "workflow_id"), ElementsAre(HasSubstr("can only run commands")));
+  EXPECT_THAT(mention("maintenance end shop", "workflow_id"),
+              ElementsAre(HasSubstr("can only run commands")));
+  EXPECT_THAT(mention("thanks", "workflow_id"), ElementsAre(HasSubstr("• add thanks")));
+  EXPECT_THAT(mention("purge the queue", "workflow_id"), IsEmpty());
+  EXPECT_THAT(team.ir("list"), HasSubstr("purge the queue"));
 }
 
 TEST(Onboarding, APinnedMessageOfAnAppNamesIt) {

@@ -128,14 +128,14 @@ TEST(IncidentLabels, SlackSetsThemByCommandAndByForm) {
   EXPECT_EQ(team.read("/incidents/T1/C1")["labels"]["region"], "eu <west>");
 }
 
-TEST(IncidentLabels, TheSameTextFromATokenIsStillATask) {
+TEST(IncidentLabels, ATokenSetsThemWithTheSameText) {
   Shop team(kShopWithFields);
   const std::string path = team.declare({{"title", "Leak"}});
-  for (const char* text : {"service shop", "label region=eu", "tag security", "unlabel region"}) {
+  for (const char* text : {"service shop", "label region=eu", "tag security", "unlabel region"})
     team.write("POST", path + "/commands", {{"text", text}});
-    EXPECT_EQ(team.read(path)["tasks"].back()["text"], text);
-  }
-  EXPECT_THAT(team.read(path)["labels"], IsEmpty());
+  EXPECT_EQ(team.read(path)["service"], "shop");
+  EXPECT_EQ(team.read(path)["labels"], nlohmann::json({{"type", "Security"}}));
+  EXPECT_THAT(team.read(path)["tasks"], IsEmpty());
 }
 
 }  // namespace

@@ -38,6 +38,14 @@ TEST_F(SnoozeInAnIncident, FromATokenPausesOnlyTheReminders) {
   EXPECT_EQ(team.listed("Disk")["attention"], "muted");
 }
 
+TEST_F(SnoozeInAnIncident, FromATokenPausesThePageOnlyAsSnoozePage) {
+  const std::string path = "/incidents/" + incident + "/commands";
+  EXPECT_EQ(team.call("POST", path, {{"text", "snooze the alert"}}).status, 422);
+  ASSERT_TRUE(escalates());
+  send_with_token("snooze page 1d");
+  EXPECT_EQ(team.listed("Disk")["attention"], "muted");
+}
+
 TEST_F(SnoozeInAnIncident, FromSomeoneWhoWasNotPagedPausesThePageOnlyByName) {
   const std::string reply = type("snooze 1d", "U3");
   EXPECT_THAT(reply, HasSubstr("the reminders"));

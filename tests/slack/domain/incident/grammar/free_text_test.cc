@@ -1,4 +1,4 @@
-// What becomes of text that a person typed and that is not a command.
+// What becomes of text that is not a command.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -117,7 +117,6 @@ TEST(FreeTextRules, FillThePostmortemOnlyAfterAColon) {
                   {"/ir pause the deploys", "add pause the deploys"},
                   {"/ir add impact: count the orders", "add impact: count the orders"}});
   expect_command({"impact: 1200 orders"}, AddToPostmortem{"impact", "1200 orders"});
-  expect_tasks({"Summary: disk full", "pause: the deploys", "impact", "cause of the leak"});
 }
 
 TEST(FreeTextRules, EndASectionAtTheNext) {

@@ -107,7 +107,6 @@ TEST(Grammar, AddsTextThatOnlyStartsLikeACommand) {
                 "make sure backups run",
                 "show errors in the ui",
                 "edit nginx config",
-                "snooze the alert",
                 "export logs to s3",
                 "update the runbook",
                 "update expired certs",

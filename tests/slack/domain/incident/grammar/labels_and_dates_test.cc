@@ -1,4 +1,4 @@
-// `service`, `label`, `due` and `ticket`, which only people can give.
+// `service`, `label`, `due` and `ticket`.
 #include <gtest/gtest.h>
 
 #include "tests/slack/domain/incident/grammar/expectations.h"
@@ -20,36 +20,34 @@ Vocabulary typed_by(Source source) {
   return vocabulary;
 }
 
-void expect_from_person(const Inputs& inputs, const Command& command) {
+void expect_reading(const Inputs& inputs, const Command& command) {
   for (const std::string& text : inputs) {
     const Parsed commands = parse(text, typed_by(Source::kSlashCommand));
     EXPECT_TRUE(commands == Parsed{command})
         << text << " was read as " << input_or_ask(commands.front());
-    EXPECT_NE(parse(text, typed_by(Source::kProgram)).front().index(), command.index()) << text;
+    EXPECT_TRUE(parse(text, typed_by(Source::kProgram)) == commands) << text;
   }
   EXPECT_TRUE(parse(to_text(command), typed_by(Source::kSlashCommand)) == Parsed{command})
       << to_text(command);
 }
 
 TEST(LabelGrammar, AServiceMustExist) {
-  expect_from_person({"service checkout", "Service: Checkout", "set the service to checkout"},
-                     SetService{"checkout"});
-  expect_from_person({"service none", "remove the service"}, SetService{});
+  expect_reading({"service checkout", "Service: Checkout", "set the service to checkout"},
+                 SetService{"checkout"});
+  expect_reading({"service none", "remove the service"}, SetService{});
   EXPECT_EQ(offered("service chekout", typed_by(Source::kSlashCommand)).at(0), "service checkout");
 }
 
 TEST(LabelGrammar, ALabelNeedsASignOrAField) {
-  expect_from_person({"label region=eu", "label Region = eu", "tag region: eu", "label region eu"},
-                     SetLabels{{{"region", "eu"}}});
-  expect_from_person({"label data loss", "label type=Data loss"},
-                     SetLabels{{{"type", "Data loss"}}});
-  expect_from_person({"label a=1, b=x &amp; y", "labels a=1 b=x &amp; y"},
-                     SetLabels{{{"a", "1"}, {"b", "x & y"}}});
-  expect_from_person(
-      {"unlabel region", "remove label region", "label region=", "label region none"},
-      SetLabels{{{"region", ""}}});
-  expect_from_person({"unlabel region type", "unlabel region and security"},
-                     SetLabels{{{"region", ""}, {"type", ""}}});
+  expect_reading({"label region=eu", "label Region = eu", "tag region: eu", "label region eu"},
+                 SetLabels{{{"region", "eu"}}});
+  expect_reading({"label data loss", "label type=Data loss"}, SetLabels{{{"type", "Data loss"}}});
+  expect_reading({"label a=1, b=x &amp; y", "labels a=1 b=x &amp; y"},
+                 SetLabels{{{"a", "1"}, {"b", "x & y"}}});
+  expect_reading({"unlabel region", "remove label region", "label region=", "label region none"},
+                 SetLabels{{{"region", ""}}});
+  expect_reading({"unlabel region type", "unlabel region and security"},
+                 SetLabels{{{"region", ""}, {"type", ""}}});
   EXPECT_EQ(offered("label tpye=security", typed_by(Source::kSlashCommand)).at(0),
             "label type: security");
 }
@@ -66,28 +64,28 @@ TEST(LabelGrammar, ProseIsNoCommand) {
 
 TEST(FollowUpGrammar, ADueDateHasManyForms) {
   const auto due = [](DueDay day) { return SetDue{{{3}}, day}; };
-  expect_from_person({"due 3 friday", "3 due Fri", "#3 is due on friday", "task 3 due next friday"},
-                     due({.weekday = std::chrono::Friday}));
-  expect_from_person({"due 3 today"}, due({}));
-  expect_from_person({"due 3 tomorrow", "3 due in 1 day"}, due({.ahead = std::chrono::days(1)}));
-  expect_from_person({"due 3 next week", "3 due in 1 week", "due 3 7d"},
-                     due({.ahead = std::chrono::days(7)}));
-  expect_from_person({"due 3 march 5", "due 3 5 mar", "3 due by the 5th of March"},
-                     due({.in_year = std::chrono::March / 5}));
-  expect_from_person({"due 3 2027-03-01"}, due({.date = 2027y / 3 / 1}));
-  expect_from_person({"due 3 none"}, SetDue{{{3}}});
-  expect_from_person({"due 1-2 friday", "due 1, 2 friday", "1 and 2 are due friday"},
-                     SetDue{{{1}, {2}}, DueDay{.weekday = std::chrono::Friday}});
+  expect_reading({"due 3 friday", "3 due Fri", "#3 is due on friday", "task 3 due next friday"},
+                 due({.weekday = std::chrono::Friday}));
+  expect_reading({"due 3 today"}, due({}));
+  expect_reading({"due 3 tomorrow", "3 due in 1 day"}, due({.ahead = std::chrono::days(1)}));
+  expect_reading({"due 3 next week", "3 due in 1 week", "due 3 7d"},
+                 due({.ahead = std::chrono::days(7)}));
+  expect_reading({"due 3 march 5", "due 3 5 mar", "3 due by the 5th of March"},
+                 due({.in_year = std::chrono::March / 5}));
+  expect_reading({"due 3 2027-03-01"}, due({.date = 2027y / 3 / 1}));
+  expect_reading({"due 3 none"}, SetDue{{{3}}});
+  expect_reading({"due 1-2 friday", "due 1, 2 friday", "1 and 2 are due friday"},
+                 SetDue{{{1}, {2}}, DueDay{.weekday = std::chrono::Friday}});
   for (const char* text :
        {"due 9 friday", "due friday 1", "due 3", "due 3 soon", "3 due feb 30", "due 3 2h"})
     EXPECT_EQ(offered(text, typed_by(Source::kSlashCommand)).size(), 1U) << text;
 }
 
 TEST(FollowUpGrammar, TicketsAreForTasksThatExist) {
-  expect_from_person({"ticket 3", "create a ticket for #3"}, CreateTickets{{{3}}});
-  expect_from_person({"tickets 1, 2 and 3", "ticket 1-3"}, CreateTickets{{{1}, {2}, {3}}});
-  expect_from_person({"ticket all", "create tickets for all follow-ups"}, CreateTickets{});
-  expect_from_person({"ticket 3 --confirm"}, CreateTickets{{{3}}, true});
+  expect_reading({"ticket 3", "create a ticket for #3"}, CreateTickets{{{3}}});
+  expect_reading({"tickets 1, 2 and 3", "ticket 1-3"}, CreateTickets{{{1}, {2}, {3}}});
+  expect_reading({"ticket all", "create tickets for all follow-ups"}, CreateTickets{});
+  expect_reading({"ticket 3 --confirm"}, CreateTickets{{{3}}, true});
 }
 
 TEST(FollowUpGrammar, WhatIsReadCanBeWrittenAgain) {

@@ -22,13 +22,9 @@ void expect_from(Source source, const Inputs& inputs, const Command& command) {
   }
 }
 
-void expect_from_people(const Inputs& inputs, const Command& command) {
+void expect_from_anyone(const Inputs& inputs, const Command& command) {
   expect_from(Source::kSlashCommand, inputs, command);
   expect_from(Source::kMention, inputs, command);
-}
-
-void expect_from_anyone(const Inputs& inputs, const Command& command) {
-  expect_from_people(inputs, command);
   expect_from(Source::kProgram, inputs, command);
 }
 
@@ -54,19 +50,21 @@ TEST(PagingVerbs, LeaveTheTaskCommandsAlone) {
   expect_from_anyone({"cancel 3", "cancel: 3"}, TaskAction{Action::kCancel, {{3}}});
 }
 
-TEST(PagingVerbs, TakeSmallWordsFromPeople) {
-  expect_from_people({"please escalate this now", "*escalate*"}, SteerPage{Steer::kEscalate});
-  expect_from_people({"reassign the page to the payments team"},
+TEST(PagingVerbs, TakeSmallWords) {
+  expect_from_anyone({"please escalate this now", "*escalate*"}, SteerPage{Steer::kEscalate});
+  expect_from_anyone({"reassign the page to the payments team"},
                      SteerPage{Steer::kReassign, "", "payments"});
-  expect_from_people({"cancel my page"}, SteerPage{Steer::kCancel});
-  expect_from_people({"ack all my pages"}, Acknowledge{.everywhere = true});
-  expect_from_people({"snooze my page for 30m"}, Snooze{std::chrono::minutes(30)});
-  expect_from_people({"snooze this page for 30m", "snooze page 30m"},
+  expect_from_anyone({"cancel my page"}, SteerPage{Steer::kCancel});
+  expect_from_anyone({"ack all my pages"}, Acknowledge{.everywhere = true});
+  expect_from_anyone({"snooze my page for 30m"}, Snooze{std::chrono::minutes(30)});
+  expect_from(Source::kSlashCommand, {"snooze this page for 30m", "snooze the alert 30m"},
+              Snooze{std::chrono::minutes(30), Snooze::Subject::kPages});
+  expect_from_anyone({"snooze page 30m"},
                      Snooze{std::chrono::minutes(30), Snooze::Subject::kPages});
-  expect_from_people({"oncall checkout", "who is on call for checkout?"}, OnCall{"checkout"});
+  expect_from_anyone({"oncall checkout", "who is on call for checkout?"}, OnCall{"checkout"});
 }
 
-TEST(PagingVerbs, TakeAHandleWithoutItsAtSignFromPeople) {
+TEST(PagingVerbs, TakeAHandleWithoutItsAtSign) {
   const auto read = [](std::string_view text, Source source) {
     Vocabulary vocabulary = tests::with_paging(source);
     OnCallNames names = vocabulary.on_call_names();
@@ -84,20 +82,33 @@ TEST(PagingVerbs, TakeAHandleWithoutItsAtSignFromPeople) {
             (Parsed{SteerPage{Steer::kReassign, "", "primary"}}));
   EXPECT_EQ(read("reassign ann 3", Source::kSlashCommand),
             parse("reassign ann 3", tests::with_paging(Source::kSlashCommand)));
-  EXPECT_EQ(read("escalate to ann", Source::kProgram), (Parsed{Add{"escalate to ann"}}));
+  EXPECT_EQ(read("escalate to ann", Source::kProgram), (Parsed{SteerPage{Steer::kEscalate, "U1"}}));
 }
 
-TEST(PagingVerbs, LeaveAProgramsOtherTextAsReleased) {
-  for (const std::string text :
-       {"escalate to the vendor", "escalate to the payments team", "escalate this", "escalate?",
-        "escalate to", "escalated", "please escalate", "unpack", "reassign to paymnts", "mute 30m",
-        "stop paging them", "cancel my page", "page checkout is slow", "page chekout",
-        "oncall payments", "get payments in here", "snooze the page"}) {
-    expect_from(Source::kProgram, {text}, Add{text});
+TEST(ProgramsText, GetsTheSameChoicesAsAPersons) {
+  for (const std::string text : {"escalate to the vendor", "escalate?", "reassign to paymnts",
+                                 "mute 30m", "page chekout", "get payments in here", "dns"}) {
+    EXPECT_EQ(offered(text, tests::with_paging(Source::kProgram)),
+              offered(text, tests::with_paging(Source::kSlashCommand)))
+        << text;
   }
-  expect_from(Source::kProgram, {"ack all pages"}, Acknowledge{});
-  EXPECT_EQ(parse("fix dns\nescalate", tests::with_paging(Source::kProgram)),
-            (Parsed{Add{"fix dns"}, Add{"escalate"}}));
+}
+
+TEST(ProgramsText, PagesAKnownNameAndAddsAfterAddWithoutAQuestion) {
+  const std::pair<std::string, Command> cases[] = {
+      {"page checkout is slow", StartPage{{}, "checkout", "is slow"}},
+      {"page <@U2> in 5 minutes the disk is full",
+       StartPage{{"U2"}, "", "in 5 minutes the disk is full"}},
+      {"add payments to the call", Add{"payments to the call"}}};
+  for (const auto& [text, command] : cases) {
+    expect_from(Source::kProgram, {text}, command);
+    EXPECT_FALSE(offered(text, tests::with_paging(Source::kSlashCommand)).empty()) << text;
+  }
+}
+
+TEST(ProgramsText, SnoozesAPageOnlyAsSnoozePage) {
+  for (const char* text : {"snooze the alert", "snooze this page for 1h"})
+    EXPECT_THAT(offered(text), testing::ElementsAre(testing::StartsWith("snooze page "))) << text;
 }
 
 TEST(PagingVerbs, AskWhomAndOfferNearNamesFirst) {
@@ -120,7 +131,8 @@ TEST(PagingText, OffersNoCommandThatLeavesOutATime) {
        {"override primary 10 jan to 11 jan <@U2>", "override primary <@U2>, 10 jan to 11 jan",
         "override primary 2027-01-10T09:00:00Z 2027-01-11T09:00:00Z <@U2>",
         "override primary <@U2> in 2 hours", "put <@U2> on call from 9 to 5",
-        "put <@U2> on call on fri for 2h", "oncall give primary <@U2> 10 jan to 11 jan"}) {
+        "put <@U2> on call on fri for 2h", "put <@U2> on call for the weekend",
+        "oncall give primary <@U2> 10 jan to 11 jan"}) {
     EXPECT_THAT(offered(text, person),
                 testing::Each(testing::Not(testing::ContainsRegex("^oncall (give|take)"))))
         << text;
@@ -128,7 +140,8 @@ TEST(PagingText, OffersNoCommandThatLeavesOutATime) {
         << text;
   }
   EXPECT_EQ(offered("cover me on 10 jan", person).at(0), "help away");
-  for (const char* text : {"mute until 9am", "ack until 9am", "ack in 10 minutes"})
+  for (const char* text :
+       {"mute until 9am", "ack until 9am", "ack in 10 minutes", "ack for 2 hours"})
     EXPECT_EQ(offered(text, person).at(0), "help snooze") << text;
   EXPECT_THAT(std::get<Ask>(parse("who is on call tomorrow", person).front()).message,
               testing::HasSubstr("For other times"));
@@ -139,15 +152,16 @@ TEST(PagingText, OffersNoCommandThatLeavesOutATime) {
         "page <@U2> at about 6am", "sev1 at 18:00", "sev1 at 18:00 if it goes on"})
     EXPECT_THAT(offered(text, person).at(0), testing::StartsWith("add ")) << text;
   EXPECT_THAT(offered("ack until 9am", person), testing::Contains("ack"));
-  for (const std::string text : {"about friday", "on friday we broke the cache", "at risk"})
-    expect_from_people({"page <@U2> " + text}, StartPage{{"U2"}, "", text});
+  for (const std::string text :
+       {"about friday", "on friday we broke the cache", "at risk", "503", "on 3 hosts", "at db-3"})
+    expect_from_anyone({"page <@U2> " + text}, StartPage{{"U2"}, "", text});
 }
 
 TEST(PagingText, AQuestionOffersNoPageFirst) {
   const Vocabulary person = tests::with_paging(Source::kSlashCommand);
-  expect_from_people({"am I on call?", "am i on-call right now", "is <@U2> on call?"}, OnCall{});
-  expect_from_people({"am I on call for primary?"}, OnCall{"primary"});
-  expect_from_people({"when am I on call?", "am I on call next week?"},
+  expect_from_anyone({"am I on call?", "am i on-call right now", "is <@U2> on call?"}, OnCall{});
+  expect_from_anyone({"am I on call for primary?"}, OnCall{"primary"});
+  expect_from_anyone({"when am I on call?", "am I on call next week?"},
                      PagerCommand{PagerCommand::Kind::kShifts});
   for (const char* text : {"should we page payments?", "is anyone from billing around?",
                            "do we need to wake <@U2>?", "is the on-call awake?"}) {

@@ -33,7 +33,6 @@ inline slack::incident::Vocabulary with_paging(slack::incident::Source source) {
                                         {"primary", "secondary"},
                                         {"billing", "checkout", "search"}};
   };
-  if (source == slack::incident::Source::kProgram) return vocabulary;
   vocabulary.shown_names = [](slack::incident::NameKind kind) -> slack::KnownNames {
     using enum slack::incident::NameKind;
     if (kind == kPerson) return {{"priya-nair", "Priya Nair"}, {"U0TOM0001", "Tom de Vries"}};

@@ -1,4 +1,4 @@
-// People can type the names and the times that Muster shows.
+// People and programs can use the names and the times that Muster shows.
 #include <gmock/gmock.h>
 
 #include "crdt/base/rng.h"
@@ -67,9 +67,9 @@ TEST(TypedShownWords, ATimeIsTypedAsItIsShown) {
                    {"due 3 Fri 8 Jan 2027", "3 due 2027-01-08"}});
 }
 
-TEST(TypedShownWords, AProgramsTextKeepsItsMeaning) {
+TEST(TypedShownWords, AProgramCanUseThemToo) {
   for (const std::string text : {"page Priya Nair", "started Mon 4 Jan 11:54", "ask @Priya Nair"})
-    EXPECT_EQ(read_from(Source::kProgram, text), "add " + text);
+    EXPECT_EQ(read_from(Source::kProgram, text), read_from(Source::kSlashCommand, text));
 }
 
 TEST(TypedShownWords, AnyMixOfThemKeepsTheLawsOfTheGrammar) {
