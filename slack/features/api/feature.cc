@@ -10,6 +10,7 @@
 #include "slack/features/api/reads.h"
 #include "slack/features/api/typed_command.h"
 #include "slack/features/api/writes.h"
+#include "slack/runtime/work/worker.h"
 
 namespace slack::api {
 namespace {
@@ -17,7 +18,7 @@ namespace {
 // The longest command, even if every character is escaped.
 constexpr std::size_t kApiBodyBytesMax = 128 << 10;
 
-class ApiFeature final : public Feature {
+class ApiFeature final : public Feature, private work::Ticker {
  public:
   [[nodiscard]] Manifest manifest() const override { return {.name = "api"}; }
 
@@ -81,7 +82,9 @@ class ApiFeature final : public Feature {
     };
   }
 
-  std::optional<crdt::Instant> tick(FeatureContext&) override {
+  work::Workers workers() override { return {this}; }
+
+  std::optional<crdt::Instant> tick() override {
     std::optional<crdt::Instant> deadline = lists_->update(waiters_->watches_list());
     keep_earliest(deadline, waiters_->tick(lists_->version()));
     return deadline;
