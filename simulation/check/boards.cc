@@ -137,7 +137,7 @@ std::set<std::string, std::less<>> channels_after_loss(const Plan& plan) {
 std::string wrong_board(const slack::fake::SlackWebApi& slack, node::Store& store,
                         const ExpectedBoards& wanted, const AffectedDocuments& affected,
                         Coverage& coverage) {
-  const std::string prefix = std::string("channel/") + slack::fake::SlackWebApi::kTeam + "/";
+  const std::string prefix = slack::documents::kIncident.key(slack::fake::SlackWebApi::kTeam) + "/";
   std::string wrong;
   crdt::Repository repository;
   repository.use(store.begin());

@@ -12,6 +12,7 @@
 #include "slack/domain/incident/model/tasks.h"
 #include "slack/domain/incident/vocabulary/status_set.h"
 #include "slack/fake/workspace.h"
+#include "slack/runtime/feature/documents.h"
 
 namespace simulation {
 namespace {
@@ -99,7 +100,7 @@ void Oracle::answered(Time at, std::size_t index, NodeIndex node, std::uint64_t 
   if (reply.asks_which_task) check_clarification(at, index, body);
   const bool unpredictable = in_unpredictable_channel(index);
   check_reads(at, index, node, expectation, reply, excuse || unpredictable);
-  const bool says_changed = reply.kind == slack::fake::Answer::kChanged;
+  const bool says_changed = reply.kind == slack::fake::ReplyKind::kChanged;
   const bool changed = command.board_age ? kept.here : says_changed || kept.recorded;
   if (changed && !command.board_age) {
     // The store is read only after a first delivery. For a press, it is what defines `changed`.
@@ -337,7 +338,8 @@ void Oracle::check_dots(Time at, const std::string& key, const DocumentView& doc
 
 void Oracle::check_timeline(Time at, const std::string& where, const StoreView& view) {
   // A request in a new channel can also be applied to a second incident, which is merged later.
-  for (const auto& [request, count] : view.timeline_counts("tchannel/T1/CNEW")) {
+  const std::string new_channels = slack::documents::kActivityRecords + "T1/CNEW";
+  for (const auto& [request, count] : view.timeline_counts(new_channels)) {
     const auto signed_at = log_.signed_at.find(request);
     // Known limit: a request that both sides of a partition handled has a record for each
     // signature.

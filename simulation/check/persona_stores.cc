@@ -72,7 +72,7 @@ std::string claimed_picture_without_bytes(const StoreView& view, const PictureLa
 std::string remaining_user_data(const StoreView& view) {
   for (const auto& [key, document] : view.documents) {
     if (!slack::documents::kSlackToken.has(key) || !document.leaves.contains("token")) continue;
-    // After a rotation of the cluster secret, an erased token is an empty value.
+    // An erased token is an empty value.
     for (const crdt::Leaf& leaf : document.leaves.at("token")) {
       if (!leaf.value.empty()) return key;
     }

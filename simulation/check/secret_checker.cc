@@ -6,12 +6,13 @@
 #include "crdt/repository/repository.h"
 #include "node/state/keyring.h"
 #include "simulation/cluster/store_view.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/workspace/feature/sealed_values.h"
 
 namespace simulation {
 
 SecretChecker::Holding SecretChecker::holding_of(NodeIndex peer) const {
-  const std::string key = "paging/providers";
+  const std::string key = slack::documents::kProviders.key();
   Machine& machine = cluster_.machine(peer);
   crdt::Repository repository;
   repository.use(machine.store().begin());

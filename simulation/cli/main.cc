@@ -343,10 +343,9 @@ int replay_bugs(const Arguments& arguments) {
 }
 
 void add_bug_options(CLI::App& app, Arguments& to) {
-  app.add_option("--inject,--plant", to.injected_bug, "enable this injected bug");
-  app.add_flag("--list-bugs,--list-planted", to.list_injected_bugs, "describe the injected bugs");
-  app.add_flag("--bug-table,--planted-table", to.bug_table,
-               "run seeds until each injected bug is found");
+  app.add_option("--inject", to.injected_bug, "enable this injected bug");
+  app.add_flag("--list-bugs", to.list_injected_bugs, "describe the injected bugs");
+  app.add_flag("--bug-table", to.bug_table, "run seeds until each injected bug is found");
   app.add_option("--save-plans", to.save_plans, "with --bug-table: write the shrunk plans here")
       ->check(CLI::ExistingDirectory);
   app.add_option("--shrink-for", to.shrink_for,
@@ -420,9 +419,9 @@ void add_options(CLI::App& app, Arguments& to) {
   app.add_flag("--all", to.all, "continue after a failure, and show one for each property");
   app.add_flag("--shrink", to.shrink, "reduce a failing run to the events that the failure needs");
   app.add_flag("--plan", to.plan, "print the plan without running it");
-  app.add_flag("--coverage,--marks", to.coverage,
+  app.add_flag("--coverage", to.coverage,
                "print how often each coverage point (rare path) was reached");
-  app.add_flag("--every-coverage-point,--every-mark", to.every_coverage_point,
+  app.add_flag("--every-coverage-point", to.every_coverage_point,
                "fail if a coverage point was never reached");
   app.add_flag("--json", to.json, "print a JSON object for each seed");
   app.add_flag("--checks", to.checks, "print how often each check ran and was excused");

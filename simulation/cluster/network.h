@@ -56,8 +56,8 @@ class NetworkUser {
                            const std::string& reason) = 0;
 };
 
-// Sees the bytes of every connection and may rewrite them. It simulates faulty peers and older
-// releases. Links are encrypted, so an interceptor that rewrites them needs the peers' keys.
+// Sees the bytes of every connection and may rewrite them. It simulates faulty peers. Links are
+// encrypted, so an interceptor that rewrites them needs the peers' keys.
 class Interceptor {
  public:
   using Out = LinkTap::Out;

@@ -260,7 +260,7 @@ void NodeProcess::release(node::Effects& effects) {
     if (generation_ == generation) submit(std::move(result));
   };
   context_.outbound.perform({host_.index, epoch(), commit_took_, on_result}, effects);
-  for (const node::Notice& notice : effects.notices) {
+  for (const node::LogLine& notice : effects.notices) {
     trace_step("notes", notice.text);
     if (notice.code == gossip::NoticeCode::kCaughtUp)
       context_.coverage.reach(CoveragePoint::kCaughtUp);

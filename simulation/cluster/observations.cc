@@ -4,7 +4,7 @@
 
 namespace simulation {
 
-void Observations::add_notice(Time at, NodeIndex node, const node::Notice& notice) {
+void Observations::add_notice(Time at, NodeIndex node, const node::LogLine& notice) {
   const std::string line = name_of(node) + ": " + notice.text;
   if (notice.code == gossip::NoticeCode::kRecordLost) lost_record.insert(node);
   if (notice.code == gossip::NoticeCode::kDiverged ||

@@ -18,7 +18,7 @@ struct Observations {
   static constexpr std::size_t kNoticesMax = 40;  // About a screenful in a failure report.
 
   // Records a log line of `node`, and updates the fields that depend on log lines.
-  void add_notice(Time at, NodeIndex node, const node::Notice& notice);
+  void add_notice(Time at, NodeIndex node, const node::LogLine& notice);
 
   std::size_t queue_max = 0;  // The longest event queue of any driver.
   std::uint64_t batches = 0;
@@ -29,7 +29,7 @@ struct Observations {
   std::deque<std::string> notices;  // The latest log lines above debug level, oldest first.
 
   // The log lines with the code kDiverged or kVmRollback, oldest first.
-  std::vector<std::pair<NodeIndex, node::Notice>> alarms;
+  std::vector<std::pair<NodeIndex, node::LogLine>> alarms;
   // The name of a node that keeps asking to be woken for the same past deadline, or empty.
   std::string spinning_node;
   // The nodes that have reported a corrupt record that no peer could repair.

@@ -16,6 +16,7 @@
 #include "slack/domain/incident/model/tasks.h"
 #include "slack/domain/incident/vocabulary/channel_key.h"
 #include "slack/domain/incident/vocabulary/status_set.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/field_write.h"
 #include "slack/runtime/feature/timeline_key.h"
 
@@ -93,6 +94,20 @@ bool may_have_siblings(node::Store& store, const std::string& key) {
 }
 
 }  // namespace
+
+bool is_receipt(crdt::BytesView key) {
+  using namespace slack::documents;
+  static const std::string kWebhookReceipts = kWebhook.records();
+  return key.starts_with(kWebhookReceipts) || key.starts_with(kPageReceipts) ||
+         key.starts_with(kTicketReceipts);
+}
+
+std::string undeclared_document(const StoreView& view) {
+  for (const auto& [key, document] : view.documents) {
+    if (slack::documents::kind_of(key) == nullptr) return key;
+  }
+  return "";
+}
 
 StoreView view_of(node::Store& store) {
   StoreView view;

@@ -45,10 +45,9 @@ struct StoreView {
 };
 
 // Whether a record says that an outbox has sent a message.
-[[nodiscard]] inline bool is_receipt(crdt::BytesView key) {
-  return key.starts_with("twebhook/") || key.starts_with("tpaging/outbox/") ||
-         key.starts_with("ttickets/");
-}
+[[nodiscard]] bool is_receipt(crdt::BytesView key);
+// Names the first document whose kind documents.h does not declare, or returns "".
+[[nodiscard]] std::string undeclared_document(const StoreView& view);
 
 // REQUIRES no open transaction.
 [[nodiscard]] StoreView view_of(node::Store& store);

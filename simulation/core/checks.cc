@@ -30,6 +30,8 @@ constexpr std::array<CheckInfo, kChecks> kCheckInfos{{
      "a peer reports a VM rollback only after one"},
     {Check::kStoreIsReadable, kSafety, "store-is-readable", "stores stay readable"},
     {Check::kStoreIsIntact, kSafety, "store-is-intact", "stores have no corruption of their own"},
+    {Check::kDocumentKindIsDeclared, kSafety, "document-kind-is-declared",
+     "every stored document has a declared kind"},
     {Check::kForgedDataIsRejected, kSafety, "forged-data-is-rejected",
      "nothing from a protocol violation is stored"},
     {Check::kCorrectPeerIsNotBlamed, kSafety, "correct-peer-is-not-blamed",

@@ -19,6 +19,7 @@ enum class Check {
   kNoFalseRollbackAlarm,
   kStoreIsReadable,
   kStoreIsIntact,
+  kDocumentKindIsDeclared,
   kForgedDataIsRejected,
   kCorrectPeerIsNotBlamed,
   kPeersConverge,

@@ -17,7 +17,7 @@ std::string_view without_comment(std::string_view line) {
   bool quote_open = false;
   for (std::string_view rest = line; !rest.empty();) {
     const std::size_t at = line.size() - rest.size();
-    const std::string_view word = take_word(rest);
+    const std::string_view word = slack::take_word(rest);
     const bool begins_comment = in_text ? word == "#" : word.starts_with('#');
     if (begins_comment && !(quote_open && rest.find('"') != rest.npos)) {
       return slack::trim(line.substr(0, at));
@@ -28,16 +28,10 @@ std::string_view without_comment(std::string_view line) {
   return line;
 }
 
-std::string_view take_word(std::string_view& line) {
-  const std::string_view word = line.substr(0, line.find_first_of(" \t"));
-  line = slack::trim(line.substr(word.size()));
-  return word;
-}
-
 LineFields parse_line_fields(std::string_view line) {
   LineFields fields;
   while (!line.empty() && !line.starts_with(kTextField)) {
-    const std::string_view word = take_word(line);
+    const std::string_view word = slack::take_word(line);
     const std::size_t equals = word.find('=');
     fields[word.substr(0, equals)] = equals == word.npos ? "" : word.substr(equals + 1);
   }

@@ -10,9 +10,6 @@ namespace simulation {
 // comment. After "text=", only a lone '#' outside double quotes does, so "done #3" stays whole.
 [[nodiscard]] std::string_view without_comment(std::string_view line);
 
-// Returns the first word, and removes it from `line` with the blanks after it.
-std::string_view take_word(std::string_view& line);
-
 // Reads "name=value ...". The field "text" takes the rest of the line.
 using LineFields = std::map<std::string_view, std::string_view>;
 [[nodiscard]] LineFields parse_line_fields(std::string_view line);

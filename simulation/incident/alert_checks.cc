@@ -13,6 +13,7 @@
 #include "slack/domain/incident/model/tasks.h"
 #include "slack/domain/incident/vocabulary/alert_source.h"
 #include "slack/features/alerts/show/timeline_writer.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/timeline_key.h"
 
 namespace simulation {
@@ -269,7 +270,8 @@ std::vector<AlertIncident> read_alert_incidents(node::Store& store) {
   std::vector<AlertIncident> incidents;
   crdt::Repository repository;
   repository.use(store.begin());
-  for (const std::string& key : repository.document_keys("channel/default/", {}, SIZE_MAX)) {
+  for (const std::string& key :
+       repository.document_keys(slack::documents::kIncident.key("default/"), {}, SIZE_MAX)) {
     const auto id = slack::incident::ChannelId::from_key(key).value();
     const crdt::Document document = repository.copy_of(key).value();
     if (read_incident(document, id).merged_into) continue;

@@ -14,6 +14,7 @@
 #include "slack/domain/incident/model/tasks.h"
 #include "slack/domain/incident/render/task_lines.h"
 #include "slack/domain/incident/vocabulary/severity.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/field_write.h"
 #include "slack/workspace/chat/notify/notice_phrases.h"
 
@@ -110,7 +111,7 @@ class MessageChecker {
              (other.channel == stored.channel || other.channel.empty());
     };
     return stored.channel.starts_with("CNEW") &&
-           (is_lost("link/" + stored.channel) ||
+           (is_lost(slack::documents::kChannelLink.key(stored.channel)) ||
             std::ranges::any_of(evidence_.incidents, has_lost_data));
   }
 

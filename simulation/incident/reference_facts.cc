@@ -8,6 +8,7 @@
 #include "crdt/repository/repository.h"
 #include "node/state/records.h"
 #include "slack/base/text/calendar.h"
+#include "slack/domain/incident/fold/definition.h"
 #include "slack/domain/incident/model/incident.h"
 #include "slack/domain/incident/model/legacy.h"
 #include "slack/domain/incident/model/tasks.h"
@@ -254,7 +255,7 @@ void fold_incidents(const StoredChannels& channels, const slack::incident::Setti
 }  // namespace
 
 std::optional<ReferenceFacts> read_reference_facts(node::Store& store) {
-  constexpr std::string_view kModels = "config/incident/models/";
+  const std::string models = slack::documents::kShared.key(slack::incident::kModelKeyPrefix);
   ReferenceFacts facts;
   StoredChannels channels;
   slack::incident::Settings settings = slack::incident::Settings::standard();
@@ -265,8 +266,8 @@ std::optional<ReferenceFacts> read_reference_facts(node::Store& store) {
     } else if (key == slack::incident::kSettingsDocument) {
       if (auto parsed = slack::parse_stored(value, slack::incident::read_settings))
         settings = *std::move(parsed);
-    } else if (key.starts_with(kModels) && value != "null") {
-      facts.definitions[key.substr(kModels.size())] = value;
+    } else if (key.starts_with(models) && value != "null") {
+      facts.definitions[key.substr(models.size())] = value;
       facts.definitions_conflict |= document.at("value").size() > 1;
     }
   };
@@ -278,7 +279,7 @@ std::optional<ReferenceFacts> read_reference_facts(node::Store& store) {
   crdt::Repository repository({}, node::origin_of);
   repository.use(store.begin());
   const bool sound = repository.open() && repository.scan_documents(on_document) &&
-                     repository.scan_records("tchannel/", on_record);
+                     repository.scan_records(slack::documents::kActivityRecords, on_record);
   store.abort();
   if (!sound) return std::nullopt;
   for (const auto& severity : settings.severities) {

@@ -89,7 +89,8 @@ void IncidentWorkload::schedule() {
 
 void IncidentWorkload::configure(NodeIndex node) {
   for (const auto& [key, value] : incident_config()) {
-    const auto stored = stored_document(cluster_.machine(node).store(), "config/" + key);
+    const auto stored =
+        stored_document(cluster_.machine(node).store(), slack::documents::kShared.key(key));
     if (stored && !stored->empty()) continue;
     node::HttpRequest request;
     request.method = "PUT";
@@ -199,10 +200,10 @@ void IncidentWorkload::note_delivery(const crdt::RequestId& id, NodeIndex node) 
 
 bool IncidentWorkload::accept(const Parcel& parcel, const node::HttpReply& reply) {
   const auto answer = slack::fake::SlackWorkspace::classify_reply(reply.status, reply.body);
-  if (answer == slack::fake::Answer::kRefused) return false;
+  if (answer == slack::fake::ReplyKind::kRefused) return false;
   const Command& step = *parcel.step;
   // The response to an event has no body, but adding a task always changes something.
-  if (answer == slack::fake::Answer::kChanged ||
+  if (answer == slack::fake::ReplyKind::kChanged ||
       (step.text.starts_with("@app add ") && !is_handwritten(step)) ||
       has_text(reply.body, slack::chat::kDeclaredElsewherePhrase)) {
     observed_.requests.at(parcel.id).acknowledged = true;

@@ -4,6 +4,7 @@
 #include <map>
 
 #include "crdt/base/duration.h"
+#include "simulation/cluster/store_view.h"
 #include "simulation/long_run/actors/answers.h"
 #include "simulation/long_run/actors/callers.h"
 #include "simulation/long_run/actors/habits.h"
@@ -41,6 +42,8 @@ class LongRun {
     while (peer_.now() < story_.length && !has_found_it()) step();
     history_.check();
     check_self_alerts();
+    if (const std::string key = undeclared_document(view_of(peer_.store())); !key.empty())
+      return crdt::Error("the document " + key + " has no declared kind");
     outcome_.breaches = verdict_.breaches();
     for (const auto& [problem, alert] : ledger_.known.alerts)
       outcome_.firings += static_cast<std::uint64_t>(alert.version.firing);

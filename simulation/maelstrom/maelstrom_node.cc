@@ -167,7 +167,7 @@ void MaelstromNode::gossip(Instant now) {
   for (const gossip::Send& send : output.sends) sends[send.link] += send.bytes;
   for (const auto& [link, bytes] : sends) streams.send(link, bytes);
   for (const gossip::LinkId link : output.closes) streams.close(link);
-  for (const gossip::Notice& notice : output.notices) notices_.push_back(notice.text);
+  for (const gossip::LogLine& notice : output.notices) notices_.push_back(notice.text);
   std::vector<Envelope> messages = streams.take_messages();
   std::move(messages.begin(), messages.end(), std::back_inserter(out_));
 }

@@ -24,16 +24,17 @@ void AccessSteps::grant(std::size_t step) {
 
 void AccessSteps::revoke(std::size_t step) {
   const std::string& name = run_.plan.operator_steps[step].subject;
-  ask_and_wait(
-      run_, step, run_.steps.peer_for(step), {"POST", "/admins/revoke", {{"name", name}}},
-      [this, step, name](const AdminClient::Answer& answer, const std::vector<NodeIndex>& holders) {
-        // The grant may not have reached this peer yet. Once everything has propagated,
-        // 404 means that the grant was lost.
-        if (answer.status == 404 && run_.steps.fully_propagated()) return run_.steps.done(step);
-        if (answer.status != 200) return run_.steps.retry(step, answer.error_text());
-        for (const NodeIndex holder : holders) run_.checker.revoked(name, holder);
-        run_.steps.done(step);
-      });
+  ask_and_wait(run_, step, run_.steps.peer_for(step), {"POST", "/admins/revoke", {{"name", name}}},
+               [this, step, name](const AdminClient::Response& answer,
+                                  const std::vector<NodeIndex>& holders) {
+                 // The grant may not have reached this peer yet. Once everything has propagated,
+                 // 404 means that the grant was lost.
+                 if (answer.status == 404 && run_.steps.fully_propagated())
+                   return run_.steps.done(step);
+                 if (answer.status != 200) return run_.steps.retry(step, answer.error_text());
+                 for (const NodeIndex holder : holders) run_.checker.revoked(name, holder);
+                 run_.steps.done(step);
+               });
 }
 
 void AccessSteps::use_token(std::size_t step) {
@@ -47,7 +48,7 @@ void AccessSteps::use_token(std::size_t step) {
   for (const std::string& token : tokens->second) {
     run_.admin.ask(
         peer, {"GET", "/", {}, token},
-        [this, name, peer, known, store_generation](const AdminClient::Answer& response) {
+        [this, name, peer, known, store_generation](const AdminClient::Response& response) {
           if (!known || !response.shows_authentication()) return;
           const bool lost = run_.cluster.machine(peer).store_generation() != store_generation;
           if (!run_.coverage.runs_unless(lost, Check::kRevokedTokenIsRefused)) return;
@@ -79,7 +80,7 @@ void AccessSteps::try_revoked_tokens(NodeIndex node, const std::vector<NodeIndex
     const std::string& name = granted.first;
     const auto knows = [&](NodeIndex by) { return run_.checker.knows_revoked(name, by); };
     if (std::ranges::none_of(nodes, knows)) continue;
-    const auto check = [this, name, node](const AdminClient::Answer& response) {
+    const auto check = [this, name, node](const AdminClient::Response& response) {
       if (response.shows_authentication()) run_.coverage.ran(Check::kRevokedTokenIsRefused);
       if (response.status == 200) run_.checker.revoked_token_accepted(name, node);
     };

@@ -1,5 +1,7 @@
 #include "simulation/operators/admin_client.h"
 
+#include "node/core/reply_header.h"
+
 #include <memory>
 #include <utility>
 
@@ -10,7 +12,7 @@ constexpr Duration kAnswerWithin = 5s;
 
 }  // namespace
 
-void AdminClient::ask(NodeIndex peer, const Question& question, OnAnswer then) {
+void AdminClient::ask(NodeIndex peer, const Question& question, OnResponse then) {
   node::HttpRequest request;
   request.listener = node::Listener::kAdmin;
   request.method = question.method;
@@ -23,7 +25,7 @@ void AdminClient::ask(NodeIndex peer, const Question& question, OnAnswer then) {
   const nlohmann::json& body = question.body;
   if (!body.is_null()) request.body = body.is_string() ? body.get<std::string>() : body.dump();
   const auto over = std::make_shared<bool>(false);
-  const auto once = [over, then = std::move(then)](const Answer& answer) {
+  const auto once = [over, then = std::move(then)](const Response& answer) {
     if (!std::exchange(*over, true)) then(answer);
   };
   scheduler_.after(kAnswerWithin, [once] { once({}); });
@@ -32,17 +34,15 @@ void AdminClient::ask(NodeIndex peer, const Question& question, OnAnswer then) {
   cluster_.machine(peer).process().request(
       std::move(request), [this, uuid, once](const auto& reply) {
         if (!reply) return once({});
-        Answer answer{reply->status, nlohmann::json::parse(reply->body, nullptr, false)};
+        Response answer{reply->status, nlohmann::json::parse(reply->body, nullptr, false)};
         audit_ledger_.answered(uuid, answer.status, answer.body);
-        for (const auto& [name, value] : reply->headers) {
-          if (name == "Location") answer.location = value;
-          if (name == "Set-Cookie") answer.cookie = value.substr(0, value.find(';'));
-        }
+        answer.location = node::reply_header(*reply, "Location");
+        answer.cookie = node::cookie_set_by(*reply);
         once(answer);
       });
 }
 
-std::string AdminClient::Answer::error_text() const {
+std::string AdminClient::Response::error_text() const {
   if (status == 0) return "no answer";
   return body.is_object() ? body.value("error", "") : "";
 }

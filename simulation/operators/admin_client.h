@@ -16,7 +16,7 @@ class AdminClient {
  public:
   AdminClient(Cluster& cluster, Scheduler& scheduler) : cluster_(cluster), scheduler_(scheduler) {}
 
-  struct Answer {
+  struct Response {
     int status = 0;  // 0 if there was no response.
     nlohmann::json body;
     std::string cookie{};  // The name and value that it sets.
@@ -26,7 +26,7 @@ class AdminClient {
     // Whether the status shows that the token was accepted or refused.
     [[nodiscard]] bool shows_authentication() const { return status == 200 || status == 401; }
   };
-  using OnAnswer = std::function<void(const Answer&)>;
+  using OnResponse = std::function<void(const Response&)>;
   struct Question {
     std::string method;
     std::string target;
@@ -37,7 +37,7 @@ class AdminClient {
   };
 
   // Calls `then` once: with the response, or without one after five seconds.
-  void ask(NodeIndex peer, const Question& question, OnAnswer then);
+  void ask(NodeIndex peer, const Question& question, OnResponse then);
   // Knows every request that ask() has sent, and its answer.
   [[nodiscard]] const AuditLedger& audit_ledger() const { return audit_ledger_; }
 

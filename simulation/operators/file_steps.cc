@@ -67,7 +67,8 @@ void FileSteps::import_file(std::size_t step) {
   const NodeIndex peer = run_.steps.peer_for(step);
   const std::uint64_t store_generation = run_.cluster.machine(peer).store_generation();
   const auto then = [this, step, peer, store_generation, outline = file->second.outline](
-                        const AdminClient::Answer& answer, const std::vector<NodeIndex>& holders) {
+                        const AdminClient::Response& answer,
+                        const std::vector<NodeIndex>& holders) {
     if (answer.status != 200) return run_.steps.retry(step, answer.error_text());
     if (run_.cluster.machine(peer).store_generation() != store_generation)
       return run_.steps.retry(step, "its disk was lost");

@@ -18,19 +18,20 @@ JoinSteps::JoinSteps(const StepContext& run, const OperatorKeys& keys, StateStep
 
 void JoinSteps::make_token(std::size_t step, const OnToken& then) {
   const NodeIndex peer = run_.steps.peer_for(step);
-  run_.admin.ask(peer, {"GET", "/peers", {}}, [=, this](const AdminClient::Answer& roster) {
+  run_.admin.ask(peer, {"GET", "/peers", {}}, [=, this](const AdminClient::Response& roster) {
     if (roster.status != 200) return run_.steps.retry(step, "no roster");
     RandomStream random = run_.steps.random_for(step, "invitation");
     auto [token, body] = draw_invitation(random.rng(), keys_.trusted_by(roster.body),
                                          kRunBegins + run_.scheduler.now(), roster.body);
-    run_.admin.ask(peer, {"POST", "/peers/invite", body},
-                   [this, step, then, token = std::move(token)](const AdminClient::Answer& answer) {
-                     if (answer.status != 200)
-                       return run_.steps.retry(step, "no token: " + answer.error_text());
-                     const auto made = complete_token(token, answer.body);
-                     if (!made) return run_.steps.retry(step, "no whole token");
-                     then(*made);
-                   });
+    run_.admin.ask(
+        peer, {"POST", "/peers/invite", body},
+        [this, step, then, token = std::move(token)](const AdminClient::Response& answer) {
+          if (answer.status != 200)
+            return run_.steps.retry(step, "no token: " + answer.error_text());
+          const auto made = complete_token(token, answer.body);
+          if (!made) return run_.steps.retry(step, "no whole token");
+          then(*made);
+        });
   });
 }
 

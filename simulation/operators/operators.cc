@@ -86,7 +86,7 @@ void Operators::inspect(const std::vector<NodeIndex>& nodes) {
   const auto rosters = std::make_shared<std::map<NodeIndex, nlohmann::json>>();
   for (const NodeIndex node : nodes) {
     run_.admin.ask(node, {"GET", "/peers", {}},
-                   [this, node, rosters, nodes](const AdminClient::Answer& response) {
+                   [this, node, rosters, nodes](const AdminClient::Response& response) {
                      run_.coverage.ran(Check::kRosterIsServed);
                      if (response.status != 200) return run_.checker.roster_unanswered(node);
                      (*rosters)[node] = response.body;

@@ -15,7 +15,7 @@ constexpr Duration kReadRostersEvery = 3s;
 void RotationSteps::rotate(std::size_t step) {
   const NodeIndex peer = run_.steps.peer_for(step);
   run_.admin.ask(peer, {"GET", kOperatorKeysTarget, {}},
-                 [=, this](const AdminClient::Answer& answer) {
+                 [=, this](const AdminClient::Response& answer) {
                    if (answer.status != 200) return run_.steps.retry(step, answer.error_text());
                    submit(step, peer, answer.body.at("entries"));
                  });
@@ -43,7 +43,7 @@ void RotationSteps::submit(std::size_t step, NodeIndex peer, const nlohmann::jso
   nlohmann::json body;
   body["rotations"].push_back(crdt::to_hex(to_record(kClusterName, rotation).value));
   run_.admin.ask(peer, {"POST", kOperatorKeysTarget, body},
-                 [=, this](const AdminClient::Answer& answer) {
+                 [=, this](const AdminClient::Response& answer) {
                    if (answer.status != 200) return run_.steps.retry(step, answer.error_text());
                    run_.steps.done(step);
                  });
@@ -59,7 +59,7 @@ void RotationSteps::watch() {
   if (run_.steps.expedited() && run_.steps.idle() && settled()) return;
   for (NodeIndex peer = 0; peer < run_.cluster.size(); ++peer) {
     if (!run_.cluster.placement().is_member(peer)) continue;
-    run_.admin.ask(peer, {"GET", "/peers", {}}, [=, this](const AdminClient::Answer& answer) {
+    run_.admin.ask(peer, {"GET", "/peers", {}}, [=, this](const AdminClient::Response& answer) {
       if (answer.status == 200) decide(peer, answer.body);
     });
   }

@@ -49,7 +49,7 @@ void StateSteps::change_state(std::size_t step, RosterState state) {
   if (peer == machine) return run_.steps.retry(step, "a peer cannot change its own state");
   const bool drains_first = state == RosterState::kRemoved && !run_.steps.state(step).repeated &&
                             run_.plan.operator_steps[step].kind == OperatorAction::kRemove;
-  run_.admin.ask(peer, {"GET", "/peers", {}}, [=, this](const AdminClient::Answer& answer) {
+  run_.admin.ask(peer, {"GET", "/peers", {}}, [=, this](const AdminClient::Response& answer) {
     if (answer.status != 200) return run_.steps.retry(step, "no roster");
     const gossip::SigningSeed signer = keys_.trusted_by(answer.body);
     const auto leaving = leaving_.find(machine);
@@ -110,7 +110,7 @@ void StateSteps::sign(std::size_t step, NodeIndex peer, const json& row, RosterS
     leaving_.insert_or_assign(machine, member.node_key);
     run_.checker.removed(machine, member.node_key, entry.key);
   }
-  const auto answered = [=, this, key = entry.key](const AdminClient::Answer& answer) {
+  const auto answered = [=, this, key = entry.key](const AdminClient::Response& answer) {
     if (answer.status != 200) return run_.steps.retry(step, "not taken: " + answer.error_text());
     if (answer.body.value("state", "") != gossip::name_of(member.state)) {
       return run_.steps.retry(step, "a later entry counts");
@@ -155,7 +155,8 @@ void StateSteps::watch_drained(NodeIndex machine, const crdt::Bytes& entry, std:
       return run_.coverage.excused(Check::kDrainedPeerIsNotReady);
     }
     run_.admin.ask(
-        machine, {"GET", "/status", {}}, [this, machine, entry](const AdminClient::Answer& answer) {
+        machine, {"GET", "/status", {}},
+        [this, machine, entry](const AdminClient::Response& answer) {
           if (!drained_.contains(machine) || run_.checker.rotations().may_be_void(entry, machine))
             return;
           if (!run_.coverage.runs_unless(answer.status != 200, Check::kDrainedPeerIsNotReady))
@@ -173,14 +174,14 @@ void StateSteps::remove_erased_node(std::size_t step, gossip::Member member,
   const auto remove = [=, this](const gossip::SigningSeed& signer) {
     const crdt::Record entry = signed_entry(member, signer);
     run_.checker.removed(run_.steps.machine_of(step), member.node_key, entry.key);
-    const auto answered = [this, step, then](const AdminClient::Answer& answer) {
+    const auto answered = [this, step, then](const AdminClient::Response& answer) {
       if (answer.status != 200) return run_.steps.retry(step, "not taken: " + answer.error_text());
       then();
     };
     run_.admin.ask(peer, entry_question(kEntriesTarget, entry), answered);
   };
   if (!keys_.rotated()) return remove(keys_.first());
-  run_.admin.ask(peer, {"GET", "/peers", {}}, [=, this](const AdminClient::Answer& answer) {
+  run_.admin.ask(peer, {"GET", "/peers", {}}, [=, this](const AdminClient::Response& answer) {
     if (answer.status != 200) return run_.steps.retry(step, "no roster");
     remove(keys_.trusted_by(answer.body));
   });
@@ -195,7 +196,7 @@ void StateSteps::sign_again(NodeIndex peer, const gossip::Member& member,
     if (run_.cluster.placement().role(machine) == MachineRole::kRemoved)
       force_removed_.insert(machine);
   }
-  run_.admin.ask(peer, entry_question(kEntriesTarget, entry), [](const AdminClient::Answer&) {});
+  run_.admin.ask(peer, entry_question(kEntriesTarget, entry), [](const AdminClient::Response&) {});
 }
 
 void StateSteps::forget_machine(NodeIndex machine) {

@@ -10,7 +10,7 @@ void ask_and_wait(const StepContext& run, std::size_t step, NodeIndex peer,
   question.target += "?wait=" + random.pick(std::vector<std::string>{"local", "2", "all"});
   const Time asked = run.scheduler.now();
   const std::uint64_t store_generation = run.cluster.machine(peer).store_generation();
-  const auto answered = [=, &run](const AdminClient::Answer& answer) {
+  const auto answered = [=, &run](const AdminClient::Response& answer) {
     std::vector<NodeIndex> holders;
     if (answer.status != 200) return then(answer, holders);
     const nlohmann::json& wait = answer.body.at("wait");

@@ -77,7 +77,7 @@ void PagingSenders::perform(const PagingStep& step, std::size_t tried) {
                               .title = target->title});
   const std::uint64_t generation = cluster_.machine(peer).store_generation();
   admin_.ask(peer, paging_request(alerts_, step, target->id, declared_),
-             [this, index, generation, retry](const AdminClient::Answer& answer) {
+             [this, index, generation, retry](const AdminClient::Response& answer) {
                answered(index, generation, answer);
                if (answer.status / 100 != 2) retry();
              });
@@ -122,7 +122,7 @@ bool PagingSenders::is_valid_refusal(const PagingAttempt& attempt, int status) c
 }
 
 void PagingSenders::answered(std::size_t index, std::uint64_t generation,
-                             const AdminClient::Answer& answer) {
+                             const AdminClient::Response& answer) {
   finish(index, generation, answer.status != 0);
   PagingAttempt& attempt = ledger_.attempts[index];
   const PagingStep& step = attempt.step;

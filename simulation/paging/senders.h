@@ -41,7 +41,7 @@ class PagingSenders {
   void configure(NodeIndex peer);
   // Returns nothing if the step has nothing to refer to.
   [[nodiscard]] std::optional<Target> target_of(const PagingStep& step) const;
-  void answered(std::size_t index, std::uint64_t generation, const AdminClient::Answer& answer);
+  void answered(std::size_t index, std::uint64_t generation, const AdminClient::Response& answer);
   void finish(std::size_t index, std::uint64_t generation, bool answered);
   void check_window(const PagingAttempt& attempt, const nlohmann::json& body);
   [[nodiscard]] bool is_valid_refusal(const PagingAttempt& attempt, int status) const;

@@ -178,7 +178,7 @@ bool is_predictable(const Command& command) {
 }
 
 std::string_view without_slash_command(std::string_view text) {
-  for (auto rest = text; slack::equal_ignoring_case(take_word(rest), "/ir");) text = rest;
+  for (auto rest = text; slack::equal_ignoring_case(slack::take_word(rest), "/ir");) text = rest;
   return text;
 }
 

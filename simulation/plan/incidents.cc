@@ -8,6 +8,7 @@
 #include "simulation/core/line_fields.h"
 #include "simulation/core/random_stream.h"
 #include "simulation/plan/commands.h"
+#include "slack/base/text/ascii.h"
 #include "slack/base/text/re2_view.h"
 #include "slack/fake/workspace.h"
 
@@ -260,7 +261,7 @@ std::string incident_step_text(std::string_view written) {
   static const RE2 kOtherForms(R"((@app|press|press-dm)(\s.*)?|(un)?pin\s+\S+)");
   if (!RE2::FullMatch(slack::re2_view(written), kOtherForms))
     return "/ir " + std::string(without_slash_command(written));
-  const std::string how(take_word(written));
+  const std::string how(slack::take_word(written));
   return how + ' ' + std::string(written);
 }
 

@@ -31,6 +31,7 @@
 #include "simulation/plan/plan.h"
 #include "simulation/plan/written_faults.h"
 #include "slack/base/json/json_reader.h"
+#include "slack/base/text/ascii.h"
 #include "slack/fake/workspace.h"
 
 namespace simulation {
@@ -260,7 +261,7 @@ struct ParseState {
 };
 
 crdt::Result<void> parse_fault(Time at, std::string_view line, Plan& plan, ParseState& state) {
-  const std::string_view name = take_word(line);
+  const std::string_view name = slack::take_word(line);
   const auto info = std::find_if(all_faults().begin(), all_faults().end(),
                                  [&](const FaultInfo& known) { return known.name == name; });
   if (info == all_faults().end()) {
@@ -282,7 +283,7 @@ crdt::Result<void> parse_fault(Time at, std::string_view line, Plan& plan, Parse
 }
 
 crdt::Result<void> parse_operator_step(Time at, std::string_view line, Plan& plan) {
-  const std::string_view name = take_word(line);
+  const std::string_view name = slack::take_word(line);
   const auto info =
       std::find_if(all_operator_actions().begin(), all_operator_actions().end(),
                    [&](const OperatorActionInfo& known) { return known.name == name; });
@@ -301,7 +302,7 @@ crdt::Result<void> parse_operator_step(Time at, std::string_view line, Plan& pla
 }
 
 crdt::Result<void> parse_persona_step(Time at, std::string_view line, Plan& plan) {
-  const std::string_view name = take_word(line);
+  const std::string_view name = slack::take_word(line);
   const auto actions = all_persona_actions();
   const auto info = std::find_if(actions.begin(), actions.end(),
                                  [&](const auto& known) { return known.name == name; });
@@ -329,7 +330,7 @@ crdt::Result<void> parse_persona_step(Time at, std::string_view line, Plan& plan
 
 crdt::Result<void> parse_model_step(Time at, std::string_view line, Plan& plan) {
   if (plan.options.models == 0) return crdt::Error("a model step needs the option models=1");
-  const std::string_view name = take_word(line);
+  const std::string_view name = slack::take_word(line);
   const auto* action = std::ranges::find(kModelActionNames, name);
   if (action == kModelActionNames.end()) {
     return crdt::Error("there is no model step called \"" + std::string(name) + "\"");
@@ -348,7 +349,7 @@ crdt::Result<void> parse_model_step(Time at, std::string_view line, Plan& plan) 
 
 crdt::Result<void> parse_alert_step(Time at, std::string_view line, Plan& plan) {
   if (plan.options.alerts == 0) return crdt::Error("an alert step needs the option alerts=1");
-  const std::string_view name = take_word(line);
+  const std::string_view name = slack::take_word(line);
   const auto* action = std::ranges::find(kAlertActionNames, name);
   if (action == kAlertActionNames.end()) {
     return crdt::Error("there is no alert step called \"" + std::string(name) + "\"");
@@ -366,7 +367,7 @@ crdt::Result<void> parse_alert_step(Time at, std::string_view line, Plan& plan) 
 
 crdt::Result<void> parse_paging_step(Time at, std::string_view line, Plan& plan) {
   if (plan.options.pages == 0) return crdt::Error("a paging step needs the option pages=1");
-  const std::string_view name = take_word(line);
+  const std::string_view name = slack::take_word(line);
   const auto* action = std::ranges::find(kPagingActionNames, name);
   if (action == kPagingActionNames.end()) {
     return crdt::Error("there is no paging step called \"" + std::string(name) + "\"");
@@ -397,10 +398,10 @@ crdt::Result<void> parse_paging_step(Time at, std::string_view line, Plan& plan)
 }
 
 crdt::Result<void> parse_line(std::string_view line, Plan& plan, ParseState& state) {
-  const std::string_view time = take_word(line);
+  const std::string_view time = slack::take_word(line);
   const auto at = parse_time(time);
   if (!at) return crdt::Error("\"" + std::string(time) + "\" must be a time such as 20s or 0:20");
-  const std::string_view kind = take_word(line);
+  const std::string_view kind = slack::take_word(line);
   const Time over =
       plan.options.length + (kind == "fault" || kind == "persona" ? 0s : kStepsAfterHealing);
   if (*at > over) {
@@ -468,7 +469,7 @@ crdt::Result<Plan> parse_plan(std::string_view text) {
       if (!read) return in_line(state.line, read.error());
       continue;
     }
-    if (take_word(line) != "options") break;
+    if (slack::take_word(line) != "options") break;
     auto options = parse_options(line);
     if (!options) return in_line(state.line, options.error());
     plan.options = std::move(*options);

@@ -32,7 +32,7 @@ void ProcessChecker::finish() {
 }
 
 // The product repairs both conditions, which would hide their cause from the other checks.
-void ProcessChecker::check_alarm(Time now, NodeIndex node, const node::Notice& notice) {
+void ProcessChecker::check_alarm(Time now, NodeIndex node, const node::LogLine& notice) {
   const AffectedDocuments& affected = losses_.documents();
   const bool diverged = notice.code == gossip::NoticeCode::kDiverged;
   const Check check =

@@ -32,7 +32,7 @@ class ProcessChecker {
   void finish();
 
  private:
-  void check_alarm(Time now, NodeIndex node, const node::Notice& notice);
+  void check_alarm(Time now, NodeIndex node, const node::LogLine& notice);
   void check_rebuild(Time now, NodeIndex node);
 
   const Cluster& cluster_;

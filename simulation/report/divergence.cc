@@ -1,5 +1,7 @@
 #include "simulation/report/divergence.h"
 
+#include "slack/runtime/feature/documents.h"
+
 #include <algorithm>
 #include <set>
 #include <utility>
@@ -14,7 +16,7 @@ std::string node_label(std::size_t node) {
 // Whether the field is an idempotency marker or tracks messages sent to Slack. Users do not see
 // these.
 bool is_bookkeeping(const std::string& field) {
-  return field.starts_with("board/") || field.starts_with("notice/") ||
+  return slack::documents::kBoard.has(field) || slack::documents::kNotices.has(field) ||
          field.find(" h/") != std::string::npos;
 }
 
@@ -24,7 +26,7 @@ bool sooner(const Divergence& a, const Divergence& b) {
 
 // An intent is written before a call to Slack and removed after it, so its removal is not a loss.
 bool is_intent(const std::string& field) {
-  return field.find(" b/intent/") != std::string::npos || field.starts_with("notice/");
+  return field.find(" b/intent/") != std::string::npos || slack::documents::kNotices.has(field);
 }
 
 std::string value_in(const Diagram::Fields& fields, const std::string& field) {

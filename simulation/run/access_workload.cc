@@ -70,7 +70,7 @@ void AccessWorkload::declare(const std::string& channel) {
   send(client.command(now(), kDeclarer, "/ir declare Secret", channel), any_peer(),
        [this, channel](const std::string& reply) {
          const bool refused = reply.empty() || slack::fake::SlackWorkspace::classify_reply(
-                                                   200, reply) == slack::fake::Answer::kRefused;
+                                                   200, reply) == slack::fake::ReplyKind::kRefused;
          if (!refused || context_.scheduler.now() >= context_.plan.options.length) return;
          context_.scheduler.after(kAccessStepEvery, [this, channel] { declare(channel); });
        });
@@ -103,7 +103,7 @@ void AccessWorkload::change_holders(const std::string& channel, const std::strin
   if (choice == 0) {
     return context_.admin.ask(any_peer(), {"PATCH", path, {{"lead", user}}}, [](const auto&) {});
   }
-  const auto take_back = [this, path, user, choice](const AdminClient::Answer& answer) {
+  const auto take_back = [this, path, user, choice](const AdminClient::Response& answer) {
     const std::string id = slack::string_at(slack::child(answer.body, "task"), "id");
     if (id.empty() || random_.chance(1, 6)) return;
     AdminClient::Question question{"DELETE", path + "/tasks/" + id, {}};
@@ -124,7 +124,7 @@ void AccessWorkload::sign_in(const std::string& user, NodeIndex peer) {
     const std::size_t start = at + kBeforeLink.size();
     const std::string link = reply.substr(start, reply.find('|', start) - start);
     context_.admin.ask(peer, {"POST", "/api/v1/session", {{"link", link}}},
-                       [this, user](const AdminClient::Answer& answer) {
+                       [this, user](const AdminClient::Response& answer) {
                          if (answer.status == 200) cookies_[user] = answer.cookie;
                        });
   };
@@ -148,9 +148,9 @@ void AccessWorkload::probe(const std::string& user) {
 
 std::optional<std::set<std::string>> AccessWorkload::expected_audience(
     const std::string& channel, const HealedCluster& healed) {
-  const auto incident = std::make_shared<AdminClient::Answer>();
+  const auto incident = std::make_shared<AdminClient::Response>();
   context_.admin.ask(healed.peers.front(), {"GET", incident_path(channel), {}},
-                     [incident](const AdminClient::Answer& answer) { *incident = answer; });
+                     [incident](const AdminClient::Response& answer) { *incident = answer; });
   healed.pass(kAccessAnswerWait);
   if (incident->status != 200) return std::nullopt;
   std::set<std::string> audience = context_.cluster.api().slack().directory().at(channel).members;
@@ -179,7 +179,7 @@ void AccessWorkload::check_audience(const std::string& channel, const HealedClus
                           .target = incident_path(channel),
                           .token = kReaderToken,
                           .cookie = cookie},
-                         [this, who, expected](const AdminClient::Answer& answer) {
+                         [this, who, expected](const AdminClient::Response& answer) {
                            context_.coverage.ran(Check::kPrivateIncidentAudience);
                            if (answer.status == expected) return;
                            fail(Check::kPrivateIncidentAudience,

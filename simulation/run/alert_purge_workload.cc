@@ -52,12 +52,12 @@ void AlertPurgeWorkload::schedule() {
 }
 
 void AlertPurgeWorkload::fire(Case& alert, NodeIndex peer) {
-  const auto send = [this, &alert, peer](const AdminClient::Answer& applied) {
+  const auto send = [this, &alert, peer](const AdminClient::Response& applied) {
     if (applied.status != 200) return;
     const nlohmann::json body{
         {"key", alert.text}, {"title", alert.text}, {"labels", {{"service", "purged"}}}};
     context_.admin.ask(peer, {"POST", kPurgedAlertsRoute, body},
-                       [&alert](const AdminClient::Answer& answer) {
+                       [&alert](const AdminClient::Response& answer) {
                          if (answer.status / 100 == 2)
                            alert.id = slack::string_at(answer.body, "alert");
                        });
@@ -76,7 +76,7 @@ void AlertPurgeWorkload::purge(Case& alert, NodeIndex peer) {
   if (alert.id.empty()) return;
   context_.admin.ask(
       peer, {"POST", "/forget?wait=local", {{"alert", alert.id}}},
-      [&alert](const AdminClient::Answer& answer) { alert.is_purged = answer.status == 200; });
+      [&alert](const AdminClient::Response& answer) { alert.is_purged = answer.status == 200; });
 }
 
 void AlertPurgeWorkload::check_kept(const Case& alert, const HealedCluster& healed) {

@@ -67,7 +67,7 @@ void AlertWorkload::schedule() {
 
 void AlertWorkload::configure(NodeIndex peer) {
   admin_.ask(peer, {"POST", "/apply", nlohmann::json::parse(kAlertConfig)},
-             [this, peer](const AdminClient::Answer& answer) {
+             [this, peer](const AdminClient::Response& answer) {
                if (answer.status == 200) return;
                scheduler_.after(kAlertRetryPause,
                                 [this, peer] { configure((peer + 1) % machines_.size()); });

@@ -2,6 +2,7 @@
 
 #include <memory>
 
+#include "node/core/reply_header.h"
 #include "simulation/check/persona_listing.h"
 #include "slack/workspace/feature/outcome.h"
 
@@ -49,7 +50,7 @@ void EventCourier::deliver(const Parcel& parcel) {
 }
 
 void EventCourier::retry(Parcel parcel, const node::HttpReply& reply) {
-  if (response_header(reply, "X-Slack-No-Retry") == "1")
+  if (node::reply_header(reply, "X-Slack-No-Retry") == "1")
     return coverage_.reach(CoveragePoint::kBothQueuesFull);
   if (reply.body == slack::kOverloadText) coverage_.reach(CoveragePoint::kQueueFull);
   if (++parcel.attempt == slack::fake::kAttemptsMax) return;

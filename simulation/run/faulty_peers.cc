@@ -96,7 +96,7 @@ void FaultyPeers::check_accusations(std::string_view status) {
   const std::string refused = parsed.value("roster_refused", json::array()).dump();
   for (const json& peer : parsed.at("peers")) {
     const std::string name = peer.at("name");
-    const bool blamed = peer.contains("lies");
+    const bool blamed = peer.contains("protocol_violations");
     if (violators_.contains(name)) {
       const bool reported = refused.find(name + gossip::Refusals::kViolated) != std::string::npos;
       if (blamed && reported && !reporter_is_faulty)

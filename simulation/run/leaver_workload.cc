@@ -64,35 +64,36 @@ void LeaverWorkload::add(Person& person, NodeIndex peer) {
 void LeaverWorkload::invite(const Person& person, NodeIndex peer, const OnText& then) {
   context_.admin.ask(peer,
                      {"POST", "/api/v1/people/" + person.handle + "/invitation", {{"link", true}}},
-                     [then](const AdminClient::Answer& answer) {
+                     [then](const AdminClient::Response& answer) {
                        const std::string url = slack::string_at(answer.body, "url");
                        if (!url.empty()) then(url.substr(url.find("/paging/")));
                      });
 }
 
 void LeaverWorkload::sign_in(const std::string& invitation, NodeIndex peer, const OnText& then) {
-  context_.admin.ask(peer, {"POST", invitation, {}}, [=, this](const AdminClient::Answer& answer) {
-    const std::string url = answer.location.substr(0, answer.location.find('?'));
-    context_.admin.ask(peer,
-                       {"POST", "/api/v1/session", {{"link", url.substr(url.rfind('/') + 1)}}},
-                       [then](const AdminClient::Answer& session) {
-                         if (session.status == 200) then(session.cookie);
-                       });
-  });
+  context_.admin.ask(
+      peer, {"POST", invitation, {}}, [=, this](const AdminClient::Response& answer) {
+        const std::string url = answer.location.substr(0, answer.location.find('?'));
+        context_.admin.ask(peer,
+                           {"POST", "/api/v1/session", {{"link", url.substr(url.rfind('/') + 1)}}},
+                           [then](const AdminClient::Response& session) {
+                             if (session.status == 200) then(session.cookie);
+                           });
+      });
 }
 
 void LeaverWorkload::change(const std::string& route, const nlohmann::json& patch,
                             bool& is_confirmed) {
   const NodeIndex peer = any_peer();
   context_.admin.ask(
-      peer, {"GET", route, {}}, [=, this, &is_confirmed](const AdminClient::Answer& read) {
+      peer, {"GET", route, {}}, [=, this, &is_confirmed](const AdminClient::Response& read) {
         if (read.status != 200) return;
         AdminClient::Question question{
             patch.is_null() ? "DELETE" : "PUT",
             route + "?if_version=" + slack::string_at(read.body, "version"),
             {}};
         if (!patch.is_null()) (question.body["value"] = read.body.at("value")).merge_patch(patch);
-        context_.admin.ask(peer, question, [&is_confirmed](const AdminClient::Answer& answer) {
+        context_.admin.ask(peer, question, [&is_confirmed](const AdminClient::Response& answer) {
           is_confirmed = answer.status == 200;
         });
       });
@@ -105,7 +106,7 @@ void LeaverWorkload::expect(bool holds, Check check, const std::string& detail) 
 
 void LeaverWorkload::check_entry(const Person& person, NodeIndex peer) {
   context_.admin.ask(
-      peer, {"GET", person.route, {}}, [this, &person](const AdminClient::Answer& answer) {
+      peer, {"GET", person.route, {}}, [this, &person](const AdminClient::Response& answer) {
         const nlohmann::json& value = slack::child(answer.body, "value");
         const std::string detail = person.route + " is " + value.dump();
         nlohmann::json removed = value;
@@ -120,7 +121,7 @@ void LeaverWorkload::check_credentials(const Person& person, NodeIndex peer) {
   constexpr Check kCheck = Check::kCredentialEndsWithPerson;
   if (person.cookie.empty()) return context_.coverage.excused(kCheck);
   context_.admin.ask(peer, {.method = "GET", .target = "/api/v1/session", .cookie = person.cookie},
-                     [this, &person](const AdminClient::Answer& answer) {
+                     [this, &person](const AdminClient::Response& answer) {
                        expect(answer.status == 401, kCheck, "the session of " + person.handle);
                      });
   if (person.invitation.empty()) return;

@@ -32,7 +32,7 @@ AdminClient::Question model_question(ModelAction action, const std::string& name
 }
 
 // Whether the peer claims a live result, or that there is no such model.
-bool is_conclusive(const AdminClient::Answer& answer) {
+bool is_conclusive(const AdminClient::Response& answer) {
   return answer.status == 404 || (answer.status == 200 && !slack::true_at(answer.body, "partial"));
 }
 
@@ -58,7 +58,7 @@ void ModelWorkload::fail(Check check, std::string detail) {
 void ModelWorkload::perform(const ModelStep& step, std::size_t attempt) {
   const NodeIndex node = cluster_.placement().route(step.peers[attempt]);
   const auto asked = step.action == ModelAction::kShow ? version_of(node) : std::nullopt;
-  const auto on_answer = [this, &step, attempt, node, asked](const AdminClient::Answer& answer) {
+  const auto on_answer = [this, &step, attempt, node, asked](const AdminClient::Response& answer) {
     if (!coverage_.runs_unless(answer.status == 0 || answer.status == 503,
                                Check::kModelRequestIsServed)) {
       if (attempt + 1 == step.peers.size()) return;
@@ -126,7 +126,7 @@ std::optional<ReferenceFacts> ModelWorkload::facts_of(NodeIndex node) {
 }
 
 void ModelWorkload::check(NodeIndex node, const ReferenceFacts& facts, const std::string& name,
-                          const AdminClient::Answer& answer) {
+                          const AdminClient::Response& answer) {
   const bool missing = answer.status == 404;
   if (missing && name != "stats" && !facts.definitions.contains(name)) return;
   const std::string wrong = missing ? "is missing" : wrong_result(facts, name, answer.body);
@@ -151,7 +151,7 @@ std::string ModelWorkload::compare(const std::vector<NodeIndex>& peers,
   for (const ModelStep& step : plan_.models) names.insert(step.name);
   // Shared, because answers can arrive after a failure has ended the wait.
   const auto answers =
-      std::make_shared<std::map<std::pair<std::string, NodeIndex>, AdminClient::Answer>>();
+      std::make_shared<std::map<std::pair<std::string, NodeIndex>, AdminClient::Response>>();
   for (const std::string& name : names) {
     for (const NodeIndex node : peers) {
       admin_.ask(node, model_question(ModelAction::kShow, name),
@@ -171,7 +171,7 @@ std::string ModelWorkload::compare(const std::vector<NodeIndex>& peers,
     if (!is_conclusive(answer)) {
       return subject + ": " + answer.error_text() + slack::string_at(answer.body, "state");
     }
-    const AdminClient::Answer& first = answers->at({name, peers.front()});
+    const AdminClient::Response& first = answers->at({name, peers.front()});
     if (node != peers.front() && answer.body == first.body) continue;
     check(node, *facts, name, answer);
     if (node != peers.front()) fail(Check::kModelResultsAreEqual, subject);

@@ -50,7 +50,7 @@ class ModelWorkload final : public Workload {
   [[nodiscard]] std::optional<Version> version_of(NodeIndex node);
   [[nodiscard]] std::optional<ReferenceFacts> facts_of(NodeIndex node);
   void check(NodeIndex node, const ReferenceFacts& facts, const std::string& name,
-             const AdminClient::Answer& answer);
+             const AdminClient::Response& answer);
   // Returns why the results cannot be compared yet, or an empty string after comparing them.
   [[nodiscard]] std::string compare(const std::vector<NodeIndex>& peers,
                                     const std::function<void(Duration)>& pass);

@@ -50,9 +50,9 @@ void PagingWorkload::beat_again(const HealedCluster& healed) {
 
 std::optional<Failure> PagingWorkload::check_listing(const HealedCluster& healed) {
   const NodeIndex peer = healed.peers.front();
-  const auto answer = std::make_shared<AdminClient::Answer>();
+  const auto answer = std::make_shared<AdminClient::Response>();
   context_.admin.ask(peer, {"GET", "/api/v1/alerts?state=firing&limit=1000", nullptr},
-                     [answer](const AdminClient::Answer& given) { *answer = given; });
+                     [answer](const AdminClient::Response& given) { *answer = given; });
   healed.pass(1s);
   if (answer->status != 200) {
     return Failure{Check::kPagingRequestIsServed, "the list of alerts: " + answer->error_text(),
@@ -78,7 +78,7 @@ std::optional<Failure> PagingWorkload::check_histories(const HealedCluster& heal
     if (!answers->try_emplace(alert).second) continue;
     context_.admin.ask(
         healed.peers.front(), {"GET", crdt::concat("/api/v1/alerts/", alert, "/history"), nullptr},
-        [answers, alert](const AdminClient::Answer& given) { (*answers)[alert] = given.body; });
+        [answers, alert](const AdminClient::Response& given) { (*answers)[alert] = given.body; });
   }
   healed.pass(1s);
   for (const auto& [alert, body] : *answers) {
@@ -107,11 +107,11 @@ void PagingWorkload::end_all(NodeIndex peer) {
     }
   }
   for (const auto& [name, end] : ends) senders_.perform(end);
-  context_.admin.ask(peer, {"POST", "/apply", settings}, [](const AdminClient::Answer&) {});
+  context_.admin.ask(peer, {"POST", "/apply", settings}, [](const AdminClient::Response&) {});
   // Self-alerts about the plan's own flaws, such as people whom Slack does not know, never end.
   const nlohmann::json window{{"match", {{"alertname", "MusterTrouble"}}}, {"duration", "12h"}};
   context_.admin.ask(peer, {"POST", "/api/v1/maintenance", window},
-                     [](const AdminClient::Answer&) {});
+                     [](const AdminClient::Response&) {});
 }
 
 void PagingWorkload::audit(const HealedCluster& healed) {

@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "node/core/reply_header.h"
 #include "simulation/check/persona_listing.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/workspace/persona/front/self_service.h"
@@ -43,13 +44,6 @@ PersonaClient::OnResponse confirmed_by(const std::vector<const char*>& texts,
 }
 
 }  // namespace
-
-std::string response_header(const node::HttpReply& reply, std::string_view name) {
-  for (const auto& [key, value] : reply.headers) {
-    if (key == name) return value;
-  }
-  return "";
-}
 
 void PersonaClient::send(NodeIndex node, node::HttpRequest request, Duration timeout,
                          const OnResponse& then) {
@@ -153,11 +147,12 @@ void PersonaClient::submit_pair(const PersonaStep& step, const OnEnd& on_end) {
 
 void PersonaClient::consent(const PersonaStep& step, const OnEnd& on_end) {
   const auto redirected = [=, this](const node::HttpReply& reply) {
-    const auto url = slack_.oauth().approve(now(), response_header(reply, "Location"), step.user);
+    const auto url =
+        slack_.oauth().approve(now(), node::reply_header(reply, "Location"), step.user);
     if (!url) return on_end(false);
     node::HttpRequest callback = browser_request(slack::fake::url_target(*url));
-    const std::string cookie = response_header(reply, "Set-Cookie");
-    callback.cookie = cookie.substr(0, cookie.find(';'));
+    const std::string cookie = node::cookie_set_by(reply);
+    callback.cookie = cookie;
     send(writer_of(step), std::move(callback), kStepTimeout, confirmed_by({""}, on_end));
   };
   send(step.node, browser_request("/slack/install?for=persona"), slack::fake::kAnswerMax,

@@ -43,7 +43,4 @@ class PersonaClient {
   std::uint64_t requests_ = 0;
 };
 
-// Returns an empty string if the response has no such header.
-[[nodiscard]] std::string response_header(const node::HttpReply& reply, std::string_view name);
-
 }  // namespace simulation

@@ -4,6 +4,7 @@
 #include <nlohmann/json.hpp>
 
 #include "slack/base/json/json_reader.h"
+#include "slack/runtime/feature/documents.h"
 
 namespace simulation {
 namespace {
@@ -31,7 +32,7 @@ void RoutineWorkload::schedule() {
 void RoutineWorkload::apply_playbook() {
   const AdminClient::Question apply{"POST", "/apply?wait=all&timeout=3s",
                                     nlohmann::json::parse(kRoutinePlaybook)};
-  context_.admin.ask(any_peer(), apply, [this](const AdminClient::Answer& answer) {
+  context_.admin.ask(any_peer(), apply, [this](const AdminClient::Response& answer) {
     is_applied_ = answer.status == 200;
     if (!is_applied_ && context_.scheduler.now() < context_.plan.options.length)
       context_.scheduler.after(2s, [this] { apply_playbook(); });
@@ -39,7 +40,7 @@ void RoutineWorkload::apply_playbook() {
 }
 
 void RoutineWorkload::declare() {
-  const auto on_declared = [this, is_known = is_applied_](const AdminClient::Answer& answer) {
+  const auto on_declared = [this, is_known = is_applied_](const AdminClient::Response& answer) {
     const std::string id = slack::string_at(slack::child(answer.body, "incident"), "id");
     if (id.empty()) return;
     cases_.push_back({id, is_known});
@@ -56,7 +57,7 @@ void RoutineWorkload::declare() {
 }
 
 void RoutineWorkload::change_soon(std::size_t index, const nlohmann::json& change) {
-  const auto on_changed = [this, index, change](const AdminClient::Answer& answer) {
+  const auto on_changed = [this, index, change](const AdminClient::Response& answer) {
     if (answer.status != 200) return;
     for (const auto& label : slack::child(change, "labels").items())
       cases_[index].labels.insert(label.key());
@@ -104,8 +105,9 @@ std::optional<Failure> RoutineWorkload::shortfall(const Case& one, NodeIndex pee
 void RoutineWorkload::audit(const HealedCluster& healed) {
   const Time deadline = context_.scheduler.now() + kRoutineSettlesWithin;
   for (const Case& one : cases_) {
-    const bool is_affected = healed.affected.contains("channel/" + one.id) ||
-                             healed.affected.contains("config/incident/playbooks/gold");
+    const bool is_affected =
+        healed.affected.contains(slack::documents::kIncident.key(one.id)) ||
+        healed.affected.contains(slack::documents::kShared.key("incident/playbooks/gold"));
     if (!context_.coverage.runs_unless(is_affected, Check::kLabelsSurvive)) continue;
     for (const NodeIndex peer : healed.peers) {
       std::optional<Failure> failure;

@@ -68,8 +68,7 @@ class Runner {
     for (NodeIndex node = 0; node < cluster_.size(); ++node) {
       archive_.add_node(cluster_.machine(node).disk());
     }
-    cluster_.network().set_interceptor(settings.interceptor != nullptr ? *settings.interceptor
-                                                                       : faulty_peers_);
+    cluster_.network().set_interceptor(faulty_peers_);
     if (settings.diagram != nullptr) recorder_.emplace(*settings.diagram, cluster_);
     traffic_.set_diagram(settings.diagram);
   }
@@ -335,6 +334,12 @@ class Runner {
     }
   }
 
+  void check_kinds(const StoreView& view) {
+    coverage_.ran(Check::kDocumentKindIsDeclared);
+    const std::string key = undeclared_document(view);
+    if (!key.empty() && passing()) fail(Check::kDocumentKindIsDeclared, key);
+  }
+
   void check_all() {
     std::optional<StoreView> first;
     std::optional<std::uint64_t> first_rows;
@@ -363,6 +368,7 @@ class Runner {
                     letter_of(node) + (": " + first_difference(*first, view)));
       }
       oracle_.check_store(scheduler_.now(), node, view, observed_.replicas);
+      check_kinds(view);
       if (broken) {
         rest.push_back(std::move(view));
       } else {

@@ -24,8 +24,6 @@ struct RunSettings {
   bool keep_digests = false;              // Keep the digest of every step.
   std::optional<std::uint64_t> describe;  // The index of a step to describe.
   WrapStore wrap;  // If set, nodes use this store on a MemoryDisk instead of the plan's.
-  // If set, sees all connections and replaces the faulty peers.
-  Interceptor* interceptor = nullptr;
   Diagram* diagram = nullptr;  // If set, records the run.
 };
 

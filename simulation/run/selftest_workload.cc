@@ -18,23 +18,16 @@ void SelftestWorkload::schedule() {
   const Options& options = context_.plan.options;
   if (options.first_day == 0) return;
   const Time start = random_.between(0us, options.length * 3 / 4);
-  send_at(start, {"POST", kSelftestRoute, {{"user", "U1"}}});
+  ask_any_peer_at(context_, random_, start, {"POST", kSelftestRoute, {{"user", "U1"}}});
   const Duration stopped_within = random_.chance(1, 2) ? Duration(2s) : options.length / 4;
   if (random_.chance(1, 2))
-    send_at(start + random_.between(0us, stopped_within), {"DELETE", kSelftestRoute, {}});
-}
-
-void SelftestWorkload::send_at(Time at, const AdminClient::Question& question) {
-  context_.scheduler.at(at, [this, question] {
-    const NodeIndex peer =
-        context_.cluster.placement().route(random_.below(context_.plan.options.nodes));
-    context_.admin.ask(peer, question, [](const auto&) {});
-  });
+    ask_any_peer_at(context_, random_, start + random_.between(0us, stopped_within),
+                    {"DELETE", kSelftestRoute, {}});
 }
 
 std::optional<std::string> SelftestWorkload::await_end(NodeIndex peer, Time deadline) {
   while (context_.scheduler.now() < deadline && !context_.verdict.failure()) {
-    const AdminClient::Answer answer = read_from(context_, peer, kSelftestRoute);
+    const AdminClient::Response answer = read_from(context_, peer, kSelftestRoute);
     const nlohmann::json& run = slack::child(answer.body, "run");
     if (answer.status == 200 && slack::string_at(run, "state") != "running") return run.dump();
     context_.pass(5s);

@@ -23,7 +23,6 @@ class SelftestWorkload final : public Workload {
   void audit(const HealedCluster& healed) override;
 
  private:
-  void send_at(Time at, const AdminClient::Question& question);
   // Returns the peer's report, or nothing if the test is still running at `deadline`.
   [[nodiscard]] std::optional<std::string> await_end(NodeIndex peer, Time deadline);
 

@@ -68,21 +68,17 @@ void SetupWorkload::schedule_settings() {
 
 void SetupWorkload::send_at(Time at, const AdminClient::Question& question, bool& is_confirmed,
                             const char* text) {
-  context_.scheduler.at(at, [this, question, text, &is_confirmed] {
-    const NodeIndex peer =
-        context_.cluster.placement().route(random_.below(context_.plan.options.nodes));
-    const bool lasts = keeps_its_disk(context_.plan, peer);
-    context_.admin.ask(peer, question,
-                       [&is_confirmed, text, lasts](const AdminClient::Answer& answer) {
-                         is_confirmed = lasts && answer.status / 100 == 2 &&
-                                        answer.body.dump().find(text) != std::string::npos;
-                       });
-  });
+  const auto confirm = [this, text, &is_confirmed](NodeIndex peer,
+                                                   const AdminClient::Response& answer) {
+    is_confirmed = keeps_its_disk(context_.plan, peer) && answer.status / 100 == 2 &&
+                   answer.body.dump().find(text) != std::string::npos;
+  };
+  ask_any_peer_at(context_, random_, at, question, confirm);
 }
 
 void SetupWorkload::expect_at(NodeIndex peer, const std::string& target, const char* key,
                               const char* text, Check check) {
-  const AdminClient::Answer answer = read_from(context_, peer, target);
+  const AdminClient::Response answer = read_from(context_, peer, target);
   const std::string found =
       answer.status == 200 ? slack::child(answer.body, key).dump() : answer.error_text();
   context_.coverage.ran(check);

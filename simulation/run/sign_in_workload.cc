@@ -24,7 +24,7 @@ void SignInWorkload::schedule() {
 void SignInWorkload::sign_in(NodeIndex peer, bool as_operator) {
   admin_.ask(peer,
              {"POST", "/api/v1/session", {{"token", as_operator ? kOperatorToken : kReaderToken}}},
-             [this, peer, as_operator](const AdminClient::Answer& answer) {
+             [this, peer, as_operator](const AdminClient::Response& answer) {
                if (answer.status != 200) return;
                browsers_.push_back({answer.cookie, peer, as_operator,
                                     as_operator ? SessionState::kEither : SessionState::kValid});
@@ -36,14 +36,14 @@ void SignInWorkload::sign_out(NodeIndex peer, std::size_t browser) {
     browsers_[browser].state = SessionState::kEither;
   admin_.ask(peer,
              {.method = "DELETE", .target = "/api/v1/session", .cookie = browsers_[browser].cookie},
-             [this, browser](const AdminClient::Answer& answer) {
+             [this, browser](const AdminClient::Response& answer) {
                if (answer.status == 200) browsers_[browser].state = SessionState::kEnded;
              });
 }
 
 void SignInWorkload::revoke_operators(NodeIndex peer) {
   admin_.ask(peer, {"DELETE", "/api/v1/sign-ins/token-operator", {}},
-             [this, peer, earlier = browsers_.size()](const AdminClient::Answer& answer) {
+             [this, peer, earlier = browsers_.size()](const AdminClient::Response& answer) {
                for (std::size_t i = 0; i < earlier && answer.status == 200; ++i) {
                  if (browsers_[i].is_operator && browsers_[i].peer == peer)
                    browsers_[i].state = SessionState::kEnded;
@@ -57,7 +57,7 @@ void SignInWorkload::audit(const std::function<void(Duration)>& pass) {
     for (NodeIndex peer = 0; peer < options_.nodes; ++peer) {
       admin_.ask(peer,
                  {.method = "GET", .target = "/api/v1/session", .cookie = browsers_[i].cookie},
-                 [statuses, i](const AdminClient::Answer& answer) {
+                 [statuses, i](const AdminClient::Response& answer) {
                    (*statuses)[i].insert(answer.status);
                  });
     }

@@ -129,13 +129,13 @@ void SplitEditWorkload::ask_in_turn(std::deque<std::pair<NodeIndex, Question>> r
   if (requests.empty()) return then();
   const auto [peer, question] = std::move(requests.front());
   requests.pop_front();
-  context_.admin.ask(peer, question, [this, requests, then](const AdminClient::Answer& answer) {
+  context_.admin.ask(peer, question, [this, requests, then](const AdminClient::Response& answer) {
     if (answer.status / 100 == 2) ask_in_turn(requests, then);
   });
 }
 
 void SplitEditWorkload::check_case(const Case& one, NodeIndex peer) {
-  context_.admin.ask(peer, one.probe, [this, &one, peer](const AdminClient::Answer& answer) {
+  context_.admin.ask(peer, one.probe, [this, &one, peer](const AdminClient::Response& answer) {
     // Beside its value, an entry lists the concurrent values that were merged.
     const std::string text =
         (answer.body.contains("value") ? answer.body.at("value") : answer.body).dump();

@@ -6,6 +6,7 @@
 #include <set>
 
 #include "slack/base/json/json_reader.h"
+#include "slack/runtime/feature/documents.h"
 
 namespace simulation {
 namespace {
@@ -33,7 +34,7 @@ void StatusWorkload::declare(NodeIndex peer) {
                             {"components", {{"api", "API"}, {"web", "Web"}}},
                             {"s3", "s3://status/public"}};
   context_.admin.ask(peer, {"POST", "/apply", {{"status_page", page}}},
-                     [](const AdminClient::Answer&) {});
+                     [](const AdminClient::Response&) {});
 }
 
 void StatusWorkload::schedule() {
@@ -72,18 +73,18 @@ void StatusWorkload::step() {
       crdt::concat(kPublicIncidentsRoute, "/", chosen.incident, "/updates/", chosen.id);
   if (percent < 80) {
     return context_.admin.ask(peer, {"PATCH", target, {{"body", chosen.body + kCorrectionMark}}},
-                              [this, index](const AdminClient::Answer& answer) {
+                              [this, index](const AdminClient::Response& answer) {
                                 published_[index].is_corrected |= answer.status == 200;
                               });
   }
   chosen.may_be_withdrawn = true;
-  context_.admin.ask(peer, {"DELETE", target}, [this, index](const AdminClient::Answer& answer) {
+  context_.admin.ask(peer, {"DELETE", target}, [this, index](const AdminClient::Response& answer) {
     published_[index].is_withdrawn |= answer.status == 200;
   });
 }
 
 void StatusWorkload::publish(const AdminClient::Question& question, NodeIndex peer, int retries) {
-  context_.admin.ask(peer, question, [=, this](const AdminClient::Answer& answer) {
+  context_.admin.ask(peer, question, [=, this](const AdminClient::Response& answer) {
     // A fault has lost the page's declaration, or it has not arrived.
     if (answer.status == 404 && question.target == kPublicIncidentsRoute) declare(peer);
     const nlohmann::json& incident = slack::child(answer.body, "incident");
@@ -125,7 +126,8 @@ void StatusWorkload::check_pages(NodeIndex peer, const AffectedDocuments& affect
     if (one.may_be_withdrawn && !one.is_withdrawn) continue;
     const Check check =
         one.is_withdrawn ? Check::kWithdrawnUpdateIsGone : Check::kPublicUpdateIsKept;
-    if (!context_.coverage.runs_unless(affected.contains("status/" + one.incident), check))
+    if (!context_.coverage.runs_unless(
+            affected.contains(slack::documents::kPublicIncident.key(one.incident)), check))
       continue;
     const auto [page, is_new] = pages.try_emplace(one.incident);
     if (is_new) page->second = fetch(peer, "incidents/" + one.incident + ".html").value_or("");
@@ -177,7 +179,9 @@ void StatusWorkload::audit(const HealedCluster& healed) {
   for (const NodeIndex peer : healed.peers) check_pages(peer, healed.affected);
   await_copy(first);
   for (const Published& one : published_) {
-    if (!one.is_withdrawn || healed.affected.contains("status/" + one.incident)) continue;
+    if (!one.is_withdrawn ||
+        healed.affected.contains(slack::documents::kPublicIncident.key(one.incident)))
+      continue;
     const auto& objects = context_.cluster.api().status_bucket().objects;
     const auto page = objects.find("public/incidents/" + one.incident + ".html");
     if (page != objects.end() && occurrences_in(page->second, '>' + one.body) > 0)

@@ -5,6 +5,7 @@
 
 #include "simulation/core/node_clock.h"
 #include "slack/base/json/json_reader.h"
+#include "slack/runtime/feature/documents.h"
 
 namespace simulation {
 namespace {
@@ -42,16 +43,16 @@ void TicketWorkload::schedule() {
 }
 
 void TicketWorkload::ask_for_ticket(std::size_t chore, NodeIndex peer) {
-  const auto on_declared = [=, this](const AdminClient::Answer& declared) {
+  const auto on_declared = [=, this](const AdminClient::Response& declared) {
     const std::string id = slack::string_at(slack::child(declared.body, "incident"), "id");
     if (id.empty()) return;
     const std::string tasks = "/api/v1/incidents/" + id + "/tasks";
-    const auto on_asked = [=, this](const AdminClient::Answer& asked) {
+    const auto on_asked = [=, this](const AdminClient::Response& asked) {
       if (asked.status / 100 == 2) chores_[chore].incident = id;
     };
     context_.admin.ask(
         peer, {"POST", tasks, {{"text", chores_[chore].text}}},
-        [=, this](const AdminClient::Answer& added) {
+        [=, this](const AdminClient::Response& added) {
           const std::string task = slack::string_at(slack::child(added.body, "task"), "number");
           if (task.empty()) return;
           context_.admin.ask(peer, {"POST", tasks + '/' + task + "/ticket", {{"confirm", true}}},
@@ -138,7 +139,7 @@ void TicketWorkload::check_duplicates(const Chore& chore) {
 }
 
 std::optional<Failure> TicketWorkload::shortfall(const Chore& chore, NodeIndex peer) {
-  const AdminClient::Answer answer =
+  const AdminClient::Response answer =
       read_from(context_, peer, "/api/v1/incidents/" + chore.incident + "/tasks");
   const nlohmann::json& tasks = slack::child(answer.body, "tasks");
   const nlohmann::json task = tasks.empty() ? nlohmann::json() : tasks.front();
@@ -159,8 +160,9 @@ void TicketWorkload::audit(const HealedCluster& healed) {
   const Time deadline = context_.scheduler.now() + kTicketsSettleWithin;
   for (const Chore& chore : chores_) {
     if (chore.incident.empty() ||
-        !context_.coverage.runs_unless(healed.affected.contains("channel/" + chore.incident),
-                                       Check::kTicketIsCreatedOrRefused))
+        !context_.coverage.runs_unless(
+            healed.affected.contains(slack::documents::kIncident.key(chore.incident)),
+            Check::kTicketIsCreatedOrRefused))
       continue;
     for (const NodeIndex peer : healed.peers) {
       std::optional<Failure> failure;

@@ -167,7 +167,7 @@ void Traffic::on_answer(std::size_t index, std::optional<std::size_t> attempt, N
   observe(reply);
   if (attempt) record_reply(diagram_, plan_.commands[index], scheduler_.now(), node, reply);
   if (slack::fake::SlackWorkspace::classify_reply(reply.status, reply.body) ==
-      slack::fake::Answer::kRefused) {
+      slack::fake::ReplyKind::kRefused) {
     coverage_.reach(CoveragePoint::kAnswerRefused);
     return failed(index, attempt);
   }

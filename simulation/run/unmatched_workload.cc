@@ -34,14 +34,14 @@ void UnmatchedWorkload::schedule() {
   began_at_ = random_.between(0us, options.length * 3 / 4);
   context_.scheduler.at(began_at_, [this, &options] {
     const NodeIndex peer = context_.cluster.placement().route(random_.below(options.nodes));
-    context_.admin.ask(peer, shop_service(), [this, peer](const AdminClient::Answer& applied) {
+    context_.admin.ask(peer, shop_service(), [this, peer](const AdminClient::Response& applied) {
       if (applied.status == 200) fire_and_resolve(peer);
     });
   });
 }
 
 void UnmatchedWorkload::fire_and_resolve(NodeIndex peer) {
-  const auto resolve = [this, peer](const AdminClient::Answer& fired) {
+  const auto resolve = [this, peer](const AdminClient::Response& fired) {
     if (fired.status / 100 != 2) return;
     context_.admin.ask(peer, shop_event(kStrayKey, "resolved"),
                        [this, id = slack::string_at(fired.body, "alert")](const auto& resolved) {
@@ -54,7 +54,7 @@ void UnmatchedWorkload::fire_and_resolve(NodeIndex peer) {
 void UnmatchedWorkload::expect_shown(const HealedCluster& healed, bool is_expected) {
   healed.pass(kUnmatchedSpreadsWithin);
   for (const NodeIndex peer : healed.peers) {
-    const AdminClient::Answer answer = read_from(context_, peer, "/api/v1/services/shop");
+    const AdminClient::Response answer = read_from(context_, peer, "/api/v1/services/shop");
     const std::string shown =
         answer.status == 200 ? slack::child(answer.body, "unmatched").dump() : answer.error_text();
     const auto has = [&](const char* key) { return shown.find(key) != std::string::npos; };

@@ -119,17 +119,29 @@ class AuditedWebhooks final : public Workload {
 
 }  // namespace
 
-AdminClient::Answer read_from(const WorkloadContext& context, NodeIndex peer,
-                              const std::string& target) {
+AdminClient::Response read_from(const WorkloadContext& context, NodeIndex peer,
+                                const std::string& target) {
   const Time deadline = context.scheduler.now() + 5min;
   while (true) {
-    const auto answer = std::make_shared<std::optional<AdminClient::Answer>>();
+    const auto answer = std::make_shared<std::optional<AdminClient::Response>>();
     context.admin.ask(peer, {"GET", target, {}}, [answer](const auto& given) { *answer = given; });
     while (!*answer && !context.verdict.failure()) context.pass(20ms);
-    AdminClient::Answer given = answer->value_or(AdminClient::Answer{});
+    AdminClient::Response given = answer->value_or(AdminClient::Response{});
     if (given.status != 503 || context.scheduler.now() >= deadline) return given;
     context.pass(1s);
   }
+}
+
+void ask_any_peer_at(const WorkloadContext& context, RandomStream& random, Time at,
+                     const AdminClient::Question& question,
+                     const std::function<void(NodeIndex, const AdminClient::Response&)>& then) {
+  context.scheduler.at(at, [&context, &random, question, then] {
+    const NodeIndex peer =
+        context.cluster.placement().route(random.below(context.plan.options.nodes));
+    context.admin.ask(peer, question, [peer, then](const AdminClient::Response& response) {
+      if (then) then(peer, response);
+    });
+  });
 }
 
 Workloads make_workloads(const WorkloadContext& context) {

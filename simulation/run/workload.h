@@ -12,6 +12,7 @@
 #include "simulation/cluster/cluster.h"
 #include "simulation/cluster/store_view.h"
 #include "simulation/core/failure.h"
+#include "simulation/core/random_stream.h"
 #include "simulation/operators/admin_client.h"
 #include "simulation/paging/paged_alert.h"
 
@@ -62,8 +63,14 @@ struct WorkloadContext {
 
 // For audits: runs the cluster until `peer` has answered. A new peer answers 503 until it has
 // compared all its data with another peer's, so that answer is retried for five minutes.
-[[nodiscard]] AdminClient::Answer read_from(const WorkloadContext& context, NodeIndex peer,
-                                            const std::string& target);
+[[nodiscard]] AdminClient::Response read_from(const WorkloadContext& context, NodeIndex peer,
+                                              const std::string& target);
+
+// At the time `at`, asks a peer that `random` chooses. `then` gets that peer and its response.
+// `context` and `random` must outlive the run.
+void ask_any_peer_at(const WorkloadContext& context, RandomStream& random, Time at,
+                     const AdminClient::Question& question,
+                     const std::function<void(NodeIndex, const AdminClient::Response&)>& then = {});
 
 using Workloads = std::vector<std::unique_ptr<Workload>>;
 using MakeWorkloads = Workloads (*)(const WorkloadContext& context);

@@ -5,6 +5,7 @@
 
 #include "simulation/check/task_paths.h"
 #include "slack/fake/reply_facts.h"
+#include "slack/runtime/feature/documents.h"
 
 namespace simulation {
 
@@ -20,7 +21,7 @@ bool ConfirmedChanges::Change::is_in(const StoreView& view) const {
 std::set<ConfirmedChanges::Value> ConfirmedChanges::task_values(const StoreView& view) {
   std::set<Value> values;
   for (const auto& [key, document] : view.documents) {
-    if (!key.starts_with("channel/")) continue;
+    if (!slack::documents::kIncident.has(key)) continue;
     for (const auto& [path, leaves] : document.leaves) {
       if (!path.starts_with(kTaskPaths)) continue;
       for (const crdt::Leaf& leaf : leaves) values.emplace(key, path, leaf.dot);
@@ -66,7 +67,7 @@ void ConfirmedChanges::add(NodeIndex node, const StoreView& before, const node::
   requested_.insert(change.values.begin(), change.values.end());
   if (reply.status / 100 != 2) return;
   const bool reports_change =
-      slack::fake::read_reply(reply.body).kind == slack::fake::Answer::kChanged;
+      slack::fake::read_reply(reply.body).kind == slack::fake::ReplyKind::kChanged;
   if (reports_change && !is_retry_ && change.versions.empty()) unstored_.insert(line_);
   changes_.push_back(std::move(change));
 }

@@ -106,6 +106,8 @@ class ScenarioRun {
                                       std::to_string(node + 1), " differ in ",
                                       first_difference(first, view)));
     }
+    if (const std::string key = undeclared_document(first); !key.empty())
+      return crdt::Error("the document " + key + " has no declared kind");
     return backend_.confirmed().check(first);
   }
 

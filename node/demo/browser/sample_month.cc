@@ -5,6 +5,7 @@
 #include <nlohmann/json.hpp>
 #include <stdexcept>
 
+#include "node/core/reply_header.h"
 #include "node/demo/interpreter/samples.h"
 #include "node/demo/language/people.h"
 #include "node/engine/memory_store.h"
@@ -16,6 +17,7 @@
 #include "node/state/records.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/domain/oncall/contacts/provider.h"
+#include "slack/runtime/feature/documents.h"
 
 namespace node::cli {
 namespace {
@@ -126,10 +128,9 @@ class SampleCompany {
     const std::string url = call("POST", "/api/v1/sign-ins", {{"user", user}}).at("url");
     const HttpReply reply =
         send("POST", "/api/v1/session", {{"link", url.substr(url.rfind('/') + 1)}}, "");
-    for (const auto& [name, value] : reply.headers) {
-      if (name == "Set-Cookie") return value.substr(0, value.find(';'));
-    }
-    throw std::runtime_error("the sign-in has no cookie");
+    std::string cookie = cookie_set_by(reply);
+    if (cookie.empty()) throw std::runtime_error("the sign-in has no cookie");
+    return cookie;
   }
 
   void repair(const SampleProblem& problem, const std::string& incident) {
@@ -158,10 +159,11 @@ class SampleCompany {
 
 // The rest describes the sample peer, its settings and its sessions.
 bool is_sample_history(std::string_view key) {
-  constexpr std::array kPrefixes{"alert/a/", "alert/g/", "channel/", "history/",
-                                 "notice/",  "status/",  "tchannel/"};
-  return std::ranges::any_of(kPrefixes,
-                             [&](const char* prefix) { return key.starts_with(prefix); });
+  using namespace slack::documents;
+  constexpr std::array kKinds{&kGroupedAlert, &kAlertGroup, &kIncident,
+                              &kAlertHistory, &kNotices,    &kPublicIncident};
+  return key.starts_with(kActivityRecords) ||
+         std::ranges::any_of(kKinds, [&](const auto* kind) { return kind->has(key); });
 }
 
 nlohmann::json history_lines(Store& store) {

@@ -1,22 +1,15 @@
 #include "node/demo/interpreter/personas.h"
 
+#include "node/core/reply_header.h"
 #include "node/demo/interpreter/controls.h"
 #include "node/demo/interpreter/peer_admin.h"
 #include "node/demo/interpreter/persona_admin.h"
-#include "slack/base/text/ascii.h"
 #include "slack/fake/oauth.h"
 
 namespace node::cli {
 namespace {
 
 constexpr std::chrono::seconds kInvitedWithin{5};
-
-std::string reply_header(const HttpReply& reply, std::string_view name) {
-  for (const auto& [key, value] : reply.headers) {
-    if (slack::equal_ignoring_case(key, name)) return value;
-  }
-  return {};
-}
 
 crdt::Result<HttpReply> reply_with_status(int status, int peer, crdt::Result<HttpReply> reply) {
   if (!reply || reply->status == status) return reply;
@@ -69,10 +62,9 @@ crdt::Result<void> DemoPersonas::connect(int peer, const std::string& user) {
                                          id_of(user));
   });
   if (!callback) return callback.error();
-  const std::string cookie = reply_header(*link, "set-cookie");
   const HttpRequest request{.method = "GET",
                             .target = slack::fake::url_target(*callback),
-                            .cookie = cookie.substr(0, cookie.find(';'))};
+                            .cookie = cookie_set_by(*link)};
   const auto done = reply_with_status(200, peer, cluster_.send(peer, request));
   return done ? wait_for_queue(peer, user) : done.error();
 }

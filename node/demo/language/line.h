@@ -240,8 +240,6 @@ template <class... Kinds>
 // What earlier lines have declared.
 struct LineScope {
   int peers = kDemoPeers;  // The highest number, which can be that of a removed peer.
-  // The script has a line `peers`, so it is not from release 0.5.0 or earlier.
-  bool is_declared = false;
   Cast cast = sample_cast();
 };
 

@@ -113,19 +113,15 @@ ReadLine read_alert_line(VerbInput in) {
   AlertLine line{in.to};
   std::string_view after = in.rest;
   const std::string_view first = take_word(after);
-  const bool is_numbered = line.peer == 0 && crdt::parse_integer<int>(first);
-  if (is_numbered) {
+  if (line.peer == 0 && crdt::parse_integer<int>(first)) {
     const auto peer = parse_peer_number(first, in.scope.peers);
     if (!peer) return peer.error();
     line.peer = *peer;
     in.rest = after;
   }
-  // Up to release 0.5.0, all that followed "alert 1 firing" was the name.
-  const bool is_released_form = is_numbered && !in.scope.is_declared;
   after = in.rest;
-  std::string state(take_word(after));
-  if (!is_released_form) state = slack::to_lower(state);
-  if (!is_released_form && state == "resolve") state = "resolved";
+  std::string state = slack::to_lower(take_word(after));
+  if (state == "resolve") state = "resolved";
   const bool has_state = state == "firing" || state == "warning" || state == "resolved";
   if (has_state) {
     line.firing = state != "resolved";
@@ -133,8 +129,8 @@ ReadLine read_alert_line(VerbInput in) {
     if (line.is_warning) line.name = kDemoWarning;
     in.rest = after;
   }
-  if (!is_released_form) in.rest = in.rest.substr(0, in.rest.find("# "));
-  if (const std::size_t equals = in.rest.find('='); equals != in.rest.npos && !is_released_form) {
+  in.rest = in.rest.substr(0, in.rest.find("# "));
+  if (const std::size_t equals = in.rest.find('='); equals != in.rest.npos) {
     const std::size_t start = in.rest.find_last_of(" \t", equals) + 1;
     const auto labels = read_named_values(slack::to_valid_utf8(in.rest.substr(start)));
     if (!labels) return in.needs("put no space before =", "DiskFull service=db severity=warning");
@@ -144,7 +140,7 @@ ReadLine read_alert_line(VerbInput in) {
   }
   in.rest = slack::trim(in.rest);
   for (const char* late : {" firing", " warning", " resolved", " resolve"}) {
-    if (!is_released_form && !has_state && in.rest.ends_with(late))
+    if (!has_state && in.rest.ends_with(late))
       return in.needs("put the state before the name", "resolved DiskFull");
   }
   if (in.rest.size() > kDemoAlertNameMax) {

@@ -11,16 +11,15 @@ namespace node::cli {
 namespace {
 
 crdt::Result<DemoLine> check_scenario_line(std::string_view text, Situation& situation,
-                                           bool& has_tried_to_add,
                                            const SettingsReader& read_settings) {
   const bool may_fail = take_try(text);
   auto line = parse_demo_line(text, situation);
-  if (!line && has_tried_to_add) {
+  if (!line && situation.may_lack_newest_peer) {
     auto again = parse_demo_line(text, {.peers = situation.peers - 1});
     if (again && is_line<AddPeerLine>(*again)) return again;
   }
   if (!line) return line;
-  if (is_line<AddPeerLine>(*line)) has_tried_to_add = may_fail;
+  if (is_line<AddPeerLine>(*line)) situation.may_lack_newest_peer = may_fail;
   if (may_fail && is_line<PeersLine, BeginLine, FinallyLine>(*line))
     return crdt::Error("only a step can follow try");
   if (is_line<ExpectLine>(*line) && std::get<ExpectLine>(*line).wanted &&
@@ -51,7 +50,6 @@ crdt::Result<Scenario> parse_scenario(std::string_view bytes, const SettingsRead
   if (!decoded) return decoded.error();
   Scenario scenario;
   Situation situation;
-  bool has_tried_to_add = false;  // The newest peer may have to be added again.
   std::chrono::milliseconds slept{0};
   std::istringstream in(*decoded);
   const char ending = decoded->find('\n') == std::string::npos ? '\r' : '\n';
@@ -60,7 +58,7 @@ crdt::Result<Scenario> parse_scenario(std::string_view bytes, const SettingsRead
       return crdt::Error("a scenario has at most " + std::to_string(kScenarioLinesMax) + " lines");
     if (text.ends_with('\r')) text.pop_back();
     const int number = static_cast<int>(scenario.lines.size()) + 1;
-    const auto line = check_scenario_line(text, situation, has_tried_to_add, read_settings);
+    const auto line = check_scenario_line(text, situation, read_settings);
     if (!line) return failure_at(number, text, line.error());
     if (const auto* sleep = std::get_if<SleepLine>(&*line)) slept += sleep->time;
     if (slept > kScenarioLengthMax) {

@@ -38,7 +38,7 @@ struct SituationChange {
   Done operator()(const auto&) const { return {}; }
 
   Done operator()(const PeersLine& line) const {
-    if (now.section != Situation::Section::kHead || std::exchange(now.is_declared, true))
+    if (now.section != Situation::Section::kHead || std::exchange(now.has_peers, true))
       return crdt::Error("write peers once, before the first step; later, use add peer");
     now.peers = line.count;
     return {};
@@ -57,15 +57,14 @@ struct SituationChange {
     return (*this)(HealLine{});
   }
 
-  // Scripts for release 0.5.0 may repeat a cut or an outage.
   Done operator()(const CutLine& line) const {
-    if (set_links(line.links, &LinkSituation::is_cut, true) || !now.is_declared) return {};
+    if (set_links(line.links, &LinkSituation::is_cut, true)) return {};
     return changes_nothing("nothing passes there already");
   }
 
   Done operator()(const OutageLine& line) const {
     const bool is_repeat = std::exchange(now.is_slack_down, line.down) && line.down;
-    return is_repeat && now.is_declared ? changes_nothing("Slack is down already") : Done();
+    return is_repeat ? changes_nothing("Slack is down already") : Done();
   }
 
   Done operator()(const HealLine& line) const {

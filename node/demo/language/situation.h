@@ -31,8 +31,10 @@ struct Situation : LineScope {
   enum class Section { kHead, kSteps, kFinally };
 
   Section section = Section::kHead;
+  bool has_peers = false;
   bool has_begin = false;
   bool is_slack_down = false;
+  bool may_lack_newest_peer = false;  // `try` has added it, so it may have to be added again.
 
   [[nodiscard]] PeerSituation& peer(int number) { return peers_.at(number); }
   [[nodiscard]] const PeerSituation& peer(int number) const { return peers_.at(number); }

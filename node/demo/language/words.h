@@ -11,13 +11,7 @@
 
 namespace node::cli {
 
-// Removes the first word from `text` and returns it. REQUIRES that `text` starts with no space.
-inline std::string_view take_word(std::string_view& text) {
-  const std::size_t end = text.find_first_of(" \t");
-  const std::string_view word = text.substr(0, end);
-  text = end == std::string_view::npos ? std::string_view() : slack::trim(text.substr(end));
-  return word;
-}
+using slack::take_word;
 
 // Removes the first word if it is `keyword`, in any case.
 inline bool take_keyword(std::string_view& text, std::string_view keyword) {

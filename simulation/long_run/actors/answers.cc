@@ -150,7 +150,7 @@ Answers::Effect Answers::command_incident(const Event& event) {
   const std::vector<ListedAlert> alerts = list_alerts(peer_);
   const ListedAlert* listed = find_alert(alerts, ledger_.story.subject_of(event.what));
   std::string incident = listed == nullptr ? "" : listed->incident;
-  for (const Answer& answer : ledger_.known.alerts.at(event.what).answers) {
+  for (const GivenAnswer& answer : ledger_.known.alerts.at(event.what).answers) {
     if (event.with == "reopen" && !answer.incident.empty()) incident = answer.incident;
   }
   if (incident.empty()) return {};
@@ -180,23 +180,23 @@ Answers::Effect Answers::command_incident(const Event& event) {
 void Answers::record(const Event& event, const Effect& effect) {
   const Time now = peer_.now();
   const std::string verb = verb_of(event);
-  Answer answer{.who = event.who,
-                .at = now,
-                .length = ledger_.intent.mute_after_resolve,
-                .is_for_all_policies = effect.is_for_all_policies,
-                .was_promised = says(effect.reply, "Nobody else will be paged")};
-  if (verb == "snooze" || verb == "cancel") answer.kind = Answer::Kind::kSnooze;
+  GivenAnswer answer{.who = event.who,
+                     .at = now,
+                     .length = ledger_.intent.mute_after_resolve,
+                     .is_for_all_policies = effect.is_for_all_policies,
+                     .was_promised = says(effect.reply, "Nobody else will be paged")};
+  if (verb == "snooze" || verb == "cancel") answer.kind = GivenAnswer::Kind::kSnooze;
   if (verb == "snooze")
     answer.length = crdt::parse_duration(event.with.substr(verb.size())).value_or(0ms);
-  if (verb == "resolve") answer.kind = Answer::Kind::kClosure;
+  if (verb == "resolve") answer.kind = GivenAnswer::Kind::kClosure;
   if (verb == "resolve") answer.incident = effect.incident;
   for (const Target& target : effect.targets) {
     AlertFacts& alert = ledger_.known.alerts.at(target.problem);
-    for (Answer& earlier : alert.answers) earlier.worked_at = now;
+    for (GivenAnswer& earlier : alert.answers) earlier.worked_at = now;
     answer.version = target.version;
     answer.is_sure =
         target.is_sure && alert.is_firing && target.version.firing == alert.version.firing;
-    if (verb == "ack" || answer.kind != Answer::Kind::kAcknowledgement) {
+    if (verb == "ack" || answer.kind != GivenAnswer::Kind::kAcknowledgement) {
       ledger_.add_answer(target.problem, answer);
     } else if (verb == "unack" || verb == "escalate" || verb == "reassign") {
       if (answer.is_sure && answer.is_for_all_policies) alert.answers.clear();
@@ -205,10 +205,10 @@ void Answers::record(const Event& event, const Effect& effect) {
   }
   if (verb != "reopen" || effect.incident.empty()) return;
   for (auto& [problem, alert] : ledger_.known.alerts) {
-    const auto is_undone = [&](const Answer& one) { return one.incident == effect.incident; };
+    const auto is_undone = [&](const GivenAnswer& one) { return one.incident == effect.incident; };
     if (!says(effect.reply, "eopened") || std::erase_if(alert.answers, is_undone) == 0) continue;
     alert.touched_at = now;
-    for (Answer& earlier : alert.answers) earlier.worked_at = now;
+    for (GivenAnswer& earlier : alert.answers) earlier.worked_at = now;
   }
 }
 

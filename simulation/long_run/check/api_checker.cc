@@ -13,8 +13,8 @@ namespace {
 // Whether the person has given such an answer, with the end that the API states.
 bool is_by_answer(const ListedAlert& listed, const AlertFacts& alert, const std::string& by) {
   const bool is_acknowledged = listed.reason == "acknowledged";
-  return std::ranges::any_of(alert.answers, [&](const Answer& answer) {
-    if (answer.who != by || is_acknowledged != (answer.kind == Answer::Kind::kAcknowledgement))
+  return std::ranges::any_of(alert.answers, [&](const GivenAnswer& answer) {
+    if (answer.who != by || is_acknowledged != (answer.kind == GivenAnswer::Kind::kAcknowledgement))
       return false;
     return is_acknowledged ||
            (listed.until && std::chrono::abs(*listed.until - answer.at - answer.length) < 2s);
@@ -22,8 +22,8 @@ bool is_by_answer(const ListedAlert& listed, const AlertFacts& alert, const std:
 }
 
 bool may_have_lapsed(const AlertFacts& alert, const Ledger& ledger, Time now) {
-  return std::ranges::any_of(alert.answers, [&](const Answer& one) {
-    return one.kind == Answer::Kind::kAcknowledgement &&
+  return std::ranges::any_of(alert.answers, [&](const GivenAnswer& one) {
+    return one.kind == GivenAnswer::Kind::kAcknowledgement &&
            now >=
                std::min(one.at + ledger.extremes.ack_timeout_min, ledger.staff.leaves_at(one.who));
   });

@@ -5,8 +5,8 @@
 namespace simulation::long_run {
 namespace {
 
-bool acknowledgement_covers(const Answer& answer, const AlertFacts& alert, const Ledger& ledger,
-                            Time now) {
+bool acknowledgement_covers(const GivenAnswer& answer, const AlertFacts& alert,
+                            const Ledger& ledger, Time now) {
   const Version& seen = answer.version;
   const bool is_flapping =
       seen.series == alert.version.series && std::max(alert.flaps, alert.group_flaps) >= 2;
@@ -60,13 +60,13 @@ bool is_no_longer_reported(const AlertFacts& alert, const Sender& sender, Time n
 bool is_answered(const AlertFacts& alert, const Ledger& ledger, Time now) {
   bool was_closed = false;  // That ends the earlier acknowledgements.
   for (auto answer = alert.answers.rbegin(); answer != alert.answers.rend(); ++answer) {
-    if (answer->kind == Answer::Kind::kAcknowledgement) {
+    if (answer->kind == GivenAnswer::Kind::kAcknowledgement) {
       if (!was_closed && acknowledgement_covers(*answer, alert, ledger, now)) return true;
       continue;
     }
     if (now < answer->at + answer->length && alert.route.rank >= answer->version.highest)
       return true;
-    if (answer->kind != Answer::Kind::kClosure) continue;
+    if (answer->kind != GivenAnswer::Kind::kClosure) continue;
     if (alert.reported_at <= answer->at) return true;
     was_closed |= answer->is_sure;
   }

@@ -37,8 +37,8 @@ Time expected_at(const nlohmann::json& heartbeat, Time beat) {
 }
 
 bool is_closed_since_report(const AlertFacts& alert) {
-  return std::ranges::any_of(alert.answers, [&](const Answer& one) {
-    return one.kind == Answer::Kind::kClosure && one.at >= alert.reported_at;
+  return std::ranges::any_of(alert.answers, [&](const GivenAnswer& one) {
+    return one.kind == GivenAnswer::Kind::kClosure && one.at >= alert.reported_at;
   });
 }
 
@@ -74,8 +74,8 @@ void Ledger::route(AlertFacts& alert, Time at) const {
   alert.route_now = alert.route.has_hours ? route_at(alert, at) : alert.route;
   for (const std::string& policy : alert.route.policies) {
     if (!alert.policies.insert(policy).second) continue;
-    for (Answer& answer : alert.answers)
-      answer.is_for_all_policies &= answer.kind == Answer::Kind::kClosure;
+    for (GivenAnswer& answer : alert.answers)
+      answer.is_for_all_policies &= answer.kind == GivenAnswer::Kind::kClosure;
   }
   alert.version.rank = alert.route.rank;
   alert.version.highest = std::min(alert.version.highest, alert.route.rank);
@@ -89,8 +89,8 @@ void Ledger::note_gap(AlertFacts& alert, Time at) const {
   if (alert.kind != Kind::kEvents || !alert.is_firing || gap < kEventRecursAfter - 1min) return;
   if (gap > kEventRecursAfter + 1min) alert.recurred_at = at;
   alert.touched_at = at;
-  for (Answer& answer : alert.answers)
-    answer.is_sure &= answer.kind != Answer::Kind::kAcknowledgement;
+  for (GivenAnswer& answer : alert.answers)
+    answer.is_sure &= answer.kind != GivenAnswer::Kind::kAcknowledgement;
 }
 
 void Ledger::note_round(const std::string& problem, Time at) {
@@ -155,7 +155,7 @@ void Ledger::join_group(const std::string& problem, Time at) {
     if (!other.is_firing) continue;
     alert.touched_at = other.touched_at = at;
     // The page for the new problem goes on if that recovers, and then rings for the others.
-    for (Answer& answer : other.answers) answer.is_sure &= &other == &alert;
+    for (GivenAnswer& answer : other.answers) answer.is_sure &= &other == &alert;
   }
 }
 
@@ -190,7 +190,7 @@ void Ledger::report(const std::string& problem, const std::string& severity,
   }
   note_gap(alert, at);
   if (alert.may_have_expired) {
-    for (Answer& answer : alert.answers) answer.is_sure = false;
+    for (GivenAnswer& answer : alert.answers) answer.is_sure = false;
     for (auto& [responder, told] : alert.told) told.is_alone = false;
   }
   // Muster may have kept it open for those whom it has just tried.
@@ -289,15 +289,17 @@ std::vector<std::string> Ledger::note_message(const Message& message, const std:
   return named;
 }
 
-void Ledger::add_answer(const std::string& problem, Answer answer) {
+void Ledger::add_answer(const std::string& problem, GivenAnswer answer) {
   AlertFacts& alert = known.alerts.at(problem);
 
-  if (answer.is_sure && alert.covers_all_policies(answer) && answer.kind == Answer::Kind::kSnooze) {
-    std::erase_if(alert.answers,
-                  [](const Answer& one) { return one.kind == Answer::Kind::kAcknowledgement; });
+  if (answer.is_sure && alert.covers_all_policies(answer) &&
+      answer.kind == GivenAnswer::Kind::kSnooze) {
+    std::erase_if(alert.answers, [](const GivenAnswer& one) {
+      return one.kind == GivenAnswer::Kind::kAcknowledgement;
+    });
   }
-  for (Answer& earlier : alert.answers) earlier.is_sure = false;
-  if (answer.kind == Answer::Kind::kClosure) {
+  for (GivenAnswer& earlier : alert.answers) earlier.is_sure = false;
+  if (answer.kind == GivenAnswer::Kind::kClosure) {
     for (auto& [responder, told] : alert.told) told.is_alone = false;
   }
   if (alert.answers.size() == kAnswersKept) alert.answers.erase(alert.answers.begin());
@@ -310,7 +312,7 @@ void Ledger::add_answer(const std::string& problem, Answer answer) {
 
 void Ledger::unsettle(const std::string& problem, Time at) {
   AlertFacts& alert = known.alerts.at(problem);
-  for (Answer& answer : alert.answers) answer.is_sure = false;
+  for (GivenAnswer& answer : alert.answers) answer.is_sure = false;
   alert.is_steered = true;
   alert.touched_at = at;
 }

@@ -33,7 +33,7 @@ struct Version {
   bool is_urgent = false;
 };
 
-struct Answer {
+struct GivenAnswer {
   enum class Kind { kAcknowledgement, kSnooze, kClosure };
 
   Kind kind = Kind::kAcknowledgement;
@@ -115,14 +115,14 @@ struct AlertFacts {
   std::optional<Promise> first_suspect{};
 
   std::map<std::string, Told> told{};  // By responder.
-  std::vector<Answer> answers{};       // The oldest first.
+  std::vector<GivenAnswer> answers{};  // The oldest first.
 
   // An edit has unmuted it since, and its sender will say whether it still fires.
   [[nodiscard]] bool awaits_report() const { return kind == Kind::kRepeats && was_muted; }
   [[nodiscard]] bool has_sure_route() const {
     return possible_policies.empty() && route_now.policies == route.policies;
   }
-  [[nodiscard]] bool covers_all_policies(const Answer& answer) const {
+  [[nodiscard]] bool covers_all_policies(const GivenAnswer& answer) const {
     return answer.is_for_all_policies || policies.size() <= 1;
   }
 };
@@ -163,7 +163,7 @@ class Ledger {
   // `named` are the problems_in() its text. Returns all problems that it may be about.
   std::vector<std::string> note_message(const Message& message, const std::string& recipient,
                                         std::vector<std::string> named);
-  void add_answer(const std::string& problem, Answer answer);
+  void add_answer(const std::string& problem, GivenAnswer answer);
   // For a command that may have ended the alert's answers, or passed it on.
   void unsettle(const std::string& problem, Time at);
 

@@ -16,9 +16,9 @@ constexpr std::chrono::minutes kShortPause{2};
 
 std::string ago(Time then, Time now) { return crdt::duration_text(now - then) + " ago"; }
 
-std::string past_tense_of(Answer::Kind kind) {
-  if (kind == Answer::Kind::kAcknowledgement) return " acknowledged it ";
-  return kind == Answer::Kind::kSnooze ? " snoozed it " : " closed it ";
+std::string past_tense_of(GivenAnswer::Kind kind) {
+  if (kind == GivenAnswer::Kind::kAcknowledgement) return " acknowledged it ";
+  return kind == GivenAnswer::Kind::kSnooze ? " snoozed it " : " closed it ";
 }
 
 }  // namespace
@@ -86,10 +86,11 @@ RingChecker::Objected RingChecker::object_by_sender(const std::string& problem, 
                          alert.touched_at, ledger_.impaired_until});
   // The end of a snooze promises a page, which waits for the service's hours.
   const auto& hours = alert.route.urgent_hours;
-  for (const Answer& answer : alert.answers) {
+  for (const GivenAnswer& answer : alert.answers) {
     const Time end = answer.at + answer.length;
-    since = std::max(
-        since, hours && answer.kind == Answer::Kind::kSnooze ? next_opening(*hours, end) : end);
+    since = std::max(since, hours && answer.kind == GivenAnswer::Kind::kSnooze
+                                ? next_opening(*hours, end)
+                                : end);
   }
   if (at < since + time_to_finish()) return std::nullopt;
   return {{Promise::kStaleAlertIsSilent, "its sender, which repeats every " +
@@ -132,8 +133,8 @@ RingChecker::Objected RingChecker::object_by_configuration(const AlertFacts& ale
 
 RingChecker::Objected RingChecker::object_by_answer(const AlertFacts& alert, Time at) const {
   if (alert.answers.empty() || !alert.answers.back().is_sure) return std::nullopt;
-  const Answer& answer = alert.answers.back();
-  const bool is_acknowledgement = answer.kind == Answer::Kind::kAcknowledgement;
+  const GivenAnswer& answer = alert.answers.back();
+  const bool is_acknowledgement = answer.kind == GivenAnswer::Kind::kAcknowledgement;
   const Time end = is_acknowledgement ? std::min(answer.at + ledger_.extremes.ack_timeout_min,
                                                  ledger_.staff.leaves_at(answer.who))
                                       : answer.at + answer.length;
@@ -144,7 +145,7 @@ RingChecker::Objected RingChecker::object_by_answer(const AlertFacts& alert, Tim
   const std::string what = answer.who + past_tense_of(answer.kind) + ago(answer.at, at);
   const bool is_whole = alert.covers_all_policies(answer);
   const bool is_same = answer.version.firing == alert.version.firing;
-  if (is_whole && (is_same || answer.kind == Answer::Kind::kSnooze))
+  if (is_whole && (is_same || answer.kind == GivenAnswer::Kind::kSnooze))
     return {{alert.route.rings() ? Promise::kAnswerHolds : Promise::kQuietAlertDoesNotRing, what}};
   if (is_same && answer.was_promised && ledger_.changed_at < answer.at)
     return {{Promise::kReplyIsTrue, what + ", and read that nobody else will be paged"}};

@@ -42,7 +42,9 @@ class SelfChecker {
   Rota& rota_;
   Verdict& verdict_;
   std::map<Cause, std::set<Time>> causes_;
-  std::map<std::string, std::deque<Time>> recent_uses_;  // Texts and calls, by contact.
+  // Texts and calls, by contact. Failed ones count too, so this says when a cap may be reached.
+  // ReachChecker counts the delivered ones, for when it surely is.
+  std::map<std::string, std::deque<Time>> recent_uses_;
   std::set<std::pair<std::string, Time>> checked_;
 };
 

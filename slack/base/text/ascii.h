@@ -30,4 +30,12 @@ constexpr std::string_view trim(std::string_view text) {
   return text.empty() ? text : text.substr(text.find_first_not_of(kBlank));
 }
 
+// Returns the first word, and removes it from `text` with the blanks after it. REQUIRES that `text`
+// starts with no blank.
+constexpr std::string_view take_word(std::string_view& text) {
+  const std::string_view word = text.substr(0, text.find_first_of(" \t"));
+  text = trim(text.substr(word.size()));
+  return word;
+}
+
 }  // namespace slack

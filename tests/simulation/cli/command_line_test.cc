@@ -84,13 +84,12 @@ TEST_F(CommandLine, RunsOneSeedAndPrintsASummary) {
   EXPECT_THAT(run.output, HasSubstr("1 seed, 0 failed"));
 }
 
-TEST_F(CommandLine, ListsUnreachedCoveragePointsAndFailsUnderBothNamesOfTheFlag) {
-  for (const char* flag : {"--every-coverage-point", "--every-mark"}) {
-    const Ended run = ran({"--seed", "7", "--minutes", "0.5", "--faults", "none", flag});
-    EXPECT_EQ(run.code, kInvalid) << run.output;
-    EXPECT_THAT(run.output, HasSubstr("never reached: a node crashed within a batch\n"));
-    EXPECT_THAT(run.output, Not(HasSubstr("never reached: a command was answered\n")));
-  }
+TEST_F(CommandLine, ListsUnreachedCoveragePointsAndFails) {
+  const Ended run =
+      ran({"--seed", "7", "--minutes", "0.5", "--faults", "none", "--every-coverage-point"});
+  EXPECT_EQ(run.code, kInvalid) << run.output;
+  EXPECT_THAT(run.output, HasSubstr("never reached: a node crashed within a batch\n"));
+  EXPECT_THAT(run.output, Not(HasSubstr("never reached: a command was answered\n")));
 }
 
 TEST_F(CommandLine, RunsOnTheProductionStore) {
@@ -142,12 +141,11 @@ TEST_F(CommandLine, RejectsInvalidArgumentsWithExitCodeTwo) {
       {"--shrink", "--json"},
       {"--plan", "--twice"},
       {"--plan", "--coverage"},
-      {"--plan", "--marks"},
       {"--all-features", "--store", "memory"},
       {"--replay-bugs", in_folder(""), "--every-check"},
       {"--against", "/etc/passwd"},
-      {"--plant", "no-such-bug"},
-      {"--plant", "canary", "--shrink", "--test", in_folder("some_test.cc")},
+      {"--inject", "no-such-bug"},
+      {"--inject", "canary", "--shrink", "--test", in_folder("some_test.cc")},
       {"--seed", "-1"},
       {"--replay", in_folder("")},
       {"--test", in_folder("some_test.cc")}};
@@ -175,8 +173,8 @@ TEST_F(CommandLine, LeavesNoEmptyOutputFile) {
 }
 
 TEST_F(CommandLine, ListsInjectedBugsAndNamesTheBuildThatHasThem) {
-  EXPECT_THAT(ran({"--list-planted"}).output, HasSubstr("canary (node): changes are answered"));
-  const Ended run = ran({"--plant", "canary", "--seed", "1", "--minutes", "1"});
+  EXPECT_THAT(ran({"--list-bugs"}).output, HasSubstr("canary (node): changes are answered"));
+  const Ended run = ran({"--inject", "canary", "--seed", "1", "--minutes", "1"});
 #ifdef MUSTER_PLANTED
   EXPECT_EQ(run.code, kInvalid) << run.output;
   EXPECT_THAT(run.output, HasSubstr(" --minutes 1 --inject canary\n"));

@@ -61,7 +61,7 @@ class ThreeNodes : public testing::Test {
 TEST_F(ThreeNodes, LinkAndReplicateACommand) {
   EXPECT_TRUE(cluster->network().linked(0, 1));
   EXPECT_EQ(slack::fake::SlackWorkspace::classify_reply(200, ask(0, "add disk full")),
-            slack::fake::Answer::kChanged);
+            slack::fake::ReplyKind::kChanged);
   for (NodeIndex node = 0; node < 3; ++node) EXPECT_EQ(documents(node), 1u);
 }
 
@@ -115,7 +115,7 @@ TEST_F(ThreeNodes, AnEmptyDiskIsFilledByTheOthers) {
 TEST_F(ThreeNodes, AClockTenYearsAheadRejectsSignaturesOnlyOnItsNode) {
   cluster->machine(0).clock().jump(std::chrono::hours(24 * 3653));
   EXPECT_EQ(slack::fake::SlackWorkspace::classify_reply(401, ask(0, "add disk full")),
-            slack::fake::Answer::kRefused);
+            slack::fake::ReplyKind::kRefused);
   EXPECT_EQ(documents(0), 0u);
   ask(1, "add disk full");
   EXPECT_EQ(documents(0), 1u);

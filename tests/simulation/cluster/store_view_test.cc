@@ -42,6 +42,13 @@ TEST(FirstDifference, NamesTheKindOfAMissingRecord) {
   EXPECT_EQ(first_difference(more, holding("a")), "a request record");
 }
 
+TEST(UndeclaredDocument, IsOneWithoutAKind) {
+  StoreView view = holding("a");
+  EXPECT_EQ(undeclared_document(view), "");
+  view.documents["channels/T1"] = {};
+  EXPECT_EQ(undeclared_document(view), "channels/T1");
+}
+
 TEST(FirstDifference, IsEmptyForEqualStores) {
   EXPECT_EQ(first_difference(holding("a"), holding("a")), "");
 }

@@ -44,7 +44,7 @@ std::optional<Check> failed_peer_check(node::Store& store, std::string_view stat
 TEST(FaultyPeers, FailARunThatAccusesACorrectPeer) {
   node::MemoryStore store;
   EXPECT_EQ(failed_peer_check(store, R"({"peers":[{"name":"b"}]})"), std::nullopt);
-  EXPECT_EQ(failed_peer_check(store, R"({"peers":[{"name":"b","lies":1}]})"),
+  EXPECT_EQ(failed_peer_check(store, R"({"peers":[{"name":"b","protocol_violations":1}]})"),
             Check::kCorrectPeerIsNotBlamed);
 }
 

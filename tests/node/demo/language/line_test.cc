@@ -47,15 +47,12 @@ TEST(DemoLine, ALineWithoutAPeerIsForTheBalancer) {
   }
 }
 
-TEST(DemoLine, AnAlertHasLabelsExceptInTheFormOfEarlierReleases) {
+TEST(DemoLine, AnAlertHasLabels) {
   const std::map<std::string, std::string> labels{{"service", "db"}, {"team", "data platform"}};
   const auto line = parsed<AlertLine>("2> alert Disk full service=db team=\"data platform\"");
   EXPECT_EQ(line.name, "Disk full");
   EXPECT_EQ(line.labels, labels);
-  EXPECT_EQ(parsed<AlertLine>("alert 2 load=5").name, "load=5");
-  EXPECT_EQ(
-      std::get<AlertLine>(*parse_demo_line("alert 2 load=5", {.is_declared = true})).labels.size(),
-      1U);
+  EXPECT_EQ(parsed<AlertLine>("alert 2 load=5").labels.size(), 1U);
 }
 
 TEST(DemoLine, FaultsAndTimes) {

@@ -71,8 +71,9 @@ TEST(ScenarioFile, LaterLinesKnowNewPeersAndPeople) {
   EXPECT_EQ(verdict("kill 1\ntry 1> /ir\nexpect down"), "accepted");
 }
 
-TEST(ScenarioFile, AScriptOfAnEarlierReleaseMayRepeatAFault) {
-  EXPECT_EQ(verdict("heal\ncut 1 2\ncut 2 1\nslack up\nslack down\nslack down"), "accepted");
+TEST(ScenarioFile, RefusesARepeatedFaultWithoutALinePeers) {
+  for (const char* text : {"cut 1 2\ncut 2 1", "slack down\nslack down"})
+    EXPECT_THAT(verdict(text), testing::HasSubstr("change nothing")) << text;
 }
 
 // Returns what each line is and does.
