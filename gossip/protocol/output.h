@@ -18,7 +18,7 @@ struct Send {
 
 enum class Severity { kInfo, kWarning };
 
-struct Notice {
+struct LogLine {
   Severity severity = Severity::kInfo;
   std::string text;
   NoticeCode code = NoticeCode::kNone;
@@ -36,7 +36,7 @@ struct Output {
   std::vector<Send> sends;
   std::vector<LinkId> closes;
   std::vector<std::string> dials;  // Addresses; see also gossip/protocol/seed_dial.h.
-  std::vector<Notice> notices;
+  std::vector<LogLine> notices;
 };
 
 }  // namespace gossip

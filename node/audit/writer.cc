@@ -48,7 +48,7 @@ AuditEntry AuditWriter::entry(const slack::AuditEvent& event, crdt::WallTime now
   return entry;
 }
 
-Notice AuditWriter::log_line(const AuditEntry& entry) const {
+LogLine AuditWriter::log_line(const AuditEntry& entry) const {
   return {Level::kInfo, request_, audit_log_line(entry)};
 }
 

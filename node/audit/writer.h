@@ -27,7 +27,7 @@ class AuditWriter {
   // Returns the entry for the next change that `repository` applies. Add its record to that change.
   [[nodiscard]] AuditEntry entry(const slack::AuditEvent& event, crdt::WallTime now,
                                  const crdt::ReadView& repository) const;
-  [[nodiscard]] Notice log_line(const AuditEntry& entry) const;
+  [[nodiscard]] LogLine log_line(const AuditEntry& entry) const;
 
   // Stores, pushes and logs an entry as a change of its own, and returns its log row. Unlike other
   // changes, this is allowed on a peer that is joining or catching up.

@@ -97,14 +97,14 @@ struct PostCall {
 enum class Level { kDebug, kInfo, kWarning, kError };
 
 // A log line.
-struct Notice {
+struct LogLine {
   Level level = Level::kInfo;
   Uuid request;  // The request that it belongs to, or zero.
   std::string text;
   gossip::NoticeCode code = gossip::NoticeCode::kNone;
-  std::string document{};  // As in gossip::Notice.
+  std::string document{};  // As in gossip::LogLine.
 
-  bool operator==(const Notice&) const = default;
+  bool operator==(const LogLine&) const = default;
 };
 
 struct Effects {
@@ -117,7 +117,7 @@ struct Effects {
   std::vector<PictureCall> pictures;
   std::vector<PostCall> posts;
   std::vector<slack::Sample> samples;
-  std::vector<Notice> notices;
+  std::vector<LogLine> notices;
   // All granted tokens, if they have changed. The admin listener accepts large bodies from them.
   std::optional<std::vector<AdminToken>> granted;
   bool new_epoch = false;  // Asks the Driver to replace the Replica after performing these effects.

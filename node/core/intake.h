@@ -19,7 +19,7 @@ class Intake {
   virtual Uuid next_uuid() = 0;
 
   // Writes a log line without involving the Replica.
-  virtual void note(Notice notice) = 0;
+  virtual void note(LogLine notice) = 0;
 };
 
 }  // namespace node

@@ -40,7 +40,7 @@ struct ReplicaConfig {
   std::string previous_signing_secret;   // Also accepted, unless it is empty.
   bool draining = false;                 // Has the same effect as the event Draining.
   std::vector<AdminToken> admin_tokens;  // This peer's local tokens.
-  bool debug_notices = false;            // Enables a Notice of Level::kDebug for each change.
+  bool debug_notices = false;            // Enables a LogLine of Level::kDebug for each change.
   gossip::Config gossip;
   // How long a reply waits for every live peer to hold the change durably, so that the next request
   // finds it on any peer. 25 ms is below what a person notices; 0 replies at once.

@@ -15,21 +15,22 @@ namespace {
 using nlohmann::json;
 
 // Returns null, and adds a note, if Muster has no such contact.
-json contact_for(Entry& entry, const Notice& notice) {
-  const bool rings = notice.kind == "sms" || notice.kind == "voice";
-  if (!rings && notice.kind != "email" && notice.kind != "slack") {
-    entry.note("Notifications by " + slack::quote_typed(notice.kind) +
+json contact_for(Entry& entry, const Notification& notification) {
+  const bool rings = notification.kind == "sms" || notification.kind == "voice";
+  if (!rings && notification.kind != "email" && notification.kind != "slack") {
+    entry.note("Notifications by " + slack::quote_typed(notification.kind) +
                " cannot be carried over. Add a contact such as `ntfy`, `pushover` or `telegram`.");
     return nullptr;
   }
-  if (rings && notice.address.empty()) {
-    entry.note("The API gives no phone number. Add a contact such as {" + notice.kind +
+  if (rings && notification.address.empty()) {
+    entry.note("The API gives no phone number. Add a contact such as {" + notification.kind +
                ": \"+15005550001\"}, or have the person add it in the console.");
     return nullptr;
   }
-  json contact{{notice.kind, notice.kind == "slack" ? json(true) : json(notice.address)}};
-  if (notice.after.count() > 0) contact["after"] = crdt::compact_duration(notice.after);
-  if (rings && notice.is_for_quiet_pages) contact["urgent_only"] = false;
+  json contact{
+      {notification.kind, notification.kind == "slack" ? json(true) : json(notification.address)}};
+  if (notification.after.count() > 0) contact["after"] = crdt::compact_duration(notification.after);
+  if (rings && notification.is_for_quiet_pages) contact["urgent_only"] = false;
   return contact;
 }
 
@@ -57,27 +58,27 @@ void put_person(Entry& entry, Person person) {
     if (!text.empty())
       keep_if_valid(entry, value, std::move(changed), std::string("`") + key + '`');
   }
-  for (Notice& notice : person.notices) {
-    if (notice.kind != "push" || person.mobile.empty()) continue;
+  for (Notification& notification : person.notifications) {
+    if (notification.kind != "push" || person.mobile.empty()) continue;
     entry.note(
         "The product's own app does not work with Muster, so a text takes the place of each urgent "
         "push. For pushes, add an `ntfy` or `pushover` contact.");
-    if (!notice.is_for_quiet_pages) notice = {"sms", person.mobile, notice.after};
+    if (!notification.is_for_quiet_pages) notification = {"sms", person.mobile, notification.after};
   }
-  std::erase_if(person.notices, [&](const Notice& notice) {
-    return notice.kind == "push" && !person.mobile.empty();
+  std::erase_if(person.notifications, [&](const Notification& notification) {
+    return notification.kind == "push" && !person.mobile.empty();
   });
-  const auto identity = [](const Notice& one) {
+  const auto identity = [](const Notification& one) {
     return std::tie(one.after, one.kind, one.address);
   };
-  std::ranges::sort(person.notices, {}, [&](const Notice& one) {
+  std::ranges::sort(person.notifications, {}, [&](const Notification& one) {
     return std::pair(identity(one), !one.is_for_quiet_pages);
   });
-  const Notice* previous = nullptr;
-  for (const Notice& notice : person.notices) {
-    if (previous != nullptr && identity(*previous) == identity(notice)) continue;
-    previous = &notice;
-    const json contact = contact_for(entry, notice);
+  const Notification* previous = nullptr;
+  for (const Notification& notification : person.notifications) {
+    if (previous != nullptr && identity(*previous) == identity(notification)) continue;
+    previous = &notification;
+    const json contact = contact_for(entry, notification);
     if (contact.is_null()) continue;
     json changed = value;
     changed["contacts"].push_back(contact);

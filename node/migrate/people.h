@@ -10,7 +10,7 @@
 namespace node::migrate {
 
 // One of a person's notification rules.
-struct Notice {
+struct Notification {
   std::string kind;     // "email", "sms", "voice", "slack", "push", or the name of another.
   std::string address;  // Empty if the API does not tell.
   std::chrono::seconds after{0};
@@ -23,7 +23,7 @@ struct Person {
   std::string zone;
   std::string slack{};
   std::string mobile{};  // A number for texts, which take the place of pushes.
-  std::vector<Notice> notices{};
+  std::vector<Notification> notifications{};
 };
 
 void put_person(Entry& entry, Person person);

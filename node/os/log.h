@@ -49,7 +49,7 @@ class Log {
 
   [[nodiscard]] bool writes(Level level) const;
   void write(Level level, std::string_view text, const Uuid& request = {});
-  void write(const Notice& notice) { write(notice.level, notice.text, notice.request); }
+  void write(const LogLine& notice) { write(notice.level, notice.text, notice.request); }
   // Writes an info line regardless of the configured level.
   void announce(std::string_view text);
 

@@ -215,7 +215,7 @@ class Replica::Impl {
     }
     for (const gossip::LinkId link : output.closes) core_.effects.closes.push_back({link});
     for (std::string& address : output.dials) core_.effects.dials.push_back({std::move(address)});
-    for (gossip::Notice& notice : output.notices) {
+    for (gossip::LogLine& notice : output.notices) {
       const bool warning = notice.severity == gossip::Severity::kWarning;
       if (warning) ++core_.counters.peer_warnings;
       core_.effects.notices.push_back({warning ? Level::kWarning : Level::kInfo, Uuid{},

@@ -334,7 +334,7 @@ void Server::perform(Effects&& effects) {
   for (const LinkClose& close : effects.closes) peers_->close(close.link);
   for (const Dial& dial : effects.dials) peers_->dial(dial.address);
   outbound_->perform(effects);
-  for (const Notice& notice : effects.notices) log_.write(notice);
+  for (const LogLine& notice : effects.notices) log_.write(notice);
 }
 
 void Server::drop_links() { peers_->drop_links(); }

@@ -80,7 +80,7 @@ class Server final : private Performer, private Intake {
   ExchangeId next_exchange() override { return {++exchanges_}; }
   gossip::LinkId next_link() override { return {++links_}; }
   Uuid next_uuid() override;
-  void note(Notice notice) override { log_.write(notice); }
+  void note(LogLine notice) override { log_.write(notice); }
 
   [[nodiscard]] crdt::Result<void> listen(const Config& config);
   [[nodiscard]] crdt::Result<void> open_socket_mode(const Config& config);

@@ -217,7 +217,7 @@ void ReplicaCluster::perform(Node& node, node::Effects effects) {
     const auto end = ends_.find({node.index, send.link});
     if (end != ends_.end()) inbox_[end->second].push_back(std::move(send.bytes));
   }
-  for (const node::Notice& notice : effects.notices) node.notices.push_back(notice.text);
+  for (const node::LogLine& notice : effects.notices) node.notices.push_back(notice.text);
   for (const node::LinkClose& closing : effects.closes) close({node.index, closing.link}, false);
   for (const node::Dial& dialled : effects.dials) dial(node, dialled.address);
   for (const node::ApiCall& call : effects.calls) {

@@ -45,7 +45,7 @@ void convert_user(Entry& entry, const json& user, const json& rules) {
     if (!kind.starts_with("notify_by_")) continue;
     kind.erase(0, std::string_view("notify_by_").size());
     if (kKinds.contains(kind)) kind = kKinds.at(kind);
-    person.notices.push_back({kind, kind == "email" ? person.email : "", after});
+    person.notifications.push_back({kind, kind == "email" ? person.email : "", after});
   }
   put_person(entry, std::move(person));
 }

@@ -18,47 +18,50 @@ using slack::child;
 using slack::string_at;
 
 // A number looks like "1-5005550001".
-Notice notice_for(const json& contact) {
+Notification notification_for(const json& contact) {
   const std::string method = string_at(contact, "method");
-  Notice notice{method == "mobile" ? "push" : method, string_at(contact, "to")};
-  if ((method == "sms" || method == "voice") && !notice.address.empty()) {
-    std::erase_if(notice.address, [](char c) { return c == '-' || c == '+'; });
-    notice.address.insert(0, "+");
+  Notification notification{method == "mobile" ? "push" : method, string_at(contact, "to")};
+  if ((method == "sms" || method == "voice") && !notification.address.empty()) {
+    std::erase_if(notification.address, [](char c) { return c == '-' || c == '+'; });
+    notification.address.insert(0, "+");
   }
-  return notice;
+  return notification;
 }
 
-constexpr std::size_t kRepeatedNoticesMax = 6;  // A person has up to ten contacts.
+constexpr std::size_t kRepeatedNotificationsMax = 6;  // A person has up to ten contacts.
 
-std::vector<Notice> notices_of_rule(Entry& entry, const json& rule) {
-  std::vector<Notice> notices;
+std::vector<Notification> notifications_of_rule(Entry& entry, const json& rule) {
+  std::vector<Notification> notifications;
   std::chrono::seconds last{0};
   for (const json& step : child(rule, "steps")) {
     if (is_disabled(step)) continue;
-    Notice& notice = notices.emplace_back(notice_for(child(step, "contact")));
-    notice.after = duration_at(child(step, "sendAfter"));
-    last = std::max(last, notice.after);
+    Notification& notification =
+        notifications.emplace_back(notification_for(child(step, "contact")));
+    notification.after = duration_at(child(step, "sendAfter"));
+    last = std::max(last, notification.after);
   }
   const auto pause = duration_at(child(rule, "repeat"), "loopAfter");
-  if (notices.empty() || pause.count() == 0 || is_disabled(child(rule, "repeat"))) return notices;
+  if (notifications.empty() || pause.count() == 0 || is_disabled(child(rule, "repeat")))
+    return notifications;
   entry.note(
       "Their notification steps repeat without end. Here they repeat a few times, and the policy's "
       "`repeat` does the rest.");
-  for (std::size_t i = 0; notices.size() < kRepeatedNoticesMax; ++i)
-    notices.emplace_back(Notice(notices[i])).after += last + pause;
-  return notices;
+  for (std::size_t i = 0; notifications.size() < kRepeatedNotificationsMax; ++i)
+    notifications.emplace_back(Notification(notifications[i])).after += last + pause;
+  return notifications;
 }
 
 // There, the first rule that matches wins. A person has one list here, so it gets the steps of
 // every rule that can match.
-std::vector<Notice> notices_for_new_alerts(Reader& api, Entry& entry, const std::string& path) {
-  std::vector<Notice> notices;
+std::vector<Notification> notifications_for_new_alerts(Reader& api, Entry& entry,
+                                                       const std::string& path) {
+  std::vector<Notification> notifications;
   for (const json& item : sorted_by(api.list(path, "data", "notification rules"), "order")) {
     if (string_at(item, "actionType") != "create-alert" || is_disabled(item)) continue;
     json rule = child(api.get(path_of(path, item)), "data");
     if (!rule.is_object()) continue;
     if (!rule.contains("steps")) rule["steps"] = api.list(path_of(path, item) + "/steps", "data");
-    std::ranges::move(notices_of_rule(entry, rule), std::back_inserter(notices));
+    std::ranges::move(notifications_of_rule(entry, rule), std::back_inserter(notifications));
     if (child(child(rule, "criteria"), "conditions").empty() &&
         child(rule, "timeRestriction").empty())
       break;
@@ -66,7 +69,7 @@ std::vector<Notice> notices_for_new_alerts(Reader& api, Entry& entry, const std:
         "Their notification rules have conditions. The contacts are those of all rules, so every "
         "urgent alert gets their calls and texts. Shorten the service's `urgent` to spare them.");
   }
-  return notices;
+  return notifications;
 }
 
 void convert_user(Reader& api, Entry& entry, const json& user) {
@@ -78,16 +81,17 @@ void convert_user(Reader& api, Entry& entry, const json& user) {
                 string_at(user, "timeZone")};
   std::set<std::pair<std::string, std::string>> disabled;
   for (const json& contact : api.list(path + "/contacts", "data", "contacts")) {
-    const Notice notice = notice_for(contact);
+    const Notification notification = notification_for(contact);
     if (is_disabled(child(contact, "status"))) {
-      disabled.emplace(notice.kind, notice.address);
-    } else if (notice.kind == "sms") {
-      person.mobile = notice.address;
+      disabled.emplace(notification.kind, notification.address);
+    } else if (notification.kind == "sms") {
+      person.mobile = notification.address;
     }
   }
-  for (Notice& notice : notices_for_new_alerts(api, entry, path + "/notification-rules")) {
-    if (!disabled.contains({notice.kind, notice.address}))
-      person.notices.push_back(std::move(notice));
+  for (Notification& notification :
+       notifications_for_new_alerts(api, entry, path + "/notification-rules")) {
+    if (!disabled.contains({notification.kind, notification.address}))
+      person.notifications.push_back(std::move(notification));
   }
   put_person(entry, std::move(person));
 }

@@ -14,14 +14,14 @@ using nlohmann::json;
 using slack::child;
 using slack::string_at;
 
-Notice notice_for(const json& method) {
+Notification notification_for(const json& method) {
   std::string kind = string_at(method, "type");
   kind.resize(std::min(kind.find('_'), kind.size()));
-  Notice notice{kind == "phone" ? "voice" : kind, string_at(method, "address")};
-  if ((kind == "sms" || kind == "phone") && !notice.address.empty() &&
-      !notice.address.starts_with('+'))
-    notice.address.insert(0, '+' + std::to_string(count_at(method, "country_code", 1)));
-  return notice;
+  Notification notification{kind == "phone" ? "voice" : kind, string_at(method, "address")};
+  if ((kind == "sms" || kind == "phone") && !notification.address.empty() &&
+      !notification.address.starts_with('+'))
+    notification.address.insert(0, '+' + std::to_string(count_at(method, "country_code", 1)));
+  return notification;
 }
 
 void convert_user(Reader& api, Entry& entry, const json& user) {
@@ -32,17 +32,17 @@ void convert_user(Reader& api, Entry& entry, const json& user) {
     if (is_disabled(method) || slack::true_at(method, "blacklisted"))
       entry.note(
           "PagerDuty has disabled or blocked one of their contacts, and Muster uses it. Check it.");
-    if (const Notice notice = notice_for(method); notice.kind == "sms")
-      person.mobile = notice.address;
+    if (const Notification notification = notification_for(method); notification.kind == "sms")
+      person.mobile = notification.address;
   }
   for (const json& rule : api.list(path_of("/users", user) + "/notification_rules?urgency=all",
                                    "notification_rules")) {
     const auto known = methods.find(id_at(rule, "contact_method"));
-    Notice notice =
-        notice_for(known == methods.end() ? child(rule, "contact_method") : known->second);
-    notice.after = std::chrono::minutes(count_at(rule, "start_delay_in_minutes"));
-    notice.is_for_quiet_pages = string_at(rule, "urgency") == "low";
-    person.notices.push_back(std::move(notice));
+    Notification notification =
+        notification_for(known == methods.end() ? child(rule, "contact_method") : known->second);
+    notification.after = std::chrono::minutes(count_at(rule, "start_delay_in_minutes"));
+    notification.is_for_quiet_pages = string_at(rule, "urgency") == "low";
+    person.notifications.push_back(std::move(notification));
   }
   put_person(entry, std::move(person));
 }

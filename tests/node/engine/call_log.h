@@ -47,7 +47,7 @@ class LoggingPerformer final : public node::Performer {
     }
     if (!effects.sends.empty()) log_.push_back("send");
     if (!effects.dials.empty()) log_.push_back("dial");
-    for (const node::Notice& notice : effects.notices) notices.push_back(notice.text);
+    for (const node::LogLine& notice : effects.notices) notices.push_back(notice.text);
     for (const slack::Sample& sample : effects.samples) {
       if (sample.metric == slack::Metric::kEventParsing) parsing_ms.push_back(sample.value);
     }

@@ -72,14 +72,14 @@ class IoLoop final : public node::Intake {
   node::ExchangeId next_exchange() override { return {++exchanges_}; }
   gossip::LinkId next_link() override { return {++links_}; }
   node::Uuid next_uuid() override { return {7, ++uuids_}; }
-  void note(node::Notice notice) override {
+  void note(node::LogLine notice) override {
     const std::scoped_lock lock(mutex_);
     notices.push_back(std::move(notice));
   }
 
   boost::asio::io_context io{1};
   bool full = false;  // If true, requests are refused. Set it only on the loop's thread.
-  std::vector<node::Notice> notices;  // Read it only on the loop's thread.
+  std::vector<node::LogLine> notices;  // Read it only on the loop's thread.
 
  private:
   boost::asio::executor_work_guard<boost::asio::io_context::executor_type> work_;

@@ -88,7 +88,7 @@ class SocketClientTest : public testing::Test, private node::Intake {
   node::ExchangeId next_exchange() override { return {++exchanges_}; }
   gossip::LinkId next_link() override { return {}; }
   node::Uuid next_uuid() override { return {}; }
-  void note(node::Notice notice) override { logged += notice.text + "\n"; }
+  void note(node::LogLine notice) override { logged += notice.text + "\n"; }
 
   std::uint64_t exchanges_ = 0;
 };

@@ -105,7 +105,7 @@ struct ComponentRig {
   // Returns and clears the log lines.
   std::vector<std::string> logged() {
     std::vector<std::string> lines;
-    for (const gossip::Notice& notice : std::exchange(output.notices, {}))
+    for (const gossip::LogLine& notice : std::exchange(output.notices, {}))
       lines.push_back(notice.text);
     return lines;
   }

@@ -65,7 +65,7 @@ void LonePeer::batch(const std::function<void(gossip::Peer&, crdt::Repository&)>
   for (const gossip::Send& send : output.sends) sent_[send.link] += send.bytes;
   for (const gossip::LinkId link : output.closes) closed_.insert(link);
   for (const std::string& address : output.dials) dials_.push_back(address);
-  for (const gossip::Notice& notice : output.notices) notices_.push_back(notice.text);
+  for (const gossip::LogLine& notice : output.notices) notices_.push_back(notice.text);
 }
 
 gossip::LinkId LonePeer::accept() { return dialled(""); }

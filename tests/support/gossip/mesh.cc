@@ -117,7 +117,7 @@ void Mesh::perform(Node& node, gossip::Output output) {
       carry({node.index, send.link}, std::move(send.bytes));
     }
   }
-  for (const gossip::Notice& notice : output.notices) notices_.push_back(notice.text);
+  for (const gossip::LogLine& notice : output.notices) notices_.push_back(notice.text);
   for (const gossip::LinkId link : output.closes) close({node.index, link});
   for (const std::string& address : output.dials) dial(node.index, address);
 }
