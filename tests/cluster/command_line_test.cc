@@ -4,6 +4,7 @@
 
 #include <sstream>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "slack/features.h"
@@ -82,6 +83,19 @@ TEST(CommandLine, AUsageErrorNamesTheCommandToAskForHelp) {
   }
 }
 
+// CLI11 refuses an option that has a positional's name, but only from version 2.4 on.
+void check_positional_names(const std::string& help) {
+  constexpr std::string_view kHeading = "\nPositionals:\n";
+  const std::size_t start = help.find(kHeading);
+  if (start == std::string::npos) return;
+  std::istringstream lines(help.substr(start + kHeading.size()));
+  for (std::string line; std::getline(lines, line) && !line.empty();) {
+    if (line.find_first_not_of(' ') != 2) continue;
+    const std::string name = line.substr(2, line.find(' ', 2) - 2);
+    EXPECT_THAT(help, testing::Not(testing::ContainsRegex("\n  (-[^ ]*,)?--" + name + "[ ,\n]")));
+  }
+}
+
 // Checks the help of `command` and of every subcommand below it.
 void check_help_of(const std::vector<std::string>& command) {
   const auto with = [](std::vector<std::string> words, const std::string& last) {
@@ -94,6 +108,7 @@ void check_help_of(const std::vector<std::string>& command) {
   std::istringstream lines(help.text);
   for (std::string line; std::getline(lines, line);) EXPECT_LE(line.size(), 100U) << line;
   EXPECT_THAT(help.text, testing::Not(testing::ContainsRegex("^[a-z]")));
+  check_positional_names(help.text);
   if (help.text.find("SUBCOMMAND") == std::string::npos) return;
 
   std::vector<std::string> query = with(command, "");

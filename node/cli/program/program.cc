@@ -9,7 +9,6 @@
 #include <memory>
 #include <optional>
 
-#include "crdt/base/check.h"
 #include "node/cli/common/help_format.h"
 #include "node/cli/program/completion.h"
 #include "node/core/version.h"
@@ -59,15 +58,6 @@ int report_parse_error(const CLI::App& app, const CLI::ParseError& error) {
   return failed(crdt::Error(std::string(error.what()) + "; see " + command + " --help"), kUnusable);
 }
 
-// CLI11 refuses this from version 2.4 on. With the check, a build with an older one fails too.
-void check_positional_names(const CLI::App& command) {
-  for (const CLI::Option* option : command.get_options()) {
-    CHECK(option->nonpositional() ||
-          command.get_option_no_throw("--" + option->get_name()) == nullptr);
-  }
-  for (const CLI::App* inner : command.get_subcommands({})) check_positional_names(*inner);
-}
-
 int parse_and_run(DefineCommands define, const std::vector<std::string>& words) {
   CLI::App app("Muster: a pager and incident tool on a leaderless cluster.", "muster");
   app.formatter(std::make_shared<HelpFormat>());
@@ -75,7 +65,6 @@ int parse_and_run(DefineCommands define, const std::vector<std::string>& words) 
   app.set_version_flag("--version", "muster " + std::string(kVersion));
   Action action;
   define(app, action);
-  check_positional_names(app);
   if (words.empty()) {
     std::cerr << app.help();
     return kUnusable;
