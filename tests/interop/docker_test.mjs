@@ -112,7 +112,8 @@ test("with two peers killed, the third pages and takes the acknowledgement", asy
 const SLACK_VARIABLE = `SLACK_SIGNING_SECRET=${signingSecret}`;
 
 // Installs 0.4.0 as its manual says: Slack's variable is exported, and the provider and the public
-// URL are in compose.yaml. Returns a function that checks the data, Slack and a new page.
+// URL are in compose.yaml. Stops it for a direct upgrade. Returns a function that checks the data,
+// Slack and a new page.
 async function installRelease(t) {
   cpSync(sourcePath("build/released/f5104b1/muster"), `${folder}/released/muster`);
   writeFileSync(`${folder}/released/Dockerfile`, `FROM ${IMAGE}\nCOPY muster /usr/bin/\n`);
@@ -143,6 +144,7 @@ async function installRelease(t) {
   };
   await answers("add Replace the disk", "once");
   await worksAs("muster:0.4.0");
+  await sh(`${SLACK_VARIABLE} docker compose stop`);
   return worksAs;
 }
 

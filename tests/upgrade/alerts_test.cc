@@ -14,9 +14,9 @@ using nlohmann::json;
 
 // Each alert pages the policy of its name, whose first step is the person of that name.
 constexpr const char* kAlertNames[]{"running", "keyed", "unanswered", "answered",
-                                    "closed",  "held",  "old",        "new"};
+                                    "closed",  "held",  "fallback"};
 
-struct UpgradeAlerts : Upgrade {
+struct UpgradeAlerts : UpgradeByRoute {
   static std::string person(std::string name) {
     std::ranges::transform(name, name.begin(), [](char c) { return std::toupper(c); });
     return 'U' + name;
@@ -79,9 +79,9 @@ struct UpgradeAlerts : Upgrade {
   }
 };
 
-TEST_F(UpgradeAlerts, NoStepIsLostAndNoEndedPageWakesAnyone) {
-  if (!released_has_paging()) GTEST_SKIP() << "this release cannot page";
-  if (released_has_services()) GTEST_SKIP() << "this release keeps a record of each alert";
+// Release 0.3.0 pages for alerts, but keeps no record of each.
+TEST_P(UpgradeAlerts, NoStepIsLostAndNoEndedPageWakesAnyone) {
+  if (released_number() != 3) GTEST_SKIP() << "this release stores no such pages";
   await_convergence(cluster);
   configure();
   const json window =
@@ -94,19 +94,10 @@ TEST_F(UpgradeAlerts, NoStepIsLostAndNoEndedPageWakesAnyone) {
   api(1, "POST", incidents["closed"] + "/commands", {{"text", "resolve"}});
   ASSERT_TRUE(poll_until(
       [&] { return api(1, "GET", incidents["unanswered"])["pages"][0]["state"] == "unanswered"; }));
-  await_convergence(cluster);
 
-  // Each release takes an alert that the other one then resolves.
-  upgrade(1);
-  for (const auto& [name, peer] : {std::pair("old", 3), {"new", 1}}) {
-    report(peer, name);
-    await_message(person(name));
-    await_convergence(cluster);
-    report(4 - peer, name, "resolved");
-  }
-  upgrade(2);
-  upgrade(3);
-  const json safeguards{{"repeat_after", "1s"}, {"mute_after_resolve", "1s"}, {"fallback", "new"}};
+  upgrade_cluster(GetParam());
+  const json safeguards{
+      {"repeat_after", "1s"}, {"mute_after_resolve", "1s"}, {"fallback", "fallback"}};
   ASSERT_TRUE(cluster[1].admin().ask("POST", "/apply", {{"safeguards", safeguards}}));
   for (const char* name : {"unanswered", "answered", "closed", "running"}) report(2, name);
   api(2, "DELETE", "/maintenance/" + window.value("id", ""));
@@ -115,16 +106,19 @@ TEST_F(UpgradeAlerts, NoStepIsLostAndNoEndedPageWakesAnyone) {
 
   std::map<std::string, std::size_t> expected{{"URUNNING2", 1}, {"UKEYED2", 1}, {"UHELD2", 1}};
   for (const char* name : kAlertNames) expected[person(name)] = 1;
+  expected.erase(person("fallback"));
   EXPECT_EQ(messages(), expected);
   EXPECT_EQ(attentions(), (std::map<std::string, std::string>{{"running", "escalating"},
                                                               {"keyed", "escalating"},
                                                               {"held", "escalating"},
                                                               {"answered", "acknowledged"},
-                                                              {"unanswered", "unattended"},
-                                                              {"closed", "unattended"}}));
+                                                              {"unanswered", "muted"},
+                                                              {"closed", "muted"}}));
   report(3, "keyed", "resolved");
   EXPECT_TRUE(poll_until([&] { return !attentions().contains("keyed"); }));
 }
+
+INSTANTIATE_TEST_SUITE_P(Direct, UpgradeAlerts, direct_routes());
 
 }  // namespace
 }  // namespace tests

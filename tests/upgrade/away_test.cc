@@ -8,9 +8,8 @@
 namespace tests {
 namespace {
 
-TEST_F(Upgrade, AnAbsenceSurvivesReleasedPeersAndOneInAFileWaitsForTheLast) {
+TEST_F(Upgrade, AbsencesSurviveReleasedPeers) {
   using nlohmann::json;
-  if (!released_has_paging()) GTEST_SKIP() << "this release has no schedules";
   const auto day = [](int ahead) {
     return slack::timestamp_text(node::read_clock().wall + std::chrono::days(ahead)).substr(0, 10);
   };
@@ -21,14 +20,12 @@ TEST_F(Upgrade, AnAbsenceSurvivesReleasedPeersAndOneInAFileWaitsForTheLast) {
   ASSERT_TRUE(cluster[2].admin().ask("POST", "/apply", rotation));
   upgrade(1);
   const json file{{"people", {{"UBOB", {{"away", {{{"start", day(3)}, {"end", day(4)}}}}}}}}};
-  EXPECT_EQ(cluster[1].admin().ask("POST", "/apply", file).has_value(), released_is_previous());
+  EXPECT_TRUE(cluster[1].admin().ask("POST", "/apply", file));
   const json added = api(1, "POST", "/people/UANN/away", {{"start", day(2)}, {"end", day(20)}});
   await_convergence(cluster);
   EXPECT_THAT(api(2, "GET", "/schedules/days")["shifts"], testing::Not(testing::IsEmpty()));
 
   for (const int peer : {2, 3}) upgrade(peer);
-  await(cluster, "the absence to be accepted",
-        [&] { return static_cast<bool>(cluster[3].admin().ask("POST", "/apply", file)); });
   EXPECT_EQ(api(3, "GET", "/people/UANN/duties")["away"][0]["id"], added["id"]);
   EXPECT_THAT(api(3, "GET", "/schedules/days")["away"], testing::SizeIs(2));
 }

@@ -1,5 +1,4 @@
-// A released peer stores and forwards the data that alert events create, although it cannot accept
-// such events itself.
+// A released peer stores and forwards the data that alert events create.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -33,7 +32,7 @@ TEST_F(Upgrade, AReleasedPeerForwardsRoutingKeysSourcesAndTheStateOfEvents) {
   ASSERT_EQ(opened["action"], "opened");
   const std::string incident = "/api/v1/incidents/" + opened.value("incident", "");
   await_convergence(cluster, {1, 3});
-  EXPECT_EQ(enqueue(3, "trigger").contains("error"), !released_has_paging());
+  EXPECT_FALSE(enqueue(3, "trigger").contains("error"));
 
   ASSERT_TRUE(cluster[1].stop() && cluster[3].stop());
   cluster[3].start().value();
@@ -41,10 +40,6 @@ TEST_F(Upgrade, AReleasedPeerForwardsRoutingKeysSourcesAndTheStateOfEvents) {
   await_convergence(cluster, {2, 3});
   EXPECT_EQ(enqueue(2, "trigger")["action"], "repeated");
   EXPECT_EQ(ask(2, "POST", "/api/v1/alerts/probe", {{"check", "Shop"}})["action"], "opened");
-  if (released_has_only_tasks()) {
-    EXPECT_EQ(enqueue(2, "resolve")["action"], "updated");
-    return;
-  }
   EXPECT_THAT(ask(3, "GET", incident + "/timeline").dump(), testing::HasSubstr("Disk is full"));
   ask(3, "PATCH", incident, {{"phase", "resolved"}});
   await_convergence(cluster, {2, 3});

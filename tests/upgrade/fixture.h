@@ -3,6 +3,7 @@
 
 #include <gtest/gtest.h>
 
+#include <functional>
 #include <memory>
 #include <string>
 #include <tuple>
@@ -13,6 +14,7 @@
 #include "node/os/clock.h"
 #include "tests/cluster/cluster.h"
 #include "tests/cluster/persona/driver.h"
+#include "tests/upgrade/direct.h"
 #include "tests/upgrade/release.h"
 
 namespace tests {
@@ -32,6 +34,22 @@ struct Upgrade : testing::Test {
     ASSERT_TRUE(cluster[peer].stop()) << logs_of(cluster);
     start_upgraded(peer);
     await_convergence(cluster);
+  }
+
+  // Upgrades the three peers, and calls `check` for each as soon as it runs the current binary.
+  void upgrade_cluster(
+      UpgradeRoute route, const std::function<void(int peer)>& check = [](int) {}) {
+    if (route != UpgradeRoute::kRolling) {
+      await_convergence(cluster);
+      stop_and_carry_data(cluster, route);
+      for (const int peer : kThreePeers) start_upgraded(peer);
+      await_convergence(cluster);
+    }
+    for (const int peer : kThreePeers) {
+      SCOPED_TRACE("upgraded peer " + std::to_string(peer));
+      if (route == UpgradeRoute::kRolling) upgrade(peer);
+      check(peer);
+    }
   }
 
   nlohmann::json api(int peer, const std::string& method, const std::string& path,
@@ -103,21 +121,14 @@ struct Upgrade : testing::Test {
                       "startsAt": "2026-01-01T00:00:00Z", "fingerprint": "1f"}]})"};
   }
 
-  // Whether no webhook waits, and this peer has delivered `count`.
-  bool is_delivered(int peer, std::size_t count) const {
-    const std::string metrics = cluster[peer].admin().call("GET", "/metrics").value().body;
-    const nlohmann::json state =
-        cluster[peer].admin().ask("GET", "/api/v1/webhooks").value()["webhooks"][0];
-    return state["waiting"] == 0 && state["last_success_at"].is_string() &&
-           metrics.find("\nmuster_webhooks_delivered_total " + std::to_string(count) + '\n') !=
-               std::string::npos;
-  }
-
   std::unique_ptr<node::cli::DemoSlack> slack = node::cli::DemoSlack::open().value();
   LocalCluster cluster = start_invited({.binary = released_binary(),
                                         .slack_api_url = slack->url(),
                                         .settings = {{"drain_ms", kDrainMs}}},
-                                       released_has_only_tasks() ? OAuth::kOff : OAuth::kOn);
+                                       released_number() == 1 ? OAuth::kOff : OAuth::kOn);
 };
+
+// For a test that takes each UpgradeRoute.
+struct UpgradeByRoute : Upgrade, testing::WithParamInterface<UpgradeRoute> {};
 
 }  // namespace tests

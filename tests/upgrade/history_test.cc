@@ -2,7 +2,6 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include <filesystem>
 #include <map>
 
 #include "tests/support/webhook_phone.h"
@@ -24,9 +23,9 @@ constexpr const char* kFileWithRenames = R"({
   "policies": {"payments": {"renamed_from": "ops"}},
   "services": {"checkout": {"renamed_from": "shop"}}})";
 
-struct UpgradeHistories : Upgrade {
+struct UpgradeHistories : UpgradeByRoute {
   void SetUp() override {
-    if (!released_has_histories()) GTEST_SKIP() << "this release stores none of them";
+    if (released_number() < 5) GTEST_SKIP() << "this release stores none of them";
     await_convergence(cluster);
     const std::string secret = cluster[1].file("page-secret");
     node::replace_file(secret, "whsec_YSBzZWNyZXQgdGhhdCBpcyBvbmx5IGZvciB0ZXN0cyE=").value();
@@ -103,27 +102,15 @@ struct UpgradeHistories : Upgrade {
   json settings;
 };
 
-TEST_F(UpgradeHistories, EveryPeerKeepsThemDuringARollingUpgrade) {
-  for (const int upgraded : kThreePeers) {
-    upgrade(upgraded);
+TEST_P(UpgradeHistories, EveryPeerKeepsThem) {
+  upgrade_cluster(GetParam(), [&](int upgraded) {
     expect_a_page_from(upgraded);
     for (const int peer : kThreePeers) expect_kept_on(peer);
-  }
+  });
 }
 
-TEST_F(UpgradeHistories, ABackupKeepsThem) {
-  const std::string backup = cluster[1].file("backup");
-  checked_output({cluster[1].binary, "backup", "--config", cluster[1].config(), "--to", backup});
-  for (const int peer : kThreePeers) cluster[peer].kill();
-  for (const int peer : kThreePeers) {
-    std::filesystem::remove_all(cluster[peer].store());
-    checked_output({muster_binary(), "restore", backup, "--config", cluster[peer].config()});
-    start_upgraded(peer);
-  }
-  await_convergence(cluster);
-  expect_a_page_from(2);
-  expect_kept_on(2);
-}
+INSTANTIATE_TEST_SUITE_P(Rolling, UpgradeHistories, testing::Values(UpgradeRoute::kRolling));
+INSTANTIATE_TEST_SUITE_P(Direct, UpgradeHistories, direct_routes());
 
 }  // namespace
 }  // namespace tests

@@ -85,7 +85,6 @@ void add_routes(const LocalCluster& cluster, Names& names) {
   for (const char* path : {"/slack/commands", "/slack/events", "/slack/interactions"}) {
     add("public", {"POST", path}, public_client(cluster[1]).call({"POST", path}));
   }
-  if (!released_has_paging()) return;
   for (const char* path : {"/paging/ack", "/paging/sign-in", "/paging/twilio/sms",
                            "/paging/twilio/call", "/paging/twilio/status"}) {
     add("public", {"POST", path}, public_client(cluster[1]).call({"POST", path}));
@@ -111,13 +110,20 @@ Names http_interface_of(const std::string& binary) {
   return names;
 }
 
+// The changelog lists these removals.
+bool is_removed_name(const std::string& name) {
+  return std::ranges::any_of(Names{"status.damage_", "status.letter:", "status.peers[].letter:",
+                                   "muster_damage_healed_total", "muster_peer_lies"},
+                             [&](const std::string& part) { return name.find(part) != name.npos; });
+}
+
 // `samples` guards against a parser that finds nothing in either binary.
 void expect_kept(const Names& released, const Names& current, const Names& samples) {
   for (const std::string& name : samples) {
     EXPECT_TRUE(released.contains(name)) << "not found in the release: " << name;
   }
   for (const std::string& name : released) {
-    EXPECT_TRUE(current.contains(name)) << "removed or changed: " << name;
+    EXPECT_TRUE(current.contains(name) || is_removed_name(name)) << "removed or changed: " << name;
   }
   std::cout << released.size() << " released names compared\n";
 }
@@ -128,32 +134,16 @@ TEST(ReleasedInterface, KeepsEveryCommandAndFlag) {
   add_commands(muster_binary(), "muster", current);
   expect_kept(released, current,
               {"muster --version", "muster peers remove --force", "muster forget --before",
-               "muster bench requests --no-anchors"});
-  if (released_has_only_tasks()) return;
-  for (const char* name :
-       {"muster demo --serve", "muster fake-slack --port", "muster models show"}) {
-    EXPECT_TRUE(released.contains(name)) << "not found in the release: " << name;
-  }
-  if (!released_has_paging()) return;
-  for (const char* name :
-       {"muster maintenance start --for", "muster alerts test --source", "muster sign-ins link"}) {
-    EXPECT_TRUE(released.contains(name)) << "not found in the release: " << name;
-  }
+               "muster bench requests --no-anchors", "muster demo --serve",
+               "muster fake-slack --port", "muster models show", "muster maintenance start --for",
+               "muster alerts test --source", "muster sign-ins link"});
 }
 
 TEST(ReleasedInterface, KeepsEveryRouteStatusKeyAndMetric) {
-  Names samples{"reader GET /status 200", "public GET /readyz 200", "status.peers[].lag: number",
-                "metric muster_ready"};
-  if (released_has_paging()) {
-    samples.insert({"viewer GET /api/v1/schedules 200", "public POST /paging/twilio/sms 404",
-                    "metric muster_page_messages_sent_total"});
-  }
-  Names released = http_interface_of(released_binary());
-  // The upgrade guide lists this removal.
-  std::erase_if(released, [](const std::string& name) {
-    return name.find("muster_retention_waits_for_slack") != name.npos;
-  });
-  expect_kept(released, http_interface_of(muster_binary()), samples);
+  expect_kept(http_interface_of(released_binary()), http_interface_of(muster_binary()),
+              {"reader GET /status 200", "public GET /readyz 200", "status.peers[].lag: number",
+               "metric muster_ready", "viewer GET /api/v1/schedules 200",
+               "public POST /paging/twilio/sms 404", "metric muster_page_messages_sent_total"});
 }
 
 }  // namespace

@@ -34,7 +34,6 @@ class LifecycleWorkload final : public UpgradeWorkload {
     await(cluster_, "the board of " + channel, [&] { return count_with(channel, "!red") == 1; });
   }
 
-  // A released owner posts no notices, so they may have waited for the upgrade.
   void check_final() override {
     for (const int declarer : kThreePeers) {
       const std::string channel = channel_of(declarer);

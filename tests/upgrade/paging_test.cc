@@ -1,4 +1,4 @@
-// Paging data survives an upgrade, and travels through released peers that cannot page.
+// Paging data survives an upgrade, and travels through released peers.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -60,7 +60,7 @@ constexpr const char* kRunningFile = R"({
   "policies": {"checkout": {"steps": [{"notify": [{"schedule": "primary"}], "wait": "20s"},
                                       {"notify": [{"person": "UBOB"}], "wait": "1h"}]}}})";
 
-struct UpgradePaging : Upgrade {
+struct UpgradePaging : UpgradeByRoute {
   // The responses that must be the same before and after the upgrade.
   nlohmann::json stored_on(int peer) const {
     nlohmann::json all;
@@ -83,8 +83,8 @@ struct UpgradePaging : Upgrade {
   }
 };
 
-TEST_F(UpgradePaging, SchedulesContactsARunningEscalationAndAPostmortemSurvive) {
-  if (!released_has_paging()) GTEST_SKIP() << "this release cannot page";
+TEST_P(UpgradePaging, SchedulesContactsARunningEscalationAndAPostmortemSurvive) {
+  if (released_number() < 3) GTEST_SKIP() << "this release cannot page";
   slack->with([](auto& fake) {
     fake.users().add({"UANN", "Ann"});
     fake.users().add({"UBOB", "Bob"});
@@ -106,10 +106,7 @@ TEST_F(UpgradePaging, SchedulesContactsARunningEscalationAndAPostmortemSurvive) 
   ASSERT_THAT(before.dump(), testing::AllOf(testing::HasSubstr("+15005550001"),
                                             testing::HasSubstr("A **bad** deploy")));
 
-  for (const int peer : kThreePeers) {
-    upgrade(peer);
-    expect_only_new_keys(before, stored_on(peer));
-  }
+  upgrade_cluster(GetParam(), [&](int peer) { expect_only_new_keys(before, stored_on(peer)); });
   ASSERT_TRUE(poll_until([&] { return pages_to("UBOB") > 0; })) << logs_of(cluster);
   EXPECT_EQ(pages_to("UANN"), 1U);
   api(3, "POST", "/incidents/T1/C1/commands", {{"text", "ack"}});
@@ -118,6 +115,9 @@ TEST_F(UpgradePaging, SchedulesContactsARunningEscalationAndAPostmortemSurvive) 
   ASSERT_EQ(pages.size(), 1U);
   EXPECT_EQ(pages[0]["state"], "acknowledged");
 }
+
+INSTANTIATE_TEST_SUITE_P(Rolling, UpgradePaging, testing::Values(UpgradeRoute::kRolling));
+INSTANTIATE_TEST_SUITE_P(Direct, UpgradePaging, direct_routes());
 
 }  // namespace
 }  // namespace tests

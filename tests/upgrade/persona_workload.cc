@@ -22,8 +22,8 @@ class PersonaWorkload final : public UpgradeWorkload {
     });
   }
 
-  // A released peer ignores events, so the status goes to an upgraded one. The events that Muster's
-  // own profile writes cause may reach any peer.
+  // The status goes to an upgraded peer. The events that Muster's own profile writes cause may
+  // reach any peer.
   void check_stage(int upgraded) override {
     if (upgraded == 0) return;
     const std::string user = user_of(upgraded);

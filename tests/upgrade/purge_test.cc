@@ -8,7 +8,6 @@ namespace tests {
 namespace {
 
 TEST_F(Upgrade, PurgingAnAlertReachesTheOlderPeers) {
-  if (!released_has_services()) GTEST_SKIP() << "this release has no services";
   await_convergence(cluster);
   const auto file = nlohmann::json::parse(R"({"people": {"ann": {"email": "ann@example.test"}},
       "policies": {"shop": {"steps": [{"notify": [{"person": "ann"}]}]}},

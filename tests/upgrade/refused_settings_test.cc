@@ -21,7 +21,6 @@ services:
 )";
 
 TEST_F(Upgrade, SettingsThatAreNowRefusedStillPageAndCanBeAppliedAgain) {
-  if (!released_is_previous()) GTEST_SKIP() << "this release does not take all of these settings";
   const WebhookPhone phone;
   const std::string mail_server = "imap" + phone.url().substr(4);  // No login succeeds there.
   const std::string file = cluster[1].file("mistakes.yaml");

@@ -1,4 +1,4 @@
-// Postmortems, due dates, sign-in links and search next to a released peer, which has none of them.
+// Postmortems, due dates and sign-in links next to a released peer.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -8,11 +8,6 @@ namespace tests {
 namespace {
 
 struct UpgradeReview : Upgrade {
-  nlohmann::json api(int peer, const char* method, const std::string& path,
-                     const nlohmann::json& body = {}) const {
-    return cluster[peer].admin().ask(method, "/api/v1" + path, body).value();
-  }
-
   // Returns the body of the request that uses a new link.
   std::string link_for_ann() const {
     const std::string url = api(1, "POST", "/sign-ins", {{"user", "UANN"}})["url"];
@@ -59,42 +54,8 @@ TEST_F(UpgradeReview, AReleasedPeerStoresAndForwardsPostmortemsDueDatesAndSignIn
   EXPECT_THAT(call(2, session).body, testing::HasSubstr(R"("id":"UANN")"));
   EXPECT_EQ(use_link(2, used).status, 401);
   EXPECT_EQ(use_link(2, unused).status, 200);
-  if (released_has_only_tasks()) return;
   EXPECT_EQ(call(3, session).status, 200);
   EXPECT_THAT(api(3, "GET", incident + "/timeline").dump(), testing::HasSubstr("add an alert"));
-}
-
-TEST_F(UpgradeReview, SearchFindsTheTasksThatTheReleaseStored) {
-  const auto search = [&](const std::string& words) {
-    nlohmann::json page;
-    await(cluster, "the index", [&] {
-      page = api(1, "GET", "/incidents?q=" + words);
-      return page["partial"] == false;
-    });
-    std::vector<std::string> ids;
-    for (const nlohmann::json& one : page["incidents"]) ids.push_back(one["id"]);
-    return ids;
-  };
-  await_convergence(cluster);
-  ASSERT_TRUE(send_balanced(cluster, 1, "C1", "add roll back"));
-  ASSERT_TRUE(send_balanced(cluster, 1, "C1", "add renew the certificate"));
-  ASSERT_TRUE(send_balanced(cluster, 1, "C2", "add call the vendor"));
-  await_convergence(cluster);
-  const auto lists = [&] {
-    return reply_on(cluster[1], "C1", "list") + reply_on(cluster[1], "C2", "list");
-  };
-  const std::string stored = lists();
-  for (const char* task : {"roll back", "renew the certificate", "call the vendor"})
-    ASSERT_THAT(stored, testing::HasSubstr(task)) << logs_of(cluster);
-  if (!released_has_only_tasks() &&
-      !released_has_paging()) {  // Its index exists, and must be rebuilt.
-    ASSERT_THAT(search("certificate"), testing::IsEmpty());
-  }
-  ASSERT_TRUE(cluster[1].stop());
-  start_upgraded(1);
-  await_convergence(cluster);
-  EXPECT_THAT(search("certificate"), testing::ElementsAre("T1/C1"));
-  EXPECT_EQ(api(1, "GET", "/tasks")["total"], 3) << lists() << logs_of(cluster);
 }
 
 }  // namespace

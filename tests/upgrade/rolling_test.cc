@@ -56,8 +56,8 @@ TEST_F(Upgrade, ReadModelsCountTheEventsOfTheRelease) {
     ASSERT_THAT(reply_on(cluster[3], "C1", text), HasSubstr("#"));
   };
   await_convergence(cluster);
-  const char* second = released_has_paging() ? "add two" : "two";  // It would ask about one word.
-  for (const char* text : {"add one <@U2>", second, "add three", "done 1 2", "3 !red", "take 3"}) {
+  for (const char* text :
+       {"add one <@U2>", "add two", "add three", "done 1 2", "3 !red", "take 3"}) {
     run(text);
   }
   await_convergence(cluster);
@@ -88,7 +88,7 @@ TEST_F(Upgrade, AReleasedPeerStoresAndForwardsAuditEntries) {
   ASSERT_TRUE(cluster[1].stop() && cluster[2].stop());
   start_upgraded(1);
   await_convergence(cluster, {1, 3});
-  // Release 0.2.0 has audited the invitations of the other peers.
+  // The release has audited the invitations of the other peers.
   const std::size_t before = cluster[1].admin().ask("GET", "/audit").value()["entries"].size();
   ASSERT_TRUE(cluster[1].admin().ask("PUT", "/config/k", {{"value", 1}}));
   ASSERT_TRUE(cluster[1].admin().ask("DELETE", "/config/k"));
@@ -154,13 +154,10 @@ TEST_F(Upgrade, AReleasedPeerStoresAndForwardsIncidentsLinksNotesAndPins) {
   EXPECT_THAT(run(2, "status"),
               AllOf(HasSubstr("SEV1 · Checkout is down"), HasSubstr(link + " · !red")));
   EXPECT_THAT(run(2, "history 2"), HasSubstr("their ticket is 881"));
-  // Release 0.1.0 records only what was typed, in no order within a second.
-  const bool typed = released_has_only_tasks();
   const auto is_complete =
-      AllOf(HasSubstr(typed ? "ran “add restart the cache”" : "added #1 “restart the cache”"),
-            HasSubstr(typed ? "ran “add page the vendor”" : "added #2 “page the vendor”"),
+      AllOf(HasSubstr("added #1 “restart the cache”"), HasSubstr("added #2 “page the vendor”"),
             testing::ContainsRegex("declared the incident.*added #3.*began at noon.*ticket is 881"),
-            HasSubstr("the pool is exhausted"), HasSubstr(typed ? "ran “3 !red”" : "!red"));
+            HasSubstr("the pool is exhausted"), HasSubstr("!red"));
   EXPECT_THAT(run(2, "timeline"), is_complete);
 
   ASSERT_TRUE(cluster[3].stop());
@@ -168,46 +165,6 @@ TEST_F(Upgrade, AReleasedPeerStoresAndForwardsIncidentsLinksNotesAndPins) {
   cluster[1].start().value();
   await_convergence(cluster);
   for (const int peer : kThreePeers) EXPECT_THAT(run(peer, "timeline"), is_complete);
-}
-
-// A peer of 0.1.0 carries a session, an incident, an alert and webhook receipts from peer 1 to
-// peer 2. It gives the new roles nothing.
-TEST_F(Upgrade, AReleasedPeerForwardsSessionsAndRefusesTheNewRoles) {
-  if (!released_has_only_tasks()) GTEST_SKIP() << "this release has these roles";
-  await_convergence(cluster);
-  ASSERT_THAT(reply_on(cluster[3], "C1", "add from the release"), HasSubstr("#1"));
-  await_convergence(cluster);
-  ASSERT_TRUE(cluster[1].stop() && cluster[2].stop());
-  for (const int peer : {1, 2}) add_webhook(peer);
-  start_upgraded(1);
-  await_convergence(cluster, {1, 3});
-  const std::map<std::string, std::string> tokens = {{"responder", grant("responder")},
-                                                     {"alerts", grant("alerts")}};
-  const node::HttpHeaders browser = sign_in(tokens.at("responder"));
-  ASSERT_EQ(
-      call(1, {"POST", "/api/v1/incidents", browser, R"({"title": "From the console"})"}).status,
-      201);
-  const node::HttpCall alert = firing_alert(tokens.at("alerts"));
-  ASSERT_EQ(call(1, alert).status, 200);
-  ASSERT_TRUE(poll_until([&] { return is_delivered(1, 2); })) << logs_of(cluster);
-  await_convergence(cluster, {1, 3});
-  for (const auto& [role, token] : tokens) {
-    EXPECT_EQ(call(3, {"GET", "/status", {{"Authorization", "Bearer " + token}}}).status, 401)
-        << role;
-  }
-  EXPECT_EQ(call(3, {"GET", "/status", browser}).status, 401);
-
-  ASSERT_TRUE(cluster[1].stop());
-  start_upgraded(2);
-  await_convergence(cluster, {2, 3});
-  ASSERT_EQ(call(2, alert).status, 200);
-  EXPECT_THAT(call(2, {"GET", "/api/v1/incidents", browser}).body,
-              AllOf(HasSubstr("From the console"), HasSubstr("DiskFull")));
-  const nlohmann::json all = cluster[2].admin().ask("GET", "/api/v1/incidents").value();
-  EXPECT_EQ(all["incidents"].size(), 3);
-  EXPECT_THAT(all.dump(), HasSubstr("from the release"));
-  ASSERT_EQ(call(2, {"POST", "/api/v1/incidents", browser, R"({"title": "Third"})"}).status, 201);
-  EXPECT_TRUE(poll_until([&] { return is_delivered(2, 1); })) << logs_of(cluster);
 }
 
 }  // namespace

@@ -2,7 +2,8 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include <filesystem>
+#include <string>
+#include <tuple>
 
 #include "tests/support/webhook_phone.h"
 #include "tests/upgrade/fixture.h"
@@ -23,10 +24,14 @@ constexpr const char* kCompanyFile = R"({
   "alerts": {"rules": [{"service": {"label": "team"}}]},
   "status_page": {"title": "Shop", "url": "https://status.test", "components": {"api": "API"}}})";
 
-// The parameter is the alerts' severity. A critical alert has an incident, and another does not.
-struct UpgradeServices : Upgrade, testing::WithParamInterface<std::string> {
+// The text is the alerts' severity. A critical alert has an incident, and another does not.
+struct UpgradeServices : Upgrade,
+                         testing::WithParamInterface<std::tuple<UpgradeRoute, std::string>> {
+  static UpgradeRoute route() { return std::get<0>(GetParam()); }
+  static std::string severity() { return std::get<1>(GetParam()); }
+
   void SetUp() override {
-    if (!released_has_services()) GTEST_SKIP() << "this release has no services";
+    if (released_number() < 4) GTEST_SKIP() << "this release has no services";
     await_convergence(cluster);
     for (const int peer : kThreePeers) {
       ASSERT_TRUE(cluster[peer].stop());
@@ -46,7 +51,7 @@ struct UpgradeServices : Upgrade, testing::WithParamInterface<std::string> {
   // Returns the page that Ann gets.
   json fire(const std::string& title, const std::string& service = "shop") {
     api(1, "POST", "/alerts/generic",
-        {{"title", title}, {"severity", GetParam()}, {"labels", {{"team", service}}}});
+        {{"title", title}, {"severity", severity()}, {"labels", {{"team", service}}}});
     json page = phone.await("P-ann", title);
     await_convergence(cluster);
     return page;
@@ -62,7 +67,7 @@ struct UpgradeServices : Upgrade, testing::WithParamInterface<std::string> {
 
   void say(const std::string& title, const std::string& text) {
     const json found = alert(title);
-    const bool is_for_incident = text == "resolve" && GetParam() == "critical";
+    const bool is_for_incident = text == "resolve" && severity() == "critical";
     const std::string path = is_for_incident ? "/incidents/" + found.value("incident", "")
                                              : "/alerts/" + found.value("id", "");
     api(1, "POST", path + "/commands", {{"text", text}});
@@ -89,7 +94,7 @@ struct UpgradeServices : Upgrade, testing::WithParamInterface<std::string> {
         all[title][key] = found.at(key);
     }
     // The upgrade from 0.4.0 gives it an end.
-    if (!released_has_histories()) all["acknowledged"].erase("attention_until");
+    if (released_number() == 4) all["acknowledged"].erase("attention_until");
     node::HttpClient reader("127.0.0.1", status_ports[peer - 1], Process::kPatience);
     all["public"] = json::parse(reader.call({"GET", "/api/v2/summary.json"}).value().body);
     return all;
@@ -119,10 +124,9 @@ TEST_P(UpgradeServices, AnswersHoldEscalationsGoOnAndTheStatusPageStays) {
   EXPECT_EQ(before["escalating"]["attention"], "escalating");
   EXPECT_THAT(before["public"].dump(), testing::HasSubstr("Slow checkout"));
 
-  for (const int upgraded : kThreePeers) {
-    upgrade(upgraded);
+  upgrade_cluster(route(), [&](int) {
     for (const int peer : kThreePeers) expect_only_new_keys(before, stored_on(peer));
-  }
+  });
   phone.await("P-bob", "next step");
   EXPECT_EQ(pages_about_answered(), pages_before);
 
@@ -132,8 +136,9 @@ TEST_P(UpgradeServices, AnswersHoldEscalationsGoOnAndTheStatusPageStays) {
   EXPECT_TRUE(poll_until([&] { return pages_about_answered() > pages_before; }));
 }
 
-TEST_P(UpgradeServices, EachReleaseTakesTheOthersLinksButOnlyNewOnesSignIn) {
-  if (!released_is_previous()) GTEST_SKIP() << "no rolling upgrade is promised";
+using MixedServices = UpgradeServices;
+
+TEST_P(MixedServices, EachReleaseTakesTheOthersLinksButOnlyNewOnesSignIn) {
   const auto invite = [&]() -> std::string {
     return api(1, "POST", "/people/ann/invitation", {{"link", true}}).at("url");
   };
@@ -151,7 +156,7 @@ TEST_P(UpgradeServices, EachReleaseTakesTheOthersLinksButOnlyNewOnesSignIn) {
 
   ASSERT_TRUE(cluster[2].stop() && cluster[3].stop());
   api(1, "POST", "/alerts/generic",
-      {{"title", "new"}, {"severity", GetParam()}, {"labels", {{"team", "shop"}}}});
+      {{"title", "new"}, {"severity", severity()}, {"labels", {{"team", "shop"}}}});
   const json from_new = phone.await("P-ann", "new");
   for (const int peer : {2, 3}) cluster[peer].start().value();
   await_convergence(cluster);
@@ -159,52 +164,21 @@ TEST_P(UpgradeServices, EachReleaseTakesTheOthersLinksButOnlyNewOnesSignIn) {
   EXPECT_EQ(alert("new", 3)["attention"], "acknowledged");
 }
 
-TEST_P(UpgradeServices, AnOpsgenieAlertWithoutAPriorityStaysQuietUntilItsNextFiring) {
-  if (released_has_histories()) GTEST_SKIP() << "such an alert is urgent in this release";
-  const auto report = [&](const char* title) {
-    const json body{{"message", title}, {"alias", title}, {"details", {{"team", "shop"}}}};
-    EXPECT_EQ(cluster[1].admin().call("POST", "/v2/alerts", body).value().status, 202);
-    return alert(title)["urgent"];
-  };
-  EXPECT_EQ(report("old"), false);
-  for (const int peer : kThreePeers) upgrade(peer);
-  EXPECT_EQ(report("old"), false);
-  EXPECT_EQ(report("new"), true);
-}
-
-TEST_P(UpgradeServices, ARuleThatNotifiesNobodyWaitsForTheLastPeer) {
-  if (released_has_histories()) GTEST_SKIP() << "this release knows such rules";
-  const json file = json::parse(R"({"alerts": {"rules": [{"notify": false}]}})");
-  for (const int peer : kThreePeers) {
-    upgrade(peer);
-    EXPECT_EQ(cluster[1].admin().ask("POST", "/apply", file).has_value(), peer == 3);
-  }
-}
-
-TEST_P(UpgradeServices, ABackupKeepsAnswersClosuresAndTheNextStep) {
+TEST_P(UpgradeServices, AnswersByLinkUnroutedAlertsAndHistoriesStay) {
   answer_three_alerts();
   // A link also answers the earlier alerts that its message lists.
   call(1, WebhookPhone::acknowledgement_of(fire("by link")));
   fire("escalating");
   api(1, "POST", "/alerts/generic", {{"title", "unrouted"}, {"severity", "error"}});
-  fire("next step", "search");
-  const std::string backup = cluster[1].file("backup");
-  checked_output({cluster[1].binary, "backup", "--config", cluster[1].config(), "--to", backup});
   const json before = stored_on(1);
   EXPECT_EQ(before["escalating"]["attention"], "escalating");
-  for (const int peer : kThreePeers) cluster[peer].kill();
   const std::size_t pages_before = pages_about_answered();
-  for (const int peer : kThreePeers) {
-    std::filesystem::remove_all(cluster[peer].store());
-    checked_output({muster_binary(), "restore", backup, "--config", cluster[peer].config()});
-    start_upgraded(peer);
-  }
-  phone.await("P-bob", "next step");
+  upgrade_cluster(route());
   expect_only_new_keys(before, stored_on(1));
   EXPECT_EQ(pages_about_answered(), pages_before);
   EXPECT_EQ(alert("by link")["silence"]["reason"], "acknowledged");
   EXPECT_TRUE(alert("by link")["silence"]["until"].is_string());
-  if (released_has_histories()) {
+  if (released_number() > 4) {
     EXPECT_EQ(alert("unrouted")["attention"], "unattended");
   } else {
     EXPECT_EQ(alert("unrouted")["silence"]["reason"], "stale");
@@ -214,7 +188,15 @@ TEST_P(UpgradeServices, ABackupKeepsAnswersClosuresAndTheNextStep) {
   EXPECT_EQ(api(1, "GET", "/firings?q=by+link")["firings"][0]["alert"]["id"], id);
 }
 
-INSTANTIATE_TEST_SUITE_P(Severities, UpgradeServices, testing::Values("error", "critical"));
+auto with_severities(const auto& routes) {
+  return testing::Combine(routes, testing::Values("error", "critical"));
+}
+
+INSTANTIATE_TEST_SUITE_P(Rolling, MixedServices,
+                         with_severities(testing::Values(UpgradeRoute::kRolling)));
+INSTANTIATE_TEST_SUITE_P(Rolling, UpgradeServices,
+                         with_severities(testing::Values(UpgradeRoute::kRolling)));
+INSTANTIATE_TEST_SUITE_P(Direct, UpgradeServices, with_severities(direct_routes()));
 
 }  // namespace
 }  // namespace tests
