@@ -79,7 +79,7 @@ Link* FailureDetector::apply_change(MemberId id) {
   return nullptr;
 }
 
-// A release without SWIM counts as alive while it is linked.
+// A linked peer counts as alive before its first SWIM message too.
 bool FailureDetector::alive(const PublicKey& key) const {
   const RemoteMember* member = members().find(member_of(key));
   if (member == nullptr) return false;

@@ -30,6 +30,14 @@ void PeerProfiles::describe(Instant now, const PublicKey& peer, Linked& linked) 
   linked.keep_days = keep_days_;
 }
 
+bool PeerProfiles::admits(const PeerConfig& peer, const Hello& hello) {
+  const MinimumVersion& minimum = self_.config.minimum_version;
+  const bool is_too_old = version_of(hello.features, minimum.feature) < minimum.version;
+  if (!std::exchange(peers_[peer.public_key].is_too_old, is_too_old) && is_too_old)
+    output_.warn("refused a link with " + peer.name + ": " + minimum.explanation);
+  return !is_too_old;
+}
+
 void PeerProfiles::on_hello(Instant now, const PeerConfig& peer, const Hello& hello) {
   Profile& profile = peers_[peer.public_key];
   profile.keep_days = hello.keep_days;

@@ -1,5 +1,5 @@
 // Tracks the settings that peers announce about themselves, and warns about misconfiguration:
-// different secrets, and two processes that use one key.
+// different secrets, two processes that use one key, and a release that is too old.
 #pragma once
 
 #include <chrono>
@@ -33,6 +33,8 @@ class PeerProfiles {
   // Fills in the fields of a Linked message for `peer` that concern identities and settings.
   void describe(crdt::Instant now, const PublicKey& peer, Linked& linked) const;
 
+  // Whether `hello` meets Config::minimum_version. Warns when a peer begins to fall short of it.
+  [[nodiscard]] bool admits(const PeerConfig& peer, const Hello& hello);
   void on_hello(crdt::Instant now, const PeerConfig& peer, const Hello& hello);
   // The roster assigns task-number suffixes, so they are compared only if `in_roster` is false.
   void warn_about_mismatches(const Link& link, bool in_roster);
@@ -45,6 +47,8 @@ class PeerProfiles {
   [[nodiscard]] std::uint16_t keep_days(const PublicKey& peer) const {
     return peers_.get(peer).keep_days;
   }
+  // Whether its latest Hello was below Config::minimum_version.
+  [[nodiscard]] bool is_too_old(const PublicKey& peer) const { return peers_.get(peer).is_too_old; }
   // Whether two processes have recently alternated under the key of `peer`.
   [[nodiscard]] bool duplicated(crdt::Instant now, const PublicKey& peer) const;
   // Whether another peer has recently reported the same about this node.
@@ -57,6 +61,7 @@ class PeerProfiles {
     crdt::ReplicaId epoch;
     crdt::ReplicaId previous_epoch;
     std::optional<crdt::Instant> duplicated_at;
+    bool is_too_old = false;
   };
 
   const LocalNode& self_;

@@ -28,19 +28,19 @@ bool WorkOwnership::update(crdt::Instant now, bool eligible) {
   return readiness_.announced();
 }
 
-bool WorkOwnership::owns(std::string_view key, const Requirement& required) const {
-  return working() && owner_of(key, candidates(required, Among::kReady)) == member_of(self_.key);
+bool WorkOwnership::owns(std::string_view key, std::string_view feature) const {
+  return working() && owner_of(key, candidates(feature, Among::kReady)) == member_of(self_.key);
 }
 
-OwnerRank WorkOwnership::owner_rank(std::string_view key, const Requirement& required) const {
-  const std::vector<MemberId> members = candidates(required, Among::kReady);
+OwnerRank WorkOwnership::owner_rank(std::string_view key, std::string_view feature) const {
+  const std::vector<MemberId> members = candidates(feature, Among::kReady);
   // Other peers do not count a peer that has stepped aside, so it must rank after all of them.
   if (!may_own_work_) return {members.size(), members.size(), false};
   return {members_before(key, members, member_of(self_.key)), members.size(), working()};
 }
 
-OwnerRank WorkOwnership::live_rank(std::string_view key, const Requirement& required) const {
-  const std::vector<MemberId> members = candidates(required, Among::kLive);
+OwnerRank WorkOwnership::live_rank(std::string_view key, std::string_view feature) const {
+  const std::vector<MemberId> members = candidates(feature, Among::kLive);
   return {members_before(key, members, member_of(self_.key)), members.size(),
           eligible_ && caught_up()};
 }
@@ -53,14 +53,14 @@ bool WorkOwnership::is_live(const MemberId& id, const RemoteMember& member) cons
   return peer != nullptr && peer->link != nullptr;
 }
 
-std::vector<MemberId> WorkOwnership::candidates(const Requirement& required, Among among) const {
+std::vector<MemberId> WorkOwnership::candidates(std::string_view feature, Among among) const {
   const MemberTable& members = detector_.members();
   std::vector<MemberId> found{member_of(self_.key)};
   for (const auto& [id, member] : members.all()) {
     if (among == Among::kReady ? is_candidate(id, member) : is_live(id, member))
       found.push_back(id);
   }
-  return qualified(std::move(found), members.features(), required);
+  return qualified(std::move(found), members.features(), feature);
 }
 
 bool WorkOwnership::has_substitute() const {
@@ -75,18 +75,10 @@ bool WorkOwnership::has_substitute() const {
   });
 }
 
-bool WorkOwnership::all_support(std::string_view feature, std::uint16_t version) const {
-  const FeatureDirectory& features = detector_.members().features();
-  return std::ranges::all_of(peers_.all(), [&](const auto& entry) {
-    return version_of(features.of(member_of(entry.first)), feature) >= version;
-  });
-}
-
-bool WorkOwnership::knows_older(std::string_view feature, std::uint16_t version) const {
+bool WorkOwnership::some_member_runs(std::string_view feature, std::uint16_t version) const {
   const FeatureDirectory& features = detector_.members().features();
   return std::ranges::any_of(peers_.all(), [&](const auto& entry) {
-    const std::uint16_t theirs = version_of(features.of(member_of(entry.first)), feature);
-    return theirs > 0 && theirs < version;
+    return version_of(features.of(member_of(entry.first)), feature) == version;
   });
 }
 

@@ -29,12 +29,11 @@ class WorkOwnership {
   [[nodiscard]] std::optional<crdt::Instant> wake_at() const { return readiness_.wake_at(); }
 
   // Peer documents the methods of the same names.
-  [[nodiscard]] bool owns(std::string_view key, const Requirement& required) const;
-  [[nodiscard]] OwnerRank owner_rank(std::string_view key, const Requirement& required) const;
-  [[nodiscard]] OwnerRank live_rank(std::string_view key, const Requirement& required) const;
+  [[nodiscard]] bool owns(std::string_view key, std::string_view feature) const;
+  [[nodiscard]] OwnerRank owner_rank(std::string_view key, std::string_view feature) const;
+  [[nodiscard]] OwnerRank live_rank(std::string_view key, std::string_view feature) const;
   [[nodiscard]] bool has_substitute() const;
-  [[nodiscard]] bool all_support(std::string_view feature, std::uint16_t version) const;
-  [[nodiscard]] bool knows_older(std::string_view feature, std::uint16_t version) const;
+  [[nodiscard]] bool some_member_runs(std::string_view feature, std::uint16_t version) const;
   [[nodiscard]] std::uint64_t takeovers() const { return takeovers_; }
 
  private:
@@ -46,8 +45,8 @@ class WorkOwnership {
   [[nodiscard]] bool is_candidate(const MemberId& id, const RemoteMember& member) const {
     return member.ready && is_live(id, member);
   }
-  // Returns the members, including this node, that meet the requirement.
-  [[nodiscard]] std::vector<MemberId> candidates(const Requirement& required, Among among) const;
+  // Returns the members, including this node, that qualify for the feature's work.
+  [[nodiscard]] std::vector<MemberId> candidates(std::string_view feature, Among among) const;
   // Whether every live neighbor has been scanned to the end of its log.
   [[nodiscard]] bool caught_up() const;
 

@@ -44,7 +44,7 @@ LinkResult FrameRouter::on_message(Instant now, Link& link, const Message& messa
   return std::nullopt;
 }
 
-LinkResult FrameRouter::validate(const Link& link, const Hello& hello) const {
+LinkResult FrameRouter::validate(const Link& link, const Hello& hello) {
   if (link.hello) return LinkError{"it sent Hello twice"};
   if (hello.epoch == self_.epoch) return LinkError{"it announces this process's own replica id"};
   for (const auto& [id, other] : links_) {
@@ -53,7 +53,10 @@ LinkResult FrameRouter::validate(const Link& link, const Hello& hello) const {
       return LinkError{"it announces another peer's replica id"};
     }
   }
-  return std::nullopt;
+  const RemotePeer* peer = peers_.find(link);
+  CHECK(peer != nullptr);
+  if (profiles_.admits(peer->config, hello)) return std::nullopt;
+  return LinkError{.reason = "it is too old", .violation = false, .is_logged = true};
 }
 
 void FrameRouter::establish(Instant now, Link& link, const Hello& hello) {

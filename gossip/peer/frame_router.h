@@ -42,7 +42,7 @@ class FrameRouter {
 
  private:
   LinkResult on_message(crdt::Instant now, Link& link, const Message& message);
-  [[nodiscard]] LinkResult validate(const Link& link, const Hello& hello) const;
+  [[nodiscard]] LinkResult validate(const Link& link, const Hello& hello);
   void establish(crdt::Instant now, Link& link, const Hello& hello);
 
   const LocalNode& self_;

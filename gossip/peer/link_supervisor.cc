@@ -29,7 +29,7 @@ void LinkSupervisor::drop(Instant now, Link& link, const std::string& reason) {
 void LinkSupervisor::fail(Instant now, Link& link, const LinkError& error) {
   const RemotePeer* peer = peers_.find(link);
   if (peer != nullptr && error.violation) refusals_.record_violation(peer->config, error.reason);
-  drop(now, link, error.reason);
+  error.is_logged ? close(now, link) : drop(now, link, error.reason);
 }
 
 void LinkSupervisor::on_closed(Instant now, LinkId id, const std::string& reason) {

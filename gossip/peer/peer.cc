@@ -279,20 +279,17 @@ bool Peer::complete() const { return parts_->writes.complete(); }
 bool Peer::synchronized() const { return parts_->peers.synchronized(); }
 bool Peer::pushes_to_all() const { return parts_->writes.pushes_to_all(); }
 
-bool Peer::owns(std::string_view key, const Requirement& required) const {
-  return parts_->ownership.owns(key, required);
+bool Peer::owns(std::string_view key, std::string_view feature) const {
+  return parts_->ownership.owns(key, feature);
 }
-OwnerRank Peer::owner_rank(std::string_view key, const Requirement& required) const {
-  return parts_->ownership.owner_rank(key, required);
+OwnerRank Peer::owner_rank(std::string_view key, std::string_view feature) const {
+  return parts_->ownership.owner_rank(key, feature);
 }
-OwnerRank Peer::live_rank(std::string_view key, const Requirement& required) const {
-  return parts_->ownership.live_rank(key, required);
+OwnerRank Peer::live_rank(std::string_view key, std::string_view feature) const {
+  return parts_->ownership.live_rank(key, feature);
 }
-bool Peer::all_support(std::string_view feature, std::uint16_t version) const {
-  return parts_->ownership.all_support(feature, version);
-}
-bool Peer::knows_older(std::string_view feature, std::uint16_t version) const {
-  return parts_->ownership.knows_older(feature, version);
+bool Peer::some_member_runs(std::string_view feature, std::uint16_t version) const {
+  return parts_->ownership.some_member_runs(feature, version);
 }
 bool Peer::has_substitute() const { return parts_->ownership.has_substitute(); }
 std::uint64_t Peer::takeovers() const { return parts_->ownership.takeovers(); }

@@ -6,7 +6,7 @@
 //   3. Perform take_output(), and call wake() again at wake_at().
 // Output must not leave before the commit, because an acknowledgement means "durable here".
 //
-// A peer that violates the protocol loses its link, and a Notice gives the reason. Only the
+// A peer that violates the protocol loses its link, and a LogLine gives the reason. Only the
 // messages before the violation take effect. docs/design/replication.md lists the components.
 #pragma once
 
@@ -135,16 +135,15 @@ class Peer : public PeerLimits {
   // --- Ownership of background work ---
 
   // Whether this node owns the work named `key`. If all peers have the same view, exactly one of
-  // those that are alive, ready and caught up does (gossip/swim/owner_selection.h).
-  [[nodiscard]] bool owns(std::string_view key, const Requirement& required = {}) const;
+  // those that are alive, ready and caught up does (gossip/swim/owner_selection.h). If `feature` is
+  // set, only the peers that run its highest version are considered.
+  [[nodiscard]] bool owns(std::string_view key, std::string_view feature = {}) const;
   // This node's position in the line of succession for that work.
-  [[nodiscard]] OwnerRank owner_rank(std::string_view key, const Requirement& required) const;
+  [[nodiscard]] OwnerRank owner_rank(std::string_view key, std::string_view feature) const;
   // The same among all live members, so it does not change when one stops being ready.
-  [[nodiscard]] OwnerRank live_rank(std::string_view key, const Requirement& required) const;
-  // Whether every other member, alive or not, is known to run at least this version of `feature`.
-  [[nodiscard]] bool all_support(std::string_view feature, std::uint16_t version) const;
-  // Whether some peer has announced the feature with a lower version than this.
-  [[nodiscard]] bool knows_older(std::string_view feature, std::uint16_t version) const;
+  [[nodiscard]] OwnerRank live_rank(std::string_view key, std::string_view feature) const;
+  // Whether another member, alive or not, has last announced exactly this version of `feature`.
+  [[nodiscard]] bool some_member_runs(std::string_view feature, std::uint16_t version) const;
   // Whether another ready member could own all the work that this one can.
   [[nodiscard]] bool has_substitute() const;
   // Counts the times that this peer may have received work in progress: another peer stopped being

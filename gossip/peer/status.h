@@ -38,6 +38,7 @@ struct PeerStatus {
   bool other_signing_secret = false;   // Its Slack signing secret differs from this node's.
   bool other_cluster_secret = false;   // Its cluster secret differs from this node's.
   std::uint16_t keep_days = 0;         // Its retention period, or 0 if unknown.
+  bool is_too_old = false;             // Its last link was refused: see Config::minimum_version.
   FeatureVersions features;            // The features that it last announced.
   // How far its clock is ahead of this node's, if that is known. The caller fills this in.
   std::optional<std::chrono::milliseconds> clock_ahead{};

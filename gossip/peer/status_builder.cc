@@ -29,6 +29,7 @@ PeerStatus StatusBuilder::status_of(crdt::Instant now, const RemotePeer& peer) c
   status.skipped = peer.skipped_messages;
   status.keep_days = profiles_.keep_days(key);
   status.duplicate_identity = profiles_.duplicated(now, key);
+  status.is_too_old = profiles_.is_too_old(key);
   status.features = detector_.members().features().of(member_of(key));
   if (const RemoteMember* member = detector_.members().find(member_of(key))) {
     status.member = name_of(member->state);

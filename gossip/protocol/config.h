@@ -59,6 +59,9 @@ struct Config {
   // Announced to peers, so that they assign this node only work that it can do.
   FeatureVersions features;
 
+  // A peer that announces less gets no link, whichever side dials.
+  MinimumVersion minimum_version;
+
   // The address at which peers dial this node. If it differs from the roster, the node signs a new
   // entry. Empty leaves the roster unchanged.
   std::string address;

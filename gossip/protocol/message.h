@@ -70,7 +70,7 @@ struct Resume {
   std::uint64_t digest_hash = 0;
   // The receiver's number of documents and records, sent only if it has no cursor. A sender with a
   // similar number runs set reconciliation (gossip/sync/reconciliation.h) before the scan. 0 if not
-  // sent, and from releases without set reconciliation.
+  // sent.
   std::uint32_t items = 0;
   // The receiver supports the smaller crdt::SymbolForm::kBare in set reconciliation.
   bool bare_symbols = false;

@@ -1,8 +1,8 @@
 // Records which features each member runs, this peer included.
 //
 // A linked member announces its features in Hello. In a sparse cluster the others' features arrive
-// with membership updates. An older release drops them when it relays an update, so neighbours also
-// compare digest() and exchange their views when it differs.
+// with membership updates. A peer that does not know them relays an update without them, so
+// neighbours also compare digest() and exchange their views when it differs.
 #pragma once
 
 #include <cstdint>

@@ -35,14 +35,11 @@ std::size_t members_before(std::string_view key, const std::vector<MemberId>& me
 }
 
 std::vector<MemberId> qualified(std::vector<MemberId> members, const FeatureDirectory& features,
-                                const Requirement& required) {
-  if (required.feature.empty()) return members;
-  const auto version = [&](MemberId id) { return version_of(features.of(id), required.feature); };
+                                std::string_view feature) {
+  if (feature.empty()) return members;
+  const auto version = [&](MemberId id) { return version_of(features.of(id), feature); };
   std::uint16_t highest = 1;
-  for (const MemberId id : members) {
-    if (required.predates_announcements && features.of(id).empty()) return members;
-    highest = std::max(highest, version(id));
-  }
+  for (const MemberId id : members) highest = std::max(highest, version(id));
   std::erase_if(members, [&](MemberId id) { return version(id) < highest; });
   return members;
 }

@@ -30,17 +30,9 @@ struct OwnerRank {
   bool working = false;   // Whether this node is ready to own work.
 };
 
-// What a member must run to own a piece of work. By default every member qualifies.
-struct Requirement {
-  std::string_view feature;
-  // Releases that announce no features do this work too, and choose its owner among all members.
-  bool predates_announcements = false;
-};
-
-// Returns the members that run the highest version of the required feature. If the work predates
-// announcements and some member announces nothing, returns all members, as that member would.
+// Returns the members that run the highest version of `feature`, or all of them if it is empty.
 [[nodiscard]] std::vector<MemberId> qualified(std::vector<MemberId> members,
                                               const FeatureDirectory& features,
-                                              const Requirement& required);
+                                              std::string_view feature);
 
 }  // namespace gossip

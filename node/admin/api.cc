@@ -188,6 +188,7 @@ slack::RouteHandler on_node(AdminHandler serve, BodyFormat format) {
 }
 
 std::span<const slack::Route> admin_routes() {
+  // The commands of release 0.6.0 send "assume_upgraded", which only its peers read.
   static const auto kRotation = slack::QueryNames({"wait", "timeout", "assume_upgraded"});
   static const std::vector<slack::Route> kRoutes = with_settings_routes({
       {"GET", "/", Access::kReader, "List the routes", on_node(serve_routes)},
@@ -212,11 +213,11 @@ std::span<const slack::Route> admin_routes() {
       {"GET", "/config/", Access::kReader, "Read a key's value and version",
        on_node(serve_config_get)},
       {"PUT", "/config/", Access::kOperator, "Set a key: {value, if_version}",
-       on_node(serve_config_put), slack::QueryNames({"if_version", "wait", "timeout"}),
+       on_node(serve_config_put), slack::QueryNames({"if_version", "confirm", "wait", "timeout"}),
        kConfigBodyBytesMax},
       {"DELETE", "/config/", Access::kOperator,
        "Delete a key; ?if_version=V&wait=local|N|all&timeout=2s", on_node(serve_config_delete),
-       slack::QueryNames({"if_version", "wait", "timeout"})},
+       slack::QueryNames({"if_version", "confirm", "wait", "timeout"})},
       {"GET", "/events", Access::kOperator,
        "Stream incident events; ?type=T&incident=T1/C1&since=S&follow=false", on_node(serve_events),
        slack::QueryNames({"type", "incident", "since", "follow"})},

@@ -13,6 +13,7 @@
 #include "node/admin/previews.h"
 #include "node/admin/settings_copy.h"
 #include "node/state/keyring.h"
+#include "node/state/older_peer.h"
 #include "slack/base/json/json_file.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/ascii.h"
@@ -237,9 +238,7 @@ slack::PeerView view_of_peer(AdminContext& context) {
           [&context](std::string_view prefix) {
             return context.repository.document_keys(prefix, {}, SIZE_MAX);
           },
-          [&context](std::string_view feature, std::uint16_t version) {
-            return context.peer != nullptr && context.peer->knows_older(feature, version);
-          },
+          has_older_peer(context.peer),
           [&context] { return member_names(context.config.name, context.peer); }};
 }
 

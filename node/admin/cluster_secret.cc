@@ -4,7 +4,6 @@
 
 #include "node/admin/audit.h"
 #include "node/admin/old_copy.h"
-#include "node/admin/older_release.h"
 #include "node/state/keyring.h"
 
 namespace node {
@@ -21,7 +20,6 @@ void serve_rotate_cluster_secret(AdminContext& context, const AdminRequest& requ
     return refuse(context, request, 409,
                   "this peer has no cluster secret; set peers.cluster_secret_file on every peer");
   }
-  if (refuse_older_release(context, request)) return;
 
   const auto row =
       apply_audited(context, request,

@@ -26,7 +26,6 @@
 #include "slack/domain/oncall/setup.h"
 #include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/shared_config.h"
-#include "slack/runtime/hooks/release.h"
 
 namespace node {
 namespace {
@@ -316,13 +315,7 @@ void grant_token(AdminContext& context, const AdminRequest& request, const json&
   const bool revoked = revocations_of(context.repository, name).any();
   const auto continued = continued_sender_in(context, body);
   if (!continued) return refuse(context, request, 400, continued.error().message);
-  if (!continued->empty()) {
-    response["continues"] = *continued;
-    if (context.peer->knows_older("alerts", slack::kRelease05.alerts))
-      response["warning"] =
-          "some peers run a release that takes this token for a new sender; upgrade them before "
-          "the monitor uses it";
-  }
+  if (!continued->empty()) response["continues"] = *continued;
   std::string service = service_in(body);
   if (!service.empty() && !slack::oncall::OnCallSetup(view_of_peer(context)).service(service)) {
     response["warning"] =

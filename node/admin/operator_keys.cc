@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "node/admin/audit.h"
-#include "node/admin/older_release.h"
 #include "node/admin/peers.h"
 
 namespace node {
@@ -11,7 +10,6 @@ namespace {
 
 // Returns nothing after refusing the request.
 std::optional<WriteConcern> allow_rotation(AdminContext& context, const AdminRequest& request) {
-  if (refuse_older_release(context, request)) return std::nullopt;
   const auto concern = parse_write_concern(request.query, 1 + context.peer->holders(0).size());
   if (concern) return *concern;
   refuse(context, request, 400, concern.error().message);

@@ -41,8 +41,7 @@ std::string why_not_removed(const std::string& name, const gossip::RemovalProgre
   }
   return name +
          " did not hand over its data in time, so it was not removed. Check its link with muster "
-         "status, and try again. If it runs release 0.2.0 or older, upgrade it first, or drain it "
-         "and use --force";
+         "status, and try again";
 }
 
 }  // namespace

@@ -18,7 +18,7 @@ groups:
           summary: "No Muster peer has a Socket Mode connection to Slack."
 
       - alert: MusterDataLost
-        expr: increase(muster_damage_lost_total[1h]) > 0
+        expr: increase(muster_corruption_lost_total[1h]) > 0
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} has corrupt data that no other peer could repair."
@@ -116,7 +116,7 @@ groups:
           summary: "{{ $labels.instance }} is running out of disk space."
 
       - alert: MusterCorruptionFound
-        expr: increase(muster_damage_found_total[1h]) > 0
+        expr: increase(muster_corruption_found_total[1h]) > 0
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} found corrupt data on its disk."

@@ -77,7 +77,7 @@ bool follows(const std::optional<Page>& page, const Journal::Position& next, boo
 }
 
 // Returns the rows that replaying `intact` does not produce. The first row is always included,
-// because earlier releases cannot read a batch of several pages that has no rows.
+// so that the batch has a page.
 Journal::Batch missing_rows(Memtable& rows, const Memtable& intact) {
   Journal::Batch batch;
   for (const Memtable::Row* row : rows.in_order()) {

@@ -26,19 +26,15 @@ fields::Names sole_duties(const ClusterHealth& cluster, const PeerHealth& peer) 
   return sole;
 }
 
-Finding unknown_health(const PeerHealth& peer, const std::string& own_software) {
-  std::string why = "it has sent no report yet";
-  if (!peer.is_reachable) {
-    why = "it is out of reach, and has left no report";
-  } else if (!peer.software.empty() && peer.software != own_software) {
-    why = "it runs " + peer.software + ", and releases before 0.6.0 send no report";
-  }
+Finding unknown_health(const PeerHealth& peer) {
+  const std::string why = peer.is_reachable ? "it has sent no report yet"
+                                            : "it is out of reach, and has left no report";
   return {"unknown-health", "The peer's health is unknown: " + why,
           "Run `muster doctor` on its machine", false};
 }
 
 Findings notes_on_peer(const ClusterHealth& cluster, const PeerHealth& peer) {
-  if (!peer.report) return {unknown_health(peer, cluster.peers.front().software)};
+  if (!peer.report) return {unknown_health(peer)};
   Findings notes;
   if (peer.report->omitted > 0) {
     notes.push_back({"unknown-health",

@@ -13,7 +13,7 @@ namespace node {
 
 inline constexpr const char* kBackupDuty = "makes scheduled backups";
 
-// The duties that follow from a peer's features, which earlier releases announce too.
+// The duties that follow from a peer's features, which are known before it has sent a report.
 [[nodiscard]] std::set<std::string> announced_duties(const gossip::FeatureVersions& features);
 
 [[nodiscard]] std::set<std::string> own_duties(const ReplicaConfig& config,

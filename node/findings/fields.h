@@ -1,5 +1,5 @@
-// Reads the JSON of GET /status. A missing or mistyped field reads as zero or empty, because older
-// peers report fewer fields.
+// Reads the JSON of GET /status. A missing or mistyped field reads as zero or empty, because the
+// status omits many fields that have those values.
 #pragma once
 
 #include <cstdint>

@@ -3,11 +3,14 @@
 #include <cstdint>
 #include <cstdlib>
 #include <map>
+#include <string_view>
 
+#include "crdt/base/bytes.h"
 #include "gossip/swim/peer_clocks.h"
 #include "node/core/display_text.h"
 #include "node/findings/fields.h"
 #include "slack/base/json/json_reader.h"
+#include "slack/runtime/hooks/release.h"
 
 namespace node {
 namespace {
@@ -30,8 +33,19 @@ Finding unknown_key(const std::string& key, bool roster) {
               ". Otherwise, allow only peers to connect to peers.listen"};
 }
 
+Finding too_old_peer(const std::string& name) {
+  constexpr std::string_view kPrevious = slack::kPreviousReleaseName;
+  return {"too-old-peer",
+          crdt::concat("This peer refuses links with peer ", name, ", which runs a release before ",
+                       kPrevious, ". The two exchange no data, and both may send the same page"),
+          crdt::concat("Upgrade through ", kPrevious,
+                       ", or stop all peers first. To go on now, stop the peers that are too old, "
+                       "and start them with this release")};
+}
+
 void add_own_identity(const nlohmann::json& status, Findings& findings) {
-  if (fields::true_at(status, "doubled")) findings.push_back(duplicate_identity("this peer"));
+  if (fields::true_at(status, "duplicate_identity"))
+    findings.push_back(duplicate_identity("this peer"));
   if (const std::string known = fields::text_at(status, "member_name"); !known.empty()) {
     findings.push_back({"other-name",
                         "The configuration names this peer " + fields::text_at(status, "name") +
@@ -40,7 +54,7 @@ void add_own_identity(const nlohmann::json& status, Findings& findings) {
                             "\" and restart the peer. If you also changed data_dir, change it "
                             "back, because the old store may hold unreplicated changes"});
   }
-  if (const std::string key = fields::text_at(status, "stranger"); !key.empty()) {
+  if (const std::string key = fields::text_at(status, "unknown_peer"); !key.empty()) {
     findings.push_back(unknown_key(key, fields::has_roster(status)));
   }
 }
@@ -48,6 +62,7 @@ void add_own_identity(const nlohmann::json& status, Findings& findings) {
 void add_other_peer(const nlohmann::json& peer, const std::string& own_software,
                     Findings& findings) {
   const std::string name = fields::text_at(peer, "name");
+  if (fields::true_at(peer, "too_old")) findings.push_back(too_old_peer(name));
   const std::string software = fields::text_at(peer, "software");
   if (!software.empty() && !own_software.empty() && software != own_software) {
     findings.push_back(
@@ -55,14 +70,16 @@ void add_other_peer(const nlohmann::json& peer, const std::string& own_software,
          "Peer " + name + " runs " + software + ", but this peer runs " + own_software,
          "Finish the upgrade, so that all peers run the same version"});
   }
-  if (const std::uint64_t violations = fields::count_at(peer, "lies"); violations > 0) {
+  if (const std::uint64_t violations = fields::count_at(peer, "protocol_violations");
+      violations > 0) {
     findings.push_back({"lying-peer",
                         "Peer " + name + " sent " + plural(violations, "invalid message") +
                             ", which this peer rejected",
                         "See \"Recently rejected\" in `muster status`. Check the clocks and "
                         "versions of both peers. If you do not control that peer, remove it"});
   }
-  if (fields::true_at(peer, "doubled")) findings.push_back(duplicate_identity("peer " + name));
+  if (fields::true_at(peer, "duplicate_identity"))
+    findings.push_back(duplicate_identity("peer " + name));
   // An unlinked peer always lags. It is reported as unreachable instead.
   const std::uint64_t age = fields::count_at(peer, "lag_seconds");
   if (age > kLagSecondsMax && !fields::is_unlinked(peer)) {
@@ -139,9 +156,9 @@ void add_operator_keys(const nlohmann::json& status, Findings& findings) {
 
 void add_shared_suffixes(const nlohmann::json& status, Findings& findings) {
   std::map<std::string, fields::Names> by_suffix;
-  by_suffix[fields::text_at(status, "letter")].push_back(fields::text_at(status, "name"));
+  by_suffix[fields::text_at(status, "task_suffix")].push_back(fields::text_at(status, "name"));
   for (const nlohmann::json& peer : fields::child(status, "peers")) {
-    by_suffix[fields::text_at(peer, "letter")].push_back(fields::text_at(peer, "name"));
+    by_suffix[fields::text_at(peer, "task_suffix")].push_back(fields::text_at(peer, "name"));
   }
   for (const auto& [suffix, names] : by_suffix) {
     if (suffix.empty() || names.size() < 2) continue;

@@ -76,7 +76,8 @@ void add_refusals(const nlohmann::json& status, const nlohmann::json& backlog, c
   }
 }
 
-// Only a peer with a bot token announces the feature "board". 0.1.0 announces no features.
+// Only a peer with a bot token announces the feature "board". The features of a peer that has not
+// been heard from are empty.
 void add_peers_without_slack(const nlohmann::json& status, Findings& findings) {
   fields::Names without;
   bool is_slack_used = false;

@@ -9,7 +9,7 @@
 
 namespace node {
 
-// `status` is the response to GET /status, from this or an older version. `software` is the version
+// `status` is the response to GET /status, from this or another version. `software` is the version
 // of the calling program. Unlinked peers are left to the caller, which may be able to probe them.
 [[nodiscard]] Findings check_status(const nlohmann::json& status, const std::string& software);
 

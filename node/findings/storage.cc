@@ -26,13 +26,13 @@ constexpr auto kNetworkFilesystems = std::to_array<std::string_view>(
      "s3fs",   "seaweedfs", "smb3",   "smbfs",     "sshfs",     "vboxsf"});
 
 void add_corruption(const nlohmann::json& status, Findings& findings) {
-  const std::uint64_t found = fields::count_at(status, "damage_found");
+  const std::uint64_t found = fields::count_at(status, "corruption_found");
   const std::uint64_t unreadable = fields::count_at(status, "unreadable");
-  const std::uint64_t lost = fields::count_at(status, "damage_lost");
+  const std::uint64_t lost = fields::count_at(status, "corruption_lost");
   if (found == 0 && unreadable == 0 && lost == 0) return;
   std::string what = "The disk or memory of this machine corrupts data. Since the peer started, " +
                      plural(found, "stored value") + " failed a checksum (repaired: " +
-                     std::to_string(fields::count_at(status, "damage_healed")) +
+                     std::to_string(fields::count_at(status, "corruption_repaired")) +
                      ", unrecoverable: " + std::to_string(lost) + ")";
   if (unreadable > 0) what += ". Awaiting repair: " + plural(unreadable, "document");
   findings.push_back({"damaged-values", std::move(what),

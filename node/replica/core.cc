@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "crdt/base/byte_io.h"
+#include "crdt/base/bytes.h"
 #include "crdt/base/check.h"
 #include "crdt/base/injected_bugs.h"
 #include "crdt/base/seed.h"
@@ -17,6 +18,7 @@
 #include "slack/domain/incident/vocabulary/channel_key.h"
 #include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/timeline_key.h"
+#include "slack/runtime/hooks/release.h"
 
 namespace node {
 namespace {
@@ -46,6 +48,10 @@ ReplicaCore::ReplicaCore(ReplicaConfig settings, crdt::Rng& rng, crdt::Transacti
 void ReplicaCore::start_replication(crdt::Rng& rng, crdt::Transaction& txn) {
   repository.begin_epoch(self);
   const auto epoch = txn.last_key(crdt::keyspace::epochs(), crdt::keyspace::epochs_end());
+  config.gossip.minimum_version = {
+      std::string(slack::kReleaseFeature), slack::kPreviousRelease,
+      crdt::concat("it runs a release before ", slack::kPreviousReleaseName, "; upgrade through ",
+                   slack::kPreviousReleaseName, ", or stop all peers first")};
   config.gossip.suffix = config.suffix;
   config.gossip.keep_days = announced_days(config.retention);
   config.gossip.signing_fingerprint = gossip::secret_fingerprint(config.signing_secret);

@@ -51,11 +51,12 @@ FeatureHost::FeatureHost(ReplicaCore& core, SlackCalls& calls,
       slack_feature_(dynamic_cast<slack::SlackFeature*>(feature_.get())),
       manifest_(feature_->manifest()),
       slack_manifest_(std::move(in_slack)),
-      log_(core.repository, core.repository.cursors(), manifest_) {
+      log_(core.repository, core.repository.cursors(), manifest_, workers_) {
   if (manifest_.is_announced && (!slack_manifest_.prefers_oauth || core.config.app.oauth()))
-    requirement_.feature = manifest_.name;
+    required_feature_ = manifest_.name;
   for (const slack::CounterInfo& counter : manifest_.counters) counters_[counter.name] = 0;
   feature_->start(*this);
+  workers_ = feature_->workers();
 }
 
 slack::Outcome FeatureHost::handle(const Uuid& uuid, const slack::Request& request,
@@ -78,10 +79,10 @@ std::vector<slack::Route> FeatureHost::routes() {
 }
 
 std::optional<crdt::Instant> FeatureHost::tick(const crdt::Now& now) {
-  log_.deliver(*feature_, *this);
-  std::optional<crdt::Instant> deadline = feature_->tick(*this);
+  log_.deliver(now.steady);
+  std::optional<crdt::Instant> deadline = workers_.tick();
   keep_earliest(deadline, calls_.flush());
-  log_.checkpoint(now.steady, *feature_);
+  log_.checkpoint(now.steady);
   keep_earliest(deadline, log_.wake_at(now.steady));
   return deadline;
 }
@@ -151,17 +152,17 @@ crdt::RequestId FeatureHost::unique_id() {
 }
 
 bool FeatureHost::owns(std::string_view key) const {
-  return core_.peer && core_.peer->owns(key, requirement_);
+  return core_.peer && core_.peer->owns(key, required_feature_);
 }
 
 slack::OwnerRank FeatureHost::owner_rank(std::string_view key) const {
   if (!core_.peer) return {};
-  return for_feature(core_.peer->owner_rank(key, requirement_));
+  return for_feature(core_.peer->owner_rank(key, required_feature_));
 }
 
 slack::OwnerRank FeatureHost::live_rank(std::string_view key) const {
   if (!core_.peer) return {};
-  return for_feature(core_.peer->live_rank(key, requirement_));
+  return for_feature(core_.peer->live_rank(key, required_feature_));
 }
 
 std::vector<slack::LinkKey> FeatureHost::link_keys() const {

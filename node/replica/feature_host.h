@@ -5,11 +5,13 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "node/replica/core.h"
 #include "node/replica/feature_calls.h"
 #include "node/replica/log_follower.h"
+#include "slack/runtime/work/worker.h"
 #include "slack/workspace/feature/slack_feature.h"
 
 namespace node {
@@ -23,7 +25,7 @@ class FeatureHost final : private slack::FeatureContext {
   [[nodiscard]] const slack::Manifest& manifest() const { return manifest_; }
   [[nodiscard]] const slack::SlackManifest& slack_manifest() const { return slack_manifest_; }
   [[nodiscard]] const slack::Feature& feature() const { return *feature_; }
-  [[nodiscard]] bool is_announced() const { return !requirement_.feature.empty(); }
+  [[nodiscard]] bool is_announced() const { return !required_feature_.empty(); }
   [[nodiscard]] FeatureCalls& calls() { return calls_; }
 
   // Both REQUIRE SlackManifest::intercepts.
@@ -121,7 +123,8 @@ class FeatureHost final : private slack::FeatureContext {
   slack::SlackFeature* slack_feature_;  // The same object, or null.
   slack::Manifest manifest_;
   slack::SlackManifest slack_manifest_;
-  gossip::Requirement requirement_;
+  std::string_view required_feature_;  // What a peer must run to own this feature's work.
+  slack::work::Workers workers_;
   LogFollower log_;
   std::map<std::string_view, std::uint64_t> counters_;
   std::uint64_t ids_drawn_ = 0;

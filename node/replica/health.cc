@@ -21,7 +21,6 @@ constexpr std::chrono::seconds kStartMax{2};
 const std::string kIntakeDocuments[] = {slack::documents::kGrants.key(),
                                         slack::documents::kShared.key(slack::kRulesKey)};
 
-// The purpose is a parameter and not a path, so that older peers answer with their readiness.
 std::string purpose_of_check(std::string_view target) {
   const std::size_t mark = target.find('?');
   if (mark == std::string_view::npos) return {};

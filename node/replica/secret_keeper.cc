@@ -9,7 +9,6 @@
 #include "node/core/display_text.h"
 #include "node/state/keyring.h"
 #include "slack/runtime/feature/documents.h"
-#include "slack/runtime/hooks/release.h"
 #include "slack/runtime/work/key_scan.h"
 #include "slack/workspace/feature/sealed_values.h"
 #include "slack/workspace/feature/token_store.h"
@@ -40,9 +39,8 @@ std::optional<crdt::Instant> SecretKeeper::tick(crdt::Instant now) {
   due_ = now + kSecretPoll;
   shared_ = shared_ || (share() && exclude_removed(now));
   if (!shared_) return due_;
-  // The other peers stay ready to take over. An older release can read only the former values.
-  if (!core_.peer->owns(kSecretWork) ||
-      core_.peer->knows_older("alerts", slack::kRelease06.alerts)) {
+  // The other peers stay ready to take over.
+  if (!core_.peer->owns(kSecretWork)) {
     pass_ = Pass{};
     return due_ = now + kSecretTakeover;
   }

@@ -26,7 +26,7 @@ class Exposition {
     add_text(name, std::to_string(value), help);
   }
 
-  // Also adds the metric under its older name, which existing dashboards and alerts use.
+  // Also adds the metric under its older name, which the alert rules of release 0.6.0 use.
   void add_renamed(const std::string& name, const std::string& older_name, std::uint64_t value,
                    const std::string& help) {
     add(name, value, help);
@@ -115,8 +115,8 @@ void add_store(Exposition& out, const Status& status) {
   out.add("unreadable", status.unreadable, "Corrupt documents that await repair.");
   out.add_renamed("corruption_found_total", "damage_found_total", status.corruption.found,
                   "Stored values that failed their checksum.");
-  out.add_renamed("corruption_repaired_total", "damage_healed_total", status.corruption.repaired,
-                  "Corrupt values that were repaired.");
+  out.add("corruption_repaired_total", status.corruption.repaired,
+          "Corrupt values that were repaired.");
   out.add_renamed("corruption_lost_total", "damage_lost_total", status.corruption.lost,
                   "Corrupt values that no peer could repair.");
   out.add("rollbacks_found_total", status.rollbacks_found,
@@ -218,10 +218,8 @@ void add_peers(Exposition& out, const Status& status) {
   out.add_each(peers, "peer_skipped_messages",
                "Messages from the named peer that were skipped because they need a newer version.",
                [](const PeerStatus& peer) { return peer.skipped; });
-  const auto violations = [](const PeerStatus& peer) { return peer.violations; };
   out.add_each(peers, "peer_protocol_violations", "Protocol violations by the named peer.",
-               violations);
-  out.add_each(peers, "peer_lies", "Older name of muster_peer_protocol_violations.", violations);
+               [](const PeerStatus& peer) { return peer.violations; });
   out.begin("peer_clock_ahead_seconds", "How far the named peer's clock is ahead of this one's.");
   for (const PeerStatus& peer : peers) {
     if (peer.clock_ahead) out.add_line({{"peer", peer.name}}, in_seconds(*peer.clock_ahead));

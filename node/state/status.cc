@@ -14,20 +14,8 @@ void count(slack::JsonWriter& json, std::string_view name, std::uint64_t value) 
   json.key(name).number(static_cast<std::int64_t>(value));
 }
 
-// These three also write each key's older name, which existing clients read.
-void count_as(slack::JsonWriter& json, std::initializer_list<std::string_view> names,
-              std::uint64_t value) {
-  for (const std::string_view name : names) count(json, name, value);
-}
-
 void write_suffix(slack::JsonWriter& json, char suffix) {
-  const std::string_view text(&suffix, 1);
-  json.field("task_suffix", text).field("letter", text);
-}
-
-void write_duplicate_identity(slack::JsonWriter& json) {
-  json.key("duplicate_identity").boolean(true);
-  json.key("doubled").boolean(true);
+  json.field("task_suffix", std::string_view(&suffix, 1));
 }
 
 // Omits an empty list.
@@ -105,8 +93,9 @@ void write(slack::JsonWriter& json, const gossip::PeerStatus& peer, std::string_
   json.key("incarnation").number(static_cast<std::int64_t>(peer.incarnation));
   if (peer.clock_ahead) json.key("clock_ahead_ms").number(peer.clock_ahead->count());
   if (!peer.dial_error.empty()) json.field("trouble", peer.dial_error);
-  if (peer.violations > 0) count_as(json, {"protocol_violations", "lies"}, peer.violations);
-  if (peer.duplicate_identity) write_duplicate_identity(json);
+  if (peer.violations > 0) count(json, "protocol_violations", peer.violations);
+  if (peer.duplicate_identity) json.key("duplicate_identity").boolean(true);
+  if (peer.is_too_old) json.key("too_old").boolean(true);
   if (peer.other_signing_secret) json.key("other_signing_secret").boolean(true);
   if (peer.other_cluster_secret) json.key("other_cluster_secret").boolean(true);
   if (peer.skipped > 0) count(json, "skipped_messages", peer.skipped);
@@ -229,13 +218,11 @@ std::string to_json(const Status& status) {
   json.key("complete").boolean(status.complete);
   json.field("catching_up", status.catching_up);
   json.key("rollbacks_found").number(static_cast<std::int64_t>(status.rollbacks_found));
-  if (status.duplicate_identity) write_duplicate_identity(json);
-  if (!status.unknown_peer.empty()) {
-    json.field("unknown_peer", status.unknown_peer).field("stranger", status.unknown_peer);
-  }
-  count_as(json, {"corruption_found", "damage_found"}, status.corruption.found);
-  count_as(json, {"corruption_repaired", "damage_healed"}, status.corruption.repaired);
-  count_as(json, {"corruption_lost", "damage_lost"}, status.corruption.lost);
+  if (status.duplicate_identity) json.key("duplicate_identity").boolean(true);
+  if (!status.unknown_peer.empty()) json.field("unknown_peer", status.unknown_peer);
+  count(json, "corruption_found", status.corruption.found);
+  count(json, "corruption_repaired", status.corruption.repaired);
+  count(json, "corruption_lost", status.corruption.lost);
   json.key("unreadable").number(static_cast<std::int64_t>(status.unreadable));
   if (status.conflicts) {
     json.key("conflicts").number(static_cast<std::int64_t>(*status.conflicts));

@@ -98,39 +98,20 @@ int grant(const AdminsOptions& options) {
               << " on every peer that has received this grant. The token is not shown again.\n";
     print_wait(answer->at("wait"), options.wait, std::cerr);
   }
-  if (!options.service.empty() && !answer->contains("service")) {
-    return failed(crdt::Error("this peer's release has no services, so the token has none; revoke "
-                              "it, and grant another after the upgrade"),
-                  kFailed);
-  }
-  if (!options.continues.empty() && !answer->contains("continues")) {
-    return failed(crdt::Error("this peer's release cannot continue a sender; revoke the token, and "
-                              "grant another after the upgrade"),
-                  kFailed);
-  }
   if (answer->contains("warning"))
     std::cerr << "Warning: " << escape_control(answer->value("warning", "")) << ".\n";
   return wait_outcome(answer->at("wait"), options.wait);
 }
 
-// Returns nothing if the peer cannot tell. A peer whose list lacks the tokens is asked for each
-// alert, unless there are too many.
+// Returns nothing if the peer cannot tell.
 std::optional<std::size_t> count_firing_alerts(const AdminsOptions& options) {
-  constexpr std::size_t kAlertsAskedMax = 1000;
   auto client = AdminClient::open(options.admin);
   if (!client) return std::nullopt;
   const auto listed = client->ask("GET", "/api/v1/alerts");
   if (!listed || !slack::child(*listed, "next").is_null()) return std::nullopt;
-  const json& alerts = slack::child(*listed, "alerts");
   std::size_t count = 0;
-  for (const json& alert : alerts) {
-    std::string token = slack::string_at(alert, "token");
-    if (!alert.contains("token")) {
-      if (alerts.size() > kAlertsAskedMax) return std::nullopt;
-      const auto whole = client->ask("GET", "/api/v1/alerts/" + slack::string_at(alert, "id"));
-      if (!whole) return std::nullopt;
-      token = slack::string_at(*whole, "token");
-    }
+  for (const json& alert : slack::child(*listed, "alerts")) {
+    const std::string token = slack::string_at(alert, "token");
     if (slack::sender_of(token) == slack::sender_of(options.name)) ++count;
   }
   return count;

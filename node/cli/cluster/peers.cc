@@ -231,16 +231,6 @@ crdt::Result<void> prepare_removal(const PeersOptions& options, AdminClient& cli
   return {};
 }
 
-// Returns when the leaving peer has handed over its data and stored the entry.
-crdt::Result<Json> remove_safely(AdminClient& client, const Json& body) {
-  const auto answer = client.call("POST", "/peers/remove", body);
-  if (!answer) return answer.error();
-  if (answer->status != 404) return body_in(*answer, client.address());
-  return crdt::Error("the peer at " + client.address() +
-                     " runs an older release, which cannot confirm that no data is lost. Upgrade "
-                     "it first, or drain the leaving peer and use --force");
-}
-
 crdt::Result<void> require_free_suffix(const Json& roster, const gossip::Member& member) {
   const std::string suffix(1, member.suffix);
   for (const Json& peer : roster.at("peers")) {
@@ -314,7 +304,7 @@ crdt::Result<MemberChange> change(const PeersOptions& options, AdminClient& clie
   if (removes && options.force) warn_of_loss(*peer);
   const auto record = to_record(cluster, sign_as_operator(cluster, *member, key.seed));
   const Json body{{"entry", crdt::to_hex(record.value)}};
-  const auto taken = removes && !options.force ? remove_safely(client, body)
+  const auto taken = removes && !options.force ? client.ask("POST", "/peers/remove", body)
                                                : client.ask("POST", "/peers/entries", body);
   if (!taken) return taken.error();
   if (options.approves) {
@@ -326,9 +316,7 @@ crdt::Result<MemberChange> change(const PeersOptions& options, AdminClient& clie
   });
   const auto remains = [](const Json& other) { return other.value("state", "") != "removed"; };
   const bool last = std::ranges::count_if(peers, remains) == 1;
-  // An older release omits "counts" and reports only the state.
-  const bool state_matches = taken->value("state", "") == gossip::name_of(member->state);
-  return MemberChange{*member, false, !others, taken->value("counts", state_matches), last};
+  return MemberChange{*member, false, !others, taken->value("counts", false), last};
 }
 
 // Retries, because the peer may concurrently sign its own entry, for example on joining.

@@ -68,11 +68,7 @@ StreamAttempt attempt_stream(AdminClient& client, StreamRequest& request) {
   } else if (answer->status == 200) {
     attempt.error = client.address() + " ended the stream";
   } else {
-    attempt.error =
-        client.address() + ": " +
-        (answer->status == 404
-             ? "streams need the admin address of a peer that runs release 0.2.0 or later"
-             : refusal_in(*answer).message);
+    attempt.error = client.address() + ": " + refusal_in(*answer).message;
     attempt.denied = answer->status / 100 == 4;
     if (answer->status == 400) attempt.exit_code = kUnusable;
   }

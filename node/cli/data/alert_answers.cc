@@ -190,7 +190,7 @@ int show_alert(const AlertAnswerOptions& options, AdminClient& client) {
   if (!path) return failed(path.error(), client.failure());
   auto alert = client.ask("GET", *path);
   if (!alert) return failed(alert.error(), client.failure());
-  // A peer of an earlier release has none.
+  // The alert is shown even if its history cannot be read.
   if (const auto history = client.ask("GET", *path + "/history"))
     (*alert)["history"] = slack::child(*history, "events");
   std::cout << (options.json ? slack::json_text(*alert) + '\n'

@@ -46,7 +46,7 @@ crdt::Result<nlohmann::json> delivery_of_labels(const std::vector<std::string>& 
     }
     labels[name].push_back(value);
   }
-  for (nlohmann::json& values : labels) {  // Release 0.3.0 reads no lists.
+  for (nlohmann::json& values : labels) {  // As a monitor sends them.
     if (values.size() == 1) values = values.front();
   }
   nlohmann::json body{{"groupKey", "muster alerts test"}};

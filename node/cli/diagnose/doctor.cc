@@ -22,7 +22,6 @@
 #include "node/cli/diagnose/doctor_routes.h"
 #include "node/cli/diagnose/doctor_slack.h"
 #include "node/cli/diagnose/doctor_socket.h"
-#include "node/cli/diagnose/member_states.h"
 #include "node/config/cluster_settings.h"
 #include "node/config/files.h"
 #include "node/config/local_access.h"
@@ -138,9 +137,8 @@ class Examination {
     if (!client) return examine_silent_peer(client.error().message);
     const auto answer = client->call("GET", "/status");
     if (!answer) return examine_silent_peer(answer.error().message);
-    auto status = nlohmann::json::parse(answer->body, nullptr, false);
+    const auto status = nlohmann::json::parse(answer->body, nullptr, false);
     if (answer->status == 200 && status.is_object()) {
-      add_member_states(*client, status);
       examine_running_peer(status, *client);
       return {};
     }
@@ -191,15 +189,13 @@ class Examination {
     examine_other_peers(status, client);
   }
 
-  // An older release lacks the key, or the route.
   void examine_other_peers(const nlohmann::json& status, AdminClient& client) {
     const auto cluster = client.ask("GET", "/api/v1/cluster");
-    if (cluster && cluster->contains("peer_findings")) return report_.add_reports(*cluster);
+    if (cluster) return report_.add_reports(*cluster);
     if (fields::child(status, "peers").empty()) return;
-    report_.add({{"unknown-health",
-                  "The other peers' health is unknown: " +
-                      (cluster ? "this peer runs a release before 0.6.0" : cluster.error().message),
-                  "Run `muster doctor` on their machines", false}});
+    report_.add(
+        {{"unknown-health", "The other peers' health is unknown: " + cluster.error().message,
+          "Run `muster doctor` on their machines", false}});
   }
 
   AdminOptions admin_;

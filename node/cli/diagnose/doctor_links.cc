@@ -117,7 +117,8 @@ void examine_links(const std::optional<Config>& config, const nlohmann::json& st
   if (config) examine_own_address(config->replica.gossip, report);
   Findings missing;
   for (const nlohmann::json& peer : peers) {
-    if (!fields::is_unlinked(peer)) continue;
+    // check_status() explains a peer that is too old.
+    if (!fields::is_unlinked(peer) || fields::true_at(peer, "too_old")) continue;
     if (!config || missing.size() >= kProbesMax) {
       missing.push_back({"unreachable-peer", no_link_text(peer),
                          config ? "Run `muster doctor` on that machine"

@@ -6,7 +6,6 @@
 #include <string>
 #include "node/cli/common/admin_client.h"
 #include "node/cli/diagnose/commands.h"
-#include "node/cli/diagnose/member_states.h"
 #include "node/cli/diagnose/status_text.h"
 
 namespace node::cli {
@@ -27,12 +26,11 @@ int status(const StatusOptions& options) {
     std::cout << answer->body << "\n";
     return kDone;
   }
-  auto parsed = nlohmann::json::parse(answer->body, nullptr, false);
+  const auto parsed = nlohmann::json::parse(answer->body, nullptr, false);
   if (!parsed.is_object()) {
     return failed(crdt::Error("the server at " + client->address() + " is not a Muster peer"),
                   kFailed);
   }
-  add_member_states(*client, parsed);
   std::cout << status_text(parsed);
   return kDone;
 }

@@ -53,7 +53,7 @@ std::string own_section(const nlohmann::json& status) {
   section.add("Version", fields::text_at(status, "software"));
   section.add("Membership",
               fields::is_drained(status) ? "drained" : fields::text_at(status, "member_state"));
-  section.add("Task-number suffix", fields::text_at(status, "letter"));
+  section.add("Task-number suffix", fields::text_at(status, "task_suffix"));
   const nlohmann::json& config = fields::child(status, "config");
   section.add("Configuration", fields::text_at(config, "file"));
   section.add("Reload failed", fields::text_at(config, "error"));
@@ -91,9 +91,10 @@ std::string backup_summary(const nlohmann::json& status) {
 
 std::string corruption_summary(const nlohmann::json& status) {
   const auto any = [&status](const char* key) { return fields::count_at(status, key) > 0; };
-  if (!any("damage_found") && !any("damage_lost") && !any("unreadable")) return {};
-  return count_text(status, "damage_found") + " found, " + count_text(status, "damage_healed") +
-         " repaired, " + count_text(status, "damage_lost") + " unrecoverable, " +
+  if (!any("corruption_found") && !any("corruption_lost") && !any("unreadable")) return {};
+  return count_text(status, "corruption_found") + " found, " +
+         count_text(status, "corruption_repaired") + " repaired, " +
+         count_text(status, "corruption_lost") + " unrecoverable, " +
          count_text(status, "unreadable") + " awaiting repair";
 }
 

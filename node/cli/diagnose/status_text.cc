@@ -72,6 +72,7 @@ std::string membership_cell(const nlohmann::json& peer) {
 
 std::string link_cell(const nlohmann::json& peer) {
   if (!fields::is_unlinked(peer)) return fields::text_at(peer, "state");
+  if (fields::true_at(peer, "too_old")) return "refused: too old";
   const std::string liveness = fields::text_at(peer, "member");
   if (liveness.empty() || liveness == "alive") return "connecting";
   return "unreachable for " + fields::seconds_text(fields::count_at(peer, "member_for_s"));

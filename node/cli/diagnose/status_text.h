@@ -7,7 +7,7 @@
 
 namespace node::cli {
 
-// `status` is the response to GET /status. Fields that an older peer lacks are left out.
+// `status` is the response to GET /status. Fields that it lacks are left out.
 [[nodiscard]] std::string status_text(const nlohmann::json& status);
 
 }  // namespace node::cli

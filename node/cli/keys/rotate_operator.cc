@@ -42,13 +42,7 @@ RotationReply call_rotation_route(const RotationOptions& options, std::string_vi
   const int code = run_forked([&]() -> int {
     auto client = AdminClient::open(options.peer, AdminClient::kWriteConcernTimeout);
     if (!client) return failed(client.error(), kUnusable);
-    const auto answer = client->call(method, "/keys/operator" + *query, body);
-    if (!answer) return failed(answer.error());
-    if (answer->status == 404) {
-      return failed(crdt::Error("the peer at " + client->address() +
-                                " runs an older release; upgrade every peer first"));
-    }
-    auto reply = body_in(*answer, client->address());
+    auto reply = client->ask(method, "/keys/operator" + *query, body);
     if (!reply) return failed(reply.error());
     const auto listing = client->ask("GET", "/peers");
     if (!listing) return failed(listing.error());

@@ -8,7 +8,7 @@ void add_rotation_options(CLI::App& command, RotationOptions& options) {
   add_admin_options(command, options.peer);
   add_wait_options(command, options.wait);
   command.add_flag("--assume-upgraded", options.assume_upgraded,
-                   "Go on although the release of an unreachable peer is unknown");
+                   "Make a peer of release 0.6.0 go on although a member is unreachable");
   command.add_flag("--json", options.json, "Print the result as JSON");
 }
 

@@ -36,7 +36,7 @@ export type Silence = NonNullable<Api.Alert["silence"]>;
 export type WholeAlert = With<Api.Alert, "source" | "labels" | "annotations" | "links">;
 export type Swap = NonNullable<Api.Schedule["swaps"]>[number];
 export type UnreadableBody = NonNullable<Api.Service["unreadable"]>;
-export type CurrentShift = { person?: string | null; people?: string[] }; // An older peer has no `people`.
+export type CurrentShift = { person?: string | null; people?: string[] };
 
 export type Model = Api.Model & {
   progress?: { done: number; total: number };

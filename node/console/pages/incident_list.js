@@ -1,6 +1,6 @@
 // The live list of incidents, with search, filters and paging.
 
-import { asApiError, request } from "../api/client.js";
+import { request } from "../api/client.js";
 import { nameLookup } from "../api/names.js";
 import { Resource } from "../api/resource.js";
 import { session } from "../api/session.js";
@@ -70,13 +70,8 @@ export class IncidentListPage {
     /** @type {Resource<IncidentList>} */
     const list = new Resource(signal, async () => {
       const team = await this.#team.load();
-      /** @param {string} postmortems */
-      const read = (postmortems) =>
-        request("GET", "/incidents", { query: { ...this.#query(), team, postmortems }, signal });
-      // A peer of an earlier release refuses that parameter.
-      return read("true").catch((error) =>
-        asApiError(error).status === 400 ? read("") : Promise.reject(error),
-      );
+      const parameters = { ...this.#query(), team, postmortems: "true" };
+      return request("GET", "/incidents", { query: parameters, signal });
     });
     this.#list = list.follow(async ({ partial, version }) => (partial ? null : { version }));
     signal.addEventListener("abort", () => clearTimeout(this.#searchTimer));

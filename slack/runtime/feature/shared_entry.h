@@ -4,7 +4,7 @@
 // A value consists of *parts*: its fields, and the items of its lists of people, contacts and keys.
 // The key's document has these paths:
 //
-//   value           the whole value as JSON. Releases up to 0.4.0 use only this path.
+//   value           the whole value as JSON. Releases up to 0.4.0 stored only this path.
 //   deletions       how often the entry had been deleted, beside each value and each deletion
 //   removed/<hash>  a vote against a part. As in a RemoveWinsSet, only a write that has seen the
 //                   vote withdraws it.

@@ -168,15 +168,10 @@ std::uint32_t lifetime_in(const crdt::Document& document) {
   return static_cast<std::uint32_t>(kEndedLifetimes.total(document));
 }
 
-// Releases up to 0.4.0 do not read the counter, and rely on the removals.
 void end_lifetime(crdt::Edit& edit) {
   if (crdt::injected(crdt::Bug::kCredentialOutlivesPerson)) return;
   kEndedLifetimes.add(edit, 1);
   spend_invitations(edit);
-  for (const SignInKind kind : {SignInKind::kSession, SignInKind::kLink}) {
-    for (const auto& [created, entry] : read_sign_ins(edit.document(), kind))
-      edit.remove(entry.first);
-  }
 }
 
 }  // namespace slack

@@ -88,7 +88,7 @@ struct SharedKey {
   // Reads a stored value as the feature does, so that `doctor` can report what is skipped. Unset
   // if the feature reports that itself.
   ReadValue read{};
-  // Rewrites input, before it is checked, to an equivalent form that earlier releases can read.
+  // Rewrites input, before it is checked, to the equivalent form that is stored.
   void (*respell)(nlohmann::json& value) = nullptr;
   std::string_view section{};  // Its key in a file for `muster apply`, if it has one.
   std::size_t count_max = 0;   // Of a family's keys.

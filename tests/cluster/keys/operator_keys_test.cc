@@ -84,7 +84,7 @@ TEST_F(OperatorRotation, KeepsTheMembersAndEndsTheOldKeysAndTokens) {
   EXPECT_THAT(run_muster({"audit", "--config", cluster[3].config()}), HasSubstr("key.rotate"));
 }
 
-TEST_F(OperatorRotation, NeedsBothKeysAndTheReleaseOfEveryMember) {
+TEST_F(OperatorRotation, NeedsBothKeysButNotEveryMember) {
   add(2);
   for (const char* other : {"missing.key", "old/operator.key"}) {
     EXPECT_THAT(operate(1, {"keys", "rotate", "operator", "--recovery-key", path(other)}, 2),
@@ -92,11 +92,8 @@ TEST_F(OperatorRotation, NeedsBothKeysAndTheReleaseOfEveryMember) {
   }
   cluster[2].kill();
   ASSERT_TRUE(cluster[1].restart());
-  EXPECT_THAT(rotate(1, 1), HasSubstr("has not heard from b"));
   EXPECT_EQ(text_of("operator/operator.key"), text_of("old/operator.key"));
-  operate(1,
-          {"keys", "rotate", "operator", "--assume-upgraded", "--wait", "all", "--timeout", "50ms"},
-          3);
+  operate(1, {"keys", "rotate", "operator", "--wait", "all", "--timeout", "50ms"}, 3);
   operate(1, {"invite"});
 }
 

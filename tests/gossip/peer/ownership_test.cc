@@ -2,6 +2,7 @@
 #include <gtest/gtest.h>
 
 #include <set>
+#include <string_view>
 
 #include "gossip/protocol/wire.h"
 #include "tests/support/gossip/mesh.h"
@@ -13,12 +14,12 @@ using namespace std::chrono_literals;
 using testing::ElementsAre;
 
 // Returns the nodes from `first` on that own some key. Expects exactly one owner for each key.
-std::set<std::size_t> owners(test::Mesh& mesh, const Requirement& required, std::size_t first = 0) {
+std::set<std::size_t> owners(test::Mesh& mesh, std::string_view feature, std::size_t first = 0) {
   std::set<std::size_t> found;
   for (int key = 0; key < 60; ++key) {
     int count = 0;
     for (std::size_t node = first; node < mesh.size(); ++node) {
-      if (!mesh.peer(node).owns(std::to_string(key), required)) continue;
+      if (!mesh.peer(node).owns(std::to_string(key), feature)) continue;
       found.insert(node);
       ++count;
     }
@@ -94,26 +95,17 @@ TEST(Ownership, FollowsUpgradesAndDowngrades) {
   test::Mesh mesh(3, 1);
   restart_with(mesh, 0, {{"poll", 1}});
   restart_with(mesh, 1, {{"poll", 1}});
-  EXPECT_THAT(owners(mesh, {"poll"}), ElementsAre(0, 1));
-  EXPECT_FALSE(mesh.peer(0).all_support("poll", 1));
+  EXPECT_THAT(owners(mesh, "poll"), ElementsAre(0, 1));
+  EXPECT_FALSE(mesh.peer(0).some_member_runs("poll", 2));
   restart_with(mesh, 2, {{"poll", 2}});
-  EXPECT_THAT(owners(mesh, {"poll"}), ElementsAre(2));
-  EXPECT_TRUE(mesh.peer(2).all_support("poll", 1));
-  EXPECT_FALSE(mesh.peer(2).all_support("poll", 2));
+  EXPECT_THAT(owners(mesh, "poll"), ElementsAre(2));
+  EXPECT_TRUE(mesh.peer(0).some_member_runs("poll", 2));
+  EXPECT_TRUE(mesh.peer(2).some_member_runs("poll", 1));
+  EXPECT_FALSE(mesh.peer(2).some_member_runs("poll", 2));
   restart_with(mesh, 2, {});
-  EXPECT_THAT(owners(mesh, {"poll"}), ElementsAre(0, 1));
+  EXPECT_THAT(owners(mesh, "poll"), ElementsAre(0, 1));
 }
 
-TEST(Ownership, OfOlderWorkIncludesAllPeersUntilAllAnnounceFeatures) {
-  test::Mesh mesh(3, 1);
-  restart_with(mesh, 0, {{"board", 1}});
-  restart_with(mesh, 1, {{"other", 1}});
-  EXPECT_THAT(owners(mesh, {"board", true}), ElementsAre(0, 1, 2));
-  restart_with(mesh, 2, {{"board", 1}});
-  EXPECT_THAT(owners(mesh, {"board", true}), ElementsAre(0, 2));
-}
-
-// Removes what a release without feature announcements would neither read nor send.
 crdt::Bytes without_features(crdt::BytesView frame) {
   return filter_frame(frame, [](Message& message) {
     if (auto* hello = std::get_if<Hello>(&message)) hello->features.clear();
@@ -125,7 +117,7 @@ crdt::Bytes without_features(crdt::BytesView frame) {
   });
 }
 
-TEST(Ownership, InASparseClusterSurvivesOlderPeersThatDropAnnouncements) {
+TEST(Ownership, InASparseClusterSurvivesLostAnnouncements) {
   test::Mesh mesh(20, 1, [](std::size_t, Config& config) { config.mesh_max = 4; });
   std::size_t upgraded = 0;
   mesh.tap([&](std::size_t from, std::size_t to, crdt::BytesView frame) {
@@ -138,9 +130,10 @@ TEST(Ownership, InASparseClusterSurvivesOlderPeersThatDropAnnouncements) {
   }
   mesh.pass(30s);
   ASSERT_LT(mesh.peer(0).reach().linked, mesh.size() - 1);
-  EXPECT_THAT(owners(mesh, {"poll"}), ElementsAre(0, 1, 2));
+  EXPECT_THAT(owners(mesh, "poll"), ElementsAre(0, 1, 2));
   for (std::size_t node = 0; node < mesh.size(); ++node) {
-    EXPECT_TRUE(mesh.peer(node).all_support("poll", 1)) << node;
+    for (const PeerStatus& other : mesh.status(node))
+      EXPECT_TRUE(other.features.contains("poll")) << node << " of " << other.name;
   }
 }
 

@@ -42,7 +42,7 @@ class TrafficCounter {
   std::size_t offered_keys = 0;  // Keys in offers.
   std::size_t bytes = 0;         // Bytes spent on finding differences, excluding the data itself.
   std::size_t parts = 0;         // Reconciled key ranges.
-  // If false, strips the Resume flag of that name, like an older release.
+  // If false, strips the Resume flag of that name.
   bool bare_symbols = true;
 
  private:

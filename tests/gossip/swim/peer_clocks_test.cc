@@ -38,7 +38,7 @@ TEST_F(ComparedClocks, BlameThisPeerOnlyIfAMajorityAgrees) {
   EXPECT_EQ(clocks.own_error(now, 5), 0s);
 }
 
-TEST_F(ComparedClocks, KnowNothingOfAnOlderRelease) {
+TEST_F(ComparedClocks, KnowNothingOfAPeerThatSendsNoTime) {
   clocks.add(now.steady, {1}, 0);
   EXPECT_EQ(clocks.ahead(now, {1}), std::nullopt);
 }

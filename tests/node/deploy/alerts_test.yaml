@@ -44,8 +44,8 @@ tests:
   # A loss before the last hour does not count.
   - interval: 1m
     input_series:
-      - {series: 'muster_damage_lost_total{job="muster", instance="a"}', values: 0+0x9 1+0x20}
-      - {series: 'muster_damage_lost_total{job="muster", instance="b"}', values: 4+0x30}
+      - {series: 'muster_corruption_lost_total{job="muster", instance="a"}', values: 0+0x9 1+0x20}
+      - {series: 'muster_corruption_lost_total{job="muster", instance="b"}', values: 4+0x30}
     alert_rule_test:
       - {alertname: MusterDataLost, eval_time: 9m}
       - alertname: MusterDataLost
@@ -148,8 +148,8 @@ tests:
   # Peer b restarts, which resets its counter.
   - interval: 1m
     input_series:
-      - {series: 'muster_damage_found_total{job="muster", instance="a"}', values: 0+0x9 1+0x20}
-      - {series: 'muster_damage_found_total{job="muster", instance="b"}', values: 3+0x9 0+0x20}
+      - {series: 'muster_corruption_found_total{job="muster", instance="a"}', values: 0+0x9 1+0x20}
+      - {series: 'muster_corruption_found_total{job="muster", instance="b"}', values: 3+0x9 0+0x20}
     alert_rule_test:
       - {alertname: MusterCorruptionFound, eval_time: 9m}
       - alertname: MusterCorruptionFound

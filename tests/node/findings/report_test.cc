@@ -38,17 +38,17 @@ TEST(PeerReportFormat, AFindingKeepsItsIdWhenOnlyFiguresChange) {
   EXPECT_NE(id("The webhook hook1 fails"), id("The webhook hook2 fails"));
 }
 
-TEST(PeerReportFormat, AnOlderReleaseIsUnknownAndMayDoAnyWork) {
+TEST(PeerReportFormat, APeerWithoutAReportIsUnknownAndMayDoAnyWork) {
   const ClusterHealth cluster{{},
                               {{.name = "a",
                                 .software = "muster 0.6.0",
                                 .is_reachable = true,
                                 .duties = {"makes scheduled backups"},
                                 .report = PeerReport{}},
-                               {.name = "b", .software = "muster 0.5.0", .is_reachable = true}}};
+                               {.name = "b", .is_reachable = true}}};
   const nlohmann::json found = peer_findings_json(cluster);
   ASSERT_EQ(found.size(), 1u);
-  EXPECT_THAT(found[0].value("what", ""), testing::HasSubstr("unknown: it runs muster 0.5.0"));
+  EXPECT_THAT(found[0].value("what", ""), testing::HasSubstr("unknown: it has sent no report yet"));
 }
 
 }  // namespace

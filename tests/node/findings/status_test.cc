@@ -47,7 +47,7 @@ TEST(DoctorFindings, ReportARestoreAndUseTheSingularForOne) {
   ASSERT_EQ(restored.size(), 1U);
   EXPECT_EQ(restored.front().code, "catching-up");
   EXPECT_EQ(names_of(R"({"rollbacks_found": 1})"), Names{"rolled-back"});
-  EXPECT_THAT(findings_of(R"({"damage_found": 1, "unreadable": 1})").front().message,
+  EXPECT_THAT(findings_of(R"({"corruption_found": 1, "unreadable": 1})").front().message,
               HasSubstr("1 stored value failed a checksum (repaired: 0, unrecoverable: 0). "
                         "Awaiting repair: 1 document"));
 }
@@ -79,8 +79,9 @@ TEST(DoctorFindings, ReportTheRefusedCallsOfAnyFeature) {
 }
 
 nlohmann::json status_with_suffixes(const std::string& own, const std::string& theirs) {
-  return nlohmann::json::parse(R"({"name": "a", "letter": ")" + own +
-                               R"(", "peers": [{"name": "b", "letter": ")" + theirs + R"("}]})");
+  return nlohmann::json::parse(R"({"name": "a", "task_suffix": ")" + own +
+                               R"(", "peers": [{"name": "b", "task_suffix": ")" + theirs +
+                               R"("}]})");
 }
 
 TEST(DoctorFindings, NameThePeersThatShareASuffix) {
@@ -138,8 +139,9 @@ TEST(DoctorFindings, NameThePeersWithAnotherRetention) {
 }
 
 TEST(DoctorFindings, NameAPeerWithADuplicateIdentity) {
-  EXPECT_EQ(names_of(R"({"peers": [{"name": "b", "doubled": true}]})"), Names{"doubled-peer"});
-  const auto itself = findings_of(R"({"doubled": true})");
+  EXPECT_EQ(names_of(R"({"peers": [{"name": "b", "duplicate_identity": true}]})"),
+            Names{"doubled-peer"});
+  const auto itself = findings_of(R"({"duplicate_identity": true})");
   ASSERT_EQ(itself.size(), 1U);
   EXPECT_EQ(itself[0].code, "doubled-peer");
   EXPECT_THAT(itself[0].message, HasSubstr("identity key of this peer"));
@@ -147,12 +149,12 @@ TEST(DoctorFindings, NameAPeerWithADuplicateIdentity) {
 
 // One peer lists the other, but not the reverse.
 TEST(DoctorFindings, NameAPeerThatIsRejectedForItsKey) {
-  const auto fixed = findings_of(R"({"stranger": "0abc"})");
+  const auto fixed = findings_of(R"({"unknown_peer": "0abc"})");
   ASSERT_EQ(fixed.size(), 1U);
   EXPECT_EQ(fixed[0].code, "unknown-peer");
   EXPECT_THAT(fixed[0].message, HasSubstr("0abc"));
   EXPECT_THAT(fixed[0].remedy, HasSubstr("peers.list"));
-  const auto roster = findings_of(R"({"stranger": "0abc", "member_state": "active"})");
+  const auto roster = findings_of(R"({"unknown_peer": "0abc", "member_state": "active"})");
   ASSERT_EQ(roster.size(), 1U);
   EXPECT_THAT(roster[0].remedy, HasSubstr("muster invite"));
 }
@@ -182,7 +184,9 @@ TEST(DoctorFindings, NameAPeerThatLagsForLong) {
 }
 
 TEST(DoctorFindings, NameAPeerThatViolatesTheProtocol) {
-  EXPECT_EQ(names_of(R"({"peers": [{"name": "b", "lies": 2}]})"), Names{"lying-peer"});
+  EXPECT_EQ(names_of(R"({"peers": [{"name": "b", "too_old": true}]})"), Names{"too-old-peer"});
+  EXPECT_EQ(names_of(R"({"peers": [{"name": "b", "protocol_violations": 2}]})"),
+            Names{"lying-peer"});
 }
 
 TEST(DoctorFindings, ExplainEveryReasonForWhichAPeerIsNotReady) {

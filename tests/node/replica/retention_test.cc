@@ -253,19 +253,19 @@ TEST_F(RetentionOfAnHour, ATooRecentCutoffIsRefusedFromPushesAndScans) {
   cluster.pass(11min);
   ASSERT_EQ(forget_all_at(2, 2), 200);
   cluster.pass(3s);
-  EXPECT_GT(status(0)["peers"][1]["lies"], 0) << "the push";
+  EXPECT_GT(status(0)["peers"][1]["protocol_violations"], 0) << "the push";
   cluster.heal();
   cluster.pass(1min);
   for (std::size_t node = 0; node < 2; ++node) {
     EXPECT_EQ(status(node)["records"], 3);
     EXPECT_FALSE(status(node)["retention"].contains("since"));
-    EXPECT_GT(status(node)["peers"][1]["lies"], 0);
+    EXPECT_GT(status(node)["peers"][1]["protocol_violations"], 0);
     EXPECT_THAT(status(node)["roster_refused"].dump(),
                 HasSubstr("c violated the protocol: its retention cutoff would purge"));
   }
-  const auto before = status(0)["peers"][1]["lies"].get<int>();
+  const auto before = status(0)["peers"][1]["protocol_violations"].get<int>();
   cluster.pass(1min);
-  EXPECT_GT(status(0)["peers"][1]["lies"], before) << "the scans of later links";
+  EXPECT_GT(status(0)["peers"][1]["protocol_violations"], before) << "the scans of later links";
   EXPECT_EQ(status(0)["records"], 3);
   cluster.type(0, "add router down");
   EXPECT_THAT(cluster.type(1, "list"), HasSubstr("router down")) << "the others go on";

@@ -130,7 +130,7 @@ TEST(ReplicaStatus, EveryMetricHasItsHelpAndTypeOnceAndBeginsWithMuster) {
   EXPECT_GE(typed.size(), 40u);
 }
 
-TEST(ReplicaStatus, RenamedKeysAndMetricsKeepTheirOlderNames) {
+TEST(ReplicaStatus, ReportsTroubleAndKeepsTheMetricsOfTheReleasedAlertRules) {
   Status status = example();
   status.corruption.found = 6;
   status.corruption.repaired = 5;
@@ -139,27 +139,25 @@ TEST(ReplicaStatus, RenamedKeysAndMetricsKeepTheirOlderNames) {
   status.unknown_peer = "ab12";
   status.peers[0].suffix = 'e';
   status.peers[0].violations = 3;
+  status.peers[0].is_too_old = true;
   const auto json = nlohmann::json::parse(to_json(status));
-  const auto expect_both = [](const nlohmann::json& object, const char* name, const char* older,
-                              const nlohmann::json& value) {
-    EXPECT_EQ(object.at(name), value) << name;
-    EXPECT_EQ(object.at(older), value) << older;
-  };
-  expect_both(json, "corruption_found", "damage_found", 6);
-  expect_both(json, "corruption_repaired", "damage_healed", 5);
-  expect_both(json, "corruption_lost", "damage_lost", 1);
-  expect_both(json, "task_suffix", "letter", "a");
-  expect_both(json, "duplicate_identity", "doubled", true);
-  expect_both(json, "unknown_peer", "stranger", "ab12");
-  expect_both(json["peers"][0], "task_suffix", "letter", "e");
-  expect_both(json["peers"][0], "duplicate_identity", "doubled", true);
-  expect_both(json["peers"][0], "protocol_violations", "lies", 3);
+  EXPECT_EQ(json.at("corruption_found"), 6);
+  EXPECT_EQ(json.at("corruption_repaired"), 5);
+  EXPECT_EQ(json.at("corruption_lost"), 1);
+  EXPECT_EQ(json.at("task_suffix"), "a");
+  EXPECT_EQ(json.at("duplicate_identity"), true);
+  EXPECT_EQ(json.at("unknown_peer"), "ab12");
+  const nlohmann::json& peer = json.at("peers").at(0);
+  EXPECT_EQ(peer.at("task_suffix"), "e");
+  EXPECT_EQ(peer.at("duplicate_identity"), true);
+  EXPECT_EQ(peer.at("protocol_violations"), 3);
+  EXPECT_EQ(peer.at("too_old"), true);
 
   const std::string metrics = to_prometheus(status);
   for (const std::string line :
        {"corruption_found_total 6", "damage_found_total 6", "corruption_repaired_total 5",
-        "damage_healed_total 5", "corruption_lost_total 1", "damage_lost_total 1",
-        "peer_protocol_violations{peer=\"east\"} 3", "peer_lies{peer=\"east\"} 3"}) {
+        "corruption_lost_total 1", "damage_lost_total 1",
+        "peer_protocol_violations{peer=\"east\"} 3"}) {
     EXPECT_THAT(metrics, HasSubstr("\nmuster_" + line + "\n"));
   }
 }

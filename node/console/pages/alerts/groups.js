@@ -38,7 +38,7 @@ export const pollMsFor = (leastMs, alerts) => leastMs + POLL_MS_PER_ALERT * (ale
 
 /**
  * Keeps the order: a group has the place of its first alert. A group can have several pages, and a
- * page can cover several groups. An older peer names neither.
+ * page can cover several groups.
  * @param {Alert[]} alerts
  * @returns {Alert[][]}
  */

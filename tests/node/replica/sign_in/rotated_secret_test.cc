@@ -106,14 +106,13 @@ TEST(RotatedSecret, EncryptsMoreTokensAgainThanFitABatchOnceEveryPeerIsBack) {
             json({{"readable", readable - 1}, {"undecryptable", 0}}));
 }
 
-TEST(RotatedSecret, IsRefusedWithAChosenSecretOrAPeerOfUnknownRelease) {
+TEST(RotatedSecret, IsRefusedWithAChosenSecretButNotWhileMembersAreDown) {
   paging::Pager team;
   EXPECT_EQ(team.call("POST", "//keys/cluster-secret", {{"secret", "00"}}).status, 400);
   for (const std::size_t peer : {0, 1, 2}) team.cluster.crash(peer);
   team.cluster.start(0);
-  EXPECT_THAT(team.call("POST", "//keys/cluster-secret").reply.body, HasSubstr("older release"));
   EXPECT_THAT(team.read("//audit?action=key.rotate")["entries"], IsEmpty());
-  team.write("POST", "//keys/cluster-secret?assume_upgraded=true", {});
+  team.write("POST", "//keys/cluster-secret", {});
   EXPECT_THAT(team.read("//audit?action=key.rotate")["entries"], SizeIs(1));
 }
 

@@ -6,6 +6,7 @@
 
 #include "slack/features/webhooks/feature.h"
 #include "slack/features/webhooks/settings.h"
+#include "slack/runtime/hooks/release.h"
 #include "slack/workspace/chat/feature.h"
 #include "tests/node/replica/webhooks/receiver.h"
 #include "tests/support/store_view.h"
@@ -75,6 +76,7 @@ struct Site {
 std::function<void(std::size_t, node::ReplicaConfig&)> with_limits(
     slack::work::OutboxPolicy limits) {
   return [limits](std::size_t, node::ReplicaConfig& config) {
+    config.gossip.features.emplace(slack::kReleaseFeature, slack::kReleaseNumber);
     config.make_features = [limits, endpoints = config.app.of<slack::WebhookEndpoints>()] {
       slack::Features features;
       slack::chat::add_features(features, nullptr,
