@@ -26,11 +26,13 @@ Finding duplicate_identity(const std::string& owner) {
 }
 
 Finding unknown_key(const std::string& key, bool roster) {
-  return {"unknown-peer", "This peer refuses links from a key that belongs to no member: " + key,
-          std::string("If it is one of your peers, ") +
-              (roster ? "run `muster invite` here, then `muster join` there with an empty directory"
-                      : "add it to peers.list with that public_key, and restart this peer") +
-              ". Otherwise, allow only peers to connect to peers.listen"};
+  return with_self_alert(
+      slack::SelfAlert::kNever,
+      {"unknown-peer", "This peer refuses links from a key that belongs to no member: " + key,
+       std::string("If it is one of your peers, ") +
+           (roster ? "run `muster invite` here, then `muster join` there with an empty directory"
+                   : "add it to peers.list with that public_key, and restart this peer") +
+           ". Otherwise, allow only peers to connect to peers.listen"});
 }
 
 Finding too_old_peer(const std::string& name) {
@@ -65,10 +67,11 @@ void add_other_peer(const nlohmann::json& peer, const std::string& own_software,
   if (fields::true_at(peer, "too_old")) findings.push_back(too_old_peer(name));
   const std::string software = fields::text_at(peer, "software");
   if (!software.empty() && !own_software.empty() && software != own_software) {
-    findings.push_back(
+    findings.push_back(with_self_alert(
+        slack::SelfAlert::kAfterADay,
         {"mixed-versions",
          "Peer " + name + " runs " + software + ", but this peer runs " + own_software,
-         "Finish the upgrade, so that all peers run the same version"});
+         "Finish the upgrade, so that all peers run the same version"}));
   }
   if (const std::uint64_t violations = fields::count_at(peer, "protocol_violations");
       violations > 0) {

@@ -35,9 +35,11 @@ void add_corruption(const nlohmann::json& status, Findings& findings) {
                      std::to_string(fields::count_at(status, "corruption_repaired")) +
                      ", unrecoverable: " + std::to_string(lost) + ")";
   if (unreadable > 0) what += ". Awaiting repair: " + plural(unreadable, "document");
-  findings.push_back({"damaged-values", std::move(what),
-                      "Check the hardware (dmesg, smartctl -a, a memory test). Keep the peer "
-                      "linked, so that other peers repair its data. Its log names the values"});
+  findings.push_back(
+      with_self_alert(slack::SelfAlert::kForEachPeer,
+                      {"damaged-values", std::move(what),
+                       "Check the hardware (dmesg, smartctl -a, a memory test). Keep the peer "
+                       "linked, so that other peers repair its data. Its log names the values"}));
 }
 
 void add_store_state(const nlohmann::json& status, Findings& findings) {
@@ -49,13 +51,14 @@ void add_store_state(const nlohmann::json& status, Findings& findings) {
                         "error in the peer's log. The peer resumes automatically"});
   }
   if (fields::count_at(status, "rollbacks_found") > 0) {
-    findings.push_back(
+    findings.push_back(with_self_alert(
+        slack::SelfAlert::kForEachPeer,
         {"rolled-back",
          "Other peers have seen changes from this store that it no longer had. The store was "
          "rolled back, or a copy of it has run elsewhere",
          "After a deliberate restore, no action is needed: the other peers resend the changes. "
          "Otherwise, look for a VM snapshot rollback or a copied data_dir. A restart clears this "
-         "finding"});
+         "finding"}));
   }
 }
 
@@ -101,12 +104,16 @@ Findings check_disk(std::uint64_t free_bytes, std::uint64_t bytes, std::uint64_t
                             std::to_string(100 * free_bytes / bytes) + "%) free. ";
   const std::string limit = "store.disk_reserve_bytes (" + size_text(reserve_bytes) + ")";
   if (free_bytes < reserve_bytes) {
-    return {{"full-disk", space + "That is below " + limit + ", so the peer refuses changes",
-             "Free space or lower store.disk_reserve_bytes. The peer resumes automatically"}};
+    return {with_self_alert(
+        slack::SelfAlert::kForEachPeer,
+        {"full-disk", space + "That is below " + limit + ", so the peer refuses changes",
+         "Free space or lower store.disk_reserve_bytes. The peer resumes automatically"})};
   }
   if (free_bytes - reserve_bytes < kDiskFreeMin || free_bytes < bytes / 20) {
-    return {{"nearly-full-disk", space + "Below " + limit + ", the peer will refuse changes",
-             "Free space, or stop the peer and move data_dir to a larger disk"}};
+    return {with_self_alert(
+        slack::SelfAlert::kForEachPeer,
+        {"nearly-full-disk", space + "Below " + limit + ", the peer will refuse changes",
+         "Free space, or stop the peer and move data_dir to a larger disk"})};
   }
   return {};
 }
