@@ -8,7 +8,7 @@
 #include <set>
 #include <string>
 
-#include "slack/features/paging/notices/incident_news.h"
+#include "slack/features/paging/notices/incident_words.h"
 #include "slack/runtime/feature/documents.h"
 #include "slack/runtime/work/key_scan.h"
 #include "slack/runtime/work/queue.h"

@@ -1,5 +1,5 @@
 // Tells people without a Slack account when they get a role or a task, and passes other activities
-// on to incident_news.h.
+// on to incident_words.h.
 #pragma once
 
 #include <optional>

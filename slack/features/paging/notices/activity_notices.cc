@@ -1,4 +1,4 @@
-#include "slack/features/paging/notices/appointments.h"
+#include "slack/features/paging/notices/activity_notices.h"
 
 #include "slack/base/markup/mrkdwn.h"
 #include "slack/domain/alert/history_text.h"
@@ -8,7 +8,7 @@
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/domain/incident/settings/store.h"
 #include "slack/domain/incident/vocabulary/alert_source.h"
-#include "slack/features/paging/notices/incident_news.h"
+#include "slack/features/paging/notices/incident_words.h"
 #include "slack/features/paging/send/notices.h"
 #include "slack/runtime/feature/timeline_key.h"
 

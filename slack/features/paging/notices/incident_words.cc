@@ -1,4 +1,4 @@
-#include "slack/features/paging/notices/incident_news.h"
+#include "slack/features/paging/notices/incident_words.h"
 
 #include <algorithm>
 

@@ -1,4 +1,4 @@
-#include "slack/features/paging/crossings/merge_watch.h"
+#include "slack/features/paging/crossings/merge_notices.h"
 
 #include <map>
 
