@@ -16,6 +16,7 @@
 #include <utility>
 #include <vector>
 
+#include "crdt/base/byte_io.h"
 #include "crdt/base/request_id.h"
 #include "crdt/document/document.h"
 #include "crdt/document/idempotency_marker.h"
@@ -254,9 +255,10 @@ class Content {
     }
     if (kind == 12) {
       const std::uint8_t state = fuzz::take_byte(bytes);
-      return encode(slack::chat::Shown{state, state, state % 2 != 0,
-                                       std::string(take_one(bytes, kNames)),
-                                       std::string(take_word(bytes))});
+      crdt::Bytes shown = encode(
+          slack::chat::Shown{state, state, state % 2 != 0, std::string(take_one(bytes, kNames))});
+      shown.pop_back();  // The empty error, in whose place stored data can have any.
+      return crdt::ByteWriter(std::move(shown)).length_prefixed(take_word(bytes)).take();
     }
     if (kind == 11) {
       return "operator " + crdt::to_hex(gossip::view_of(node::hash_token("ann.1")));

@@ -136,17 +136,6 @@ void review_playbooks(const ApplyPreview& preview, std::vector<std::string>& war
   }
 }
 
-crdt::Result<void> admit_settings(const ApplyPreview& preview) {
-  const auto settings = parse_stored(preview.value(kSettingsKey), read_settings);
-  if (!settings || !oncall::has_peer_without_paging(preview)) return {};
-  const bool pages = std::ranges::any_of(settings->severities,
-                                         [](const Severity& one) { return !one.page.empty(); });
-  if (!pages || (settings->declare.permits("", "") && settings->resolve.permits("", ""))) return {};
-  return crdt::Error(
-      "$.settings: some peers run a release without paging, and would ignore the permissions in "
-      "settings that have \"page\"; upgrade them first");
-}
-
 }  // namespace
 
 Hooks incident_hooks() {
@@ -155,7 +144,6 @@ Hooks incident_hooks() {
                            .read = read_settings,
                            .section = "settings",
                            .review = warn_of_moved_severities,
-                           .admit = admit_settings,
                            .is_merged = true,
                            .resolve = users::resolve_to_ids},
                           {.key = kPlaybookKeyPrefix,

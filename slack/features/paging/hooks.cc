@@ -118,7 +118,7 @@ Hooks paging_hooks() {
                            .read = read_team,
                            .section = "teams",
                            .count_max = kOnCallEntriesMax,
-                           .admit = admit_people_and_teams,
+                           .admit = admit_profiles,
                            .is_merged = true,
                            .resolve = users::resolve_to_handles,
                            .authorize = authorize_manager},

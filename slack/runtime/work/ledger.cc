@@ -1,7 +1,9 @@
 #include "slack/runtime/work/ledger.h"
 
 #include <algorithm>
+#include <tuple>
 
+#include "crdt/base/byte_io.h"
 #include "slack/runtime/feature/packed.h"
 #include "slack/runtime/feature/timeline_key.h"
 
@@ -16,10 +18,9 @@ constexpr std::string_view kReceiptValue = "w";
 }  // namespace
 
 std::uint16_t tag_of(crdt::BytesView receipt) {
-  std::uint16_t tag = 0;
-  for (const char byte : message_id_in(receipt))
-    tag = static_cast<std::uint16_t>(tag << 8U | static_cast<unsigned char>(byte));
-  return tag;
+  crdt::ByteReader id(message_id_in(receipt));
+  std::ignore = id.number();
+  return static_cast<std::uint16_t>(id.number());
 }
 
 bool DestinationStatus::writer_may_have(crdt::BytesView receipt) const {

@@ -39,10 +39,11 @@ std::optional<std::vector<std::uint16_t>> tags_of(Deliveries& deliveries) {
   return tags;
 }
 
-crdt::Instant first_due(Deliveries& deliveries, crdt::Instant latest) {
+crdt::Instant first_due(Deliveries& deliveries) {
+  crdt::Instant first = crdt::Instant::max();
   for (const auto& [position, delivery] : deliveries.waiting())
-    latest = std::min(latest, delivery.due_at);
-  return latest;
+    first = std::min(first, delivery.due_at);
+  return first;
 }
 
 }  // namespace
@@ -90,7 +91,7 @@ crdt::Instant Outbox::tick() {
   if (status_ != before || refreshes || owes_heartbeat()) publish();
   // A sole sender has no other peer to watch, and sleeps until a message is due.
   if (sweeps && role_.alone() && in_flight_.empty() && held_until_.empty()) {
-    const crdt::Instant due = first_due(deliveries_, now() + kSolePassEvery);
+    const crdt::Instant due = first_due(deliveries_);
     pass_at_ = std::max(pass_at_, std::min(std::max(due, paused_until_), now() + kSolePassEvery));
   }
   // A peer that has just started is not the owner yet, and may have to write the first status.

@@ -67,8 +67,7 @@ std::vector<std::string> incident_sections(const crdt::Document& document, const
   return sections;
 }
 
-// Release 0.1.0 understands these buttons, except for Edit and Create ticket. `number` is as in
-// Press.
+// `number` is as in Press.
 void write_task_buttons(JsonWriter& json, const crdt::Document& document, const Task& task,
                         std::uint32_t number, bool offers_ticket) {
   const std::string target =

@@ -101,8 +101,6 @@ struct Situation {
   bool is_for_alert = false;  // An alert pages the policies of the severity and the playbooks.
   // For a change that alerts make: whether one of them meets the playbook's `match` by itself.
   std::function<bool(const Playbook&)> alerts_match = [](const Playbook&) { return true; };
-  // Whether a peer of a release that has one incident per channel is a member.
-  std::function<bool()> has_older_peer = [] { return false; };
   std::function<bool()> has_later_incident = [] { return false; };
   // Commits an edit that has no events. Empty if the cluster has no other member.
   std::function<void(crdt::Edit&)> store{};

@@ -77,9 +77,7 @@ void refuse_second_declaration(Draft& draft, const Declare& declare) {
                         (title.empty() ? "." : ": " + title),
                     offer_new_channel(declare)};
   if (resolved) {
-    question.message += draft.situation().has_older_peer()
-                            ? "\nIt can have another once all Muster peers have been upgraded."
-                            : "\nTo start the next, begin a message in Slack with `declare`.";
+    question.message += "\nTo start the next, begin a message in Slack with `declare`.";
     question.offers.push_back(offer_command("Reopen this one", "reopen"));
   }
   if (!declare.title.empty() && declare.title != title) {

@@ -54,7 +54,7 @@ void write_past_value(crdt::Edit& edit, const std::string& path, const PastValue
   const crdt::Origin origin = source ? crdt::Origin{source->request, source->actor} : edit.origin();
   if (past.field.kind != FieldKind::kText)
     return edit.write_with_timestamp(path, past.value, timestamp, origin);
-  if (past.value.empty()) return;  // Release 0.1.0 did not record it.
+  if (past.value.empty()) return;  // An Entry (model/legacy.h) does not have it.
   edit.write_with_timestamp(path, plain_text(past.value).substr(0, crdt::kValueBytesMax), timestamp,
                             origin);
   edit.write_with_timestamp(markup_path(past.field.task), past.value, timestamp, origin);

@@ -155,7 +155,7 @@ bool is_shut_out(const crdt::Document& document, const Incident& incident,
 std::string join_names(const std::set<std::string>& names) {
   std::string joined;
   for (const std::string& name : names) {
-    // Release 0.1.0 stored typed names as assignees.
+    // A stored assignee can be a name as it was typed.
     if (name.find(' ') == std::string::npos) joined.append(name).append(" ");
   }
   return joined;

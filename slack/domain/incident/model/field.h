@@ -94,8 +94,8 @@ struct Field {
 [[nodiscard]] Field read_field(const crdt::Document& document, std::string_view path,
                                crdt::Document::Siblings siblings);
 
-// A task's text is stored as plain text, which release 0.1.0 reads. If that loses a link or a
-// mention, the same request also writes the markup to this path.
+// A task's text is stored as plain text. If that loses a link or a mention, the same request
+// also writes the markup to this path.
 [[nodiscard]] std::string markup_path(std::string_view task);
 // The markup of a text that has none stored. Equal to markup_from_plain().
 [[nodiscard]] std::string implied_markup(std::string_view plain);

@@ -16,7 +16,7 @@
 //   renewed/<actor> the time at which the actor last repeated it
 //   answer          an Answer other than an acknowledgement. It comes with `stopped`.
 //   alerts          PageAlerts. Each alert's own document names the page.
-//   alert/records   the labels that its alerts share, for peers of release 0.3.0
+//   alert/records   present if it is a page for alerts. Its value is not read.
 //   earlier         EarlierPages, if it continues an escalation
 //   moved           present once a page in another incident runs its further steps
 //   held            a PageHold, after which the page sends nothing more

@@ -1,7 +1,4 @@
 // The settings of the reminders that follow an incident. See docs/reference/configuration.md.
-//
-// They have a key of their own, because release 0.2.0 ignores all of incident/settings if that has
-// a member that it does not know.
 #pragma once
 
 #include <chrono>

@@ -430,7 +430,6 @@ OrDenial<alerts::AlertReply> command_alert(const OnCallScope& call, std::string_
   if (trim(text).empty() || utf8_length(trim(text)) > kAlertCommandCharsMax)
     return Denial(400, "$.text: expected a string of 1 to " +
                            std::to_string(kAlertCommandCharsMax) + " characters");
-  // Release 0.5.0 derives the id from this text, and a retry can reach a peer that runs it.
   const std::string content = json_text({{"text", text}});
   return AlertLister(call.watch, call.caller)
       .run_command(call, alert, {markup, {}},

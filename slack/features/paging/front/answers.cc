@@ -34,6 +34,8 @@ std::optional<Ticket> valid_ticket(FeatureContext& context, std::string_view tok
   return ticket && OnCallSetup(context).is_deactivated(ticket->user) ? std::nullopt : ticket;
 }
 
+constexpr const char* kPageIsOver = "This page has ended, or has been answered.";
+
 // What the holder of a ticket is told. The texts are plain.
 struct TicketState {
   bool waiting = false;
@@ -142,7 +144,7 @@ std::string steer_ticket(FeatureContext& context, const Ticket& ticket, std::str
     return "Nothing was changed, because this Muster peer does not have the page. If it still "
            "rings, acknowledge it or try again.";
   }
-  return "This page has ended, or has been answered.";
+  return kPageIsOver;
 }
 
 // Returns the alerts that page again only because their monitor has never resolved them. An alert
@@ -171,8 +173,7 @@ std::vector<alerts::AlertRecord> closable_alerts(FeatureContext& context, const 
 std::string close_ticket_alerts(AlertWatch& watch, const Ticket& ticket) {
   FeatureContext& context = watch.context();
   const std::vector<alerts::AlertRecord> records = closable_alerts(context, ticket);
-  if (records.empty() || watch.config() == nullptr)
-    return "This page has ended, or has been answered.";
+  if (records.empty() || watch.config() == nullptr) return kPageIsOver;
   return alerts::run_alert_command(
              {context, settings_of(context), ticket.user, context.unique_id()}, watch.moment(),
              records, "close", {})

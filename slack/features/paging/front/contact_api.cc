@@ -14,7 +14,6 @@
 #include "slack/domain/people/notice_choices.h"
 #include "slack/features/paging/send/allowance.h"
 #include "slack/features/paging/send/transmit.h"
-#include "slack/runtime/hooks/release.h"
 
 namespace slack::paging {
 namespace {
@@ -139,12 +138,6 @@ RouteResponse put_contacts(const OnCallRequest& call) {
   const auto safe = refuse_guessable_topics(call.context.settings(), person->contacts,
                                             call.setup.person(*user).contacts);
   if (!safe) return error_response(400, '$' + safe.error().message);
-  for (const Contact& contact : person->contacts) {
-    const bool is_new = contact.overrides_urgency || contact.provider->needs_upgrade;
-    if (!is_new || !call.context.has_older_peer(kRelease04.paging)) continue;
-    const std::string key(contact.overrides_urgency ? "urgent_only" : contact.provider->name);
-    return error_response(409, key + " works once all peers have been upgraded");
-  }
   if (!store_contacts(call.context, *user, person->contacts)) {
     return error_response(503, "this peer could not store the change; try another peer");
   }

@@ -13,7 +13,6 @@
 #include "slack/domain/oncall/typed_names.h"
 #include "slack/domain/people/people.h"
 #include "slack/runtime/feature/documents.h"
-#include "slack/runtime/hooks/release.h"
 
 namespace slack::paging {
 namespace {
@@ -112,11 +111,6 @@ OrDenial<void> resolve_services(const OnCallScope& call, Window& window) {
     if (!call.setup.service(service))
       return Denial(400, "services: there is no service " + quote_typed(service));
   }
-  if (!window.services.empty() && call.context.has_older_peer(kRelease04.paging)) {
-    return Denial(422,
-                  "services: some peer runs a release without services, and would hold "
-                  "all alerts; match the label service=NAME instead");
-  }
   return {};
 }
 
@@ -179,7 +173,6 @@ OrDenial<Window> hold_service(const OnCallScope& call, const std::string& servic
   const auto now = std::chrono::floor<std::chrono::seconds>(call.context.cluster_time());
   Window window{.id = {}, .start = now, .end = now + duration, .services = {service}};
   if (const auto known = resolve_services(call, window); !known) return known.error();
-  // Release 0.5.0 derives the id from this text, and a retry can reach a peer that runs it.
   return start_window(call, window, key,
                       json_text({{"services", nlohmann::json::array({service})},
                                  {"duration", std::to_string(duration.count()) + 'm'}}));

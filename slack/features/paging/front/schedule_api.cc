@@ -435,11 +435,13 @@ void get_warnings(const OnCallRequest& call, const Respond& respond) {
                         false});
   }
   if (const std::uint32_t count = call.pager.totals().unattended; count > 0) {
-    findings.push_back({"unattended-alerts",
-                        count_of(count, "firing alert") + (count == 1 ? " is" : " are") +
-                            " unattended: nobody has answered, or the policy reaches nobody",
-                        "The console's Alerts page and GET /api/v1/alerts list them. Acknowledge "
-                        "each, and repair its route"});
+    findings.push_back(
+        with_self_alert(SelfAlert::kNever,
+                        {"unattended-alerts",
+                         count_of(count, "firing alert") + (count == 1 ? " is" : " are") +
+                             " unattended: nobody has answered, or the policy reaches nobody",
+                         "The console's Alerts page and GET /api/v1/alerts list them. Acknowledge "
+                         "each, and repair its route"}));
   }
   const bool has_unrouted_alert = call.watch.has_unrouted_alert();
   if (const alerts::AlertConfig* config = call.watch.config()) {

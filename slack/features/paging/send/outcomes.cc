@@ -153,13 +153,8 @@ void Outcomes::record_report(const Ticket& ticket, const std::string& route,
   for (std::size_t i = 0; i < ticket.pages.size(); ++i) {
     const PageRef& ref = ticket.pages[i];
     PageOutcome outcome = i < named.size() ? named[i] : PageOutcome();
-    const auto found = store_.find(ref);
-    // Release 0.3.0 does not name the attempts.
-    if (named.empty() && found && found->page) {
-      const auto sent = found->page->sent.find(route);
-      if (sent != found->page->sent.end()) outcome.steps = sent->second.steps;
-    }
     if (outcome.steps == 0) continue;
+    const auto found = store_.find(ref);
     if (found && found->page) {
       const auto type =
           state == DeliveryState::kDelivered ? HistoryType::kDelivered : HistoryType::kFailed;

@@ -17,7 +17,8 @@ namespace {
 // Peers that write a key concurrently leave siblings. All are accepted, and the oldest signs.
 constexpr std::string_view kTicketKeyPath = "key";
 constexpr std::size_t kTicketSignatureBytes = 12;
-// The lifetime and the tag of the address are above the bits that releases up to 0.4.0 read.
+// The lifetime and the tag of the address are above these bits. Both are zero in the links of
+// releases up to 0.4.0, which are still decoded.
 constexpr unsigned kReleasedTicketBits = 32;
 
 std::vector<std::string> stored_ticket_keys(FeatureContext& context) {

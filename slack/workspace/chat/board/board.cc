@@ -136,7 +136,7 @@ std::optional<std::string> ChannelBoard::prepare_drawing(FeatureContext& context
   }
   const auto& before = record.shown;
   if (before && before->hash == drawn.hash && before->ts == call.step.what &&
-      before->trouble.empty() && record.updating.empty()) {
+      record.updating.empty()) {
     context.update(key, now, [&](auto& edit) { note_shown(edit, call.shown); });
     return std::nullopt;
   }

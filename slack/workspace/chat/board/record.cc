@@ -13,7 +13,7 @@ namespace slack::chat {
 namespace {
 
 constexpr std::uint8_t kForm = 1;  // Another form of the bytes takes another number.
-constexpr std::size_t kTroubleBytesMax = 80;
+constexpr std::size_t kFailureBytesMax = 80;
 
 const crdt::AddWinsSet kPosted("b/posted");
 const crdt::AddWinsSet kIntents("b/intent");
@@ -62,10 +62,9 @@ std::optional<BoardFailure> decode_failure(const crdt::Leaf& leaf) {
 }  // namespace
 
 crdt::Bytes encode(const Shown& shown) {
-  const std::string_view trouble = std::string_view(shown.trouble).substr(0, kTroubleBytesMax);
   crdt::ByteWriter out;
   out.byte(kForm).number(shown.version).number(shown.hash).byte(shown.partitioned ? 1 : 0);
-  return out.length_prefixed(shown.ts).length_prefixed(trouble).take();
+  return out.length_prefixed(shown.ts).length_prefixed("").take();
 }
 
 std::optional<Shown> decode_shown(crdt::BytesView bytes) {
@@ -76,7 +75,8 @@ std::optional<Shown> decode_shown(crdt::BytesView bytes) {
   shown.hash = in.number();
   shown.partitioned = in.byte() != 0;
   shown.ts = in.length_prefixed();
-  shown.trouble = in.length_prefixed();
+  // Release 0.1.0 stored the error that had prevented drawing. Such a board shows no known state.
+  if (!in.length_prefixed().empty()) shown.version = shown.hash = 0;
   return in.at_end() ? std::optional(std::move(shown)) : std::nullopt;
 }
 
@@ -142,8 +142,8 @@ void note_invited(crdt::Edit& edit) {
 
 bool note_failure(crdt::Edit& edit, std::string_view method, const BoardFailure& failure) {
   crdt::Bytes value = crdt::ByteWriter()
-                          .length_prefixed(failure.error.substr(0, kTroubleBytesMax))
-                          .length_prefixed(failure.scope.substr(0, kTroubleBytesMax))
+                          .length_prefixed(failure.error.substr(0, kFailureBytesMax))
+                          .length_prefixed(failure.scope.substr(0, kFailureBytesMax))
                           .number(failure.version)
                           .take();
   const crdt::Leaf* recorded = edit.document().winner(kFailed.path(method));

@@ -13,7 +13,7 @@
 //                      the board that has been unpinned since.
 //   b/failed/<method>  register: why the last call of the method failed
 //
-// All sets are add-wins. Release 0.1.0 uses posted, intent, shown and pinned, and ignores the rest.
+// All sets are add-wins.
 #pragma once
 
 #include <cstdint>
@@ -36,7 +36,6 @@ struct Shown {
   std::uint64_t hash = 0;     // Of what was drawn (DrawnBoard).
   bool partitioned = false;   // Drawn during a network partition.
   std::string ts{};           // Of the message.
-  std::string trouble{};      // Written by release 0.1.0 only: the error that prevented drawing.
 
   bool operator==(const Shown&) const = default;
 };

@@ -9,7 +9,7 @@ bool is_current(const BoardRecord& record, const BoardGoal& goal) {
   const auto& shown = record.shown;
   // A board drawn during a partition carries a warning, which is removed when the partition ends.
   return shown && shown->version == goal.version && shown->ts == record.posted.front() &&
-         shown->trouble.empty() && (!shown->partitioned || goal.partitioned);
+         (!shown->partitioned || goal.partitioned);
 }
 
 bool is_abandoned(const BoardStep& step, const BoardRecord& record, const BoardGoal& goal) {

@@ -61,7 +61,7 @@ bool is_markup_field(const FieldId& id) {
   return id.kind == FieldKind::kText || id.kind == FieldKind::kTitle;
 }
 
-// A user menu cannot show a group, a token, or a name that release 0.1.0 stored as typed.
+// A user menu cannot show a group, a token, or a name that was stored as typed.
 bool is_selectable_user(std::string_view id) {
   return PersonId(id).is_slack_user() && std::ranges::none_of(id, is_lower);
 }

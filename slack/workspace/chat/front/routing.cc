@@ -9,7 +9,6 @@
 #include "slack/domain/incident/links/series.h"
 #include "slack/domain/incident/model/messages.h"
 #include "slack/domain/incident/settings/store.h"
-#include "slack/runtime/hooks/release.h"
 #include "slack/workspace/chat/notify/message_fetcher.h"
 #include "slack/workspace/view/respond.h"
 
@@ -23,12 +22,6 @@ bool declares_here(const Command& command) {
 }
 
 }  // namespace
-
-// Release 0.1.0 announces no version, so it shows only as a reachable peer that has none.
-bool has_peer_without_series(const FeatureContext& context) {
-  return context.has_older_peer(kRelease03.incident) ||
-         (!context.cluster().partitioned() && !context.all_peers_support(kRelease03.incident));
-}
 
 IncidentRouter::IncidentRouter(Services& services, const SlashCommand& sender)
     : services_(services),
@@ -94,7 +87,7 @@ std::size_t IncidentRouter::position_of_latest_change(std::size_t current) const
 bool IncidentRouter::can_be_followed(std::size_t position) const {
   const crdt::Document& document = document_at(position);
   return read_incident(document, series_[position]).resolved() &&
-         !crdt::is_handled(document, sender_.id) && !has_peer_without_series(services_.context);
+         !crdt::is_handled(document, sender_.id);
 }
 
 ChannelId IncidentRouter::numbered(std::uint32_t number) const {
@@ -107,8 +100,7 @@ ChannelId IncidentRouter::for_text(std::string_view text, Source source) const {
   const std::size_t position = position_when_sent();
   const ChannelId& id = series_[position];
   if (crdt::is_handled(document_at(position), sender_.id)) return id;
-  if (source != Source::kProgram && position > 0 && after_previous(text))
-    return recipient_at(position - 1);
+  if (position > 0 && after_previous(text)) return recipient_at(position - 1);
   const bool followable = can_be_followed(position);
   if (!followable && position == 0) return recipient_at(0);
   const crdt::Document empty;

@@ -11,9 +11,6 @@
 
 namespace slack::chat {
 
-// Whether some peer would send every request to a channel's first incident.
-[[nodiscard]] bool has_peer_without_series(const FeatureContext& context);
-
 // No method writes.
 class IncidentRouter {
  public:

@@ -51,7 +51,6 @@ Session::Session(Services& services, SlashCommand sender, const std::string& key
   if (!sender_.channel_id.empty())
     situation_.channel = {sender_.installation(), sender_.channel_id};
   situation_.superseded = is_superseded(context(), situation_.id);
-  situation_.has_older_peer = [this] { return has_peer_without_series(context()); };
   situation_.find_original = [this](const std::string& name) {
     return find_original(
         context(), name, situation_.id, sender_.tenant(),

@@ -3,6 +3,7 @@
 #include "crdt/types/idempotency.h"
 #include "slack/base/markup/mrkdwn.h"
 #include "slack/domain/incident/render/phrases.h"
+#include "slack/domain/oncall/admission.h"
 #include "slack/runtime/feature/sign_in.h"
 #include "slack/workspace/view/message.h"
 #include "slack/workspace/view/respond.h"
@@ -39,8 +40,8 @@ std::optional<Caller> sender_as_caller(Session& session) {
 
 Outcome offer_web_link(Session& session) {
   FeatureContext& context = session.context();
-  if (context.peer_facts(0).has_old_copy)
-    return reply_with("This peer has an old copy of its data, and signs nobody in. Try later.");
+  if (const auto allowed = oncall::may_sign_in(context); !allowed)
+    return reply_with(capitalized(allowed.error().message) + '.');
   const std::optional<Caller> known = sender_as_caller(session);
   if (!known) return defer_reply();
   const Caller& caller = *known;

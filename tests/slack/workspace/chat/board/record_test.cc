@@ -46,6 +46,14 @@ struct Copy {
   crdt::WallTime now{};
 };
 
+TEST(BoardRecord, AStoredErrorMeansThatTheBoardShowsNoKnownState) {
+  const Shown shown{kVersion, 9, false, "1.000001"};
+  crdt::Bytes stored = encode(shown);
+  EXPECT_EQ(decode_shown(stored), shown);
+  stored.back() = 1;  // The length of the error, which release 0.1.0 stored.
+  EXPECT_EQ(decode_shown(stored + 'x'), (Shown{.ts = shown.ts}));
+}
+
 TEST(BoardRecord, LeadsFromNothingToAPinnedBoardThatShowsTheChannel) {
   Copy copy(1);
   EXPECT_EQ(copy.next().value().kind, Kind::kPost);
