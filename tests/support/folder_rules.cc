@@ -30,7 +30,8 @@ const std::vector<std::string_view> kFolderOrder = {
     "slack/domain/incident/grammar", "slack/domain/incident/settings",
     "slack/domain/incident/model", "slack/domain/incident/links", "slack/domain/incident/change",
     "slack/domain/incident/fold", "slack/domain/incident/render", "slack/domain/status",
-    "slack/domain/incident", "slack/domain/alert/model", "slack/domain/alert/decide",
+    "slack/domain/incident/notices", "slack/domain/incident",
+    "slack/domain/alert/model", "slack/domain/alert/decide",
     "slack/domain/alert", "slack/domain/changes",
 
     "slack/features/api/index", "slack/features/status/site",

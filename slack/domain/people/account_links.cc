@@ -11,6 +11,22 @@
 
 namespace slack::users {
 
+work::Prefixes AccountLinks::follows() const { return {kPeopleEntries, documents::kPerson.prefix}; }
+
+bool AccountLinks::changed(const work::Change& change) {
+  if (documents::kPerson.has(change.key)) {
+    changed_accounts_.emplace(documents::kPerson.name_in(change.key));
+  } else {
+    entry_changed(std::string(change.key.substr(kPeopleEntries.size())));
+  }
+  return true;
+}
+
+std::optional<crdt::Instant> AccountLinks::tick() {
+  update();
+  return std::nullopt;
+}
+
 void AccountLinks::entry_changed(const std::string& name) {
   if (is_handle(name)) changed_entries_.insert(name);
 }
@@ -53,7 +69,7 @@ void AccountLinks::update() {
     const std::string local = PersonId::of_handle(handle);
     const Profile& profile = people.profile(local);
     if (people.reader().incomplete()) return;
-    // A peer of an earlier release can delete an entry without ending its lifetime.
+    // An entry can vanish without the end of its lifetime, as in restored data.
     if (!profile.is_listed) {
       const crdt::WallTime now = context_.cluster_time();
       context_.update(sign_in_key_of(local), now, [now](crdt::Edit& edit) {

@@ -3,33 +3,39 @@
 // Every peer derives the same links from the same entries, so all of them may write.
 #pragma once
 
+#include <cstdint>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 
 #include "slack/domain/people/people_list.h"
+#include "slack/runtime/work/worker.h"
 
 namespace slack::users {
 
-class AccountLinks {
+class AccountLinks final : public work::Worker {
  public:
   explicit AccountLinks(FeatureContext& context) : context_(context) {}
 
-  // `name` is that of an entry in `people`.
-  void entry_changed(const std::string& name);
-  // For a change of what Slack has said about the user.
-  void account_changed(const std::string& user) { changed_accounts_.insert(user); }
-  void update();
+  [[nodiscard]] work::Prefixes follows() const override;
+  bool changed(const work::Change& change) override;
+  [[nodiscard]] std::optional<crdt::Instant> tick() override;
+  // Each tick finishes all of its work.
+  [[nodiscard]] std::optional<std::uint64_t> oldest_row() const override { return std::nullopt; }
 
  private:
   using Accounts = std::map<std::string, std::set<std::string>>;  // By hash_of_mail().
 
+  // `name` is that of an entry in `people`.
+  void entry_changed(const std::string& name);
+  void update();
   [[nodiscard]] Accounts read_accounts() const;
   void store(const std::string& id, const std::string& link);
 
   FeatureContext& context_;
   std::set<std::string> changed_entries_;
-  std::set<std::string> changed_accounts_;
+  std::set<std::string> changed_accounts_;  // Slack has said something new about these users.
 };
 
 }  // namespace slack::users

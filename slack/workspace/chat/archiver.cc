@@ -8,6 +8,7 @@
 #include "slack/domain/incident/links/series.h"
 #include "slack/domain/incident/settings/store.h"
 #include "slack/runtime/feature/documents.h"
+#include "slack/runtime/work/worker.h"
 #include "slack/workspace/chat/notify/channel_facts.h"
 #include "slack/workspace/feature/slack_feature.h"
 
@@ -43,10 +44,10 @@ std::optional<ChannelId> idle_channel_of(FeatureContext& context, const ChannelI
   return channel;
 }
 
-class Archiver final : public SlackFeature {
+class Archiver final : public SlackFeature, private work::Worker {
  public:
   [[nodiscard]] Manifest manifest() const override {
-    return {.name = "archiver", .key_prefixes = {kSettingsDocument}, .initial_rows = 0};
+    return {.name = "archiver", .initial_rows = 0};
   }
 
   [[nodiscard]] SlackManifest slack_manifest() const override {
@@ -54,24 +55,31 @@ class Archiver final : public SlackFeature {
             .needs_bot_token = true};
   }
 
-  bool changed(FeatureContext& context, std::string_view, std::uint64_t) override {
-    begin_round(context.now().steady + kArchiveWait);
-    return true;
-  }
-
-  std::optional<crdt::Instant> tick(FeatureContext& context) override {
-    const crdt::Instant now = context.now().steady;
-    if (!is_started_) begin_round(now + kArchiveWait);
-    if (is_calling_) return std::nullopt;
-    if (next_step_ && *next_step_ <= now) step(context);
-    return next_step_;
-  }
-
+  void start(FeatureContext& context) override { context_ = &context; }
+  [[nodiscard]] work::Workers workers() override { return {this}; }
   [[nodiscard]] Backlog backlog() const override { return backlog_; }
 
  private:
+  [[nodiscard]] work::Prefixes follows() const override { return {kSettingsDocument}; }
+
+  bool changed(const work::Change&) override {
+    begin_round(context_->now().steady + kArchiveWait);
+    return true;
+  }
+
+  std::optional<crdt::Instant> tick() override {
+    const crdt::Instant now = context_->now().steady;
+    if (!is_started_) begin_round(now + kArchiveWait);
+    if (is_calling_) return std::nullopt;
+    if (next_step_ && *next_step_ <= now) step(*context_);
+    return next_step_;
+  }
+
+  // Each start begins a round.
+  [[nodiscard]] std::optional<std::uint64_t> oldest_row() const override { return std::nullopt; }
+
   // How far the channel of one incident has been searched for Slack's note of an unarchiving. That
-  // finds those whose event was lost, or was taken by an earlier release.
+  // finds those whose event was lost or never recorded.
   struct Search {
     std::string key{};
     std::string cursor{};
@@ -149,6 +157,7 @@ class Archiver final : public SlackFeature {
     passed_key_ = id.incident_key();
   }
 
+  FeatureContext* context_ = nullptr;
   bool is_started_ = false;
   bool is_calling_ = false;
   std::optional<crdt::Instant> next_step_;  // Absent while archiving is off.

@@ -1,11 +1,13 @@
 #include "slack/workspace/chat/feature.h"
 
+#include <optional>
 #include <utility>
 
 #include "slack/domain/incident/hooks.h"
 #include "slack/domain/incident/links/links.h"
+#include "slack/domain/incident/merge_repairs.h"
 #include "slack/runtime/feature/shared_config.h"
-#include "slack/runtime/hooks/release.h"
+#include "slack/runtime/work/after_start.h"
 #include "slack/workspace/chat/archiver.h"
 #include "slack/workspace/chat/board/feature.h"
 #include "slack/workspace/chat/front/commands.h"
@@ -25,7 +27,10 @@ class IncidentFeature final : public SlackFeature {
 
   // Operators may give the command any name, and board buttons have no common prefix.
   [[nodiscard]] Manifest manifest() const override {
-    return {.name = "incident", .version = kThisRelease.incident, .hooks = incident_hooks()};
+    return {.name = "incident",
+            .version = 3,
+            .initial_rows = 10'000,  // As for boards.
+            .hooks = incident_hooks()};
   }
 
   [[nodiscard]] SlackManifest slack_manifest() const override {
@@ -48,7 +53,11 @@ class IncidentFeature final : public SlackFeature {
 
   void start(FeatureContext& context) override {
     services_ = std::make_unique<Services>(context, *shared_);
+    repairs_.emplace(context, "incident", work::Workers{&merges_.emplace(context)});
   }
+
+  // This feature runs on every peer, with and without Slack.
+  [[nodiscard]] work::Workers workers() override { return {&repairs_.value()}; }
 
   [[nodiscard]] std::string document_key(const Request& request) const override {
     const auto id = incident_for(request);
@@ -136,6 +145,8 @@ class IncidentFeature final : public SlackFeature {
 
   std::shared_ptr<Shared> shared_;
   std::unique_ptr<Services> services_;
+  std::optional<MergeRepairs> merges_;
+  std::optional<work::AfterStart> repairs_;
 };
 
 }  // namespace

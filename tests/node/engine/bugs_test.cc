@@ -11,7 +11,7 @@ namespace tests::paging {
 namespace {
 
 // POST /api/v1/bugs/HOW stores a document, and then fails in that way.
-class BuggyFeature final : public slack::SlackFeature {
+class BuggyFeature final : public slack::SlackFeature, private slack::work::Ticker {
  public:
   explicit BuggyFeature(const bool& fails_always) : fails_always_(fails_always) {}
 
@@ -54,8 +54,10 @@ class BuggyFeature final : public slack::SlackFeature {
     if (how == "throw") throw std::out_of_range("in a route");
   }
 
-  std::optional<crdt::Instant> tick(slack::FeatureContext& context) override {
-    if (!fails_always_ && (!fails_at_ || context.now().steady < *fails_at_)) return fails_at_;
+  slack::work::Workers workers() override { return {this}; }
+
+  std::optional<crdt::Instant> tick() override {
+    if (!fails_always_ && (!fails_at_ || context_->now().steady < *fails_at_)) return fails_at_;
     store("tick");
     throw std::out_of_range("in a tick");
   }

@@ -27,14 +27,12 @@ struct Probe {
 };
 
 // Counts the requests that it receives.
-class Tally final : public slack::SlackFeature {
+class Tally final : public slack::SlackFeature, private slack::work::Worker {
  public:
   explicit Tally(Probe& probe) : probe_(probe) {}
 
   slack::Manifest manifest() const override {
-    return {.name = "tally",
-            .key_prefixes = {"tally/"},
-            .counters = {{"tallies", "Requests tallied."}}};
+    return {.name = "tally", .counters = {{"tallies", "Requests tallied."}}};
   }
 
   slack::SlackManifest slack_manifest() const override {
@@ -53,14 +51,19 @@ class Tally final : public slack::SlackFeature {
     return {.reply = slack::plain_message("count " + count), .edit = std::move(edit)};
   }
 
-  bool changed(slack::FeatureContext&, std::string_view, std::uint64_t row) override {
-    probe_.rows.push_back(row);
+  void start(slack::FeatureContext& context) override { context_ = &context; }
+  slack::work::Workers workers() override { return {this}; }
+  slack::work::Prefixes follows() const override { return {"tally/"}; }
+
+  bool changed(const slack::work::Change& change) override {
+    probe_.rows.push_back(change.row);
     return true;
   }
 
-  std::optional<std::uint64_t> oldest_pending_row() const override { return probe_.pending_row; }
+  std::optional<std::uint64_t> oldest_row() const override { return probe_.pending_row; }
 
-  std::optional<crdt::Instant> tick(slack::FeatureContext& context) override {
+  std::optional<crdt::Instant> tick() override {
+    slack::FeatureContext& context = *context_;
     if (probe_.calls_wanted == 0) return {};
     if (!context.owns("tally")) return context.now().steady + 500ms;
     const slack::CallTarget target{"T1", slack::kAddPin, {}, "xoxp-user"};
@@ -76,6 +79,7 @@ class Tally final : public slack::SlackFeature {
 
  private:
   Probe& probe_;
+  slack::FeatureContext* context_ = nullptr;
 };
 
 // Adds the feature to the nodes from `first` on.

@@ -87,4 +87,11 @@ std::set<std::string> SeverityTrail::names() const {
   return all;
 }
 
+std::optional<Activity> load_activity(FeatureContext& context, crdt::BytesView key) {
+  const auto value = context.record(key);
+  if (!value || !*value || !is_activity(**value)) return std::nullopt;
+  auto activity = decode_activity(**value);
+  return activity ? std::optional(*std::move(activity)) : std::nullopt;
+}
+
 }  // namespace slack::incident

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -44,5 +45,8 @@ class SeverityTrail {
  private:
   std::multimap<crdt::RequestId, std::string> by_request_;
 };
+
+// Returns nothing unless the record at `key` is a readable activity.
+[[nodiscard]] std::optional<Activity> load_activity(FeatureContext& context, crdt::BytesView key);
 
 }  // namespace slack::incident

@@ -1,4 +1,4 @@
-// What an open incident is reminded of, and when. Slack and the personal notices share it.
+// What an open incident is reminded of, and when. notices/notices.h decides who is told.
 #pragma once
 
 #include <chrono>
@@ -12,13 +12,14 @@
 namespace slack::incident {
 
 struct Reminder {
-  enum class Kind { kNoLead, kUpdate, kTask, kOther };
+  enum class Kind { kNoLead, kUpdate, kTask, kStatusPage };
 
-  Kind kind = Kind::kOther;
+  Kind kind = Kind::kUpdate;
   std::string name;  // Unique within the incident. For kTask, it is the task's id.
   crdt::WallTime since;
   std::chrono::seconds delay;  // Zero turns it off.
   int rounds = 3;              // Each takes twice as long as the one before.
+  std::string url{};           // For kStatusPage.
 
   // Returns when each round is due.
   [[nodiscard]] std::vector<crdt::WallTime> times(const Incident& incident) const;

@@ -28,20 +28,24 @@ std::optional<Home> home_with_key(std::string_view key) {
 
 }  // namespace
 
-void CrossingNotices::changed(std::string_view key, std::uint64_t row) {
+work::Prefixes CrossingNotices::follows() const {
+  return {documents::kIncident.prefix, documents::kServicePages.prefix, documents::kSchedule.prefix,
+          documents::kMaintenance.prefix, documents::kPublicIncident.prefix};
+}
+
+bool CrossingNotices::changed(const work::Change& change) {
+  const std::string key(change.key);
   if (documents::kIncident.has(key)) {
-    const auto document = context_.document(std::string(key));
-    if (!document || !has_pages(**document)) return;
-  } else if (key != documents::kMaintenance.prefix && !documents::kServicePages.has(key) &&
-             !documents::kSchedule.has(key) && !documents::kPublicIncident.has(key)) {
-    return;
+    const auto document = context_.document(key);
+    if (!document || !has_pages(**document)) return true;
   }
-  queue_.set_row(std::string(key), row);
-  queue_.wait_until(std::string(key), context_.now().steady + kCrossingSettlesIn);
+  queue_.set_row(key, change.row);
+  queue_.wait_until(key, context_.now().steady + kCrossingSettlesIn);
+  return true;
 }
 
 std::optional<crdt::Instant> CrossingNotices::tick() {
-  return queue_.run([this](const std::string& key) { examine(key); });
+  return outboxes_.derive_from(queue_, [this](const std::string& key) { examine(key); });
 }
 
 void CrossingNotices::examine(const std::string& key) {

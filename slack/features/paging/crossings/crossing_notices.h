@@ -4,15 +4,15 @@
 #include <cstdint>
 #include <optional>
 #include <string>
-#include <string_view>
 
 #include "slack/features/paging/crossings/crossing.h"
 #include "slack/features/paging/pages/alert_watch.h"
 #include "slack/runtime/work/queue.h"
+#include "slack/runtime/work/worker.h"
 
 namespace slack::paging {
 
-class CrossingNotices {
+class CrossingNotices final : public work::Worker {
  public:
   CrossingNotices(AlertWatch& watch, Outboxes& outboxes)
       : context_(watch.context()),
@@ -20,10 +20,12 @@ class CrossingNotices {
         outboxes_(outboxes),
         queue_(context_, {.items_per_pass = 8, .rests = true}) {}
 
-  // Takes any key.
-  void changed(std::string_view key, std::uint64_t row);
-  [[nodiscard]] std::optional<crdt::Instant> tick();
-  [[nodiscard]] std::optional<std::uint64_t> oldest_row() const { return queue_.oldest_row(); }
+  [[nodiscard]] work::Prefixes follows() const override;
+  bool changed(const work::Change& change) override;
+  [[nodiscard]] std::optional<crdt::Instant> tick() override;
+  [[nodiscard]] std::optional<std::uint64_t> oldest_row() const override {
+    return queue_.oldest_row();
+  }
 
  private:
   void examine(const std::string& key);

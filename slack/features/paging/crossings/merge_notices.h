@@ -1,31 +1,36 @@
-// Follows up on concurrent changes to an incident. It applies the commands that missed a change,
-// and sends the merge report to the people concerned who have no Slack account.
+// Carries an incident's merge report to the people concerned who have no Slack account.
 #pragma once
 
+#include <cstdint>
 #include <optional>
 
 #include "slack/domain/incident/vocabulary/channel_key.h"
 #include "slack/features/paging/send/outboxes.h"
 #include "slack/runtime/work/queue.h"
+#include "slack/runtime/work/worker.h"
 
 namespace slack::paging {
 
-class MergeWatch {
+class MergeNotices final : public work::Worker {
  public:
-  MergeWatch(FeatureContext& context, Outboxes& outboxes);
+  MergeNotices(FeatureContext& context, Outboxes& outboxes)
+      : context_(context),
+        outboxes_(outboxes),
+        queue_(context, {.items_per_pass = 8, .rests = true}) {}
 
-  void changed(const ChannelId& id, std::uint64_t row);
-  [[nodiscard]] std::optional<std::uint64_t> oldest_row() const { return reports_.oldest_row(); }
-  [[nodiscard]] std::optional<crdt::Instant> tick();
+  [[nodiscard]] work::Prefixes follows() const override;
+  bool changed(const work::Change& change) override;
+  [[nodiscard]] std::optional<crdt::Instant> tick() override;
+  [[nodiscard]] std::optional<std::uint64_t> oldest_row() const override {
+    return queue_.oldest_row();
+  }
 
  private:
-  void catch_up(const ChannelId& id);
   void report(const ChannelId& id);
 
   FeatureContext& context_;
   Outboxes& outboxes_;
-  work::Queue<ChannelId> writes_;
-  work::Queue<ChannelId> reports_;
+  work::Queue<ChannelId> queue_;
 };
 
 }  // namespace slack::paging

@@ -5,6 +5,7 @@
 
 #include "crdt/base/deadline.h"
 #include "crdt/base/injected_bugs.h"
+#include "slack/domain/alert/model/present_config.h"
 #include "slack/domain/incident/change/page_changes.h"
 #include "slack/domain/incident/model/audience.h"
 #include "slack/domain/incident/model/seen_flags.h"
@@ -80,6 +81,27 @@ void AlertPager::schedule(const Home& id) {
   Memory& memory = queue_.add(id);
   memory.scheduled_at = context_.now().steady;
   queue_.wait_until(id, std::max(memory.scheduled_at, memory.rests_until));
+}
+
+work::Prefixes AlertPager::follows() const {
+  return Rechecks::with_setup({documents::kIncident.prefix, documents::kServicePages.prefix,
+                               documents::kKeyedAlert.prefix, documents::kGroupedAlert.prefix});
+}
+
+bool AlertPager::changed(const work::Change& change) {
+  const std::string_view key = change.key;
+  if (documents::kIncident.has(key) || documents::kServicePages.has(key)) {
+    if (const auto id = Home::from_key(key)) incident_changed(*id);
+  } else if (alerts::is_record_key(key)) {
+    record_changed(std::string(key));
+  } else {
+    const alerts::AlertConfig* config = watch_.config();
+    if (config == nullptr || documents::kMaintenance.has(key) ||
+        !alerts::is_apart_from_routes(key, *config))
+      rechecks_.all_changed();
+    rechecks_.changed(key);
+  }
+  return true;
 }
 
 void AlertPager::record_changed(const std::string& key) {
@@ -416,7 +438,6 @@ void AlertPager::start_page_for(const Home& id, const Batch& batch, const Survey
                    .is_quiet = need.is_quiet,
                    .is_handover = need.is_handover,
                    .rooms = batch.rooms};
-  Labels common = first.details.value().window_labels();
   if (!name_page_in_records(ref, batch)) return;
   std::set<std::string> policies;
   const PageText words = text_of_alerts(context_, batch.alerts, batch.alerts.size(), true);
@@ -427,7 +448,6 @@ void AlertPager::start_page_for(const Home& id, const Batch& batch, const Survey
     if (named.first.size() < kAlertsNamedInPage)
       named.first.push_back({alerts::alert_id(record.key), words.headline.names[named.first.size()],
                              record.reported()});
-    common = common_labels(common, record.details.value().window_labels());
   }
   policies.erase(need.policy);
   named.other_policies = join_names(policies);
@@ -444,7 +464,7 @@ void AlertPager::start_page_for(const Home& id, const Batch& batch, const Survey
   const std::string actor(is_first && !need.is_fallback ? first.current().actor : kPagerActor);
   store_.change(id, cause, actor, [&](Draft& draft) {
     start_page(draft, start, [&](const Page& page) { return survey.uses.contains(page.id); });
-    if (draft.changed()) prepare_alert_page(draft, ref.page, named, common, need);
+    if (draft.changed()) prepare_alert_page(draft, ref.page, named, need);
   });
   for (const WatchedAlert* alert : batch.alerts)
     note_page_start(context_, alert->record, need, named);

@@ -5,13 +5,14 @@
 // start the same page, so they only take turns to avoid needless writes.
 #pragma once
 
+#include <cstdint>
+#include <functional>
 #include <map>
 #include <optional>
 #include <set>
 #include <string>
 #include <vector>
 
-#include <functional>
 #include "slack/domain/incident/model/firing_alerts.h"
 #include "slack/features/paging/escalate/history_keeper.h"
 #include "slack/features/paging/escalate/rechecks.h"
@@ -19,17 +20,19 @@
 #include "slack/features/paging/escalate/upkeep.h"
 #include "slack/features/paging/pages/alert_watch.h"
 #include "slack/runtime/work/queue.h"
+#include "slack/runtime/work/worker.h"
 
 namespace slack::paging {
 
-class AlertPager {
+class AlertPager final : public work::Worker {
  public:
   AlertPager(PageStore& store, AlertWatch& watch, const Turns& turns);
 
-  void record_changed(const std::string& key);
-  void incident_changed(const Home& incident);
-  [[nodiscard]] Rechecks& rechecks() { return rechecks_; }
-  [[nodiscard]] std::optional<crdt::Instant> tick();
+  [[nodiscard]] work::Prefixes follows() const override;
+  bool changed(const work::Change& change) override;
+  [[nodiscard]] std::optional<crdt::Instant> tick() override;
+  // After a start, it examines every home that has an active alert.
+  [[nodiscard]] std::optional<std::uint64_t> oldest_row() const override { return std::nullopt; }
 
   // The sums over all incidents. They have no names.
   [[nodiscard]] FiringAlerts totals() const;
@@ -87,6 +90,8 @@ class AlertPager {
     void look_again_at(crdt::WallTime time);
   };
 
+  void record_changed(const std::string& key);
+  void incident_changed(const Home& incident);
   void schedule(const Home& id);
   void examine(const Home& id);
   void plan_recheck(const Home& id, const Survey& survey, OnCallSetup& setup);

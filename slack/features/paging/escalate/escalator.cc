@@ -6,6 +6,7 @@
 #include "slack/domain/alert/incident_facts.h"
 #include "slack/domain/incident/change/page_changes.h"
 #include "slack/features/paging/pages/steps.h"
+#include "slack/runtime/feature/documents.h"
 
 namespace slack::paging {
 namespace {
@@ -28,7 +29,20 @@ Escalator::Escalator(PageStore& store, Dispatcher& dispatcher, const Turns& turn
       pushes_(store, dispatcher.outboxes()),
       queue_(context_, {.items_per_pass = kPagedIncidentsPerPass, .rests = true}) {}
 
-void Escalator::changed(const Home& incident, std::uint64_t row) {
+work::Prefixes Escalator::follows() const {
+  return Rechecks::with_setup({documents::kIncident.prefix, documents::kServicePages.prefix});
+}
+
+bool Escalator::changed(const work::Change& change) {
+  if (!documents::kIncident.has(change.key) && !documents::kServicePages.has(change.key)) {
+    rechecks_.changed(change.key);
+  } else if (const auto id = Home::from_key(change.key)) {
+    home_changed(*id, change.row);
+  }
+  return true;
+}
+
+void Escalator::home_changed(const Home& incident, std::uint64_t row) {
   const auto document = context_.document(incident.pages_key());
   if (document && !incident.is_service() && !has_pages(**document) &&
       !queue_.items().contains(incident))

@@ -4,6 +4,7 @@
 // that two peers begin is the same step, so the peers only take turns to avoid needless writes.
 #pragma once
 
+#include <cstdint>
 #include <functional>
 #include <map>
 #include <optional>
@@ -16,18 +17,20 @@
 #include "slack/features/paging/send/dispatcher.h"
 #include "slack/features/paging/send/pushes.h"
 #include "slack/runtime/work/queue.h"
+#include "slack/runtime/work/worker.h"
 
 namespace slack::paging {
 
-class Escalator {
+class Escalator final : public work::Worker {
  public:
   Escalator(PageStore& store, Dispatcher& dispatcher, const Turns& turns);
 
-  // For a change to an incident's document.
-  void changed(const Home& incident, std::uint64_t row);
-  [[nodiscard]] Rechecks& rechecks() { return rechecks_; }
-  [[nodiscard]] std::optional<std::uint64_t> oldest_row() const { return queue_.oldest_row(); }
-  [[nodiscard]] std::optional<crdt::Instant> tick();
+  [[nodiscard]] work::Prefixes follows() const override;
+  bool changed(const work::Change& change) override;
+  [[nodiscard]] std::optional<crdt::Instant> tick() override;
+  [[nodiscard]] std::optional<std::uint64_t> oldest_row() const override {
+    return queue_.oldest_row();
+  }
 
   // Those that may have a page that is waiting.
   [[nodiscard]] std::vector<Home> incidents() const;
@@ -56,6 +59,7 @@ class Escalator {
     Sighting& seen;
   };
 
+  void home_changed(const Home& incident, std::uint64_t row);
   void examine(const Home& id);
   void stop_after_closure(const ExaminedPage& one, crdt::WallTime closed_at);
   void advance(const ExaminedPage& one);

@@ -8,6 +8,8 @@
 #include <cstdint>
 #include <optional>
 #include <set>
+#include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -15,9 +17,14 @@
 #include "slack/domain/incident/vocabulary/home.h"
 #include "slack/domain/oncall/setup.h"
 #include "slack/features/paging/escalate/turns.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/work/queue.h"
+#include "slack/runtime/work/worker.h"
 
 namespace slack::paging {
+
+// The prefix of the shared keys: people, schedules, policies, rules and the other settings.
+inline const std::string kSetupEntries = documents::kShared.key("incident/");
 
 // What one examination has read. By default, that is everything.
 class KeysRead {
@@ -43,6 +50,14 @@ class KeysRead {
 class Rechecks {
  public:
   explicit Rechecks(FeatureContext& context) : context_(context) {}
+
+  // Returns `others` and the documents that an examination reads besides its incident and alerts.
+  [[nodiscard]] static work::Prefixes with_setup(work::Prefixes others) {
+    others.insert(others.end(), {kSetupEntries, documents::kSchedule.prefix,
+                                 documents::kResponder.prefix, documents::kMaintenance.prefix,
+                                 documents::kPerson.prefix, documents::kAccount.prefix});
+    return others;
+  }
 
   void changed(std::string_view key) { changed_.push_back(crdt::hash64(key)); }
   void all_changed() { has_all_changed_ = true; }

@@ -11,19 +11,14 @@ namespace {
 
 constexpr std::chrono::milliseconds kTurnPerPeer{100};
 constexpr std::size_t kTurnsWaitedMax = 5;
-constexpr std::chrono::seconds kCatchUpWait{3};
 constexpr std::chrono::minutes kOldStateAge{15};
 constexpr std::chrono::seconds kOldStateWait{30};
 
 }  // namespace
 
-std::optional<crdt::Instant> Turns::starts_at() {
-  const crdt::Instant now = context_.now().steady;
-  const crdt::Instant started = started_at_.value_or(now);
-  started_at_ = started;
-  is_working_ =
-      is_working_ || now >= started + kCatchUpWait || context_.owner_rank(kPagingOwnerKey).working;
-  return is_working_ ? std::nullopt : std::optional(started + kCatchUpWait);
+std::optional<crdt::Instant> Turns::tick() {
+  if (!started_at_) started_at_ = context_.now().steady;
+  return std::nullopt;
 }
 
 crdt::Instant Turns::trusts_at(crdt::WallTime as_of) const {

@@ -5,6 +5,7 @@
 #include <optional>
 
 #include "slack/runtime/feature/context.h"
+#include "slack/runtime/work/worker.h"
 
 namespace slack::paging {
 
@@ -12,15 +13,14 @@ namespace slack::paging {
 inline constexpr std::chrono::minutes kPageRecheckEvery{1};
 inline constexpr int kPagedIncidentsPerPass = 16;
 
-class Turns {
+class Turns final : public work::Ticker {
  public:
   using Wait = crdt::Instant::duration;
 
   explicit Turns(FeatureContext& context) : context_(context) {}
 
-  // A peer that has just started first waits to hear what it has missed. Returns the time at which
-  // it begins to work at the latest, or nothing once it has. Call it on every tick.
-  [[nodiscard]] std::optional<crdt::Instant> starts_at();
+  // Notes when this peer has begun to work.
+  [[nodiscard]] std::optional<crdt::Instant> tick() override;
   // Returns the time from which this peer acts on state that dates from `as_of`. After a long stop,
   // it waits longer for the peers that are out of reach, which probably know that it has ended.
   [[nodiscard]] crdt::Instant trusts_at(crdt::WallTime as_of) const;
@@ -33,7 +33,6 @@ class Turns {
  private:
   FeatureContext& context_;
   std::optional<crdt::Instant> started_at_;
-  bool is_working_ = false;
 };
 
 }  // namespace slack::paging

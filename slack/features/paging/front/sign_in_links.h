@@ -11,6 +11,7 @@
 #include "slack/features/paging/front/request.h"
 #include "slack/features/paging/pages/page_store.h"
 #include "slack/runtime/feature/route.h"
+#include "slack/runtime/work/worker.h"
 
 namespace slack::paging {
 
@@ -25,7 +26,7 @@ inline constexpr std::string_view kSignInRequestPath = "/api/v1/sign-in/link";
 void serve_invitation(const OnCallRequest& call, const Respond& respond);
 
 // Sends a link to the contact that has an address.
-class LinkRequests {
+class LinkRequests final : public work::Ticker {
  public:
   static constexpr std::size_t kWaitingMax = 256;
 
@@ -34,7 +35,7 @@ class LinkRequests {
 
   // The response is the same, and takes the same work, whether or not the address is known.
   [[nodiscard]] RouteResponse serve(const RouteRequest& request);
-  [[nodiscard]] std::optional<crdt::Instant> tick();
+  [[nodiscard]] std::optional<crdt::Instant> tick() override;
 
  private:
   void send_link(const std::string& user, const std::string& address);

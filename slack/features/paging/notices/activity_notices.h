@@ -1,29 +1,32 @@
-// Tells people without a Slack account when they get a role or a task, and passes other activities
-// on to incident_words.h.
+// Carries the notices of each request to the people who have no Slack account.
 #pragma once
 
+#include <cstdint>
 #include <optional>
 #include <string>
 
 #include "slack/features/paging/send/outboxes.h"
 #include "slack/runtime/work/queue.h"
+#include "slack/runtime/work/worker.h"
 
 namespace slack::paging {
 
-class Appointments {
+class ActivityNotices final : public work::Worker {
  public:
-  Appointments(FeatureContext& context, Outboxes& outboxes)
+  ActivityNotices(FeatureContext& context, Outboxes& outboxes)
       : context_(context),
         outboxes_(outboxes),
         queue_(context, {.items_per_pass = 8, .rests = true}) {}
 
-  // For each record below documents::kActivityRecords that the log reports.
-  void stored(std::string_view key, std::uint64_t row);
-  [[nodiscard]] std::optional<std::uint64_t> oldest_row() const { return queue_.oldest_row(); }
-  [[nodiscard]] std::optional<crdt::Instant> tick();
+  [[nodiscard]] work::Prefixes follows() const override;
+  bool changed(const work::Change& change) override;
+  [[nodiscard]] std::optional<crdt::Instant> tick() override;
+  [[nodiscard]] std::optional<std::uint64_t> oldest_row() const override {
+    return queue_.oldest_row();
+  }
 
  private:
-  void announce(const std::string& key);
+  void examine(const std::string& key);
 
   FeatureContext& context_;
   Outboxes& outboxes_;

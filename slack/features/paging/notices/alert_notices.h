@@ -13,16 +13,17 @@
 
 #include "slack/features/paging/escalate/alert_pager.h"
 #include "slack/features/paging/notices/digest_sorter.h"
+#include "slack/runtime/work/worker.h"
 
 namespace slack::paging {
 
-class AlertNotices {
+class AlertNotices final : public work::Ticker {
  public:
   AlertNotices(AlertWatch& watch, Outboxes& outboxes, const Turns& turns);
 
   // For AlertPager::on_survey.
   void surveyed(const Home& home, const std::vector<AssessedAlert>& firing);
-  [[nodiscard]] std::optional<crdt::Instant> tick();
+  [[nodiscard]] std::optional<crdt::Instant> tick() override;
 
   [[nodiscard]] std::size_t stale_count() const;
 

@@ -6,6 +6,7 @@
 #include "slack/base/ids/person_id.h"
 #include "slack/domain/people/notice_choices.h"
 #include "slack/domain/people/people.h"
+#include "slack/features/paging/escalate/rechecks.h"
 #include "slack/features/paging/notices/duty_news.h"
 #include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/packed.h"
@@ -92,7 +93,13 @@ DutyWatch::DutyWatch(FeatureContext& context, Outboxes& outboxes)
   unread_.wait_until({kPolicyKeys, kOperatorsTarget}, context.now().steady);
 }
 
-void DutyWatch::changed(std::string_view key) {
+work::Prefixes DutyWatch::follows() const {
+  return {documents::kDuties.prefix, kSetupEntries, documents::kSchedule.prefix,
+          documents::kResponder.prefix, documents::kAccount.prefix};
+}
+
+bool DutyWatch::changed(const work::Change& change) {
+  const std::string_view key = change.key;
   const std::string name(key.substr(key.rfind('/') + 1));
   const auto is_in = [&](std::string_view family) {
     return key.starts_with(users::config_key_of(family, ""));
@@ -111,6 +118,7 @@ void DutyWatch::changed(std::string_view key) {
   } else if (is_in(kPeopleKeys) || documents::kResponder.has(key) || documents::kAccount.has(key)) {
     person_changed(name);
   }
+  return true;
 }
 
 void DutyWatch::entry_changed(const EntryId& id) {

@@ -4,27 +4,30 @@
 // difference as news. Each peer waits longer than the one before it, and so normally finds nothing.
 #pragma once
 
+#include <cstdint>
 #include <map>
 #include <optional>
 #include <set>
 #include <string>
-#include <string_view>
 
 #include "slack/domain/oncall/references.h"
 #include "slack/features/paging/notices/duty_record.h"
 #include "slack/features/paging/notices/schedule_ends.h"
 #include "slack/features/paging/send/outboxes.h"
 #include "slack/runtime/work/queue.h"
+#include "slack/runtime/work/worker.h"
 
 namespace slack::paging {
 
-class DutyWatch {
+class DutyWatch final : public work::Worker {
  public:
   DutyWatch(FeatureContext& context, Outboxes& outboxes);
 
-  // Takes the key of any document.
-  void changed(std::string_view key);
-  [[nodiscard]] std::optional<crdt::Instant> tick();
+  [[nodiscard]] work::Prefixes follows() const override;
+  bool changed(const work::Change& change) override;
+  [[nodiscard]] std::optional<crdt::Instant> tick() override;
+  // After a start, it reads all schedules, policies and records.
+  [[nodiscard]] std::optional<std::uint64_t> oldest_row() const override { return std::nullopt; }
 
  private:
   // What a schedule or a policy had when it was last read.

@@ -10,9 +10,11 @@
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/domain/oncall/colleagues.h"
 #include "slack/domain/oncall/review.h"
+#include "slack/domain/people/people_list.h"
 #include "slack/domain/people/shift_personas.h"
 #include "slack/features/paging/notices/shift_notices.h"
 #include "slack/features/paging/send/notices.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/packed.h"
 #include "slack/runtime/feature/shared_config.h"
 
@@ -80,9 +82,27 @@ Handoffs::Handoffs(AlertWatch& watch, Outboxes& outboxes)
       scan_(kScheduleEntries),
       queue_(context_, {.items_per_pass = 4, .rests = true}) {}
 
+work::Prefixes Handoffs::follows() const {
+  return {kScheduleEntries, documents::kSchedule.prefix, documents::kResponder.prefix,
+          users::kPeopleEntries, documents::kAccount.prefix};
+}
+
+bool Handoffs::changed(const work::Change& change) {
+  const std::string_view key = change.key;
+  const std::string name(key.substr(key.rfind('/') + 1));
+  if (key.starts_with(kScheduleEntries) || documents::kSchedule.has(key)) {
+    schedule_changed(name);
+  } else if (documents::kResponder.has(key)) {
+    person_changed(name);
+  } else {
+    for (const std::string& user : users::PeopleList(context_).ids_of(name)) person_changed(user);
+  }
+  return true;
+}
+
 std::optional<crdt::Instant> Handoffs::tick() {
   for (const std::string& key : scan_.next(context_)) {
-    changed(key.substr(kScheduleEntries.size()));
+    schedule_changed(key.substr(kScheduleEntries.size()));
   }
   return queue_.run([this](const std::string& name) { examine(name); });
 }
@@ -90,7 +110,7 @@ std::optional<crdt::Instant> Handoffs::tick() {
 void Handoffs::person_changed(const std::string& user) {
   const auto named = schedules_.find(user);
   if (named == schedules_.end()) return;
-  for (const std::string& schedule : named->second) changed(schedule);
+  for (const std::string& schedule : named->second) schedule_changed(schedule);
 }
 
 void Handoffs::announce_handoff(OnCallSetup& setup, const std::string& name,
@@ -173,7 +193,7 @@ void Handoffs::examine(const std::string& name) {
   OnCallSetup setup(context_);
   if (const std::string present = present_name(setup.reader(), kScheduleKeys, name);
       present != name)
-    return changed(present);
+    return schedule_changed(present);
   const std::string first = first_name(setup.reader(), kScheduleKeys, name);
   const auto schedule = setup.schedule(name);
   const auto document = context_.copy_of(schedule_key(setup.reader(), name));

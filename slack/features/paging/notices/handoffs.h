@@ -2,6 +2,7 @@
 // left.
 #pragma once
 
+#include <cstdint>
 #include <functional>
 #include <map>
 #include <optional>
@@ -13,6 +14,7 @@
 #include "slack/features/paging/pages/alert_watch.h"
 #include "slack/features/paging/send/outboxes.h"
 #include "slack/runtime/work/queue.h"
+#include "slack/runtime/work/worker.h"
 
 namespace slack::paging {
 
@@ -26,17 +28,20 @@ struct Handoff {
   static auto fields(auto& self) { return std::tie(self.number, self.at, self.from, self.to); }
 };
 
-class Handoffs {
+class Handoffs final : public work::Worker {
  public:
   Handoffs(AlertWatch& watch, Outboxes& outboxes);
 
-  // For a change to the schedule or its overrides.
-  void changed(const std::string& schedule) { queue_.wait_until(schedule, context_.now().steady); }
-  // For a change that may have deactivated or reactivated the user.
-  void person_changed(const std::string& user);
-  [[nodiscard]] std::optional<crdt::Instant> tick();
+  [[nodiscard]] work::Prefixes follows() const override;
+  bool changed(const work::Change& change) override;
+  [[nodiscard]] std::optional<crdt::Instant> tick() override;
+  // After a start, it reads all schedules.
+  [[nodiscard]] std::optional<std::uint64_t> oldest_row() const override { return std::nullopt; }
 
  private:
+  void schedule_changed(const std::string& name) { queue_.wait_until(name, context_.now().steady); }
+  // For a change that may have deactivated or reactivated the user.
+  void person_changed(const std::string& user);
   void examine(const std::string& name);
   void announce_handoff(OnCallSetup& setup, const std::string& name, const Schedule& schedule,
                         const Handoff& handoff);

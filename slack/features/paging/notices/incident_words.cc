@@ -1,129 +1,206 @@
 #include "slack/features/paging/notices/incident_words.h"
 
 #include <algorithm>
+#include <span>
+#include <tuple>
+#include <utility>
+#include <variant>
 
+#include "slack/base/markup/mrkdwn.h"
 #include "slack/domain/alert/history_text.h"
-#include "slack/domain/incident/model/audience.h"
-#include "slack/domain/incident/model/pages.h"
-#include "slack/domain/incident/model/playbook_runs.h"
-#include "slack/domain/incident/model/tasks.h"
 #include "slack/domain/incident/render/narrate.h"
 #include "slack/domain/incident/render/phrases.h"
+#include "slack/domain/incident/settings/store.h"
 #include "slack/domain/incident/vocabulary/alert_source.h"
-#include "slack/features/paging/pages/page_text.h"
+#include "slack/features/paging/pages/page_store.h"
 
 namespace slack::paging {
 namespace {
 
-// The end of an incident that follows its alerts is told as the end of those.
-bool is_update_news(const Activity& activity, const Event& event) {
-  if (is_alert_source(activity.actor) || activity.actor == kPagerActor) return false;
-  return event.type == EventType::kUpdatePosted || event.type == EventType::kResolved ||
-         event.type == EventType::kReopened;
+constexpr std::size_t kFollowUpsListedMax = 10;
+
+std::string actor_phrase(const std::string& actor) {
+  return is_alert_source(actor) ? "an alert" : alerts::party_text(actor);
 }
 
-void tell_update(const Followers& followers, const crdt::Document& document, Activity activity,
-                 const Settings& settings) {
-  // The phrase for a resolution counts the follow-ups.
-  std::erase_if(activity.events, [&](const Event& event) {
-    return !is_update_news(activity, event) && event.type != EventType::kFollowUpCreated &&
-           event.type != EventType::kPhaseChanged && event.type != EventType::kSeverityChanged;
-  });
-  const auto has = [&](EventType type) {
-    return std::ranges::count(activity.events, type, &Event::type) > 0;
-  };
-  std::string text;
-  for (const std::string& deed :
-       Narrator{.settings = settings, .note_chars_max = 2000}.deeds(activity))
-    text += crdt::concat(text.empty() ? "" : "\n", capitalized(alerts::party_text(activity.actor)),
-                         " ", deed, ".");
-  std::set<std::string> users = followers.participants();
-  for (const Page& page : read_pages(document)) {
-    for (std::string& user : page.people()) users.insert(std::move(user));
+void append_notice_line(std::string& text, const std::string& line) {
+  text.append(text.empty() ? "" : "\n") += line;
+}
+
+// Visits the first notice of a message, and writes the message's title and text.
+class PersonalWording {
+ public:
+  PersonalWording(const IncidentView& view, std::span<const DueNotice> message, PersonalNotice& out)
+      : view_(view), message_(message), out_(out) {}
+
+  void operator()(const ActivityNews& news) const {
+    const Activity& activity = news.activity;
+    const auto has = [&](EventType type) {
+      return std::ranges::count(activity.events, type, &Event::type) > 0;
+    };
+    out_.title = (has(EventType::kResolved)   ? "Resolved: "
+                  : has(EventType::kReopened) ? "Reopened: "
+                                              : "Update: ") +
+                 name();
+    const std::string actor = capitalized(actor_phrase(activity.actor));
+    for (const std::string& deed :
+         Narrator{.settings = view_.settings, .note_chars_max = 2000}.deeds(activity))
+      append_notice_line(out_.text, crdt::concat(actor, " ", deed, "."));
   }
-  users.erase(activity.actor);
-  followers.tell(users, {.kind = "update",
-                         .occasion = {activity.time, activity.request},
-                         .title = (has(EventType::kResolved)   ? "Resolved: "
-                                   : has(EventType::kReopened) ? "Reopened: "
-                                                               : "Update: ") +
-                                  followers.name(),
-                         .text = std::move(text)});
-}
 
-// Its time is that of the first run, so that a run on each side of a partition is told once.
-void tell_invitation(const Followers& followers, const Routine& routine, const Activity& activity,
-                     const Event& event) {
-  const auto first = routine.invited.find(event.subject);
-  if (first == routine.invited.end() || event.subject == activity.actor) return;
-  followers.tell({event.subject},
-                 {.kind = "update",
-                  .occasion = {time_of(first->second->timestamp), crdt::request_id_of({"invited"})},
-                  .title = "You are invited to " + followers.name(),
-                  .text = crdt::concat("The ", event.after,
-                                       " playbook has added you. You will get its updates.")});
+  void operator()(const Invited& invited) const {
+    out_.title = "You are invited to " + name();
+    out_.text = crdt::concat("The ", invited.playbook,
+                             " playbook has added you. You will get its updates.");
+  }
+
+  void operator()(const TicketFailed& failed) const {
+    out_.title = crdt::concat("Task #", failed.event.label, " of ", name(), " has no ticket");
+    out_.text = excerpt(failed.event.after, 400);
+  }
+
+  void operator()(const Appointed& first) const {
+    std::vector<std::string> items;
+    for (const DueNotice& one : message_) {
+      const Event& event = std::get<Appointed>(one.what).event;
+      const auto task = find_task(view_.document, event.task);
+      items.push_back(
+          task ? crdt::concat("the task #", task->label(), " ", in_quotes(task->markup()))
+               : crdt::concat("the ", event.subject.empty() ? "lead" : escape(event.subject),
+                              " role"));
+    }
+    out_.title = crdt::concat("You have a ", out_.kind, " in ", name());
+    out_.text =
+        crdt::concat(capitalized(actor_phrase(first.actor)), " gave you ", listed(items), ".");
+  }
+
+  void operator()(const Replaced& first) const {
+    if (first.is_hidden) {
+      out_.title = "One of your changes was replaced";
+      out_.text = "It was in an incident that you can no longer see.";
+      out_.console_path = "/";
+      return;
+    }
+    out_.title = crdt::concat("Your change to ", name(), " was replaced");
+    for (const DueNotice& one : message_) {
+      const auto& replaced = std::get<Replaced>(one.what);
+      const auto task = find_task(view_.document, replaced.field.task);
+      append_notice_line(
+          out_.text,
+          crdt::concat(field_phrase(replaced.field, task ? task->label() : ""), ": you set ",
+                       value_phrase(replaced.field, replaced.lost, view_.settings), "; ",
+                       actor_phrase(replaced.winner), " set ",
+                       value_phrase(replaced.field, replaced.kept, view_.settings),
+                       " right after."));
+    }
+  }
+
+  void operator()(const Reminder& reminder) const {
+    const std::string delay = duration_text(reminder.delay);
+    switch (reminder.kind) {
+      case Reminder::Kind::kNoLead:
+        out_.title = capitalized(name()) + " has no lead";
+        out_.text = "Take the lead, or give it to someone.";
+        break;
+      case Reminder::Kind::kUpdate:
+        out_.title = "An update on " + name() + " is due";
+        out_.text = "There has been no status update for " + delay + '.';
+        break;
+      case Reminder::Kind::kTask: {
+        const Task task = find_task(view_.document, reminder.name).value();
+        out_.title = "Your task in " + name() + " is waiting";
+        out_.text = crdt::concat("#", task.label(), " ", in_quotes(task.markup()),
+                                 " has not changed for ", delay, ".");
+        break;
+      }
+      case Reminder::Kind::kStatusPage:
+        out_.title = "The status page needs an update on " + name();
+        out_.text = view_.incident.resolved()
+                        ? "The incident is resolved, but the status page still shows it as open."
+                        : "Customers have had no update for " + delay + '.';
+        break;
+    }
+  }
+
+  void operator()(const PostmortemDue&) const {
+    out_.title = "The postmortem of " + name() + " is due";
+    out_.text = "You led that incident, and its postmortem is not ready for review.";
+  }
+
+  // One line. FollowUpList joins them, and adds the title.
+  void operator()(const FollowUpDue& follow_up) const {
+    const Task& task = follow_up.task;
+    out_.text = crdt::concat("• ", excerpt(task.markup()), " · from ", name(),
+                             task.due.empty() ? "" : " · due on ", due_phrase(task.due));
+    out_.console_path = "/tasks";
+  }
+
+  void operator()(const MergeItem&) const {
+    out_.title = crdt::concat("Your change to ", name(), " needs a decision");
+    for (const DueNotice& one : message_)
+      append_notice_line(out_.text, std::get<MergeItem>(one.what).text);
+  }
+
+ private:
+  [[nodiscard]] std::string name() const {
+    const std::string_view title = view_.incident.title.value();
+    return title.empty() ? "an incident" : in_quotes(title);
+  }
+
+  const IncidentView& view_;
+  std::span<const DueNotice> message_;
+  PersonalNotice& out_;
+};
+
+WordedNotice word_message(const IncidentView& view, std::span<const DueNotice> message) {
+  const DueNotice& first = message.front();
+  PersonalNotice notice{.kind = first.kind,
+                        .occasion = {first.due, first.id},
+                        .title = {},
+                        .text = {},
+                        .news_for = first.news_for,
+                        .console_path = console_path_of(view.id)};
+  std::visit(PersonalWording(view, message, notice), first.what);
+  return {first.to, std::move(notice)};
 }
 
 }  // namespace
 
-Followers::Followers(FeatureContext& context, Outboxes& outboxes, const ChannelId& id,
-                     const crdt::Document& document)
-    : context_(context),
-      outboxes_(outboxes),
-      id_(id),
-      document_(document),
-      incident_(read_incident(document, id)) {}
+ReadIncident::ReadIncident(FeatureContext& context, const ChannelId& id,
+                           const crdt::Document& document)
+    : incident_(read_incident(document, id)),
+      view_{context, id, document, incident_, settings_of(context), Carrier::kOutboxes} {}
 
-std::string Followers::name() const {
-  return incident_.title.value().empty() ? "an incident" : in_quotes(incident_.title.value());
-}
-
-std::set<std::string> Followers::participants() const {
-  std::set<std::string> users = participants_of(document_, incident_);
-  for (const auto& [user, run] : read_routine(document_).invited) users.insert(user);
-  return users;
-}
-
-void Followers::tell(const std::set<std::string>& users, PersonalNotice notice) const {
-  const crdt::RequestId shared = notice.occasion.id;
-  notice.console_path = console_path_of(id_);
-  std::optional<std::set<std::string>> audience;
-  for (const std::string& user : users) {
-    const Addressee to(context_, outboxes_, user);
-    if (!PersonId(user).is_person() || to.is_in_slack()) continue;
-    if (!audience && privacy_of(context_, id_) != Privacy::kPublic) {
-      const auto notices = context_.copy_of(id_.notice_key());
-      audience = notices ? audience_of(document_, incident_, *notices) : std::set<std::string>();
-    }
-    if (audience && !audience->contains(user)) continue;
-    notice.occasion.id = crdt::request_id_of({notice.kind, id_.name(), to_string(shared), user});
-    to.tell(notice);
-  }
-}
-
-bool has_incident_news(const Activity& activity) {
-  return std::ranges::any_of(activity.events, [&](const Event& event) {
-    return is_update_news(activity, event) || event.type == EventType::kInvited ||
-           event.type == EventType::kTicketFailed;
+std::vector<WordedNotice> word_notices(const IncidentView& view, DueNotices notices) {
+  std::ranges::stable_sort(notices, {}, [](const DueNotice& one) {
+    return std::tuple(one.what.index(), std::string_view(one.to), one.kind);
   });
+  std::vector<WordedNotice> messages;
+  for (auto first = notices.begin(); first != notices.end();) {
+    const auto end =
+        std::find_if(first, notices.end(), [&](const auto& one) { return one.id != first->id; });
+    messages.push_back(word_message(view, {first, end}));
+    first = end;
+  }
+  return messages;
 }
 
-void tell_incident_news(const Followers& followers, const crdt::Document& document,
-                        const Activity& activity, const Settings& settings) {
-  if (std::ranges::any_of(activity.events,
-                          [&](const Event& event) { return is_update_news(activity, event); })) {
-    tell_update(followers, document, activity, settings);
+void tell_notices(const IncidentView& view, Outboxes& outboxes, DueNotices notices) {
+  for (const auto& [to, notice] : word_notices(view, std::move(notices)))
+    Addressee(view.context, outboxes, to).tell(notice);
+}
+
+void FollowUpList::add(const IncidentView& view, const DueNotice& due) {
+  if (++count_ == 1) {
+    list_ = word_message(view, {&due, 1});
+  } else if (count_ <= kFollowUpsListedMax) {
+    append_notice_line(list_.notice.text, word_message(view, {&due, 1}).notice.text);
   }
-  const Routine routine = read_routine(document);
-  for (const Event& event : activity.events) {
-    if (event.type == EventType::kInvited) tell_invitation(followers, routine, activity, event);
-    if (event.type != EventType::kTicketFailed) continue;
-    followers.tell({event.subject}, {.kind = "ticket",
-                                     .occasion = {activity.time, activity.request},
-                                     .title = crdt::concat("Task #", event.label, " of ",
-                                                           followers.name(), " has no ticket"),
-                                     .text = excerpt(event.after, 400)});
-  }
+  list_.notice.title = "You have " + count_of(count_, "open follow-up") + " from earlier weeks";
+}
+
+void FollowUpList::tell(FeatureContext& context, Outboxes& outboxes) const {
+  if (count_ > 0) Addressee(context, outboxes, list_.to).tell(list_.notice);
 }
 
 }  // namespace slack::paging

@@ -1,43 +1,50 @@
-// Tells the people of an incident who have no Slack account what Slack would: status updates, the
-// resolution, their invitation, and a ticket that they asked for in vain.
+// Words the notices of an incident for people without Slack. The rules that choose the recipients
+// and the times are in slack/domain/incident/notices.
 #pragma once
 
-#include <set>
 #include <string>
+#include <vector>
 
-#include "slack/domain/incident/model/events.h"
-#include "slack/domain/incident/model/incident.h"
+#include "slack/domain/incident/notices/notices.h"
 #include "slack/features/paging/send/notices.h"
 
 namespace slack::paging {
 
-// The people of one incident who get personal notices about it.
-class Followers {
+// An incident as this peer has it now.
+class ReadIncident {
  public:
   // The arguments must outlive it.
-  Followers(FeatureContext& context, Outboxes& outboxes, const ChannelId& id,
-            const crdt::Document& document);
+  ReadIncident(FeatureContext& context, const ChannelId& id, const crdt::Document& document);
+  ReadIncident(const ReadIncident&) = delete;
+  ReadIncident& operator=(const ReadIncident&) = delete;
 
-  [[nodiscard]] const Incident& incident() const { return incident_; }
-  // The incident's title in quotation marks, as markup.
-  [[nodiscard]] std::string name() const;
-  // Those who have worked on it, hold a role or a task, or were invited.
-  [[nodiscard]] std::set<std::string> participants() const;
-  // Tells those of `users` who may see the incident and have no Slack account. The occasion's id is
-  // the same for all of them.
-  void tell(const std::set<std::string>& users, PersonalNotice notice) const;
+  [[nodiscard]] const IncidentView& view() const { return view_; }
 
  private:
-  FeatureContext& context_;
-  Outboxes& outboxes_;
-  const ChannelId& id_;
-  const crdt::Document& document_;
   Incident incident_;
+  IncidentView view_;
 };
 
-// Whether tell_incident_news() could have something to tell about the activity.
-[[nodiscard]] bool has_incident_news(const Activity& activity);
-void tell_incident_news(const Followers& followers, const crdt::Document& document,
-                        const Activity& activity, const Settings& settings);
+struct WordedNotice {
+  std::string to;
+  PersonalNotice notice;
+};
+
+// Returns one message for the notices of each id.
+[[nodiscard]] std::vector<WordedNotice> word_notices(const IncidentView& view, DueNotices notices);
+// Words and queues them.
+void tell_notices(const IncidentView& view, Outboxes& outboxes, DueNotices notices);
+
+// The weekly list of one person, which has the follow-ups of several incidents.
+class FollowUpList {
+ public:
+  // REQUIRES a FollowUpDue, with the id of those that were added before.
+  void add(const IncidentView& view, const DueNotice& due);
+  void tell(FeatureContext& context, Outboxes& outboxes) const;
+
+ private:
+  std::size_t count_ = 0;
+  WordedNotice list_{};
+};
 
 }  // namespace slack::paging

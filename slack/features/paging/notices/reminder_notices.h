@@ -1,28 +1,30 @@
-// Sends the reminders of incidents to people who have no Slack account.
-//
-// Slack repeats a reminder in the channel. A personal notice interrupts more, so each is sent once.
+// Carries the reminders of incidents to the people who have no Slack account.
 #pragma once
 
+#include <cstdint>
 #include <map>
 #include <optional>
 #include <set>
 #include <string>
 
-#include "slack/features/paging/notices/incident_words.h"
+#include "slack/domain/incident/vocabulary/channel_key.h"
+#include "slack/features/paging/send/outboxes.h"
 #include "slack/runtime/feature/documents.h"
 #include "slack/runtime/work/key_scan.h"
 #include "slack/runtime/work/queue.h"
+#include "slack/runtime/work/worker.h"
 
 namespace slack::paging {
 
-class ReminderNotices {
+class ReminderNotices final : public work::Worker {
  public:
   ReminderNotices(FeatureContext& context, Outboxes& outboxes);
 
-  void changed(const ChannelId& id);
-  // Reads all incidents again. It also does that at the start.
-  void settings_changed() { scan_ = work::KeyScan(documents::kIncident.prefix); }
-  [[nodiscard]] std::optional<crdt::Instant> tick();
+  [[nodiscard]] work::Prefixes follows() const override;
+  bool changed(const work::Change& change) override;
+  [[nodiscard]] std::optional<crdt::Instant> tick() override;
+  // After a start, it reads all incidents.
+  [[nodiscard]] std::optional<std::uint64_t> oldest_row() const override { return std::nullopt; }
 
  private:
   [[nodiscard]] bool has_people_without_slack();
@@ -30,7 +32,6 @@ class ReminderNotices {
   template <class Key>
   [[nodiscard]] bool reached(work::Queue<Key>& queue, const Key& key, crdt::WallTime time);
   void examine(const ChannelId& id);
-  void remind_of_postmortem(const ChannelId& id, const Followers& followers, crdt::WallTime due);
   void remind_of_follow_ups(const std::string& user);
 
   FeatureContext& context_;

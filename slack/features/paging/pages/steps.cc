@@ -194,10 +194,10 @@ void begin_next_step(PageStore& store, const Home& incident, const Page& page, c
 }
 
 void prepare_alert_page(Draft& draft, const std::string& page, const PageAlerts& alerts,
-                        const Labels& labels, const alerts::PageNeed& need) {
+                        const alerts::PageNeed& need) {
   crdt::Edit& edit = draft.edit();
   edit.write(page_path(page, "alerts"), pack(alerts));
-  edit.write(page_path(page, "alert", kRecordedAlerts), encode_labels(labels));
+  edit.write(page_path(page, "alert", kRecordedAlerts), "");
   if (need.earlier) edit.write(page_path(page, "earlier"), pack(*need.earlier));
   for (const std::string& window : need.ended_windows)
     edit.write(page_path(page, "after", window), "");

@@ -26,10 +26,9 @@ namespace slack::paging {
 void begin_next_step(PageStore& store, const Home& incident, const Page& page, const Policy& policy,
                      OnCallSetup& setup, crdt::WallTime time);
 
-// Completes a page that the draft has started for alerts. A peer of release 0.3.0 matches its
-// maintenance windows against `labels`.
+// Completes a page that the draft has started for alerts.
 void prepare_alert_page(Draft& draft, const std::string& page, const PageAlerts& alerts,
-                        const Labels& labels, const alerts::PageNeed& need);
+                        const alerts::PageNeed& need);
 // Holds a page that this peer has just started, or else begins its steps up to one with people.
 void begin_page(PageStore& store, const PageRef& ref, const std::optional<PageHold>& hold,
                 OnCallSetup& setup);

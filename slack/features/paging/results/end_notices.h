@@ -11,10 +11,11 @@
 #include "slack/features/paging/results/missed_notices.h"
 #include "slack/features/paging/send/outboxes.h"
 #include "slack/runtime/work/queue.h"
+#include "slack/runtime/work/worker.h"
 
 namespace slack::paging {
 
-class EndNotices {
+class EndNotices final : public work::Ticker {
  public:
   EndNotices(FeatureContext& context, Outboxes& outboxes)
       : context_(context),
@@ -23,7 +24,7 @@ class EndNotices {
 
   // See AlertPager::on_survey.
   void surveyed(const Home& home, const std::vector<AssessedAlert>& firing);
-  [[nodiscard]] std::optional<crdt::Instant> tick();
+  [[nodiscard]] std::optional<crdt::Instant> tick() override;
 
  private:
   struct EndedAlert {

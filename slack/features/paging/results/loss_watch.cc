@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "slack/domain/alert/decide/older_releases.h"
 #include "slack/domain/alert/history_events.h"
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/domain/oncall/contact_status.h"
@@ -26,12 +25,6 @@ const std::string& subject_of_page(const Page& page) {
   return page.alerts.first.empty() ? page.id : page.alerts.first.front().id;
 }
 
-// Returns the error if the latest attempt of any peer has failed.
-std::optional<std::string> error_of_provider(FeatureContext& context, const Provider& provider) {
-  const work::DestinationStatus status = work::Ledger(context, provider.outbox_key()).status();
-  return status.failed_at > status.succeeded_at ? std::optional(status.error) : std::nullopt;
-}
-
 ContactStatus status_of_route(OnCallSetup& setup, const Recipient& recipient) {
   return read_contact_status(setup.peer(), recipient.user, recipient.contact)
       .value_or(ContactStatus());
@@ -40,7 +33,7 @@ ContactStatus status_of_route(OnCallSetup& setup, const Recipient& recipient) {
 bool has_nobody_to_page(const AssessedAlert& one) {
   const alerts::Assessment& now = one.assessment;
   return now.attention == alerts::Attention::kUnattended &&
-         !alerts::was_abandoned(one.alert->record) && !(now.is_heard_of && now.kept.empty()) &&
+         !(now.is_heard_of && now.kept.empty()) &&
          std::ranges::all_of(now.kept, [](const alerts::KeptPage& page) {
            return !page.progress || page.progress->tried.empty();
          });

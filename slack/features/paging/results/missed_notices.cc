@@ -110,8 +110,7 @@ void send_recovery_notice(FeatureContext& context, Outboxes& outboxes, const Rec
       since + std::chrono::floor<Period>(std::max(context.cluster_time(), since) - since);
   const Provider* provider = recipient.contact.provider;
   const auto compose = [&context, provider](const WasTold&) -> std::optional<NoticeContent> {
-    const auto status = work::Ledger(context, provider->outbox_key()).status();
-    if (status.failed_at <= status.succeeded_at) return std::nullopt;
+    if (!error_of_provider(context, *provider)) return std::nullopt;
     return NoticeContent{{"Pages reach you again", "An earlier page could not be delivered here."},
                          "/alerts/past?person=me"};
   };

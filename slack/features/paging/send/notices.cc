@@ -7,13 +7,12 @@
 #include "slack/base/markup/mrkdwn.h"
 #include "slack/domain/incident/grammar/verbs.h"
 #include "slack/domain/incident/model/entry_names.h"
+#include "slack/domain/incident/notices/notices.h"
 #include "slack/domain/oncall/setup.h"
-#include "slack/domain/oncall/team_news.h"
 #include "slack/domain/people/local_time.h"
 #include "slack/domain/people/notice_choices.h"
 #include "slack/features/paging/send/allowance.h"
 #include "slack/features/paging/send/transmit.h"
-#include "slack/runtime/feature/packed.h"
 #include "slack/runtime/work/queue.h"
 
 namespace slack::paging {
@@ -163,8 +162,7 @@ Addressee::Addressee(FeatureContext& context, Outboxes& outboxes, std::string us
     : context_(context),
       outboxes_(outboxes),
       user_(std::move(user)),
-      is_in_slack_(may_use_slack && PersonId(user_).is_slack_user() &&
-                   context.settings().has_slack) {}
+      is_in_slack_(may_use_slack && carries_to(context, Carrier::kSlack, user_)) {}
 
 std::string Addressee::time(crdt::WallTime time) const {
   return is_in_slack_ ? local_time(time)
@@ -194,28 +192,6 @@ void Addressee::tell(const PersonalNotice& notice) const {
       context_, outboxes_,
       {notice.kind, user_, is_in_slack_ ? Notice::Via::kDirectMessage : Notice::Via::kOutsideSlack,
        notice.occasion, expires, compose});
-}
-
-void queue_team_news(FeatureContext& context, Outboxes& outboxes, std::set<std::string>& queued) {
-  OnCallSetup setup(context);
-  const std::set<std::string> earlier = std::exchange(queued, {});
-  for (const TeamNews& news : read_news(setup.reader())) {
-    const std::string& id = *queued.insert(to_string(crdt::request_id_of({pack(news)}))).first;
-    if (earlier.contains(id)) continue;
-    const std::string name = setup.people().name_of(news.by);
-    const NoticeContent content{
-        {"A change affects your team's pages",
-         (name.empty() ? mention(news.by) : escape(name)) + ' ' + escape(news.text)},
-        "/on-call"};
-    for (const std::string& user : people_to_tell(setup, news)) {
-      queue_notice(context, outboxes,
-                   {.kind = "change",
-                    .to = user,
-                    .occasion = {news.at, crdt::request_id_of({id, user})},
-                    .expires = news.at + kTeamNewsFor,
-                    .compose = [content](const WasTold&) { return content; }});
-    }
-  }
 }
 
 }  // namespace slack::paging

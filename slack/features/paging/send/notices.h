@@ -7,7 +7,6 @@
 
 #include <functional>
 #include <optional>
-#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -92,8 +91,5 @@ class Addressee {
 
   bool is_in_slack_;
 };
-
-// Queues the notices for each oncall::TeamNews whose id is not in `queued`, and updates that.
-void queue_team_news(FeatureContext& context, Outboxes& outboxes, std::set<std::string>& queued);
 
 }  // namespace slack::paging

@@ -29,6 +29,11 @@ work::AttemptResult answer_of(const SendResult& result) {
   return answer;
 }
 
+std::optional<std::string> error_of_provider(FeatureContext& context, const Provider& provider) {
+  const work::DestinationStatus status = work::Ledger(context, provider.outbox_key()).status();
+  return status.failed_at > status.succeeded_at ? std::optional(status.error) : std::nullopt;
+}
+
 void Outboxes::add(const Provider& provider, const std::string& lane, crdt::WallTime time,
                    const crdt::RequestId& id, std::unique_ptr<work::Message> message) {
   const work::Destination destination{provider.outbox_key(), std::string(kPagingOwnerKey),
@@ -41,10 +46,11 @@ void Outboxes::add(const Provider& provider, const std::string& lane, crdt::Wall
   outbox.add({std::move(message), outbox.ledger().receipt_key(time, id), lane});
 }
 
-void Outboxes::receipt_stored(std::string_view key) {
+bool Outboxes::changed(const work::Change& change) {
   for (auto& [provider, outbox] : outboxes_) {
-    if (timeline_document(key) == provider->outbox_key()) outbox.receipt_stored(key);
+    if (timeline_document(change.key) == provider->outbox_key()) outbox.receipt_stored(change.key);
   }
+  return true;
 }
 
 void Outboxes::record_test(const Provider& provider, const SendResult& result) {

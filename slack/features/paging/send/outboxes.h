@@ -11,8 +11,11 @@
 #include "slack/domain/oncall/contacts/provider.h"
 #include "slack/features/paging/scope.h"
 #include "slack/features/paging/send/throttle.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/manifest.h"
 #include "slack/runtime/work/outbox.h"
+#include "slack/runtime/work/queue.h"
+#include "slack/runtime/work/worker.h"
 
 namespace slack::paging {
 
@@ -27,7 +30,11 @@ inline constexpr CounterInfo kPageAttemptsFailed{"page_attempts_failed",
 // Any failure may be particular to this peer, so the next one tries.
 [[nodiscard]] work::AttemptResult answer_of(const SendResult& result);
 
-class Outboxes {
+// Returns the error if the latest attempt of any peer has failed.
+[[nodiscard]] std::optional<std::string> error_of_provider(FeatureContext& context,
+                                                           const Provider& provider);
+
+class Outboxes final : public work::Worker {
  public:
   explicit Outboxes(FeatureContext& context) : context_(context) {}
 
@@ -37,29 +44,30 @@ class Outboxes {
   // a time. Ignores a message that is waiting or has been sent.
   void add(const Provider& provider, const std::string& lane, crdt::WallTime time,
            const crdt::RequestId& id, std::unique_ptr<work::Message> message);
-  // For each record below documents::kPageReceipts that the log reports.
-  void receipt_stored(std::string_view key);
   // Shows the result of a test page in the provider's status.
   void record_test(const Provider& provider, const SendResult& result);
   // Ends all delays.
   void settings_changed();
 
-  [[nodiscard]] std::optional<crdt::Instant> tick();
+  [[nodiscard]] work::Prefixes follows() const override { return {documents::kPageReceipts}; }
+  bool changed(const work::Change& change) override;
+  [[nodiscard]] std::optional<crdt::Instant> tick() override;
+  // Returns the earliest cause() that a message still has.
+  [[nodiscard]] std::optional<std::uint64_t> oldest_row() const override;
 
   // Waiting messages are only in memory. One that is derived from a change keeps that change's log
   // row, so that a restart reports the change again.
   using Cause = std::shared_ptr<const std::uint64_t>;
-  // Runs the tick() of a part that has an oldest_row(), with that row as the cause().
-  template <class Part>
-  [[nodiscard]] std::optional<crdt::Instant> derive_from(Part& part) {
-    if (const auto row = part.oldest_row()) cause_ = std::make_shared<const std::uint64_t>(*row);
-    const auto deadline = part.tick();
+  // Runs a pass of the queue, with its oldest row as the cause().
+  template <class Key, class Examine>
+  [[nodiscard]] std::optional<crdt::Instant> derive_from(work::Queue<Key>& queue,
+                                                         const Examine& examine) {
+    if (const auto row = queue.oldest_row()) cause_ = std::make_shared<const std::uint64_t>(*row);
+    const auto deadline = queue.run(examine);
     keep_cause();
     return deadline;
   }
   [[nodiscard]] const Cause& cause() const { return cause_; }
-  // Returns the earliest cause that a message still has.
-  [[nodiscard]] std::optional<std::uint64_t> oldest_row() const;
 
  private:
   void keep_cause();

@@ -5,6 +5,7 @@
 #include "crdt/base/deadline.h"
 #include "slack/domain/oncall/contacts/secret_marks.h"
 #include "slack/features/paging/providers/http.h"
+#include "slack/runtime/feature/documents.h"
 
 namespace slack::paging {
 namespace {
@@ -33,6 +34,14 @@ bool ProviderSetup::adopt_settings() {
   paging_ = app.of<PagingSettings>();
   base_url_ = public_base_url(app);
   oidc_secret_ = app.of<OidcSettings>().client_secret;
+  return true;
+}
+
+work::Prefixes ProviderSetup::follows() const { return {documents::kSecretMarks.prefix}; }
+
+// A peer without providers says so once another has published its own.
+bool ProviderSetup::changed(const work::Change&) {
+  marks_due_at_ = marks_due_at_.value_or(context_.now().steady);
   return true;
 }
 

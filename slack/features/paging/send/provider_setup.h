@@ -1,6 +1,7 @@
 // Acts on the providers' settings when this peer starts, and whenever they change.
 #pragma once
 
+#include <cstdint>
 #include <map>
 #include <optional>
 #include <string>
@@ -8,17 +9,20 @@
 #include "slack/domain/people/oidc_settings.h"
 #include "slack/features/paging/send/outboxes.h"
 #include "slack/runtime/work/backoff.h"
+#include "slack/runtime/work/worker.h"
 
 namespace slack::paging {
 
-class ProviderSetup {
+class ProviderSetup final : public work::Worker {
  public:
   ProviderSetup(FeatureContext& context, Outboxes& outboxes)
       : context_(context), outboxes_(outboxes) {}
 
-  // A peer without providers says so once another has published its own.
-  void marks_changed() { marks_due_at_ = marks_due_at_.value_or(context_.now().steady); }
-  [[nodiscard]] std::optional<crdt::Instant> tick();
+  [[nodiscard]] work::Prefixes follows() const override;
+  bool changed(const work::Change& change) override;
+  [[nodiscard]] std::optional<crdt::Instant> tick() override;
+  // The first tick publishes the marks.
+  [[nodiscard]] std::optional<std::uint64_t> oldest_row() const override { return std::nullopt; }
 
  private:
   // See Provider::registration.

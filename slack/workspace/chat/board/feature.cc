@@ -5,6 +5,7 @@
 
 #include "slack/runtime/feature/documents.h"
 #include "slack/runtime/work/queue.h"
+#include "slack/runtime/work/worker.h"
 #include "slack/workspace/chat/board/board.h"
 #include "slack/workspace/chat/board/step_timers.h"
 #include "slack/workspace/feature/slack_services.h"
@@ -47,19 +48,17 @@ Instant board_lane_opens_at(FeatureContext& context, const work::Lane& lane) {
   return context.slack().next_call_at({lane.installation, lane.method});
 }
 
-class BoardFeature final : public SlackFeature {
+class BoardFeature final : public SlackFeature, private work::Worker {
  public:
   explicit BoardFeature(std::size_t channels_max) : channels_max_(channels_max) {}
 
   [[nodiscard]] Manifest manifest() const override {
     return {.name = kBoardFeature,
             .version = 2,
-            .key_prefixes = {documents::kIncident.prefix, documents::kBoard.prefix},
             .initial_rows = 10'000,  // About a minute of changes in a busy cluster.
             .counters = {{"boards_posted", "Boards posted."},
                          {"boards_updated", "Board updates."},
-                         {"boards_deleted", "Duplicate or replaced boards deleted."}},
-            .predates_announcements = true};
+                         {"boards_deleted", "Duplicate or replaced boards deleted."}}};
   }
 
   [[nodiscard]] SlackManifest slack_manifest() const override {
@@ -69,6 +68,7 @@ class BoardFeature final : public SlackFeature {
   }
 
   void start(FeatureContext& context) override {
+    context_ = &context;
     const auto gate = [&context](const work::Lane& lane) {
       return board_lane_opens_at(context, lane);
     };
@@ -80,14 +80,20 @@ class BoardFeature final : public SlackFeature {
                                                  .gate = gate});
   }
 
-  bool changed(FeatureContext& context, std::string_view key, std::uint64_t row) override {
-    const auto id = ChannelId::from_key(key);
+  [[nodiscard]] work::Workers workers() override { return {this}; }
+
+  [[nodiscard]] work::Prefixes follows() const override {
+    return {documents::kIncident.prefix, documents::kBoard.prefix};
+  }
+
+  bool changed(const work::Change& change) override {
+    const auto id = ChannelId::from_key(change.key);
     if (!id) return true;
     if (!channels_->admits(*id)) return false;
-    const Instant now = context.now().steady;
+    const Instant now = context_->now().steady;
     PendingChannel& channel = channels_->add(*id, *id, now);
-    channels_->set_row(*id, row);
-    if (documents::kIncident.has(key)) {
+    channels_->set_row(*id, change.row);
+    if (documents::kIncident.has(change.key)) {
       channel.timers.tasks_changed();
       // A queued call draws the newest state when its turn comes.
       for (const std::string_view method : {kUpdateMessage, kPostMessage}) {
@@ -98,12 +104,12 @@ class BoardFeature final : public SlackFeature {
     return true;
   }
 
-  [[nodiscard]] std::optional<std::uint64_t> oldest_pending_row() const override {
+  [[nodiscard]] std::optional<std::uint64_t> oldest_row() const override {
     return channels_->oldest_row();
   }
 
-  std::optional<Instant> tick(FeatureContext& context) override {
-    return channels_->run([&](const ChannelId& id) { examine(context, id); });
+  std::optional<Instant> tick() override {
+    return channels_->run([this](const ChannelId& id) { examine(*context_, id); });
   }
 
   [[nodiscard]] Backlog backlog() const override {
@@ -198,6 +204,7 @@ class BoardFeature final : public SlackFeature {
     channels_->wait_until(id, context.now().steady + kCoalesce);
   }
 
+  FeatureContext* context_ = nullptr;
   std::size_t channels_max_;
   std::optional<work::Queue<ChannelId, PendingChannel>> channels_;
 };

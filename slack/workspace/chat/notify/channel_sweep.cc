@@ -23,20 +23,23 @@ crdt::Instant::duration pause_for_closed(crdt::WallClock::duration age) {
 
 }  // namespace
 
-// The first rounds wait for the directory, and for the work that a start brings.
-ChannelSweep::ChannelSweep(FeatureContext& context, Shared& shared)
-    : context_(context), shared_(shared), next_step_(context.now().steady + kOpenEvery / 2) {
-  open_.next_start = next_step_;
-  all_.next_start = next_step_ + kOpenEvery;
+work::Prefixes ChannelSweep::follows() const { return {documents::kIncident.prefix}; }
+
+bool ChannelSweep::changed(const work::Change& change) {
+  const auto id = ChannelId::from_key(change.key);
+  if (!id || !has_started_) return true;
+  quiet_.erase(*id);
+  if (!planned_.contains(*id)) plan_check(*id, context_.now().steady + kAllEvery);
+  return true;
 }
 
-void ChannelSweep::changed(const ChannelId& id) {
-  quiet_.erase(id);
-  if (!planned_.contains(id)) plan_check(id, context_.now().steady + kAllEvery);
-}
-
-crdt::Instant ChannelSweep::tick() {
+std::optional<crdt::Instant> ChannelSweep::tick() {
   const crdt::Instant now = context_.now().steady;
+  // The first rounds wait for the directory, and for the work that a start brings.
+  if (!std::exchange(has_started_, true)) {
+    open_.next_start = next_step_ = now + kOpenEvery / 2;
+    all_.next_start = next_step_ + kOpenEvery;
+  }
   if (now < next_step_) return next_step_;
   next_step_ = now + kSweepSkipPause;
   open_turn_ = !open_turn_;
@@ -70,9 +73,8 @@ std::optional<ChannelId> ChannelSweep::next_open() {
   }
   const auto& entries = shared_.directory.entries();
   const auto last = ChannelId::from_key(open_.last_key.value());
-  const auto next =
-      std::find_if(last ? entries.upper_bound(*last) : entries.begin(), entries.end(),
-                   [&](const auto& one) { return one.second.open && takes_turn(one.first); });
+  auto next = last ? entries.upper_bound(*last) : entries.begin();
+  while (next != entries.end() && !(next->second.open && takes_turn(next->first))) ++next;
   open_.last_key.reset();
   if (next == entries.end()) return std::nullopt;
   open_.last_key = next->first.incident_key();

@@ -7,6 +7,7 @@
 #pragma once
 
 #include <chrono>
+#include <cstdint>
 #include <map>
 #include <memory>
 #include <optional>
@@ -14,12 +15,13 @@
 #include <string>
 #include <utility>
 
+#include "slack/runtime/work/worker.h"
 #include "slack/workspace/chat/notify/channel_facts.h"
 #include "slack/workspace/chat/notify/shared.h"
 
 namespace slack::chat {
 
-class ChannelSweep {
+class ChannelSweep final : public work::Worker {
  public:
   // The shortest times between the starts of two rounds.
   static constexpr std::chrono::seconds kOpenEvery{60};
@@ -30,12 +32,13 @@ class ChannelSweep {
   static constexpr std::chrono::minutes kClosedCallEvery{1};
   static constexpr std::chrono::hours kClosedEveryMax{24};
 
-  ChannelSweep(FeatureContext& context, Shared& shared);
+  ChannelSweep(FeatureContext& context, Shared& shared) : context_(context), shared_(shared) {}
 
-  // For a change to the incident's document.
-  void changed(const ChannelId& id);
-  // Returns when to call it again.
-  [[nodiscard]] crdt::Instant tick();
+  [[nodiscard]] work::Prefixes follows() const override;
+  bool changed(const work::Change& change) override;
+  [[nodiscard]] std::optional<crdt::Instant> tick() override;
+  // Each start begins a round of all incidents.
+  [[nodiscard]] std::optional<std::uint64_t> oldest_row() const override { return std::nullopt; }
 
  private:
   struct Round {
@@ -80,6 +83,7 @@ class ChannelSweep {
   std::map<std::string, bool> was_owner_;  // By installation.
   bool open_turn_ = false;
   crdt::Instant next_step_;
+  bool has_started_ = false;
 };
 
 }  // namespace slack::chat

@@ -1,21 +1,18 @@
 #include "slack/workspace/chat/notify/review_reminders.h"
 
 #include <algorithm>
+#include <variant>
 
 #include "crdt/document/path.h"
-#include "slack/base/ids/person_id.h"
 #include "slack/base/markup/mrkdwn.h"
 #include "slack/domain/incident/model/audience.h"
-#include "slack/domain/incident/model/postmortem_parts.h"
-#include "slack/domain/incident/model/reminders.h"
 #include "slack/domain/incident/render/phrases.h"
-#include "slack/domain/incident/render/postmortem.h"
-#include "slack/domain/incident/render/task_lines.h"
 #include "slack/domain/incident/settings/store.h"
 #include "slack/domain/people/people.h"
 #include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/packed.h"
 #include "slack/workspace/chat/notify/courier.h"
+#include "slack/workspace/chat/notify/wording.h"
 #include "slack/workspace/feature/slack_services.h"
 #include "slack/workspace/view/message.h"
 
@@ -30,8 +27,6 @@ std::string reminded_key(const std::string& user) { return documents::kReminded.
 
 std::string weekly_reminder_path(const std::string& installation) { return "week/" + installation; }
 
-// Whoever holds a task or the lead may be unable to read the channel. As in the DM that appointed
-// them, only the channel is named then.
 bool can_read_channel(FeatureContext& context, const crdt::Document& document,
                       const Incident& incident, const crdt::Document& notices,
                       const std::string& user) {
@@ -42,28 +37,14 @@ bool can_read_channel(FeatureContext& context, const crdt::Document& document,
          person->account_status == users::AccountStatus::kMember && person->is_at_home();
 }
 
-std::string reviewed_incident_phrase(const Incident& incident, bool readable) {
-  if (readable && !incident.title.value().empty()) return in_quotes(incident.title.value(), 60);
-  if (incident.direct || !incident.channel) return "an incident";
-  return "an incident in " + channel_mention(incident.channel->channel);
-}
-
-std::string follow_up_line(const Task& task, const Incident& incident, bool readable,
-                           crdt::WallTime now) {
-  return "• " + (readable ? excerpt(task.markup()) : "Task #" + task.label()) + " · from " +
-         reviewed_incident_phrase(incident, readable) + due_suffix(task, now);
-}
-
 }  // namespace
 
 std::optional<crdt::Instant> ReviewReminders::tick() {
   const crdt::Instant now = context_.now().steady;
-  if (now < next_step_) return next_step_;
-  if (!round_) {
-    const auto settings = reviews_of(context_);
-    if (!settings) return next_step_ = now + kEvery;
-    round_.emplace(Round{*settings, users::LocalClocks(context_)});
-  }
+  if (!next_step_) next_step_ = now + kFirstAfter;
+  if (!shared_.directory.is_complete) return std::nullopt;
+  if (now < *next_step_) return next_step_;
+  if (!round_) round_ = Round{};
   if (!round_->complete) {
     read_some(*round_);
     return next_step_ = now + work::kSlicePause;
@@ -100,46 +81,33 @@ void ReviewReminders::read(Round& round, const ChannelId& id) {
   if (!incident.resolved() || !incident.channel) return;
   const std::string& installation = incident.channel->installation;
   if (!context_.owns(documents::kBoard.key(installation))) return;
-  const auto readable = [&](const std::string& user) {
-    return can_read_channel(context_, *document, incident, *notices, user);
-  };
-
-  const std::string lead(incident.lead.value());
-  const std::string path = id.key("postmortem/");
-  const auto due = postmortem_due(*document, incident, settings, round.settings);
-  if (due && now >= *due && now < *due + kPostmortemRemindedWithin &&
-      last_reminded(round, lead, path) == crdt::WallTime{} &&
-      !is_shut_out(*document, incident, *notices, lead)) {
-    auto& lines = round.digests[{installation, lead}].postmortems;
-    if (lines.size() < kDigestLinesMax) {
-      lines[path] = "📝 You led " + reviewed_incident_phrase(incident, readable(lead)) +
-                    ", and its postmortem is not ready for review. <" +
-                    escape(postmortem_url(context_.settings(), id)) + "|Write it>";
+  const IncidentView view{context_, id, *document, incident, settings, Carrier::kSlack};
+  for (const DueNotice& notice : review_notices_of(view)) {
+    const auto* follow_up = std::get_if<FollowUpDue>(&notice.what);
+    const bool is_weekly = follow_up != nullptr;
+    const std::string path = is_weekly ? weekly_reminder_path(installation) : id.key("postmortem/");
+    if (notice.due > now ||
+        was_reminded(notice.to, path, is_weekly ? follow_up->week : crdt::WallTime::min())) {
+      continue;
     }
-  }
-  const TaskList list = round.settings.weekly_follow_ups ? read_tasks(*document) : TaskList();
-  for (const Task& task : list.tasks) {
-    if (!task.open(settings.statuses)) continue;
-    for (const std::string& user : task.assignees()) {
-      const auto last = last_reminded(round, user, weekly_reminder_path(installation));
-      if (!last) continue;
-      // Follow-ups from this week wait for the next.
-      const crdt::WallTime week = users::start_of_week(round.clocks.local(user, now));
-      if (round.clocks.local(user, std::max(*last, incident.phase.time())) >= week) continue;
-      Digest& digest = round.digests[{installation, user}];
-      if (++digest.follow_up_count <= kDigestLinesMax)
-        digest.follow_ups.push_back(follow_up_line(task, incident, readable(user), now));
+    const bool can_read = can_read_channel(context_, *document, incident, *notices, notice.to);
+    std::string line = words_of(view, notice, can_read).lines.at(0);
+    Digest& digest = round.digests[{installation, notice.to}];
+    if (is_weekly) {
+      if (++digest.follow_up_count <= kDigestLinesMax) digest.follow_ups.push_back(std::move(line));
+    } else if (digest.postmortems.size() < kDigestLinesMax) {
+      digest.postmortems[path] = std::move(line);
     }
   }
 }
 
-std::optional<crdt::WallTime> ReviewReminders::last_reminded(Round& round, const std::string& user,
-                                                             const std::string& path) {
-  if (!PersonId(user).is_slack_user() || !round.clocks.is_working_time(user, context_.slack_time()))
-    return std::nullopt;
+// A corrupt record counts as a reminder.
+bool ReviewReminders::was_reminded(const std::string& user, const std::string& path,
+                                   crdt::WallTime since) {
   const auto record = context_.copy_of(reminded_key(user));
-  if (!record) return std::nullopt;
-  return unpack<crdt::WallTime>(read_field(*record, path).value());
+  if (!record) return true;
+  const Field last = read_field(*record, path);
+  return last.shown != nullptr && unpack<crdt::WallTime>(last.value()) >= since;
 }
 
 void ReviewReminders::send(const Account& account, const Digest& digest) {

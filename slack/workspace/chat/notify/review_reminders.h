@@ -1,7 +1,7 @@
 // Reminds leads of missing postmortems, once, and owners of their follow-ups, every week.
 //
 // Each workspace's owner reads the directory's resolved incidents every hour, and sends one DM to
-// each user who is within their working hours. It then records that in "reminded/<user>":
+// each user with what review_notices_of() has due. It then records that in "reminded/<user>":
 //
 //   week/<installation>    when the user was last reminded of follow-ups
 //   postmortem/<incident>  when the user was reminded of this postmortem
@@ -15,24 +15,22 @@
 #include <string>
 #include <vector>
 
-#include "slack/domain/incident/settings/reviews.h"
-#include "slack/domain/people/local_time.h"
+#include "slack/runtime/work/worker.h"
 #include "slack/workspace/chat/notify/shared.h"
 #include "slack/workspace/feature/account.h"
 
 namespace slack::chat {
 
-class ReviewReminders {
+class ReviewReminders final : public work::Ticker {
  public:
   static constexpr std::chrono::minutes kEvery{60};
   // Other peers' records have arrived by then.
   static constexpr std::chrono::minutes kFirstAfter{15};
 
-  ReviewReminders(FeatureContext& context, Shared& shared)
-      : context_(context), shared_(shared), next_step_(context.now().steady + kFirstAfter) {}
+  ReviewReminders(FeatureContext& context, Shared& shared) : context_(context), shared_(shared) {}
 
-  // Returns when to call it again. REQUIRES a complete directory.
-  [[nodiscard]] std::optional<crdt::Instant> tick();
+  // Waits while the directory is incomplete.
+  [[nodiscard]] std::optional<crdt::Instant> tick() override;
 
  private:
   struct Digest {
@@ -42,8 +40,6 @@ class ReviewReminders {
   };
 
   struct Round {
-    ReviewSettings settings;
-    users::LocalClocks clocks;
     std::optional<ChannelId> last{};  // The last incident read.
     bool complete = false;
     std::map<Account, Digest> digests{};
@@ -51,14 +47,14 @@ class ReviewReminders {
 
   void read_some(Round& round);
   void read(Round& round, const ChannelId& id);
-  // Returns nothing if the user should get no message now.
-  [[nodiscard]] std::optional<crdt::WallTime> last_reminded(Round& round, const std::string& user,
-                                                            const std::string& path);
+  // Whether the record at `path` says that the user has been reminded since that time.
+  [[nodiscard]] bool was_reminded(const std::string& user, const std::string& path,
+                                  crdt::WallTime since);
   void send(const Account& account, const Digest& digest);
 
   FeatureContext& context_;
   Shared& shared_;
-  crdt::Instant next_step_;
+  std::optional<crdt::Instant> next_step_;
   std::optional<Round> round_;
 };
 

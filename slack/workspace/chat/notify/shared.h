@@ -36,6 +36,8 @@ class Directory {
               const StatusSet& statuses, crdt::WallTime now);
   [[nodiscard]] const std::map<ChannelId, Entry>& entries() const { return entries_; }
 
+  bool is_complete = false;  // Unset while the incidents are being scanned.
+
  private:
   std::map<ChannelId, Entry> entries_;
 };

@@ -16,16 +16,13 @@
 #include "crdt/base/deadline.h"
 #include "slack/domain/incident/model/events.h"
 #include "slack/domain/incident/model/notice_record.h"
+#include "slack/domain/incident/notices/notices.h"
 #include "slack/domain/incident/render/reply.h"
-#include "slack/runtime/feature/clock_error.h"
 #include "slack/workspace/chat/notify/channel_facts.h"
 #include "slack/workspace/chat/notify/shared.h"
 
 namespace slack::chat {
 
-// An event or a reminder that could not be delivered within this time is dropped. It must not
-// exceed the 48 hours after which release 0.2.0 forgets a delivery.
-inline constexpr std::chrono::hours kNoticeLifetime = kClockErrorMax + std::chrono::hours(23);
 // Slack is assumed to execute a call within this time, or never.
 inline constexpr std::chrono::seconds kCallLifetime{30};
 
@@ -99,6 +96,9 @@ struct Turn {
   // Where the incident's calls go. Until it has a channel, only the installation is usable.
   [[nodiscard]] const ChannelId& address() const {
     return incident.channel ? *incident.channel : handle.id;
+  }
+  [[nodiscard]] IncidentView view() const {
+    return {handle.context, handle.id, document, incident, settings, Carrier::kSlack};
   }
   [[nodiscard]] crdt::Instant steady() const { return handle.context.now().steady; }
 

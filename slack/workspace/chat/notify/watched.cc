@@ -34,7 +34,7 @@ void WatchedIncident::changed(std::uint64_t row, bool incident_document) {
   document_changed_ = document_changed_ || incident_document;
 }
 
-// An older or partitioned peer can still write to an incident that has been merged.
+// A partitioned peer can still write to an incident that has been merged.
 void WatchedIncident::forward_merged_changes() {
   FeatureContext& context = handle_.context;
   const auto document = context.document(handle_.id.incident_key());
@@ -67,8 +67,7 @@ WatchedIncident::Waits WatchedIncident::examine(const work::LaneGate& opens_at,
   collect_activities(turn, notices);
   if (!incident.merged_into) {
     plan_onboarding(turn, notices);
-    collect_conflicts(turn, notices);
-    collect_merge_report(turn, notices);
+    collect_merges(turn, notices);
     collect_obstacles(turn, notices);
     collect_reminders(turn, notices);
   }

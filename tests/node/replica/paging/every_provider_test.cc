@@ -27,7 +27,7 @@ void set_all_providers(slack::AppSettings& app, bool has_gateway) {
   paging.providers["telegram"] = {.url = "https://telegram.test", .secret = "7:bot-token"};
   if (!has_gateway) return;
   paging.providers["sms_gateway"] =
-      node::read_provider_form(*node::find_provider_section("sms_gateway").value().provider,
+      node::read_provider_form(node::find_provider_section("sms_gateway").value(),
                                {{"url", "https://gateway.test/?to=${to}&text=${text}"}})
           .value();
 }
@@ -61,19 +61,21 @@ std::map<std::string, Notification> messages_for(const Provider& provider) {
 
 using SendErrors = std::map<std::string, std::string>;  // By provider and kind.
 
-class SendsEverything final : public slack::Feature {
+class SendsEverything final : public slack::Feature, private slack::work::Ticker {
  public:
   SendsEverything(const bool& is_ready, SendErrors& errors)
       : is_ready_(is_ready), errors_(errors) {}
 
   slack::Manifest manifest() const override { return {.name = "sender"}; }
+  void start(slack::FeatureContext& context) override { context_ = &context; }
+  slack::work::Workers workers() override { return {this}; }
 
-  std::optional<crdt::Instant> tick(slack::FeatureContext& context) override {
+  std::optional<crdt::Instant> tick() override {
     if (!is_ready_ || !errors_.empty()) return {};
     for (const Provider& provider : slack::oncall::providers()) {
       for (const auto& [kind, message] : messages_for(provider)) {
         std::string& error = errors_[crdt::concat(provider.name, ": ", kind)] = "no result";
-        provider.send(context, message,
+        provider.send(*context_, message,
                       [&error](const slack::oncall::SendResult& result) { error = result.error; });
       }
     }
@@ -83,6 +85,7 @@ class SendsEverything final : public slack::Feature {
  private:
   const bool& is_ready_;
   SendErrors& errors_;
+  slack::FeatureContext* context_ = nullptr;
 };
 
 using EveryProvider = testing::TestWithParam<bool>;
