@@ -30,8 +30,8 @@ enum class Freshness {
 [[nodiscard]] Freshness freshness_of(const crdt::Document& document, std::string_view path,
                                      const FieldVersion& shown);
 
-// The block_id of a task's buttons on the board: "<task id> <dot> <dot>...". Boards stay in Slack, so
-// this form must remain readable.
+// The block_id of a task's buttons on the board: "<task id> <dot> <dot>...". Boards stay in Slack,
+// so this form must remain readable.
 struct Seen {
   std::string task;
   FieldVersion status;
