@@ -9,7 +9,7 @@
 #include "crdt/base/bytes.h"
 #include "crdt/base/result.h"
 #include "gossip/protocol/config.h"
-#include "node/s3/config.h"
+#include "node/core/s3_config.h"
 
 namespace node {
 

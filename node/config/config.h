@@ -16,10 +16,10 @@
 
 #include "crdt/base/result.h"
 #include "node/config/inputs.h"
+#include "node/core/s3_config.h"
 #include "node/net/slack_api_config.h"
 #include "node/os/log.h"
 #include "node/replica/replica.h"
-#include "node/s3/config.h"
 #include "node/telemetry/config.h"
 #include "slack/base/json/value_reader.h"
 

@@ -13,7 +13,7 @@
 #include <string>
 
 #include "crdt/base/check.h"
-#include "node/net/proxy.h"
+#include "node/core/proxy.h"
 #include "node/net/tcp.h"
 #include "node/net/tls_trust.h"
 

@@ -10,7 +10,7 @@
 #include <string>
 #include <string_view>
 
-#include "node/net/proxy.h"
+#include "node/core/proxy.h"
 #include "node/net/tls_trust.h"
 #include "node/net/web_request.h"
 

@@ -1,4 +1,4 @@
-// The address of Slack's Web API, the tokens for it, and the rules for URLs that Slack sends.
+// Checks the address of Slack's Web API, the tokens for it, and the URLs that Slack sends.
 //
 // Errors never contain a token.
 #pragma once
@@ -8,18 +8,9 @@
 #include <string_view>
 
 #include "crdt/base/result.h"
-#include "node/net/proxy.h"
+#include "node/core/slack_api.h"
 
 namespace node {
-
-struct SlackApiConfig {
-  std::string url = "https://slack.com/api/";
-  Proxy proxy;
-  std::string token;                 // The bot token, "xoxb-...". Empty if none is configured.
-  std::string missing_token_reason;  // Set if a token is configured but unavailable.
-  std::string app_token{};           // "xapp-...". If set, the peer uses Socket Mode.
-  std::string extra_ca_file{};       // See TlsTrust::load().
-};
 
 // Plain HTTP is allowed only on loopback, as for the fake Slack, because it exposes the token.
 struct ApiUrl {

@@ -15,7 +15,7 @@
 #include <memory>
 #include <string>
 
-#include "node/net/proxy.h"
+#include "node/core/proxy.h"
 #include "node/net/tls_trust.h"
 #include "node/net/web_request.h"
 

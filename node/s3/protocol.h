@@ -13,8 +13,8 @@
 #include <vector>
 
 #include "crdt/base/result.h"
+#include "node/core/s3_config.h"
 #include "node/net/web_request.h"
-#include "node/s3/config.h"
 
 namespace node {
 

@@ -8,7 +8,7 @@
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/thread_pool.hpp>
 
-#include "node/net/proxy.h"
+#include "node/core/proxy.h"
 #include "node/net/tls_trust.h"
 #include "slack/runtime/feature/http_call.h"
 

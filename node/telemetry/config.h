@@ -1,23 +1,14 @@
 // Settings for the sampled metrics, their local files and the export to S3.
 #pragma once
 
-#include <chrono>
 #include <cstdint>
 #include <optional>
 #include <string>
 
+#include "node/core/s3_config.h"
 #include "node/telemetry/catalog.h"
 
 namespace node {
-
-struct S3ExportConfig {
-  std::string bucket;
-  std::string prefix;  // Empty, or ends with a slash.
-  std::string origin;  // "cluster/peer"
-  std::chrono::seconds interval{3'600};
-
-  bool operator==(const S3ExportConfig&) const = default;
-};
 
 struct TelemetryConfig {
   MetricSet disabled;  // Neither in Prometheus nor in the CSV.

@@ -4,12 +4,12 @@
 #include <iostream>
 #include <memory>
 #include "node/admin/apply_plan.h"
+#include "node/cli/cluster/risks.h"
 #include "node/cli/common/admin_client.h"
 #include "node/cli/common/invoking_user.h"
 #include "node/cli/common/machine_time.h"
 #include "node/cli/common/wait_options.h"
 #include "node/cli/data/commands.h"
-#include "node/cli/data/risks.h"
 #include "node/core/display_text.h"
 #include "node/os/log.h"
 #include "node/os/named_file.h"

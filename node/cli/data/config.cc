@@ -7,12 +7,12 @@
 #include <optional>
 #include <string>
 #include "node/admin/apply_plan.h"
+#include "node/cli/cluster/risks.h"
 #include "node/cli/common/admin_client.h"
 #include "node/cli/common/machine_time.h"
 #include "node/cli/common/wait_options.h"
 #include "node/cli/data/commands.h"
 #include "node/cli/data/config_text.h"
-#include "node/cli/data/risks.h"
 #include "node/os/log.h"
 #include "node/os/named_file.h"
 #include "node/os/text_file.h"

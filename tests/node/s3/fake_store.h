@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "node/s3/config.h"
+#include "node/core/s3_config.h"
 #include "tests/node/net/run_until.h"
 #include "tests/support/loopback_server.h"
 #include "tests/support/process.h"

@@ -1,4 +1,4 @@
-#include "node/cli/data/risks.h"
+#include "node/cli/cluster/risks.h"
 
 #include <iostream>
 

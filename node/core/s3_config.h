@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <string>
 
-#include "node/net/proxy.h"
+#include "node/core/proxy.h"
 
 namespace node {
 
@@ -31,6 +31,15 @@ struct S3BackupConfig {
   std::string folder;                // Holds one folder per peer. Ends with a slash.
   std::chrono::seconds interval{0};  // Zero if backups are not scheduled.
   std::uint64_t keep = 30;           // A month of daily backups, or over a day of hourly ones.
+};
+
+struct S3ExportConfig {
+  std::string bucket;
+  std::string prefix;  // Empty, or ends with a slash.
+  std::string origin;  // "cluster/peer"
+  std::chrono::seconds interval{3'600};
+
+  bool operator==(const S3ExportConfig&) const = default;
 };
 
 struct S3Config {
