@@ -35,10 +35,10 @@ const std::vector<oncall::Provider>& oncall::providers() {
   return kProviders;
 }
 
-std::vector<const oncall::ProviderSection*> oncall::provider_sections() {
-  std::vector<const ProviderSection*> sections;
+std::vector<const ConfigSection*> oncall::provider_sections() {
+  std::vector<const ConfigSection*> sections;
   for (const Provider& provider : providers()) {
-    for (const ProviderSection* section : {provider.section, provider.alternative}) {
+    for (const ConfigSection* section : {provider.section, provider.alternative}) {
       if (section != nullptr && std::ranges::count(sections, section) == 0)
         sections.push_back(section);
     }

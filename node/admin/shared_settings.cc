@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "node/admin/apply.h"
+#include "node/admin/apply_review.h"
 #include "node/admin/audit.h"
 #include "node/admin/caller.h"
 #include "node/admin/config_key.h"
@@ -15,7 +16,6 @@
 #include "slack/base/text/typed_text.h"
 #include "slack/domain/changes/unpageable.h"
 #include "slack/domain/oncall/contacts/provider.h"
-#include "slack/runtime/hooks/release.h"
 #include "slack/workspace/feature/sealed_values.h"
 
 namespace node {
@@ -28,28 +28,28 @@ bool is_removed_section(const crdt::Document& document, const std::string& name)
 
 // One section, as the cluster and this peer's file have it.
 struct SectionState {
-  SectionState(const AdminContext& context, SettingSection which, const crdt::Document& document,
-               const slack::Vault& keys)
+  SectionState(const AdminContext& context, slack::ConfigSection which,
+               const crdt::Document& document, const slack::Vault& keys)
       : section(std::move(which)),
         vault(keys),
         stored(read_stored_section(document, section, vault)),
         in_file(form_in(forms_in_file(context.config), section.name)) {}
 
-  SettingSection section;
+  slack::ConfigSection section;
   const slack::Vault& vault;
   StoredSection stored;
   nlohmann::json in_file;
 };
 
 nlohmann::json describe_section(const SectionState& state) {
-  const SettingSection& section = state.section;
+  const slack::ConfigSection& section = state.section;
   nlohmann::json out{{"name", section.name}, {"cluster", nullptr}, {"file", nullptr}};
   if (!state.stored.form.is_null()) {
     out["cluster"] = describe_form(section, state.stored.form);
     out["cluster"]["set_by"] = state.stored.set_by;
   }
   if (!state.in_file.is_null()) out["file"] = describe_form(section, state.in_file);
-  if (section.provider == nullptr) return out;
+  if (!section.is_provider) return out;
   out["channels"] = nlohmann::json::array();
   for (const slack::oncall::Provider& provider : slack::oncall::providers()) {
     if (provider.has_section(section.name)) out["channels"].push_back(provider.name);
@@ -58,11 +58,11 @@ nlohmann::json describe_section(const SectionState& state) {
 }
 
 void answer_with_sections(AdminContext& context, const AdminRequest& request,
-                          const std::vector<SettingSection>& sections, const char* member,
+                          const std::vector<slack::ConfigSection>& sections, const char* member,
                           nlohmann::json body) {
   const slack::Vault vault = vault_of(context.repository, context.config.gossip);
-  for (const SettingSection& section : sections) {
-    const auto document = context.repository.document(section.document());
+  for (const slack::ConfigSection& section : sections) {
+    const auto document = context.repository.document(document_of(section));
     if (!document) return refuse(context, request, 503, document.error().message);
     body[member].push_back(describe_section({context, section, **document, vault}));
   }
@@ -77,20 +77,10 @@ std::int64_t longest_retention(const AdminContext& context, const SectionState& 
                                  slack::number_at(state.stored.form, "days").value_or(0)});
 }
 
-// Release 0.1.0 announces no features.
-bool has_peer_before(const gossip::Peer& peer, const slack::Release& release) {
-  return peer.knows_older("alerts", release.alerts) ||
-         std::ranges::any_of(peer.status(), [](const gossip::PeerStatus& other) {
-           return other.state == "linked" && other.features.empty();
-         });
-}
-
 AccessRefusal unconfirmed_retention(std::int64_t days_now, std::int64_t days) {
-  return {kNeedsConfirmation,
-          crdt::concat("records are kept for ", std::to_string(days_now),
-                       " days, and those older than ", std::to_string(days),
-                       " days would be purged for good; confirm that with --yes, or with "
-                       "?confirm=true in the API")};
+  return {kNeedsConfirmation, crdt::concat("records are kept for ", std::to_string(days_now),
+                                           " days, and those older than ", std::to_string(days),
+                                           " days would be purged for good")};
 }
 
 using SectionEdited = boost::system::result<void, AccessRefusal>;
@@ -98,19 +88,13 @@ using SectionEdited = boost::system::result<void, AccessRefusal>;
 SectionEdited store_section(AdminContext& context, const SectionState& state,
                             const nlohmann::json& form, const nlohmann::json& given,
                             crdt::Edit& edit) {
-  const bool is_provider = state.section.provider != nullptr;
   if (!context.config.gossip.cluster_secret)
     return AccessRefusal{409,
                          "this peer has no cluster secret to encrypt the settings with; set "
                          "peers.cluster_secret_file on every peer"};
-  const slack::Release& first = is_provider ? slack::kRelease05 : slack::kRelease06;
-  if (has_peer_before(*context.peer, first))
-    return AccessRefusal{409, crdt::concat("some peers run a release that reads ",
-                                           is_provider ? "providers" : "these settings",
-                                           " only from its own file; upgrade them first")};
   const auto& check = context.config.app.of<OwnSettings>().check;
   crdt::Result<void> done = check_form(state.section, form);
-  if (done && check && !is_provider) done = check(state.section, form);
+  if (done && check && !state.section.is_provider) done = check(state.section, form);
   if (done) done = write_stored_section(edit, state.section, form, given, state.vault);
   if (!done) return AccessRefusal{400, done.error().message + "; nothing was changed"};
   return {};
@@ -124,9 +108,8 @@ SectionEdited set_section(AdminContext& context, const AdminRequest& request,
   const auto form = changed_form(state.section, before, changes);
   if (!form) return AccessRefusal{400, form.error().message + "; nothing was changed"};
   if (form->empty() && (before.empty() || !state.section.mixes))
-    return AccessRefusal{400,
-                         crdt::concat(state.section.name, " needs a setting; it has ",
-                                      slack::comma_list(state.section.keys, &SettingKey::name))};
+    return AccessRefusal{400, crdt::concat(state.section.name, " needs a setting; it has ",
+                                           key_names_of(state.section))};
   if (state.section.name == kRetentionSection && request.query.at("confirm") != "true") {
     const std::int64_t days = form->at("days");
     const std::int64_t longest = longest_retention(context, state);
@@ -202,7 +185,7 @@ std::vector<std::string> unpageable_after(AdminContext& context, const SectionSt
   document.apply(delta);
   const nlohmann::json form = read_stored_section(document, state.section, state.vault).form;
   slack::AppSettings next = context.config.app;
-  if (state.section.provider != nullptr) {
+  if (state.section.is_provider) {
     SharedSettings& shared = next.of<SharedSettings>();
     shared.forms.erase(name);
     if (!form.empty()) shared.forms[name] = form;
@@ -215,18 +198,8 @@ std::vector<std::string> unpageable_after(AdminContext& context, const SectionSt
   return slack::changes::newly_unpageable(view_of_peer(context), next);
 }
 
-std::string unconfirmed_loss(std::vector<std::string> unpageable) {
-  constexpr std::size_t kNamedMax = 5;
-  const std::size_t more = unpageable.size() - std::min(unpageable.size(), kNamedMax);
-  unpageable.resize(unpageable.size() - more);
-  if (more > 0) unpageable.push_back("and " + std::to_string(more) + " more");
-  std::string why = "this change would lose pages; ";
-  for (const std::string& one : unpageable) why += one + "; ";
-  return why + "confirm that with --yes";
-}
-
 // The console can reach only the routes under /api/v1, which edit the providers and the tracker.
-crdt::Result<SettingSection> section_in_path(const AdminRequest& request) {
+crdt::Result<slack::ConfigSection> section_in_path(const AdminRequest& request) {
   const std::string_view target = request.http.target;
   if (target.starts_with("/api/v1/tracker")) return find_setting_section(kTrackerSection);
   return target.starts_with("/api/") ? find_provider_section(request.rest)
@@ -242,24 +215,27 @@ void edit_section(AdminContext& context, const AdminRequest& request,
   const auto section = section_in_path(request);
   if (!section) return refuse(context, request, 404, section.error().message);
   const slack::Vault vault = vault_of(context.repository, context.config.gossip);
-  const std::string key = section->document();
+  const std::string key = document_of(*section);
   const auto document = context.repository.document(key);
   if (!document) return refuse(context, request, 503, document.error().message);
 
   crdt::Edit edit = admin_edit(
       context, request, request.caller.name.substr(0, crdt::kAuthorBytesMax), key, **document);
   const SectionState state(context, *section, **document, vault);
-  if (const SectionEdited edited = write(context, request, state, edit); !edited)
-    return refuse(context, request, edited.error().status, edited.error().why);
+  if (const SectionEdited edited = write(context, request, state, edit); !edited) {
+    const auto& [status, why] = edited.error();
+    return status == kNeedsConfirmation ? ask_to_confirm(context, request, {why})
+                                        : refuse(context, request, status, why);
+  }
   const bool is_unchanged = edit.empty();
   crdt::Delta delta = edit.finish();
   if (!is_unchanged && request.query.at("confirm") == "false") {
-    if (auto lost = unpageable_after(context, state, **document, delta); !lost.empty())
-      return refuse(context, request, kNeedsConfirmation, unconfirmed_loss(std::move(lost)));
+    if (const auto lost = unpageable_after(context, state, **document, delta); !lost.empty())
+      return ask_to_confirm(context, request, lost);
   }
   const bool removes = write == remove_section;
   const char* action = removes ? "settings.remove" : "settings.set";
-  if (section->provider != nullptr) action = removes ? "provider.remove" : "provider.set";
+  if (section->is_provider) action = removes ? "provider.remove" : "provider.set";
   const auto row = is_unchanged ? context.repository.head()
                                 : apply_audited(context, request, {{{key, std::move(delta)}}, {}},
                                                 {action, section->name});
@@ -276,7 +252,7 @@ void serve_shared_settings(AdminContext& context, const AdminRequest& request) {
   for (const SettingForms* forms : {&own.forms, &shared.forms}) {
     for (const auto& [name, form] : *forms) names.insert(name);
   }
-  std::vector<SettingSection> sections = setting_sections();
+  std::vector<slack::ConfigSection> sections = setting_sections();
   for (const std::string& name : names) {
     if (name.starts_with(kWebhookSectionPrefix))
       sections.push_back(find_setting_section(name).value());
@@ -288,7 +264,7 @@ slack::Findings review_sections(AdminContext& context) {
   slack::Findings findings = review_own_settings(context.config);
   for (const auto& [name, form] : forms_in_file(context.config)) {
     const auto document =
-        context.repository.document(find_setting_section(name).value().document());
+        context.repository.document(document_of(find_setting_section(name).value()));
     if (!document || !is_removed_section(**document, name)) continue;
     findings.push_back({"overridden-settings",
                         crdt::concat("This peer still uses its file's settings for ", name,
@@ -320,8 +296,8 @@ void serve_share_section(AdminContext& context, const AdminRequest& request) {
 }  // namespace
 
 void serve_providers(AdminContext& context, const AdminRequest& request) {
-  std::vector<SettingSection> sections = setting_sections();
-  std::erase_if(sections, [](const SettingSection& one) { return one.provider == nullptr; });
+  std::vector<slack::ConfigSection> sections = setting_sections();
+  std::erase_if(sections, [](const slack::ConfigSection& one) { return !one.is_provider; });
   answer_with_sections(context, request, sections, "providers", {});
 }
 

@@ -1,5 +1,6 @@
 #include "node/config/backup_settings.h"
 
+#include <algorithm>
 #include <cstdlib>
 #include <filesystem>
 #include <initializer_list>
@@ -9,6 +10,7 @@
 
 #include "gossip/crypto/noise_keys.h"
 #include "node/config/cluster_settings.h"
+#include "node/config/keys.h"
 #include "node/config/membership_file.h"
 #include "node/config/sections.h"
 #include "node/os/text_file.h"
@@ -25,6 +27,14 @@ struct PartialConfig {
       : root(json, error, ""),
         files(path.empty() ? "" : std::filesystem::absolute(path).parent_path(), root, config,
               inputs, shared) {}
+
+  void load_network_and_s3() {
+    slack::ValueReader network = root.object("network");
+    read_rows(*std::ranges::find(file_section().parts, "network", &slack::ConfigSection::name),
+              network, files, owners_in(config));
+    load_network_section(network, files, config);
+    load_s3_section(root.object("s3"), files, config);
+  }
 
   std::optional<crdt::Error> error;
   Config config;
@@ -131,8 +141,7 @@ crdt::Result<S3Config> load_given_s3_access(const std::string& path, const AwsVa
   partial.config.replica.name = path.empty() ? "restore" : partial.root.name("name");
   if (!path.empty())
     partial.config.replica.gossip.cluster = partial.root.object("peers").name("cluster");
-  load_network_section(partial.root.object("network"), partial.files, partial.config);
-  load_s3_section(partial.root.object("s3"), partial.files, partial.config);
+  partial.load_network_and_s3();
   if (!partial.error) {
     partial.files.run_deferred();  // Reads the proxy's password, and then the secret.
     if (partial.error && !keys.secret.empty() &&
@@ -167,8 +176,7 @@ crdt::Result<S3Config> load_s3_access(const std::string& path, const AwsVariable
   if (!partial.root.has("s3")) return s3_access_from(variables);
   partial.config.replica.name = partial.root.name("name");
   partial.config.replica.gossip.cluster = partial.root.object("peers").name("cluster");
-  load_network_section(partial.root.object("network"), partial.files, partial.config);
-  load_s3_section(partial.root.object("s3"), partial.files, partial.config);
+  partial.load_network_and_s3();
   if (partial.error) return crdt::Error(path + ": " + partial.error->message);
 
   partial.files.run_deferred();

@@ -5,13 +5,13 @@
 #include <filesystem>
 #include <nlohmann/json.hpp>
 #include <optional>
-#include <tuple>
 #include <utility>
 
 #include "node/config/base_url.h"
 #include "node/config/check.h"
 #include "node/config/cluster_settings.h"
 #include "node/config/files.h"
+#include "node/config/keys.h"
 #include "node/config/member_secrets.h"
 #include "node/config/sections.h"
 #include "node/config/source.h"
@@ -23,10 +23,11 @@
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/console_path.h"
 #include "slack/base/text/sha256.h"
-#include "slack/features.h"
 
 namespace node {
 namespace {
+
+static_assert(kRetentionDaysMin * std::chrono::hours(24) > kRetentionMin);
 
 // Reads the file's sections into one Config. The first error stays in `error`.
 class Loader {
@@ -39,6 +40,7 @@ class Loader {
   [[nodiscard]] const SecretValues& secrets() const { return files_.secrets(); }
 
   void load(ConfigCheck depth = ConfigCheck::kKeysAndSecrets) {
+    read_rows(file_section(), root_, files_, owners_in(config));
     config.replica.name = root_.name("name");
     const std::string suffix = root_.text("letter");
     if (suffix.size() != 1 || suffix[0] < 'a' || suffix[0] > 'z') {
@@ -48,11 +50,6 @@ class Loader {
     }
     config.data_dir = files_.path(root_.text("data_dir"));
     files_.defer([this, file = files_.path(root_.text("identity_file"))] { load_identity(file); });
-    config.replica.reply_hold_max =
-        std::chrono::milliseconds(root_.number_or("reply_hold_ms", 25, 0, 2000));
-    load_retention();
-    config.drain = std::chrono::milliseconds(
-        root_.number_or("drain_ms", static_cast<std::uint64_t>(config.drain.count()), 0, 600'000));
     if (root_.has("drain_ms")) config.lone_drain = config.drain;
     load_sections();
     if (!error) check_listeners();
@@ -63,93 +60,52 @@ class Loader {
   std::optional<crdt::Error> error;
 
  private:
-  void load_sections() {
-    const bool has_admin = root_.has("admin");
-    const slack::ValueReader slack = root_.object("slack");
-    const slack::ValueReader admin = root_.object("admin");
-    const slack::ValueReader peers = root_.object("peers");
-    const slack::ValueReader status = root_.object("status");
-    const slack::ValueReader limits = root_.object("limits");
-    const slack::ValueReader log = root_.object("log");
-    const slack::ValueReader store = root_.object("store");
-    const slack::ValueReader metrics = root_.object("metrics");
-    const slack::ValueReader spool = root_.object("spool");
-    const slack::ValueReader s3 = root_.object("s3");
-    const slack::ValueReader network = root_.object("network");
-    for (const slack::ConfigSection& section : slack::app_hooks().config_sections) {
-      std::ignore = root_.has(section.key);
-    }
-    // This comes first, because the keys of a misspelled section would be reported as missing.
-    root_.refuse_unknown();
-    load_network_section(network, files_, config);
-    load_slack_section(slack, files_, config);
-    if (config.lacks_slack_secret && !peers["cluster_secret_file"].present() && !error)
-      error = missing_slack_secret();
-    if (has_admin) {
-      load_admin(admin);
-    } else {
-      root_.record("admin.listen", config.admin_listen);
-      root_.record("admin.public_url", "");
-    }
-    std::string& console_url = config.replica.app.console_url;
-    if (console_url.empty()) console_url = "http://" + config.admin_listen;
-    load_peers_section(peers, files_, config);
-    load_status(status);
-    load_limits(limits);
-    load_log(log);
-    load_store(store);
-    load_metrics(metrics);
-    load_spool(spool);
-    if (root_.has("s3")) load_s3_section(s3, files_, config);
-    load_feature_sections(root_, files_, config);
+  void read_part(const slack::ConfigSection& part) {
+    std::vector<slack::ValueReader> objects =
+        part.items_max > 0 ? root_.list(part.name) : std::vector{root_.object(part.name)};
+    if (part.items_max > 0 && objects.size() > part.items_max)
+      root_.fail(part.name, "expected at most " + std::to_string(part.items_max) + ' ' + part.name);
+    for (slack::ValueReader& object : objects) read_rows(part, object, files_, owners_in(config));
   }
 
-  void load_retention() {
-    static_assert(kRetentionDaysMin * std::chrono::hours(24) > kRetentionMin);
-    const auto kept =
-        root_.number_or("retention_days", kRetentionDays, kRetentionDaysMin, kRetentionDaysMax);
-    config.replica.retention.keep = std::chrono::hours(24) * kept;
+  void load_sections() {
+    for (const slack::ConfigSection& part : file_section().parts) {
+      if (part.name != kS3Section) read_part(part);
+    }
+    load_network_section(root_.object("network"), files_, config);
+    load_slack_section(root_.object("slack"), files_, config);
+    if (config.lacks_slack_secret && !root_["peers"]["cluster_secret_file"].present() && !error)
+      error = missing_slack_secret();
+    load_admin(root_.object("admin"));
+    load_peers_section(root_.object("peers"), files_, config);
+    load_status(root_.object("status"));
+    load_log(root_.object("log"));
+    slack::ValueReader spool = root_.object("spool");
+    config.telemetry.spool_dir =
+        files_.path(spool.has("dir") ? spool.text("dir") : config.data_dir + "/spool");
+    if (root_.has("s3")) load_s3_section(root_.object("s3"), files_, config);
   }
 
   void load_admin(slack::ValueReader admin) {
-    config.admin_listen = read_address(admin, "listen");
-    const std::string public_url = admin.trimmed_or("public_url", "");
-    admin.refuse_unknown();
-    if (public_url.empty()) return;
-    const auto url = parse_base_url(public_url);
-    if (!url) return admin.fail("public_url", url.error().message);
-    config.replica.app.console_url = slack::without_console_path(url->text);
+    if (admin.present()) {
+      config.admin_listen = read_address(admin, "listen");
+    } else {
+      admin.record("listen", config.admin_listen);
+    }
+    std::string& console_url = config.replica.app.console_url;
+    if (console_url.empty()) {
+      console_url = "http://" + config.admin_listen;
+    } else if (const auto url = parse_base_url(console_url)) {
+      console_url = slack::without_console_path(url->text);
+    } else {
+      admin.fail("public_url", url.error().message);
+    }
   }
 
   void load_status(slack::ValueReader status) {
-    if (!status.present()) return root_.record("status.listen", "");
+    if (!status.present()) return;
     config.status_listen = read_address(status, "listen");
     config.replica.app.serves_status_page = true;
-    status.refuse_unknown();
-  }
-
-  void load_metrics(slack::ValueReader metrics) {
-    config.telemetry.csv = metrics.flag_or("csv", config.telemetry.csv);
-    for (std::size_t i = 0; i < kMetricCatalog.size(); ++i) {
-      config.telemetry.disabled[i] = !metrics.flag_or(kMetricCatalog[i].name, true);
-    }
-    metrics.refuse_unknown();
-  }
-
-  void load_spool(slack::ValueReader spool) {
-    TelemetryConfig& telemetry = config.telemetry;
-    telemetry.spool_dir =
-        files_.path(spool.has("dir") ? spool.text("dir") : config.data_dir + "/spool");
-    telemetry.spool_bytes_max =
-        spool.number_or("max_bytes", telemetry.spool_bytes_max, 1 << 20, std::uint64_t{16} << 30);
-    spool.refuse_unknown();
-  }
-
-  void load_limits(slack::ValueReader limits) {
-    config.body_bytes_max =
-        limits.number_or("body_bytes", config.body_bytes_max, 4 << 10, 64 << 20);
-    config.connections_max = limits.number_or("connections", config.connections_max, 1, 100'000);
-    limits.refuse_unknown();
   }
 
   void load_log(slack::ValueReader log) {
@@ -162,19 +118,6 @@ class Loader {
     if (format != "text" && format != "json") log.fail("format", "expected text or json");
     config.log.format = format == "json" ? LogFormat::kJson : LogFormat::kText;
     config.log.file = files_.path(log.text_or("file", ""));
-    config.log.standard_output = log.flag_or("stdout", false);
-    config.log.rotate_bytes =
-        log.number_or("rotate_bytes", config.log.rotate_bytes, 4 << 10, std::uint64_t{1} << 40);
-    config.log.rotate_files = log.number_or("rotate_files", config.log.rotate_files, 1, 1000);
-    log.refuse_unknown();
-  }
-
-  void load_store(slack::ValueReader store) {
-    config.map_bytes = store.number_or("map_bytes", config.map_bytes, std::uint64_t{1} << 20,
-                                       std::uint64_t{1} << 44);
-    config.disk_reserve_bytes =
-        store.number_or("disk_reserve_bytes", config.disk_reserve_bytes, 0, std::uint64_t{1} << 44);
-    store.refuse_unknown();
   }
 
   void check_listeners() {
@@ -239,7 +182,8 @@ crdt::Result<Config> load_source(ConfigSource& source) {
   Loader loader(source);
   loader.load();
   if (loader.error) return *loader.error;
-  source.forms = extract_forms(source.json, loader.secrets());
+  source.secrets = loader.secrets();
+  source.forms = extract_forms(source.json, source.secrets);
   loader.config.file = source.path;
   loader.config.source = std::make_shared<ConfigSource>(source);
   return std::move(loader.config);

@@ -1,10 +1,9 @@
 #include "node/config/keys.h"
 
-#include <array>
-#include <initializer_list>
 #include <string_view>
 
 #include "node/admin/settings/own.h"
+#include "node/admin/settings/rows.h"
 #include "slack/features.h"
 
 namespace node {
@@ -18,56 +17,94 @@ bool same_value(const slack::SettingTexts& a, const slack::SettingTexts& b, std:
   return value_in(a) == value_in(b);
 }
 
-// The `field` arguments below are functions that return a reference to one setting of a Config.
-
-ConfigKey::Adopt copy_setting(auto field) {
-  return [field](Config& running, const Config& loaded) {
-    field(running) = field(loaded);
-    return true;
-  };
-}
-
-void add_secret_keys(std::vector<ConfigKey>& keys) {
-  // A file that is suddenly empty does not remove a secret. `recipient` is the setting that the
-  // secret belongs to. While that awaits a restart, so does the secret.
-  const auto add = [&keys](const std::string& name, auto field, std::string_view recipient = {}) {
-    const auto adopt = [=](Config& running, const Config& loaded) {
-      const bool is_named = !same_value({}, loaded.values, name + "_file") ||
-                            !same_value({}, loaded.values, name + "_env");
-      if (is_named && field(loaded).empty() && !field(running).empty()) return false;
-      if (!same_value(running.values, loaded.values, recipient)) return false;
-      field(running) = field(loaded);
-      return true;
+slack::ConfigSection metrics_section() {
+  using namespace slack::setting;
+  slack::ConfigSection section{"metrics", {flag("csv", &TelemetryConfig::csv, kReloads)}};
+  for (std::size_t i = 0; i < kMetricCatalog.size(); ++i) {
+    const auto get = [i](const slack::SettingOwners& in) {
+      return !in.of<TelemetryConfig>().disabled[i];
     };
-    keys.push_back({name + "_file", adopt});
-    keys.push_back({name + "_env", adopt});
-  };
-  add(
-      "slack.signing_secret", [](auto& c) -> auto& { return c.replica.signing_secret; });
-  add(
-      "slack.bot_token", [](auto& c) -> auto& { return c.slack_api.token; }, "slack.api_url");
-  add(
-      "slack.app_token", [](auto& c) -> auto& { return c.slack_api.app_token; }, "slack.api_url");
-  for (const char* name :
-       {"slack.previous_signing_secret_file", "slack.previous_signing_secret_env"})
-    keys.push_back(
-        {name, copy_setting([](auto& c) -> auto& { return c.replica.previous_signing_secret; })});
+    const auto set = [i](const slack::SettingOwners& in, const nlohmann::json& is_on) {
+      in.of<TelemetryConfig>().disabled[i] = !is_on.get<bool>();
+    };
+    section.settings.push_back(
+        flag(std::string(kMetricCatalog[i].name), {get, set, true}, kReloads));
+  }
+  return section;
 }
 
-bool adopt_oauth(Config& running, const Config& loaded) {
-  if (!same_value(running.values, loaded.values, "slack.api_url")) return false;
-  if (loaded.replica.app.oauth() && !running.replica.gossip.cluster_secret) return false;
-  running.replica.app.client_id = loaded.replica.app.client_id;
-  running.replica.app.client_secret = loaded.replica.app.client_secret;
-  running.replica.app.public_url = loaded.replica.app.public_url;
-  return true;
+// Server::reconfigure() passes the settings that reload on to the parts that use them.
+slack::ConfigSection make_file_section() {
+  using namespace slack::setting;
+  constexpr std::uint64_t kGib = 1 << 30;
+  slack::ConfigSection file{
+      "",
+      {text("name"), text("letter"), text("data_dir"), text("identity_file"),
+       number("reply_hold_ms", &ReplicaConfig::reply_hold_max, 0, 2000, kReloads),
+       retention_setting(), number("drain_ms", &Config::drain, 0, 600'000, kReloads)}};
+  file.parts = {
+      slack_section(),
+      {"admin", {text("listen"), console_url_setting()}},
+      {"peers",
+       {text("listen"), text("cluster"), list("list"), text("membership_file"),
+        text("cluster_secret_file"), text("address"), list("seeds")}},
+      {"status", {text("listen")}},
+      {"limits",
+       {number("body_bytes", &Config::body_bytes_max, 4 << 10, 64 << 20, kReloads),
+        number("connections", &Config::connections_max, 1, 100'000, kReloads)}},
+      {"log",
+       {text("level", &LogConfig::level, kReloads | kByHand),
+        text("format", &LogConfig::format, kReloads | kByHand),
+        text("file", &LogConfig::file, kReloads | kByHand),
+        flag("stdout", &LogConfig::standard_output, kReloads),
+        number("rotate_bytes", &LogConfig::rotate_bytes, 4 << 10, kGib << 10, kReloads),
+        number("rotate_files", &LogConfig::rotate_files, 1, 1000, kReloads)}},
+      {"store",
+       {number("map_bytes", &Config::map_bytes, 1 << 20, kGib << 14),
+        number("disk_reserve_bytes", &Config::disk_reserve_bytes, 0, kGib << 14, kReloads)}},
+      metrics_section(),
+      {"spool",
+       {text("dir"),
+        number("max_bytes", &TelemetryConfig::spool_bytes_max, 1 << 20, 16 * kGib, kReloads)}},
+      s3_section(),
+      {"network",
+       {text("proxy", {}, kCopied), text("proxy_user", {}, kCopied),
+        secret("proxy_password", {}, kCopied), list("no_proxy", {}, kCopied), text("ca_file")}}};
+  for (const slack::ConfigSection* section : slack::app_hooks().config_sections)
+    file.parts.push_back(*section);
+  return file;
 }
 
-// The client is created with the keys that describe the machine.
-constexpr std::array kS3MachineKeys{"s3.ca_file", "s3.proxy"};
+void add_keys_in_file(const slack::ConfigSection& section, const std::string& prefix,
+                      std::vector<KeyInFile>& keys) {
+  for (const slack::Setting& row : section.settings) {
+    for (const std::string& key : row.keys_in_file()) keys.push_back({prefix + key, section, row});
+  }
+  for (const slack::ConfigSection& part : section.parts) {
+    if (part.items_max > 0) {
+      keys.push_back({prefix + part.name, part, part.settings.front()});
+    } else {
+      add_keys_in_file(part, prefix + part.name + '.', keys);
+    }
+  }
+}
 
+// While the recipient of a credential awaits a restart, so does the credential.
+bool slack_key_waits(std::string_view name, const Config& running, const Config& loaded) {
+  const bool is_oauth = name == "client_id" || name == "client_secret" || name == "public_url";
+  if (!is_oauth && name != "bot_token" && name != "app_token") return false;
+  if (!same_value(running.values, loaded.values, "slack.api_url")) return true;
+  if (is_oauth) return loaded.replica.app.oauth() && !running.replica.gossip.cluster_secret;
+  // A file that is suddenly empty does not remove the token.
+  const bool is_named = !same_value({}, loaded.values, "slack.bot_token_file") ||
+                        !same_value({}, loaded.values, "slack.bot_token_env");
+  return name == "bot_token" && is_named && loaded.slack_api.token.empty() &&
+         !running.slack_api.token.empty();
+}
+
+// The section changes as a whole. Its client is created with the keys that describe the machine.
 bool adopt_s3(Config& running, const Config& loaded) {
-  for (const char* key : kS3MachineKeys) {
+  for (const char* key : {"s3.ca_file", "s3.proxy"}) {
     if (!same_value(running.values, loaded.values, key)) return false;
   }
   running.s3 = loaded.s3;
@@ -76,134 +113,49 @@ bool adopt_s3(Config& running, const Config& loaded) {
   return true;
 }
 
-// Each of these groups changes as a whole.
-void add_grouped_keys(std::vector<ConfigKey>& keys) {
-  for (const char* name : {"client_id", "client_secret_file", "client_secret_env", "public_url"})
-    keys.push_back({std::string("slack.") + name, adopt_oauth});
-  for (const char* name : {"access_key_id",
-                           "secret_access_key_file",
-                           "secret_access_key_env",
-                           "region",
-                           "endpoint",
-                           "path_style",
-                           "allow_http",
-                           "role_arn",
-                           "read_role_arn",
-                           "external_id",
-                           "role_seconds",
-                           "sts_endpoint",
-                           "instance_profile",
-                           "metadata_endpoint",
-                           "bucket",
-                           "prefix",
-                           "export_seconds",
-                           "export_logs",
-                           "backup_seconds",
-                           "backup_keep"})
-    keys.push_back({std::string("s3.") + name, adopt_s3});
-}
-
-// Server::reconfigure() passes these settings on to the parts that use them.
-void add_reloadable_keys(std::vector<ConfigKey>& keys) {
-  const auto add = [&keys](const std::string& name, auto field) {
-    keys.push_back({name, copy_setting(field)});
-  };
-  add(
-      "reply_hold_ms", [](auto& c) -> auto& { return c.replica.reply_hold_max; });
-  add(
-      "retention_days", [](auto& c) -> auto& { return c.replica.retention.keep; });
-  add(
-      "slack.enabled", [](auto& c) -> auto& { return c.replica.app.has_slack; });
-  add(
-      "drain_ms", [](auto& c) -> auto& { return c.drain; });
-  add(
-      "slack.workspaces", [](auto& c) -> auto& { return c.replica.app.workspaces; });
-  add(
-      "admin.public_url", [](auto& c) -> auto& { return c.replica.app.console_url; });
-  add(
-      "limits.body_bytes", [](auto& c) -> auto& { return c.body_bytes_max; });
-  add(
-      "limits.connections", [](auto& c) -> auto& { return c.connections_max; });
-  add(
-      "log.level", [](auto& c) -> auto& { return c.log.level; });
-  add(
-      "log.format", [](auto& c) -> auto& { return c.log.format; });
-  add(
-      "log.file", [](auto& c) -> auto& { return c.log.file; });
-  add(
-      "log.stdout", [](auto& c) -> auto& { return c.log.standard_output; });
-  add(
-      "log.rotate_bytes", [](auto& c) -> auto& { return c.log.rotate_bytes; });
-  add(
-      "log.rotate_files", [](auto& c) -> auto& { return c.log.rotate_files; });
-  add(
-      "store.disk_reserve_bytes", [](auto& c) -> auto& { return c.disk_reserve_bytes; });
-  add(
-      "spool.max_bytes", [](auto& c) -> auto& { return c.telemetry.spool_bytes_max; });
-  add(
-      "metrics.csv", [](auto& c) -> auto& { return c.telemetry.csv; });
-  for (const MetricInfo& metric : kMetricCatalog) {
-    add(
-        "metrics." + std::string(metric.name),
-        [](auto& c) -> auto& { return c.telemetry.disabled; });
+// Returns false, and changes nothing, if this change needs a restart.
+bool adopt_key(const KeyInFile& key, Config& running, Config& loaded) {
+  if (!key.row.has(slack::setting::kReloads)) return false;
+  if (key.section.name == kS3Section) return adopt_s3(running, loaded);
+  if (key.section.name == kSlackSection && slack_key_waits(key.row.name, running, loaded))
+    return false;
+  if (key.section.adopt != nullptr) {
+    key.section.adopt(running.replica.app, loaded.replica.app);
+  } else if (key.row.field.set) {
+    key.row.field.set(owners_in(running), key.row.field.get(owners_in(loaded)));
   }
-}
-
-void add_restart_keys(std::vector<ConfigKey>& keys) {
-  const auto add = [&keys](const std::string& section, std::initializer_list<const char*> names) {
-    for (const char* name : names) keys.push_back({section + name, nullptr});
-  };
-  add("", {"name", "letter", "data_dir", "identity_file"});
-  add("slack.", {"listen", "api_url", "proxy"});
-  add("admin.", {"listen"});
-  add("status.", {"listen"});
-  add("network.", {"proxy", "proxy_user", "proxy_password_file", "proxy_password_env"});
-  add("network.", {"no_proxy", "ca_file"});
-  add("peers.", {"listen", "cluster", "list", "membership_file", "cluster_secret_file", "address"});
-  add("peers.", {"seeds"});
-  add("store.", {"map_bytes"});
-  add("spool.", {"dir"});
-  for (const char* name : kS3MachineKeys) keys.push_back({name, nullptr});
-}
-
-void add_feature_keys(std::vector<ConfigKey>& keys) {
-  for (const slack::ConfigSection& section : slack::app_hooks().config_sections) {
-    for (const slack::ConfigSection::Setting& setting : section.settings) {
-      keys.push_back({std::string(setting.path), nullptr});
-      if (setting.adopt == nullptr) continue;
-      keys.back().adopt = [adopt = setting.adopt](Config& running, const Config& loaded) {
-        adopt(running.replica.app, loaded.replica.app);
-        return true;
-      };
-    }
-  }
+  return true;
 }
 
 }  // namespace
 
-const std::vector<ConfigKey>& config_keys() {
-  static const std::vector<ConfigKey> kKeys = [] {
-    std::vector<ConfigKey> keys;
-    add_secret_keys(keys);
-    add_grouped_keys(keys);
-    add_reloadable_keys(keys);
-    add_restart_keys(keys);
-    add_feature_keys(keys);
-    return keys;
-  }();
-  return kKeys;
+const slack::ConfigSection& file_section() {
+  static const slack::ConfigSection kFile = make_file_section();
+  return kFile;
 }
 
-ConfigUpdate plan_update(const Config& running, const Config& loaded) {
+slack::SettingOwners owners_in(Config& config) {
+  ReplicaConfig& replica = config.replica;
+  return {&replica.app,
+          {&config, &replica, &replica.app, &replica.retention, &replica.gossip, &config.slack_api,
+           &config.log, &config.telemetry, &config.network}};
+}
+
+std::vector<KeyInFile> config_keys() {
+  std::vector<KeyInFile> keys;
+  add_keys_in_file(file_section(), "", keys);
+  return keys;
+}
+
+ConfigUpdate plan_update(const Config& running, Config loaded) {
   ConfigUpdate update{running};
-  for (const ConfigKey& key : config_keys()) {
-    if (same_value(running.values, loaded.values, key.name)) continue;
-    if (key.adopt && key.adopt(update.config, loaded)) {
-      update.config.values[key.name] =
-          loaded.values.contains(key.name) ? loaded.values.at(key.name) : "";
-      update.adopted.push_back(key.name);
+  for (const KeyInFile& key : config_keys()) {
+    if (same_value(running.values, loaded.values, key.path)) continue;
+    if (adopt_key(key, update.config, loaded)) {
+      update.config.values[key.path] = loaded.values[key.path];
+      update.adopted.push_back(key.path);
     } else {
-      update.restart_needed.push_back(key.name);
+      update.restart_needed.push_back(key.path);
     }
   }
   ReplicaConfig& replica = update.config.replica;

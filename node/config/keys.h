@@ -1,25 +1,27 @@
-// Decides for each configuration key whether a running peer can adopt a new value.
+// All keys of the configuration file, and whether a running peer can adopt a new value.
 #pragma once
 
-#include <functional>
 #include <string>
 #include <vector>
 
 #include "node/config/config.h"
+#include "slack/runtime/feature/settings_table.h"
 
 namespace node {
 
-struct ConfigKey {
-  // Copies the key's setting from `loaded`. Returns false, and changes nothing, if this particular
-  // change needs a restart.
-  using Adopt = std::function<bool(Config& running, const Config& loaded)>;
+// The top level of the file. Its parts are all other sections.
+[[nodiscard]] const slack::ConfigSection& file_section();
+// The structs whose fields their rows can name, except those of s3.
+[[nodiscard]] slack::SettingOwners owners_in(Config& config);
 
-  std::string name;
-  Adopt adopt;  // Null if every change needs a restart.
+struct KeyInFile {
+  std::string path;  // Such as "slack.bot_token_env". A list of objects is one key.
+  const slack::ConfigSection& section;
+  const slack::Setting& row;
 };
 
 // Every key that load_config() accepts.
-[[nodiscard]] const std::vector<ConfigKey>& config_keys();
+[[nodiscard]] std::vector<KeyInFile> config_keys();
 
 struct ConfigUpdate {
   Config config;                              // The running settings plus the adopted ones.
@@ -27,6 +29,6 @@ struct ConfigUpdate {
   std::vector<std::string> restart_needed{};  // Keys that still differ from the loaded ones.
 };
 
-[[nodiscard]] ConfigUpdate plan_update(const Config& running, const Config& loaded);
+[[nodiscard]] ConfigUpdate plan_update(const Config& running, Config loaded);
 
 }  // namespace node

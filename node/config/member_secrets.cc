@@ -1,20 +1,25 @@
 #include "node/config/member_secrets.h"
 
+#include <algorithm>
+#include <array>
 #include <cstddef>
 #include <sstream>
 #include <string_view>
 
 #include "gossip/roster/join.h"
+#include "node/admin/settings/provider_form.h"
 #include "node/config/config.h"
+#include "node/config/keys.h"
 #include "node/config/source.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/sha256.h"
-#include "slack/features.h"
 
 namespace node {
 namespace {
 
 constexpr std::size_t kCopiedWorkspacesMax = 200;  // Far below gossip::kJoinSecretsBytesMax.
+// The format has these top-level keys under "further", and the others under "sections".
+constexpr std::array kFurtherKeys{"webhooks", "s3", "personas", "retention_days"};
 
 std::string to_white_space(std::string_view bytes) {
   std::string out;
@@ -34,26 +39,43 @@ std::string from_white_space(std::string_view text) {
   return out;
 }
 
-nlohmann::json copy_proxy(const Proxy& proxy) {
-  nlohmann::json copy{{"proxy", proxy.address}, {"no_proxy", proxy.direct}};
-  if (!proxy.user.empty())
-    copy.update({{"proxy_user", proxy.user}, {"proxy_password_file", proxy.password}});
-  return copy;
+// These are the running values, because a token must not get ahead of slack.api_url.
+void copy_slack_settings(Config& config, bool cluster_has_slack, nlohmann::json& rest) {
+  nlohmann::json& copy = rest["slack"] = nlohmann::json::object();
+  for (const slack::Setting& row : slack_section().settings) {
+    if (!row.has(slack::setting::kCopied) || row.is_secret() || !row.field.get) continue;
+    if (auto value = row.field.get(owners_in(config)); value != row.field.fallback)
+      copy[row.name] = std::move(value);
+  }
+  if (cluster_has_slack && !form_in(config.source->forms, kSlackSection).contains("enabled"))
+    copy.erase("enabled");
+  if (config.slack_api.proxy.address != config.network.proxy.address)
+    copy["proxy"] = config.slack_api.proxy.address;
+  if (config.replica.app.workspaces.size() > kCopiedWorkspacesMax) {
+    copy.erase("workspaces");
+    rest["not_copied"].push_back("slack.workspaces");
+  }
+  if (config.replica.app.oauth()) rest["client_secret"] = config.replica.app.client_secret;
 }
 
-// Returns the sections that earlier releases do not copy, in the format of the others.
-nlohmann::json copy_further_sections(const ConfigSource& source) {
+// Returns a file with the other keys that are copied, in the form of MemberSecrets::sections.
+nlohmann::json copy_sections(const ConfigSource& source, const slack::AppSettings& app) {
   nlohmann::json copy = nlohmann::json::object();
-  for (const auto& [name, form] : source.forms) {
-    const SettingSection section = find_setting_section(name).value();
-    const bool is_retention = name == kRetentionSection && form.at("days") != kRetentionDays;
-    if (section.is_webhook() || name == "s3" || name == "personas" || is_retention)
-      insert_form(copy, section, form, nullptr);
+  for (const auto& [name, form] : source.forms)
+    insert_form(copy, find_setting_section(name).value(), form, nullptr);
+  for (const auto& [name, form] : provider_forms(app))
+    copy["paging"][name] = provider_in_file(find_provider_section(name).value(), form);
+  for (const slack::ConfigSection& section : file_section().parts) {
+    for (const slack::Setting& row : section.settings) {
+      if (!row.has(slack::setting::kCopied) || row.has(slack::setting::kShared)) continue;
+      const auto secret = source.secrets.find(section.name + '.' + row.name);
+      if (secret != source.secrets.end()) copy[section.name][row.name + "_file"] = secret->second;
+      if (const auto* value = slack::member(slack::child(source.json, section.name), row.name))
+        copy[section.name][row.name] = *value;
+    }
   }
-  for (const char* key : {"instance_profile", "metadata_endpoint", "proxy"}) {
-    if (const auto* value = slack::member(slack::child(source.json, "s3"), key))
-      copy["s3"][key] = *value;
-  }
+  if (slack::child(copy, "retention_days") == kRetentionDays) copy.erase("retention_days");
+  for (const char* key : {kSlackSection, "admin"}) copy.erase(key);
   return copy;
 }
 
@@ -63,40 +85,23 @@ std::string file_name_key(std::string_view secret) {
   return slack::sha256_hex(secret).substr(0, 12);
 }
 
-std::string member_secrets_text(const Config& config, bool cluster_has_slack) {
+std::string member_secrets_text(Config config, bool cluster_has_slack) {
   const slack::AppSettings& app = config.replica.app;
   const SlackApiConfig& api = config.slack_api;
   nlohmann::json rest = nlohmann::json::object();
-  const bool leaves_slack_to_cluster =
-      cluster_has_slack && !form_in(config.source->forms, kSlackSection).contains("enabled");
-  if (!app.has_slack && !leaves_slack_to_cluster) rest["slack"]["enabled"] = false;
-  if (api.url != SlackApiConfig().url) rest["slack"]["api_url"] = api.url;
-  if (api.proxy.address != config.network.proxy.address) rest["slack"]["proxy"] = api.proxy.address;
-  if (config.network.proxy.is_set()) rest["sections"]["network"] = copy_proxy(config.network.proxy);
+  copy_slack_settings(config, cluster_has_slack, rest);
   if (!config.network.ca_file.empty()) rest["not_copied"].push_back("network.ca_file");
   if (!config.secret_files.empty()) rest["file_names"] = config.secret_files;
-  if (app.workspaces.size() > kCopiedWorkspacesMax) {
-    rest["not_copied"].push_back("slack.workspaces");
-  } else if (!app.workspaces.empty()) {
-    rest["slack"]["workspaces"] = app.workspaces;
-  }
-  if (app.oauth()) {
-    rest["slack"]["client_id"] = app.client_id;
-    rest["slack"]["public_url"] = app.public_url;
-    rest["client_secret"] = app.client_secret;
-  }
-  for (const slack::ConfigSection& section : slack::app_hooks().config_sections) {
-    nlohmann::json copy = section.copy == nullptr ? nlohmann::json() : section.copy(app);
-    if (!copy.empty()) rest["sections"][std::string(section.key)] = std::move(copy);
-  }
   rest["admin_listen"] = config.admin_listen;
   rest["status_listen"] = config.status_listen;
   if (app.console_url != "http://" + config.admin_listen) rest["console_url"] = app.console_url;
-  if (slack::has_webhooks(app)) rest["not_copied"].push_back("webhooks");
-  if (config.s3) rest["not_copied"].push_back("s3");
   if (cluster_has_slack) rest["cluster_has_slack"] = true;
   if (config.source) {
-    rest["further"] = copy_further_sections(*config.source);
+    const nlohmann::json copy = copy_sections(*config.source, app);
+    for (const auto& item : copy.items()) {
+      const bool is_further = std::ranges::count(kFurtherKeys, item.key()) > 0;
+      rest[is_further ? "further" : "sections"][item.key()] = item.value();
+    }
     if (slack::child(config.source->json, "s3").contains("ca_file"))
       rest["not_copied"].push_back("s3.ca_file");
   }
@@ -105,7 +110,9 @@ std::string member_secrets_text(const Config& config, bool cluster_has_slack) {
            to_white_space(slack::json_text(rest));
   };
   for (const char* key : {"webhooks", "s3"}) {
-    if (config.source && text().size() > gossip::kJoinSecretsBytesMax) rest["further"].erase(key);
+    if (text().size() > gossip::kJoinSecretsBytesMax && rest.contains("further") &&
+        rest["further"].erase(key) > 0)
+      rest["not_copied"].push_back(key);
   }
   return text();
 }
@@ -120,18 +127,19 @@ MemberSecrets parse_member_secrets(const std::string& text) {
   }
   const auto rest = slack::parse_json(from_white_space(last));
   if (!rest || !rest->is_object()) return secrets;
-  secrets.has_settings = true;
   secrets.client_secret = slack::string_at(*rest, "client_secret");
-  for (const char* key : {"enabled", "api_url", "proxy", "workspaces", "client_id", "public_url"}) {
-    const nlohmann::json* value = slack::member(slack::child(*rest, "slack"), key);
-    if (value != nullptr) secrets.slack_settings[key] = *value;
+  for (const slack::Setting& row : slack_section().settings) {
+    const nlohmann::json* value = slack::member(slack::child(*rest, "slack"), row.name);
+    if (value != nullptr && row.has(slack::setting::kCopied) && !row.is_secret())
+      secrets.slack_settings[row.name] = *value;
   }
-  for (const slack::ConfigSection& section : slack::app_hooks().config_sections) {
-    const nlohmann::json& copy = slack::child(slack::child(*rest, "sections"), section.key);
-    if (copy.is_object()) secrets.sections[std::string(section.key)] = copy;
+  for (const KeyInFile& key : config_keys()) {
+    const std::string top = key.path.substr(0, key.path.find('.'));
+    const nlohmann::json& copy = slack::child(slack::child(*rest, "sections"), top);
+    if (key.row.has(slack::setting::kCopied) && copy.is_object() && top != kSlackSection &&
+        top != "admin")
+      secrets.sections[top] = copy;
   }
-  if (const auto& copy = slack::child(slack::child(*rest, "sections"), "network"); copy.is_object())
-    secrets.sections["network"] = copy;
   secrets.admin_listen = slack::string_at(*rest, "admin_listen");
   secrets.console_url = slack::string_at(*rest, "console_url");
   secrets.status_listen = slack::string_at(*rest, "status_listen");
@@ -140,7 +148,7 @@ MemberSecrets parse_member_secrets(const std::string& text) {
     if (key.is_string()) secrets.not_copied.push_back(key.get<std::string>());
   }
   secrets.cluster_has_slack = slack::true_at(*rest, "cluster_has_slack");
-  for (const char* key : {"webhooks", "s3", "personas", "retention_days"}) {
+  for (const char* key : kFurtherKeys) {
     const nlohmann::json* copy = slack::member(slack::child(*rest, "further"), key);
     if (copy == nullptr) continue;
     secrets.sections[key] = *copy;

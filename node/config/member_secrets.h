@@ -2,10 +2,9 @@
 //
 // The text has four lines: the signing secret, the bot token, the app-level token, and a JSON
 // object with the rest. Any of the first three may be empty.
+// The fourth is written as spaces (0) and tabs (1), eight per byte.
 //
-// A joiner does not tell the sponsor its version, and the first release stores everything after the
-// first line as its bot token. That release ignores trailing white space, so the fourth line is
-// written as spaces (0) and tabs (1), eight per byte.
+// A joiner does not tell the sponsor its version, so this format can only gain keys.
 #pragma once
 
 #include <nlohmann/json.hpp>
@@ -23,7 +22,8 @@ struct MemberSecrets {
   std::string app_token;
   std::string client_secret;
   nlohmann::json slack_settings = nlohmann::json::object();  // Keys of the `slack` section.
-  nlohmann::json sections = nlohmann::json::object();        // See slack::ConfigSection::copy.
+  // The other top-level keys. A key that ends with "_file" has the secret in place of a file's name.
+  nlohmann::json sections = nlohmann::json::object();
   // What the sender calls the files of those sections' secrets, by file_name_key().
   nlohmann::json file_names{};
   std::vector<std::string> not_copied;  // Other keys that the sender has set and does not send.
@@ -31,13 +31,12 @@ struct MemberSecrets {
   std::string admin_listen{};
   std::string console_url{};
   std::string status_listen{};
-  bool has_settings = false;  // False if the sender runs an older release.
   bool cluster_has_slack = false;
 };
 
 [[nodiscard]] std::string file_name_key(std::string_view secret);
 
-[[nodiscard]] std::string member_secrets_text(const Config& config, bool cluster_has_slack = false);
+[[nodiscard]] std::string member_secrets_text(Config config, bool cluster_has_slack = false);
 
 // The inverse of member_secrets_text(). Ignores settings that this release does not know.
 [[nodiscard]] MemberSecrets parse_member_secrets(const std::string& text);

@@ -41,7 +41,6 @@ void load_network_section(slack::ValueReader section, ConfigFiles& files, Config
   const SecretSource password = files.source(section, "proxy_password");
   load_direct_hosts(section, proxy);
   config.network.ca_file = files.path(section.text_or("ca_file", ""));
-  section.refuse_unknown();
   if (!proxy.is_set() && !proxy.user.empty())
     section.fail("proxy_user", "has no effect without network.proxy");
   if (proxy.user.empty() == password.is_set())

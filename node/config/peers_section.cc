@@ -95,7 +95,6 @@ void load_peers_section(slack::ValueReader section, ConfigFiles& files, Config& 
   if (section.has("address")) gossip.address = read_address(section, "address");
   gossip.seeds = read_seeds(section);
   load_peer_list(section, config.replica);
-  section.refuse_unknown();
 
   if (!config.membership_file.empty()) {
     if (!secret.is_set()) section.fail("membership_file", "needs cluster_secret_file too");

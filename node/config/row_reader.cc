@@ -5,7 +5,6 @@
 #include "node/config/base_url.h"
 #include "node/config/sections.h"
 #include "slack/base/text/ascii.h"
-#include "slack/features.h"
 
 namespace node {
 namespace {
@@ -53,11 +52,10 @@ class FileConfigServices final : public slack::ConfigServices {
 
 }  // namespace
 
-void load_feature_sections(slack::ValueReader& root, ConfigFiles& files, Config& config) {
+void read_rows(const slack::ConfigSection& section, slack::ValueReader& value, ConfigFiles& files,
+               const slack::SettingOwners& owners) {
   FileConfigServices services(files);
-  for (const slack::ConfigSection& section : slack::app_hooks().config_sections) {
-    section.load(root, services, config.replica.app);
-  }
+  slack::read_section(section, value, services, owners);
 }
 
 }  // namespace node

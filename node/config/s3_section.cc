@@ -1,6 +1,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "node/admin/settings/rows.h"
 #include "node/config/base_url.h"
 #include "node/config/sections.h"
 #include "node/s3/protocol.h"
@@ -33,10 +34,10 @@ BaseUrl load_endpoint(slack::ValueReader& section, std::string_view key,
 }
 
 void load_s3_endpoints(slack::ValueReader& section, S3Config& s3) {
-  s3.region = slack::to_lower(section.trimmed_or("region", s3.region));
+  s3.region = slack::to_lower(s3.region);
   if (!slack::is_name(s3.region)) section.fail("region", "expected a region such as us-east-1");
   const BaseUrl url = load_endpoint(section, "endpoint", aws_endpoint("s3", s3.region));
-  const bool aws = url.host.ends_with(".amazonaws.com") || url.host.ends_with(".amazonaws.com.cn");
+  const bool aws = is_aws_host(url.host);
   s3.endpoint = url.text;
   s3.path_style = section.flag_or("path_style", !aws);
   if (url.numeric && !s3.path_style) {
@@ -62,26 +63,16 @@ std::string load_metadata_endpoint(slack::ValueReader& section) {
   return used ? url->text : "";
 }
 
-std::string load_role_arn(slack::ValueReader& section, std::string_view key) {
-  std::string arn = section.trimmed_or(key, "");
+void check_role_arn(slack::ValueReader& section, std::string_view key, const std::string& arn) {
   if (section.has(key) && !arn.starts_with("arn:")) {
     section.fail(key, "expected an ARN such as arn:aws:iam::123456789012:role/muster");
   }
-  return arn;
-}
-
-void load_aws_role(slack::ValueReader& section, const std::string& peer, AwsRole& role) {
-  role.arn = load_role_arn(section, "role_arn");
-  role.read_arn = load_role_arn(section, "read_role_arn");
-  role.external_id = section.trimmed_or("external_id", "");
-  role.duration = section.seconds_or("role_seconds", role.duration, 900, 43'200);  // STS's limits.
-  role.session_name = ("muster-" + peer).substr(0, kRoleSessionNameBytesMax);
 }
 
 // Returns the prefix without empty components, and with a trailing slash unless it is empty.
-std::string load_key_prefix(slack::ValueReader& section) {
+std::string load_key_prefix(slack::ValueReader& section, const std::string& given) {
   std::string prefix = "/";
-  for (const char c : section.trimmed_or("prefix", "muster") + "/") {
+  for (const char c : given + "/") {
     if (c != '/' || prefix.back() != '/') prefix += c;
   }
   if (prefix.size() > kS3PrefixBytesMax + 2 || prefix.find("/./") != std::string::npos ||
@@ -91,29 +82,18 @@ std::string load_key_prefix(slack::ValueReader& section) {
   return prefix.substr(1);
 }
 
-void load_s3_export(slack::ValueReader& section, Config& config, S3BackupConfig& backup) {
-  S3ExportConfig target;
-  target.bucket = section.trimmed_or("bucket", "");
-  target.prefix = load_key_prefix(section);
+void load_s3_export(slack::ValueReader& section, S3ExportConfig target, Config& config,
+                    S3BackupConfig& backup) {
+  target.prefix = load_key_prefix(section, target.prefix);
   target.origin = config.replica.gossip.cluster + "/" + config.replica.name;
-  target.interval = section.seconds_or("export_seconds", target.interval, 1, 86'400);
-  const bool logs = section.flag_or("export_logs", true);
   if (!section.has("bucket")) return;
   if (!is_bucket_name(target.bucket)) {
     section.fail("bucket", "expected a bucket name of 3 to 63 characters, without s3:// or a path");
   }
-  config.log.copied = logs;
+  config.log.copied = target.has_logs;
   backup.bucket = target.bucket;
   backup.folder = target.prefix;
   config.telemetry.s3_export = std::move(target);
-}
-
-void load_s3_backups(slack::ValueReader& section, const std::string& cluster,
-                     S3BackupConfig& backup) {
-  constexpr std::uint64_t kIntervalSecondsMax = 2'592'000;  // 30 days.
-  backup.interval = section.seconds_or("backup_seconds", backup.interval, 0, kIntervalSecondsMax);
-  backup.keep = section.number_or("backup_keep", backup.keep, 1, 10'000);
-  backup.folder += "backups/" + cluster + "/";
 }
 
 void require_for(slack::ValueReader& section, const char* required,
@@ -132,17 +112,20 @@ void load_s3_section(slack::ValueReader section, ConfigFiles& files, Config& con
     return key == "ca_file" || key == "proxy" || key == "instance_profile";
   };
   S3Config& s3 = config.s3.emplace();
+  S3ExportConfig target;
+  read_rows(s3_section(), section, files,
+            {nullptr, {&s3, &s3.keys, &s3.role, &s3.backup, &target}});
   load_s3_endpoints(section, s3);
   s3.ca_file = files.path(section.text_or("ca_file", ""));
   s3.extra_ca_file = config.network.ca_file;
   load_proxy(section, files, config, s3.proxy);
-  s3.keys.id = section.trimmed_or("access_key_id", "");
   const SecretSource secret = files.source(section, "secret_access_key");
   s3.metadata_endpoint = load_metadata_endpoint(section);
-  load_aws_role(section, config.replica.name, s3.role);
-  load_s3_export(section, config, s3.backup);
-  load_s3_backups(section, config.replica.gossip.cluster, s3.backup);
-  section.refuse_unknown();
+  check_role_arn(section, "role_arn", s3.role.arn);
+  check_role_arn(section, "read_role_arn", s3.role.read_arn);
+  s3.role.session_name = ("muster-" + config.replica.name).substr(0, kRoleSessionNameBytesMax);
+  load_s3_export(section, std::move(target), config, s3.backup);
+  s3.backup.folder += "backups/" + config.replica.gossip.cluster + "/";
 
   if (!section.has("read_role_arn")) {
     require_for(section, "role_arn", {"external_id", "role_seconds", "sts_endpoint"});

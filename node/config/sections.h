@@ -1,5 +1,5 @@
-// Loaders for the larger sections of the configuration file. Each reports errors through its reader
-// and defers reading secrets to `files`.
+// The rules between the settings of the larger sections, whose rows have been read before. Each
+// loader reports errors through its reader and defers reading secrets to `files`.
 #pragma once
 
 #include <string>
@@ -8,8 +8,13 @@
 #include "node/config/config.h"
 #include "node/config/files.h"
 #include "slack/base/json/value_reader.h"
+#include "slack/runtime/feature/settings_table.h"
 
 namespace node {
+
+// Calls slack::read_section() for a section of a file.
+void read_rows(const slack::ConfigSection& section, slack::ValueReader& value, ConfigFiles& files,
+               const slack::SettingOwners& owners);
 
 // Reads a required "host:port".
 [[nodiscard]] std::string read_address(slack::ValueReader& section, std::string_view key);
@@ -27,11 +32,8 @@ void load_slack_section(slack::ValueReader section, ConfigFiles& files, Config& 
 // REQUIRES the peer's name and the slack section.
 void load_peers_section(slack::ValueReader section, ConfigFiles& files, Config& config);
 
-// A section with only ca_file and proxy leaves S3 off. REQUIRES the names of the peer and the
-// cluster.
+// Also reads the rows. A section with only ca_file and proxy leaves S3 off. REQUIRES the names of
+// the peer and the cluster.
 void load_s3_section(slack::ValueReader section, ConfigFiles& files, Config& config);
-
-// Loads the sections that features declare. `root` reads the whole file.
-void load_feature_sections(slack::ValueReader& root, ConfigFiles& files, Config& config);
 
 }  // namespace node

@@ -9,23 +9,25 @@ namespace {
 
 using FilePlace = nlohmann::json::json_pointer;
 
-std::string webhook_name_of(const SettingSection& section) {
+bool is_webhook(const slack::ConfigSection& section) { return section.items_max > 0; }
+
+std::string webhook_name_of(const slack::ConfigSection& section) {
   return section.name.substr(kWebhookSectionPrefix.size());
 }
 
-std::string place_of_section(const nlohmann::json& file, const SettingSection& section) {
-  if (!section.is_webhook()) return section.place;
+std::string place_of_section(const nlohmann::json& file, const slack::ConfigSection& section) {
+  if (!is_webhook(section)) return (section.is_provider ? "/paging/" : "/") + section.name;
   const nlohmann::json& list = slack::child(file, "webhooks");
   std::size_t index = 0;
   while (index < list.size() && slack::string_at(list[index], "name") != webhook_name_of(section))
     ++index;
-  return section.place + '/' + std::to_string(index);
+  return "/webhooks/" + std::to_string(index);
 }
 
 // Returns the key in SecretValues.
-std::string secret_path_of(const SettingSection& section, std::string place) {
+std::string secret_path_of(const slack::ConfigSection& section, std::string place) {
   place.erase(0, 1);
-  if (section.is_webhook()) {
+  if (is_webhook(section)) {
     place[place.find('/')] = '[';
     place.insert(place.find('/'), "]");
   }
@@ -46,21 +48,21 @@ void erase_place(nlohmann::json& file, const FilePlace& place) {
 
 }  // namespace
 
-std::string place_of_setting(const nlohmann::json& file, const SettingSection& section,
-                             const SettingKey& key) {
+std::string place_of_setting(const nlohmann::json& file, const slack::ConfigSection& section,
+                             const slack::Setting& key) {
   return key.place.empty() ? place_of_section(file, section) + '/' + key.name : key.place;
 }
 
 SettingForms extract_forms(const nlohmann::json& file, const SecretValues& secrets) {
-  std::vector<SettingSection> sections = setting_sections();
+  std::vector<slack::ConfigSection> sections = setting_sections();
   for (const nlohmann::json& webhook : slack::child(file, "webhooks")) {
     const std::string name = std::string(kWebhookSectionPrefix) + slack::string_at(webhook, "name");
     sections.push_back(find_setting_section(name).value());
   }
   SettingForms forms;
-  for (const SettingSection& section : sections) {
-    if (section.provider != nullptr) continue;
-    for (const SettingKey& key : section.keys) {
+  for (const slack::ConfigSection& section : sections) {
+    if (section.is_provider) continue;
+    for (const slack::Setting& key : section.settings) {
       const std::string place = place_of_setting(file, section, key);
       if (const auto secret = secrets.find(secret_path_of(section, place));
           secret != secrets.end()) {
@@ -74,15 +76,15 @@ SettingForms extract_forms(const nlohmann::json& file, const SecretValues& secre
   return forms;
 }
 
-void insert_form(nlohmann::json& file, const SettingSection& section, const nlohmann::json& form,
-                 SecretValues* secrets) {
-  if (section.is_webhook())
+void insert_form(nlohmann::json& file, const slack::ConfigSection& section,
+                 const nlohmann::json& form, SecretValues* secrets) {
+  if (is_webhook(section))
     file[FilePlace(place_of_section(file, section))]["name"] = webhook_name_of(section);
-  for (const SettingKey& key : section.keys) {
+  for (const slack::Setting& key : section.settings) {
     if (!form.contains(key.name)) continue;
     const std::string place = place_of_setting(file, section, key);
-    if (!key.is_secret || secrets == nullptr) {
-      file[FilePlace(key.is_secret ? place + "_file" : place)] = form[key.name];
+    if (!key.is_secret() || secrets == nullptr) {
+      file[FilePlace(key.is_secret() ? place + "_file" : place)] = form[key.name];
       continue;
     }
     erase_setting(file, section, key);  // It may name a file that does not exist.
@@ -92,15 +94,16 @@ void insert_form(nlohmann::json& file, const SettingSection& section, const nloh
   }
 }
 
-void erase_setting(nlohmann::json& file, const SettingSection& section, const SettingKey& key) {
+void erase_setting(nlohmann::json& file, const slack::ConfigSection& section,
+                   const slack::Setting& key) {
   const std::string place = place_of_setting(file, section, key);
   for (const char* suffix : {"", "_file", "_env"}) erase_place(file, FilePlace(place + suffix));
 }
 
-void erase_section(nlohmann::json& file, const SettingSection& section) {
-  if (section.is_webhook() || section.provider != nullptr)
+void erase_section(nlohmann::json& file, const slack::ConfigSection& section) {
+  if (is_webhook(section) || section.is_provider)
     return erase_place(file, FilePlace(place_of_section(file, section)));
-  for (const SettingKey& key : section.keys) erase_setting(file, section, key);
+  for (const slack::Setting& key : section.settings) erase_setting(file, section, key);
 }
 
 }  // namespace node

@@ -1,7 +1,9 @@
-#include "node/admin/settings/sections.h"
+#include "node/admin/settings/rows.h"
 #include "node/config/base_url.h"
 #include "node/config/sections.h"
 #include "slack/base/ids/slack_id.h"
+
+#include <utility>
 
 namespace node {
 namespace {
@@ -83,18 +85,15 @@ std::string authorize_url_for(std::string api_url) {
 }
 
 void load_oauth(slack::ValueReader& section, ConfigFiles& files, slack::AppSettings& app) {
-  app.client_id = section.trimmed_or("client_id", "");
   const SecretSource source = files.source(section, "client_secret");
-  const std::string public_url = section.trimmed_or("public_url", "");
-  section.refuse_unknown();  // A misspelled key would otherwise be reported as missing.
-  if (app.client_id.empty() && !source.is_set() && public_url.empty()) return;
+  if (app.client_id.empty() && !source.is_set() && app.public_url.empty()) return;
 
   const std::string missing =
       "is missing; OAuth needs client_id, client_secret_file or client_secret_env, and public_url";
   if (app.client_id.empty()) section.fail("client_id", missing);
   if (!source.is_set()) section.fail("client_secret_file", missing);
-  if (public_url.empty()) section.fail("public_url", missing);
-  const auto url = parse_base_url(public_url);
+  if (app.public_url.empty()) section.fail("public_url", missing);
+  const auto url = parse_base_url(app.public_url);
   if (!url) return section.fail("public_url", url.error().message);
   if (!url->secure) section.fail("public_url", "must use https:// unless the host is loopback");
   app.public_url = url->text;
@@ -105,7 +104,7 @@ void load_oauth(slack::ValueReader& section, ConfigFiles& files, slack::AppSetti
 }
 
 void load_workspaces(slack::ValueReader& section, slack::AppSettings& app) {
-  for (const std::string& text : section.trimmed_list("workspaces")) {
+  for (const std::string& text : std::exchange(app.workspaces, {})) {
     const auto id = slack::parse_id(text, "TE");
     if (!id && text != "*") {
       return section.fail(
@@ -118,7 +117,6 @@ void load_workspaces(slack::ValueReader& section, slack::AppSettings& app) {
 
 bool load_slack_enabled(slack::ValueReader& section, bool has_credential) {
   if (section["enabled"].json() != kSlackIfConfigured) return section.flag_or("enabled", true);
-  (void)section.has("enabled");
   section.record("enabled", has_credential ? "true" : "false");
   return has_credential;
 }
@@ -148,14 +146,13 @@ void load_slack_section(slack::ValueReader section, ConfigFiles& files, Config& 
   files.defer([token, &files, &config] { read_bot_token(token, files, config); });
 
   SlackApiConfig& api = config.slack_api;
-  api.url = section.text_or("api_url", api.url);
   if (const auto url = parse_api_url(api.url); !url) section.fail("api_url", url.error().message);
   load_proxy(section, files, config, api.proxy);
   api.extra_ca_file = config.network.ca_file;
 
   config.replica.app.authorize_url = authorize_url_for(api.url);
   load_workspaces(section, config.replica.app);
-  load_oauth(section, files, config.replica.app);  // Last: it refuses unknown keys.
+  load_oauth(section, files, config.replica.app);
 }
 
 }  // namespace node

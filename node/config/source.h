@@ -15,10 +15,11 @@ struct ConfigSource {
   ConfigInputs inputs{};
   std::string text_hash{};
   SecretValues shared_secrets{};  // Count as if `json` named their files.
+  SecretValues secrets{};         // All that were read.
   SettingForms forms{};           // The result of extract_forms().
 };
 
-// Fills in the inputs and the forms of `source`.
+// Fills in the inputs, the secrets and the forms of `source`.
 [[nodiscard]] crdt::Result<Config> load_source(ConfigSource& source);
 
 }  // namespace node

@@ -38,6 +38,7 @@ struct S3ExportConfig {
   std::string prefix;  // Empty, or ends with a slash.
   std::string origin;  // "cluster/peer"
   std::chrono::seconds interval{3'600};
+  bool has_logs = true;
 
   bool operator==(const S3ExportConfig&) const = default;
 };
@@ -45,7 +46,7 @@ struct S3ExportConfig {
 struct S3Config {
   std::string endpoint;  // A URL without a trailing slash.
   std::string region = "us-east-1";
-  bool path_style = true;     // If false, the bucket is part of the host name.
+  bool path_style = true;     // If false, the bucket is in the host name. See is_aws_host().
   std::string ca_file;        // Replaces the system's certificate authorities.
   std::string extra_ca_file;  // See TlsTrust::load().
   Proxy proxy;

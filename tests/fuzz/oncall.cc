@@ -50,11 +50,12 @@ FUZZ_TARGET(oncall) {
     CHECK(to_text(*story).starts_with("length: "));
   }
 
-  for (const node::SettingSection& section : node::setting_sections()) {
-    const auto form = changed_form(section, nullptr, slack::parse_json(bytes).value_or(nullptr));
-    if (form) CHECK(overridden_keys(section, *form, *form).empty());
-    if (form && section.provider != nullptr)
-      CHECK(!node::read_provider_form(*section.provider, *form).value().url.empty());
+  for (const slack::ConfigSection& section : node::setting_sections()) {
+    const auto form =
+        node::changed_form(section, nullptr, slack::parse_json(bytes).value_or(nullptr));
+    if (form) CHECK(node::overridden_keys(section, *form, *form).empty());
+    if (form && section.is_provider)
+      CHECK(!node::read_provider_form(section, *form).value().url.empty());
   }
   if (const auto room = slack::parse_input(bytes, oncall::read_room))
     CHECK(room->provider->is_room && room->address.starts_with("http"));

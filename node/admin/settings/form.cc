@@ -9,7 +9,6 @@
 #include "node/admin/settings/provider_form.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/ascii.h"
-#include "slack/base/text/comma_list.h"
 #include "slack/base/text/typed_text.h"
 #include "slack/domain/oncall/contacts/provider.h"
 
@@ -27,14 +26,15 @@ nlohmann::json typed_list(std::string text) {
 }
 
 // A command line and a browser's form give every value as text.
-nlohmann::json typed_setting(const SettingKey& key, const nlohmann::json& value) {
+nlohmann::json typed_setting(const slack::Setting& key, const nlohmann::json& value) {
+  using Type = slack::Setting::Type;
   if (!value.is_string()) return value;
   const std::string text(slack::without_padding(value.get_ref<const std::string&>()));
   const std::string lower = slack::to_lower(text);
-  if (key.fallback.is_boolean() && (lower == "true" || lower == "false")) return lower == "true";
-  if (key.fallback.is_array()) return typed_list(text);
+  if (key.type == Type::kFlag && (lower == "true" || lower == "false")) return lower == "true";
+  if (key.type == Type::kList) return typed_list(text);
   const auto number =
-      key.fallback.is_number() ? crdt::parse_integer<std::uint64_t>(text) : std::nullopt;
+      key.type == Type::kNumber ? crdt::parse_integer<std::uint64_t>(text) : std::nullopt;
   return number ? nlohmann::json(*number) : slack::text_or_null(text);
 }
 
@@ -44,23 +44,24 @@ std::string host_of_url(const std::string& url) {
   return slack::to_lower(url.substr(start, url.find_first_of(ends, start) - start));
 }
 
-bool names_server(std::string_view key) {
-  return key == "url" || key == "token_url" || key.ends_with("endpoint");
+bool names_server(const slack::ConfigSection& section, std::string_view key) {
+  const slack::Setting* row = section.find(key);
+  return row != nullptr && row->has(slack::setting::kServer);
 }
 
 // Returns the host of each setting that has one, which for a provider's `url` can be a default.
-std::map<std::string, std::string> hosts_in_form(const SettingSection& section,
+std::map<std::string, std::string> hosts_in_form(const slack::ConfigSection& section,
                                                  const nlohmann::json& form) {
   std::map<std::string, std::string> hosts;
   for (const auto& item : form.items()) {
-    if (names_server(item.key()))
+    if (names_server(section, item.key()))
       hosts[item.key()] = host_of_url(slack::string_at(form, item.key()));
   }
   // Without a `url`, a tracker's kind selects the server.
   if (section.name == kTrackerSection)
     hosts.emplace("url", slack::to_lower(slack::string_at(form, "kind")));
-  if (section.provider == nullptr) return hosts;
-  if (const auto settings = read_provider_form(*section.provider, form))
+  if (!section.is_provider) return hosts;
+  if (const auto settings = read_provider_form(section, form))
     hosts["url"] = host_of_url(settings->url);
   return hosts;
 }
@@ -73,33 +74,38 @@ bool may_be_sent_to(std::string_view url_key, std::string_view secret_key) {
 constexpr const char* kHiddenUrlPath = "/(hidden)";
 
 // A query is often the credential.
-std::string shown_url(const SettingSection& section, std::string url) {
+std::string shown_url(const slack::Setting& row, std::string url) {
   url.resize(std::min(url.size(), url.find('?')));
   const std::size_t path = url.find('/', url.find("//") + 2);
-  return section.has_secret_path && path < url.size() - 1 ? url.substr(0, path) + kHiddenUrlPath
-                                                          : url;
+  return row.has(slack::setting::kSecretPath) && path < url.size() - 1
+             ? url.substr(0, path) + kHiddenUrlPath
+             : url;
 }
 
 // Spells equal settings alike. A file that `muster join` has written spells out some defaults.
-nlohmann::json comparable_form(const SettingSection& section, nlohmann::json form) {
-  if (section.provider != nullptr) {
-    if (const auto settings = read_provider_form(*section.provider, form))
-      form = provider_form(*section.provider, *settings);
+nlohmann::json comparable_form(const slack::ConfigSection& section, nlohmann::json form) {
+  if (section.is_provider) {
+    if (const auto settings = read_provider_form(section, form))
+      form = provider_form(section, *settings);
   }
-  for (const SettingKey& key : section.keys) {
-    if (!section.mixes) form.emplace(key.name, key.fallback);
+  if (section.name == kS3Section) {
+    const std::string endpoint = slack::string_at(form, "endpoint");
+    form.emplace("path_style", !endpoint.empty() && !is_aws_host(host_of_url(endpoint)));
+  }
+  for (const slack::Setting& key : section.settings) {
+    if (!section.mixes) form.emplace(key.name, key.field.fallback);
     if (!form.contains(key.name)) continue;
     nlohmann::json& value = form[key.name];
     if (value.is_array()) std::sort(value.begin(), value.end());
-    if (!key.is_secret && slack::string_at(form, key.name).ends_with('/'))
+    if (!key.is_secret() && slack::string_at(form, key.name).ends_with('/'))
       value.get_ref<std::string&>().pop_back();
   }
   form.erase("allow_http");  // The URL decides.
   return form;
 }
 
-// Mail from anyone wakes people only by choice. That is stored as no list, which every release
-// reads. A mailbox that has no list already keeps it so.
+// Mail from anyone wakes people only by choice. That is stored as no list, which 0.6.0 reads
+// too. A mailbox that has no list already keeps it so.
 crdt::Result<void> settle_senders(const nlohmann::json& before, nlohmann::json& after) {
   const std::string senders = slack::string_at(after, "senders");
   if (slack::equal_ignoring_case(senders, "anyone")) {
@@ -115,9 +121,8 @@ crdt::Result<void> settle_senders(const nlohmann::json& before, nlohmann::json& 
 
 }  // namespace
 
-crdt::Result<void> check_form(const SettingSection& section, const nlohmann::json& form) {
-  if (section.provider != nullptr)
-    return slack::error_of(read_provider_form(*section.provider, form));
+crdt::Result<void> check_form(const slack::ConfigSection& section, const nlohmann::json& form) {
+  if (section.is_provider) return slack::error_of(read_provider_form(section, form));
   if (section.name != kRetentionSection) return {};
   const std::int64_t days = slack::number_at(form, "days").value_or(0);
   if (days >= kRetentionDaysMin && days <= kRetentionDaysMax) return {};
@@ -125,21 +130,21 @@ crdt::Result<void> check_form(const SettingSection& section, const nlohmann::jso
                      " to " + std::to_string(kRetentionDaysMax));
 }
 
-crdt::Result<nlohmann::json> changed_form(const SettingSection& section, const nlohmann::json& form,
+crdt::Result<nlohmann::json> changed_form(const slack::ConfigSection& section,
+                                          const nlohmann::json& form,
                                           const nlohmann::json& changes) {
   if (!changes.is_object()) return crdt::Error("expected an object with the settings to change");
   nlohmann::json changed = form.is_object() ? form : nlohmann::json::object();
   for (const auto& item : changes.items()) {
     const std::string& name = item.key();
-    const SettingKey* key = section.find(name);
+    const slack::Setting* key = section.find(name);
     if (key == nullptr)
       return crdt::Error(crdt::concat(section.name, " has no setting ", slack::quote_typed(name),
-                                      " that the cluster stores; it has ",
-                                      slack::comma_list(section.keys, &SettingKey::name)));
+                                      " that the cluster stores; it has ", key_names_of(section)));
     changed[name] = typed_setting(*key, item.value());
     if (changed[name].is_null()) {
       changed.erase(name);
-    } else if (key->is_secret && !changed[name].is_string()) {
+    } else if (key->is_secret() && !changed[name].is_string()) {
       return crdt::Error(slack::escape_control(name) + ": expected a string");
     }
   }
@@ -162,14 +167,14 @@ crdt::Result<nlohmann::json> changed_form(const SettingSection& section, const n
   return {boost::system::in_place_value, std::move(changed)};
 }
 
-nlohmann::json with_implied_keys(const SettingSection& section, nlohmann::json in_file) {
+nlohmann::json with_implied_keys(const slack::ConfigSection& section, nlohmann::json in_file) {
   for (const char* key : {"signing_secret", "app_token", "bot_token"}) {
     if (section.name == kSlackSection && in_file.contains(key)) in_file.emplace("enabled", true);
   }
   return in_file;
 }
 
-std::vector<std::string> overridden_keys(const SettingSection& section,
+std::vector<std::string> overridden_keys(const slack::ConfigSection& section,
                                          const nlohmann::json& in_file,
                                          const nlohmann::json& in_cluster) {
   if (in_file.empty() || in_cluster.empty()) return {};
@@ -187,14 +192,15 @@ std::vector<std::string> overridden_keys(const SettingSection& section,
   return keys;
 }
 
-nlohmann::json describe_form(const SettingSection& section, const nlohmann::json& form) {
+nlohmann::json describe_form(const slack::ConfigSection& section, const nlohmann::json& form) {
   nlohmann::json out{{"settings", nlohmann::json::object()}, {"secrets", nlohmann::json::array()}};
   for (const auto& item : form.items()) {
     // What only a later release knows may be a secret too.
     if (section.is_secret(item.key()) || section.find(item.key()) == nullptr) {
       out["secrets"].push_back(item.key());
-    } else if (names_server(item.key())) {
-      out["settings"][item.key()] = shown_url(section, slack::string_at(form, item.key()));
+    } else if (names_server(section, item.key())) {
+      out["settings"][item.key()] =
+          shown_url(*section.find(item.key()), slack::string_at(form, item.key()));
     } else {
       out["settings"][item.key()] = item.value();
     }

@@ -30,11 +30,7 @@ slack::Finding override_finding(const std::string& name, const std::vector<std::
 
 SettingForms forms_in_file(const ReplicaConfig& config) {
   SettingForms forms = config.app.of<OwnSettings>().forms;
-  const auto& providers = config.app.of<slack::oncall::PagingSettings>().providers;
-  for (const slack::oncall::ProviderSection* section : slack::oncall::provider_sections()) {
-    nlohmann::json form = provider_form(*section, find_settings(providers, section->key));
-    if (!form.empty()) forms.emplace(section->key, std::move(form));
-  }
+  forms.merge(provider_forms(config.app));
   return forms;
 }
 

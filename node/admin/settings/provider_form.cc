@@ -3,7 +3,6 @@
 #include <nlohmann/json.hpp>
 
 #include "crdt/base/bytes.h"
-#include "slack/base/json/json_reader.h"
 #include "slack/domain/oncall/entries/values.h"
 
 namespace node {
@@ -13,7 +12,7 @@ class FormServices final : public slack::ConfigServices {
  public:
   void secret(slack::ValueReader& section, const std::string& name, bool required,
               UseSecret use) override {
-    const std::string text = section.text_or(name, "");
+    const std::string text = section.text_or(name + "_file", "");
     if (text.empty() && required) section.fail(name, "is missing");
     if (text.empty()) return;
     if (const auto used = use(text); !used) section.fail(name, used.error().message);
@@ -27,41 +26,57 @@ class FormServices final : public slack::ConfigServices {
 
 }  // namespace
 
-nlohmann::json provider_form(const slack::oncall::ProviderSection& section,
-                             const slack::oncall::ProviderSettings& settings) {
+nlohmann::json provider_form(const slack::ConfigSection& section,
+                             slack::oncall::ProviderSettings settings) {
   nlohmann::json form = nlohmann::json::object();
   if (settings.url.empty()) return form;
-  const nlohmann::json copy = section.copy_of(settings);
-  for (const auto& item : copy.items()) {
-    const std::string& key = item.key();
-    if (item.value().is_string() ? !slack::string_at(copy, key).empty()
-                                 : item.value().is_primitive() && !item.value().is_null())
-      form[key.substr(0, key.rfind("_file"))] = item.value();
+  if (settings.url.starts_with("http://")) form["allow_http"] = true;
+  for (const slack::Setting& row : section.settings) {
+    if (!row.field.get) continue;
+    const nlohmann::json value = row.field.get({nullptr, {&settings}});
+    if (row.type == slack::Setting::Type::kRoutingKeys) {
+      for (const auto& item : value.items())
+        form[crdt::concat(row.name, ".", item.key())] = item.value();
+    } else if (value != "") {
+      form[row.name] = value;
+    }
   }
-  for (const nlohmann::json& service : slack::child(copy, "services"))
-    form[crdt::concat(kServiceSecretPrefix, slack::string_at(service, "name"))] =
-        slack::string_at(service, "routing_key_file");
   return form;
 }
 
-crdt::Result<slack::oncall::ProviderSettings> read_provider_form(
-    const slack::oncall::ProviderSection& section, const nlohmann::json& form) {
+SettingForms provider_forms(const slack::AppSettings& app) {
+  SettingForms forms;
+  const auto& providers = app.of<slack::oncall::PagingSettings>().providers;
+  for (const slack::ConfigSection* section : slack::oncall::provider_sections()) {
+    nlohmann::json form = provider_form(*section, find_settings(providers, section->name));
+    if (!form.empty()) forms.emplace(section->name, std::move(form));
+  }
+  return forms;
+}
+
+nlohmann::json provider_in_file(const slack::ConfigSection& section, const nlohmann::json& form) {
   nlohmann::json nested = nlohmann::json::object();
-  nlohmann::json services;
   for (const auto& item : form.items()) {
-    if (item.key().starts_with(kServiceSecretPrefix)) {
-      services.push_back({{"name", item.key().substr(kServiceSecretPrefix.size())},
-                          {"routing_key", item.value()}});
+    const slack::Setting* row = section.find(item.key());
+    if (row == nullptr) continue;
+    if (row->type == slack::Setting::Type::kRoutingKeys) {
+      nested[row->name].push_back(
+          {{"name", item.key().substr(row->name.size() + 1)}, {"routing_key_file", item.value()}});
     } else {
-      nested[item.key()] = item.value();
+      nested[row->keys_in_file().front()] = item.value();
     }
   }
-  if (!services.is_null()) nested["services"] = std::move(services);
+  return nested;
+}
+
+crdt::Result<slack::oncall::ProviderSettings> read_provider_form(
+    const slack::ConfigSection& section, const nlohmann::json& form) {
+  const nlohmann::json nested = provider_in_file(section, form);
   std::optional<crdt::Error> error;
   slack::ValueReader reader(nested, error, "");
   FormServices inline_secrets;
   slack::oncall::ProviderSettings settings;
-  section.load(reader, inline_secrets, settings);
+  slack::read_section(section, reader, inline_secrets, {nullptr, {&settings}});
   if (error) return *error;
   return settings;
 }

@@ -2,20 +2,22 @@
 #pragma once
 
 #include <nlohmann/json_fwd.hpp>
-#include <string_view>
 
+#include "node/admin/settings/sections.h"
 #include "slack/domain/oncall/contacts/provider.h"
 
 namespace node {
 
-// PagerDuty's form has a secret "services.NAME" for each service.
-inline constexpr std::string_view kServiceSecretPrefix = "services.";
-
-[[nodiscard]] nlohmann::json provider_form(const slack::oncall::ProviderSection& section,
-                                           const slack::oncall::ProviderSettings& settings);
+[[nodiscard]] nlohmann::json provider_form(const slack::ConfigSection& section,
+                                           slack::oncall::ProviderSettings settings);
+// Those of the providers in the peer's own file.
+[[nodiscard]] SettingForms provider_forms(const slack::AppSettings& app);
+// Returns a form's known keys as a file has them, with each secret in place of its file's name.
+[[nodiscard]] nlohmann::json provider_in_file(const slack::ConfigSection& section,
+                                              const nlohmann::json& form);
 // Checks it as the section of a file would be checked. Ignores keys that it does not know. No error
 // has a secret.
 [[nodiscard]] crdt::Result<slack::oncall::ProviderSettings> read_provider_form(
-    const slack::oncall::ProviderSection& section, const nlohmann::json& form);
+    const slack::ConfigSection& section, const nlohmann::json& form);
 
 }  // namespace node

@@ -12,28 +12,31 @@
 namespace node {
 namespace {
 
-std::string part_path(const SettingSection& section, std::string_view name) {
-  const SettingKey* key = section.find(name);
-  return key != nullptr && key->is_separate ? crdt::concat(section.name, ":", name) : section.name;
+std::string part_path(const slack::ConfigSection& section, std::string_view name) {
+  const slack::Setting* key = section.find(name);
+  return key != nullptr && key->has(slack::setting::kSharedAlone)
+             ? crdt::concat(section.name, ":", name)
+             : section.name;
 }
 
 // Returns every part by its path, the section's own first. A part without settings is null.
-SettingForms parts_of_form(const SettingSection& section, const nlohmann::json& form) {
+SettingForms parts_of_form(const slack::ConfigSection& section, const nlohmann::json& form) {
   SettingForms parts;
   parts[section.name] = nlohmann::json::object();
-  for (const SettingKey& key : section.keys) parts.try_emplace(part_path(section, key.name));
+  for (const slack::Setting& key : section.settings)
+    parts.try_emplace(part_path(section, key.name));
   for (const auto& item : form.items())
     parts[part_path(section, item.key())][item.key()] = item.value();
   return parts;
 }
 
-std::string sealing_purpose(const SettingSection& section, std::string_view path) {
-  return crdt::concat(section.document(), "/", path);
+std::string sealing_purpose(const slack::ConfigSection& section, std::string_view path) {
+  return crdt::concat(document_of(section), "/", path);
 }
 
 bool is_removal(const crdt::Leaf* leaf) { return leaf->value.empty(); }
 
-StoredSection read_stored_part(const crdt::Document& document, const SettingSection& section,
+StoredSection read_stored_part(const crdt::Document& document, const slack::ConfigSection& section,
                                const std::string& path, const slack::Vault& vault) {
   const std::vector<const crdt::Leaf*> values = slack::sealed_values(document, path);
   if (std::ranges::all_of(values, is_removal)) return {};
@@ -61,7 +64,7 @@ StoredSection read_stored_part(const crdt::Document& document, const SettingSect
 
 void add_stored_sections(const crdt::Document& document, const slack::Vault& vault,
                          SharedSettings& all) {
-  for (const SettingSection& section : stored_sections(document)) {
+  for (const slack::ConfigSection& section : stored_sections(document)) {
     StoredSection stored = read_stored_section(document, section, vault);
     if (!stored.problem.empty()) all.problems[section.name] = stored.problem;
     if (!stored.is_readable) all.unreadable.insert(section.name);
@@ -76,22 +79,22 @@ void add_stored_sections(const crdt::Document& document, const slack::Vault& vau
 
 }  // namespace
 
-std::vector<SettingSection> stored_sections(const crdt::Document& document) {
+std::vector<slack::ConfigSection> stored_sections(const crdt::Document& document) {
   std::set<std::string> paths;
   for (const crdt::Leaf& leaf : document.leaves()) paths.insert(leaf.path);
-  std::vector<SettingSection> sections;
+  std::vector<slack::ConfigSection> sections;
   for (const std::string& path : paths) {
     if (auto section = find_setting_section(path)) sections.push_back(*std::move(section));
   }
   return sections;
 }
 
-StoredSection read_stored_section(const crdt::Document& document, const SettingSection& section,
-                                  const slack::Vault& vault) {
+StoredSection read_stored_section(const crdt::Document& document,
+                                  const slack::ConfigSection& section, const slack::Vault& vault) {
   StoredSection whole = read_stored_part(document, section, section.name, vault);
   const crdt::Leaf* latest = document.winner(section.name);
-  for (const SettingKey& key : section.keys) {
-    if (!key.is_separate) continue;
+  for (const slack::Setting& key : section.settings) {
+    if (!key.has(slack::setting::kSharedAlone)) continue;
     const std::string path = part_path(section, key.name);
     const StoredSection part = read_stored_part(document, section, path, vault);
     if (whole.is_readable && !part.problem.empty())
@@ -105,7 +108,7 @@ StoredSection read_stored_section(const crdt::Document& document, const SettingS
   return whole;
 }
 
-crdt::Result<void> write_stored_section(crdt::Edit& edit, const SettingSection& section,
+crdt::Result<void> write_stored_section(crdt::Edit& edit, const slack::ConfigSection& section,
                                         const nlohmann::json& form, const nlohmann::json& given,
                                         const slack::Vault& vault) {
   const SettingForms given_parts = parts_of_form(section, given);
@@ -123,7 +126,7 @@ crdt::Result<void> write_stored_section(crdt::Edit& edit, const SettingSection& 
   return {};
 }
 
-void remove_stored_section(crdt::Edit& edit, const SettingSection& section) {
+void remove_stored_section(crdt::Edit& edit, const slack::ConfigSection& section) {
   const SettingForms parts = parts_of_form(section, nullptr);
   const bool is_absent = std::ranges::all_of(parts, [&](const auto& part) {
     return std::ranges::all_of(slack::sealed_values(edit.document(), part.first), is_removal);
@@ -134,8 +137,8 @@ void remove_stored_section(crdt::Edit& edit, const SettingSection& section) {
 
 slack::oncall::SharedProviders SharedSettings::providers() const {
   slack::oncall::SharedProviders shared;
-  for (const slack::oncall::ProviderSection* section : slack::oncall::provider_sections()) {
-    const std::string name(section->key);
+  for (const slack::ConfigSection* section : slack::oncall::provider_sections()) {
+    const std::string& name = section->name;
     if (forms.contains(name))
       shared.providers[name] = read_provider_form(*section, forms.at(name)).value();
     if (problems.contains(name)) shared.problems[name] = problems.at(name);
@@ -154,7 +157,7 @@ SettingForms forms_after(const SettingForms& earlier, const SharedSettings& next
   SettingForms forms = next.forms;
   for (const auto& [name, form] : earlier) {
     if (next.unreadable.contains(name) ||
-        next.unreadable.contains(find_setting_section(name).value().document()))
+        next.unreadable.contains(document_of(find_setting_section(name).value())))
       forms.emplace(name, form);
   }
   return forms;

@@ -153,15 +153,7 @@ std::vector<std::string> apply_join_answer(gossip::JoinAnswer answer, NodeFiles&
   files.socket_mode = !files.app_token.empty();
   files.cluster_has_slack = secrets.cluster_has_slack;
   copy_listeners(secrets, files);
-  if (secrets.has_settings) return secrets.not_copied;
-  return {"slack.api_url",
-          "slack.proxy",
-          "slack.workspaces",
-          "slack.client_id",
-          "slack.client_secret_file",
-          "slack.public_url",
-          "webhooks",
-          "s3"};
+  return secrets.not_copied;
 }
 
 // Builds the new peer's settings from the command line and the token.

@@ -37,7 +37,7 @@ struct NodeFiles {
   std::string app_token;
   std::string client_secret;
   nlohmann::json slack_settings = nlohmann::json::object();  // More keys for the `slack` section.
-  nlohmann::json sections = nlohmann::json::object();        // See slack::ConfigSection::copy.
+  nlohmann::json sections = nlohmann::json::object();        // See MemberSecrets.
   nlohmann::json file_names{};                               // See MemberSecrets.
   bool socket_mode = false;
   bool cluster_has_slack = false;  // The file then names only the secrets that are given.

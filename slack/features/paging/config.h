@@ -5,6 +5,6 @@
 
 namespace slack::paging {
 
-[[nodiscard]] ConfigSection config_section();
+[[nodiscard]] const ConfigSection* config_section();
 
 }  // namespace slack::paging

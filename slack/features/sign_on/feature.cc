@@ -1,6 +1,5 @@
 #include "slack/features/sign_on/feature.h"
 
-#include <array>
 #include <nlohmann/json.hpp>
 
 #include "slack/base/json/json_reader.h"
@@ -11,6 +10,7 @@
 #include "slack/domain/people/oidc_settings.h"
 #include "slack/features/sign_on/find_user.h"
 #include "slack/features/sign_on/oidc_flow.h"
+#include "slack/runtime/feature/settings_table.h"
 #include "slack/runtime/feature/web_page.h"
 
 namespace slack::sign_on {
@@ -18,59 +18,34 @@ namespace {
 
 constexpr std::string_view kOperatorLinkPath = "/api/v1/sign-ins";
 
-constexpr std::array kOidcSettingPaths{"oidc.url",
-                                       "oidc.allow_http",
-                                       "oidc.client_id",
-                                       "oidc.client_secret_file",
-                                       "oidc.client_secret_env",
-                                       "oidc.user_claim",
-                                       "oidc.email_claim",
-                                       "oidc.trust_email"};
-
-void load_oidc(ValueReader& root, ConfigServices& services, AppSettings& app) {
-  ValueReader section = root.object("oidc");
-  OidcSettings& oidc = app.of<OidcSettings>();
-  (void)section.has("url");
-  (void)section.has("allow_http");
-  if (section.present()) oidc.issuer = services.url(section);
+void check_oidc(ValueReader& section, ConfigServices&, OidcSettings& oidc) {
   if (oidc.issuer.find('?') != std::string::npos ||
       oidc.issuer.find("/.well-known/") != std::string::npos) {
     section.fail("url", "expected the issuer, without /.well-known and without a query");
   }
-  oidc.client_id = section.trimmed_or("client_id", "");
-  if (section.present() && oidc.client_id.empty()) section.fail("client_id", "is missing");
-  services.secret(section, "client_secret", section.present(), [&oidc](const std::string& secret) {
-    oidc.client_secret = secret;
-    return escape_control(secret) == secret ? crdt::Result<void>()
-                                            : crdt::Error("expected one line");
-  });
-  oidc.user_claim = section.trimmed_or("user_claim", "");
-  oidc.trust_email = section.flag_or("trust_email", false);
-  oidc.email_claim = section.trimmed_or("email_claim", "email");
+  if (oidc.client_id.empty()) section.fail("client_id", "is missing");
   if (oidc.email_claim != "email" && !oidc.trust_email)
     section.fail("email_claim", "needs trust_email, because providers verify only the claim email");
-  section.refuse_unknown();
 }
 
-nlohmann::json copy_oidc(const AppSettings& app) {
-  const OidcSettings& oidc = app.of<OidcSettings>();
-  if (oidc.issuer.empty()) return nlohmann::json::object();
-  nlohmann::json copy{{"url", oidc.issuer},
-                      {"allow_http", oidc.issuer.starts_with("http://")},
-                      {"client_id", oidc.client_id},
-                      {"client_secret_file", oidc.client_secret},
-                      {"user_claim", oidc.user_claim},
-                      {"trust_email", oidc.trust_email}};
-  if (oidc.email_claim != "email") copy["email_claim"] = oidc.email_claim;
-  return copy;
+crdt::Result<void> check_oidc_secret(const std::string& secret) {
+  if (escape_control(secret) != secret) return crdt::Error("expected one line");
+  return {};
 }
 
 Hooks sign_on_hooks() {
-  ConfigSection section{.key = "oidc", .load = load_oidc, .copy = copy_oidc};
-  for (const char* path : kOidcSettingPaths) {
-    section.settings.push_back({path, adopt_all<OidcSettings>});
-  }
-  return {.config_sections = {section}, .requests_max = OidcFlow::kRequestsMax};
+  using namespace setting;
+  static const ConfigSection kSection{
+      "oidc",
+      {web_url(&OidcSettings::issuer, kShared | kRequired), flag("allow_http", {}, kShared),
+       text("client_id", &OidcSettings::client_id, kShared),
+       secret("client_secret", &OidcSettings::client_secret, kShared | kRequired,
+              {check_oidc_secret}),
+       text("user_claim", &OidcSettings::user_claim, kShared),
+       text("email_claim", &OidcSettings::email_claim, kShared),
+       flag("trust_email", &OidcSettings::trust_email, kShared)},
+      if_present(check_oidc)};
+  return {.config_sections = {&kSection}, .requests_max = OidcFlow::kRequestsMax};
 }
 
 RouteResponse serve_operator_link(FeatureContext& context, const RouteRequest& request) {

@@ -5,6 +5,6 @@
 
 namespace slack::tickets {
 
-[[nodiscard]] ConfigSection tracker_config_section();
+[[nodiscard]] const ConfigSection* tracker_config_section();
 
 }  // namespace slack::tickets

@@ -12,6 +12,7 @@
 #include "slack/features/webhooks/feature.h"
 #include "slack/features/webhooks/message.h"
 #include "slack/features/webhooks/settings.h"
+#include "slack/runtime/feature/settings_table.h"
 #include "slack/runtime/work/outbox.h"
 #include "slack/runtime/work/webhook_signature.h"
 
@@ -20,8 +21,7 @@ namespace {
 
 constexpr std::size_t kWebhookPatternsMax = 64;
 
-std::vector<std::string> load_webhook_events(ValueReader& section) {
-  std::vector<std::string> patterns = section.trimmed_list("events");
+void check_webhook_events(ValueReader& section, std::vector<std::string>& patterns) {
   if (section.has("events") && (patterns.empty() || patterns.size() > kWebhookPatternsMax)) {
     section.fail("events", "expected 1 to 64 event types; leave the key out to select all");
   }
@@ -32,19 +32,19 @@ std::vector<std::string> load_webhook_events(ValueReader& section) {
                                "\"; write one such as followup.created, or a group such as "
                                "incident.*");
   }
-  return patterns;
 }
 
-void load_webhook(ValueReader& section, ConfigServices& services,
-                  std::vector<WebhookEndpoint>& endpoints) {
-  WebhookEndpoint endpoint{section.name("name"), services.url(section)};
+// Moves the endpoint that the rows have filled in to the list.
+void load_webhook(ValueReader& section, ConfigServices& services, const SettingOwners& owners) {
+  auto& endpoints = owners.of<WebhookEndpoints>();
+  WebhookEndpoint endpoint = std::exchange(owners.of<WebhookEndpoint>(), {});
+  endpoint.name = section.name("name");
   if (endpoint.name.size() > kEndpointNameBytesMax) {
     section.fail("name", "expected at most 24 characters");
   } else if (std::ranges::count(endpoints, endpoint.name, &WebhookEndpoint::name) > 0) {
     section.fail("name", "another webhook has this name");
   }
-  endpoint.events = load_webhook_events(section);
-  endpoint.include_private = section.flag_or("include_private", false);
+  check_webhook_events(section, endpoint.events);
   const auto add_secret = [&endpoints, index = endpoints.size()](const std::string& text) {
     const auto secret = work::decode_secret(text);
     if (secret) endpoints[index].secrets.push_back(*secret);
@@ -52,14 +52,7 @@ void load_webhook(ValueReader& section, ConfigServices& services,
   };
   services.secret(section, "secret", true, add_secret);
   services.secret(section, "previous_secret", false, add_secret);
-  section.refuse_unknown();
   endpoints.push_back(std::move(endpoint));
-}
-
-void load_webhooks(ValueReader& root, ConfigServices& services, AppSettings& app) {
-  std::vector<ValueReader> list = root.list("webhooks");
-  if (list.size() > kEndpointsMax) root.fail("webhooks", "expected at most 16 webhooks");
-  for (ValueReader& section : list) load_webhook(section, services, app.of<WebhookEndpoints>());
 }
 
 Findings check_webhook_listing(const nlohmann::json& listing) {
@@ -93,10 +86,21 @@ Findings check_webhook_listing(const nlohmann::json& listing) {
 }  // namespace
 
 Hooks webhook_hooks() {
-  return {
-      .config_sections = {{"webhooks", load_webhooks, {{"webhooks", adopt_all<WebhookEndpoints>}}}},
-      .health_checks = {{"/api/v1/webhooks", check_webhook_listing}},
-      .requests_max = kEndpointsMax * work::kRequestsInFlightMax};
+  using namespace setting;
+  static const ConfigSection kSection{
+      .name = "webhooks",
+      .settings = {text("name", {}, kReloads),
+                   web_url(&WebhookEndpoint::url, kShared | kRequired | kSecretPath),
+                   flag("allow_http", {}, kShared), secret("secret", {}, kShared),
+                   secret("previous_secret", {}, kShared),
+                   flag("include_private", &WebhookEndpoint::include_private, kShared),
+                   list("events", &WebhookEndpoint::events, kSharedAlone)},
+      .load = load_webhook,
+      .adopt = adopt_all<WebhookEndpoints>,
+      .items_max = kEndpointsMax};
+  return {.config_sections = {&kSection},
+          .health_checks = {{"/api/v1/webhooks", check_webhook_listing}},
+          .requests_max = kEndpointsMax * work::kRequestsInFlightMax};
 }
 
 }  // namespace slack::webhooks

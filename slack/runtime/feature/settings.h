@@ -47,10 +47,4 @@ struct AppSettings {
   }
 };
 
-// A ConfigSection::Setting::adopt that takes all of a feature's settings.
-template <class Settings>
-void adopt_all(AppSettings& running, const AppSettings& loaded) {
-  running.of<Settings>() = loaded.of<Settings>();
-}
-
 }  // namespace slack

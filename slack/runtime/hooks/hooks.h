@@ -33,6 +33,7 @@ namespace slack {
 class FeatureContext;
 
 struct AppSettings;
+struct ConfigSection;
 
 using ReadDocument = std::function<crdt::Result<crdt::Document>(const std::string& key)>;
 
@@ -114,38 +115,6 @@ struct SharedKey {
   }
 };
 
-// The parts of loading a configuration that are not pure. Errors go to the file's reader.
-class ConfigServices {
- public:
-  using UseSecret = std::function<crdt::Result<void>(const std::string& secret)>;
-
-  virtual ~ConfigServices() = default;
-
-  // Reads the settings `name`_file and `name`_env. Calls `use` after the whole file has been read,
-  // unless an optional secret is absent.
-  virtual void secret(ValueReader& section, const std::string& name, bool required,
-                      UseSecret use) = 0;
-  // Reads the settings "url" and "allow_http". The URL keeps its query and its trailing slash.
-  [[nodiscard]] virtual std::string url(ValueReader& section) = 0;
-};
-
-// A top-level key of a peer's configuration file.
-struct ConfigSection {
-  struct Setting {
-    std::string_view path;  // Such as "personas.queue_size". A list is one setting.
-    // Applies a changed value to a running peer. Null if a change needs a restart.
-    void (*adopt)(AppSettings& running, const AppSettings& loaded) = nullptr;
-  };
-
-  std::string_view key;
-  // Reads `key` from the root of the file, even if it is absent.
-  void (*load)(ValueReader& root, ConfigServices&, AppSettings&) = nullptr;
-  std::vector<Setting> settings{};  // All that `load` reads.
-  // If set, returns the section for a joining peer. A key that ends with "_file" holds the secret
-  // in place of its file's name.
-  nlohmann::json (*copy)(const AppSettings&) = nullptr;
-};
-
 // Documents with a channel's content, which `muster forget --channel` removes.
 struct PurgeRule {
   std::string_view key_prefix;
@@ -181,7 +150,7 @@ struct HealthCheck {
 
 struct Hooks {
   std::vector<SharedKey> shared_keys{};
-  std::vector<ConfigSection> config_sections{};
+  std::vector<const ConfigSection*> config_sections{};  // See settings_table.h.
   std::vector<PurgeRule> purge_rules{};
   std::vector<HealthCheck> health_checks{};
   std::size_t requests_max = 0;  // Concurrent HTTP requests to other servers than Slack.

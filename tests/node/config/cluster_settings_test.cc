@@ -2,8 +2,10 @@
 
 #include <gmock/gmock.h>
 
+#include <map>
 #include <set>
 
+#include "node/admin/settings/form.h"
 #include "node/admin/settings/own.h"
 #include "node/config/keys.h"
 #include "node/config/member_secrets.h"
@@ -89,24 +91,88 @@ TEST_F(ClusterSettings, ATrackerTakesAKeyInAnyCaseAndFurtherOutcomes) {
 }
 
 TEST_F(ClusterSettings, EveryKeyBelongsToTheMachineOrIsSharedAndReloads) {
-  std::set<std::string> places{"/webhooks", "/paging/pagerduty/services"};
-  for (const node::SettingSection& section : node::setting_sections()) {
-    for (const node::SettingKey& key : section.keys)
-      places.insert(node::place_of_setting({}, section, key) + (key.is_secret ? "_file" : ""));
+  std::set<std::string> places{"/webhooks"};
+  for (const slack::ConfigSection& section : node::setting_sections()) {
+    for (const slack::Setting& row : section.settings)
+      places.insert(node::place_of_setting({}, section, row));
   }
-  for (const node::ConfigKey& key : node::config_keys()) {
-    std::string place = '/' + key.name;
+  for (const node::KeyInFile& key : node::config_keys()) {
+    std::string place = '/' + key.path;
+    if (key.row.type == slack::Setting::Type::kSecret) place.resize(place.rfind('_'));
     std::ranges::replace(place, '.', '/');
     if (places.contains(place)) {
-      EXPECT_TRUE(key.adopt) << key.name;
+      EXPECT_TRUE(key.row.has(slack::setting::kReloads)) << key.path;
       continue;
     }
-    EXPECT_THAT(key.name,
+    EXPECT_FALSE(key.row.has(slack::setting::kShared)) << key.path;
+    EXPECT_THAT(key.path,
                 testing::MatchesRegex(
-                    "name|letter|data_dir|identity_file|reply_hold_ms|drain_ms|.*_env|"
+                    "name|letter|data_dir|identity_file|reply_hold_ms|drain_ms|"
                     "(peers|network|limits|log|metrics|spool|store)\\..*|.*\\.(listen|proxy)|"
                     "slack.api_url|s3.(ca_file|instance_profile|metadata_endpoint)|"
                     "personas.allow_private_addresses"));
+  }
+}
+
+// Peers of every release must agree on the parts of a section, and on what is a secret.
+TEST_F(ClusterSettings, TheStoredFormsKeepTheirKeys) {
+  std::vector<slack::ConfigSection> sections = node::setting_sections();
+  sections.push_back(node::find_setting_section("webhooks.a").value());
+  std::map<std::string, std::string> keys;  // "*" marks a secret, and "+" a part of its own.
+  for (const slack::ConfigSection& section : sections) {
+    std::string& text = keys[section.name];
+    for (const slack::Setting& row : section.settings) {
+      text.append(text.empty() ? "" : " ").append(row.name).append(row.is_secret() ? "*" : "");
+      text.append(row.has(slack::setting::kSharedAlone) ? "+" : "");
+    }
+  }
+  const std::map<std::string, std::string> stored{
+      {"slack",
+       "enabled+ signing_secret*+ previous_signing_secret*+ bot_token*+ app_token*+ client_id "
+       "client_secret* public_url workspaces+"},
+      {"urls", "console+ links+"},
+      {"oidc", "url allow_http client_id client_secret* user_claim email_claim trust_email"},
+      {"s3",
+       "endpoint region path_style allow_http access_key_id secret_access_key* role_arn "
+       "read_role_arn external_id role_seconds sts_endpoint bucket+ prefix+ export_seconds+ "
+       "export_logs+ backup_seconds+ backup_keep+"},
+      {"retention", "days"},
+      {"heartbeat", "url allow_http every_seconds+"},
+      {"tracker", "kind url allow_http project user issue_type canceled_as token*"},
+      {"personas", "queue_size+ dead_letter_size+ sweep_seconds+"},
+      {"webhooks.a", "url allow_http secret* previous_secret* include_private events+"},
+      {"ntfy", "url allow_http token*"},
+      {"pushover", "url allow_http token*"},
+      {"telegram", "url allow_http token*"},
+      {"webhook", "url allow_http secret*"},
+      {"pagerduty", "url allow_http services*"},
+      {"email", "url from user tls password*"},
+      {"twilio",
+       "url allow_http account_sid from auth_token* api_key_sid api_key_secret* "
+       "messaging_service_sid sms_from max_texts max_calls"},
+      {"sms_gateway",
+       "url allow_http method body header user secret* success max_length max_texts"},
+      {"mailbox",
+       "url user password* folder done_folder every service senders tls token_url client_id "
+       "scope client_secret* refresh_token*"}};
+  // A later key may follow them.
+  for (const auto& [name, text] : stored)
+    EXPECT_THAT(keys[name] + ' ', testing::StartsWith(text + ' '));
+}
+
+TEST_F(ClusterSettings, AnAbsentPathStyleIsComparedAsTheLoaderReadsIt) {
+  const slack::ConfigSection section = node::find_setting_section("s3").value();
+  for (const char* endpoint : {"", "https://S3.eu-west-1.amazonaws.com/", "https://s3.test"}) {
+    json& absent = shared["s3"];
+    absent["endpoint"] = endpoint;
+    if (absent["endpoint"] == "") absent.erase("endpoint");
+    for (const bool path_style : {false, true}) {
+      json given = absent;
+      given["path_style"] = path_style;
+      EXPECT_EQ(node::overridden_keys(section, given, absent).empty(),
+                whole().s3.value().path_style == path_style)
+          << given;
+    }
   }
 }
 

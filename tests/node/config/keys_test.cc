@@ -44,7 +44,7 @@ TEST_F(ConfigKeys, TheTableListsExactlyTheKeysThatTheLoaderReads) {
     if (const auto dot = key.rfind('.'); dot != std::string::npos) read.erase(key.substr(0, dot));
   }
   std::multiset<std::string> listed;
-  for (const node::ConfigKey& key : node::config_keys()) listed.insert(key.name);
+  for (const node::KeyInFile& key : node::config_keys()) listed.insert(key.path);
   EXPECT_EQ(listed, read);
 }
 
@@ -53,12 +53,14 @@ TEST_F(ConfigKeys, TheManualListsExactlyTheKeysThatReload) {
       node::read_text_file(tests::source_dir() + "/docs/reference/configuration.md").value().text;
   const std::size_t begin = page.find("| Reloaded keys |");
   const std::string table = page.substr(begin, page.find("\n\n", begin) - begin);
-  for (const node::ConfigKey& key : node::config_keys()) {
-    std::string name = key.name.starts_with("metrics.") ? "metrics.NAME" : key.name;
+  for (const node::KeyInFile& key : node::config_keys()) {
+    std::string name = key.path.starts_with("metrics.") ? "metrics.NAME" : key.path;
     if (name.starts_with("paging.")) name = "paging";
     if (name.starts_with("s3.") && name != "s3.ca_file" && name != "s3.proxy") name = "s3";
     if (name.ends_with("_env")) name.replace(name.size() - 3, 3, "file");
-    EXPECT_EQ(table.find('`' + name + '`') != std::string::npos, key.adopt != nullptr) << name;
+    EXPECT_EQ(table.find('`' + name + '`') != std::string::npos,
+              key.row.has(slack::setting::kReloads))
+        << name;
   }
 }
 
@@ -69,11 +71,20 @@ TEST_F(ConfigKeys, TheManualListsExactlyTheKeysOfTheTable) {
     listed.merge(tests::names_in_manual("docs/reference/configuration.md", heading));
   }
   std::set<std::string> keys;
-  for (const node::ConfigKey& key : node::config_keys()) {
-    const bool sampled = key.name.starts_with("metrics.") && key.name != "metrics.csv";
-    if (!key.name.ends_with("_env")) keys.insert(sampled ? "metrics.NAME" : key.name);
+  for (const node::KeyInFile& key : node::config_keys()) {
+    const bool sampled = key.path.starts_with("metrics.") && key.path != "metrics.csv";
+    if (!key.path.ends_with("_env")) keys.insert(sampled ? "metrics.NAME" : key.path);
   }
   EXPECT_THAT(listed, testing::ContainerEq(keys));
+}
+
+TEST_F(ConfigKeys, TheManualListsExactlyTheKeysOfAWebhook) {
+  std::set<std::string> keys;
+  for (const node::KeyInFile& key : node::config_keys()) {
+    if (key.path != "webhooks") continue;
+    for (const slack::Setting& row : key.section.settings) keys.insert(row.keys_in_file().front());
+  }
+  EXPECT_EQ(tests::names_in_manual("docs/reference/configuration.md", "### Webhooks"), keys);
 }
 
 TEST_F(ConfigKeys, AdoptsEverySettingThatReloads) {

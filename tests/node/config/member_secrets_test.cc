@@ -3,8 +3,10 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "gossip/roster/join.h"
 #include "node/config/config.h"
 #include "node/os/text_file.h"
+#include "tests/node/config/fixture.h"
 
 namespace {
 
@@ -17,19 +19,17 @@ TEST(MemberSecrets, AJoinerReceivesTheSlackSettings) {
   config.replica.app.client_secret = "client";
   config.replica.app.public_url = "https://muster.test";
   config.replica.app.workspaces = {"T1"};
-  config.s3.emplace();
   const std::string text = node::member_secrets_text(config);
   EXPECT_THAT(text, testing::StartsWith("\nxoxb-1\nxapp-1\n"));
   const node::MemberSecrets received = node::parse_member_secrets(text);
-  EXPECT_TRUE(received.has_settings);
   EXPECT_EQ(received.client_secret, "client");
   EXPECT_EQ(received.slack_settings, nlohmann::json::parse(R"({
     "api_url": "https://slack.test/api/", "client_id": "1.2", "public_url": "https://muster.test",
     "workspaces": ["T1"]})"));
-  EXPECT_THAT(received.not_copied, testing::ElementsAre("s3"));
+  EXPECT_THAT(received.not_copied, testing::IsEmpty());
 }
 
-TEST(MemberSecrets, TheFirstReleaseStillFindsItsBotToken) {
+TEST(MemberSecrets, TooManyWorkspacesAreNamedInsteadOfCopied) {
   node::Config config;
   config.replica.signing_secret = "signing";
   config.slack_api.token = "xoxb-1";
@@ -42,11 +42,51 @@ TEST(MemberSecrets, TheFirstReleaseStillFindsItsBotToken) {
   EXPECT_THAT(received.not_copied, testing::ElementsAre("slack.workspaces"));
 }
 
-TEST(MemberSecrets, AnOlderSponsorSendsNoSettings) {
-  const node::MemberSecrets older = node::parse_member_secrets("signing\nxoxb-1");
-  EXPECT_EQ(older.signing_secret, "signing");
-  EXPECT_EQ(older.bot_token, "xoxb-1");
-  EXPECT_FALSE(older.has_settings);
+class JoiningCopy : public tests::ConfigTest {
+ protected:
+  JoiningCopy() {
+    write("hook", hook_secret);
+    config_json.merge_patch(json::parse(R"({
+      "network": {"proxy": "proxy.test:3128", "proxy_user": "u", "proxy_password_file": "secret"},
+      "paging": {"public_url": "https://links.test",
+                 "ntfy": {"url": "https://ntfy.test", "token_file": "secret"},
+                 "pagerduty": {"url": "https://duty.test",
+                               "services": [{"name": "shop", "routing_key_file": "secret"}]}},
+      "oidc": {"url": "https://id.test", "client_id": "a", "client_secret_file": "secret"},
+      "tracker": {"kind": "gitea", "url": "https://git.test", "project": "a/b",
+                  "token_file": "secret"},
+      "heartbeat": {"url": "https://ping.test"}, "retention_days": 30,
+      "s3": {"endpoint": "https://s3.test", "access_key_id": "id", "proxy": "s3.test:3128",
+             "secret_access_key_file": "secret"},
+      "personas": {"queue_size": 5, "allow_private_addresses": true}, "drain_ms": 1})"));
+    config_json["webhooks"].push_back(
+        {{"name", "a"}, {"url", "https://a.test"}, {"secret_file", "hook"}});
+  }
+
+  const std::string hook_secret = "whsec_" + std::string(32, 'A');
+};
+
+TEST_F(JoiningCopy, HasEverySectionWithItsSecretsButNoKeyOfTheMachine) {
+  json expected = config_json.flatten();
+  for (const auto& item : expected.items()) {
+    if (item.key().ends_with("_file")) item.value() = item.value() == "hook" ? hook_secret : "shhh";
+  }
+  expected = expected.unflatten();
+  for (const char* key :
+       {"name", "letter", "data_dir", "identity_file", "slack", "admin", "peers", "drain_ms"})
+    expected.erase(key);
+  expected["personas"].erase("allow_private_addresses");
+  const node::MemberSecrets received = node::parse_member_secrets(load().value().member_secrets());
+  EXPECT_EQ(received.sections, expected);
+  EXPECT_THAT(received.not_copied, testing::IsEmpty());
+}
+
+TEST_F(JoiningCopy, NamesWebhooksThatAreTooLargeToSend) {
+  config_json["webhooks"][0]["url"] =
+      "https://a.test/" + std::string(gossip::kJoinSecretsBytesMax / 8, 'a');
+  const node::MemberSecrets received = node::parse_member_secrets(load().value().member_secrets());
+  EXPECT_THAT(received.not_copied, testing::ElementsAre("webhooks"));
+  EXPECT_TRUE(received.sections.contains("s3"));
 }
 
 }  // namespace

@@ -2,32 +2,68 @@
 
 #include <algorithm>
 #include <nlohmann/json.hpp>
+#include <utility>
 
+#include "crdt/base/parse_integer.h"
 #include "slack/runtime/feature/documents.h"
 
 namespace slack::oncall {
 
-nlohmann::json ProviderSection::copy_of(const ProviderSettings& provider) const {
-  nlohmann::json section{{"url", provider.url}};
-  if (provider.url.starts_with("http://")) section["allow_http"] = true;
-  if (!provider.from.empty()) section["from"] = provider.from;
-  copy(provider, section);
-  return section;
+ConfigSection provider_section(std::string_view name, std::vector<Setting> settings,
+                               ConfigSection::Load load) {
+  return {.name = std::string(name),
+          .settings = std::move(settings),
+          .load = std::move(load),
+          .adopt = adopt_all<PagingSettings>,
+          .is_provider = true};
 }
 
-const ProviderSection* Provider::section_in(const AppSettings& app) const {
+Setting provider_text(const std::string& name, unsigned traits, const char* fallback) {
+  const auto get = [name](const SettingOwners& in) { return in.of<ProviderSettings>().at(name); };
+  const auto set = [name](const SettingOwners& in, const nlohmann::json& value) {
+    in.of<ProviderSettings>().more[name] =
+        value.is_string() ? value.get<std::string>() : value.dump();
+  };
+  return setting::text(name, {get, set, fallback}, traits);
+}
+
+Setting provider_number(const std::string& name, std::size_t fallback, std::size_t min,
+                        std::size_t max, unsigned traits) {
+  const auto get = [name, fallback](const SettingOwners& in) {
+    return crdt::parse_integer<std::size_t>(in.of<ProviderSettings>().at(name)).value_or(fallback);
+  };
+  return setting::number(name, {get, provider_text(name, traits).field.set, fallback}, min, max,
+                         traits);
+}
+
+SettingField provider_secret(const std::string& key) {
+  const auto get = [key](const SettingOwners& in) {
+    return in.of<ProviderSettings>().secret_at(key);
+  };
+  const auto set = [key](const SettingOwners& in, const nlohmann::json& value) {
+    in.of<ProviderSettings>().secrets[key] = value.get<std::string>();
+  };
+  return {get, set, ""};
+}
+
+Setting links_url_setting() {
+  return setting::text("public_url", &PagingSettings::public_url, setting::kSharedAlone);
+}
+
+const ConfigSection* Provider::section_in(const AppSettings& app) const {
   const bool is_replaced =
-      alternative != nullptr && !app.of<PagingSettings>().section(alternative->key).url.empty();
+      alternative != nullptr && !app.of<PagingSettings>().section(alternative->name).url.empty();
   return is_replaced ? alternative : section;
 }
 
 bool Provider::has_section(std::string_view key) const {
-  return (section != nullptr && section->key == key) ||
-         (alternative != nullptr && alternative->key == key);
+  return (section != nullptr && section->name == key) ||
+         (alternative != nullptr && alternative->name == key);
 }
 
 const ProviderSettings& Provider::settings_in(const AppSettings& app) const {
-  return app.of<PagingSettings>().section(section == nullptr ? "" : section_in(app)->key);
+  return app.of<PagingSettings>().section(section == nullptr ? std::string_view()
+                                                             : section_in(app)->name);
 }
 
 std::string Provider::outbox_key() const { return documents::kPageOutbox.key(name); }

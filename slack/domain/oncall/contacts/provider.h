@@ -17,6 +17,7 @@
 #include "slack/domain/oncall/contacts/provider_settings.h"
 #include "slack/runtime/feature/context.h"
 #include "slack/runtime/feature/route.h"
+#include "slack/runtime/feature/settings_table.h"
 #include "slack/runtime/hooks/hooks.h"
 
 namespace slack::oncall {
@@ -29,19 +30,20 @@ inline constexpr std::string_view kPagerDuty = "pagerduty";   // A policy can na
 // The mailbox for incoming alerts has a section, and is no provider of pages.
 inline constexpr std::string_view kMailboxSection = "mailbox";
 
-// A key below "paging" in a peer's configuration. Several providers can share one.
-struct ProviderSection {
-  std::string_view key;
-  std::vector<std::string_view> settings;  // All keys that `load` reads.
-  // Is also called if the section is absent.
-  void (*load)(ValueReader& section, ConfigServices&, ProviderSettings&) = nullptr;
-  // Adds all but "url", "allow_http" and "from" to the section for a joining peer. See
-  // ConfigSection::copy.
-  void (*copy)(const ProviderSettings&, nlohmann::json& section) = nullptr;
+// Returns a section below "paging", whose fields are those of ProviderSettings. Several providers
+// can share one.
+[[nodiscard]] ConfigSection provider_section(std::string_view name, std::vector<Setting> settings,
+                                             ConfigSection::Load load = {});
+// Rows whose values are in ProviderSettings::more, under their names.
+[[nodiscard]] Setting provider_text(const std::string& name, unsigned traits,
+                                    const char* fallback = "");
+[[nodiscard]] Setting provider_number(const std::string& name, std::size_t fallback,
+                                      std::size_t min, std::size_t max, unsigned traits);
+// An entry of ProviderSettings::secrets.
+[[nodiscard]] SettingField provider_secret(const std::string& key);
 
-  // Returns the whole section in that form.
-  [[nodiscard]] nlohmann::json copy_of(const ProviderSettings& provider) const;
-};
+// The row of PagingSettings::public_url.
+[[nodiscard]] Setting links_url_setting();
 
 struct Provider {
   // The key in a contact. Pages and outboxes store it, so it must never change.
@@ -58,13 +60,11 @@ struct Provider {
 
   // Its addresses are those of rooms. See slack/domain/oncall/contacts/room.h.
   bool is_room = false;
-  // Release 0.3.0 does not read a list of contacts that has one of its addresses.
-  bool needs_upgrade = false;
 
   // --- Settings ---
 
-  const ProviderSection* section = nullptr;
-  const ProviderSection* alternative = nullptr;     // Replaces `section` if it is set up.
+  const ConfigSection* section = nullptr;
+  const ConfigSection* alternative = nullptr;       // Replaces `section` if it is set up.
   bool (*is_available)(FeatureContext&) = nullptr;  // Without a section. Null if always.
   // For a provider whose addresses need settings that its section may lack.
   bool (*knows_address)(const ProviderSettings&, std::string_view address) = nullptr;
@@ -121,7 +121,7 @@ struct Provider {
   std::optional<HttpCall> (*registration)(const AppSettings&) = nullptr;
 
   // Returns `section` or `alternative`, whichever is in use.
-  [[nodiscard]] const ProviderSection* section_in(const AppSettings& app) const;
+  [[nodiscard]] const ConfigSection* section_in(const AppSettings& app) const;
   [[nodiscard]] bool has_section(std::string_view key) const;
   // Returns empty settings for a provider without a section.
   [[nodiscard]] const ProviderSettings& settings_in(const AppSettings& app) const;
@@ -136,7 +136,7 @@ inline constexpr std::string_view kUnregisteredPath = "unregistered";
 [[nodiscard]] const std::vector<Provider>& providers();
 // Returns nullptr for a name that only a later release knows.
 [[nodiscard]] const Provider* find_provider(std::string_view name);
-[[nodiscard]] std::vector<const ProviderSection*> provider_sections();
+[[nodiscard]] std::vector<const ConfigSection*> provider_sections();
 // Those that people can have as contacts.
 [[nodiscard]] std::vector<const Provider*> contact_providers();
 

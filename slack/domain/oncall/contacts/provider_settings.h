@@ -25,12 +25,17 @@ struct ProviderSettings {
     const auto found = more.find(key);
     return found == more.end() ? "" : found->second;
   }
+  // The same for `secrets`.
+  [[nodiscard]] std::string secret_at(std::string_view key) const {
+    const auto found = secrets.find(key);
+    return found == secrets.end() ? "" : found->second;
+  }
 
   bool operator==(const ProviderSettings&) const = default;
 };
 
 using ProviderMap =
-    std::map<std::string, ProviderSettings, std::less<>>;  // By ProviderSection::key.
+    std::map<std::string, ProviderSettings, std::less<>>;  // By ConfigSection::name.
 
 [[nodiscard]] inline const ProviderSettings& find_settings(const ProviderMap& all,
                                                            std::string_view key) {

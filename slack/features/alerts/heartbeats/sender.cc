@@ -1,12 +1,11 @@
 #include "slack/features/alerts/heartbeats/sender.h"
 
 #include <algorithm>
-#include <nlohmann/json.hpp>
 #include <utility>
 
-#include "slack/base/json/value_reader.h"
 #include "slack/features/alerts/heartbeats/settings.h"
 #include "slack/runtime/feature/refusal.h"
+#include "slack/runtime/feature/settings_table.h"
 
 namespace slack::alerts {
 namespace {
@@ -14,33 +13,16 @@ namespace {
 constexpr std::chrono::seconds kFailedBeatPause{10};
 constexpr std::chrono::milliseconds kWithheldBeatRecheck{500};
 
-void load_heartbeat_settings(ValueReader& root, ConfigServices& services, AppSettings& app) {
-  ValueReader section = root.object("heartbeat");
-  auto& settings = app.of<HeartbeatSettings>();
-  (void)section.has("url");
-  (void)section.has("allow_http");
-  if (section.present()) settings.url = services.url(section);
-  settings.every = section.seconds_or("every_seconds", settings.every, 1, 86'400);
-  section.refuse_unknown();
-}
-
-nlohmann::json copy_heartbeat_settings(const AppSettings& app) {
-  const auto& settings = app.of<HeartbeatSettings>();
-  if (settings.url.empty()) return nlohmann::json::object();
-  nlohmann::json out{{"url", settings.url}, {"every_seconds", settings.every.count()}};
-  if (settings.url.starts_with("http://")) out["allow_http"] = true;
-  return out;
-}
-
 }  // namespace
 
-ConfigSection heartbeat_config_section() {
-  ConfigSection section{
-      .key = "heartbeat", .load = load_heartbeat_settings, .copy = copy_heartbeat_settings};
-  for (const char* path : {"heartbeat.url", "heartbeat.allow_http", "heartbeat.every_seconds"}) {
-    section.settings.push_back({path, adopt_all<HeartbeatSettings>});
-  }
-  return section;
+const ConfigSection* heartbeat_config_section() {
+  using namespace setting;
+  static const ConfigSection kSection{
+      "heartbeat",
+      {web_url(&HeartbeatSettings::url, kShared | kRequired | kSecretPath),
+       flag("allow_http", {}, kShared),
+       number("every_seconds", &HeartbeatSettings::every, 1, 86'400, kSharedAlone)}};
+  return &kSection;
 }
 
 std::optional<crdt::Instant> HeartbeatSender::tick(bool is_paging_blocked) {

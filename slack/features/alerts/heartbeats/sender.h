@@ -10,7 +10,7 @@
 namespace slack::alerts {
 
 // The key "heartbeat" of a peer's configuration file.
-[[nodiscard]] ConfigSection heartbeat_config_section();
+[[nodiscard]] const ConfigSection* heartbeat_config_section();
 
 class HeartbeatSender {
  public:

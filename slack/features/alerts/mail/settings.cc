@@ -2,8 +2,6 @@
 
 #include <re2/re2.h>
 #include <algorithm>
-#include <array>
-#include <nlohmann/json.hpp>
 
 #include "crdt/base/duration.h"
 #include "slack/base/json/value_reader.h"
@@ -18,15 +16,8 @@ namespace {
 
 using oncall::ProviderSettings;
 
-constexpr std::array kMailboxSecrets{"password", "client_secret", "refresh_token"};
-
 bool is_loopback_url(const std::string& url) {
   return re2::RE2::FullMatch(url, R"(\w+://(localhost|127\.0\.0\.1|\[::1\])(:\d+)?(/.*)?)");
-}
-
-std::string mailbox_secret(const ProviderSettings& mailbox, std::string_view name) {
-  const auto found = mailbox.secrets.find(name);
-  return found == mailbox.secrets.end() ? "" : found->second;
 }
 
 std::vector<std::string> listed_senders(const ProviderSettings& mailbox) {
@@ -38,7 +29,10 @@ std::vector<std::string> listed_senders(const ProviderSettings& mailbox) {
   return senders;
 }
 
-void check_mailbox(ValueReader& section, ProviderSettings& mailbox) {
+void load_mailbox(ValueReader& section, ConfigServices&, ProviderSettings& mailbox) {
+  mailbox.url = to_lower(mailbox.url);
+  if (mailbox.url.ends_with('/')) mailbox.url.pop_back();
+  if (equal_ignoring_case(mailbox.at("senders"), "anyone")) mailbox.more["senders"].clear();
   if (!re2::RE2::FullMatch(mailbox.url, R"(imaps?://[\w.:\[\]-]+)"))
     section.fail(
         "url", "expected a URL such as imaps://mail.example.com, without a user name or a folder");
@@ -70,48 +64,32 @@ void check_mailbox(ValueReader& section, ProviderSettings& mailbox) {
     std::ignore = oncall::read_web_url(section["token_url"], is_loopback_url(token_url), false);
 }
 
-void load_mailbox(ValueReader& section, ConfigServices& services, ProviderSettings& mailbox) {
-  mailbox.url = to_lower(section.trimmed_or("url", ""));
-  if (mailbox.url.ends_with('/')) mailbox.url.pop_back();
-  mailbox.user = section.trimmed_or("user", "");
-  mailbox.more["folder"] = section.trimmed_or("folder", "INBOX");
-  mailbox.more["done_folder"] = section.trimmed_or("done_folder", "Muster");
-  mailbox.more["every"] = section.trimmed_or("every", "10s");
-  for (const char* key : {"service", "senders", "tls", "token_url", "client_id", "scope"})
-    mailbox.more[key] = section.trimmed_or(key, "");
-  if (equal_ignoring_case(mailbox.at("senders"), "anyone")) mailbox.more["senders"].clear();
-  if (section.present()) check_mailbox(section, mailbox);
-  const std::string_view needed = mailbox.at("token_url").empty() ? "password" : "client_secret";
-  for (const std::string name : kMailboxSecrets) {
-    const bool is_named = section.has(name + "_file") || section.has(name + "_env");
-    services.secret(section, name, is_named || (section.present() && name == needed),
-                    [&mailbox, name](const std::string& text) -> crdt::Result<void> {
-                      if (std::ranges::any_of(text, is_control))
-                        return crdt::Error("expected one line");
-                      mailbox.secrets[name] = text;
-                      return {};
-                    });
-  }
+bool mailbox_uses_oauth(const SettingOwners& in) {
+  return !in.of<ProviderSettings>().at("token_url").empty();
 }
-
-void copy_mailbox(const ProviderSettings& mailbox, nlohmann::json& out) {
-  out["user"] = mailbox.user;
-  for (const auto& [key, value] : mailbox.more) {
-    if (!value.empty()) out[key] = value;
-  }
-  for (const auto& [name, secret] : mailbox.secrets) out[name + "_file"] = secret;
-}
+bool mailbox_uses_password(const SettingOwners& in) { return !mailbox_uses_oauth(in); }
 
 }  // namespace
 
-const oncall::ProviderSection* mailbox_section() {
-  static const oncall::ProviderSection kSection{
+const ConfigSection* mailbox_section() {
+  using namespace setting;
+  using oncall::provider_secret;
+  using oncall::provider_text;
+  static const ConfigSection kSection = oncall::provider_section(
       oncall::kMailboxSection,
-      {"url", "user", "password_file", "password_env", "folder", "done_folder", "every", "service",
-       "senders", "tls", "token_url", "client_id", "scope", "client_secret_file",
-       "client_secret_env", "refresh_token_file", "refresh_token_env"},
-      load_mailbox,
-      copy_mailbox};
+      {text("url", &ProviderSettings::url, kShared | kServer),
+       text("user", &ProviderSettings::user, kShared),
+       secret("password", provider_secret("password"), kShared,
+              {.is_required = mailbox_uses_password}),
+       provider_text("folder", kShared, "INBOX"), provider_text("done_folder", kShared, "Muster"),
+       provider_text("every", kShared, "10s"), provider_text("service", kShared),
+       provider_text("senders", kShared), provider_text("tls", kShared),
+       provider_text("token_url", kShared | kServer), provider_text("client_id", kShared),
+       provider_text("scope", kShared),
+       secret("client_secret", provider_secret("client_secret"), kShared,
+              {.is_required = mailbox_uses_oauth}),
+       secret("refresh_token", provider_secret("refresh_token"), kShared)},
+      if_present(load_mailbox));
   return &kSection;
 }
 
@@ -128,12 +106,12 @@ bool is_listed_sender(const ProviderSettings& mailbox, const std::string& addres
 
 std::optional<HttpCall> token_request(const ProviderSettings& mailbox) {
   if (mailbox.at("token_url").empty()) return std::nullopt;
-  const std::string refresh_token = mailbox_secret(mailbox, "refresh_token");
+  const std::string refresh_token = mailbox.secret_at("refresh_token");
   return HttpCall{.url = mailbox.at("token_url"),
                   .body = encode_form({{"grant_type", refresh_token.empty() ? "client_credentials"
                                                                             : "refresh_token"},
                                        {"client_id", mailbox.at("client_id")},
-                                       {"client_secret", mailbox_secret(mailbox, "client_secret")},
+                                       {"client_secret", mailbox.secret_at("client_secret")},
                                        {"refresh_token", refresh_token},
                                        {"scope", mailbox.at("scope")}}),
                   .content_type = "application/x-www-form-urlencoded"};
@@ -142,7 +120,7 @@ std::optional<HttpCall> token_request(const ProviderSettings& mailbox) {
 MailboxLogin login_of(const ProviderSettings& mailbox, const std::string& access_token) {
   const bool is_plain =
       mailbox.at("tls").empty() ? is_loopback_url(mailbox.url) : mailbox.at("tls") == "off";
-  return {mailbox.user, access_token.empty() ? mailbox_secret(mailbox, "password") : access_token,
+  return {mailbox.user, access_token.empty() ? mailbox.secret_at("password") : access_token,
           !access_token.empty(), is_plain ? MailTls::kOff : MailTls::kRequired};
 }
 

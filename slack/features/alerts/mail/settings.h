@@ -6,7 +6,7 @@
 
 namespace slack::alerts {
 
-[[nodiscard]] const oncall::ProviderSection* mailbox_section();
+[[nodiscard]] const ConfigSection* mailbox_section();
 
 // These REQUIRE that section's settings.
 [[nodiscard]] std::chrono::seconds poll_interval(const oncall::ProviderSettings& mailbox);

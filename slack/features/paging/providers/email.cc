@@ -30,18 +30,18 @@ std::string read_mail_address(const ValueReader& value) {
   return address;
 }
 
-void load_email(ValueReader& section, ConfigServices& services, ProviderSettings& email) {
-  email.url = without_trailing_slashes(to_lower(section.trimmed_or("url", "")));
+void load_email(ValueReader& section, ConfigServices&, ProviderSettings& email) {
+  email.url = to_lower(email.url);
+  while (email.url.ends_with('/')) email.url.pop_back();
   const std::size_t scheme_end = email.url.find("://");
   const std::string host = scheme_end == std::string::npos ? "" : email.url.substr(scheme_end + 3);
   const bool valid = (email.url.starts_with("smtp://") || email.url.starts_with("smtps://")) &&
                      !host.empty() && is_printable_word(host) &&
                      host.find_first_of("@?#") == std::string::npos;
-  if (section.present() && !valid) {
+  if (!valid) {
     section.fail("url", "expected a URL such as smtp://mail.example.com:587, without a user name");
   }
   email.from = load_sender(section, read_mail_address);
-  email.user = section.trimmed_or("user", "");
   const std::string name =
       host.substr(0, host.starts_with('[') ? host.find(']') + 1 : host.find(':'));
   const bool loopback = name == "localhost" || name == "127.0.0.1" || name == "[::1]";
@@ -49,7 +49,6 @@ void load_email(ValueReader& section, ConfigServices& services, ProviderSettings
   if (std::ranges::count(kMailTlsNames, tls) == 0)
     section.fail("tls", "expected required, optional or off");
   email.more["tls"] = tls;
-  load_provider_secret(section, services, "password", !email.user.empty(), email);
 }
 
 MailTls tls_of(const ProviderSettings& email) {
@@ -59,11 +58,7 @@ MailTls tls_of(const ProviderSettings& email) {
                               kMailTlsNames.begin());
 }
 
-void copy_email(const ProviderSettings& email, nlohmann::json& out) {
-  out["user"] = email.user;
-  out["tls"] = kMailTlsNames.at(static_cast<std::size_t>(tls_of(email)));
-  copy_secret(email, "password", out);
-}
+bool has_mail_login(const SettingOwners& in) { return !in.of<ProviderSettings>().user.empty(); }
 
 SendResult read_smtp_status(const Notification&, const HttpResult& response) {
   const int status = response.status;
@@ -118,11 +113,14 @@ std::string mail_body(const Notification& notification) {
 }  // namespace
 
 Provider email_provider() {
-  static const ProviderSection kSection{
+  using namespace setting;
+  static const ConfigSection kSection = provider_section(
       "email",
-      {"url", "from", "user", "tls", "password_file", "password_env"},
-      load_email,
-      copy_email};
+      {text("url", &ProviderSettings::url, kShared | kServer),
+       text("from", &ProviderSettings::from, kShared | kByHand),
+       text("user", &ProviderSettings::user, kShared), provider_text("tls", kShared | kByHand),
+       secret("password", &ProviderSettings::secret, kShared, {.is_required = has_mail_login})},
+      if_present(load_email));
   return {.name = kEmail,
           .read_address = read_mail_address,
           .is_personal = [](std::string_view) { return true; },

@@ -11,11 +11,6 @@ namespace {
 constexpr std::size_t kSecretTopicCharsMin = 20;  // Anyone who guesses a topic can read it.
 constexpr std::int64_t kNtfyDailyQuotaCode = 42908;
 
-void load_ntfy(ValueReader& section, ConfigServices& services, ProviderSettings& settings) {
-  settings.url = without_trailing_slashes(load_provider_url(section, services));
-  load_provider_secret(section, services, "token", false, settings);
-}
-
 HttpCall with_ntfy_token(const ProviderSettings& settings, HttpCall call) {
   const std::string& token = settings.secret;
   if (!token.empty()) call.headers.emplace_back("Authorization", "Bearer " + token);
@@ -67,12 +62,11 @@ HttpCall ntfy_withdrawal(const ProviderSettings& settings, const Contact& contac
 }  // namespace
 
 Provider ntfy_provider() {
-  static const ProviderSection kSection{"ntfy",
-                                        {"url", "allow_http", "token_file", "token_env"},
-                                        load_ntfy,
-                                        [](const ProviderSettings& settings, nlohmann::json& out) {
-                                          copy_secret(settings, "token", out);
-                                        }};
+  using namespace setting;
+  static const ConfigSection kSection =
+      provider_section("ntfy", {web_url(&ProviderSettings::url, kShared | kRequired | kBaseUrl),
+                                flag("allow_http", {}, kShared),
+                                secret("token", &ProviderSettings::secret, kShared)});
   return {
       .name = "ntfy",
       .read_address =

@@ -12,29 +12,20 @@ namespace {
 
 // ProviderSettings::secrets has the routing key of each service.
 void load_pagerduty(ValueReader& section, ConfigServices& services, ProviderSettings& settings) {
-  settings.url = load_provider_url(section, services, "https://events.pagerduty.com/v2/enqueue");
   std::vector<ValueReader> list = section.list("services");
-  section.record("services", "");
-  if (section.present() && list.empty()) section.fail("services", "expected at least one service");
+  if (list.empty()) section.fail("services", "expected at least one service");
   for (ValueReader& service : list) {
     if (!service.has("name")) service.fail("name", "is missing");
     const std::string name = read_name(service["name"]);
     service.record("name", name);
     if (!settings.secrets.emplace(name, "").second)
       service.fail("name", "another service has this name");
-    services.secret(service, "routing_key", true,
-                    [&settings, name](const std::string& text) -> crdt::Result<void> {
-                      if (!is_printable_word(text)) return crdt::Error("expected one word");
-                      settings.secrets[name] = text;
-                      return {};
-                    });
+    services.secret(service, "routing_key", true, [&settings, name](const std::string& text) {
+      settings.secrets[name] = text;
+      return check_secret_word(text);
+    });
     service.refuse_unknown();
   }
-}
-
-void copy_pagerduty(const ProviderSettings& settings, nlohmann::json& out) {
-  for (const auto& [name, key] : settings.secrets)
-    out["services"].push_back({{"name", name}, {"routing_key_file", key}});
 }
 
 HttpCall pagerduty_call(const ProviderSettings& settings, const Contact& contact,
@@ -81,8 +72,13 @@ HttpCall pagerduty_resolution(const ProviderSettings& settings, const Contact& c
 }  // namespace
 
 Provider pagerduty_provider() {
-  static const ProviderSection kSection{
-      "pagerduty", {"url", "allow_http", "services"}, load_pagerduty, copy_pagerduty};
+  using namespace setting;
+  static const ConfigSection kSection = provider_section(
+      "pagerduty",
+      {web_url({&ProviderSettings::url, "https://events.pagerduty.com/v2/enqueue"}, kShared),
+       flag("allow_http", {}, kShared),
+       {"services", Setting::Type::kRoutingKeys, &ProviderSettings::secrets, kShared | kByHand}},
+      if_present(load_pagerduty));
   return {
       .name = kPagerDuty,
       .section = &kSection,

@@ -16,12 +16,6 @@ constexpr std::chrono::minutes kPushoverTestRepeatsFor{2};
 constexpr std::chrono::seconds kPushoverOutagePause{5};
 constexpr std::size_t kPushoverRequestsMax = 2;
 
-void load_pushover(ValueReader& section, ConfigServices& services, ProviderSettings& settings) {
-  settings.url =
-      without_trailing_slashes(load_provider_url(section, services, "https://api.pushover.net"));
-  load_provider_secret(section, services, "token", true, settings);
-}
-
 bool is_emergency(const Notification& notification) {
   return notification.is_urgent && !notification.is_only_sign_in();
 }
@@ -99,12 +93,12 @@ bool receipt_is_acknowledged(const HttpResult& result) {
 }  // namespace
 
 Provider pushover_provider() {
-  static const ProviderSection kSection{"pushover",
-                                        {"url", "allow_http", "token_file", "token_env"},
-                                        load_pushover,
-                                        [](const ProviderSettings& settings, nlohmann::json& out) {
-                                          copy_secret(settings, "token", out);
-                                        }};
+  using namespace setting;
+  static const ConfigSection kSection = provider_section(
+      "pushover",
+      {web_url({&ProviderSettings::url, "https://api.pushover.net"}, kShared | kBaseUrl),
+       flag("allow_http", {}, kShared),
+       secret("token", &ProviderSettings::secret, kShared | kRequired)});
   return {.name = "pushover",
           .read_address =
               [](const ValueReader& value) { return read_address_word(value, "a user key"); },

@@ -1,12 +1,12 @@
 #include "slack/features/paging/providers/sms_gateway.h"
 
 #include <algorithm>
-#include <array>
 #include <nlohmann/json.hpp>
 #include <set>
 #include <utility>
 #include <vector>
 
+#include "crdt/base/bytes.h"
 #include "crdt/base/parse_integer.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/base/json/value_reader.h"
@@ -23,7 +23,6 @@ constexpr std::size_t kGatewayLengthStandard = 459;  // Three parts of a long te
 constexpr std::size_t kGatewayTitleBytesMin = 40;
 constexpr std::size_t kGatewayTitleBytesMax = 168;
 constexpr std::size_t kPageInLinkChars = 80;  // About what the names of a page and its service add.
-constexpr std::array kGatewayTexts{"method", "body", "header", "success"};
 
 using GatewayValues = std::map<std::string_view, std::string>;
 
@@ -69,9 +68,7 @@ std::string fill_in(std::string_view pattern, const GatewayValues& values,
   return out;
 }
 
-// Returns the names of the placeholders that the request uses.
-std::set<std::string> check_gateway_templates(ValueReader& section,
-                                              const ProviderSettings& gateway) {
+void check_gateway_templates(ValueReader& section, const ProviderSettings& gateway) {
   const GatewayValues sample = gateway_values(gateway, "+15005550001", "text", "id");
   const std::string body = gateway.at("body");
   std::set<std::string> used;
@@ -94,7 +91,6 @@ std::set<std::string> check_gateway_templates(ValueReader& section,
   if (encoding_of_body(body).escape == escape_for_json &&
       !parse_json(fill_in(body, sample, escape_for_json)))
     section.fail("body", R"(expected JSON with quoted placeholders, such as {"to": "${to}"})");
-  return used;
 }
 
 void check_gateway_url(ValueReader& section, ConfigServices& services, const std::string& url,
@@ -110,19 +106,10 @@ void check_gateway_url(ValueReader& section, ConfigServices& services, const std
 }
 
 void load_gateway(ValueReader& section, ConfigServices& services, ProviderSettings& gateway) {
-  gateway.url = section.trimmed_or("url", "");
   const bool allows_http = section.flag_or("allow_http", false);
-  gateway.user = section.trimmed_or("user", "");
-  for (const char* key : kGatewayTexts) gateway.more[key] = section.trimmed_or(key, "");
-  gateway.more["max_length"] =
-      std::to_string(section.number_or("max_length", kGatewayLengthStandard, 70, 1600));
-  gateway.more["max_texts"] = std::to_string(section.number_or("max_texts", 5, 1, 100));
-  bool needs_secret = !gateway.user.empty();
-  if (section.present()) {
-    if (gateway.url.empty()) section.fail("url", "is missing");
-    needs_secret |= check_gateway_templates(section, gateway).contains("secret");
-    check_gateway_url(section, services, gateway.url, allows_http);
-  }
+  if (gateway.url.empty()) section.fail("url", "is missing");
+  check_gateway_templates(section, gateway);
+  check_gateway_url(section, services, gateway.url, allows_http);
   std::string& method = gateway.more["method"];
   std::ranges::transform(method, method.begin(),
                          [](char c) { return is_lower(c) ? c - 'a' + 'A' : c; });
@@ -133,20 +120,18 @@ void load_gateway(ValueReader& section, ConfigServices& services, ProviderSettin
   if (!header.empty() && (colon == header.npos || !consists_of(header.substr(0, colon), "-_") ||
                           std::ranges::any_of(header, is_control)))
     section.fail("header", "expected one line such as \"Authorization: Bearer ${secret}\"");
-  load_provider_secret(section, services, "secret", needs_secret, gateway);
 }
 
 std::size_t gateway_number(const ProviderSettings& gateway, const char* key) {
   return crdt::parse_integer<std::size_t>(gateway.at(key)).value_or(0);
 }
 
-void copy_gateway(const ProviderSettings& gateway, nlohmann::json& out) {
-  if (!gateway.user.empty()) out["user"] = gateway.user;
-  for (const char* key : kGatewayTexts) {
-    if (!gateway.at(key).empty()) out[key] = gateway.at(key);
-  }
-  for (const char* key : {"max_length", "max_texts"}) out[key] = gateway_number(gateway, key);
-  copy_secret(gateway, "secret", out);
+bool needs_gateway_secret(const SettingOwners& in) {
+  const auto& gateway = in.of<ProviderSettings>();
+  bool is_used = !gateway.user.empty();
+  for_each_placeholder(crdt::concat(gateway.url, gateway.at("body"), gateway.at("header")),
+                       [&](auto, std::string_view name) { is_used |= name == "secret"; });
+  return is_used;
 }
 
 // A gateway cuts a long text without an error, which would break the link at its end. So a link
@@ -213,13 +198,18 @@ void send_gateway_texts(FeatureContext& context, const Notification& notificatio
 
 }  // namespace
 
-const ProviderSection* sms_gateway_section() {
-  static const ProviderSection kSection{
+const ConfigSection* sms_gateway_section() {
+  using namespace setting;
+  static const ConfigSection kSection = provider_section(
       "sms_gateway",
-      {"url", "allow_http", "method", "body", "header", "user", "secret_file", "secret_env",
-       "success", "max_length", "max_texts"},
-      load_gateway,
-      copy_gateway};
+      {text("url", &ProviderSettings::url, kShared | kServer), flag("allow_http", {}, kShared),
+       provider_text("method", kShared), provider_text("body", kShared),
+       provider_text("header", kShared), text("user", &ProviderSettings::user, kShared),
+       secret("secret", &ProviderSettings::secret, kShared, {.is_required = needs_gateway_secret}),
+       provider_text("success", kShared),
+       provider_number("max_length", kGatewayLengthStandard, 70, 1600, kShared),
+       provider_number("max_texts", 5, 1, 100, kShared)},
+      if_present(load_gateway));
   return &kSection;
 }
 

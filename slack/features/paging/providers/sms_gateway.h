@@ -5,7 +5,7 @@
 
 namespace slack::paging {
 
-[[nodiscard]] const ProviderSection* sms_gateway_section();
+[[nodiscard]] const ConfigSection* sms_gateway_section();
 
 // REQUIRES that section's settings.
 void send_by_gateway(FeatureContext& context, const Notification& notification,

@@ -31,14 +31,9 @@ std::string read_chat_id(const ValueReader& value) {
   return id;
 }
 
-void load_telegram(ValueReader& section, ConfigServices& services, ProviderSettings& settings) {
-  settings.url =
-      without_trailing_slashes(load_provider_url(section, services, "https://api.telegram.org"));
-  load_provider_secret(section, services, "token", true, settings,
-                       [](const std::string& text) -> crdt::Result<void> {
-                         if (consists_of(text, ":-_") && text.find(':') != text.npos) return {};
-                         return crdt::Error("expected the token from BotFather, such as 123:ABC");
-                       });
+crdt::Result<void> check_telegram_token(const std::string& token) {
+  if (consists_of(token, ":-_") && token.find(':') != token.npos) return {};
+  return crdt::Error("expected the token from BotFather, such as 123:ABC");
 }
 
 HttpCall telegram_method(const ProviderSettings& settings, std::string_view method,
@@ -160,16 +155,15 @@ std::vector<Route> telegram_routes(const Provider::Bind& bind) {
 }  // namespace
 
 Provider telegram_provider() {
-  static const ProviderSection kSection{kTelegramSection,
-                                        {"url", "allow_http", "token_file", "token_env"},
-                                        load_telegram,
-                                        [](const ProviderSettings& settings, nlohmann::json& out) {
-                                          copy_secret(settings, "token", out);
-                                        }};
+  using namespace setting;
+  static const ConfigSection kSection = provider_section(
+      kTelegramSection,
+      {web_url({&ProviderSettings::url, "https://api.telegram.org"}, kShared | kBaseUrl),
+       flag("allow_http", {}, kShared),
+       secret("token", &ProviderSettings::secret, kShared | kRequired, {check_telegram_token})});
   return {.name = "telegram",
           .read_address = read_chat_id,
           .is_personal = [](std::string_view) { return true; },
-          .needs_upgrade = true,
           .section = &kSection,
           .send = send_by_telegram,
           .limits_each_address = true,

@@ -45,58 +45,45 @@ constexpr const char* kMessagingServiceSid = "messaging_service_sid";
 constexpr const char* kTextSender = "sms_from";
 constexpr std::size_t kTextSenderCharsMax = 16;
 
-std::string load_twilio_sid(ValueReader& section, const char* key, std::string_view prefix,
-                            bool is_required = false) {
-  std::string sid = section.trimmed_or(key, "");
+void check_twilio_sid(ValueReader& section, const char* key, const std::string& sid,
+                      std::string_view prefix, bool is_required = false) {
   if ((is_required || !sid.empty()) && !(is_name(sid) && sid.starts_with(prefix)))
     section.fail(key, "expected a SID that starts with " + std::string(prefix));
-  return sid;
 }
 
 // `secret` is the auth token, with which Twilio signs its requests. An API key replaces it only in
 // Muster's requests.
-void load_twilio(ValueReader& section, ConfigServices& services, ProviderSettings& twilio) {
-  twilio.url =
-      without_trailing_slashes(load_provider_url(section, services, "https://api.twilio.com"));
-  twilio.user = load_twilio_sid(section, "account_sid", "AC", section.present());
-  twilio.more[kApiKeySid] = load_twilio_sid(section, kApiKeySid, "SK");
-  twilio.more[kMessagingServiceSid] = load_twilio_sid(section, kMessagingServiceSid, "MG");
-  const std::string sender = twilio.more[kTextSender] = section.trimmed_or(kTextSender, "");
+void load_twilio(ValueReader& section, ConfigServices&, ProviderSettings& twilio) {
+  check_twilio_sid(section, "account_sid", twilio.user, "AC", true);
+  check_twilio_sid(section, kApiKeySid, twilio.at(kApiKeySid), "SK");
+  check_twilio_sid(section, kMessagingServiceSid, twilio.at(kMessagingServiceSid), "MG");
+  const std::string sender = twilio.at(kTextSender);
   if (!sender.empty() && (sender.size() > kTextSenderCharsMax || !consists_of(sender, " +-_&")))
     section.fail(kTextSender, "expected a number, a short code or a sender's name");
   const bool can_text = !sender.empty() || !twilio.at(kMessagingServiceSid).empty();
   if (section.has("from") || !can_text) twilio.from = load_sender(section, read_phone_number);
-  for (const TwilioCap& cap : {kTextsMax, kCallsMax})
-    twilio.more[cap.key] = std::to_string(section.number_or(cap.key, cap.standard, 1, 100));
-  const bool has_key = !twilio.at(kApiKeySid).empty();
-  load_provider_secret(section, services, "auth_token", !has_key, twilio);
-  services.secret(section, "api_key_secret", has_key,
-                  [&twilio](const std::string& text) -> crdt::Result<void> {
-                    if (!is_printable_word(text)) return crdt::Error("expected one word");
-                    twilio.secrets[kApiKeySid] = text;
-                    return {};
-                  });
 }
 
-void copy_twilio(const ProviderSettings& twilio, nlohmann::json& out) {
-  out["account_sid"] = twilio.user;
-  for (const char* key : {kApiKeySid, kMessagingServiceSid, kTextSender}) {
-    if (!twilio.at(key).empty()) out[key] = twilio.at(key);
-  }
-  for (const TwilioCap& cap : {kTextsMax, kCallsMax}) out[cap.key] = cap.in(twilio);
-  copy_secret(twilio, "auth_token", out);
-  if (twilio.secrets.contains(kApiKeySid))
-    out["api_key_secret_file"] = twilio.secrets.at(kApiKeySid);
+bool has_twilio_key(const SettingOwners& in) {
+  return !in.of<ProviderSettings>().at(kApiKeySid).empty();
 }
+bool lacks_twilio_key(const SettingOwners& in) { return !has_twilio_key(in); }
 
-const ProviderSection* twilio_section() {
-  static const ProviderSection kSection{
+const ConfigSection* twilio_section() {
+  using namespace setting;
+  static const ConfigSection kSection = provider_section(
       kTwilioSection,
-      {"url", "allow_http", "account_sid", "from", "auth_token_file", "auth_token_env", kApiKeySid,
-       "api_key_secret_file", "api_key_secret_env", kMessagingServiceSid, kTextSender,
-       kTextsMax.key, kCallsMax.key},
-      load_twilio,
-      copy_twilio};
+      {web_url({&ProviderSettings::url, "https://api.twilio.com"}, kShared | kBaseUrl),
+       flag("allow_http", {}, kShared), text("account_sid", &ProviderSettings::user, kShared),
+       text("from", &ProviderSettings::from, kShared | kByHand),
+       secret("auth_token", &ProviderSettings::secret, kShared, {.is_required = lacks_twilio_key}),
+       provider_text(kApiKeySid, kShared),
+       secret("api_key_secret", provider_secret(kApiKeySid), kShared | kMayBeMissing,
+              {check_secret_word, has_twilio_key}),
+       provider_text(kMessagingServiceSid, kShared), provider_text(kTextSender, kShared),
+       provider_number(kTextsMax.key, kTextsMax.standard, 1, 100, kShared),
+       provider_number(kCallsMax.key, kCallsMax.standard, 1, 100, kShared)},
+      if_present(load_twilio));
   return &kSection;
 }
 

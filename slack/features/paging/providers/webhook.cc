@@ -22,10 +22,8 @@ std::string read_webhook_label(const ValueReader& value) {
   return read_address_word(value, "true or a label, not a URL");
 }
 
-void load_page_webhook(ValueReader& section, ConfigServices& services, ProviderSettings& settings) {
-  settings.url = load_provider_url(section, services);
-  load_provider_secret(section, services, "secret", false, settings,
-                       [](const std::string& text) { return error_of(work::decode_secret(text)); });
+crdt::Result<void> check_page_webhook_secret(const std::string& secret) {
+  return error_of(work::decode_secret(secret));
 }
 
 HttpCall page_webhook_call(const Outgoing& outgoing) {
@@ -71,12 +69,12 @@ HttpCall page_webhook_call(const Outgoing& outgoing) {
 }  // namespace
 
 Provider webhook_provider() {
-  static const ProviderSection kSection{"webhook",
-                                        {"url", "allow_http", "secret_file", "secret_env"},
-                                        load_page_webhook,
-                                        [](const ProviderSettings& settings, nlohmann::json& out) {
-                                          copy_secret(settings, "secret", out);
-                                        }};
+  using namespace setting;
+  static const ConfigSection kSection = provider_section(
+      "webhook",
+      {web_url(&ProviderSettings::url, kShared | kRequired | kSecretPath),
+       flag("allow_http", {}, kShared),
+       secret("secret", &ProviderSettings::secret, kShared, {check_page_webhook_secret})});
   return {.name = "webhook",
           .read_address = read_webhook_label,
           .section = &kSection,

@@ -88,24 +88,24 @@ TEST(ProviderForms, ReadBackAsTheyWereAndShowNoSecret) {
                                       "password",   "auth_token", "account_sid", "max_texts",
                                       "allow_http", "services.a"};
   for (const auto* section : slack::oncall::provider_sections()) {
-    const node::SettingSection shared = node::find_provider_section(section->key).value();
-    std::mt19937 random(section->key.size());
+    const slack::ConfigSection shared = node::find_provider_section(section->name).value();
+    std::mt19937 random(section->name.size());
     json form = json::object();
     for (int i = 0; i < 300; ++i) {
       json changes = json::object();
       for (const std::string& key : keys) {
         if (shared.is_secret(key)) {
           changes[key] = "7:SECRET";
-        } else if (std::ranges::count(section->settings, key) > 0 && random() % 2 == 0) {
+        } else if (section->find(key) != nullptr && random() % 2 == 0) {
           changes[key] = values[random() % values.size()];
         }
       }
-      const auto changed = changed_form(shared, form, changes);
+      const auto changed = node::changed_form(shared, form, changes);
       if (changed) form = *changed;
-      EXPECT_THAT(changed ? describe_form(shared, form).dump() : changed.error().message,
+      EXPECT_THAT(changed ? node::describe_form(shared, form).dump() : changed.error().message,
                   Not(HasSubstr("7:SECRET")));
       if (!changed) continue;
-      EXPECT_THAT(describe_form(shared, form)["settings"].value("url", ""),
+      EXPECT_THAT(node::describe_form(shared, form)["settings"].value("url", ""),
                   Not(HasSubstr("SECRET")));
       const auto settings = node::read_provider_form(*section, form).value();
       EXPECT_TRUE(
@@ -130,21 +130,21 @@ TEST(ProviderForms, NoStoredSecretGoesToAnotherHost) {
     "mailbox": {"url": "imaps://a1.test", "user": "a", "token_url": "https://a1.test/?key=SECRET",
                 "client_id": "a", "client_secret": "a", "refresh_token": "a"}})");
   for (const auto* section : slack::oncall::provider_sections()) {
-    const node::SettingSection shared = node::find_provider_section(section->key).value();
-    const json& form = forms.at(std::string(section->key));
-    const json described = describe_form(shared, form);
+    const slack::ConfigSection shared = node::find_provider_section(section->name).value();
+    const json& form = forms.at(section->name);
+    const json described = node::describe_form(shared, form);
     EXPECT_THAT(described.dump(), Not(HasSubstr("SECRET")));
-    for (const std::string_view setting : section->settings) {
-      if (!setting.ends_with("url")) continue;
-      const std::string key(setting);
+    for (const slack::Setting& row : section->settings) {
+      const std::string& key = row.name;
+      if (!key.ends_with("url")) continue;
       std::string url = form.at(key);
       url.at(url.find('1')) = '2';
       json changes{{key, url}};
       for (const std::string secret : described["secrets"]) {
-        EXPECT_FALSE(changed_form(shared, form, changes)) << section->key << changes;
+        EXPECT_FALSE(node::changed_form(shared, form, changes)) << section->name << changes;
         changes[secret] = form[secret];
       }
-      EXPECT_TRUE(changed_form(shared, form, changes)) << section->key << changes;
+      EXPECT_TRUE(node::changed_form(shared, form, changes)) << section->name << changes;
     }
   }
 }

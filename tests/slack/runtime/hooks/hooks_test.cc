@@ -7,6 +7,7 @@
 #include <set>
 
 #include "slack/features.h"
+#include "slack/runtime/feature/settings_table.h"
 
 namespace slack {
 namespace {
@@ -40,8 +41,8 @@ TEST(Hooks, NoTwoFeaturesClaimOneKeyOrSection) {
     EXPECT_TRUE(shared.section.empty() || apply_sections.insert(shared.section).second);
   }
   std::set<std::string_view> config_sections;
-  for (const ConfigSection& section : hooks.config_sections) {
-    EXPECT_TRUE(config_sections.insert(section.key).second) << section.key;
+  for (const ConfigSection* section : hooks.config_sections) {
+    EXPECT_TRUE(config_sections.insert(section->name).second) << section->name;
   }
   for (const PurgeRule& rule : hooks.purge_rules) {
     EXPECT_EQ(hooks.purge_rule(rule.key_prefix), &rule);
