@@ -16,9 +16,7 @@
 #include "node/state/older_peer.h"
 #include "slack/base/json/json_file.h"
 #include "slack/base/json/json_reader.h"
-#include "slack/base/text/ascii.h"
 #include "slack/base/text/comma_list.h"
-#include "slack/base/text/typed_text.h"
 #include "slack/domain/changes/late_changes.h"
 #include "slack/domain/oncall/setup.h"
 #include "slack/features.h"
@@ -180,42 +178,7 @@ bool authorize_caller(AdminContext& context, const AdminRequest& request,
   return allowed.has_value();
 }
 
-std::string unknown_key_warning(const std::string& key) {
-  std::vector<std::string> known;
-  std::vector<std::string> shown;
-  const std::size_t slash = key.find('/', key.find('/') + 1);
-  const std::string name = slash == std::string::npos ? "NAME" : key.substr(slash + 1);
-  for (const slack::SharedKey& shared : slack::app_hooks().shared_keys) {
-    known.push_back(std::string(shared.key) + (shared.is_family() ? name : ""));
-    shown.push_back(std::string(shared.key) + (shared.is_family() ? "NAME" : ""));
-  }
-  const bool in_family = slash != std::string::npos;
-  std::string nearest = slack::nearest_of(key, known);
-  if (nearest.empty() && !in_family) nearest = slack::nearest_of(key + "/NAME", known);
-  return "Muster does not read the key " + key + "; " +
-         (nearest.empty() ? "it" : "did you mean " + nearest + "? It") + " reads " +
-         slack::comma_list(shown);
-}
-
 }  // namespace
-
-crdt::Result<std::vector<std::string>> config_warnings(AdminContext& context,
-                                                       const std::string& key,
-                                                       const nlohmann::json& value) {
-  if (const nlohmann::json file = file_with_setting(key, value); !file.is_null()) {
-    const auto stored = context.settings.current();
-    if (!stored) return {};
-    const slack::PeerView peer = view_of_peer(context);
-    const auto plan = plan_apply(file, **stored, false, &peer);
-    if (plan && !plan->refusal.empty()) return crdt::Error(plan->refusal);
-    if (plan && std::ranges::count(plan->changes, "", &PlannedChange::path) > 0)
-      return crdt::Error("another entry has had this name; use `muster apply` to add this one");
-    return plan ? plan->warnings : std::vector{plan.error().message};
-  }
-  const bool reserved = slack::to_lower(key).starts_with("incident/");
-  if (!reserved || key == slack::kAppliedKey || slack::app_hooks().reads(key)) return {};
-  return std::vector{unknown_key_warning(key)};
-}
 
 nlohmann::json setting_to_store(AdminContext& context, const std::string& key,
                                 const nlohmann::json& value) {

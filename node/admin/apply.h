@@ -2,18 +2,11 @@
 #pragma once
 
 #include <string>
-#include <vector>
 
 #include "node/admin/api.h"
 #include "slack/runtime/hooks/hooks.h"
 
 namespace node {
-
-// Returns the reasons why setting this key to a valid `value` will not work as intended, or an
-// error if the cluster cannot use the value now.
-[[nodiscard]] crdt::Result<std::vector<std::string>> config_warnings(AdminContext& context,
-                                                                     const std::string& key,
-                                                                     const nlohmann::json& value);
 
 // Valid as long as the context.
 [[nodiscard]] slack::PeerView view_of_peer(AdminContext& context);

@@ -259,11 +259,10 @@ crdt::Result<ApplyPlan> plan_apply(const nlohmann::json& given, const StoredSett
 
 nlohmann::json file_with_setting(const std::string& key, const nlohmann::json& value) {
   nlohmann::json file;
-  for (const slack::SharedKey& shared : apply_sections()) {
-    if (!shared.covers(key)) continue;
-    nlohmann::json& section = file[std::string(shared.section)];
-    (shared.is_family() ? section[key.substr(shared.key.size())] : section) = value;
-  }
+  const slack::SharedKey* shared = slack::app_hooks().find(key);
+  if (shared == nullptr || shared->section.empty()) return file;
+  nlohmann::json& section = file[std::string(shared->section)];
+  (shared->is_family() ? section[key.substr(shared->key.size())] : section) = value;
   return file;
 }
 

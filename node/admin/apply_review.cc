@@ -154,4 +154,27 @@ nlohmann::json describe_plan(const AdminRequest& request, const ApplyPlan& plan,
           {"more_effects", all.size() - effects.size()}};
 }
 
+std::vector<std::string> risks_of(const nlohmann::json& plan) {
+  std::vector<std::string> risks;
+  for (const nlohmann::json& effect : slack::child(plan, "effects")) {
+    if (slack::true_at(effect, "silences") || slack::string_at(effect, "kind") == "published")
+      risks.push_back(slack::string_at(effect, "message"));
+  }
+  for (const char* list : {"unpageable", "overwrites"}) {
+    for (const nlohmann::json& text : slack::child(plan, list))
+      risks.push_back(text.get<std::string>());
+  }
+  return risks;
+}
+
+void ask_to_confirm(AdminContext& context, const AdminRequest& request,
+                    const std::vector<std::string>& risks) {
+  const std::size_t named = std::min(risks.size(), kRefusedEffectsMax);
+  std::string why;
+  for (std::size_t i = 0; i < named; ++i) why += risks[i] + "; ";
+  if (named < risks.size()) why += "and " + std::to_string(risks.size() - named) + " more; ";
+  why += "confirm that with --yes, or with ?confirm=true in the API";
+  answer(context, request, {{"error", why}, {"risks", risks}}, kNeedsConfirmation);
+}
+
 }  // namespace node

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <optional>
+#include <string>
 #include <vector>
 
 #include "node/admin/apply_plan.h"
@@ -23,5 +24,16 @@ namespace node {
 // Returns the body of the reply.
 [[nodiscard]] nlohmann::json describe_plan(const AdminRequest& request, const ApplyPlan& plan,
                                            const slack::changes::ImpactScan& scan);
+
+// Returns a sentence for each result that nobody should get by accident. `plan` is a result of
+// describe_plan().
+[[nodiscard]] std::vector<std::string> risks_of(const nlohmann::json& plan);
+
+// The status of a change that is made only if it is confirmed.
+inline constexpr int kNeedsConfirmation = 428;
+
+// Replies with that status. The body lists the sentences under "risks".
+void ask_to_confirm(AdminContext& context, const AdminRequest& request,
+                    const std::vector<std::string>& risks);
 
 }  // namespace node

@@ -1,14 +1,22 @@
 #include "node/admin/config.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "node/admin/apply.h"
+#include "node/admin/apply_review.h"
 #include "node/admin/audit.h"
 #include "node/admin/people_changes.h"
+#include "node/admin/previews.h"
+#include "node/admin/settings_copy.h"
 #include "slack/base/json/exact_json.h"
 #include "slack/base/json/json_file.h"
+#include "slack/base/text/ascii.h"
+#include "slack/base/text/comma_list.h"
+#include "slack/base/text/typed_text.h"
 #include "slack/features.h"
 #include "slack/runtime/feature/documents.h"
+#include "slack/runtime/feature/shared_config.h"
 
 namespace node {
 namespace {
@@ -47,10 +55,72 @@ crdt::Result<std::optional<std::string>> expected_version(const AdminRequest& re
   return std::optional(in_body->get<std::string>());
 }
 
+std::string unknown_key_warning(const std::string& key) {
+  std::vector<std::string> known;
+  std::vector<std::string> shown;
+  const std::size_t slash = key.find('/', key.find('/') + 1);
+  const std::string name = slash == std::string::npos ? "NAME" : key.substr(slash + 1);
+  for (const slack::SharedKey& shared : slack::app_hooks().shared_keys) {
+    known.push_back(std::string(shared.key) + (shared.is_family() ? name : ""));
+    shown.push_back(std::string(shared.key) + (shared.is_family() ? "NAME" : ""));
+  }
+  const bool in_family = slash != std::string::npos;
+  std::string nearest = slack::nearest_of(key, known);
+  if (nearest.empty() && !in_family) nearest = slack::nearest_of(key + "/NAME", known);
+  return "Muster does not read the key " + key + "; " +
+         (nearest.empty() ? "it" : "did you mean " + nearest + "? It") + " reads " +
+         slack::comma_list(shown);
+}
+
+// Returns true if the change has no risk. Otherwise it has replied, or has set the request aside.
+bool is_without_risk(AdminContext& context, const AdminRequest& request,
+                     const StoredSettings& stored, ApplyPlan plan) {
+  const auto scan =
+      scan_for_preview(context, request, *plan.proposal, context.settings.generation());
+  if (!scan) refuse(context, request, 503, scan.error().message);
+  if (!scan || *scan == nullptr) return false;
+  const auto refusal = review_effects(request, stored, **scan, plan);
+  const auto risks =
+      refusal ? std::vector{refusal->why} : risks_of(describe_plan(request, plan, **scan));
+  if (!risks.empty()) ask_to_confirm(context, request, risks);
+  return risks.empty();
+}
+
+// Plans the change as `muster apply` would. Returns the reasons why a value will not work as
+// intended, or nothing if the change must not be made now.
+std::optional<std::vector<std::string>> review_config_change(
+    AdminContext& context, const AdminRequest& request, const std::optional<std::string>& value) {
+  using Warnings = std::vector<std::string>;
+  const std::string& key = request.rest;
+  const bool asks =
+      request.query.at("confirm") == "false" || slack::child(request.body, "confirm") == false;
+  const json file =
+      file_with_setting(key, slack::parse_json(value.value_or("null")).value_or(nullptr));
+  if (value && slack::to_lower(key).starts_with("incident/") && key != slack::kAppliedKey &&
+      !slack::app_hooks().reads(key))
+    return Warnings{unknown_key_warning(key)};
+  if (file.is_null() || (!value && !asks)) return Warnings();
+  const auto stored = context.settings.current();
+  if (!stored) return Warnings();  // A corrupt key must not block the repair of others.
+  const slack::PeerView peer = view_of_peer(context);
+  const auto plan = plan_apply(file, **stored, false, &peer);
+  if (!plan && value) return Warnings{plan.error().message};
+  std::string refusal = plan ? plan->refusal : plan.error().message;
+  if (value && refusal.empty() && std::ranges::count(plan->changes, "", &PlannedChange::path) > 0)
+    refusal = "another entry has had this name; use `muster apply` to add this one";
+  if (!refusal.empty()) {
+    // Unlike `muster apply`, this can delete an entry that is in use.
+    value ? refuse(context, request, 400, refusal + "; nothing was changed")
+          : ask_to_confirm(context, request, {refusal});
+    return std::nullopt;
+  }
+  if (asks && !is_without_risk(context, request, **stored, *plan)) return std::nullopt;
+  return value ? plan->warnings : Warnings();
+}
+
 // Sets the key to `value`, or deletes it if there is none.
 void change_config(AdminContext& context, const AdminRequest& request,
-                   const std::optional<std::string>& value,
-                   const std::vector<std::string>& warnings = {}) {
+                   const std::optional<std::string>& value) {
   if (const auto why = why_unwritable(context); !why.empty()) {
     return refuse(context, request, 503, why);
   }
@@ -72,6 +142,8 @@ void change_config(AdminContext& context, const AdminRequest& request,
             "\" on this peer, not at the given version; nothing was changed. Read it again, then " +
             (value ? "set" : "delete") + " it with that version");
   }
+  const auto warnings = review_config_change(context, request, value);
+  if (!warnings) return;
   const slack::AuditEvent event{value ? "config.set" : "config.delete", request.rest};
   auto delta = config_delta(context, request, request.token.name, request.rest, *document, value);
   auto deltas =
@@ -85,7 +157,7 @@ void change_config(AdminContext& context, const AdminRequest& request,
   const auto changed = context.repository.document(config_document_key(request.rest));
   CHECK(changed);
   json body = describe_config(request.rest, **changed);
-  if (!warnings.empty()) body["warnings"] = warnings;
+  if (!warnings->empty()) body["warnings"] = *warnings;
   context.answer_when_replicated(request, *applied, *concern, std::move(body));
 }
 
@@ -140,11 +212,7 @@ void serve_config_put(AdminContext& context, const AdminRequest& request) {
     valid = slack::error_of(slack::parse_json_file(request.http.body));  // Finds repeated keys.
   }
   if (!valid) return refuse(context, request, 400, valid.error().message + "; nothing was changed");
-  const auto warnings =
-      config_warnings(context, request.rest, slack::parse_json(text).value_or(nullptr));
-  if (!warnings)
-    return refuse(context, request, 400, warnings.error().message + "; nothing was changed");
-  change_config(context, request, std::move(text), *warnings);
+  change_config(context, request, std::move(text));
 }
 
 void serve_config_delete(AdminContext& context, const AdminRequest& request) {

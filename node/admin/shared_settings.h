@@ -7,9 +7,6 @@
 
 namespace node {
 
-// The status of a change that is made only with ?confirm=true.
-inline constexpr int kNeedsConfirmation = 428;
-
 // Appends the routes under /settings.
 [[nodiscard]] std::vector<slack::Route> with_settings_routes(std::vector<slack::Route> routes);
 

@@ -1,11 +1,12 @@
-// The question before a change of the shared configuration that can lose a page.
+// The question before a change that can lose a page or stored records.
 #pragma once
 
-#include <nlohmann/json.hpp>
+#include <functional>
 #include <string>
 #include <vector>
 
 #include "crdt/base/result.h"
+#include "node/net/http_client.h"
 
 namespace node::cli {
 
@@ -14,11 +15,12 @@ inline constexpr const char* kAcceptRisksHelp =
     "call who cannot be paged, or overwriting edits made in the console. Without a terminal, such "
     "a change needs this flag";
 
-// Returns a sentence for each result that nobody should get by accident. `plan` is the response to
-// a dry run of POST /apply.
-[[nodiscard]] std::vector<std::string> risks_of(const nlohmann::json& plan);
-
 // Prints the risks, and fails unless the user accepts them.
 [[nodiscard]] crdt::Result<void> confirm_risks(const std::vector<std::string>& risks);
+
+using SendChange = std::function<crdt::Result<HttpAnswer>(bool is_confirmed)>;
+
+// Sends a change. If the peer lists risks instead of making it, asks the user and sends it again.
+[[nodiscard]] crdt::Result<HttpAnswer> send_confirmed(bool yes, const SendChange& send);
 
 }  // namespace node::cli

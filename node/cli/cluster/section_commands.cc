@@ -5,8 +5,8 @@
 #include <iostream>
 
 #include "crdt/base/bytes.h"
-#include "node/admin/shared_settings.h"
 #include "node/cli/cluster/prompt.h"
+#include "node/cli/cluster/risks.h"
 #include "node/cli/common/status_table.h"
 #include "node/findings/fields.h"
 #include "node/os/named_file.h"
@@ -43,16 +43,10 @@ std::string section_settings_text(const nlohmann::json& described) {
   return slack::escape_control(slack::trim(text));
 }
 
-bool confirms_refused_change(const HttpAnswer& answer) {
-  if (answer.status != kNeedsConfirmation || !can_prompt()) return false;
-  const std::string why = refusal_in(answer).message;
-  std::cerr << "Warning: " << slack::escape_control(why.substr(0, why.rfind(';'))) << ".\n";
-  return is_confirmed_at_terminal();
-}
-
 }  // namespace
 
-crdt::Result<void> read_section_words(const SettingSection& section, SectionOptions& options) {
+crdt::Result<void> read_section_words(const slack::ConfigSection& section,
+                                      SectionOptions& options) {
   for (const std::string& word : options.words) {
     const std::size_t equals = word.find('=');
     if (equals == word.npos)
@@ -83,8 +77,7 @@ crdt::Result<nlohmann::json> send_section_change(const SectionOptions& options, 
                        target + (is_confirmed ? "&confirm=true" : "&confirm=false"),
                        removes ? nlohmann::json() : options.changes);
   };
-  auto response = send(options.yes);
-  if (response && confirms_refused_change(*response)) response = send(true);
+  const auto response = send_confirmed(options.yes, send);
   return response ? body_in(*response, client.address()) : response.error();
 }
 

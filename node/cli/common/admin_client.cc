@@ -104,7 +104,7 @@ HttpCall AdminClient::call_of(std::string_view method, std::string_view target,
     call.headers.emplace_back("X-Muster-User", user);
   if (body.is_null()) return call;
   call.headers.emplace_back("Content-Type", "application/json");
-  call.body = slack::json_text(body);
+  call.body = slack::exact_json_text(body);
   return call;
 }
 
@@ -134,12 +134,9 @@ crdt::Result<nlohmann::json> AdminClient::ask(std::string_view method, std::stri
 crdt::Result<nlohmann::json> AdminClient::ask_exact(std::string_view method,
                                                     std::string_view target,
                                                     const nlohmann::json& body) {
-  HttpCall call = call_of(method, target, body);
-  if (!body.is_null()) call.body = slack::exact_json_text(body);
-  const auto answer = send(call);
+  const auto answer = call(method, target, body);
   if (!answer) return answer.error();
-  if (answer->status != 200) return refusal_in(*answer);
-  return exact_json_from(answer->body, address_);
+  return exact_body_in(*answer, address_);
 }
 
 crdt::Result<nlohmann::json> AdminClient::post(std::string_view target, const nlohmann::json& body,
@@ -179,6 +176,11 @@ crdt::Result<nlohmann::json> body_in(const HttpAnswer& answer, const std::string
   auto json = nlohmann::json::parse(answer.body, nullptr, false);
   if (json.is_discarded()) return crdt::Error(who + " did not answer with JSON");
   return json;
+}
+
+crdt::Result<nlohmann::json> exact_body_in(const HttpAnswer& answer, const std::string& who) {
+  if (answer.status != 200) return refusal_in(answer);
+  return exact_json_from(answer.body, who);
 }
 
 crdt::Result<nlohmann::json> exact_json_from(std::string_view text, const std::string& who) {

@@ -101,6 +101,9 @@ class AdminClient {
 // `who` names the peer in errors.
 [[nodiscard]] crdt::Result<nlohmann::json> body_in(const HttpAnswer& answer,
                                                    const std::string& who);
+// The same for a 200 response whose numbers keep their spelling.
+[[nodiscard]] crdt::Result<nlohmann::json> exact_body_in(const HttpAnswer& answer,
+                                                         const std::string& who);
 
 // Parses JSON from a peer and keeps the spelling of its numbers. `who` sent it.
 [[nodiscard]] crdt::Result<nlohmann::json> exact_json_from(std::string_view text,

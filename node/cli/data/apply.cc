@@ -4,6 +4,7 @@
 #include <iostream>
 #include <memory>
 #include "node/admin/apply_plan.h"
+#include "node/admin/apply_review.h"
 #include "node/cli/cluster/risks.h"
 #include "node/cli/common/admin_client.h"
 #include "node/cli/common/invoking_user.h"

@@ -6,7 +6,6 @@
 #include <nlohmann/json.hpp>
 #include <optional>
 #include <string>
-#include "node/admin/apply_plan.h"
 #include "node/cli/cluster/risks.h"
 #include "node/cli/common/admin_client.h"
 #include "node/cli/common/machine_time.h"
@@ -101,33 +100,18 @@ int list_keys(const ConfigOptions& options) {
   return kDone;
 }
 
-// Tries the change as `muster apply` would. `value` is null for a deletion.
-crdt::Result<void> confirm_change(AdminClient& client, const std::string& key, const json& value) {
-  const json file = file_with_setting(key, value);
-  if (file.is_null()) return {};
-  const auto tried = client.call("POST", "/apply?dry_run=true", file);
-  if (!tried) return tried.error();
-  const auto plan = body_in(*tried, client.address());
-  if (plan) return confirm_risks(risks_of(*plan));
-  if (tried->status != 400) return plan.error();
-  // Setting an invalid value fails by itself, but an entry that is in use can be deleted.
-  if (!value.is_null()) return {};
-  const std::string why = refusal_in(*tried).message;
-  return confirm_risks({why.substr(0, why.rfind(';'))});
-}
-
 int change_key(const ConfigOptions& options, std::string_view method, json body) {
   const auto query = wait_query(options.wait);
   if (!query) return failed(query.error(), kUnusable);
   auto client = AdminClient::open(options.admin, AdminClient::kWriteConcernTimeout);
   if (!client) return failed(client.error(), kUnusable);
-  if (!options.yes) {
-    const auto agreed = confirm_change(*client, options.key, slack::child(body, "value"));
-    if (!agreed) return failed(agreed.error(), client->failure());
-  }
   if (options.if_version) body["if_version"] = *options.if_version;
-  const auto answer = client->ask_exact(method, target_of(options.key) + *query, body);
-  return show(options, *client, answer);
+  const auto answer = send_confirmed(options.yes, [&](bool is_confirmed) {
+    body["confirm"] = is_confirmed;  // A peer of 0.6.0 would refuse it in the query of a DELETE.
+    return client->call(method, target_of(options.key) + *query, body);
+  });
+  return show(options, *client,
+              answer ? exact_body_in(*answer, client->address()) : answer.error());
 }
 
 // The keys that Muster itself reads are parsed like a file for `muster apply`.

@@ -120,6 +120,21 @@ TEST_F(AdminConfig, DeletingTheIncidentSettingsRestoresTheDefaults) {
   EXPECT_EQ(cluster.type(0, "settings"), defaults);
 }
 
+TEST_F(AdminConfig, ARiskyChangeIsOnlyAskedAboutAndOnlyOnRequest) {
+  const json policy = json::parse(R"({"steps": [{"notify": [{"person": "U012AB3CD"}]}]})");
+  ASSERT_EQ(put(0, "incident/policies/web", {{"value", policy}}).status, 200);
+  ASSERT_EQ(put(0, "incident/services/shop", {{"value", {{"policy", "web"}}}}).status, 200);
+  for (const node::HttpReply& reply :
+       {erase(0, "incident/policies/web?confirm=false"),
+        erase(0, "incident/policies/web", R"({"confirm": false})")}) {
+    EXPECT_EQ(reply.status, 428);
+    EXPECT_THAT(json::parse(reply.body).at("risks").dump(), HasSubstr("shop"));
+  }
+  EXPECT_EQ(get(0, "incident/policies/web").status, 200);
+  EXPECT_EQ(put(0, "mine?confirm=false", {{"value", 1}}).status, 200);
+  EXPECT_EQ(erase(0, "incident/policies/web").status, 200);
+}
+
 TEST_F(AdminConfig, ListsThePrefixInPages) {
   for (std::size_t i = 0; i <= node::kConfigPageKeys; ++i) {
     put(0, "a/" + std::to_string(1000 + i), {{"value", i}});
