@@ -21,11 +21,11 @@ x-image: &image
 x-peer: &peer
   <<: *image
   entrypoint: [bash, -ec]
-  # A compose.override.yaml may set MUSTER_SETTINGS, with the placeholder of release 0.5.0.
+  # A compose.override.yaml may set MUSTER_SETTINGS.
   command:
     - |
       muster bootstrap peer --file /var/lib/muster-bootstrap/bootstrap.json \
-        --settings "$${MUSTER_SETTINGS/HAS_SLACK/null}" --settings-file /etc/muster/settings.yaml
+        --settings-file /etc/muster/settings.yaml
       exec muster serve
   environment:
     SLACK_SIGNING_SECRET: ${SLACK_SIGNING_SECRET:-}
