@@ -28,21 +28,21 @@ bool is_removed_section(const crdt::Document& document, const std::string& name)
 
 // One section, as the cluster and this peer's file have it.
 struct SectionState {
-  SectionState(const AdminContext& context, slack::ConfigSection which,
-               const crdt::Document& document, const slack::Vault& keys)
+  SectionState(const AdminContext& context, ConfigSection which, const crdt::Document& document,
+               const slack::Vault& keys)
       : section(std::move(which)),
         vault(keys),
         stored(read_stored_section(document, section, vault)),
         in_file(form_in(forms_in_file(context.config), section.name)) {}
 
-  slack::ConfigSection section;
+  ConfigSection section;
   const slack::Vault& vault;
   StoredSection stored;
   nlohmann::json in_file;
 };
 
 nlohmann::json describe_section(const SectionState& state) {
-  const slack::ConfigSection& section = state.section;
+  const ConfigSection& section = state.section;
   nlohmann::json out{{"name", section.name}, {"cluster", nullptr}, {"file", nullptr}};
   if (!state.stored.form.is_null()) {
     out["cluster"] = describe_form(section, state.stored.form);
@@ -58,10 +58,10 @@ nlohmann::json describe_section(const SectionState& state) {
 }
 
 void answer_with_sections(AdminContext& context, const AdminRequest& request,
-                          const std::vector<slack::ConfigSection>& sections, const char* member,
+                          const std::vector<ConfigSection>& sections, const char* member,
                           nlohmann::json body) {
   const slack::Vault vault = vault_of(context.repository, context.config.gossip);
-  for (const slack::ConfigSection& section : sections) {
+  for (const ConfigSection& section : sections) {
     const auto document = context.repository.document(document_of(section));
     if (!document) return refuse(context, request, 503, document.error().message);
     body[member].push_back(describe_section({context, section, **document, vault}));
@@ -199,7 +199,7 @@ std::vector<std::string> unpageable_after(AdminContext& context, const SectionSt
 }
 
 // The console can reach only the routes under /api/v1, which edit the providers and the tracker.
-crdt::Result<slack::ConfigSection> section_in_path(const AdminRequest& request) {
+crdt::Result<ConfigSection> section_in_path(const AdminRequest& request) {
   const std::string_view target = request.http.target;
   if (target.starts_with("/api/v1/tracker")) return find_setting_section(kTrackerSection);
   return target.starts_with("/api/") ? find_provider_section(request.rest)
@@ -252,7 +252,7 @@ void serve_shared_settings(AdminContext& context, const AdminRequest& request) {
   for (const SettingForms* forms : {&own.forms, &shared.forms}) {
     for (const auto& [name, form] : *forms) names.insert(name);
   }
-  std::vector<slack::ConfigSection> sections = setting_sections();
+  std::vector<ConfigSection> sections = setting_sections();
   for (const std::string& name : names) {
     if (name.starts_with(kWebhookSectionPrefix))
       sections.push_back(find_setting_section(name).value());
@@ -296,8 +296,8 @@ void serve_share_section(AdminContext& context, const AdminRequest& request) {
 }  // namespace
 
 void serve_providers(AdminContext& context, const AdminRequest& request) {
-  std::vector<slack::ConfigSection> sections = setting_sections();
-  std::erase_if(sections, [](const slack::ConfigSection& one) { return !one.is_provider; });
+  std::vector<ConfigSection> sections = setting_sections();
+  std::erase_if(sections, [](const ConfigSection& one) { return !one.is_provider; });
   answer_with_sections(context, request, sections, "providers", {});
 }
 

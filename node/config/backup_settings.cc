@@ -30,8 +30,8 @@ struct PartialConfig {
 
   void load_network_and_s3() {
     slack::ValueReader network = root.object("network");
-    read_rows(*std::ranges::find(file_section().parts, "network", &slack::ConfigSection::name),
-              network, files, owners_in(config));
+    read_rows(*std::ranges::find(file_section().parts, "network", &ConfigSection::name), network,
+              files, owners_in(config));
     load_network_section(network, files, config);
     load_s3_section(root.object("s3"), files, config);
   }

@@ -18,7 +18,7 @@ namespace node {
 namespace {
 
 // Returns the part of the cluster's form that the file leaves in effect.
-nlohmann::json not_overridden(const ConfigSource& source, const slack::ConfigSection& section,
+nlohmann::json not_overridden(const ConfigSource& source, const ConfigSection& section,
                               nlohmann::json form) {
   const nlohmann::json own = with_implied_keys(section, form_in(source.forms, section.name));
   if (section.name == kRetentionSection &&
@@ -37,7 +37,7 @@ nlohmann::json not_overridden(const ConfigSource& source, const slack::ConfigSec
 crdt::Result<Config> load_with_forms(ConfigSource source, const SettingForms& shared) {
   if (!source.json.contains("admin")) source.json["admin"]["listen"] = Config().admin_listen;
   for (const auto& [name, stored] : shared) {
-    const slack::ConfigSection section = find_setting_section(name).value();
+    const ConfigSection section = find_setting_section(name).value();
     const nlohmann::json form = not_overridden(source, section, stored);
     if (!form.empty()) insert_form(source.json, section, form, &source.shared_secrets);
   }
@@ -50,8 +50,7 @@ crdt::Result<Config> load_with_forms(ConfigSource source, const SettingForms& sh
 }
 
 crdt::Result<void> check_shared_form(ConfigSource source, SettingForms shared,
-                                     const slack::ConfigSection& section,
-                                     const nlohmann::json& form) {
+                                     const ConfigSection& section, const nlohmann::json& form) {
   erase_section(source.json, section);
   source.forms.erase(section.name);
   shared[section.name] = form;
@@ -68,9 +67,9 @@ crdt::Result<void> check_shared_form(ConfigSource source, SettingForms shared,
 std::string secrets_for_joiners(const ConfigSource& whole, const SettingForms& shared) {
   ConfigSource source = whole;
   for (const auto& [name, form] : shared) {
-    const slack::ConfigSection section = find_setting_section(name).value();
+    const ConfigSection section = find_setting_section(name).value();
     if (!section.mixes) erase_section(source.json, section);
-    for (const slack::Setting& key : section.settings) {
+    for (const Setting& key : section.settings) {
       if (form.contains(key.name)) erase_setting(source.json, section, key);
     }
   }
@@ -104,7 +103,7 @@ Config with_cluster_settings(const Config& config, const SettingForms& shared) {
     if (!usable.empty()) whole.for_joiners = secrets_for_joiners(*source, usable);
   }
   own.lacks_slack_secret = whole.lacks_slack_secret;
-  own.check = [source, usable](const slack::ConfigSection& section, const nlohmann::json& form) {
+  own.check = [source, usable](const ConfigSection& section, const nlohmann::json& form) {
     return check_shared_form(*source, usable, section, form);
   };
   whole.replica.app.of<OwnSettings>() = std::move(own);
@@ -140,7 +139,7 @@ SecretValues add_cluster_s3(const std::string& path, nlohmann::json& file) {
   ConfigSource source{path, {{"s3", slack::child(file, "s3")}}};
   if (file.contains("s3") && !file["s3"].is_object()) return {};
   if (!extract_forms(source.json, {}).empty()) return {};
-  const slack::ConfigSection section = find_setting_section("s3").value();
+  const ConfigSection section = find_setting_section("s3").value();
   const SettingForms shared = read_cluster_settings(path, file);
   if (!shared.contains("s3")) return {};
   insert_form(file, section, not_overridden(source, section, shared.at("s3")),

@@ -60,7 +60,7 @@ class Loader {
   std::optional<crdt::Error> error;
 
  private:
-  void read_part(const slack::ConfigSection& part) {
+  void read_part(const ConfigSection& part) {
     std::vector<slack::ValueReader> objects =
         part.items_max > 0 ? root_.list(part.name) : std::vector{root_.object(part.name)};
     if (part.items_max > 0 && objects.size() > part.items_max)
@@ -69,7 +69,7 @@ class Loader {
   }
 
   void load_sections() {
-    for (const slack::ConfigSection& part : file_section().parts) {
+    for (const ConfigSection& part : file_section().parts) {
       if (part.name != kS3Section) read_part(part);
     }
     load_network_section(root_.object("network"), files_, config);

@@ -3,7 +3,6 @@
 #include <string_view>
 
 #include "node/admin/settings/own.h"
-#include "node/admin/settings/rows.h"
 #include "slack/features.h"
 
 namespace node {
@@ -17,9 +16,9 @@ bool same_value(const slack::SettingTexts& a, const slack::SettingTexts& b, std:
   return value_in(a) == value_in(b);
 }
 
-slack::ConfigSection metrics_section() {
+ConfigSection metrics_section() {
   using namespace slack::setting;
-  slack::ConfigSection section{"metrics", {flag("csv", &TelemetryConfig::csv, kReloads)}};
+  ConfigSection section{"metrics", {flag("csv", &TelemetryConfig::csv, kReloads)}};
   for (std::size_t i = 0; i < kMetricCatalog.size(); ++i) {
     const auto get = [i](const slack::SettingOwners& in) {
       return !in.of<TelemetryConfig>().disabled[i];
@@ -34,10 +33,10 @@ slack::ConfigSection metrics_section() {
 }
 
 // Server::reconfigure() passes the settings that reload on to the parts that use them.
-slack::ConfigSection make_file_section() {
+ConfigSection make_file_section() {
   using namespace slack::setting;
   constexpr std::uint64_t kGib = 1 << 30;
-  slack::ConfigSection file{
+  ConfigSection file{
       "",
       {text("name"), text("letter"), text("data_dir"), text("identity_file"),
        number("reply_hold_ms", &ReplicaConfig::reply_hold_max, 0, 2000, kReloads),
@@ -70,17 +69,17 @@ slack::ConfigSection make_file_section() {
       {"network",
        {text("proxy", {}, kCopied), text("proxy_user", {}, kCopied),
         secret("proxy_password", {}, kCopied), list("no_proxy", {}, kCopied), text("ca_file")}}};
-  for (const slack::ConfigSection* section : slack::app_hooks().config_sections)
+  for (const ConfigSection* section : slack::app_hooks().config_sections)
     file.parts.push_back(*section);
   return file;
 }
 
-void add_keys_in_file(const slack::ConfigSection& section, const std::string& prefix,
+void add_keys_in_file(const ConfigSection& section, const std::string& prefix,
                       std::vector<KeyInFile>& keys) {
-  for (const slack::Setting& row : section.settings) {
+  for (const Setting& row : section.settings) {
     for (const std::string& key : row.keys_in_file()) keys.push_back({prefix + key, section, row});
   }
-  for (const slack::ConfigSection& part : section.parts) {
+  for (const ConfigSection& part : section.parts) {
     if (part.items_max > 0) {
       keys.push_back({prefix + part.name, part, part.settings.front()});
     } else {
@@ -129,8 +128,8 @@ bool adopt_key(const KeyInFile& key, Config& running, Config& loaded) {
 
 }  // namespace
 
-const slack::ConfigSection& file_section() {
-  static const slack::ConfigSection kFile = make_file_section();
+const ConfigSection& file_section() {
+  static const ConfigSection kFile = make_file_section();
   return kFile;
 }
 

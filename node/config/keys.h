@@ -4,20 +4,20 @@
 #include <string>
 #include <vector>
 
+#include "node/admin/settings/rows.h"
 #include "node/config/config.h"
-#include "slack/runtime/feature/settings_table.h"
 
 namespace node {
 
 // The top level of the file. Its parts are all other sections.
-[[nodiscard]] const slack::ConfigSection& file_section();
+[[nodiscard]] const ConfigSection& file_section();
 // The structs whose fields their rows can name, except those of s3.
 [[nodiscard]] slack::SettingOwners owners_in(Config& config);
 
 struct KeyInFile {
   std::string path;  // Such as "slack.bot_token_env". A list of objects is one key.
-  const slack::ConfigSection& section;
-  const slack::Setting& row;
+  const ConfigSection& section;
+  const Setting& row;
 };
 
 // Every key that load_config() accepts.

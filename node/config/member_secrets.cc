@@ -42,7 +42,7 @@ std::string from_white_space(std::string_view text) {
 // These are the running values, because a token must not get ahead of slack.api_url.
 void copy_slack_settings(Config& config, bool cluster_has_slack, nlohmann::json& rest) {
   nlohmann::json& copy = rest["slack"] = nlohmann::json::object();
-  for (const slack::Setting& row : slack_section().settings) {
+  for (const Setting& row : slack_section().settings) {
     if (!row.has(slack::setting::kCopied) || row.is_secret() || !row.field.get) continue;
     if (auto value = row.field.get(owners_in(config)); value != row.field.fallback)
       copy[row.name] = std::move(value);
@@ -65,8 +65,8 @@ nlohmann::json copy_sections(const ConfigSource& source, const slack::AppSetting
     insert_form(copy, find_setting_section(name).value(), form, nullptr);
   for (const auto& [name, form] : provider_forms(app))
     copy["paging"][name] = provider_in_file(find_provider_section(name).value(), form);
-  for (const slack::ConfigSection& section : file_section().parts) {
-    for (const slack::Setting& row : section.settings) {
+  for (const ConfigSection& section : file_section().parts) {
+    for (const Setting& row : section.settings) {
       if (!row.has(slack::setting::kCopied) || row.has(slack::setting::kShared)) continue;
       const auto secret = source.secrets.find(section.name + '.' + row.name);
       if (secret != source.secrets.end()) copy[section.name][row.name + "_file"] = secret->second;
@@ -128,7 +128,7 @@ MemberSecrets parse_member_secrets(const std::string& text) {
   const auto rest = slack::parse_json(from_white_space(last));
   if (!rest || !rest->is_object()) return secrets;
   secrets.client_secret = slack::string_at(*rest, "client_secret");
-  for (const slack::Setting& row : slack_section().settings) {
+  for (const Setting& row : slack_section().settings) {
     const nlohmann::json* value = slack::member(slack::child(*rest, "slack"), row.name);
     if (value != nullptr && row.has(slack::setting::kCopied) && !row.is_secret())
       secrets.slack_settings[row.name] = *value;

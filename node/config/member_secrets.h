@@ -1,8 +1,8 @@
 // What a peer passes on to a joining peer: the settings that are only in its file.
 //
 // The text has four lines: the signing secret, the bot token, the app-level token, and a JSON
-// object with the rest. Any of the first three may be empty.
-// The fourth is written as spaces (0) and tabs (1), eight per byte.
+// object with the rest. Any of the first three may be empty. The fourth is written as spaces (0)
+// and tabs (1), eight per byte.
 //
 // A joiner does not tell the sponsor its version, so this format can only gain keys.
 #pragma once
@@ -22,7 +22,7 @@ struct MemberSecrets {
   std::string app_token;
   std::string client_secret;
   nlohmann::json slack_settings = nlohmann::json::object();  // Keys of the `slack` section.
-  // The other top-level keys. A key that ends with "_file" has the secret in place of a file's name.
+  // The other top-level keys. A key that ends with "_file" has a secret in place of a file's name.
   nlohmann::json sections = nlohmann::json::object();
   // What the sender calls the files of those sections' secrets, by file_name_key().
   nlohmann::json file_names{};

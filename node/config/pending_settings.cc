@@ -22,7 +22,7 @@ nlohmann::json read_pending_file(const std::string& path) {
 
 SettingForms read_pending_settings(const std::string& data_dir) {
   SettingForms pending;
-  for (const slack::ConfigSection& section : setting_sections()) {
+  for (const ConfigSection& section : setting_sections()) {
     nlohmann::json changes = read_pending_file(pending_file(data_dir, section.name));
     if (!changes.empty()) pending[section.name] = std::move(changes);
   }

@@ -52,7 +52,7 @@ class FileConfigServices final : public slack::ConfigServices {
 
 }  // namespace
 
-void read_rows(const slack::ConfigSection& section, slack::ValueReader& value, ConfigFiles& files,
+void read_rows(const ConfigSection& section, slack::ValueReader& value, ConfigFiles& files,
                const slack::SettingOwners& owners) {
   FileConfigServices services(files);
   slack::read_section(section, value, services, owners);

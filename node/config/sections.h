@@ -5,15 +5,15 @@
 #include <string>
 #include <string_view>
 
+#include "node/admin/settings/rows.h"
 #include "node/config/config.h"
 #include "node/config/files.h"
 #include "slack/base/json/value_reader.h"
-#include "slack/runtime/feature/settings_table.h"
 
 namespace node {
 
 // Calls slack::read_section() for a section of a file.
-void read_rows(const slack::ConfigSection& section, slack::ValueReader& value, ConfigFiles& files,
+void read_rows(const ConfigSection& section, slack::ValueReader& value, ConfigFiles& files,
                const slack::SettingOwners& owners);
 
 // Reads a required "host:port".

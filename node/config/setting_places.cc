@@ -9,13 +9,13 @@ namespace {
 
 using FilePlace = nlohmann::json::json_pointer;
 
-bool is_webhook(const slack::ConfigSection& section) { return section.items_max > 0; }
+bool is_webhook(const ConfigSection& section) { return section.items_max > 0; }
 
-std::string webhook_name_of(const slack::ConfigSection& section) {
+std::string webhook_name_of(const ConfigSection& section) {
   return section.name.substr(kWebhookSectionPrefix.size());
 }
 
-std::string place_of_section(const nlohmann::json& file, const slack::ConfigSection& section) {
+std::string place_of_section(const nlohmann::json& file, const ConfigSection& section) {
   if (!is_webhook(section)) return (section.is_provider ? "/paging/" : "/") + section.name;
   const nlohmann::json& list = slack::child(file, "webhooks");
   std::size_t index = 0;
@@ -25,7 +25,7 @@ std::string place_of_section(const nlohmann::json& file, const slack::ConfigSect
 }
 
 // Returns the key in SecretValues.
-std::string secret_path_of(const slack::ConfigSection& section, std::string place) {
+std::string secret_path_of(const ConfigSection& section, std::string place) {
   place.erase(0, 1);
   if (is_webhook(section)) {
     place[place.find('/')] = '[';
@@ -48,21 +48,21 @@ void erase_place(nlohmann::json& file, const FilePlace& place) {
 
 }  // namespace
 
-std::string place_of_setting(const nlohmann::json& file, const slack::ConfigSection& section,
-                             const slack::Setting& key) {
+std::string place_of_setting(const nlohmann::json& file, const ConfigSection& section,
+                             const Setting& key) {
   return key.place.empty() ? place_of_section(file, section) + '/' + key.name : key.place;
 }
 
 SettingForms extract_forms(const nlohmann::json& file, const SecretValues& secrets) {
-  std::vector<slack::ConfigSection> sections = setting_sections();
+  std::vector<ConfigSection> sections = setting_sections();
   for (const nlohmann::json& webhook : slack::child(file, "webhooks")) {
     const std::string name = std::string(kWebhookSectionPrefix) + slack::string_at(webhook, "name");
     sections.push_back(find_setting_section(name).value());
   }
   SettingForms forms;
-  for (const slack::ConfigSection& section : sections) {
+  for (const ConfigSection& section : sections) {
     if (section.is_provider) continue;
-    for (const slack::Setting& key : section.settings) {
+    for (const Setting& key : section.settings) {
       const std::string place = place_of_setting(file, section, key);
       if (const auto secret = secrets.find(secret_path_of(section, place));
           secret != secrets.end()) {
@@ -76,11 +76,11 @@ SettingForms extract_forms(const nlohmann::json& file, const SecretValues& secre
   return forms;
 }
 
-void insert_form(nlohmann::json& file, const slack::ConfigSection& section,
-                 const nlohmann::json& form, SecretValues* secrets) {
+void insert_form(nlohmann::json& file, const ConfigSection& section, const nlohmann::json& form,
+                 SecretValues* secrets) {
   if (is_webhook(section))
     file[FilePlace(place_of_section(file, section))]["name"] = webhook_name_of(section);
-  for (const slack::Setting& key : section.settings) {
+  for (const Setting& key : section.settings) {
     if (!form.contains(key.name)) continue;
     const std::string place = place_of_setting(file, section, key);
     if (!key.is_secret() || secrets == nullptr) {
@@ -94,16 +94,15 @@ void insert_form(nlohmann::json& file, const slack::ConfigSection& section,
   }
 }
 
-void erase_setting(nlohmann::json& file, const slack::ConfigSection& section,
-                   const slack::Setting& key) {
+void erase_setting(nlohmann::json& file, const ConfigSection& section, const Setting& key) {
   const std::string place = place_of_setting(file, section, key);
   for (const char* suffix : {"", "_file", "_env"}) erase_place(file, FilePlace(place + suffix));
 }
 
-void erase_section(nlohmann::json& file, const slack::ConfigSection& section) {
+void erase_section(nlohmann::json& file, const ConfigSection& section) {
   if (is_webhook(section) || section.is_provider)
     return erase_place(file, FilePlace(place_of_section(file, section)));
-  for (const slack::Setting& key : section.settings) erase_setting(file, section, key);
+  for (const Setting& key : section.settings) erase_setting(file, section, key);
 }
 
 }  // namespace node

@@ -12,21 +12,19 @@ namespace node {
 using SecretValues = std::map<std::string, std::string, std::less<>>;
 
 // Returns a JSON pointer, without the "_file" of a secret. A webhook that `file` lacks comes last.
-[[nodiscard]] std::string place_of_setting(const nlohmann::json& file,
-                                           const slack::ConfigSection& section,
-                                           const slack::Setting& key);
+[[nodiscard]] std::string place_of_setting(const nlohmann::json& file, const ConfigSection& section,
+                                           const Setting& key);
 
 // Returns the forms in a valid file, without the providers.
 [[nodiscard]] SettingForms extract_forms(const nlohmann::json& file, const SecretValues& secrets);
 
 // Adds the known keys of `form` to a valid file. Its secrets go to `secrets`. If that is null, each
 // takes the place of its file's name, as for a joining peer.
-void insert_form(nlohmann::json& file, const slack::ConfigSection& section,
-                 const nlohmann::json& form, SecretValues* secrets);
+void insert_form(nlohmann::json& file, const ConfigSection& section, const nlohmann::json& form,
+                 SecretValues* secrets);
 
 // Removes the section's keys from a valid file, and the objects and lists that this empties.
-void erase_section(nlohmann::json& file, const slack::ConfigSection& section);
-void erase_setting(nlohmann::json& file, const slack::ConfigSection& section,
-                   const slack::Setting& key);
+void erase_section(nlohmann::json& file, const ConfigSection& section);
+void erase_setting(nlohmann::json& file, const ConfigSection& section, const Setting& key);
 
 }  // namespace node

@@ -26,8 +26,8 @@ nlohmann::json typed_list(std::string text) {
 }
 
 // A command line and a browser's form give every value as text.
-nlohmann::json typed_setting(const slack::Setting& key, const nlohmann::json& value) {
-  using Type = slack::Setting::Type;
+nlohmann::json typed_setting(const Setting& key, const nlohmann::json& value) {
+  using Type = Setting::Type;
   if (!value.is_string()) return value;
   const std::string text(slack::without_padding(value.get_ref<const std::string&>()));
   const std::string lower = slack::to_lower(text);
@@ -44,13 +44,13 @@ std::string host_of_url(const std::string& url) {
   return slack::to_lower(url.substr(start, url.find_first_of(ends, start) - start));
 }
 
-bool names_server(const slack::ConfigSection& section, std::string_view key) {
-  const slack::Setting* row = section.find(key);
+bool names_server(const ConfigSection& section, std::string_view key) {
+  const Setting* row = section.find(key);
   return row != nullptr && row->has(slack::setting::kServer);
 }
 
 // Returns the host of each setting that has one, which for a provider's `url` can be a default.
-std::map<std::string, std::string> hosts_in_form(const slack::ConfigSection& section,
+std::map<std::string, std::string> hosts_in_form(const ConfigSection& section,
                                                  const nlohmann::json& form) {
   std::map<std::string, std::string> hosts;
   for (const auto& item : form.items()) {
@@ -74,7 +74,7 @@ bool may_be_sent_to(std::string_view url_key, std::string_view secret_key) {
 constexpr const char* kHiddenUrlPath = "/(hidden)";
 
 // A query is often the credential.
-std::string shown_url(const slack::Setting& row, std::string url) {
+std::string shown_url(const Setting& row, std::string url) {
   url.resize(std::min(url.size(), url.find('?')));
   const std::size_t path = url.find('/', url.find("//") + 2);
   return row.has(slack::setting::kSecretPath) && path < url.size() - 1
@@ -83,7 +83,7 @@ std::string shown_url(const slack::Setting& row, std::string url) {
 }
 
 // Spells equal settings alike. A file that `muster join` has written spells out some defaults.
-nlohmann::json comparable_form(const slack::ConfigSection& section, nlohmann::json form) {
+nlohmann::json comparable_form(const ConfigSection& section, nlohmann::json form) {
   if (section.is_provider) {
     if (const auto settings = read_provider_form(section, form))
       form = provider_form(section, *settings);
@@ -92,7 +92,7 @@ nlohmann::json comparable_form(const slack::ConfigSection& section, nlohmann::js
     const std::string endpoint = slack::string_at(form, "endpoint");
     form.emplace("path_style", !endpoint.empty() && !is_aws_host(host_of_url(endpoint)));
   }
-  for (const slack::Setting& key : section.settings) {
+  for (const Setting& key : section.settings) {
     if (!section.mixes) form.emplace(key.name, key.field.fallback);
     if (!form.contains(key.name)) continue;
     nlohmann::json& value = form[key.name];
@@ -121,7 +121,7 @@ crdt::Result<void> settle_senders(const nlohmann::json& before, nlohmann::json& 
 
 }  // namespace
 
-crdt::Result<void> check_form(const slack::ConfigSection& section, const nlohmann::json& form) {
+crdt::Result<void> check_form(const ConfigSection& section, const nlohmann::json& form) {
   if (section.is_provider) return slack::error_of(read_provider_form(section, form));
   if (section.name != kRetentionSection) return {};
   const std::int64_t days = slack::number_at(form, "days").value_or(0);
@@ -130,14 +130,13 @@ crdt::Result<void> check_form(const slack::ConfigSection& section, const nlohman
                      " to " + std::to_string(kRetentionDaysMax));
 }
 
-crdt::Result<nlohmann::json> changed_form(const slack::ConfigSection& section,
-                                          const nlohmann::json& form,
+crdt::Result<nlohmann::json> changed_form(const ConfigSection& section, const nlohmann::json& form,
                                           const nlohmann::json& changes) {
   if (!changes.is_object()) return crdt::Error("expected an object with the settings to change");
   nlohmann::json changed = form.is_object() ? form : nlohmann::json::object();
   for (const auto& item : changes.items()) {
     const std::string& name = item.key();
-    const slack::Setting* key = section.find(name);
+    const Setting* key = section.find(name);
     if (key == nullptr)
       return crdt::Error(crdt::concat(section.name, " has no setting ", slack::quote_typed(name),
                                       " that the cluster stores; it has ", key_names_of(section)));
@@ -167,14 +166,14 @@ crdt::Result<nlohmann::json> changed_form(const slack::ConfigSection& section,
   return {boost::system::in_place_value, std::move(changed)};
 }
 
-nlohmann::json with_implied_keys(const slack::ConfigSection& section, nlohmann::json in_file) {
-  for (const char* key : {"signing_secret", "app_token", "bot_token"}) {
+nlohmann::json with_implied_keys(const ConfigSection& section, nlohmann::json in_file) {
+  for (const char* key : kSlackCredentials) {
     if (section.name == kSlackSection && in_file.contains(key)) in_file.emplace("enabled", true);
   }
   return in_file;
 }
 
-std::vector<std::string> overridden_keys(const slack::ConfigSection& section,
+std::vector<std::string> overridden_keys(const ConfigSection& section,
                                          const nlohmann::json& in_file,
                                          const nlohmann::json& in_cluster) {
   if (in_file.empty() || in_cluster.empty()) return {};
@@ -192,7 +191,7 @@ std::vector<std::string> overridden_keys(const slack::ConfigSection& section,
   return keys;
 }
 
-nlohmann::json describe_form(const slack::ConfigSection& section, const nlohmann::json& form) {
+nlohmann::json describe_form(const ConfigSection& section, const nlohmann::json& form) {
   nlohmann::json out{{"settings", nlohmann::json::object()}, {"secrets", nlohmann::json::array()}};
   for (const auto& item : form.items()) {
     // What only a later release knows may be a secret too.

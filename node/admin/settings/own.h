@@ -19,8 +19,7 @@ struct OwnSettings {
   std::map<std::string, std::string> unstored{};  // Why one from `muster setup` was refused.
   bool lacks_slack_secret = false;
   // Fails unless this peer could use the form, if its file did not have that section.
-  std::function<crdt::Result<void>(const slack::ConfigSection&, const nlohmann::json& form)>
-      check{};
+  std::function<crdt::Result<void>(const ConfigSection&, const nlohmann::json& form)> check{};
 };
 
 [[nodiscard]] SettingForms forms_in_file(const ReplicaConfig& config);

@@ -26,15 +26,15 @@ class FormServices final : public slack::ConfigServices {
 
 }  // namespace
 
-nlohmann::json provider_form(const slack::ConfigSection& section,
+nlohmann::json provider_form(const ConfigSection& section,
                              slack::oncall::ProviderSettings settings) {
   nlohmann::json form = nlohmann::json::object();
   if (settings.url.empty()) return form;
   if (settings.url.starts_with("http://")) form["allow_http"] = true;
-  for (const slack::Setting& row : section.settings) {
+  for (const Setting& row : section.settings) {
     if (!row.field.get) continue;
     const nlohmann::json value = row.field.get({nullptr, {&settings}});
-    if (row.type == slack::Setting::Type::kRoutingKeys) {
+    if (row.type == Setting::Type::kRoutingKeys) {
       for (const auto& item : value.items())
         form[crdt::concat(row.name, ".", item.key())] = item.value();
     } else if (value != "") {
@@ -47,19 +47,19 @@ nlohmann::json provider_form(const slack::ConfigSection& section,
 SettingForms provider_forms(const slack::AppSettings& app) {
   SettingForms forms;
   const auto& providers = app.of<slack::oncall::PagingSettings>().providers;
-  for (const slack::ConfigSection* section : slack::oncall::provider_sections()) {
+  for (const ConfigSection* section : slack::oncall::provider_sections()) {
     nlohmann::json form = provider_form(*section, find_settings(providers, section->name));
     if (!form.empty()) forms.emplace(section->name, std::move(form));
   }
   return forms;
 }
 
-nlohmann::json provider_in_file(const slack::ConfigSection& section, const nlohmann::json& form) {
+nlohmann::json provider_in_file(const ConfigSection& section, const nlohmann::json& form) {
   nlohmann::json nested = nlohmann::json::object();
   for (const auto& item : form.items()) {
-    const slack::Setting* row = section.find(item.key());
+    const Setting* row = section.find(item.key());
     if (row == nullptr) continue;
-    if (row->type == slack::Setting::Type::kRoutingKeys) {
+    if (row->type == Setting::Type::kRoutingKeys) {
       nested[row->name].push_back(
           {{"name", item.key().substr(row->name.size() + 1)}, {"routing_key_file", item.value()}});
     } else {
@@ -69,8 +69,8 @@ nlohmann::json provider_in_file(const slack::ConfigSection& section, const nlohm
   return nested;
 }
 
-crdt::Result<slack::oncall::ProviderSettings> read_provider_form(
-    const slack::ConfigSection& section, const nlohmann::json& form) {
+crdt::Result<slack::oncall::ProviderSettings> read_provider_form(const ConfigSection& section,
+                                                                 const nlohmann::json& form) {
   const nlohmann::json nested = provider_in_file(section, form);
   std::optional<crdt::Error> error;
   slack::ValueReader reader(nested, error, "");

@@ -8,10 +8,10 @@
 
 namespace node {
 
-const slack::ConfigSection& slack_section() {
+const ConfigSection& slack_section() {
   using namespace slack::setting;
   using slack::AppSettings;
-  static const slack::ConfigSection kSection{
+  static const ConfigSection kSection{
       .name = kSlackSection,
       .settings = {flag("enabled", &AppSettings::has_slack, kSharedAlone | kByHand), text("listen"),
                    secret("signing_secret", &ReplicaConfig::signing_secret, kSharedAlone | kByHand),
@@ -28,10 +28,10 @@ const slack::ConfigSection& slack_section() {
   return kSection;
 }
 
-const slack::ConfigSection& s3_section() {
+const ConfigSection& s3_section() {
   using namespace slack::setting;
   constexpr std::uint64_t kBackupSecondsMax = 2'592'000;  // 30 days.
-  static const slack::ConfigSection kSection{
+  static const ConfigSection kSection{
       kS3Section,
       {text("endpoint", {}, kShared | kServer),
        text("region", &S3Config::region, kShared),
@@ -57,7 +57,7 @@ const slack::ConfigSection& s3_section() {
   return kSection;
 }
 
-slack::Setting retention_setting() {
+Setting retention_setting() {
   const auto get = [](const slack::SettingOwners& in) {
     return in.of<RetentionConfig>().keep / std::chrono::days(1);
   };
@@ -68,7 +68,7 @@ slack::Setting retention_setting() {
                                 kRetentionDaysMax, slack::setting::kShared);
 }
 
-slack::Setting console_url_setting() {
+Setting console_url_setting() {
   return slack::setting::text("public_url", &slack::AppSettings::console_url,
                               slack::setting::kSharedAlone);
 }

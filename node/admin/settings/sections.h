@@ -17,7 +17,6 @@
 #include "crdt/base/result.h"
 #include "node/admin/settings/rows.h"
 #include "slack/runtime/feature/documents.h"
-#include "slack/runtime/feature/settings_table.h"
 
 namespace node {
 
@@ -31,16 +30,16 @@ inline constexpr std::string_view kWebhookSectionPrefix = "webhooks.";
 using SettingForms = std::map<std::string, nlohmann::json, std::less<>>;  // By section.
 
 // These have only their shared rows. The list lacks the webhooks, of which each is a section.
-[[nodiscard]] const std::vector<slack::ConfigSection>& setting_sections();
+[[nodiscard]] const std::vector<ConfigSection>& setting_sections();
 
 // Both also take the name of a provider that shares a section, such as "sms".
-[[nodiscard]] crdt::Result<slack::ConfigSection> find_setting_section(std::string_view name);
-[[nodiscard]] crdt::Result<slack::ConfigSection> find_provider_section(std::string_view name);
+[[nodiscard]] crdt::Result<ConfigSection> find_setting_section(std::string_view name);
+[[nodiscard]] crdt::Result<ConfigSection> find_provider_section(std::string_view name);
 
 // The key of the document that stores the section.
-[[nodiscard]] std::string document_of(const slack::ConfigSection& section);
+[[nodiscard]] std::string document_of(const ConfigSection& section);
 // Lists the keys of its form, for a message.
-[[nodiscard]] std::string key_names_of(const slack::ConfigSection& section);
+[[nodiscard]] std::string key_names_of(const ConfigSection& section);
 
 // Returns null if there is none.
 [[nodiscard]] const nlohmann::json& form_in(const SettingForms& forms, std::string_view section);

@@ -12,31 +12,30 @@
 namespace node {
 namespace {
 
-std::string part_path(const slack::ConfigSection& section, std::string_view name) {
-  const slack::Setting* key = section.find(name);
+std::string part_path(const ConfigSection& section, std::string_view name) {
+  const Setting* key = section.find(name);
   return key != nullptr && key->has(slack::setting::kSharedAlone)
              ? crdt::concat(section.name, ":", name)
              : section.name;
 }
 
 // Returns every part by its path, the section's own first. A part without settings is null.
-SettingForms parts_of_form(const slack::ConfigSection& section, const nlohmann::json& form) {
+SettingForms parts_of_form(const ConfigSection& section, const nlohmann::json& form) {
   SettingForms parts;
   parts[section.name] = nlohmann::json::object();
-  for (const slack::Setting& key : section.settings)
-    parts.try_emplace(part_path(section, key.name));
+  for (const Setting& key : section.settings) parts.try_emplace(part_path(section, key.name));
   for (const auto& item : form.items())
     parts[part_path(section, item.key())][item.key()] = item.value();
   return parts;
 }
 
-std::string sealing_purpose(const slack::ConfigSection& section, std::string_view path) {
+std::string sealing_purpose(const ConfigSection& section, std::string_view path) {
   return crdt::concat(document_of(section), "/", path);
 }
 
 bool is_removal(const crdt::Leaf* leaf) { return leaf->value.empty(); }
 
-StoredSection read_stored_part(const crdt::Document& document, const slack::ConfigSection& section,
+StoredSection read_stored_part(const crdt::Document& document, const ConfigSection& section,
                                const std::string& path, const slack::Vault& vault) {
   const std::vector<const crdt::Leaf*> values = slack::sealed_values(document, path);
   if (std::ranges::all_of(values, is_removal)) return {};
@@ -64,7 +63,7 @@ StoredSection read_stored_part(const crdt::Document& document, const slack::Conf
 
 void add_stored_sections(const crdt::Document& document, const slack::Vault& vault,
                          SharedSettings& all) {
-  for (const slack::ConfigSection& section : stored_sections(document)) {
+  for (const ConfigSection& section : stored_sections(document)) {
     StoredSection stored = read_stored_section(document, section, vault);
     if (!stored.problem.empty()) all.problems[section.name] = stored.problem;
     if (!stored.is_readable) all.unreadable.insert(section.name);
@@ -79,21 +78,21 @@ void add_stored_sections(const crdt::Document& document, const slack::Vault& vau
 
 }  // namespace
 
-std::vector<slack::ConfigSection> stored_sections(const crdt::Document& document) {
+std::vector<ConfigSection> stored_sections(const crdt::Document& document) {
   std::set<std::string> paths;
   for (const crdt::Leaf& leaf : document.leaves()) paths.insert(leaf.path);
-  std::vector<slack::ConfigSection> sections;
+  std::vector<ConfigSection> sections;
   for (const std::string& path : paths) {
     if (auto section = find_setting_section(path)) sections.push_back(*std::move(section));
   }
   return sections;
 }
 
-StoredSection read_stored_section(const crdt::Document& document,
-                                  const slack::ConfigSection& section, const slack::Vault& vault) {
+StoredSection read_stored_section(const crdt::Document& document, const ConfigSection& section,
+                                  const slack::Vault& vault) {
   StoredSection whole = read_stored_part(document, section, section.name, vault);
   const crdt::Leaf* latest = document.winner(section.name);
-  for (const slack::Setting& key : section.settings) {
+  for (const Setting& key : section.settings) {
     if (!key.has(slack::setting::kSharedAlone)) continue;
     const std::string path = part_path(section, key.name);
     const StoredSection part = read_stored_part(document, section, path, vault);
@@ -108,7 +107,7 @@ StoredSection read_stored_section(const crdt::Document& document,
   return whole;
 }
 
-crdt::Result<void> write_stored_section(crdt::Edit& edit, const slack::ConfigSection& section,
+crdt::Result<void> write_stored_section(crdt::Edit& edit, const ConfigSection& section,
                                         const nlohmann::json& form, const nlohmann::json& given,
                                         const slack::Vault& vault) {
   const SettingForms given_parts = parts_of_form(section, given);
@@ -126,7 +125,7 @@ crdt::Result<void> write_stored_section(crdt::Edit& edit, const slack::ConfigSec
   return {};
 }
 
-void remove_stored_section(crdt::Edit& edit, const slack::ConfigSection& section) {
+void remove_stored_section(crdt::Edit& edit, const ConfigSection& section) {
   const SettingForms parts = parts_of_form(section, nullptr);
   const bool is_absent = std::ranges::all_of(parts, [&](const auto& part) {
     return std::ranges::all_of(slack::sealed_values(edit.document(), part.first), is_removal);
@@ -137,7 +136,7 @@ void remove_stored_section(crdt::Edit& edit, const slack::ConfigSection& section
 
 slack::oncall::SharedProviders SharedSettings::providers() const {
   slack::oncall::SharedProviders shared;
-  for (const slack::ConfigSection* section : slack::oncall::provider_sections()) {
+  for (const ConfigSection* section : slack::oncall::provider_sections()) {
     const std::string& name = section->name;
     if (forms.contains(name))
       shared.providers[name] = read_provider_form(*section, forms.at(name)).value();

@@ -29,20 +29,20 @@ struct StoredSection {
 };
 
 // Includes removed sections, but none that only a later release knows.
-[[nodiscard]] std::vector<slack::ConfigSection> stored_sections(const crdt::Document& document);
+[[nodiscard]] std::vector<ConfigSection> stored_sections(const crdt::Document& document);
 
 [[nodiscard]] StoredSection read_stored_section(const crdt::Document& document,
-                                                const slack::ConfigSection& section,
+                                                const ConfigSection& section,
                                                 const slack::Vault& vault);
 
 // Writes the parts that differ from `form`, are in conflict, or have a key of `given`.
 [[nodiscard]] crdt::Result<void> write_stored_section(crdt::Edit& edit,
-                                                      const slack::ConfigSection& section,
+                                                      const ConfigSection& section,
                                                       const nlohmann::json& form,
                                                       const nlohmann::json& given,
                                                       const slack::Vault& vault);
 // Writes nothing if there is nothing to remove.
-void remove_stored_section(crdt::Edit& edit, const slack::ConfigSection& section);
+void remove_stored_section(crdt::Edit& edit, const ConfigSection& section);
 
 // A replica has its own in ReplicaConfig::app.
 struct SharedSettings {

@@ -73,8 +73,7 @@ bool is_shipped_value(const SettingPath& path, const nlohmann::json& value) {
 
 bool has_slack_credential(FlatSettings flat) {
   const std::size_t before = flat.size();
-  for (const char* key : {"signing_secret", "app_token", "bot_token"})
-    erase_setting(flat, {"slack", key});
+  for (const char* key : kSlackCredentials) erase_setting(flat, {"slack", key});
   return flat.size() < before;
 }
 

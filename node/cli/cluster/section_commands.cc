@@ -45,8 +45,7 @@ std::string section_settings_text(const nlohmann::json& described) {
 
 }  // namespace
 
-crdt::Result<void> read_section_words(const slack::ConfigSection& section,
-                                      SectionOptions& options) {
+crdt::Result<void> read_section_words(const ConfigSection& section, SectionOptions& options) {
   for (const std::string& word : options.words) {
     const std::size_t equals = word.find('=');
     if (equals == word.npos)

@@ -22,7 +22,7 @@ struct SectionOptions {
 };
 
 // Fills in `changes`. It reads secrets, so call it before the client drops privileges.
-[[nodiscard]] crdt::Result<void> read_section_words(const slack::ConfigSection& section,
+[[nodiscard]] crdt::Result<void> read_section_words(const ConfigSection& section,
                                                     SectionOptions& options);
 
 // Sends `changes`, or with `removes` a removal, and returns the response. If the peer wants the

@@ -18,10 +18,9 @@ namespace node::cli {
 namespace {
 
 // Both are null if the cluster cannot store the setting at `place`.
-std::pair<const slack::ConfigSection*, const slack::Setting*> shared_key_at(
-    const std::string& place) {
-  for (const slack::ConfigSection& section : setting_sections()) {
-    for (const slack::Setting& key : section.settings) {
+std::pair<const ConfigSection*, const Setting*> shared_key_at(const std::string& place) {
+  for (const ConfigSection& section : setting_sections()) {
+    for (const Setting& key : section.settings) {
       if (place_of_setting({}, section, key) == place) return {&section, &key};
     }
   }
@@ -65,7 +64,7 @@ crdt::Result<SetupDir> SetupDir::open(const std::string& dir) {
   return opened;
 }
 
-bool SetupDir::file_has(const slack::ConfigSection& section, const slack::Setting& key) const {
+bool SetupDir::file_has(const ConfigSection& section, const Setting& key) const {
   nlohmann::json without = saved_config_;
   erase_setting(without, section, key);
   return without != nlohmann::json(saved_config_);
@@ -74,11 +73,11 @@ bool SetupDir::file_has(const slack::ConfigSection& section, const slack::Settin
 bool SetupDir::shares(const std::string& place) const {
   const auto found = shared_key_at(place);
   if (found.first == nullptr || !config_.at("peers").contains("cluster_secret_file")) return false;
-  const slack::ConfigSection& section = *found.first;
+  const ConfigSection& section = *found.first;
   if (section.mixes && shared_.contains(section.name)) return !file_has(section, *found.second);
   if (section.name == kSlackSection && has_secret_files_) return false;
   return std::ranges::none_of(section.settings,
-                              [&](const slack::Setting& key) { return file_has(section, key); });
+                              [&](const Setting& key) { return file_has(section, key); });
 }
 
 nlohmann::json SetupDir::value_at(const std::string& place) const {

@@ -53,7 +53,7 @@ class SetupDir {
  private:
   SetupDir() = default;
 
-  [[nodiscard]] bool file_has(const slack::ConfigSection& section, const slack::Setting& key) const;
+  [[nodiscard]] bool file_has(const ConfigSection& section, const Setting& key) const;
   [[nodiscard]] nlohmann::json value_at(const std::string& place) const;
   [[nodiscard]] crdt::Result<void> check_shared() const;
   [[nodiscard]] crdt::Result<void> save_shared();
