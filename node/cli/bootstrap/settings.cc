@@ -43,7 +43,7 @@ std::string without_secret_form(const std::string& key) {
   return key.ends_with("_file") || key.ends_with("_env") ? key.substr(0, key.rfind('_')) : key;
 }
 
-void erase_setting(FlatSettings& flat, const SettingPath& path) {
+void erase_flat_setting(FlatSettings& flat, const SettingPath& path) {
   std::erase_if(flat, [&](const auto& entry) {
     const SettingPath& other = entry.first;
     if (other.first != path.first) return false;
@@ -55,7 +55,7 @@ void erase_setting(FlatSettings& flat, const SettingPath& path) {
 // Erases what `layer` replaces or removes.
 void erase_overridden(FlatSettings& flat, const FlatSettings& layer) {
   for (const auto& [path, value] : layer) {
-    erase_setting(flat, path);
+    erase_flat_setting(flat, path);
     if (path != SettingPath("slack", "enabled") || value != false) continue;
     std::erase_if(flat, [](const auto& entry) {
       return entry.first.first == "slack" && entry.first.second != "listen";
@@ -73,7 +73,7 @@ bool is_shipped_value(const SettingPath& path, const nlohmann::json& value) {
 
 bool has_slack_credential(FlatSettings flat) {
   const std::size_t before = flat.size();
-  for (const char* key : kSlackCredentials) erase_setting(flat, {"slack", key});
+  for (const char* key : kSlackCredentials) erase_flat_setting(flat, {"slack", key});
   return flat.size() < before;
 }
 
@@ -123,7 +123,7 @@ std::vector<std::string> dropped_settings(const nlohmann::json& before,
                                           const nlohmann::json& after) {
   FlatSettings dropped = flat_settings(before);
   dropped.erase({"slack", "enabled"});  // Its absence turns nothing off.
-  for (const auto& entry : flat_settings(after)) erase_setting(dropped, entry.first);
+  for (const auto& entry : flat_settings(after)) erase_flat_setting(dropped, entry.first);
   std::vector<std::string> names;
   names.reserve(dropped.size());
   for (const auto& entry : dropped) names.push_back(dotted_setting(entry.first));
