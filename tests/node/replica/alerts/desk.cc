@@ -3,6 +3,7 @@
 #include "node/state/records.h"
 #include "slack/base/text/calendar.h"
 #include "slack/domain/incident/render/moments.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/timeline_key.h"
 
 namespace tests::alerts {
@@ -74,7 +75,8 @@ std::vector<SeenIncident> Desk::incidents(std::size_t peer) {
   repository.use(store.begin());
   EXPECT_TRUE(repository.open());
   std::multimap<crdt::WallTime, SeenIncident> found;
-  for (const std::string& key : repository.document_keys(model::kChannelKeyPrefix, {}, SIZE_MAX)) {
+  for (const std::string& key :
+       repository.document_keys(slack::documents::kIncident.prefix, {}, SIZE_MAX)) {
     const model::ChannelId id = model::ChannelId::from_key(key).value();
     const crdt::Document document = repository.copy_of(key).value();
     const model::Incident incident = read_incident(document, id);
