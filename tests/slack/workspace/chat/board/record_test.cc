@@ -46,14 +46,6 @@ struct Copy {
   crdt::WallTime now{};
 };
 
-TEST(BoardRecord, AStoredErrorMeansThatTheBoardShowsNoKnownState) {
-  const Shown shown{kVersion, 9, false, "1.000001"};
-  crdt::Bytes stored = encode(shown);
-  EXPECT_EQ(decode_shown(stored), shown);
-  stored.back() = 1;  // The length of the error, which release 0.1.0 stored.
-  EXPECT_EQ(decode_shown(stored + 'x'), (Shown{.ts = shown.ts}));
-}
-
 TEST(BoardRecord, LeadsFromNothingToAPinnedBoardThatShowsTheChannel) {
   Copy copy(1);
   EXPECT_EQ(copy.next().value().kind, Kind::kPost);
@@ -61,11 +53,11 @@ TEST(BoardRecord, LeadsFromNothingToAPinnedBoardThatShowsTheChannel) {
   EXPECT_EQ(copy.next(), (BoardStep{Kind::kLookUp, "abc"}));
   copy.write([](auto& edit) { end_intent(edit, "abc"), note_posted(edit, "5.1"); });
   EXPECT_EQ(copy.next(), (BoardStep{Kind::kDraw, "5.1"}));
-  copy.show({kVersion, 1, false, "5.1", ""});
+  copy.show({kVersion, 1, false, "5.1"});
   EXPECT_EQ(copy.next(), (BoardStep{Kind::kPin, "5.1"}));
   copy.write([](auto& edit) { note_pinned(edit, "5.1"); });
   EXPECT_FALSE(copy.next());
-  copy.show({kVersion - 1, 1, false, "5.1", ""});
+  copy.show({kVersion - 1, 1, false, "5.1"});
   EXPECT_EQ(copy.next(), (BoardStep{Kind::kDraw, "5.1"}));
 }
 
@@ -86,8 +78,8 @@ TEST(BoardRecord, DrawsAnewWhatTwoPeersDrewAtOnce) {
   left.write([](auto& edit) { note_pinned(edit, "4.1"); });
   Copy right(2);
   right.pull(left);
-  left.show({kVersion, 1, false, "4.1", ""});
-  right.show({kVersion - 1, 2, false, "4.1", ""});
+  left.show({kVersion, 1, false, "4.1"});
+  right.show({kVersion - 1, 2, false, "4.1"});
   EXPECT_FALSE(left.next());
   left.pull(right);
   EXPECT_EQ(left.next(), (BoardStep{Kind::kDraw, "4.1"}));
@@ -97,7 +89,7 @@ TEST(BoardRecord, RedrawsAPartitionWarningOnceThePartitionEnds) {
   Copy copy(1);
   copy.post("4.1");
   copy.write([](auto& edit) { note_pinned(edit, "4.1"); });
-  copy.show({kVersion, 1, true, "4.1", ""});
+  copy.show({kVersion, 1, true, "4.1"});
   EXPECT_FALSE(copy.next(true));
   EXPECT_EQ(copy.next(false).value().kind, Kind::kDraw);
 }
@@ -105,14 +97,16 @@ TEST(BoardRecord, RedrawsAPartitionWarningOnceThePartitionEnds) {
 TEST(BoardRecord, RetriesWhatAnOlderReleaseRecordedAsRefused) {
   Copy copy(1);
   copy.post("4.1");
-  copy.show({kVersion, 0, false, "4.1", "update_failed"});
+  crdt::Bytes stored = encode(Shown{kVersion, 0, false, "4.1"});
+  stored.back() = 13;  // The length of the error.
+  copy.write([&](crdt::Edit& edit) { edit.write("b/shown", stored + "update_failed"); });
   EXPECT_EQ(copy.next(), (BoardStep{Kind::kDraw, "4.1"}));
 }
 
 TEST(BoardRecord, GivesUpAfterAWeekUntilTheChannelChanges) {
   Copy copy(1);
   copy.post("4.1");
-  copy.show({kVersion, 0, false, "4.1", ""});
+  copy.show({kVersion, 0, false, "4.1"});
   copy.write([](auto& edit) { note_failure(edit, "pins.add", {"too_many_pins", "", kVersion}); });
   copy.now += kRetryFor;
   EXPECT_EQ(copy.next(), (BoardStep{Kind::kPin, "4.1"}));
@@ -125,7 +119,7 @@ TEST(BoardRecord, GivesUpAfterAWeekUntilTheChannelChanges) {
 TEST(BoardRecord, NeverGivesUpOverAnOutage) {
   Copy copy(1);
   copy.post("4.1");
-  copy.show({kVersion, 0, false, "4.1", ""});
+  copy.show({kVersion, 0, false, "4.1"});
   copy.write([](auto& edit) { note_failure(edit, "pins.add", {"no answer", "", kVersion}); });
   copy.now += 100 * kRetryFor;
   EXPECT_EQ(copy.next(), (BoardStep{Kind::kPin, "4.1"}));
