@@ -110,11 +110,12 @@ Names http_interface_of(const std::string& binary) {
   return names;
 }
 
-// The changelog lists these removals.
+// The changelog or the upgrade guide lists these removals.
 bool is_removed_name(const std::string& name) {
-  return std::ranges::any_of(Names{"status.damage_", "status.letter:", "status.peers[].letter:",
-                                   "muster_damage_healed_total", "muster_peer_lies"},
-                             [&](const std::string& part) { return name.find(part) != name.npos; });
+  return std::ranges::any_of(
+      Names{"status.damage_", "status.letter:", "status.peers[].letter:",
+            "muster_damage_healed_total", "muster_peer_lies", "muster_retention_waits_for_slack"},
+      [&](const std::string& part) { return name.find(part) != name.npos; });
 }
 
 // `samples` guards against a parser that finds nothing in either binary.
