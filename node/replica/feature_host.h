@@ -11,7 +11,7 @@
 #include "node/replica/core.h"
 #include "node/replica/feature_calls.h"
 #include "node/replica/log_follower.h"
-#include "slack/runtime/work/worker.h"
+#include "slack/runtime/feature/worker.h"
 #include "slack/workspace/feature/slack_feature.h"
 
 namespace node {

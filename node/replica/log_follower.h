@@ -10,7 +10,7 @@
 #include "crdt/repository/cursor_table.h"
 #include "crdt/repository/read_view.h"
 #include "slack/runtime/feature/manifest.h"
-#include "slack/runtime/work/worker.h"
+#include "slack/runtime/feature/worker.h"
 
 namespace node {
 

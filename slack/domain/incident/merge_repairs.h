@@ -6,8 +6,8 @@
 #include <optional>
 
 #include "slack/domain/incident/vocabulary/channel_key.h"
+#include "slack/runtime/feature/worker.h"
 #include "slack/runtime/work/queue.h"
-#include "slack/runtime/work/worker.h"
 
 namespace slack::incident {
 

@@ -10,7 +10,7 @@
 #include <string>
 
 #include "slack/domain/people/people_list.h"
-#include "slack/runtime/work/worker.h"
+#include "slack/runtime/feature/worker.h"
 
 namespace slack::users {
 

@@ -17,8 +17,8 @@
 #include "slack/features/alerts/self/checks.h"
 #include "slack/features/alerts/self/monitor.h"
 #include "slack/features/alerts/store/expiry.h"
+#include "slack/runtime/feature/worker.h"
 #include "slack/runtime/hooks/release.h"
-#include "slack/runtime/work/worker.h"
 
 namespace slack::alerts {
 namespace {

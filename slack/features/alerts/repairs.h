@@ -10,8 +10,8 @@
 #include "slack/features/alerts/front/intake_setup.h"
 #include "slack/features/alerts/heartbeats/monitor.h"
 #include "slack/features/alerts/self/monitor.h"
+#include "slack/runtime/feature/worker.h"
 #include "slack/runtime/work/queue.h"
-#include "slack/runtime/work/worker.h"
 
 namespace slack::alerts {
 

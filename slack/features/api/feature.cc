@@ -10,7 +10,7 @@
 #include "slack/features/api/reads.h"
 #include "slack/features/api/typed_command.h"
 #include "slack/features/api/writes.h"
-#include "slack/runtime/work/worker.h"
+#include "slack/runtime/feature/worker.h"
 
 namespace slack::api {
 namespace {

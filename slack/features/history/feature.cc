@@ -10,7 +10,7 @@
 #include "slack/domain/people/people_list.h"
 #include "slack/features/history/query.h"
 #include "slack/runtime/feature/documents.h"
-#include "slack/runtime/work/worker.h"
+#include "slack/runtime/feature/worker.h"
 
 namespace slack::history {
 namespace {

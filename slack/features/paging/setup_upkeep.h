@@ -7,7 +7,7 @@
 #include <string>
 
 #include "slack/runtime/feature/context.h"
-#include "slack/runtime/work/worker.h"
+#include "slack/runtime/feature/worker.h"
 
 namespace slack::paging {
 

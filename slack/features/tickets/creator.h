@@ -13,8 +13,8 @@
 #include "slack/features/tickets/client.h"
 #include "slack/features/tickets/task_store.h"
 #include "slack/runtime/feature/documents.h"
+#include "slack/runtime/feature/worker.h"
 #include "slack/runtime/work/outbox.h"
-#include "slack/runtime/work/worker.h"
 
 namespace slack::tickets {
 

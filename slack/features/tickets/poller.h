@@ -16,8 +16,8 @@
 #include "slack/features/tickets/client.h"
 #include "slack/features/tickets/index.h"
 #include "slack/runtime/feature/documents.h"
+#include "slack/runtime/feature/worker.h"
 #include "slack/runtime/hooks/finding.h"
-#include "slack/runtime/work/worker.h"
 
 namespace slack::tickets {
 

@@ -11,7 +11,7 @@
 #include "slack/runtime/feature/context.h"
 #include "slack/runtime/feature/manifest.h"
 #include "slack/runtime/feature/route.h"
-#include "slack/runtime/work/worker.h"
+#include "slack/runtime/feature/worker.h"
 
 namespace slack {
 

@@ -9,8 +9,8 @@
 #include <utility>
 
 #include "slack/runtime/feature/context.h"
+#include "slack/runtime/feature/worker.h"
 #include "slack/runtime/work/wait_list.h"
-#include "slack/runtime/work/worker.h"
 
 namespace slack::work {
 

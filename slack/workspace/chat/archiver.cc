@@ -8,7 +8,7 @@
 #include "slack/domain/incident/links/series.h"
 #include "slack/domain/incident/settings/store.h"
 #include "slack/runtime/feature/documents.h"
-#include "slack/runtime/work/worker.h"
+#include "slack/runtime/feature/worker.h"
 #include "slack/workspace/chat/notify/channel_facts.h"
 #include "slack/workspace/feature/slack_feature.h"
 

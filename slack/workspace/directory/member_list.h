@@ -10,7 +10,7 @@
 
 #include "slack/domain/people/people_list.h"
 #include "slack/runtime/feature/documents.h"
-#include "slack/runtime/work/worker.h"
+#include "slack/runtime/feature/worker.h"
 #include "slack/workspace/feature/workspaces.h"
 
 namespace slack::directory {

@@ -8,8 +8,8 @@
 
 #include "slack/domain/oncall/names.h"
 #include "slack/runtime/feature/documents.h"
+#include "slack/runtime/feature/worker.h"
 #include "slack/runtime/work/queue.h"
-#include "slack/runtime/work/worker.h"
 #include "slack/workspace/feature/slack_services.h"
 
 namespace slack::directory {

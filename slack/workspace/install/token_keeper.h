@@ -10,8 +10,8 @@
 
 #include "slack/runtime/feature/backlog.h"
 #include "slack/runtime/feature/documents.h"
+#include "slack/runtime/feature/worker.h"
 #include "slack/runtime/work/queue.h"
-#include "slack/runtime/work/worker.h"
 #include "slack/workspace/feature/token_store.h"
 
 namespace slack::install {

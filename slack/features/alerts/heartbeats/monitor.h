@@ -11,8 +11,8 @@
 #include "slack/features/alerts/front/intake_setup.h"
 #include "slack/features/alerts/heartbeats/cut_off_page.h"
 #include "slack/features/alerts/heartbeats/heartbeat.h"
+#include "slack/runtime/feature/worker.h"
 #include "slack/runtime/work/queue.h"
-#include "slack/runtime/work/worker.h"
 
 namespace slack::alerts {
 

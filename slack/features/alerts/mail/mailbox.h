@@ -14,7 +14,7 @@
 #include "slack/features/alerts/front/intake_setup.h"
 #include "slack/features/alerts/mail/folder.h"
 #include "slack/runtime/feature/route.h"
-#include "slack/runtime/work/worker.h"
+#include "slack/runtime/feature/worker.h"
 
 namespace slack::alerts {
 

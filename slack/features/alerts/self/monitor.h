@@ -15,7 +15,7 @@
 #include "slack/features/alerts/self/causes.h"
 #include "slack/features/alerts/self/episodes.h"
 #include "slack/features/alerts/self/uptime.h"
-#include "slack/runtime/work/worker.h"
+#include "slack/runtime/feature/worker.h"
 
 namespace slack::alerts {
 

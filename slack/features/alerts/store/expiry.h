@@ -7,7 +7,7 @@
 
 #include "slack/domain/alert/index.h"
 #include "slack/features/alerts/front/intake_setup.h"
-#include "slack/runtime/work/worker.h"
+#include "slack/runtime/feature/worker.h"
 
 namespace slack::alerts {
 

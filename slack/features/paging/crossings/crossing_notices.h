@@ -7,8 +7,8 @@
 
 #include "slack/features/paging/crossings/crossing.h"
 #include "slack/features/paging/pages/alert_watch.h"
+#include "slack/runtime/feature/worker.h"
 #include "slack/runtime/work/queue.h"
-#include "slack/runtime/work/worker.h"
 
 namespace slack::paging {
 

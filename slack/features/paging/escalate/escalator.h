@@ -16,8 +16,8 @@
 #include "slack/features/paging/escalate/turns.h"
 #include "slack/features/paging/send/dispatcher.h"
 #include "slack/features/paging/send/pushes.h"
+#include "slack/runtime/feature/worker.h"
 #include "slack/runtime/work/queue.h"
-#include "slack/runtime/work/worker.h"
 
 namespace slack::paging {
 

@@ -18,8 +18,8 @@
 #include "slack/domain/oncall/setup.h"
 #include "slack/features/paging/escalate/turns.h"
 #include "slack/runtime/feature/documents.h"
+#include "slack/runtime/feature/worker.h"
 #include "slack/runtime/work/queue.h"
-#include "slack/runtime/work/worker.h"
 
 namespace slack::paging {
 

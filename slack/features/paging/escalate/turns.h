@@ -5,7 +5,7 @@
 #include <optional>
 
 #include "slack/runtime/feature/context.h"
-#include "slack/runtime/work/worker.h"
+#include "slack/runtime/feature/worker.h"
 
 namespace slack::paging {
 

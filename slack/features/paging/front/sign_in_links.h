@@ -11,7 +11,7 @@
 #include "slack/features/paging/front/request.h"
 #include "slack/features/paging/pages/page_store.h"
 #include "slack/runtime/feature/route.h"
-#include "slack/runtime/work/worker.h"
+#include "slack/runtime/feature/worker.h"
 
 namespace slack::paging {
 

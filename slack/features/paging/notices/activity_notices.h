@@ -6,8 +6,8 @@
 #include <string>
 
 #include "slack/features/paging/send/outboxes.h"
+#include "slack/runtime/feature/worker.h"
 #include "slack/runtime/work/queue.h"
-#include "slack/runtime/work/worker.h"
 
 namespace slack::paging {
 

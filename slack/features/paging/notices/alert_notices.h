@@ -13,7 +13,7 @@
 
 #include "slack/features/paging/escalate/alert_pager.h"
 #include "slack/features/paging/notices/digest_sorter.h"
-#include "slack/runtime/work/worker.h"
+#include "slack/runtime/feature/worker.h"
 
 namespace slack::paging {
 

@@ -14,8 +14,8 @@
 #include "slack/features/paging/notices/duty_record.h"
 #include "slack/features/paging/notices/schedule_ends.h"
 #include "slack/features/paging/send/outboxes.h"
+#include "slack/runtime/feature/worker.h"
 #include "slack/runtime/work/queue.h"
-#include "slack/runtime/work/worker.h"
 
 namespace slack::paging {
 

@@ -13,8 +13,8 @@
 #include "slack/domain/oncall/setup.h"
 #include "slack/features/paging/pages/alert_watch.h"
 #include "slack/features/paging/send/outboxes.h"
+#include "slack/runtime/feature/worker.h"
 #include "slack/runtime/work/queue.h"
-#include "slack/runtime/work/worker.h"
 
 namespace slack::paging {
 

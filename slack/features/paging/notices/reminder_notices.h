@@ -10,9 +10,9 @@
 #include "slack/domain/incident/vocabulary/channel_key.h"
 #include "slack/features/paging/send/outboxes.h"
 #include "slack/runtime/feature/documents.h"
+#include "slack/runtime/feature/worker.h"
 #include "slack/runtime/work/key_scan.h"
 #include "slack/runtime/work/queue.h"
-#include "slack/runtime/work/worker.h"
 
 namespace slack::paging {
 

@@ -8,7 +8,7 @@
 
 #include "slack/features/paging/send/outboxes.h"
 #include "slack/runtime/feature/documents.h"
-#include "slack/runtime/work/worker.h"
+#include "slack/runtime/feature/worker.h"
 
 namespace slack::paging {
 

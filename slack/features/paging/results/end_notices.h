@@ -10,8 +10,8 @@
 #include "slack/features/paging/pages/alert_watch.h"
 #include "slack/features/paging/results/missed_notices.h"
 #include "slack/features/paging/send/outboxes.h"
+#include "slack/runtime/feature/worker.h"
 #include "slack/runtime/work/queue.h"
-#include "slack/runtime/work/worker.h"
 
 namespace slack::paging {
 

@@ -13,9 +13,9 @@
 #include "slack/features/paging/send/throttle.h"
 #include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/manifest.h"
+#include "slack/runtime/feature/worker.h"
 #include "slack/runtime/work/outbox.h"
 #include "slack/runtime/work/queue.h"
-#include "slack/runtime/work/worker.h"
 
 namespace slack::paging {
 

@@ -8,8 +8,8 @@
 
 #include "slack/domain/people/oidc_settings.h"
 #include "slack/features/paging/send/outboxes.h"
+#include "slack/runtime/feature/worker.h"
 #include "slack/runtime/work/backoff.h"
-#include "slack/runtime/work/worker.h"
 
 namespace slack::paging {
 

@@ -4,8 +4,8 @@
 #include <optional>
 
 #include "slack/runtime/feature/documents.h"
+#include "slack/runtime/feature/worker.h"
 #include "slack/runtime/work/queue.h"
-#include "slack/runtime/work/worker.h"
 #include "slack/workspace/chat/board/board.h"
 #include "slack/workspace/chat/board/step_timers.h"
 #include "slack/workspace/feature/slack_services.h"

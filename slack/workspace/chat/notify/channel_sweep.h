@@ -15,7 +15,7 @@
 #include <string>
 #include <utility>
 
-#include "slack/runtime/work/worker.h"
+#include "slack/runtime/feature/worker.h"
 #include "slack/workspace/chat/notify/channel_facts.h"
 #include "slack/workspace/chat/notify/shared.h"
 

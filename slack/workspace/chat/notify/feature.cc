@@ -8,7 +8,7 @@
 #include "slack/domain/incident/settings/store.h"
 #include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/timeline_key.h"
-#include "slack/runtime/work/worker.h"
+#include "slack/runtime/feature/worker.h"
 #include "slack/workspace/chat/notify/channel_sweep.h"
 #include "slack/workspace/chat/notify/review_reminders.h"
 #include "slack/workspace/chat/notify/watched.h"

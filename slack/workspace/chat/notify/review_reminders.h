@@ -15,7 +15,7 @@
 #include <string>
 #include <vector>
 
-#include "slack/runtime/work/worker.h"
+#include "slack/runtime/feature/worker.h"
 #include "slack/workspace/chat/notify/shared.h"
 #include "slack/workspace/feature/account.h"
 

@@ -12,9 +12,9 @@
 #include <string>
 
 #include "slack/runtime/feature/documents.h"
+#include "slack/runtime/feature/worker.h"
 #include "slack/runtime/work/backoff.h"
 #include "slack/runtime/work/key_scan.h"
-#include "slack/runtime/work/worker.h"
 #include "slack/workspace/persona/follow/merge.h"
 #include "slack/workspace/persona/follow/reader.h"
 #include "slack/workspace/persona/follow/source.h"

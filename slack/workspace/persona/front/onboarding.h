@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "slack/runtime/feature/route.h"
-#include "slack/runtime/work/worker.h"
+#include "slack/runtime/feature/worker.h"
 #include "slack/workspace/persona/model/emoji_catalog.h"
 #include "slack/workspace/persona/model/store.h"
 

@@ -13,7 +13,7 @@
 #include <string>
 #include <vector>
 
-#include "slack/runtime/work/worker.h"
+#include "slack/runtime/feature/worker.h"
 #include "slack/workspace/feature/slack_services.h"
 
 namespace slack::persona {

@@ -5,8 +5,8 @@
 #include <optional>
 
 #include "slack/runtime/feature/documents.h"
+#include "slack/runtime/feature/worker.h"
 #include "slack/runtime/work/key_scan.h"
-#include "slack/runtime/work/worker.h"
 #include "slack/workspace/persona/work/cleaner.h"
 #include "slack/workspace/persona/work/emoji_checker.h"
 #include "slack/workspace/persona/work/importer.h"

@@ -1,4 +1,4 @@
-#include "slack/runtime/work/worker.h"
+#include "slack/runtime/feature/worker.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
