@@ -187,9 +187,12 @@ slack::RouteHandler on_node(AdminHandler serve, BodyFormat format) {
   };
 }
 
+// The commands of release 0.6.0 send "assume_upgraded", which only its peers read.
+slack::QueryNames rotation_parameters() {
+  return slack::QueryNames({"wait", "timeout", "assume_upgraded"});
+}
+
 std::span<const slack::Route> admin_routes() {
-  // The commands of release 0.6.0 send "assume_upgraded", which only its peers read.
-  static const auto kRotation = slack::QueryNames({"wait", "timeout", "assume_upgraded"});
   static const std::vector<slack::Route> kRoutes = with_settings_routes({
       {"GET", "/", Access::kReader, "List the routes", on_node(serve_routes)},
       {"GET", "/admins", Access::kReader, "List the granted tokens", on_node(serve_admins)},
@@ -231,11 +234,11 @@ std::span<const slack::Route> admin_routes() {
        kImportBodyBytesMax},
       {"POST", "/keys/cluster-secret", Access::kOperator,
        "Rotate the cluster secret; ?wait=local|N|all&timeout=2s",
-       on_node(serve_rotate_cluster_secret), kRotation},
+       on_node(serve_rotate_cluster_secret), rotation_parameters()},
       {"GET", "/keys/operator", Access::kOperator, "List the records that a rotation must keep",
-       on_node(serve_operator_records), kRotation},
+       on_node(serve_operator_records), rotation_parameters()},
       {"POST", "/keys/operator", Access::kOperator, "Replace the operator keys: {rotations}",
-       on_node(serve_operator_rotation), kRotation, kRotationBodyBytesMax},
+       on_node(serve_operator_rotation), rotation_parameters(), kRotationBodyBytesMax},
       {"GET", "/metrics", Access::kReader, "Read the Prometheus metrics", on_node(serve_metrics)},
       {"GET", "/peers", Access::kReader, "List the cluster's members", on_node(serve_peers),
        slack::QueryNames({"health"})},

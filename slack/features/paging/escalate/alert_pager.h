@@ -44,6 +44,9 @@ class AlertPager final : public work::Worker {
   std::function<void(const Home& home, const std::vector<AssessedAlert>& firing)> on_survey;
 
  private:
+  // Between two examinations of an incident, so that they take a small part of the peer's time.
+  static constexpr std::chrono::microseconds kRestPerAlert{50};
+
   struct Memory {
     FiringAlerts firing;
     std::set<std::string> paged;
