@@ -37,8 +37,11 @@ std::string iconv_name_of(std::string_view charset) {
   return name;
 }
 
+enum class OtherBytes { kStop, kKeep };
+
 // Returns nothing if there is nothing to convert, or if the character set is unknown.
-std::optional<ConvertedText> convert_with_iconv(std::string_view bytes, const std::string& name) {
+std::optional<ConvertedText> convert_with_iconv(std::string_view bytes, const std::string& name,
+                                                OtherBytes other) {
   // iconv reads options after a slash, and takes the locale's character set for "".
   if (bytes.empty() || name == "utf-8" || !is_name(name)) return std::nullopt;
   const iconv_t opened = iconv_open("UTF-8", name.c_str());
@@ -51,27 +54,39 @@ std::optional<ConvertedText> convert_with_iconv(std::string_view bytes, const st
   std::size_t left = input.size();
   std::size_t room = text.size();
   iconv(opened, &in, &left, &out, &room);
+  while (other == OtherBytes::kKeep && left > 0 && room > 0) {
+    *out++ = *in++;
+    iconv(opened, &in, &--left, &out, &--room);
+  }
   iconv(opened, nullptr, nullptr, &out, &room);  // It may hold a letter back for an accent.
   text.resize(text.size() - room);
-  return ConvertedText{to_valid_utf8(text), bytes.substr(bytes.size() - left)};
+  return ConvertedText{std::move(text), bytes.substr(bytes.size() - left)};
+}
+
+ConvertedText convert(std::string_view bytes, std::string_view charset, OtherBytes other) {
+  if (bytes.starts_with("\xFF\xFE") || bytes.starts_with("\xFE\xFF")) charset = "utf-16";
+  // A program that adds a mark may not look for one.
+  for (; bytes.starts_with(kUtf8Mark); charset = {}) bytes.remove_prefix(kUtf8Mark.size());
+  if (auto stated = convert_with_iconv(bytes, iconv_name_of(charset), other))
+    return *std::move(stated);
+  const std::size_t valid = utf8_bytes(bytes);
+  return {std::string(bytes.substr(0, valid)), bytes.substr(valid)};
 }
 
 }  // namespace
 
 bool is_utf8(std::string_view bytes) { return utf8_bytes(bytes) == bytes.size(); }
 
-ConvertedText convert_text(std::string_view bytes, std::string_view charset) {
-  if (bytes.starts_with("\xFF\xFE") || bytes.starts_with("\xFE\xFF")) charset = "utf-16";
-  // A program that adds a mark may not look for one.
-  for (; bytes.starts_with(kUtf8Mark); charset = {}) bytes.remove_prefix(kUtf8Mark.size());
-  if (auto stated = convert_with_iconv(bytes, iconv_name_of(charset))) return *std::move(stated);
-  const std::size_t valid = utf8_bytes(bytes);
-  return {std::string(bytes.substr(0, valid)), bytes.substr(valid)};
-}
+ConvertedText convert_text(std::string_view bytes) { return convert(bytes, {}, OtherBytes::kStop); }
 
 std::string recode_text(std::string_view bytes, std::string_view charset) {
-  ConvertedText converted = convert_text(bytes, charset);
+  ConvertedText converted = convert(bytes, charset, OtherBytes::kKeep);
   return std::move(converted.text.append(converted.rest));
+}
+
+bool may_be_misread(std::string_view bytes, std::string_view text) {
+  return !is_utf8(text) ||
+         (!bytes.ends_with(text) && ascii_bytes(bytes) < bytes.size() && is_utf8(bytes));
 }
 
 std::string escape_other_bytes(std::string_view bytes, std::string_view prefix) {

@@ -14,10 +14,15 @@ struct ConvertedText {
   std::string_view rest;  // The input from the first of its other bytes on.
 };
 
-// A byte order mark overrules `charset`. An unknown `charset` counts as none.
-[[nodiscard]] ConvertedText convert_text(std::string_view bytes, std::string_view charset = {});
-// Returns both parts of that result as one, so it can have other bytes.
+// For a file, which can state its character set only with a byte order mark.
+[[nodiscard]] ConvertedText convert_text(std::string_view bytes);
+// Keeps other bytes as they are. A byte order mark overrules `charset`, and an unknown `charset`
+// counts as none.
 [[nodiscard]] std::string recode_text(std::string_view bytes, std::string_view charset = {});
+
+// Whether `text`, which recode_text() has made of `bytes`, may differ from what the sender meant:
+// it has other bytes, or the bytes were UTF-8 although another character set was stated.
+[[nodiscard]] bool may_be_misread(std::string_view bytes, std::string_view text);
 
 // Writes each byte that is not UTF-8 as `prefix` and two hexadecimal digits, such as \xE9.
 [[nodiscard]] std::string escape_other_bytes(std::string_view bytes,

@@ -105,15 +105,15 @@ class AlertFeature final : public Feature {
     for (const char* method : {"POST", "GET"}) {
       routes.push_back({method, "/api/v1/alerts/heartbeats/{}", Access::kAlerts,
                         "Receive a heartbeat", with_context(serve_beat), beat_parameters,
-                        kBeatBodyBytesMax});
+                        kBeatBodyBytesMax, kDeliveryHeaders});
       routes.push_back({method, "/api/v1/alerts/heartbeats/{}/{}", Access::kAlerts,
                         "Receive the result of a heartbeat's job", with_context(serve_beat),
-                        beat_parameters, kBeatBodyBytesMax});
+                        beat_parameters, kBeatBodyBytesMax, kDeliveryHeaders});
     }
     for (const char* method : {"POST", "GET", "PUT", "PATCH"}) {
       routes.push_back({method, "/v2/heartbeats/{}/ping", Access::kAlerts,
                         "Receive an Opsgenie heartbeat", with_context(serve_opsgenie_ping),
-                        beat_parameters, kEventBodyBytesMax});
+                        beat_parameters, kEventBodyBytesMax, kDeliveryHeaders});
     }
     routes.insert(
         routes.end(),

@@ -180,9 +180,11 @@ crdt::Result<FormBody> parse_form_body(std::string_view text, std::string_view c
       return crdt::Error("the form has more than " + std::to_string(kEventValuesMax) + " fields");
     const auto form = Form::parse(piece);
     if (!form) return form.error();
-    const std::string name = recode_text(form->fields().front().name, charset);
-    body.last_value = recode_text(form->fields().front().value, charset);
-    body.has_other_bytes |= !is_utf8(name) || !is_utf8(body.last_value);
+    const auto& sent = form->fields().front();
+    const std::string name = recode_text(sent.name, charset);
+    body.last_value = recode_text(sent.value, charset);
+    body.has_other_bytes |=
+        may_be_misread(sent.name, name) || may_be_misread(sent.value, body.last_value);
     nlohmann::json& field = body.fields[escape_other_bytes(name)];
     nlohmann::json value = escape_other_bytes(body.last_value);
     if (field.is_string() && field != value) field = nlohmann::json::array({field});
@@ -199,14 +201,14 @@ std::string decode_json_body(std::string_view bytes) {
 
 RecodedBody recode_body(std::string_view bytes, std::string_view charset) {
   std::string text = recode_text(bytes, charset);
+  const bool is_doubtful = may_be_misread(bytes, text);
   if (is_form_body(text)) {
     // What has been converted must not be converted again.
     if (const auto form = parse_form_body(text, text == bytes ? charset : std::string_view()))
       return {form->wraps_json() ? form->last_value : json_text(form->fields),
-              form->has_other_bytes};
+              form->has_other_bytes || is_doubtful};
   }
-  const bool has_other_bytes = !is_utf8(text);
-  return {std::move(text), has_other_bytes};
+  return {std::move(text), is_doubtful};
 }
 
 std::string repaired_json(std::string_view text) {

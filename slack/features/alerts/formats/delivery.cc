@@ -5,35 +5,38 @@
 
 #include "slack/base/text/charset.h"
 #include "slack/base/text/typed_text.h"
+#include "slack/base/text/utf8.h"
 #include "slack/domain/alert/model/rules.h"
 #include "slack/features/alerts/formats/body.h"
 
 namespace slack::alerts {
 namespace {
 
-bool has_label_with_other_bytes(const Labels& labels) {
+bool is_more_than_ascii(std::string_view text) {
+  return ascii_bytes(text) < text.size() || shows_other_bytes(text);
+}
+
+bool has_more_than_ascii(const Labels& labels) {
   return std::ranges::any_of(labels, [](const auto& label) {
-    return shows_other_bytes(label.first) || shows_other_bytes(label.second);
+    return is_more_than_ascii(label.first) || is_more_than_ascii(label.second);
   });
 }
 
-bool has_text_with_other_bytes(const AlertEvent& event) {
-  return shows_other_bytes(event.key + event.title + event.severity + event.description) ||
-         has_label_with_other_bytes(event.labels) ||
-         has_label_with_other_bytes(event.hidden_labels);
+bool has_more_than_ascii(const AlertEvent& event) {
+  return is_more_than_ascii(event.key + event.title + event.severity + event.description) ||
+         has_more_than_ascii(event.labels) || has_more_than_ascii(event.hidden_labels);
 }
 
-// Of several alerts in one body, only those that show the bytes are marked.
+// Of several alerts in one body, those in plain ASCII were read correctly, and are not marked.
 void mark_other_bytes(SentBody& sent) {
   const auto mark = [](Labels& labels) { set_label(labels, kOtherBytesLabel, "true"); };
   for (SentItem& item : sent.items) {
     if (item.group) {
       for (Alert& alert : item.group->alerts) {
-        if (has_label_with_other_bytes(alert.labels) ||
-            has_label_with_other_bytes(alert.annotations))
+        if (has_more_than_ascii(alert.labels) || has_more_than_ascii(alert.annotations))
           mark(alert.labels);
       }
-    } else if (sent.items.size() == 1 || has_text_with_other_bytes(item.event)) {
+    } else if (sent.items.size() == 1 || has_more_than_ascii(item.event)) {
       mark(item.event.labels);
     }
   }
@@ -51,6 +54,8 @@ SentBody read_sent_bytes(const Sources& sources, std::string_view source, std::s
   const std::string unread = recode_text(sent.unread);
   sent.unread = escape_other_bytes(unread);
   sent.has_other_bytes |= body.has_other_bytes || !is_utf8(unread);
+  // Such as UTF-16 whose byte order nobody has stated.
+  if (!sent.error.empty()) sent.has_other_bytes |= bytes.find('\0') != bytes.npos;
   if (sent.has_other_bytes) mark_other_bytes(sent);
   return sent;
 }

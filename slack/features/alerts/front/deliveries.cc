@@ -27,7 +27,6 @@ namespace {
 constexpr std::size_t kAlertBodyBytesMax = 16 << 20;
 constexpr std::size_t kPagerBodyBytesMax = 512 << 10;  // PagerDuty's limit.
 constexpr std::size_t kRetryAfterSecondsMin = 5;
-constexpr std::string_view kDeliveryHeaders[] = {"Content-Type"};
 
 // Refuses what `muster apply` would refuse.
 crdt::Result<Rules> parse_tried_rules(const std::string& json) {
@@ -277,7 +276,7 @@ class DeliveryRequest {
                        "; use generic, which recognizes monitors such as alertmanager and "
                        "uptime-kuma, or declare one under \"sources\" with `muster apply`",
               .unread = escape_other_bytes(text),
-              .has_other_bytes = !is_utf8(text)};
+              .has_other_bytes = may_be_misread(request_.body, text)};
     }
     const std::string in_query =
         style_.api == DeliveryStyle::kSourceInPath ? fields_in_query(request_) : "";

@@ -1,6 +1,7 @@
 // The routes that receive alerts, in each sender's format, and the route that only tries one.
 #pragma once
 
+#include <string_view>
 #include <vector>
 
 #include "slack/features/alerts/front/intake_setup.h"
@@ -8,6 +9,8 @@
 #include "slack/runtime/feature/route.h"
 
 namespace slack::alerts {
+
+inline constexpr std::string_view kDeliveryHeaders[] = {"Content-Type"};
 
 // A large group or list takes several parts. The first part uses the request.
 using BeginDelivery = std::function<ReplyInParts(IntakeSetup&, const RouteRequest&)>;

@@ -10,6 +10,7 @@
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/calendar.h"
 #include "slack/base/text/charset.h"
+#include "slack/base/text/media_type.h"
 #include "slack/base/text/printable.h"
 #include "slack/base/text/typed_text.h"
 #include "slack/base/text/utf8.h"
@@ -52,7 +53,7 @@ std::optional<BeatKind> kind_of_beat(const RouteRequest& request) {
 
 // Returns the end of the body, where a log has its error, without what looks like a credential.
 std::string job_output(const RouteRequest& request) {
-  const std::string body = recode_text(request.body);
+  const std::string body = recode_text(request.body, stated_charset(request.headers.at(0)));
   std::string_view text = trim(body);
   if (text.empty()) text = request.query.at("msg");
   text.remove_prefix(text.size() - std::min(text.size(), kSampleBytesMax / 2));

@@ -71,7 +71,7 @@ struct MimeReading {
 
   std::string decode(std::string_view sent, std::string_view charset) {
     const std::string text = recode_text(sent, charset);
-    message.has_other_bytes |= !is_utf8(text);
+    message.has_other_bytes |= may_be_misread(sent, text);
     return escape_other_bytes(text);
   }
 };

@@ -74,8 +74,10 @@ TEST(AlertBodies, AnAlertWithOtherBytesIsPrivateIfAnyRuleIs) {
   team.send_body(many);
   team.send_body("{\"title\": \"Text\", \"description\": \"z\xFCrich\"}");
   team.send_body("Subject: Mail\n\nz\xFCrich", "email");
+  team.wait(10s);  // Slack limits the messages to one person.
   team.send_body('[' + titled_body("z\xFCrich") + ',' + titled_body("In a list") + ']');
   team.send_body(titled_body(R"(Typed \\xFC)"));
+  team.wait(10s);
   const std::string start = R"("startsAt": "2026-03-01T14:05:09Z"})";
   team.send_body(R"({"groupKey": "g", "alerts": [{"labels": {"alertname": "In a group"}, )" +
                      start + ", {\"labels\": {\"site\": \"z\xFCrich\"}, " + start + "]}",
@@ -87,6 +89,48 @@ TEST(AlertBodies, AnAlertWithOtherBytesIsPrivateIfAnyRuleIs) {
   for (const json& alert : listed.at("alerts")) titles.push_back(alert.at("title"));
   EXPECT_THAT(titles, testing::UnorderedElementsAre("In a list", "In a group", R"(Typed \xFC)",
                                                     testing::StartsWith("Unreadable alert from")));
+}
+
+TEST(AlertBodies, ThatMayBeMisreadArePrivateIfAnyRuleIs) {
+  Shop team(R"({"alerts": {"rules": [
+      {"match": {"site": "zürich"}, "private": true, "lead": "U1"}]}})");
+  const std::string latin = "application/json; charset=ISO-8859-1";
+  std::string little_endian;
+  std::string big_endian;
+  for (const char one : std::string_view(R"({"title": "Wide"})")) {
+    little_endian += {one, '\0'};
+    big_endian += {'\0', one};
+  }
+  for (const auto& [body, source, type] : std::vector<std::array<std::string, 3>>{
+           {R"({"title": "Body", "labels": {"site": "zürich"}})", "generic", latin},
+           {"title=Form&labels=site:z%C3%BCrich", "generic", latin},
+           {'[' + titled_body("zürich") + ',' + titled_body("In a list") + ']', "generic", latin},
+           {"Subject: Mail\nContent-Type: text/plain; charset=iso-8859-1\n\nzürich", "email", ""},
+           {little_endian, "generic", ""},
+           {big_endian, "generic", "application/json; charset=utf-16"},
+           {titled_body("Caf\xE9"), "generic", latin}}) {
+    alert_from_body(team, body, source, type);
+    team.wait(5s);
+  }
+  EXPECT_EQ(team.attentions().size(), 9U);
+  const json listed = team.read("/alerts", {team.sign_in_from_slack("U3")});
+  std::vector<std::string> titles;
+  for (const json& alert : listed.at("alerts")) titles.push_back(alert.at("title"));
+  EXPECT_THAT(titles, testing::UnorderedElementsAre("In a list", "Café",
+                                                    "Muster refuses alerts from monitor",
+                                                    testing::StartsWith("Unreadable alert from"),
+                                                    testing::StartsWith("Unreadable alert from")));
+}
+
+TEST(AlertBodies, TheOutputOfAJobIsInItsStatedCharset) {
+  Shop team(R"({"heartbeats": {"job": {"every": "1h"}}})");
+  alert_from_body(team,
+                  "\xE9"
+                  "chec",
+                  "heartbeats/job/fail", "text/plain; charset=windows-1252");
+  team.wait(5s);
+  const std::string id = team.read("/alerts").at("alerts").at(0).at("id");
+  EXPECT_THAT(team.read("/alerts/" + id).dump(), testing::HasSubstr("échec"));
 }
 
 TEST(AlertBodies, OneInvalidEscapeMakesTheBackslashesOfItsStringLiteral) {

@@ -83,8 +83,8 @@ inline std::string broken_decoding_law(std::string_view bytes) {
   for (const char* charset : {"", "us-ascii", "windows-1251", "shift_jis", "utf-16", "no such"}) {
     const std::string text = slack::decode_text(bytes, charset);
     if (slack::to_valid_utf8(text) != text) return "decoded text is UTF-8";
-    if (!bytes.ends_with(slack::convert_text(bytes, charset).rest)) return "the rest is the end";
   }
+  if (!bytes.ends_with(slack::convert_text(bytes).rest)) return "the rest is the end";
   const std::string unmarked = 'a' + std::string(bytes);
   const std::string text = slack::decode_text(unmarked);
   const bool is_valid = slack::to_valid_utf8(bytes) == bytes;
