@@ -6,6 +6,8 @@ info:
     The API of Muster, a pager and incident tool.
     Every peer serves this API on its admin listener. Text is plain, except in a postmortem's
     sections. Responses may gain members. `x-roles` lists the roles that may use an operation.
+    A change to an incident, to on-call data or to the status page also takes the parameters `wait`
+    and `timeout`, and its response then has the member `wait`.
     The routes under `/v2/` follow the APIs of PagerDuty and Opsgenie, and are not described here.
   license: {name: Apache-2.0, identifier: Apache-2.0}
 servers:

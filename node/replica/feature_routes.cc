@@ -9,6 +9,16 @@
 #include "slack/base/text/ascii.h"
 
 namespace node {
+namespace {
+
+// Whether the response can wait for replication. The handler needs no code for that.
+bool can_wait(const slack::Route& route) {
+  return route.access == slack::Access::kAlerts ||
+         (route.method != "GET" && route.access != slack::Access::kOpen &&
+          is_on_admin_listener(route.access));
+}
+
+}  // namespace
 
 FeatureRoutes::FeatureRoutes(ReplicaCore& core, const FeatureHosts& hosts, HeldReplies& held)
     : core_(core), held_(held) {
@@ -77,9 +87,11 @@ void FeatureRoutes::dispatch(const slack::Route& route, const HttpRequest& http,
   const auto query = slack::Form::parse(
       is_for_readers ? "" : target.substr(std::min(path.size() + 1, target.size())));
   if (!query) return respond(slack::error_response(400, "invalid query: " + query.error().message));
-  if (const auto known = route.parameters.check(*query); !known)
+  slack::QueryNames parameters = route.parameters;
+  if (can_wait(route)) parameters.names.insert(parameters.names.end(), {"wait", "timeout"});
+  if (const auto known = parameters.check(*query); !known)
     return respond(slack::error_response(400, known.error().message));
-  if (route.access == slack::Access::kAlerts && query->has("wait") && core_.peer) {
+  if (can_wait(route) && query->has("wait") && core_.peer) {
     const auto concern = parse_write_concern(*query, 1 + core_.peer->holders(0).size());
     if (!concern) return respond(slack::error_response(400, concern.error().message));
     respond = responder(http.exchange, *concern);

@@ -62,13 +62,13 @@ TEST(RouteParameters, AreThoseOfTheOpenApiDocument) {
 }
 
 TEST(RouteParameters, OnlyMonitorsAndLinksMayAddOthers) {
-  using enum slack::Access;
+  using slack::Access;
   const slack::Form typo = slack::Form::parse("typo=1").value();
   for (const slack::Route& route : all_route_rows()) {
     const bool is_accepted = route.parameters.check(typo).has_value();
-    if (route.access == kAlerts || route.access == kStatusPage) {
+    if (route.access == Access::kAlerts || route.access == Access::kStatusPage) {
       EXPECT_TRUE(is_accepted) << route.path;
-    } else if (route.access != kPublic && route.access != kOpen) {
+    } else if (route.access != Access::kPublic && route.access != Access::kOpen) {
       EXPECT_FALSE(is_accepted) << route.path;
     }
   }
@@ -85,6 +85,16 @@ TEST(RouteParameters, AnUnknownOneIsRefusedByName) {
   }
   EXPECT_THAT(team.call("GET", "/schedules/primary/on-call?time=1").body.value("error", ""),
               testing::EndsWith("this route takes at"));
+}
+
+TEST(RouteParameters, AChangeOfAFeatureCanWaitForReplication) {
+  ApiTeam team;
+  const Answer declared = team.call("POST", "/incidents?wait=all&timeout=2s", {{"title", "Down"}});
+  EXPECT_EQ(declared.status, 201);
+  EXPECT_EQ(declared.body.at("wait").at("durable_on").size(), 3U);
+  EXPECT_EQ(team.call("POST", "/incidents?wait=most", {{"title", "Slow"}}).status, 400);
+  EXPECT_EQ(team.read("/incidents").at("incidents").size(), 1U);
+  EXPECT_EQ(team.call("GET", "/incidents?wait=all").status, 400);
 }
 
 }  // namespace
