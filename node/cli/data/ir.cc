@@ -46,7 +46,11 @@ using IrPrinter = std::string (*)(const nlohmann::json& response);
 
 int print_response(const IrOptions& options, const AdminClient& client,
                    const crdt::Result<nlohmann::json>& response, IrPrinter print) {
-  if (!response) return failed(response.error(), client.failure());
+  if (!response) {
+    // The choices of a refused command are on lines of their own.
+    std::cerr << "muster: " << terminal_lines(response.error().message);
+    return client.failure();
+  }
   std::cout << (options.json ? response->dump() + '\n' : print(*response));
   return kDone;
 }

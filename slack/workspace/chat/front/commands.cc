@@ -217,6 +217,8 @@ Outcome read_and_run(Session& session, std::string_view text, Source source, boo
   std::string choice = take_on_call_choice(text);
   // IncidentRouter has chosen the previous incident, if there is one.
   const auto earlier = after_previous(text);
+  if (earlier && source == Source::kProgram)
+    return reply_with("A workflow can change only the channel's current incident.");
   if (earlier && series_of(session.context(), situation.id).back() == situation.id)
     return reply_with("This channel has no earlier incident.");
   if (earlier && after_previous(*earlier)) {

@@ -100,7 +100,8 @@ ChannelId IncidentRouter::for_text(std::string_view text, Source source) const {
   const std::size_t position = position_when_sent();
   const ChannelId& id = series_[position];
   if (crdt::is_handled(document_at(position), sender_.id)) return id;
-  if (position > 0 && after_previous(text)) return recipient_at(position - 1);
+  if (source != Source::kProgram && position > 0 && after_previous(text))
+    return recipient_at(position - 1);
   const bool followable = can_be_followed(position);
   if (!followable && position == 0) return recipient_at(0);
   const crdt::Document empty;

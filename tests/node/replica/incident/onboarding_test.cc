@@ -240,6 +240,10 @@ TEST(Onboarding, AWorkflowCanMakeChangesAndAnotherAppCannot) {
   EXPECT_THAT(mention("thanks", "workflow_id"), ElementsAre(HasSubstr("• add thanks")));
   EXPECT_THAT(mention("purge the queue", "workflow_id"), IsEmpty());
   EXPECT_THAT(team.ir("list"), HasSubstr("purge the queue"));
+  for (const char* text : {"resolve", "declare Another"})
+    EXPECT_THAT(mention(text, "workflow_id"), IsEmpty());
+  EXPECT_THAT(mention("previous reopen", "workflow_id"),
+              ElementsAre(HasSubstr("only the channel's current incident")));
 }
 
 TEST(Onboarding, APinnedMessageOfAnAppNamesIt) {
