@@ -121,18 +121,19 @@ TEST_F(AdminConfig, DeletingTheIncidentSettingsRestoresTheDefaults) {
 }
 
 TEST_F(AdminConfig, ARiskyChangeIsOnlyAskedAboutAndOnlyOnRequest) {
+  ASSERT_EQ(put(0, "incident/teams/web", {{"value", {{"members", {"U012AB3CD"}}}}}).status, 200);
   const json policy = json::parse(R"({"steps": [{"notify": [{"person": "U012AB3CD"}]}]})");
-  ASSERT_EQ(put(0, "incident/policies/web", {{"value", policy}}).status, 200);
-  ASSERT_EQ(put(0, "incident/services/shop", {{"value", {{"policy", "web"}}}}).status, 200);
-  for (const node::HttpReply& reply :
-       {erase(0, "incident/policies/web?confirm=false"),
-        erase(0, "incident/policies/web", R"({"confirm": false})")}) {
+  ASSERT_EQ(put(0, "incident/policies/ops", {{"value", policy}}).status, 200);
+  const json service{{"policy", "ops"}, {"team", "web"}};
+  ASSERT_EQ(put(0, "incident/services/shop", {{"value", service}}).status, 200);
+  for (const node::HttpReply& reply : {erase(0, "incident/teams/web?confirm=false"),
+                                       erase(0, "incident/teams/web", R"({"confirm": false})")}) {
     EXPECT_EQ(reply.status, 428);
     EXPECT_THAT(json::parse(reply.body).at("risks").dump(), HasSubstr("shop"));
   }
-  EXPECT_EQ(get(0, "incident/policies/web").status, 200);
+  EXPECT_EQ(get(0, "incident/teams/web").status, 200);
   EXPECT_EQ(put(0, "mine?confirm=false", {{"value", 1}}).status, 200);
-  EXPECT_EQ(erase(0, "incident/policies/web").status, 200);
+  EXPECT_EQ(erase(0, "incident/teams/web").status, 200);
 }
 
 TEST_F(AdminConfig, ListsThePrefixInPages) {

@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-#include "crdt/repository/keyspace.h"
+#include "crdt/repository/repository.h"
 #include "node/os/time_zone.h"
 #include "slack/workspace/persona/model/settings.h"
 #include "tests/support/case_count.h"
@@ -164,11 +164,15 @@ Profile World::profile(const std::string& user) const {
 json World::listed(const std::string& user) { return get("/personas?user=" + user)["users"][0]; }
 
 bool World::stores_token(const std::string& user) {
-  const crdt::Bytes row = crdt::keyspace::document_group("token/T1/" + user, "token");
   bool found = false;
   for (std::size_t peer = 0; peer < cluster.size(); ++peer) {
-    found = cluster.store(peer).begin().get(row).has_value() || found;
-    cluster.store(peer).abort();
+    node::MemoryStore store = cluster.placed(peer);
+    crdt::Repository repository;
+    repository.use(store.begin());
+    EXPECT_TRUE(repository.open());
+    const crdt::Document document = repository.copy_of("token/T1/" + user).value();
+    for (const crdt::Leaf& leaf : document.at("token")) found = found || !leaf.value.empty();
+    store.abort();
   }
   return found;
 }

@@ -104,7 +104,7 @@ TEST(IncidentNotices, WhoeverHasAChangeReplacedIsToldOnce) {
     team.write("PATCH", path, {{"severity", "1"}}, team.session_of("dee"));
     team.write("PATCH", path, {{"severity", "3"}}, team.session_of("eve"));
     team.wait(5s);
-    EXPECT_THAT(team.notices.at(0).call.body, HasSubstr("Severity: you set SEV1; "));
+    EXPECT_THAT(team.notices.at(0).call.body, HasSubstr("The severity: you set SEV1; "));
     EXPECT_THAT(team.notices.at(0).call.body, HasSubstr(" set SEV3 right after."));
     EXPECT_THAT(team.told(), ElementsAre("dee: Your change to “Down” was replaced"));
     EXPECT_THAT(team.told_after(1min), IsEmpty());
@@ -148,6 +148,7 @@ TEST(IncidentNotices, APeerThatStartsReportsNoOldReplacementAndNoOldStalePage) {
     const std::string path = team.declare_and_publish();
     team.write("PATCH", path, {{"severity", "1"}}, team.session_of("dee"));
     team.write("PATCH", path, {{"severity", "3"}}, team.session_of("eve"));
+    for (std::size_t peer = 0; peer < team.cluster.size(); ++peer) team.cluster.crash(peer);
     EXPECT_EQ(team.told_after(is_old ? 120min : 5min).size(), is_old ? 0U : 2U);
   }
 }
@@ -161,8 +162,9 @@ TEST(IncidentNotices, WithoutSlackARolesTaskHasOneOwnerAfterAPartition) {
   team.write("PATCH", path, {{"lead", "dee"}});
   team.wait(2s);
   team.write("PATCH", path, {{"lead", "eve"}}, {.peer = 2});
-  team.rejoin();
-  team.wait(10s);
+  team.cluster.heal();
+  team.wait(35s);  // Also answers the requests to the provider.
+  ASSERT_TRUE(team.cluster.settle());
   const json assignees = team.read(path)["tasks"][0]["assignees"];
   ASSERT_EQ(assignees.size(), 1U);
   EXPECT_EQ(assignees[0]["id"], "P-eve");

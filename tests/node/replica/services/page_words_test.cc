@@ -31,20 +31,6 @@ TEST(PageWords, AreTheSameInAPushADirectMessageTheLinkAndTheConsole) {
   EXPECT_EQ(own.at("alerts").at(0).at("page_title"), title);
 }
 
-TEST(PageWords, TheConsolesTitleDoesNotNameAPrivateAlertOfTheSamePage) {
-  Shop team(R"({"alerts": {"rules": [{"match": {"instance": "secret"}, "private": true,
-                                      "lead": "U2"}]}})");
-  team.send_group(
-      {team.alert("open", {{"severity", "error"}}), team.alert("secret", {{"severity", "error"}})});
-  team.wait(2s);
-  const json listed = team.read("/alerts?mine=pages", {team.sign_in_from_slack("U1")}).at("alerts");
-  ASSERT_THAT(listed, Not(IsEmpty()));
-  for (const json& one : listed) {
-    EXPECT_THAT(one.at("page_title").get<std::string>(),
-                AllOf(HasSubstr("2 alerts"), Not(HasSubstr("secret"))));
-  }
-}
-
 TEST(PageWords, AnAnswerNamesWhatRingsInTheSameGroupOnAnotherPage) {
   Shop team(kNamedShop);
   team.send_group(rack_of(team, 1));

@@ -3,6 +3,7 @@
 
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <string>
 #include <vector>
 
@@ -42,6 +43,14 @@ inline Inputs offered(std::string_view text, const Vocabulary& vocabulary = test
   for (const Choice& choice : ask == nullptr ? Ask{}.choices : ask->choices)
     commands.push_back(choice.command);
   return commands;
+}
+
+// Each input asks, and one of its choices adds a task with exactly that text.
+inline void expect_offered_tasks(const Inputs& inputs) {
+  for (const std::string& text : inputs) {
+    const auto adds_it = [&](const std::string& one) { return parsed(one) == Parsed{Add{text}}; };
+    EXPECT_TRUE(std::ranges::any_of(offered(text), adds_it)) << text;
+  }
 }
 
 // Pairs of an input and the first command that it offers.

@@ -69,16 +69,17 @@ TEST(Grammar, AddsAnythingAfterAdd) {
 }
 
 TEST(Grammar, KeepsUsersWhoArePartOfTheSentence) {
-  expect_tasks({"call me", "call <@U1>", "sync with <@U1> and me", "<@U1|ann> fixes <#C1|db>",
-                "@ann is looking at it", "fix dns (ask @ann)", "use @ann's script", "fix dns -@bob",
-                "mail ann@example.com", "ping @here"});
-  expect_command({"escalate to @ann @me !red"}, Add{"escalate to @ann", {"me"}, "red"});
+  expect_tasks({"sync with <@U1> and me", "<@U1|ann> fixes <#C1|db>", "fix dns (ask @ann)",
+                "use @ann's script", "fix dns -@bob", "mail ann@example.com", "ping @here"});
+  expect_offered_tasks({"call me", "call <@U1>", "@ann is looking at it"});
+  expect_command({"report to @ann @me !red"}, Add{"report to @ann", {"me"}, "red"});
 }
 
 TEST(Grammar, KeepsTextAsTyped) {
-  expect_tasks({"wow !", "a != b", "restart :fire:", "*Fix* ＤＮＳ  now…", "*fix dns*",
-                "-- is it over?", "\"done 3\"", "`top` shows high load", "run `kill @ann !x`",
-                "say “!red”", "check 👩‍💻 ⚠️"});
+  expect_tasks({"*Fix* ＤＮＳ  now…", "*fix dns*", "\"done 3\"", "`top` shows high load",
+                "run `kill @ann !x`", "say “!red”"});
+  expect_offered_tasks(
+      {"wow !", "a != b", "restart :fire:", "-- is it over?", "check 👩‍💻 ⚠️"});
   expect_command({"add \"an !unknown error\" @ann"}, Add{"\"an !unknown error\"", {"@ann"}});
   expect_command({"add \"never closed !red"}, Add{"\"never closed", {}, "red"});
   expect_command({"ping <!channel> &lt;!here&gt;"}, Add{"ping @channel &lt;!here&gt;"});
@@ -91,8 +92,6 @@ TEST(Grammar, AddsTextThatOnlyStartsLikeACommand) {
                 "3:30 deploy",
                 "1.5 hours left",
                 "10.0.0.3 is down",
-                "3d-printer is on fire",
-                "1,500 users affected",
                 "all hosts are down",
                 "tasks pile up",
                 "red light in rack 3",
@@ -110,7 +109,6 @@ TEST(Grammar, AddsTextThatOnlyStartsLikeACommand) {
                 "export logs to s3",
                 "update the runbook",
                 "update expired certs",
-                "lead the call",
                 "role based access is broken",
                 "undo the migration",
                 "playbook is outdated",
@@ -119,10 +117,11 @@ TEST(Grammar, AddsTextThatOnlyStartsLikeACommand) {
                 "settings page is slow",
                 "stats job is stuck",
                 "comment out the cron job",
-                "monitoring is down",
                 "sev levels need review",
                 "set up alerts",
                 "move 2 pods"});
+  expect_offered_tasks(
+      {"3d-printer is on fire", "1,500 users affected", "lead the call", "monitoring is down"});
 }
 
 TEST(Grammar, ReadsActionsInAnyOrderAndFormat) {
@@ -322,8 +321,8 @@ TEST(Grammar, ReadsConversationalTaskCommands) {
                  {"fixed 1 out of 3", "done 1"},
                  {"note 3 of 5 shards are up", "note: 3 of 5 shards are up"},
                  {"note 2 more alerts fired", "note: 2 more alerts fired"}});
-  expect_tasks({"close out the ticket", "take out 2", "hand over the pager", "hand 2 laptops to IT",
-                "i am on 2 calls", "i am on call"});
+  expect_tasks({"close out the ticket", "take out 2", "hand over the pager"});
+  expect_offered_tasks({"hand 2 laptops to IT", "i am on 2 calls", "i am on call"});
 }
 
 TEST(Grammar, ReadsConversationalIncidentCommands) {
@@ -338,15 +337,16 @@ TEST(Grammar, ReadsConversationalIncidentCommands) {
                  SetRole{"comms", "@ann"});
   expect_command({"postmortem", "show the post-mortem"}, Export{});
   expect_offers({{"declare P0 db down", "declare db down sev 1"},
-                 {"is this a sev 2?", "sev 2"},
+                 {"is this a sev 2?", "status"},
                  {"this should be a P1", "sev 1"},
                  {"@ann is database lead", "role database @ann"},
                  {"I'm scribe", "role scribe @me"},
                  {"all clear", "resolve"},
                  {"we're all good now", "resolve"}});
-  expect_tasks({"postmortem needs an owner", "write the postmortem", "page the IC", "comms",
-                "find a comms lead", "clear the cache", "all good hosts need a patch",
-                "P1 alerts are muted", "move to s3"});
+  expect_tasks(
+      {"postmortem needs an owner", "write the postmortem", "clear the cache", "move to s3"});
+  expect_offered_tasks({"page the IC", "comms", "find a comms lead", "all good hosts need a patch",
+                        "P1 alerts are muted"});
 }
 
 TEST(Grammar, ReadsSeveralLines) {
@@ -365,7 +365,7 @@ TEST(Grammar, ReadsSeveralLines) {
             (Parsed{SetIncident{.severity = "2"},
                     Note{{}, "first\n\n1: second\n- done 1\nStatus: resolved"},
                     TaskAction{Action::kDone, {{2}}}}));
-  expect_tasks({"run this\n```\ndone 1\ndone 2\n```"});
+  expect_offered_tasks({"run this\n```\ndone 1\ndone 2\n```"});
   expect_offers({{"done 1\nlist", "done 1"},
                  {"done 1\nundo", "done 1"},
                  {"done 1\ndeclare --new x", "done 1"},

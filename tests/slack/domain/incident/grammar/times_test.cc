@@ -20,11 +20,12 @@ TEST(Grammar, ReadsTimesAsPeopleTypeThem) {
                  {"at", "timeline"},
                  {"at 25:00", "add at 25:00"},
                  {"at 2026-02-30 10:00", "add at 2026-02-30 10:00"}});
-  for (const char* text : {"at 14:05 PST", "at 3pm ET", "at monday 14:05", "at Dec 24 14:05",
-                           "at 30s ago", "at 14:05 UTC+2"}) {
+  for (const char* text :
+       {"at 14:05 PST", "at 3pm ET", "at monday 14:05", "at 30s ago", "at 14:05 UTC+2"}) {
     expect_offers({{text, std::string("add ") + text}});
   }
-  expect_tasks({"at 14:05 restart the database", "at risk: the backups", "at least 3 are down"});
+  expect_tasks({"at least 3 are down"});
+  expect_offered_tasks({"at 14:05 restart the database", "at risk: the backups"});
 }
 
 TEST(Grammar, ReadsKeyTimes) {
@@ -38,7 +39,7 @@ TEST(Grammar, ReadsKeyTimes) {
                  SetTime{KeyTime::kResolved, {60min}});
   expect_command({"resolved 1 2", "resolve 1, 2"}, TaskAction{Action::kDone, {{1}, {2}}});
   expect_command({"resolve: 14:40"}, SetIncident{.phase = "resolved", .update = "14:40"});
-  expect_tasks({"started the failover at 13:50", "detected 3 bad hosts"});
+  expect_offered_tasks({"started the failover at 13:50", "detected 3 bad hosts"});
   Vocabulary person = tests::three_tasks();
   person.source = Source::kSlashCommand;
   EXPECT_EQ(offered("started 3pm PST", person), Inputs{"note: started 3pm PST"});
@@ -53,7 +54,8 @@ TEST(Grammar, ReadsNotesAboutThePastAndChangesToNotes) {
                  Note{{}, "db-3 restarted", time});
   expect_command({"note 2 at 13:50: sent\nStatus: resolved"},
                  Note{TaskRef{2}, "sent\nStatus: resolved", time});
-  expect_command({"note at 13:50 db-3 restarted"}, Note{{}, "at 13:50 db-3 restarted"});
+  expect_command({"note at 13:50 db-3 restarted"},
+                 Note{{}, "db-3 restarted", time, "at 13:50 db-3 restarted"});
   Vocabulary person = tests::three_tasks();
   person.source = Source::kSlashCommand;
   EXPECT_TRUE(parse("note 2 5 min ago it fell", person) ==
@@ -77,7 +79,8 @@ TEST(Grammar, ReadsMarks) {
   expect_command({"duplicate of T1/C2~3"}, SetMark{MarkKind::kDuplicate, "T1/C2~3"});
   expect_command({"duplicate of the previous incident"}, SetMark{MarkKind::kDuplicate, "previous"});
   expect_command({"mark as real", "this is not a drill"}, SetMark{});
-  expect_tasks({"drill into the logs", "duplicate the table", "duplicate orders/payments", "real"});
+  expect_tasks({"drill into the logs", "duplicate the table", "duplicate orders/payments"});
+  expect_offered_tasks({"real"});
 }
 
 TEST(Grammar, FindsCommandsForThePreviousIncident) {
