@@ -161,7 +161,10 @@ TEST_P(SplitBehindProxy, ALinkGoesToThePeerThatItNamesWhileThatLives) {
   for (const std::string& name : std::vector<std::string>{
            "", "peer-9", "peer-22", "%232", "%7Bvars.peer%7D", team->cluster[2].admin().address()})
     expect_answer({"POST", link + name});
-  api("/session?peer=peer-2");
+  const auto other =
+      team->proxy->to_console(team->api_call("/api/v1/session?peer=peer-2", nullptr));
+  EXPECT_EQ(other.status, 400);  // It is not a link, so neither the proxy nor the peer takes that.
+  EXPECT_THAT(side, testing::Contains(team->proxy->peer_of(other)));
   team->cluster[2].kill();
   expect_answer(press);
 }
