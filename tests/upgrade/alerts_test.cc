@@ -73,8 +73,11 @@ struct UpgradeAlerts : UpgradeByRoute {
   [[nodiscard]] std::map<std::string, std::string> attentions() const {
     std::map<std::string, std::string> found;
     const json listed = api(1, "GET", "/alerts");
-    for (const json& alert : listed.at("alerts"))
-      found[alert.at("title")] += alert.value("attention", "");
+    for (const json& alert : listed.at("alerts")) {
+      const json& attention = alert.at("attention");
+      const json& shown = attention.is_null() ? alert.at("silence").at("reason") : attention;
+      found[alert.at("title")] += shown.get<std::string>();
+    }
     return found;
   }
 };
@@ -112,8 +115,8 @@ TEST_P(UpgradeAlerts, NoStepIsLostAndNoEndedPageWakesAnyone) {
                                                               {"keyed", "escalating"},
                                                               {"held", "escalating"},
                                                               {"answered", "acknowledged"},
-                                                              {"unanswered", "muted"},
-                                                              {"closed", "muted"}}));
+                                                              {"unanswered", "stale"},
+                                                              {"closed", "stale"}}));
   report(3, "keyed", "resolved");
   EXPECT_TRUE(poll_until([&] { return !attentions().contains("keyed"); }));
 }

@@ -23,6 +23,7 @@
 #include "slack/features/alerts/formats/event.h"
 #include "slack/runtime/feature/context.h"
 #include "slack/runtime/feature/documents.h"
+#include "slack/runtime/feature/shared_config.h"
 
 namespace slack::alerts {
 
