@@ -30,8 +30,7 @@ struct Product {
   void combine(const Product& other) {
     [&]<std::size_t... kIndex>(std::index_sequence<kIndex...>) {
       (std::get<kIndex>(parts).combine(std::get<kIndex>(other.parts)), ...);
-    }
-    (std::index_sequence_for<Parts...>());
+    }(std::index_sequence_for<Parts...>());
   }
   void write(ByteWriter& out) const {
     std::apply([&](const Parts&... part) { (part.write(out), ...); }, parts);

@@ -13,12 +13,12 @@
 namespace crdt {
 
 template <class M>
-concept Monoid = std::regular<M> &&
-    requires(M value, const M other, ByteWriter out, ByteReader in) {
-  value.combine(other);
-  other.write(out);
-  { M::read(in) } -> std::same_as<M>;  // Makes the reader bad() if the bytes are invalid.
-};
+concept Monoid =
+    std::regular<M> && requires(M value, const M other, ByteWriter out, ByteReader in) {
+      value.combine(other);
+      other.write(out);
+      { M::read(in) } -> std::same_as<M>;  // Makes the reader bad() if the bytes are invalid.
+    };
 
 template <Monoid M>
 [[nodiscard]] Bytes encode_monoid(const M& value) {

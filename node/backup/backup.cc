@@ -46,14 +46,14 @@ class BackupThrottle {
 
  private:
   static bool same_disk(int descriptor, const std::string& dir) {
-    struct stat first {};
-    struct stat second {};
+    struct stat first{};
+    struct stat second{};
     return ::fstat(descriptor, &first) == 0 && ::stat(dir.c_str(), &second) == 0 &&
            first.st_dev == second.st_dev;
   }
 
   [[nodiscard]] std::uint64_t free_bytes() const {
-    struct statvfs disk {};
+    struct statvfs disk{};
     if (::fstatvfs(descriptor_, &disk) != 0) return ~std::uint64_t{0};
     return std::uint64_t{disk.f_bavail} * disk.f_frsize;
   }

@@ -141,7 +141,7 @@ llvm: adds function names to sanitizer reports
 libclang-rt-dev: libFuzzer and the sanitizers'
 
 lint_packages='
-clang-format: checks formatting
+clang-format-22: checks formatting
 clang-tidy-22: static analysis of C++
 shellcheck: static analysis of scripts
 git: lists the source files'

@@ -53,7 +53,7 @@ std::size_t first_unwritten(int descriptor, std::size_t pages) {
 
 // Neither test is enough alone: the folder may have been renamed, and some files report no links.
 bool is_deleted(int descriptor, const std::string& path) {
-  struct stat status {};
+  struct stat status{};
   return ::fstat(descriptor, &status) == 0 && status.st_nlink == 0 &&
          ::access(path.c_str(), F_OK) != 0;
 }
@@ -119,7 +119,7 @@ crdt::Result<void> JournalFile::open(std::uint64_t identity) {
     return crdt::Error("the journal of the store, " + path +
                        ", cannot be read: " + std::strerror(open_error));
   }
-  struct stat status {};
+  struct stat status{};
   const bool found = ::fstat(descriptor_, &status) == 0;
   pages_ = found && status.st_size == offset_of(kLegacyPages) ? kLegacyPages : new_file_pages_;
   unwritten_ = written_ = pages_;

@@ -136,7 +136,7 @@ crdt::Result<std::optional<std::string>> find_lmdb_corruption(const std::string&
   using Corruption = std::optional<std::string>;
   const int descriptor = ::open(path.c_str(), O_RDONLY | O_NONBLOCK | O_CLOEXEC);
   if (descriptor < 0) return crdt::Error("cannot read " + path + ": " + std::strerror(errno));
-  struct stat info {};
+  struct stat info{};
   const bool known = ::fstat(descriptor, &info) == 0 && S_ISREG(info.st_mode);
   const auto size = static_cast<std::size_t>(info.st_size);
   void* map = nullptr;

@@ -38,7 +38,7 @@ constexpr crdt::BytesView kFileKey("\0file", 5);
 // cannot be set. It is 0 if the file system has none. Device numbers can change at a reboot, so
 // they are left out.
 crdt::Bytes identity_of(const std::string& path) {
-  struct statx info {};
+  struct statx info{};
   if (::statx(AT_FDCWD, path.c_str(), 0, STATX_INO | STATX_BTIME, &info) != 0) return {};
   const bool has_birth_time = (info.stx_mask & STATX_BTIME) != 0;
   return crdt::big_endian(info.stx_ino) +
@@ -320,7 +320,7 @@ StoreSize LmdbStore::size() const {
 }
 
 std::uint64_t LmdbStore::disk_free_bytes() const {
-  struct statvfs disk {};
+  struct statvfs disk{};
   // If the free space is unknown, let the write itself fail.
   if (::statvfs(options_.dir.c_str(), &disk) != 0) return ~std::uint64_t{0};
   return std::uint64_t{disk.f_bavail} * disk.f_frsize;

@@ -34,8 +34,8 @@ constexpr std::chrono::seconds kLockWaitMax{2};
 // Returns 0 if `path` still names the open file, or else an errno. A retry of the command may have
 // replaced it.
 int check_same_file(const std::string& path, int descriptor) {
-  struct stat there {};
-  struct stat same {};
+  struct stat there{};
+  struct stat same{};
   if (::lstat(path.c_str(), &there) != 0 || ::fstat(descriptor, &same) != 0) return errno;
   return there.st_ino == same.st_ino && there.st_dev == same.st_dev ? 0 : EEXIST;
 }

@@ -56,7 +56,7 @@ constexpr uid_t kNobody = 65534;
 
 // In a user namespace, root's files can appear to belong to the user "nobody".
 uid_t apparent_root_uid() {
-  struct stat info {};
+  struct stat info{};
   return ::stat("/", &info) == 0 && info.st_uid == kNobody ? kNobody : 0;
 }
 
@@ -80,7 +80,7 @@ Owner first_owner(const std::filesystem::path& path, std::string writable_path =
   for (auto part = path.begin(); part != path.end(); ++part) {
     const std::filesystem::path folder = walked;
     walked /= *part;
-    struct stat info {};
+    struct stat info{};
     if (::lstat(walked.c_str(), &info) != 0) {
       if (errno == ENOENT) break;  // The rest of the path will be created.
       throw std::system_error(errno, std::generic_category(),

@@ -12,7 +12,7 @@
 namespace node {
 
 DiskSpace disk_space_of(const std::string& folder) {
-  struct statvfs disk {};
+  struct statvfs disk{};
   if (::statvfs(folder.c_str(), &disk) != 0) return {};
   return {std::uint64_t{disk.f_bavail} * disk.f_frsize,
           std::uint64_t{disk.f_blocks} * disk.f_frsize};

@@ -44,7 +44,7 @@ crdt::Result<TextFile> read_text_file(const std::string& path) {
     return error;
   }
   TextFile file;
-  struct stat info {};
+  struct stat info{};
   if (::fstat(descriptor, &info) == 0) file.world_readable = (info.st_mode & S_IROTH) != 0;
   if (!S_ISREG(info.st_mode)) {
     ::close(descriptor);

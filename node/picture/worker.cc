@@ -58,7 +58,7 @@ void allow_only_computation() {
 }
 
 crdt::Result<std::string_view> map_standard_input() {
-  struct stat info {};
+  struct stat info{};
   if (::fstat(STDIN_FILENO, &info) != 0 || !S_ISREG(info.st_mode)) {
     return crdt::Error("standard input is not a regular file");
   }

@@ -17,9 +17,8 @@ PostClient::PostClient(boost::asio::io_context& io, TlsTrust trust, Proxy proxy,
 void PostClient::call(PostCall call) {
   const auto send_with = [&](auto& client) {
     if (!client) client.emplace(io_, trust_, proxy_);
-    client->send(std::move(call.request), [this, id = call.call](const auto& result) {
-      on_answer_({id, result});
-    });
+    client->send(std::move(call.request),
+                 [this, id = call.call](const auto& result) { on_answer_({id, result}); });
   };
   if (call.request.mail) return send_with(mail_);
   if (call.request.mailbox) return send_with(mailbox_);

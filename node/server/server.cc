@@ -45,7 +45,7 @@ Server::Server(const Config& config, Log& log)
       watchdog_timer_(io_.get_executor()),
       reload_timer_(io_.get_executor()),
       service_manager_(ServiceManager::from_environment()) {
-  struct sigaction before {};
+  struct sigaction before{};
   const bool ignored = ::sigaction(SIGHUP, nullptr, &before) == 0 && before.sa_handler == SIG_IGN;
   if (!ignored) signals_.add(SIGHUP);  // Under nohup, SIGHUP stays ignored.
 }

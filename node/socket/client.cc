@@ -36,9 +36,7 @@ crdt::Result<std::unique_ptr<SocketModeClient>> SocketModeClient::open(boost::as
       {[self = client.get()](SocketConnector::ConnectionId id, slack::SocketEnvelope envelope) {
          self->submit(id, std::move(envelope));
        },
-       [&intake](Level level, std::string text) {
-         intake.note({level, {}, std::move(text)});
-       }});
+       [&intake](Level level, std::string text) { intake.note({level, {}, std::move(text)}); }});
   if (!connector) return connector.error();
   client->connector_ = std::move(*connector);
   client->schedule_tick({});

@@ -137,7 +137,7 @@ volatile sig_atomic_t stop_requested = 0;
 void request_stop(int) { stop_requested = 1; }
 
 void stop_on_signals() {
-  struct sigaction on_signal {};
+  struct sigaction on_signal{};
   on_signal.sa_handler = request_stop;
   ::sigaction(SIGINT, &on_signal, nullptr);
   ::sigaction(SIGTERM, &on_signal, nullptr);

@@ -21,7 +21,7 @@ namespace {
 off_t offset_of(std::uint64_t page) { return static_cast<off_t>(page * UnsyncedFiles::kPageBytes); }
 
 off_t size_of(int descriptor) {
-  struct stat status {};
+  struct stat status{};
   CHECK(::fstat(descriptor, &status) == 0);
   return status.st_size;
 }

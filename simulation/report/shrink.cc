@@ -126,7 +126,7 @@ class Shrinker {
   }
 
   // Removes all commands of some users or channels, starting with half of them.
-  void reduce_by_name(std::string Command::*name) {
+  void reduce_by_name(std::string Command::* name) {
     std::set<std::string> all;
     for (const Command& command : best_.plan.commands) all.insert(command.*name);
     std::vector<std::string> left(all.begin(), all.end());
@@ -151,7 +151,7 @@ class Shrinker {
 
   // Removes ranges of a list, from half of it down to single steps.
   template <class Step>
-  void reduce(std::vector<Step> Plan::*steps) {
+  void reduce(std::vector<Step> Plan::* steps) {
     std::size_t count = ((best_.plan.*steps).size() + 1) / 2;
     for (; count > 0; count = smaller(count)) {
       for (std::size_t at = 0; at < (best_.plan.*steps).size();) {

@@ -154,10 +154,9 @@ std::string ModelWorkload::compare(const std::vector<NodeIndex>& peers,
       std::make_shared<std::map<std::pair<std::string, NodeIndex>, AdminClient::Response>>();
   for (const std::string& name : names) {
     for (const NodeIndex node : peers) {
-      admin_.ask(node, model_question(ModelAction::kShow, name),
-                 [answers, name, node](const auto& response) {
-                   (*answers)[{name, node}] = response;
-                 });
+      admin_.ask(
+          node, model_question(ModelAction::kShow, name),
+          [answers, name, node](const auto& response) { (*answers)[{name, node}] = response; });
     }
   }
   while (!verdict_.failure() && answers->size() < names.size() * peers.size()) pass(kPoll);

@@ -16,9 +16,12 @@ constexpr const char* kSpareOverrideEnd = "2099-01-01T00:00:00Z";
 
 // A change is lost with its only copy. A clone's disk is always discarded.
 bool keeps_its_disk(const Plan& plan, NodeIndex peer) {
-  return peer < plan.options.nodes && std::ranges::none_of(plan.faults, [&](const auto& fault) {
-           return loses_disk(fault.kind) && std::ranges::count(fault.nodes, peer) > 0;
-         });
+  return peer < plan.options.nodes && std::ranges::none_of(
+                                          plan.faults,
+                                          [&](const auto& fault) {
+                                            return loses_disk(fault.kind) &&
+                                                   std::ranges::count(fault.nodes, peer) > 0;
+                                          });
 }
 
 }  // namespace

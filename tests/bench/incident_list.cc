@@ -191,11 +191,9 @@ std::vector<QueryKind> draw_searches(const Texts& texts, Prose& prose) {
   add("a common word", [&] { return Words{common()}; });
   add("a rare word", [&] { return Words{prose.word(prose.size() - 500, prose.size())}; });
   add("a host", [&] { return Words{prose.host()}; });
-  add(
-      "an absent word", [&] { return Words{blend()}; }, /*absent=*/true);
+  add("an absent word", [&] { return Words{blend()}; }, /*absent=*/true);
   add("one or two letters", [&] { return Words{prose.letters(1 + prose.below(2))}; });
-  add(
-      "two absent letters", [&] { return Words{prose.letters(2)}; }, /*absent=*/true);
+  add("two absent letters", [&] { return Words{prose.letters(2)}; }, /*absent=*/true);
   add("three letters", [&] { return Words{prose.letters(3)}; });
   add("several words", [&] { return Words{common(), usual(), usual(), usual()}; });
   return kinds;

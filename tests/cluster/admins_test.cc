@@ -43,7 +43,7 @@ TEST_F(Admins, ATokenWorksOnEveryPeerUntilItIsRevoked) {
   const std::string file = cluster[1].file("alice.token");
   EXPECT_THAT(admins(1, {"grant", "alice", "--to", file, "--wait", "all", "--timeout", "60s"}),
               HasSubstr("alice has the role reader"));
-  struct stat info {};
+  struct stat info{};
   ASSERT_EQ(::stat(file.c_str(), &info), 0);
   EXPECT_EQ(info.st_mode & 0777, 0600U);
   for (int peer = 1; peer <= 3; ++peer) EXPECT_THAT(look(peer, file, 0), HasSubstr("linked"));

@@ -36,7 +36,9 @@ TEST_F(BackupStreams, ADashMeansStandardInputOrOutput) {
   EXPECT_THAT(shell("$0 backup --data a --to - | $0 restore - --data b"),
               HasSubstr("to standard output"));
   EXPECT_EQ(text_in("b"), "disk full");
-  { const tests::DiskStore empty(path("c"), 8); }
+  {
+    const tests::DiskStore empty(path("c"), 8);
+  }
   shell("$0 export --data a --to - | $0 import - --data c");
   EXPECT_EQ(text_in("c"), "disk full");
   EXPECT_THAT(shell("$0 backup --data a --to - >/dev/full", 1), HasSubstr("No space left"));

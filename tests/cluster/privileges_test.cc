@@ -55,7 +55,7 @@ int in_child(const std::function<bool()>& body) {
 }
 
 struct stat info_of(const std::string& path) {
-  struct stat info {};
+  struct stat info{};
   EXPECT_EQ(::lstat(path.c_str(), &info), 0) << path;
   return info;
 }
@@ -77,7 +77,9 @@ class RootPrivileges : public testing::Test {
   std::string make_store() const {
     const std::string dir = service + "/store";
     fs::remove_all(dir);
-    { const tests::DiskStore store(dir); }
+    {
+      const tests::DiskStore store(dir);
+    }
     for (const auto& entry : fs::recursive_directory_iterator(service)) give(entry.path());
     return dir;
   }

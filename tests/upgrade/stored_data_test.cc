@@ -73,9 +73,8 @@ TEST_P(UpgradeData, KeepsTheIncidentsAlertsPersonasModelsAndSignInsOfTheRelease)
           R"({"models": {"declared": {"events": "incident.declared", "aggregate": "count"}}})")));
   PersonaDriver personas(cluster, *slack);
   personas.enroll(1, "UANN");
-  await(cluster, "Slack to confirm that the channel is public", [&] {
-    return call(1, {"GET", "/api/v1/incidents/T1/C1", browser}).status == 200;
-  });
+  await(cluster, "Slack to confirm that the channel is public",
+        [&] { return call(1, {"GET", "/api/v1/incidents/T1/C1", browser}).status == 200; });
   await_convergence(cluster);
   const std::string timeline = reply_on(cluster[1], "C1", "timeline");
   ASSERT_THAT(timeline, testing::HasSubstr("seen at noon"));

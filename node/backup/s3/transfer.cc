@@ -35,7 +35,7 @@ class S3BackupOutput final : public BackupOutput {
   S3BackupOutput(BlockingS3Client& s3, const S3Object& object, S3Upload::Options options)
       : url_(s3_url_of(object)), upload_(s3, object, std::move(options)) {
     upload_interrupted = 0;
-    struct sigaction action {};
+    struct sigaction action{};
     action.sa_handler = [](int) { upload_interrupted = 1; };
     action.sa_flags = static_cast<int>(SA_RESTART | SA_RESETHAND);
     ::sigaction(SIGINT, &action, &previous_interrupt_);
@@ -63,8 +63,8 @@ class S3BackupOutput final : public BackupOutput {
 
   std::string url_;
   S3Upload upload_;
-  struct sigaction previous_interrupt_ {};
-  struct sigaction previous_terminate_ {};
+  struct sigaction previous_interrupt_{};
+  struct sigaction previous_terminate_{};
 };
 
 // `bytes` is the expected size, or 0 if it is unknown.

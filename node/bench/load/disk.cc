@@ -27,7 +27,7 @@ crdt::Error cannot_write(const std::filesystem::path& path) {
 }  // namespace
 
 bool is_in_memory(const std::filesystem::path& folder) {
-  struct statfs disk {};
+  struct statfs disk{};
   if (::statfs(folder.c_str(), &disk) != 0) return false;
   return disk.f_type == TMPFS_MAGIC || disk.f_type == RAMFS_MAGIC;
 }

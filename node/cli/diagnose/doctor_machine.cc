@@ -35,7 +35,7 @@ void examine_permissions(const std::string& data_dir, DoctorReport& report) {
   report.checked.emplace_back("secrets' permissions");
   for (const std::string& file :
        {operator_token_file(data_dir), reader_token_file(data_dir), data_dir + "/data.mdb"}) {
-    struct stat info {};
+    struct stat info{};
     if (::stat(file.c_str(), &info) != 0 || (info.st_mode & (S_IROTH | S_IWOTH)) == 0) continue;
     report.add_problem("exposed-secret", "Every user of this machine can access " + file,
                        "Run `chmod 600 " + file + "`");

@@ -108,7 +108,7 @@ crdt::Result<std::string> confirm_selftest(const std::string& user) {
 
 // A second signal ends the process at once. The peer cleans up nevertheless.
 void catch_first_interruption() {
-  struct sigaction action {};
+  struct sigaction action{};
   action.sa_handler = [](int) { selftest_interrupted = 1; };
   action.sa_flags = static_cast<int>(SA_RESTART | SA_RESETHAND);
   for (const int number : {SIGINT, SIGTERM, SIGHUP}) ::sigaction(number, &action, nullptr);

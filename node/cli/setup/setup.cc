@@ -194,12 +194,8 @@ crdt::Result<std::string> parse_proxy_flag(std::string_view text) {
 void add_choice_flags(CLI::App& command, std::optional<bool>& choice, const std::string& yes,
                       const std::string& yes_help, const std::string& no,
                       const std::string& no_help) {
-  CLI::Option* first = command.add_flag_callback(
-      yes, [&choice] { choice = true; }, yes_help);
-  command
-      .add_flag_callback(
-          no, [&choice] { choice = false; }, no_help)
-      ->excludes(first);
+  CLI::Option* first = command.add_flag_callback(yes, [&choice] { choice = true; }, yes_help);
+  command.add_flag_callback(no, [&choice] { choice = false; }, no_help)->excludes(first);
 }
 
 void add_slack_app_options(CLI::App& command, SetupOptions& options) {

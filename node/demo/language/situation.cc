@@ -22,7 +22,7 @@ struct SituationChange {
 
   // Returns whether any link has changed.
   template <class Value>
-  bool set_links(const LinkSet& links, Value LinkSituation::*field, Value value) const {
+  bool set_links(const LinkSet& links, Value LinkSituation::* field, Value value) const {
     const PeerSet members = now.members();
     bool changed = false;
     for (const int from : links.from) {

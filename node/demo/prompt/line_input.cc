@@ -27,7 +27,7 @@ constexpr std::size_t kScriptMebibytesMax = 64;
 constexpr std::string_view kScriptByteOrderMark = "\xEF\xBB\xBF";
 
 bool is_input_a_file() {
-  struct stat status {};
+  struct stat status{};
   return ::fstat(STDIN_FILENO, &status) == 0 && S_ISREG(status.st_mode);
 }
 

@@ -23,7 +23,7 @@ constexpr std::chrono::milliseconds kStreamLineWait{100};
 constexpr std::chrono::seconds kStreamStopWait{1};
 
 bool stream_is_file(int descriptor) {
-  struct stat status {};
+  struct stat status{};
   return ::fstat(descriptor, &status) == 0 && S_ISREG(status.st_mode);
 }
 

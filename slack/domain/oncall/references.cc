@@ -227,8 +227,7 @@ std::vector<Reference> all_references(users::SharedReader& reader,
                                       const std::set<std::string_view>& except) {
   std::vector<Reference> all;
   work::Steps steps;
-  visit_references(
-      steps, reader, [&](const Reference& one) { all.push_back(one); }, except);
+  visit_references(steps, reader, [&](const Reference& one) { all.push_back(one); }, except);
   steps.run_all();
   return all;
 }

@@ -92,9 +92,8 @@ Duties Swaps::duties_in(const Swap& swap) const {
 
 bool Swaps::is_away_for(const Duties& duties, const std::string& colleague) const {
   const std::vector<Interval> away = times_of(setup_.absences(colleague));
-  return std::ranges::any_of(duties, [&](const Duty& one) {
-    return !common_times({{one.start, one.end}}, away).empty();
-  });
+  return std::ranges::any_of(
+      duties, [&](const Duty& one) { return !common_times({{one.start, one.end}}, away).empty(); });
 }
 
 bool Swaps::is_on_call_for(const Duties& duties, const std::string& colleague) const {

@@ -126,7 +126,7 @@ std::set<std::string> Teams::targets_of(const std::string& team) {
 }
 
 // Looks up the members only of a team that has one of the person's ids.
-std::set<std::string> Teams::naming(const std::string& user, std::set<std::string> Team::*list) {
+std::set<std::string> Teams::naming(const std::string& user, std::set<std::string> Team::* list) {
   const std::set<std::string> ids = setup_.people().ids_of(user);
   std::set<std::string> names;
   for (const std::string& name : setup_.names(kTeamKeys)) {

@@ -50,7 +50,7 @@ class Teams {
 
  private:
   [[nodiscard]] std::set<std::string> naming(const std::string& user,
-                                             std::set<std::string> Team::*list);
+                                             std::set<std::string> Team::* list);
 
   OnCallSetup& setup_;
 };

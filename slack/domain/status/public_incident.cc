@@ -19,8 +19,7 @@ constexpr std::array kCorrectedTexts{std::pair{"t", &PublicUpdate::title},
 
 std::string spelled_as_name(std::string_view text) {
   std::string name = to_lower(trim(text));
-  std::ranges::replace_if(
-      name, [](char c) { return c == ' ' || c == '-'; }, '_');
+  std::ranges::replace_if(name, [](char c) { return c == ' ' || c == '-'; }, '_');
   return name;
 }
 

@@ -68,9 +68,9 @@ RouteResponse get_timeline(const ApiRequest& call) {
   nlohmann::json timeline = nlohmann::json::array();
   for (const Moment& moment :
        moments_of({loaded->document, incident, *history}, {.settings = call.settings,
-                                                          .task = task_lookup(tasks),
-                                                          .note_chars_max = kTextCharsMax,
-                                                          .entries = EntryNames(call.context)})) {
+                                                           .task = task_lookup(tasks),
+                                                           .note_chars_max = kTextCharsMax,
+                                                           .entries = EntryNames(call.context)})) {
     timeline.push_back({{"id", moment.id},
                         {"key_event", is_key_event(loaded->document, moment)},
                         {"at", timestamp_text(moment.time)},

@@ -50,10 +50,8 @@ struct Query {
   const auto stats = std::make_shared<Stats>();
   return {.model = std::string(kStatsModel),
           .add = [stats, since](crdt::BytesView share) { return stats->add(share, since); },
-          .done =
-              [stats, on_result = std::move(on_result)](const Freshness& freshness) {
-                on_result({std::move(*stats), freshness});
-              }};
+          .done = [stats, on_result = std::move(on_result)](
+                      const Freshness& freshness) { on_result({std::move(*stats), freshness}); }};
 }
 
 }  // namespace slack::models

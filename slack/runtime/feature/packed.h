@@ -27,9 +27,7 @@ inline constexpr bool kIsVector<std::vector<T>> = true;
 template <class T>
 concept PackedOptional = std::is_same_v<T, std::optional<typename T::value_type>>;
 template <class T>
-concept PackedMap = requires {
-  typename T::mapped_type;
-};
+concept PackedMap = requires { typename T::mapped_type; };
 
 template <class T>
 void pack_into(crdt::ByteWriter& out, const T& value) {

@@ -59,7 +59,7 @@ struct SettingField {
       : get(std::move(getter)), set(std::move(setter)), fallback(std::move(standard)) {}
   // The default is the member's initializer, unless it is given. A duration counts in its own unit.
   template <class Owner, class Value>
-  SettingField(Value Owner::*member, const char* standard = nullptr) {
+  SettingField(Value Owner::* member, const char* standard = nullptr) {
     if constexpr (requires { typename Value::rep; }) {
       get = [member](const SettingOwners& in) { return (in.of<Owner>().*member).count(); };
       set = [member](const SettingOwners& in, const nlohmann::json& value) {

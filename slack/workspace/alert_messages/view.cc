@@ -222,8 +222,8 @@ MessageText draw_firing(FeatureContext& context, const alerts::Moment& moment,
   const bool is_summary = topic == kSummaryTopic;
   ReplyBuilder out;
   out.line("🔴 " + (is_summary ? "Too many alerts for a message each: " +
-                                    std::to_string(firing.size()) + " more firing"
-                              : title_of(context, firing, settings)));
+                                     std::to_string(firing.size()) + " more firing"
+                               : title_of(context, firing, settings)));
   if (is_summary && firing.size() == 1) out.line(title_of(context, firing, settings));
   if (!is_summary && total > 1)
     out.line(std::to_string(firing.size()) + " of " + count_of(total, "alert") + " firing");

@@ -183,9 +183,8 @@ TEST(ApplyOnAnotherPeer, CountsAProviderThatOnlyOnePeersFileHas) {
     file["people"]["ann"]["contacts"].push_back(contact);
     return cluster[2].admin().ask("POST", "/apply?dry_run=true", file).value().at("unpageable");
   };
-  await(cluster, "news of the first peer's provider", [&] {
-    return unpageable_with({{"webhook", true}}).empty();
-  });
+  await(cluster, "news of the first peer's provider",
+        [&] { return unpageable_with({{"webhook", true}}).empty(); });
   EXPECT_EQ(unpageable_with({{"sms", "+15005550006"}}).size(), 1U);
 }
 

@@ -104,20 +104,17 @@ TEST_F(HistoryCheck, AcceptsTwoConcurrentEditsShownAsAConflict) {
   add(1, 0);
   reword("v1", 1, 10);
   reword("v2", 2, 10);
-  EXPECT_THAT(
-      at_the_end("🔵 #1 job-1 v2 · !red\n⚠️ #1 has 2 values: “job-1 v2” by @UB (shown), "
-                 "“job-1 v1” by @UA. To settle it, set it again."),
-      IsEmpty());
+  EXPECT_THAT(at_the_end("🔵 #1 job-1 v2 · !red\n⚠️ #1 has 2 values: “job-1 v2” by @UB (shown), "
+                         "“job-1 v1” by @UA. To settle it, set it again."),
+              IsEmpty());
 }
 
 TEST_F(HistoryCheck, FindsAReplacedEditThatReappears) {
   add(1, 0);
   reword("v1", 1, 10);
   reword("v2", 1, 20);
-  EXPECT_THAT(
-      at_the_end(
-          "🔵 #1 job-1 v2 · !red\n⚠️ #1 has 2 values: “job-1 v2”, “job-1 v1”"),
-      Contains(StartsWith("came back: job-1 v1 after v2")));
+  EXPECT_THAT(at_the_end("🔵 #1 job-1 v2 · !red\n⚠️ #1 has 2 values: “job-1 v2”, “job-1 v1”"),
+              Contains(StartsWith("came back: job-1 v1 after v2")));
 }
 
 TEST_F(HistoryCheck, FindsAPeerThatLosesAnAcknowledgedOrShownChange) {

@@ -50,8 +50,8 @@ std::string why_no_fake_clock() {
 }
 
 bool has_own_disk(const LocalPeer& peer) {
-  struct stat folder {};
-  struct stat store {};
+  struct stat folder{};
+  struct stat store{};
   return ::stat(peer.folder().c_str(), &folder) == 0 && ::stat(peer.store().c_str(), &store) == 0 &&
          folder.st_dev != store.st_dev;
 }

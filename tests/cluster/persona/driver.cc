@@ -31,11 +31,8 @@ PersonaDriver::PersonaDriver(const LocalCluster& cluster, DemoSlack& slack, std:
 }
 
 void PersonaDriver::add_user(const std::string& user, bool admin) {
-  slack_.with(
-      [&](auto& api) {
-        api.users().add({user, own_name(user), own_photo, admin});
-      },
-      workspace_);
+  slack_.with([&](auto& api) { api.users().add({user, own_name(user), own_photo, admin}); },
+              workspace_);
 }
 
 void PersonaDriver::install(int peer) {

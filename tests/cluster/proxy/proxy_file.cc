@@ -12,7 +12,7 @@ namespace {
 
 // Replaces each list of servers that listen on `shipped_port`.
 void substitute_servers(std::string& text, const std::string& shipped_port,
-                        const std::vector<ProxiedPeer>& peers, std::string ProxiedPeer::*address) {
+                        const std::vector<ProxiedPeer>& peers, std::string ProxiedPeer::* address) {
   for (const bool has_cookie : {true, false}) {
     std::string servers;
     for (std::size_t i = 0; i < peers.size(); ++i) {

@@ -56,9 +56,8 @@ TEST_F(SafeRemoval, IsRefusedWhileTheLinkHoldsAChangeBack) {
   EXPECT_EQ(tests::roster_on(cluster[1])["peers"][1]["state"], "active");
 
   set_link({});
-  ASSERT_TRUE(tests::poll_until([&] {
-    return run_as_operator(cluster, {"peers", "remove", "b"}).code == 0;
-  }));
+  ASSERT_TRUE(tests::poll_until(
+      [&] { return run_as_operator(cluster, {"peers", "remove", "b"}).code == 0; }));
   EXPECT_THAT(tests::run_slack(cluster[1], "list all"), testing::HasSubstr("only on b"));
 }
 

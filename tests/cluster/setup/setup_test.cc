@@ -234,7 +234,7 @@ TEST_F(SetupCommand, AsRootGivesTheSecretsToTheServiceButNotTheOperatorKey) {
   ASSERT_EQ(ran.code, 0) << ran.output;
   for (const std::string file :
        {"a/store/slack.pending", "a/setup.json", "a/config.json", "muster-operator/operator.key"}) {
-    struct stat info {};
+    struct stat info{};
     ASSERT_EQ(::stat(home.path(file).c_str(), &info), 0);
     EXPECT_EQ(info.st_uid, file.starts_with("a/") ? kServiceUser : 0) << file;
     EXPECT_EQ(info.st_mode & 0777, 0600U) << file;

@@ -41,10 +41,8 @@ class MessageGenerator {
       case 7:
         return Resolved{static_cast<std::uint32_t>(number()), number()};
       case 8:
-        return Want{list<DocumentVersion>([&] {
-                      return DocumentVersion{key(), vector()};
-                    }),
-                    keys(), flag()};
+        return Want{list<DocumentVersion>([&] { return DocumentVersion{key(), vector()}; }), keys(),
+                    flag()};
       case 9:
         return FragmentPart{key(), static_cast<std::uint32_t>(number()), flag(), bytes(300),
                             flag()};
@@ -60,9 +58,7 @@ class MessageGenerator {
                        list<std::uint64_t>([&] { return number(); }),
                        bytes(50),
                        list<std::uint32_t>([&] { return static_cast<std::uint32_t>(number()); }),
-                       list<DocumentHash>([&] {
-                         return DocumentHash{key(), number()};
-                       }),
+                       list<DocumentHash>([&] { return DocumentHash{key(), number()}; }),
                        keys()};
       case 14:
         return Lacking{list<std::string>([&] { return key(); }), keys()};
@@ -150,12 +146,8 @@ class MessageGenerator {
             from,
             from + below(1'000),
             flag(),
-            list<crdt::Cursor>([&] {
-              return crdt::Cursor{{number()}, number()};
-            }),
-            list<DocumentHash>([&] {
-              return DocumentHash{key(), number()};
-            }),
+            list<crdt::Cursor>([&] { return crdt::Cursor{{number()}, number()}; }),
+            list<DocumentHash>([&] { return DocumentHash{key(), number()}; }),
             keys()};
   }
 

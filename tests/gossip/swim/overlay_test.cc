@@ -28,7 +28,7 @@ std::map<MemberId, Overlay> overlays_of(const std::set<MemberId>& members) {
 // Returns the number of hops along `ways` from `from` to the farthest member, or nullopt if some
 // member is unreachable.
 std::optional<std::size_t> depth_from(MemberId from, const std::map<MemberId, Overlay>& all,
-                                      std::set<MemberId> Overlay::*ways) {
+                                      std::set<MemberId> Overlay::* ways) {
   std::set<MemberId> reached{from};
   std::vector<MemberId> edge{from};
   std::size_t depth = 0;

@@ -240,7 +240,9 @@ TEST_F(BackupTest, ReportsAFolderWithoutAStore) {
 }
 
 TEST_F(BackupTest, RestoreRefusesABackupOfAnotherClusterThanTheConfiguredOne) {
-  { DiskStore store(path("a")); }
+  {
+    DiskStore store(path("a"));
+  }
   ASSERT_TRUE(backup("a", "b"));
   const auto restored = node::restore_backup(node::open_to_read(path("b")).value(),
                                              {path("c"), "b", "other"}, tests::ignore_progress);

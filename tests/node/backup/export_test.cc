@@ -119,7 +119,9 @@ TEST_F(ExportTest, ImportReproducesTheStoreAndIsIdempotent) {
     store.commit();
     digest = store.repository().digest();
   }
-  { DiskStore empty(path("b"), 8); }
+  {
+    DiskStore empty(path("b"), 8);
+  }
   export_to("a", "x");
   EXPECT_EQ(import_from("x", "b").changed, 309U);
   {
@@ -206,7 +208,9 @@ TEST_F(ExportTest, AFileSavedOnWindowsImportsAndIsStillVerified) {
 }
 
 TEST_F(ExportTest, ImportIdentifiesABackupFile) {
-  { DiskStore store(path("a")); }
+  {
+    DiskStore store(path("a"));
+  }
   node::NewFile file;
   ASSERT_TRUE(file.open(path("b")));
   node::FileBackupOutput output(file);
@@ -318,7 +322,9 @@ TEST_F(ExportTest, DoesNotImportTheRosterOfAnotherClusterWithTheSameName) {
 }
 
 TEST_F(ExportTest, NeitherReplacesAFileNorFollowsALink) {
-  { DiskStore store(path("a")); }
+  {
+    DiskStore store(path("a"));
+  }
   const auto refusal_to = [&](const std::string& file) {
     node::NewFile out;
     const auto opened = out.open(path(file));

@@ -34,7 +34,7 @@ TEST_F(LocalAccess, TheFirstStartMakesTwoTokensThatOnlyTheirOwnerCanRead) {
   const auto tokens = open();
   ASSERT_EQ(tokens.size(), 2U);
   for (const std::string& file : {node::operator_token_file(dir), node::reader_token_file(dir)}) {
-    struct stat info {};
+    struct stat info{};
     ASSERT_EQ(::stat(file.c_str(), &info), 0) << file;
     EXPECT_EQ(info.st_mode & 0777, 0600U) << file;
     const auto token = node::read_token(file);

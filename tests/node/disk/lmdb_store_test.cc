@@ -129,7 +129,7 @@ TEST_F(LmdbStoreTest, KeepsCommitsWhenTheProcessIsKilled) {
 
 TEST_F(LmdbStoreTest, OnlyTheOwnerCanAccessItsFiles) {
   fill();
-  struct stat info {};
+  struct stat info{};
   ASSERT_EQ(::stat(options.dir.c_str(), &info), 0);
   EXPECT_EQ(info.st_mode & 0777, 0700U);
   for (const char* name : {"/data.mdb", "/lock"}) {

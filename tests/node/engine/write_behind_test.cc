@@ -160,20 +160,19 @@ class Twins {
 };
 
 TEST(WriteBehindModel, AgreesWithAMemoryStoreThroughFailuresAbortsAndCrashes) {
-  EXPECT_EQ(
-      tests::counterexample(
-          tests::kShrinkingCases / 10,
-          [] {
-            const auto waiting = *rc::gen::element(0, 300, 2'000, 20'000);
-            const auto rows = *rc::gen::element(1, 4, 12, 64);
-            Twins twins({static_cast<std::size_t>(waiting), static_cast<std::uint64_t>(rows)});
-            for (int i = *rc::gen::inRange(1, 80); i > 0; --i) {
-              if (*rc::gen::inRange(0, 8) == 0) twins.any_fault();
-              twins.run_transaction();
-              if (*rc::gen::inRange(0, 3) == 0) twins.do_idle_work();
-            }
-          }),
-      "");
+  EXPECT_EQ(tests::counterexample(tests::kShrinkingCases / 10,
+                                  [] {
+                                    const auto waiting = *rc::gen::element(0, 300, 2'000, 20'000);
+                                    const auto rows = *rc::gen::element(1, 4, 12, 64);
+                                    Twins twins({static_cast<std::size_t>(waiting),
+                                                 static_cast<std::uint64_t>(rows)});
+                                    for (int i = *rc::gen::inRange(1, 80); i > 0; --i) {
+                                      if (*rc::gen::inRange(0, 8) == 0) twins.any_fault();
+                                      twins.run_transaction();
+                                      if (*rc::gen::inRange(0, 3) == 0) twins.do_idle_work();
+                                    }
+                                  }),
+            "");
 }
 
 // --- bounds ---

@@ -111,10 +111,8 @@ std::vector<WrongMapping> wrong_mappings() {
                  {with(weekdays, [](Rota& rota) { rota.level = 1; }), kWeeklyShifts}),
        swap_layers},
       {"one person of a group",
-       in_berlin(Kind::kWeb, {with(kWeeklyShifts,
-                                   [](Rota& rota) {
-                                     rota.people = {{"U0", "U1"}};
-                                   })}),
+       in_berlin(Kind::kWeb,
+                 {with(kWeeklyShifts, [](Rota& rota) { rota.people = {{"U0", "U1"}}; })}),
        set_at("/layers/0/participants", {"u0"})},
       {"one shift for each member",
        in_berlin(Kind::kShiftBased,

@@ -80,9 +80,8 @@ class SocketClientTest : public testing::Test, private node::Intake {
     }
     ++probes;
     if (!request.timestamps.empty()) probe_timestamps = request.timestamps;
-    boost::asio::post(io, [this, id = request.exchange] {
-      client->reply({id, ready ? 200 : 503});
-    });
+    boost::asio::post(io,
+                      [this, id = request.exchange] { client->reply({id, ready ? 200 : 503}); });
     return true;
   }
   node::ExchangeId next_exchange() override { return {++exchanges_}; }

@@ -250,7 +250,7 @@ TEST_F(UnsyncedFilesTest, OtherFilesAreNotIntercepted) {
 }
 
 TEST_F(UnsyncedFilesTest, ReportsTheConfiguredFreeSpace) {
-  struct statvfs disk {};
+  struct statvfs disk{};
   const std::string folder = std::filesystem::canonical(scratch.path());
   ASSERT_EQ(::statvfs(folder.c_str(), &disk), 0);
   EXPECT_EQ(disk.f_bavail * disk.f_frsize, std::uint64_t{10} << 20);

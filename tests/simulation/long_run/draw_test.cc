@@ -74,7 +74,9 @@ class KeyCensus {
 TEST(LongRunSeeds, DrawEveryKeyThatCanAffectAPage) {
   const KeyPaths irrelevant{
       "rooms.allow_http",  // It only changes which addresses are valid.
-      "schedules.name", "policies.name", "services.name",  // They are only shown.
+      "schedules.name",
+      "policies.name",
+      "services.name",  // They are only shown.
   };
   KeyCensus census;
   for (std::uint64_t seed = 1; seed <= 2 * kSeedsThatDrawEveryKey; seed += 2)

@@ -43,7 +43,9 @@ TEST(CrashPage, IsNotWrittenWithoutAnAbort) {
   const std::string path = testing::TempDir() + "no_page." + std::to_string(::getpid()) + ".html";
   Diagram diagram;
   Plan plan;
-  { const CrashPage last(diagram, plan, path); }
+  {
+    const CrashPage last(diagram, plan, path);
+  }
   EXPECT_FALSE(std::filesystem::exists(path));
 }
 

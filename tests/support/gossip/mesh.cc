@@ -209,13 +209,11 @@ std::uint64_t Mesh::edit(std::size_t index, const std::string& key,
 
 std::uint64_t Mesh::write(std::size_t node, const std::string& key, const std::string& path,
                           const std::string& value) {
-  return edit(
-      node, key, [&](crdt::Edit& edit) { edit.write(path, value); }, value);
+  return edit(node, key, [&](crdt::Edit& edit) { edit.write(path, value); }, value);
 }
 
 void Mesh::remove(std::size_t node, const std::string& key, const std::string& path) {
-  edit(
-      node, key, [&](crdt::Edit& edit) { edit.remove(path); }, "removed " + path);
+  edit(node, key, [&](crdt::Edit& edit) { edit.remove(path); }, "removed " + path);
 }
 
 void Mesh::insert(std::size_t index, const std::vector<crdt::Record>& records) {

@@ -44,7 +44,7 @@ bool differs_only_by_listing(const oncall::Matcher& later, const oncall::Matcher
 }
 
 template <class Owner, class Entry>
-std::optional<Owner> with_word_in(const Owner& owner, std::vector<Entry> Owner::*list,
+std::optional<Owner> with_word_in(const Owner& owner, std::vector<Entry> Owner::* list,
                                   const Settings& settings, const Severity* severity,
                                   const Labels& labels) {
   std::optional<Owner> copy;

@@ -424,9 +424,7 @@ struct Ask {
 // A command that only reads. Its text is its verb and its arguments, and its default label is
 // "Show" and that text.
 template <class T>
-concept QueryCommand = requires(const T& command) {
-  command.arguments();
-};
+concept QueryCommand = requires(const T& command) { command.arguments(); };
 
 using Command =
     std::variant<Show, Add, Update, TaskAction, Note, RunPlaybook, Undo, Declare, SetIncident,

@@ -86,8 +86,7 @@ void write_health(ReplyBuilder& out, const ClusterView& cluster, bool calls_slac
   out.line(std::string(cluster.partitioned() ? "⚠️" : "✅") +
            " The peer that answered you reaches " + std::to_string(cluster.reachable) + " of " +
            count_of(cluster.peers, "peer") + ", including itself.");
-  if (!calls_slack)
-    out.line("⚠️ It has no bot token, so it cannot post messages or open forms.");
+  if (!calls_slack) out.line("⚠️ It has no bot token, so it cannot post messages or open forms.");
 }
 
 }  // namespace slack::incident

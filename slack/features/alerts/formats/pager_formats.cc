@@ -86,7 +86,7 @@ std::string_view highest_listed_severity(const std::vector<ListedAlert>& alerts)
   return label_value(std::ranges::min_element(alerts, {}, rank)->labels, "severity");
 }
 
-Labels shared_entries(const std::vector<ListedAlert>& alerts, Labels ListedAlert::*part) {
+Labels shared_entries(const std::vector<ListedAlert>& alerts, Labels ListedAlert::* part) {
   Labels shared = alerts.front().*part;
   for (const ListedAlert& alert : alerts) {
     std::set<std::pair<std::string, std::string_view>> own;

@@ -15,7 +15,7 @@ struct OpsgenieAction {
   EventAction action = EventAction::kAmend;
   // For kAmend: the text's key in the body, and its place in the event.
   std::string_view key{};
-  std::string AlertEvent::*text = nullptr;
+  std::string AlertEvent::* text = nullptr;
 
   [[nodiscard]] bool sets_priority() const { return text == &AlertEvent::severity; }
 };

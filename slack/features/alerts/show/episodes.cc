@@ -15,12 +15,15 @@ bool was_aware_of(const Episode& episode, const Episode& other) {
 
 // Whether `id` is a firing that was seen and has not ended, reported with another start.
 bool is_restated(const Episode& episode, const FiringId& id) {
-  return id.start < episode.closed_at && std::ranges::any_of(episode.firings, [&](const auto& one) {
-           const auto& [other, firing] = one;
-           return other.fingerprint == id.fingerprint &&
-                  id.start <= other.start + kStartsDifferMax &&
-                  !(firing.end && *firing.end <= id.start) && was_seen(episode, other);
-         });
+  return id.start < episode.closed_at && std::ranges::any_of(
+                                             episode.firings,
+                                             [&](const auto& one) {
+                                               const auto& [other, firing] = one;
+                                               return other.fingerprint == id.fingerprint &&
+                                                      id.start <= other.start + kStartsDifferMax &&
+                                                      !(firing.end && *firing.end <= id.start) &&
+                                                      was_seen(episode, other);
+                                             });
 }
 
 // Whether merging would hide no alert from the people who closed `episode`.

@@ -59,8 +59,8 @@ std::string still_open_text(const std::vector<std::string>& alerts) {
 std::string leaver_text(const Addressee& to, const std::string& schedule, const std::string& leaver,
                         const std::vector<Shift>& turns) {
   const auto hole = std::ranges::find(turns, People(), &Shift::people);
-  return "⚠️ " + mention(leaver) + " is deactivated, and still has turns in " +
-         to.bold(schedule) + ". " +
+  return "⚠️ " + mention(leaver) + " is deactivated, and still has turns in " + to.bold(schedule) +
+         ". " +
          (hole == turns.end() ? "Others in the schedule now get them."
                               : "Nobody is on call" + to.span(hole->start, hole->end) + '.') +
          " Add an override, or ask an operator to change the rotation.";

@@ -37,14 +37,13 @@ void tell_schedule_end(FeatureContext& context, Outboxes& outboxes, OnCallSetup&
   for (const std::string& reader : readers) {
     if (reader.empty() || setup.is_away(reader, told.told_at)) continue;
     const Addressee to(context, outboxes, reader);
-    to.tell(
-        {"uncovered",
-         {told.told_at, crdt::request_id_of({"end", first, pack(told), reader})},
-         "A schedule runs out",
-         crdt::concat("⚠️ The schedule ", to.bold(name), " runs out: nobody is on call from ",
-                      to.time(told.end), ".\nAdd a rotation to it, or further shifts."),
-         kDutyNewsFor,
-         "/on-call?schedule=" + name});
+    to.tell({"uncovered",
+             {told.told_at, crdt::request_id_of({"end", first, pack(told), reader})},
+             "A schedule runs out",
+             crdt::concat("⚠️ The schedule ", to.bold(name), " runs out: nobody is on call from ",
+                          to.time(told.end), ".\nAdd a rotation to it, or further shifts."),
+             kDutyNewsFor,
+             "/on-call?schedule=" + name});
   }
 }
 

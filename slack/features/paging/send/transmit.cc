@@ -143,8 +143,7 @@ void derive_plain_text(FeatureContext& context, Notification& notification, cons
                                                                   : with_reader_times(line, reader);
   }
   notification.title = to_prose(notification.markup.at(0), name_of);
-  std::ranges::replace_if(
-      notification.title, [](char c) { return is_control(c); }, ' ');
+  std::ranges::replace_if(notification.title, [](char c) { return is_control(c); }, ' ');
   for (const std::string& line : std::span(notification.markup).subspan(1)) {
     notification.text.append(notification.text.empty() ? "" : "\n") += to_prose(line, name_of);
   }

@@ -53,9 +53,8 @@ Outcome silently(Outcome outcome) {
 
 Outcome unpin_message(Session& session, const std::string& ts) {
   if (!is_tracked(session.document(), ts)) return {};
-  return silently(session.change("unpin", [&](Draft& draft) {
-    draft.set({FieldKind::kPinned, {}, ts}, std::string(kOff));
-  }));
+  return silently(session.change(
+      "unpin", [&](Draft& draft) { draft.set({FieldKind::kPinned, {}, ts}, std::string(kOff)); }));
 }
 
 Outcome on_pin(Session& session, const ChannelEvent& event) {

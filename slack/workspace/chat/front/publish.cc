@@ -162,10 +162,9 @@ std::optional<OpenPredecessor> open_predecessor(Session& session, const PublicDe
   const page::PublicUpdate& latest = shown->front().latest();
   return OpenPredecessor{
       id.number(),
-      crdt::concat(
-          "⚠️ *This would be a new incident on the page.* The channel's previous one, “",
-          escape(latest.title), "”, is still open there. To close that one, type ",
-          typed(session.sender().command, "previous publish resolved: TEXT"), ".")};
+      crdt::concat("⚠️ *This would be a new incident on the page.* The channel's previous one, “",
+                   escape(latest.title), "”, is still open there. To close that one, type ",
+                   typed(session.sender().command, "previous publish resolved: TEXT"), ".")};
 }
 
 // `command` runs when the user presses the first button.

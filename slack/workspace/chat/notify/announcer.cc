@@ -100,9 +100,8 @@ void propose_summary_post(Turn& turn, const std::string& channel, const MessageT
       record(outcome);
       const std::string ts = posted_ts(outcome.body);
       if (outcome.verdict != ApiVerdict::kDone || ts.empty()) return;
-      handle.update_record([&](crdt::Edit& edit) {
-        edit.write(summary_path({ts, channel}), hash);
-      });
+      handle.update_record(
+          [&](crdt::Edit& edit) { edit.write(summary_path({ts, channel}), hash); });
     };
     return call;
   };

@@ -16,9 +16,11 @@ LastWrite last_write(const ProfileHistory& history, const ProfileState& state, H
   if (last == history.writes.rend()) return {};
   const bool read_since =
       last->second.after < history.sightings.begin()->second.time ||
-      std::ranges::any_of(history.sightings, [&](const auto& entry) {
-        return entry.second.from_read() && entry.second.time > last->second.after;
-      });
+      std::ranges::any_of(
+          history.sightings,
+          [&](const auto& entry) {
+            return entry.second.from_read() && entry.second.time > last->second.after;
+          });
   return {&last->second, !read_since && !state.echoed.contains(last->first)};
 }
 

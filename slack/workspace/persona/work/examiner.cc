@@ -93,7 +93,7 @@ void Examiner::refill_queues() {
 
 void Examiner::report_sizes() {
   const Directory::Totals totals = bench_.store.directory().totals();
-  const auto report = [&](Metric metric, std::size_t Directory::Totals::*size) {
+  const auto report = [&](Metric metric, std::size_t Directory::Totals::* size) {
     if (!reported_ || totals.*size != (*reported_).*size)
       bench_.context.sample(metric, static_cast<double>(totals.*size));
   };

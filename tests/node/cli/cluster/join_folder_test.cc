@@ -44,15 +44,21 @@ class JoinFolderTest : public testing::Test {
 };
 
 TEST_F(JoinFolderTest, AJoinThatReachedNoPeerLeavesNoFiles) {
-  { EXPECT_TRUE(JoinFolder(dir()).open().has_value()); }
+  {
+    EXPECT_TRUE(JoinFolder(dir()).open().has_value());
+  }
   EXPECT_FALSE(fs::exists(dir()));
   fs::create_directories(dir());
   std::ofstream(dir() + "/signing-secret") << "mine\n";
-  { EXPECT_TRUE(JoinFolder(dir()).open().has_value()); }
+  {
+    EXPECT_TRUE(JoinFolder(dir()).open().has_value());
+  }
   EXPECT_TRUE(has("signing-secret"));
   EXPECT_FALSE(has("identity.key"));
   std::ofstream(dir() + "/identity.key") << gossip::exposed_hex(node_key) << "\n";
-  { EXPECT_TRUE(JoinFolder(dir()).open().has_value()); }
+  {
+    EXPECT_TRUE(JoinFolder(dir()).open().has_value());
+  }
   EXPECT_TRUE(has("identity.key"));
   EXPECT_FALSE(has("joining"));
 }
@@ -72,7 +78,9 @@ TEST_F(JoinFolderTest, AnInterruptedJoinResumesWithTheSameKey) {
 
 TEST_F(JoinFolderTest, ARefusalKeepsTheKeyOfAnAttemptThatMayHaveSucceeded) {
   leave_half_written();
-  { EXPECT_TRUE(JoinFolder(dir()).open().has_value()); }
+  {
+    EXPECT_TRUE(JoinFolder(dir()).open().has_value());
+  }
   EXPECT_TRUE(has("identity.key"));
 }
 

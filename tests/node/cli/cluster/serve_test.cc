@@ -143,7 +143,7 @@ TEST_F(ServeTest, InitCreatesTheFilesForServeAndPrintsTheNextStep) {
   EXPECT_THAT(init_output, AllOf(HasSubstr(gossip::to_hex(gossip::public_key_of(*identity))),
                                  HasSubstr("signing-secret"), HasSubstr("muster serve")));
   EXPECT_EQ(init_output.find(hex), std::string::npos);  // The private key is not printed.
-  struct stat info {};
+  struct stat info{};
   ASSERT_EQ(::stat((dir + "/identity.key").c_str(), &info), 0);
   EXPECT_EQ(info.st_mode & 0777, 0600U);
 }

@@ -102,8 +102,7 @@ TEST(IncidentLifecycle, UsesConfiguredStatusesAndSeveritiesAndRefusesInvalidOnes
       "statuses": [{"name": "todo", "emoji": ":memo:"}, {"name": "blocked", "emoji": "🧱"},
                    {"name": "done", "emoji": "✅", "finished": true},
                    {"name": "canceled", "emoji": "🚫", "finished": true}]})");
-  EXPECT_THAT(team.ir("wait for DNS !bl", "U1", 2),
-              HasSubstr("🧱 *#1* wait for DNS · !blocked"));
+  EXPECT_THAT(team.ir("wait for DNS !bl", "U1", 2), HasSubstr("🧱 *#1* wait for DNS · !blocked"));
   EXPECT_THAT(team.ir("sev major", "U1", 1), HasSubstr("as Major"));
   const auto refused = team.cluster.ask(0, {.listener = node::Listener::kAdmin,
                                             .method = "PUT",

@@ -35,8 +35,8 @@ TEST(PublicTexts, NeverAddMarkupToAFile) {
       const auto update = next_update(settings, {}, asked.value().publication, now);
       RC_PRE(update.has_value());
       const std::map<std::string, PublicIncident> all{{"a", {"a", {*update}}}};
-      const Snapshot page = take_snapshot(
-          {settings, now}, [](auto&&...) { return std::nullopt; }, all, now);
+      const Snapshot page =
+          take_snapshot({settings, now}, [](auto&&...) { return std::nullopt; }, all, now);
       std::string files = front_page(page, Reload::kNever) + rss_feed(page) +
                           incident_page(page, all.at("a")) + atom_feed(page);
       std::erase_if(files,

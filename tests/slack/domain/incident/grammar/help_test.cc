@@ -54,11 +54,9 @@ TEST(CommandHelp, ShowsOnlyFormsThatWork) {
                                                                   {"N", "2"},
                                                                   {"!status", "!red"},
                                                                   {"POLICY", "comms"}};
-  const Vocabulary vocabulary{.on_call_names =
-                                  [] {
-                                    return OnCallNames{{"comms"}, {"comms"}, {"comms"}};
-                                  },
-                              .source = Source::kSlashCommand};
+  const Vocabulary vocabulary{
+      .on_call_names = [] { return OnCallNames{{"comms"}, {"comms"}, {"comms"}}; },
+      .source = Source::kSlashCommand};
   for (const grammar::Verb& verb : grammar::verbs()) {
     for (const std::string_view form : grammar::split(verb.usage, ';')) {
       std::string text(form);

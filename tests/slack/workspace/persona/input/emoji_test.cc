@@ -93,8 +93,8 @@ TEST(PersonaEmoji, FindsEveryRowOfTheTable) {
 
 TEST(PersonaEmoji, EveryResultIsCanonicalAndSafe) {
   const std::vector<std::string> pieces = {
-      ":",     "::skin-tone-3", "-5", "thumbsup", "Я", "👩", "🏽", "\u200D",
-      "💻",     "\uFE0F",        " ",  "\n",       "<", "%", "\xE2", "1",
+      ":",     "::skin-tone-3", "-5", "thumbsup", "Я", "👩", "🏽",   "\u200D",
+      "💻",    "\uFE0F",        " ",  "\n",       "<", "%",  "\xE2", "1",
       "\u20E3"};
   crdt::Rng rng(tests::seed_of(1));
   int accepted = 0;
