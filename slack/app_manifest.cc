@@ -24,9 +24,8 @@ void enable_socket_mode(nlohmann::json& app, bool has_public_url) {
 std::string bot_name(std::string_view app_name) {
   std::string name = to_ascii(app_name);
   const auto is_alphanumeric = [](char c) { return is_letter(c) || is_digit(c); };
-  std::erase_if(name, [&](char c) {
-    return !is_alphanumeric(c) && std::string_view(" -_.").find(c) == std::string_view::npos;
-  });
+  std::erase_if(
+      name, [&](char c) { return !is_alphanumeric(c) && !std::string_view(" -_.").contains(c); });
   return std::ranges::any_of(name, is_alphanumeric) ? std::string(trim(name)) : "Muster";
 }
 

@@ -39,7 +39,7 @@ std::vector<const ConfigSection*> oncall::provider_sections() {
   std::vector<const ConfigSection*> sections;
   for (const Provider& provider : providers()) {
     for (const ConfigSection* section : {provider.section, provider.alternative}) {
-      if (section != nullptr && std::ranges::count(sections, section) == 0)
+      if (section != nullptr && !std::ranges::contains(sections, section))
         sections.push_back(section);
     }
   }

@@ -98,7 +98,7 @@ TEST(Manual, ListsTheCodesOfDoctor) {
   }
   for (const std::string& path : files_under("slack", ".cc")) {
     const std::string text = repository_file(path);
-    if (text.find("Finding") != std::string::npos) literals.merge(captures(text, literal));
+    if (text.contains("Finding")) literals.merge(captures(text, literal));
   }
   literals.erase("ceph-fuse");  // A type of file system.
   const auto listed = names_in_manual("docs/guides/troubleshoot.md", "## Findings");
@@ -106,7 +106,7 @@ TEST(Manual, ListsTheCodesOfDoctor) {
     EXPECT_TRUE(literals.contains(code)) << "No finding has the code " << code;
   }
   for (const std::string& word : literals) {
-    if (word.find('-') == std::string::npos) continue;
+    if (!word.contains('-')) continue;
     EXPECT_TRUE(listed.contains(word)) << "Add " << word << " to docs/guides/troubleshoot.md";
   }
 }

@@ -155,7 +155,7 @@ Findings missing_head(const SourceFile& file) {
   if (!file.text.starts_with("// ")) {
     found.push_back(finding(file, 1, "a header starts with a comment that says what it is"));
   }
-  if (code_of(file.text).find("#pragma once") == std::string::npos) {
+  if (!code_of(file.text).contains("#pragma once")) {
     found.push_back(finding(file, 1, "no #pragma once"));
   }
   return found;
@@ -174,7 +174,7 @@ Findings wrong_lines(const SourceFile& file) {
         static_cast<std::size_t>(std::ranges::count_if(line, starts_character)) > kColumnsMax) {
       found.push_back(finding(file, number, "more than 100 columns"));
     }
-    if (line.find('\t') != std::string::npos) {
+    if (line.contains('\t')) {
       found.push_back(finding(file, number, "a tab; indent with two spaces"));
     }
     for (const std::string& word : markers) {
@@ -207,12 +207,12 @@ Findings unused_usings(const SourceFile& file) {
   if (!file.path.ends_with(".cc")) return found;
   const std::vector<std::string> lines = lines_of(code_of(file.text));
   for (std::size_t i = 0; i < lines.size(); ++i) {
-    if (lines[i].find("using ") == std::string::npos) continue;
+    if (!lines[i].contains("using ")) continue;
     const std::size_t from = lines[i].rfind("::");
     const std::size_t end = lines[i].find(';');
     const bool is_using = lines[i].find("using ") == lines[i].find_first_not_of(' ');
     if (!is_using || from == std::string::npos || end == std::string::npos ||
-        lines[i].find('=') != std::string::npos || mentions(lines[i], "namespace")) {
+        lines[i].contains('=') || mentions(lines[i], "namespace")) {
       continue;
     }
     const std::string name = lines[i].substr(from + 2, end - from - 2);
@@ -228,7 +228,7 @@ Findings unused_usings(const SourceFile& file) {
 Findings beast_users(const std::vector<SourceFile>& files) {
   Findings sources, found;
   for (const SourceFile& file : files) {
-    if (file.text.find("boost/beast") == std::string::npos) continue;
+    if (!file.text.contains("boost/beast")) continue;
     const std::vector<std::string> lines = lines_of(file.text);
     if (std::none_of(lines.begin(), lines.end(), [](const std::string& line) {
           return included_by(line).starts_with("boost/beast");

@@ -23,7 +23,7 @@ constexpr std::array<DurationUnit, 6> kDurationUnits{
 
 std::int64_t milliseconds_in(std::string_view name) {
   for (const DurationUnit& unit : kDurationUnits) {
-    if (unit.name.starts_with(name) || std::ranges::count(unit.abbreviations, name) > 0)
+    if (unit.name.starts_with(name) || std::ranges::contains(unit.abbreviations, name))
       return unit.size.count();
   }
   return 0;

@@ -29,7 +29,7 @@ Bytes document_prefix(std::string_view key, char separator, std::string_view gro
 }  // namespace
 
 bool valid_document_key(std::string_view key) {
-  return !key.empty() && key.size() <= kDocumentKeyBytesMax && key.find('\0') == key.npos;
+  return !key.empty() && key.size() <= kDocumentKeyBytesMax && !key.contains('\0');
 }
 
 Bytes document_begin(std::string_view key) { return document_prefix(key, '\0', {}); }

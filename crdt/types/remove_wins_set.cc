@@ -25,7 +25,7 @@ bool RemoveWinsSet::contains(const Document& document, BytesView element) const 
 std::vector<Bytes> RemoveWinsSet::elements(const Document& document) const {
   std::vector<Bytes> members;
   for_each_below(document, prefix_, [&](const auto&, const auto& votes, std::string_view rest) {
-    if (rest.find('/') == std::string_view::npos && unanimous(votes)) {
+    if (!rest.contains('/') && unanimous(votes)) {
       members.push_back(unescape_part(rest));
     }
   });

@@ -106,7 +106,7 @@ std::optional<std::vector<std::string>> review_config_change(
   const auto plan = plan_apply(file, **stored, false, &peer);
   if (!plan && value) return Warnings{plan.error().message};
   std::string refusal = plan ? plan->refusal : plan.error().message;
-  if (value && refusal.empty() && std::ranges::count(plan->changes, "", &PlannedChange::path) > 0)
+  if (value && refusal.empty() && std::ranges::contains(plan->changes, "", &PlannedChange::path))
     refusal = "another entry has had this name; use `muster apply` to add this one";
   if (!refusal.empty()) {
     // Unlike `muster apply`, this can delete an entry that is in use.

@@ -56,7 +56,7 @@ crdt::Result<std::optional<incident::Activity>> read_activity(crdt::ReadView& re
                                                  return true;
                                                });
   if (!scanned) return scanned.error();
-  if (own.empty() || std::ranges::count(incident::to_history(records), own.front()) == 0) {
+  if (own.empty() || !std::ranges::contains(incident::to_history(records), own.front())) {
     return std::optional<incident::Activity>();
   }
   return std::optional(std::move(own.front()));
@@ -123,8 +123,7 @@ crdt::Result<Feed> incident_feed(const slack::Form& query) {
     prefix = slack::timeline_prefix(id->incident_key());
     filter.incident = id->name();
   }
-  const bool has_alerts =
-      query.at("type").find(incident::kHistoryTypePrefix) != std::string_view::npos;
+  const bool has_alerts = query.at("type").contains(incident::kHistoryTypePrefix);
   return Feed{Feed::Kind::kRecords, std::move(prefix),
               std::to_string(filter.since).append(" ").append(query.at("type")),
               [filter, cursor = slack::alerts::HistoryCursor()](

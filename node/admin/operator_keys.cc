@@ -85,7 +85,7 @@ OperatorKeyStatus operator_key_status(const gossip::Roster& roster, const gossip
   OperatorKeyStatus status{{}, {}, is_split, admits_nobody || roster.keys().has_foreign_start()};
   for (const auto& [key, node] : roster.unapproved()) status.unapproved.push_back(node.member.name);
   for (const auto& [key, node] : roster.members()) {
-    if (std::ranges::count(node.flags, gossip::RosterFlag::kVoidRemoval) == 0) continue;
+    if (!std::ranges::contains(node.flags, gossip::RosterFlag::kVoidRemoval)) continue;
     status.void_removals.push_back(node.member.name);
   }
   return status;

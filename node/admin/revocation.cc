@@ -22,7 +22,7 @@ crdt::Record revocation_record(std::string_view name, const crdt::VersionVector&
 
 bool Revocations::all_cover(const crdt::Dot& dot) const {
   return readable && std::all_of(records.begin(), records.end(), [&](const crdt::Record& record) {
-           if (record.key.find('/') == record.key.npos) return true;
+           if (!record.key.contains('/')) return true;
            const auto known = crdt::decode_version_vector(record.value);
            return known && known->covers(dot);
          });

@@ -167,11 +167,11 @@ SectionEdited share_section(AdminContext& context, const AdminRequest& request,
   nlohmann::json form = keep == "file" || shared.empty() ? state.in_file : shared;
   if (state.section.mixes && !shared.empty()) {
     form = shared;
-    if (keep == "file" && std::ranges::count(differing, "enabled") > 0) form.erase("enabled");
+    if (keep == "file" && std::ranges::contains(differing, "enabled")) form.erase("enabled");
     for (const auto& item : state.in_file.items()) {
       // All peers would begin to accept a secret that has been replaced.
       if (keep == "cluster" && item.key() == "previous_signing_secret") continue;
-      if (keep == "file" || std::ranges::count(differing, item.key()) == 0)
+      if (keep == "file" || !std::ranges::contains(differing, item.key()))
         form[item.key()] = item.value();
     }
   }

@@ -130,7 +130,7 @@ void AdminStreams::end_revoked() {
   for (const auto& [exchange, stream] : streams_) {
     const auto [entry, added] = valid.try_emplace(stream.token.hash);
     if (added) {
-      entry->second = std::ranges::count(config_.admin_tokens, stream.token) > 0 ||
+      entry->second = std::ranges::contains(config_.admin_tokens, stream.token) ||
                       is_granted(repository_, stream.token);
     }
     if (!entry->second) revoked.push_back(exchange);

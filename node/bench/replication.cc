@@ -113,8 +113,8 @@ void ReplicationBenchmark::watch(const PeerLogs::OnLine& on_line) {
   const std::string crashed =
       crashed_ > 0 ? " " + (*cluster_)[crashed_].name() + " is dead:" : std::string("\n");
   logs_.read(*cluster_, [&](int peer, crdt::WallTime logged_at, std::string_view text) {
-    const bool death = text.find(" is dead:") != std::string_view::npos;
-    if (death && text.find(crashed) == std::string_view::npos) ++figures_.false_deaths;
+    const bool death = text.contains(" is dead:");
+    if (death && !text.contains(crashed)) ++figures_.false_deaths;
     on_line(peer, logged_at, text);
   });
 }
@@ -128,7 +128,7 @@ std::map<int, crdt::WallTime> ReplicationBenchmark::await_line(std::set<int> fro
   while (!from.empty() && read_clock().steady < deadline) {
     std::this_thread::sleep_for(kLogPollEvery);
     watch([&](int peer, crdt::WallTime logged_at, std::string_view line) {
-      if (line.find(text) == std::string_view::npos || from.erase(peer) == 0) return;
+      if (!line.contains(text) || from.erase(peer) == 0) return;
       seen[peer] = logged_at;
     });
   }

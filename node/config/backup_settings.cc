@@ -145,7 +145,7 @@ crdt::Result<S3Config> load_given_s3_access(const std::string& path, const AwsVa
   if (!partial.error) {
     partial.files.run_deferred();  // Reads the proxy's password, and then the secret.
     if (partial.error && !keys.secret.empty() &&
-        partial.error->message.find("secret_access_key") != std::string::npos)
+        partial.error->message.contains("secret_access_key"))
       partial.error.reset();
   }
   if (partial.error) return crdt::Error("invalid S3 settings: " + partial.error->message);

@@ -99,7 +99,7 @@ std::string member_secrets_text(Config config, bool cluster_has_slack) {
   if (config.source) {
     const nlohmann::json copy = copy_sections(*config.source, app);
     for (const auto& item : copy.items()) {
-      const bool is_further = std::ranges::count(kFurtherKeys, item.key()) > 0;
+      const bool is_further = std::ranges::contains(kFurtherKeys, item.key());
       rest[is_further ? "further" : "sections"][item.key()] = item.value();
     }
     if (slack::child(config.source->json, "s3").contains("ca_file"))

@@ -15,13 +15,12 @@ void load_direct_hosts(slack::ValueReader& section, Proxy& proxy) {
   for (const std::string& text : section.trimmed_list("no_proxy")) {
     std::string host = slack::to_lower(text);
     host.erase(0, host.find_first_not_of("*."));
-    if (std::ranges::count(host, ':') == 1 && host.find('/') == host.npos)
+    if (std::ranges::count(host, ':') == 1 && !host.contains('/'))
       host.erase(host.find(':'));  // A port.
     const auto is_valid = [](char c) {
-      return slack::is_letter(c) || slack::is_digit(c) ||
-             std::string_view(".-_:/").find(c) != std::string_view::npos;
+      return slack::is_letter(c) || slack::is_digit(c) || std::string_view(".-_:/").contains(c);
     };
-    if (host.empty() || !std::ranges::all_of(host, is_valid) || host.find("//") != host.npos)
+    if (host.empty() || !std::ranges::all_of(host, is_valid) || host.contains("//"))
       section.fail("no_proxy", "expected a list of host names, domains and addresses");
     proxy.direct.push_back(std::move(host));
   }

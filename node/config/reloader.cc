@@ -74,7 +74,7 @@ crdt::Result<void> ConfigReloader::adopt(const Config& file, bool has_changed) {
                "these changed keys need a restart: " + boost::join(update.restart_needed, ", "));
   }
   for (const std::string& warning : update.config.warnings) {
-    if (std::ranges::count(running_.warnings, warning) == 0) log_.write(Level::kWarning, warning);
+    if (!std::ranges::contains(running_.warnings, warning)) log_.write(Level::kWarning, warning);
   }
   status_.restart_needed = std::move(update.restart_needed);
   running_ = std::move(update.config);

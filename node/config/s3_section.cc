@@ -75,8 +75,7 @@ std::string load_key_prefix(slack::ValueReader& section, const std::string& give
   for (const char c : given + "/") {
     if (c != '/' || prefix.back() != '/') prefix += c;
   }
-  if (prefix.size() > kS3PrefixBytesMax + 2 || prefix.find("/./") != std::string::npos ||
-      prefix.find("/../") != std::string::npos) {
+  if (prefix.size() > kS3PrefixBytesMax + 2 || prefix.contains("/./") || prefix.contains("/../")) {
     section.fail("prefix", "expected at most 512 bytes, without . or .. as a component");
   }
   return prefix.substr(1);

@@ -26,7 +26,7 @@ std::string draw_routing_key(crdt::Rng& rng) {
 }
 
 bool is_routing_key(std::string_view token) {
-  return token.size() == kRoutingKeyChars && token.find('.') == std::string_view::npos;
+  return token.size() == kRoutingKeyChars && !token.contains('.');
 }
 
 TokenHash hash_token(std::string_view token) {

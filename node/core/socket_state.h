@@ -33,7 +33,7 @@ inline constexpr std::pair<SocketState, std::string_view> kSocketStateLabels[] =
 [[nodiscard]] inline std::optional<SocketState> socket_state_in(std::string_view metrics) {
   for (const auto& [state, label] : kSocketStateLabels) {
     const std::string line = std::string(kSocketStateMetric).append(label).append(" 1\n");
-    if (metrics.find(line) != std::string_view::npos) return state;
+    if (metrics.contains(line)) return state;
   }
   return std::nullopt;
 }

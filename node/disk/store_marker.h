@@ -42,7 +42,7 @@ struct StoreMarker {
 // Fails unless this program can read `format`. `what` names the store or backup in the error.
 [[nodiscard]] inline crdt::Result<void> check_store_format(const std::string& what,
                                                            const std::string& format) {
-  if (format == kStoreFormat || std::ranges::count(kOlderStoreFormats, format) > 0) return {};
+  if (format == kStoreFormat || std::ranges::contains(kOlderStoreFormats, format)) return {};
   return crdt::Error(what + " has the format \"" + format + "\", but this program reads \"" +
                      std::string(kOlderStoreFormats.front()) + "\" to \"" +
                      std::string(kStoreFormat) + "\"; run the version of Muster that wrote it");

@@ -108,7 +108,7 @@ void add_own_progress(const nlohmann::json& status, Findings& findings) {
   } else if (reason == "leaving") {
     findings.push_back({"leaving", "This peer is handing over its data for `muster peers remove`",
                         "Check again in a few seconds", false});
-  } else if (!reason.empty() && std::ranges::count(kExplainedReasons, reason) == 0) {
+  } else if (!reason.empty() && !std::ranges::contains(kExplainedReasons, reason)) {
     findings.push_back({"not-ready", "This peer fails /readyz with the reason \"" + reason + "\"",
                         "Read the peer's log, and run the `muster doctor` of the peer's version"});
   }

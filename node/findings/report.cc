@@ -141,8 +141,7 @@ std::string finding_id(const Finding& finding) {
   for (std::string_view rest = message; !rest.empty();) {
     const std::string_view word = rest.substr(0, rest.find_first_of(" (),."));
     rest.remove_prefix(std::min(word.size() + 1, rest.size()));
-    if (!word.empty() && !slack::is_digit(word[0]) &&
-        std::ranges::count(kUnitsOfFigures, word) == 0)
+    if (!word.empty() && !slack::is_digit(word[0]) && !std::ranges::contains(kUnitsOfFigures, word))
       words.append(word).append(" ");
   }
   const auto hash = crdt::request_id_of({finding.code, finding.is_problem ? "!" : "", words});
@@ -150,8 +149,8 @@ std::string finding_id(const Finding& finding) {
 }
 
 bool is_worth_sharing(const Finding& finding, bool links_with_all) {
-  return std::ranges::count(kCodesThatAllPeersSee, finding.code) == 0 &&
-         (!links_with_all || std::ranges::count(kCodesThatNeighborsSee, finding.code) == 0);
+  return !std::ranges::contains(kCodesThatAllPeersSee, finding.code) &&
+         (!links_with_all || !std::ranges::contains(kCodesThatNeighborsSee, finding.code));
 }
 
 bool has_news(const PeerReport& report, const PeerReport& earlier) {

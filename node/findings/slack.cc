@@ -30,9 +30,7 @@ void add_clock_offset(const nlohmann::json& status, Findings& findings) {
 }
 
 // slack::TokenStore reports this in place of an error from Slack.
-bool is_decryption_error(const std::string& error) {
-  return error.find("cluster secret") != std::string::npos;
-}
+bool is_decryption_error(const std::string& error) { return error.contains("cluster secret"); }
 
 // `where` is "<installation>" or "<installation>/<channel>".
 std::string refusal_advice(const std::string& where, const std::string& error) {
@@ -49,7 +47,7 @@ std::string refusal_advice(const std::string& where, const std::string& error) {
   if (slack::means_outage(error)) {
     return "Check Slack's status page, and that every peer can reach Slack";
   }
-  if (where.find('/') != std::string::npos) {
+  if (where.contains('/')) {
     return "If the error persists, check that the app may post and pin in that channel";
   }
   return "Install the app in that workspace again, and store its token with `muster settings`";

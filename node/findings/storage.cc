@@ -121,7 +121,7 @@ Findings check_disk(std::uint64_t free_bytes, std::uint64_t bytes, std::uint64_t
 Findings check_filesystem(std::string_view type, const std::string& folder) {
   constexpr std::string_view kFusePrefix = "fuse.";
   const std::string_view name = type.substr(type.starts_with(kFusePrefix) ? kFusePrefix.size() : 0);
-  if (std::ranges::count(kNetworkFilesystems, name) == 0) return {};
+  if (!std::ranges::contains(kNetworkFilesystems, name)) return {};
   return {{"network-filesystem",
            "The store in " + folder + " is on a network filesystem (" + std::string(type) +
                "). Locks, memory mapping and fsync are unreliable there, which can corrupt the "

@@ -51,7 +51,7 @@ std::string name_from(Section section, std::string_view title, const std::string
 }  // namespace
 
 void Entry::note(std::string text) {
-  if (std::ranges::count(notes, text) == 0) notes.push_back(std::move(text));
+  if (!std::ranges::contains(notes, text)) notes.push_back(std::move(text));
 }
 
 crdt::Result<void> Entry::check(const json& candidate) const {

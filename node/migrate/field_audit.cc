@@ -41,9 +41,9 @@ void FieldAudit::walk(const Known& known, const nlohmann::json& value, const std
     const std::string word = ' ' + key + ' ';
     const bool is_unset =
         part.empty() || (part.is_string() && part.get_ref<const std::string&>().empty());
-    if (is_unset || known.skipped.find(word) != std::string::npos) continue;
+    if (is_unset || known.skipped.contains(word)) continue;
     const std::string below = (field.empty() ? "" : field + '.').append(key);
-    if (known.entered.find(word) == std::string::npos) {
+    if (!known.entered.contains(word)) {
       owners_[below].insert(own);
     } else {
       walk(known, part, below, own, is_named || !name.empty());

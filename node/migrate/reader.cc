@@ -46,7 +46,7 @@ std::string with_query_of(const std::string& link, const std::string& target) {
   for (std::size_t at = target.find('?'); at != target.npos;) {
     const std::size_t end = target.find('&', at + 1);
     const std::string field = target.substr(at + 1, end - at - 1);
-    if (given.find('&' + field.substr(0, field.find('=') + 1)) == given.npos) query += '&' + field;
+    if (!given.contains('&' + field.substr(0, field.find('=') + 1))) query += '&' + field;
     at = end;
   }
   return without_query(target) + '?' + query;

@@ -82,7 +82,7 @@ std::string ScheduleDraft::person(const std::string& id) {
 bool ScheduleDraft::is_over(std::optional<crdt::WallTime> end) {
   if (!end || *end > account_.since()) return false;
   const std::string remark = "Rotations and shifts that have ended are left out.";
-  if (std::ranges::count(entry_.remarks, remark) == 0) entry_.remarks.push_back(remark);
+  if (!std::ranges::contains(entry_.remarks, remark)) entry_.remarks.push_back(remark);
   return true;
 }
 

@@ -21,8 +21,8 @@ void Conditions::add(const std::string& label, Test test, const std::string& tex
   const bool opens = test == Test::kContains || test == Test::kEndsWith || test == Test::kHasMatch;
   const bool goes_on =
       test == Test::kContains || test == Test::kStartsWith || test == Test::kHasMatch;
-  const bool is_plain = !is_regex && text.find('*') == text.npos &&
-                        !slack::looks_like_regex(text) && slack::mistake_in_pattern(text).empty() &&
+  const bool is_plain = !is_regex && !text.contains('*') && !slack::looks_like_regex(text) &&
+                        slack::mistake_in_pattern(text).empty() &&
                         slack::word_list_in(label, text) != slack::WordList::kLikely;
   const std::string any = is_plain && (is_negated || !tests.contains("is")) ? "*" : ".*";
   const std::string core = any == "*"                ? text
@@ -89,7 +89,7 @@ void ServiceDraft::add_route(const std::string& title, const std::optional<Condi
 }
 
 void ServiceDraft::add_key(const std::string& integration, const std::string& key) {
-  if (key.size() < slack::oncall::kServiceKeyCharsMin || key.find('*') != key.npos) {
+  if (key.size() < slack::oncall::kServiceKeyCharsMin || key.contains('*')) {
     return entry_.note("The API does not give the key of the integration " +
                        slack::quote_typed(integration) +
                        ". Copy it from the monitor into `keys`, or give the monitor a new token.");

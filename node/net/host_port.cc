@@ -13,7 +13,7 @@ crdt::Result<HostPort> parse_host_port(std::string_view text) {
   const std::string_view port = text.substr(colon + 1);
   if (host.size() >= 2 && host.front() == '[' && host.back() == ']') {
     host = host.substr(1, host.size() - 2);
-  } else if (host.find(':') != std::string_view::npos) {
+  } else if (host.contains(':')) {
     return wrong;  // Without brackets, the port of an IPv6 address is ambiguous.
   }
   const auto number = crdt::parse_integer<std::uint16_t>(port);
@@ -26,14 +26,14 @@ crdt::Result<HostPort> parse_host_port(std::string_view text) {
 bool collide(const HostPort& one, const HostPort& other) {
   // "::" covers both IPv4 and IPv6.
   const auto holds = [](const HostPort& any, const HostPort& address) {
-    const bool same_family = any.host == "::" || address.host.find(':') == std::string::npos;
+    const bool same_family = any.host == "::" || !address.host.contains(':');
     return any.host == address.host || (is_wildcard(any) && same_family);
   };
   return one.port != 0 && one.port == other.port && (holds(one, other) || holds(other, one));
 }
 
 std::string to_string(const HostPort& address) {
-  const bool is_v6 = address.host.find(':') != std::string::npos;
+  const bool is_v6 = address.host.contains(':');
   return (is_v6 ? "[" + address.host + "]" : address.host) + ":" + std::to_string(address.port);
 }
 

@@ -49,7 +49,7 @@ constexpr std::array kPreviewerMarks{"slackbot-linkexpanding",
 bool is_previewer(std::string_view user_agent) {
   const std::string text = slack::to_lower(user_agent);
   return std::ranges::any_of(kPreviewerMarks,
-                             [&](const char* mark) { return text.find(mark) != text.npos; });
+                             [&](const char* mark) { return text.contains(mark); });
 }
 
 class Sink final : public http::basic_parser<true> {

@@ -21,8 +21,7 @@ bool is_visible_ascii(std::string_view text) {
 // Excludes user names, escapes and everything else that URL parsers disagree about.
 bool is_plain_authority(std::string_view text) {
   return std::ranges::all_of(text, [](char c) {
-    return slack::is_letter(c) || slack::is_digit(c) ||
-           std::string_view("-.:[]").find(c) != std::string_view::npos;
+    return slack::is_letter(c) || slack::is_digit(c) || std::string_view("-.:[]").contains(c);
   });
 }
 
@@ -88,7 +87,7 @@ crdt::Result<SlackUrl> parse_slack_url(std::string_view text, UrlScheme scheme, 
   const std::size_t end = std::min(text.find_first_of("/?"), text.size());
   std::string authority = slack::to_lower(text.substr(0, end));
   if (!is_plain_authority(authority)) return malformed;
-  if (authority.find(':') == std::string::npos || authority.ends_with(']')) {
+  if (!authority.contains(':') || authority.ends_with(']')) {
     authority += tls ? ":443" : ":80";
   }
   const auto address = parse_host_port(authority);

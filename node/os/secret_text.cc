@@ -52,11 +52,11 @@ bool is_assignment(std::string_view secret) {
   if (name.empty() || slack::is_digit(name[0]) || !std::ranges::all_of(name, in_name)) return false;
   const bool capitals = std::ranges::none_of(name, [](char c) { return c >= 'a' && c <= 'z'; });
   const bool has_value = secret.find_first_not_of('=', equals) != std::string_view::npos;
-  if (!has_value) return capitals && name.find('_') != std::string_view::npos;
+  if (!has_value) return capitals && name.contains('_');
   if (capitals) return true;
   const std::string lower = slack::to_lower(name);
   return std::ranges::any_of(std::array{"secret", "token", "key"},
-                             [&](const char* word) { return lower.find(word) != lower.npos; });
+                             [&](const char* word) { return lower.contains(word); });
 }
 
 }  // namespace

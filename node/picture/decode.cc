@@ -26,7 +26,7 @@ crdt::Error unsupported_picture(std::string_view file) {
   if (file.starts_with("BM")) return convert("BMP");
   if (file.starts_with("%PDF")) return convert("PDF");
   const std::string start = slack::to_lower(file.substr(0, 1'024));
-  const auto contains = [&](const char* text) { return start.find(text) != std::string::npos; };
+  const auto contains = [&](const char* text) { return start.contains(text); };
   if (contains("<html") || contains("<!doctype html")) {
     return crdt::Error("this is an HTML page, not a picture; use a direct link to the picture");
   }

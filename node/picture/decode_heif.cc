@@ -170,7 +170,7 @@ crdt::Result<DecodedPicture> decode_heif_item(const HeifLibrary& heif, std::stri
   heif_image* decoded = nullptr;
   const heif_error error =
       heif.decode_image(handle, &decoded, heif_colorspace_RGB, heif_chroma_444, nullptr);
-  if (error.code == heif_error_Unsupported_feature && file.find(kMirrorBox) != file.npos) {
+  if (error.code == heif_error_Unsupported_feature && file.contains(kMirrorBox)) {
     return decode_heif_and_mirror(std::string(file));
   }
   if (error.code != heif_error_Ok) return heif_failure(file, error);

@@ -99,8 +99,7 @@ JpegSegments scan_jpeg_segments(std::string_view file) {
 bool is_harmless_jpeg_warning(std::string_view message) {
   constexpr std::array kHarmless = {"extraneous bytes", "Invalid SOS parameters",
                                     "unknown JFIF revision", "Unknown Adobe color"};
-  return std::ranges::any_of(
-      kHarmless, [&](const char* text) { return message.find(text) != std::string_view::npos; });
+  return std::ranges::any_of(kHarmless, [&](const char* text) { return message.contains(text); });
 }
 
 // CMYK files follow Adobe's convention, in which 255 means no ink.

@@ -27,7 +27,7 @@ crdt::Result<PictureUrl> parse_picture_url(const std::string& text, const std::s
   if (code == CURLUE_USER_NOT_ALLOWED) {
     return crdt::Error("the URL must not contain a user name or password");
   }
-  if (code != CURLUE_OK || text.find('\0') != std::string::npos) {
+  if (code != CURLUE_OK || text.contains('\0')) {
     return crdt::Error("the URL is not valid");
   }
   const auto part = [&](CURLUPart which, unsigned flags = 0) {

@@ -75,8 +75,7 @@ class InstanceKeyFetch : public std::enable_shared_from_this<InstanceKeyFetch> {
 S3Result<std::string> parse_instance_role(std::string_view text) {
   const std::string_view name = slack::trim(text);
   const auto allowed = [](char c) {
-    return slack::is_letter(c) || slack::is_digit(c) ||
-           std::string_view("+=,.@_-").find(c) != std::string_view::npos;
+    return slack::is_letter(c) || slack::is_digit(c) || std::string_view("+=,.@_-").contains(c);
   };
   if (name.empty() || name.size() > kIamNameBytesMax || !std::ranges::all_of(name, allowed)) {
     return S3Failure{"the instance metadata service names no role; attach an instance profile"};

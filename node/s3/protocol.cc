@@ -20,7 +20,7 @@ constexpr std::size_t kObjectKeyBytesMax = 1'024;  // S3's limit.
 constexpr std::size_t kAwsWordBytesMax = 63;       // Bucket names, error codes and regions.
 
 bool is_alphanumeric_or(char c, std::string_view others) {
-  return slack::is_letter(c) || slack::is_digit(c) || others.find(c) != std::string_view::npos;
+  return slack::is_letter(c) || slack::is_digit(c) || others.contains(c);
 }
 
 bool is_aws_word(std::string_view text) {
@@ -192,7 +192,7 @@ S3Result<AwsKeys> parse_assumed_keys(std::string_view xml) {
 
 S3Result<S3Page> parse_listing(std::string_view xml) {
   const S3Failure invalid{"the response is not a list of objects; check the S3 endpoint"};
-  if (xml.find("</ListBucketResult>") == std::string_view::npos) return invalid;
+  if (!xml.contains("</ListBucketResult>")) return invalid;
   S3Page page;
   if (xml_element(xml, "IsTruncated") == "true") {
     page.next = xml_text(xml, "NextContinuationToken");
@@ -223,7 +223,7 @@ std::string completion_body(const std::vector<std::string>& etags) {
 }
 
 S3Result<void> check_completion(std::string_view xml) {
-  if (xml.find("</CompleteMultipartUploadResult>") != std::string_view::npos) return {};
+  if (xml.contains("</CompleteMultipartUploadResult>")) return {};
   const std::string code = xml_element(xml, "Code");
   return S3Failure{"S3 did not complete the upload" + (is_aws_word(code) ? " (" + code + ")" : ""),
                    true};

@@ -118,7 +118,7 @@ void sign_in_with_token(AdminContext& context, const AdminRequest& request, std:
     return refuse(context, request, 403, "this token can only deliver alerts");
   }
   const crdt::WallTime now = admin_time(context);
-  if (std::ranges::count(context.config.admin_tokens, *token) > 0)
+  if (std::ranges::contains(context.config.admin_tokens, *token))
     return start_session(context, request, session_of_local_token(context.config, *token, now), {});
   start_session(context, request,
                 {{token->role, token->name}, now, {}, {token->hash.begin(), token->hash.end()}},
@@ -212,7 +212,7 @@ void serve_sign_in(AdminContext& context, const AdminRequest& request) {
 
 // Unlike a setup link, this one is stored, so every peer accepts it.
 void serve_operator_link(AdminContext& context, const AdminRequest& request) {
-  if (std::ranges::count(context.config.admin_tokens, request.token) == 0)
+  if (!std::ranges::contains(context.config.admin_tokens, request.token))
     return refuse(context, request, 403, "this needs the peer's own operator.token");
   if (refuse_with_old_copy(context, request)) return;
   slack::SignIn session =

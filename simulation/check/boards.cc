@@ -19,7 +19,7 @@ namespace {
 using nlohmann::json;
 
 // The ids of the app's other messages start with their kind, as in "notice-3f2a".
-bool is_notice_id(std::string_view id) { return id.find('-') != std::string_view::npos; }
+bool is_notice_id(std::string_view id) { return id.contains('-'); }
 
 // The position of the board's incident among those of its channel, which its buttons carry.
 std::uint32_t number_of(const slack::fake::ChannelMessage& board) {

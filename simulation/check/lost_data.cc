@@ -124,7 +124,7 @@ void LostData::add_unreachable(const StoreView& converged, const History::Detail
 
 // A repaired document's vector does not cover the dropped dots. Values that it covers must exist.
 void LostData::add_repaired(const StoreView& converged, const History::Details& details) {
-  if (std::ranges::count(plan_.faults, FaultKind::kCorruptStore, &Fault::kind) == 0) return;
+  if (!std::ranges::contains(plan_.faults, FaultKind::kCorruptStore, &Fault::kind)) return;
   for (const auto& [request, handlings] : details) {
     each_change(request, handlings, [&, &by = request](const std::string& key, const auto& change) {
       if (!affected_.corrupted.contains(key) && !has_request(by) && !has_record(by)) return;

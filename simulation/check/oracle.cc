@@ -174,7 +174,7 @@ void Oracle::check_tie(Time at, std::size_t index, std::string_view winner, std:
   const std::vector<RequestedWrite> asked = requested_writes(plan_.commands[index]);
   const bool own = std::any_of(asked.begin(), asked.end(), [&](const RequestedWrite& field) {
     constexpr std::size_t kPrefixMax = 4;  // "!" or an opening quote.
-    return winner.substr(0, field.value.size() + kPrefixMax).find(field.value) != winner.npos;
+    return winner.substr(0, field.value.size() + kPrefixMax).contains(field.value);
   });
   if (own) return;
   fail(at, Check::kTieGoesToLastArrival,

@@ -28,9 +28,9 @@ std::string stored_values(const StoreView& view, std::string_view keys, std::str
 std::string token_in_clear(const Disk::Contents& disk, const std::vector<std::string>& tokens) {
   for (const auto& [key, value] : disk) {
     const std::string row = key + value;
-    if (row.find("xox") == std::string::npos) continue;
+    if (!row.contains("xox")) continue;
     for (const std::string& token : tokens) {
-      if (row.find(token) != std::string::npos) return token;
+      if (row.contains(token)) return token;
     }
   }
   return "";
@@ -41,9 +41,7 @@ std::string unreferenced_picture(const StoreView& view, const PictureLabels& lab
   const std::string references = stored_values(view, slack::documents::kPersonas.prefix, "pair/") +
                                  stored_values(view, slack::documents::kPersonas.prefix, "copy/");
   for (const auto& [hash, label] : labels) {
-    if (references.find(hash) == std::string::npos &&
-        stored.find(picture_of_label(label)) != std::string::npos)
-      return label;
+    if (!references.contains(hash) && stored.contains(picture_of_label(label))) return label;
   }
   return "";
 }
@@ -64,7 +62,7 @@ PictureLabels claimed_pictures(const StoreView& view, const PictureLabels& label
 std::string claimed_picture_without_bytes(const StoreView& view, const PictureLabels& labels) {
   for (const auto& [hash, label] : claimed_pictures(view, labels)) {
     const std::string data = stored_values(view, slack::persona::picture_key(hash), "data/");
-    if (data.find(picture_of_label(label)) == std::string::npos) return label;
+    if (!data.contains(picture_of_label(label))) return label;
   }
   return "";
 }

@@ -70,7 +70,7 @@ void SecretChecker::check_acknowledged(const Holding& now, const std::vector<Nod
       coverage_.excused(Check::kSecretIsReplaced);
       continue;
     }
-    require(!now.secrets.empty() && std::ranges::count(before.secrets, now.secrets.front()) == 0,
+    require(!now.secrets.empty() && !std::ranges::contains(before.secrets, now.secrets.front()),
             Check::kSecretIsReplaced, now,
             "uses a secret that was replaced on " + name_of(before.peer));
   }
@@ -86,7 +86,7 @@ void SecretChecker::check_acknowledged(const Holding& now, const std::vector<Nod
 }
 
 bool SecretChecker::is_lost(const Holding& before, const std::vector<NodeIndex>& nodes) const {
-  return std::ranges::count(nodes, before.peer) == 0 ||
+  return !std::ranges::contains(nodes, before.peer) ||
          cluster_.machine(before.peer).store_generation() != before.store_generation;
 }
 

@@ -191,8 +191,8 @@ crdt::Result<WorkerRequest> request_of(const Arguments& arguments) {
   options.first_day = arguments.first_day;
   options.tickets = arguments.tickets;
   // Faults that are named explicitly are never disabled at random.
-  request.exactly = arguments.faults.find("default") == std::string::npos &&
-                    arguments.faults != "all" && !arguments.faults.starts_with("-");
+  request.exactly = !arguments.faults.contains("default") && arguments.faults != "all" &&
+                    !arguments.faults.starts_with("-");
   options.personas = arguments.personas.value_or(0);
   options.incidents = arguments.incidents.value_or(0);
   options.models = arguments.models.value_or(0);

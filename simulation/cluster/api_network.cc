@@ -60,7 +60,7 @@ ApiNetwork::Outcome ApiNetwork::draw_outcome(NodeIndex from) {
 std::string ApiNetwork::rate_limit_scope(const node::ApiCall& call) {
   std::string text(call.method);
   // Limits are per workspace, and the workspace of an OAuth code is unknown until it is exchanged.
-  if (call.method == "oauth.v2.access" && call.body.find("refresh_token") == std::string::npos) {
+  if (call.method == "oauth.v2.access" && !call.body.contains("refresh_token")) {
     return text + " with a code";
   }
   if (call.method != "chat.postMessage") return text;

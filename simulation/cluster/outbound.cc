@@ -44,7 +44,7 @@ void Outbound::perform_calls(const Caller& caller, node::Effects& effects) {
       api_.call_s3(caller.node, call, on_result);
       continue;
     }
-    if (call.request.url.find("/selftest/") != std::string::npos) {
+    if (call.request.url.contains("/selftest/")) {
       trace_step(caller, "tries its public address", "");
       scheduler_.after(1ms, [on_result, id = call.call] {
         on_result(node::PostAnswer{id, {.error = "connection refused"}});

@@ -19,7 +19,7 @@ std::string_view without_comment(std::string_view line) {
     const std::size_t at = line.size() - rest.size();
     const std::string_view word = slack::take_word(rest);
     const bool begins_comment = in_text ? word == "#" : word.starts_with('#');
-    if (begins_comment && !(quote_open && rest.find('"') != rest.npos)) {
+    if (begins_comment && !(quote_open && rest.contains('"'))) {
       return slack::trim(line.substr(0, at));
     }
     in_text = in_text || word.starts_with(kTextField);

@@ -118,7 +118,7 @@ std::optional<Failure> FollowWorkload::check_peer(NodeIndex node) {
   if (!runs_in(options_)) return std::nullopt;
   if (published_broken_) coverage_.ran(Check::kBrokenFileChangesNothing);
   for (const auto& [key, value] : cluster_.machine(node).disk().contents()) {
-    if (value.find(kBrokenName) == std::string::npos) continue;
+    if (!value.contains(kBrokenName)) continue;
     return Failure{Check::kBrokenFileChangesNothing, std::string("on ") + letter_of(node)};
   }
   return std::nullopt;

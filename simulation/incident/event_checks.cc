@@ -88,7 +88,7 @@ class EventChecker {
       }
       if (allowed.empty()) continue;
       coverage_.ran(Check::kEventsFitTheVerb);
-      if (allowed.find(name_of(event.type)) != std::string_view::npos) continue;
+      if (allowed.contains(name_of(event.type))) continue;
       fail(Check::kEventsFitTheVerb,
            words(request->first) + " caused " + std::string(name_of(event.type)));
     }
@@ -156,7 +156,7 @@ class EventChecker {
     }
     for (const auto& [path, value] : expected) {
       const auto is_stored = [&, &at = path](const std::string& wanted) {
-        return std::ranges::count(incident.document.at(at), wanted, &crdt::Leaf::value) > 0;
+        return std::ranges::contains(incident.document.at(at), wanted, &crdt::Leaf::value);
       };
       if (shown.contains(path) && is_stored(shown.at(path))) {
         coverage_.ran(Check::kEventsReplayToFields);
@@ -197,14 +197,14 @@ class EventChecker {
   }
 
   void check_channel(const crdt::RequestId& id, const SentRequest& request) {
-    if (request.step.text.find("declare --") == std::string::npos) return;
+    if (!request.step.text.contains("declare --")) return;
     // The channel's name contains the title, and the title contains the step's key.
     const std::string word = 'k' + std::to_string(request.step.trigger) + 'x';
-    if (request.step.text.find(word) == std::string::npos)
+    if (!request.step.text.contains(word))
       return coverage_.excused(Check::kDeclarationCreatesOneChannel);
     const std::string key = '-' + word + '-';
     const auto count = std::ranges::count_if(evidence_.created, [&](const CreatedChannel& channel) {
-      return channel.name.find(key) != std::string::npos;
+      return channel.name.contains(key);
     });
     if (count > 0) coverage_.ran(Check::kDeclarationCreatesOneChannel);
     if (count == 1) return coverage_.reach(CoveragePoint::kChannelCreated);

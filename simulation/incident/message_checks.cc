@@ -171,8 +171,8 @@ class MessageChecker {
 
   static bool has_page(const StoredIncident* stored) {
     return std::ranges::any_of(stored->handlings, [](const slack::incident::Activity& activity) {
-      return std::ranges::count(activity.events, slack::incident::EventType::kPageStarted,
-                                &slack::incident::Event::type) > 0;
+      return std::ranges::contains(activity.events, slack::incident::EventType::kPageStarted,
+                                   &slack::incident::Event::type);
     });
   }
 

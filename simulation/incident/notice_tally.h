@@ -48,7 +48,7 @@ struct ShownLine {
                                                  const std::string& to, std::string_view kind);
 
 [[nodiscard]] inline bool has_text(std::string_view text, std::string_view part) {
-  return text.find(part) != std::string_view::npos;
+  return text.contains(part);
 }
 
 }  // namespace simulation

@@ -74,7 +74,7 @@ std::vector<Activity> first_activities(const std::vector<crdt::Bytes>& records) 
 }
 
 bool is_among(std::string_view type, std::initializer_list<std::string_view> types) {
-  return std::ranges::count(types, type) > 0;
+  return std::ranges::contains(types, type);
 }
 
 bool sets_phase(std::string_view type) {

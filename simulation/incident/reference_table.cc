@@ -121,7 +121,7 @@ class ReferenceModel {
     if (name == "since") return field(event, "day") >= words.front();
     if (name == "until") return field(event, "day") <= words.front();
     const auto listed = [&](const std::string& value) {
-      return std::ranges::count(words, slack::to_lower(value)) > 0;
+      return std::ranges::contains(words, slack::to_lower(value));
     };
     const std::string value = field(event, name);
     const auto label = facts_.severity_labels.find(value);

@@ -53,7 +53,7 @@ class LongRun {
  private:
   [[nodiscard]] bool has_found_it() const {
     return options_.stops_at &&
-           std::ranges::count(verdict_.breaches(), *options_.stops_at, &Breach::promise) > 0;
+           std::ranges::contains(verdict_.breaches(), *options_.stops_at, &Breach::promise);
   }
 
   void step() {

@@ -40,7 +40,7 @@ bool has_lost_name(const Story& before, const Story& after) {
     for (const auto& [name, entry] : before.setup.value(section, json::object_t())) {
       if (after.setup.contains(json::json_pointer() / section / name)) continue;
       const std::string quoted = '"' + name + '"';
-      const auto is_in = [&](const json& part) { return part.dump().find(quoted) != quoted.npos; };
+      const auto is_in = [&](const json& part) { return part.dump().contains(quoted); };
       const auto is_bound = [&, &own = name](const auto& one) { return one.second.service == own; };
       if (is_in(after.setup) || std::ranges::any_of(after.senders, is_bound) ||
           std::ranges::any_of(after.events, [&](const Event& one) { return is_in(one.value); })) {

@@ -120,9 +120,7 @@ void JoinSteps::join_with(std::size_t step, const gossip::Token& token) {
 void JoinSteps::refused(std::size_t step, const std::string& why) {
   Join& state = joins_[step];
   state.interruption = why;
-  const auto mentions = [&](std::string_view words) {
-    return why.find(words) != std::string::npos;
-  };
+  const auto mentions = [&](std::string_view words) { return why.contains(words); };
   // The previous node's removal was lost with a disk. The step repeats the removal and does not
   // join.
   state.removes_previous_node = run_.steps.expedited() && mentions(gossip::kNameTaken);

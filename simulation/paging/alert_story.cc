@@ -15,7 +15,7 @@ constexpr Duration kSlackTimeLagMax = 5s;
 constexpr Duration kBeatArrivesWithin = 3s;  // Without faults.
 
 bool is_about(const PagingStep& step, const std::string& title) {
-  return std::ranges::count(titles_of(step), title) > 0;
+  return std::ranges::contains(titles_of(step), title);
 }
 
 bool any_sent_by(const PagingAttempts& attempts, Time time) {
@@ -80,7 +80,7 @@ AlertStory::AlertStory(const SentAlert& alert, const SentAlerts& all, const Pagi
       answers_.push_back(answer);
   }
   for (const PagingAttempt* start : ledger.attempts_of(PagingAction::kStart)) {
-    if (std::ranges::count(start->step.zones, alert.zone) == 0) continue;
+    if (!std::ranges::contains(start->step.zones, alert.zone)) continue;
     windows_.push_back({start, ledger.attempts_of(PagingAction::kEnd, start->step.name)});
   }
   for (const PageMessage& message : ledger.messages) {
@@ -226,7 +226,7 @@ bool AlertStory::closes_it(const PagingAttempt& close) const {
     return false;
   return close.step.at ==
              ledger_.attempts_of(PagingAction::kClose, close.step.name).front()->step.at &&
-         std::ranges::count(reports_, &ledger_.attempts[close.target]) > 0 &&
+         std::ranges::contains(reports_, &ledger_.attempts[close.target]) &&
          !any_sent_by(ends_, close.done) && ends_all_before(close);
 }
 

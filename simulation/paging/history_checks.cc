@@ -26,7 +26,7 @@ std::optional<Failure> check_alert_history(const PagingLedger& ledger,
   std::multiset<Route> delivered;
   std::multiset<Route> owed;
   for (const PageMessage& message : ledger.messages) {
-    const bool may_lack = std::ranges::count(healed, message.sender) == 0 ||
+    const bool may_lack = !std::ranges::contains(healed, message.sender) ||
                           message.is_answer_lost || message.at + 10s > last.at ||
                           !last.peers.at(message.sender).works(message.at) ||
                           ledger.moment_at(message.at).peers.at(message.sender).misreads;

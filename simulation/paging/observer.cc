@@ -34,7 +34,7 @@ ProviderState PagingObserver::provider_for(NodeIndex peer) const {
   for (const PagingStep& step : plan_.paging) {
     if (!is_provider_fault(step.action) || now < step.at) continue;
     if (now >= std::min(step.at + step.lasts, plan_.options.length)) continue;
-    if (std::ranges::count(step.peers, peer) == 0) continue;
+    if (!std::ranges::contains(step.peers, peer)) continue;
     if (step.action == PagingAction::kRefuse) return ProviderState::kRefuses;
     return step.action == PagingAction::kHang ? ProviderState::kHangs
                                               : ProviderState::kLosesAnswers;
@@ -47,7 +47,7 @@ bool PagingObserver::has_fault(NodeIndex peer, FaultKind first, FaultKind last) 
   return std::ranges::any_of(plan_.faults, [&](const Fault& fault) {
     const Time end = fault.kind == FaultKind::kBroken ? Time::max() : fault.at + fault.lasts;
     return fault.kind >= first && fault.kind <= last && fault.at <= now && now <= end &&
-           std::ranges::count(fault.nodes, peer) > 0;
+           std::ranges::contains(fault.nodes, peer);
   });
 }
 
@@ -72,7 +72,7 @@ void PagingObserver::receive(NodeIndex sender, const slack::HttpCall& call,
     message.pages.insert(page.at("id").get<std::string>());
     message.homes.insert(slack::string_at(page, "incident") + slack::string_at(page, "service"));
   }
-  message.says_cut_off = slack::string_at(data, "title").find("cut off") != std::string::npos;
+  message.says_cut_off = slack::string_at(data, "title").contains("cut off");
   message.urgent = data.at("urgent");
   const std::string link = data.at("acknowledge_url");
   message.link = link.substr(std::min(link.find("/paging/"), link.size()));

@@ -139,7 +139,7 @@ PagedPolicies Rota::policies_of(std::string_view team, bool critical) const {
   PagedPolicies found;
   for (std::size_t i = 0; i < kPagedPolicies.size(); ++i)
     found[i] = kPagedPolicies.at(i).team == policy_team_of(team) ||
-               (team == "both" && std::ranges::count(kTeamsOfBoth, kPagedPolicies.at(i).team) > 0);
+               (team == "both" && std::ranges::contains(kTeamsOfBoth, kPagedPolicies.at(i).team));
   if (found.none() && critical) found.set(kPagedPolicies.size() - 1);
   return found;
 }

@@ -44,7 +44,7 @@ class AlertGroupPlanner {
   // Any peer may get the next change.
   void draw_during(const Fault& cut) {
     NodeIndex outside = 0;
-    while (std::ranges::count(cut.nodes, outside) > 0) ++outside;
+    while (std::ranges::contains(cut.nodes, outside)) ++outside;
     const NodeIndex inside = random_.pick(cut.nodes);
     const Time first = cut.at + random_.between(0us, cut.lasts / 2);
     const auto later = [&] { return first + 1s + random_.between(0us, cut.lasts / 2); };

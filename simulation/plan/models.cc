@@ -70,7 +70,7 @@ class ModelOperators {
     } else if (is_partition(fault.kind)) {
       add(ModelAction::kApply, during(), name, node);
       NodeIndex other = 0;
-      while (std::ranges::count(fault.nodes, other) > 0) ++other;
+      while (std::ranges::contains(fault.nodes, other)) ++other;
       if (random_.chance(1, 2)) add(ModelAction::kApply, during(), name, other);
     }
     add(ModelAction::kShow, during(), name, node);

@@ -39,7 +39,7 @@ inline constexpr std::array<std::string_view, 10> kPagedPeople{"",   "U1", "U2",
                                                                "U5", "U6", "U7", "U8", "U9"};
 
 [[nodiscard]] inline std::optional<PagedRole> role_of(std::string_view person) {
-  if (person.empty() || std::ranges::count(kPagedPeople, person) == 0) return std::nullopt;
+  if (person.empty() || !std::ranges::contains(kPagedPeople, person)) return std::nullopt;
   if (person <= "U3") return PagedRole::kDays;
   if (person <= "U5") return PagedRole::kSecond;
   if (person <= "U7") return PagedRole::kNights;

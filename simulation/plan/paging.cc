@@ -151,7 +151,7 @@ class PagingPlanner {
   // One side of the partition gets a resolution and the other a repeat, in either order.
   void draw_key_during(const Fault& cut) {
     NodeIndex outside = 0;
-    while (std::ranges::count(cut.nodes, outside) > 0) ++outside;
+    while (std::ranges::contains(cut.nodes, outside)) ++outside;
     std::vector<NodeIndex> sides{random_.pick(cut.nodes), outside};
     random_.shuffle(sides);
     std::vector<Time> times{cut.at + cut.lasts / 4, cut.at + cut.lasts * 3 / 4};
@@ -325,7 +325,7 @@ std::string error_in(const PagingStep& step) {
                  ? ""
                  : "person= must be U1 to U3 for days, and U6 or U7 for nights";
     case PagingAction::kRoute:
-      return std::ranges::count(kPagedPolicies, step.name, &PagedPolicy::name) > 0
+      return std::ranges::contains(kPagedPolicies, step.name, &PagedPolicy::name)
                  ? ""
                  : "name= must be team, solo, twice or typo";
     case PagingAction::kAssign:

@@ -455,8 +455,8 @@ crdt::Result<Plan> parse_plan(std::string_view text) {
     return crdt::Error("line " + std::to_string(number) + ": " + error.message);
   };
   if (text.starts_with("\xEF\xBB\xBF")) text.remove_prefix(3);  // A byte order mark.
-  if (text.find('\0') != text.npos) return crdt::Error("a plan must be saved as UTF-8 text");
-  const char line_end = text.find('\n') == text.npos ? '\r' : '\n';
+  if (text.contains('\0')) return crdt::Error("a plan must be saved as UTF-8 text");
+  const char line_end = !text.contains('\n') ? '\r' : '\n';
   while (!text.empty()) {
     std::string written(take(text, line_end));
     static const RE2 kNoBreakSpace("\xC2\xA0");  // Text copied from a web page has them.

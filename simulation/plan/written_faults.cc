@@ -8,7 +8,7 @@ namespace simulation {
 namespace {
 
 bool names_node(const Fault& fault, NodeIndex node) {
-  return std::ranges::count(fault.nodes, node) > 0;
+  return std::ranges::contains(fault.nodes, node);
 }
 
 // Each of the following functions returns the rest of a sentence about the fault, or "".

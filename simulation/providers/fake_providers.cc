@@ -48,7 +48,7 @@ slack::HttpResult serve_twilio(ProviderRequest& request) {
   const auto has_login = [&](const char* login) {
     const std::pair<std::string, std::string> header{"Authorization",
                                                      "Basic " + slack::to_base64(login)};
-    return std::ranges::count(request.call.headers, header) > 0;
+    return std::ranges::contains(request.call.headers, header);
   };
   const auto refuse = [](int status, int code, const std::string& message) {
     return reply_with(status,
@@ -214,7 +214,7 @@ slack::HttpResult FakeProviders::serve_pushover(ProviderRequest& request) {
   if (std::regex_search(url, found, kCancellation)) {
     request.channel = "withdrawal";
     std::erase_if(ringing, [&](const auto& push) {
-      return (',' + push.second + ',').find(',' + found.str(1) + ',') != std::string::npos;
+      return (',' + push.second + ',').contains(',' + found.str(1) + ',');
     });
     return reply_with(200, {{"status", 1}});
   }

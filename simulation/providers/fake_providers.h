@@ -42,9 +42,7 @@ struct ProviderRequest {
   // Returns a mail's subject and decoded body, or else the fields. A title comes first.
   [[nodiscard]] std::string text() const;
   // Whether it tells its reader where to choose such notices.
-  [[nodiscard]] bool is_personal_notice() const {
-    return text().find("Choose your notices") != std::string::npos;
-  }
+  [[nodiscard]] bool is_personal_notice() const { return text().contains("Choose your notices"); }
 };
 
 class FakeProviders {

@@ -25,7 +25,7 @@ AcknowledgementChecker::AcknowledgementChecker(Cluster& cluster, const LossTrack
 bool AcknowledgementChecker::awaits(NodeIndex sender, NodeIndex receiver,
                                     const crdt::Bytes& record_key) const {
   const auto has_record = [&](const auto& push) {
-    return std::ranges::count(push.second.records, record_key, &crdt::Record::key) > 0;
+    return std::ranges::contains(push.second.records, record_key, &crdt::Record::key);
   };
   return std::ranges::any_of(streams_, [&](const auto& entry) {
     return entry.second.peers == Pair(sender, receiver) &&

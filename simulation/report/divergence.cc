@@ -17,7 +17,7 @@ std::string node_label(std::size_t node) {
 // these.
 bool is_bookkeeping(const std::string& field) {
   return slack::documents::kBoard.has(field) || slack::documents::kNotices.has(field) ||
-         field.find(" h/") != std::string::npos;
+         field.contains(" h/");
 }
 
 bool sooner(const Divergence& a, const Divergence& b) {
@@ -26,7 +26,7 @@ bool sooner(const Divergence& a, const Divergence& b) {
 
 // An intent is written before a call to Slack and removed after it, so its removal is not a loss.
 bool is_intent(const std::string& field) {
-  return field.find(" b/intent/") != std::string::npos || slack::documents::kNotices.has(field);
+  return field.contains(" b/intent/") || slack::documents::kNotices.has(field);
 }
 
 std::string value_in(const Diagram::Fields& fields, const std::string& field) {

@@ -104,7 +104,7 @@ void AlertPurgeWorkload::check_gone(const HealedCluster& healed) {
           !context_.coverage.runs_unless(healed.affected.contains(crdt::kCutoffKey), kCheck))
         continue;
       for (const auto& [key, value] : rows) {
-        if (value.find(alert.text) == std::string::npos) continue;
+        if (!value.contains(alert.text)) continue;
         return context_.verdict.fail(
             {kCheck,
              crdt::concat("the alert ", alert.text, " is still in the row ", crdt::to_hex(key)),

@@ -42,7 +42,7 @@ std::optional<Violation> FaultyPeers::violation_of(NodeIndex node) const {
   const Time now = scheduler_.now();
   for (const Fault& fault : faults_) {
     const bool lasts = fault.at <= now && now < fault.at + fault.lasts;
-    if (lasts && std::ranges::count(fault.nodes, node) > 0) {
+    if (lasts && std::ranges::contains(fault.nodes, node)) {
       return static_cast<Violation>(fault.amount % kViolationKinds);
     }
   }
@@ -98,7 +98,7 @@ void FaultyPeers::check_accusations(std::string_view status) {
     const std::string name = peer.at("name");
     const bool blamed = peer.contains("protocol_violations");
     if (violators_.contains(name)) {
-      const bool reported = refused.find(name + gossip::Refusals::kViolated) != std::string::npos;
+      const bool reported = refused.contains(name + gossip::Refusals::kViolated);
       if (blamed && reported && !reporter_is_faulty)
         coverage_.reach(CoveragePoint::kFaultyPeerReported);
       continue;

@@ -124,7 +124,7 @@ void PagingWorkload::audit(const HealedCluster& healed) {
   const std::optional<Failure> histories = check_histories(healed);
   // A peer that is cut off for good would page forever.
   for (NodeIndex peer = 0; peer < context_.cluster.size(); ++peer) {
-    const bool broken = std::ranges::count(healed.peers, peer) == 0 &&
+    const bool broken = !std::ranges::contains(healed.peers, peer) &&
                         ledger_.moments.back().peers[peer].works(context_.scheduler.now());
     if (broken || peer == healed.peers.front()) end_all(peer);
   }

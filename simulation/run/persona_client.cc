@@ -36,9 +36,7 @@ node::HttpRequest operator_request(std::string target) {
 PersonaClient::OnResponse confirmed_by(const std::vector<const char*>& texts,
                                        const PersonaClient::OnEnd& on_end) {
   return [=](const node::HttpReply& reply) {
-    const auto is_shown = [&](const char* text) {
-      return reply.body.find(text) != std::string::npos;
-    };
+    const auto is_shown = [&](const char* text) { return reply.body.contains(text); };
     on_end(reply.status == 200 && std::ranges::any_of(texts, is_shown));
   };
 }
@@ -133,7 +131,7 @@ void PersonaClient::onboard(const PersonaStep& step, const OnEnd& on_end) {
 void PersonaClient::submit_pair(const PersonaStep& step, const OnEnd& on_end) {
   // Submitting the modal of another step would move that step's pair to this emoji.
   const std::string editing = slack::string_at(slack_.views().top(step.user), "private_metadata");
-  if (!editing.empty() && editing.find(step.emoji) == std::string::npos) return on_end(false);
+  if (!editing.empty() && !editing.contains(step.emoji)) return on_end(false);
   slack::fake::ModalInput input{
       {"emoji", step.emoji}, {"name", step.name}, {"upload", picture_of_label(step.photo)}};
   if (step.photo.empty()) input["photo"] = "none";

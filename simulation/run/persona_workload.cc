@@ -114,7 +114,7 @@ void PersonaWorkload::forward_events() {
 }
 
 void PersonaWorkload::executed(const ExecutedCall& sent) {
-  const bool refresh = sent.call.body.find("refresh_token") != std::string::npos;
+  const bool refresh = sent.call.body.contains("refresh_token");
   if (!refresh && sent.call.token.empty()) return forward_events();
   const nlohmann::json response = nlohmann::json::parse(sent.response);
   const std::string token = refresh ? slack::string_at(response, "access_token") : sent.call.token;

@@ -52,7 +52,7 @@ void SelftestWorkload::audit(const HealedCluster& healed) {
         !context_.coverage.runs_unless(
             healed.affected.contains(slack::documents::kSelftestRuns.key()), kCheck))
       continue;
-    if (!channel.archived && report.value().find('#' + channel.name + ' ') == std::string::npos)
+    if (!channel.archived && !report.value().contains('#' + channel.name + ' '))
       return fail('#' + channel.name + " is open, and the report does not name it");
   }
 }

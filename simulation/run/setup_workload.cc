@@ -20,7 +20,7 @@ bool keeps_its_disk(const Plan& plan, NodeIndex peer) {
                                           plan.faults,
                                           [&](const auto& fault) {
                                             return loses_disk(fault.kind) &&
-                                                   std::ranges::count(fault.nodes, peer) > 0;
+                                                   std::ranges::contains(fault.nodes, peer);
                                           });
 }
 
@@ -74,7 +74,7 @@ void SetupWorkload::send_at(Time at, const AdminClient::Question& question, bool
   const auto confirm = [this, text, &is_confirmed](NodeIndex peer,
                                                    const AdminClient::Response& answer) {
     is_confirmed = keeps_its_disk(context_.plan, peer) && answer.status / 100 == 2 &&
-                   answer.body.dump().find(text) != std::string::npos;
+                   answer.body.dump().contains(text);
   };
   ask_any_peer_at(context_, random_, at, question, confirm);
 }
@@ -85,7 +85,7 @@ void SetupWorkload::expect_at(NodeIndex peer, const std::string& target, const c
   const std::string found =
       answer.status == 200 ? slack::child(answer.body, key).dump() : answer.error_text();
   context_.coverage.ran(check);
-  if (found.find(text) == std::string::npos)
+  if (!found.contains(text))
     context_.verdict.fail(
         {check, crdt::concat(target, " has the ", key, " ", found), context_.scheduler.now()});
 }

@@ -94,7 +94,7 @@ void SplitEditWorkload::schedule() {
     if (fault.at < kAddedBeforeSplit || cases_.size() >= kSplitCasesMax) continue;
     std::vector<NodeIndex> others;
     for (NodeIndex node = 0; node < options.nodes; ++node) {
-      if (std::ranges::count(fault.nodes, node) == 0) others.push_back(node);
+      if (!std::ranges::contains(fault.nodes, node)) others.push_back(node);
     }
     if (fault.nodes.empty() || others.empty()) continue;
     const std::string id = std::to_string(cases_.size());
@@ -139,7 +139,7 @@ void SplitEditWorkload::check_case(const Case& one, NodeIndex peer) {
     // Beside its value, an entry lists the concurrent values that were merged.
     const std::string text =
         (answer.body.contains("value") ? answer.body.at("value") : answer.body).dump();
-    const auto has = [&](const std::string& part) { return text.find(part) != std::string::npos; };
+    const auto has = [&](const std::string& part) { return text.contains(part); };
     if (std::ranges::all_of(one.shown, has) && (one.hidden.empty() || !has(one.hidden))) return;
     context_.verdict.fail(
         {one.check, crdt::concat(name_of(peer), " answers ", one.probe.target, " with ", text),

@@ -91,7 +91,7 @@ void StatusWorkload::publish(const AdminClient::Question& question, NodeIndex pe
     const std::string body = slack::string_at(question.body, "body");
     for (const nlohmann::json& update : slack::child(incident, "updates")) {
       if (slack::string_at(update, "body") != body ||
-          std::ranges::count(published_, body, &Published::body) > 0) {
+          std::ranges::contains(published_, body, &Published::body)) {
         continue;
       }
       published_.push_back(

@@ -63,8 +63,8 @@ void TicketWorkload::ask_for_ticket(std::size_t chore, NodeIndex peer) {
 }
 
 TicketWorkload::Chore* TicketWorkload::chore_in(const slack::HttpCall& call) {
-  const auto found = std::ranges::find_if(
-      chores_, [&](const Chore& one) { return call.body.find(one.text) != std::string::npos; });
+  const auto found =
+      std::ranges::find_if(chores_, [&](const Chore& one) { return call.body.contains(one.text); });
   return found == chores_.end() ? nullptr : &*found;
 }
 
@@ -108,7 +108,7 @@ slack::HttpResult TicketWorkload::execute(NodeIndex sender, const slack::HttpCal
   const Time now = context_.scheduler.now();
   const std::size_t issue = tracker_.issues.size();
   slack::HttpResult result = tracker_.serve(call, kRunBegins + now);
-  const bool is_search = call.url.find("page=") != std::string::npos || call.url.ends_with("/jql");
+  const bool is_search = call.url.contains("page=") || call.url.ends_with("/jql");
   if (is_search) looked_at_[sender] = now;
   Chore* chore = chore_in(call);
   if (chore == nullptr || tracker_.issues.size() == issue) return result;
@@ -145,9 +145,9 @@ std::optional<Failure> TicketWorkload::shortfall(const Chore& chore, NodeIndex p
   const nlohmann::json task = tasks.empty() ? nlohmann::json() : tasks.front();
   const std::string ticket = slack::child(task, "ticket").dump();
   const bool is_linked = std::ranges::any_of(chore.creations, [&](const Creation& one) {
-    return ticket.find('"' + tracker_.url_of(one.issue) + '"') != std::string::npos;
+    return ticket.contains('"' + tracker_.url_of(one.issue) + '"');
   });
-  const bool shows_refusal = chore.was_refused && ticket.find(kTrackerRefusal) != std::string::npos;
+  const bool shows_refusal = chore.was_refused && ticket.contains(kTrackerRefusal);
   const std::string detail = crdt::concat(name_of(peer), " shows the task ", task.dump());
   if (!is_linked && !shows_refusal)
     return Failure{Check::kTicketIsCreatedOrRefused, detail, context_.scheduler.now()};

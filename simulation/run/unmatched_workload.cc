@@ -57,7 +57,7 @@ void UnmatchedWorkload::expect_shown(const HealedCluster& healed, bool is_expect
     const AdminClient::Response answer = read_from(context_, peer, "/api/v1/services/shop");
     const std::string shown =
         answer.status == 200 ? slack::child(answer.body, "unmatched").dump() : answer.error_text();
-    const auto has = [&](const char* key) { return shown.find(key) != std::string::npos; };
+    const auto has = [&](const char* key) { return shown.contains(key); };
     if (is_expected ? has(kFiringKey) && has(kStrayKey) : shown == "[]") continue;
     context_.verdict.fail({Check::kUnmatchedResolutionIsShown,
                            crdt::concat(name_of(peer), " shows ", shown),

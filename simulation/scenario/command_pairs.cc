@@ -221,7 +221,7 @@ std::vector<CommandPair> command_pairs(std::string_view filter, std::size_t samp
       const std::size_t count = state.commands.size();
       for (std::size_t at = 0; at < 2 * count * count; ++at) {
         CommandPair pair = pair_from(state, at / 2 / count, at / 2 % count, at % 2 == 0);
-        if (pair.name.find(filter) != std::string::npos) pairs.push_back(std::move(pair));
+        if (pair.name.contains(filter)) pairs.push_back(std::move(pair));
       }
     }
   }

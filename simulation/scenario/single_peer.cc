@@ -316,9 +316,9 @@ Comparison SinglePeer::compare_now() {
       state->facts.erase(kFirstTaskKey + fact.incident);
   }
   // A profile follows from the personas, so it can differ only if they do.
-  const bool has_same_personas = std::ranges::none_of(
-      changed_keys(single.facts, healed.facts),
-      [](const std::string& key) { return key.find("the persona") != key.npos; });
+  const bool has_same_personas =
+      std::ranges::none_of(changed_keys(single.facts, healed.facts),
+                           [](const std::string& key) { return key.contains("the persona"); });
   for (const auto& [state, session] :
        {std::pair(&healed, &cluster_session_), std::pair(&single, &session_)}) {
     if (!state->unread.empty()) return {{{"the API does not answer /api/v1/" + state->unread, {}}}};

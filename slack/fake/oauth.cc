@@ -26,7 +26,7 @@ crdt::Result<Form> authorize_query(std::string_view url, const SlackSetup& setup
 crdt::Result<std::string> callback_url(const Form& query, std::string_view name,
                                        std::string_view value) {
   std::string url(query.at("redirect_uri"));
-  url += url.find('?') == std::string::npos ? '?' : '&';
+  url += !url.contains('?') ? '?' : '&';
   url += form_encode(name, value) + '&' + form_encode("state", query.at("state"));
   return url;
 }

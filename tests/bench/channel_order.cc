@@ -29,7 +29,7 @@ int position_of_sev1(DemoSlack& slack) {
   int position = 0;
   slack.with([&](DemoSlack::Workspace& api) {
     for (const std::string& id : api.channels()) {
-      if (api.directory().at(id).name.find("-checkout-") == std::string::npos) continue;
+      if (!api.directory().at(id).name.contains("-checkout-")) continue;
       position = std::stoi(id.substr(std::string("CNEW").size()));
     }
   });

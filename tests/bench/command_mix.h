@@ -67,7 +67,7 @@ inline node::cli::SlashCommand mixed_command(std::size_t index) {
 
 // A refusal also has status 200, but costs less than a change.
 inline void require_accepted(const std::string& reply) {
-  if (reply.find("Nothing was changed") != std::string::npos) throw std::runtime_error(reply);
+  if (reply.contains("Nothing was changed")) throw std::runtime_error(reply);
 }
 
 // Also runs each command of the mix once.

@@ -165,7 +165,7 @@ Query search_for(const Texts& texts, const std::vector<std::string>& words) {
   for (const std::string& word : words) query.target.append(word).append("+");
   query.target.pop_back();
   for (const std::string& text : texts) {
-    const auto occurs = [&](const std::string& word) { return text.find(word) != text.npos; };
+    const auto occurs = [&](const std::string& word) { return text.contains(word); };
     if (std::ranges::all_of(words, occurs) && ++query.expected == kPageSize) break;
   }
   return query;

@@ -36,7 +36,7 @@ class TaskWriters {
             const auto call =
                 tests::sign_command(tests::slash({.text = text, .channel = load_channel(peer)}));
             const auto answer = client.call(call);
-            const bool added = answer && answer->body.find("-of-load") != std::string::npos;
+            const bool added = answer && answer->body.contains("-of-load");
             EXPECT_TRUE(added) << (answer ? answer->body : answer.error().message);
             if (!added) return;
             ++acknowledged_;

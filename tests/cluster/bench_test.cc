@@ -29,7 +29,7 @@ json measured(std::vector<std::string> arguments) {
   Process process(command);
   process.end_input();
   const int code = process.finish(kMeasuring);
-  if (process.output().find("is in memory") != std::string::npos) return {};
+  if (process.output().contains("is in memory")) return {};
   EXPECT_EQ(code, 0) << process.output();
   EXPECT_TRUE(std::filesystem::is_empty(folder.path()));
   EXPECT_TRUE(tests::await_no_process_with(folder.path().string()));
@@ -103,7 +103,7 @@ TEST_F(BenchLauncher, MeasuresTheServerThatWasRun) {
   const int code =
       run({"bench", "requests", "--json", "--seconds", "0.1", "--runs", "1", "--connections", "1",
            "--channels", "4", "--no-anchors", "--dir", folder.path().string()});
-  if (output.find("is in memory") != std::string::npos) GTEST_SKIP() << "there is no disk";
+  if (output.contains("is in memory")) GTEST_SKIP() << "there is no disk";
   EXPECT_EQ(code, 0) << output;
   EXPECT_THAT(output, testing::HasSubstr("cpu_us_per_request"));
 }

@@ -68,7 +68,7 @@ std::string settle(const LocalCluster& cluster) {
 bool converged(const LocalCluster& cluster, const std::vector<int>& running) {
   for (LocalPeer& peer : cluster) {
     const auto status = peer.status();
-    const bool should_run = std::ranges::count(running, peer.number()) > 0;
+    const bool should_run = std::ranges::contains(running, peer.number());
     if (should_run ? !status || !status->ready : peer.running()) return false;
   }
   return cluster.settled().has_value();

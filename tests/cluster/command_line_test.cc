@@ -51,7 +51,7 @@ TEST(CommandLine, TheHelpOfApplyNamesEverySectionAndAllThatPruneDeletes) {
     const std::string section(shared.section);
     if (section.empty()) continue;
     EXPECT_THAT(sections, HasSubstr(section));
-    EXPECT_EQ(prune.find(section) != std::string::npos, shared.is_family()) << section;
+    EXPECT_EQ(prune.contains(section), shared.is_family()) << section;
   }
 }
 
@@ -109,7 +109,7 @@ void check_help_of(const std::vector<std::string>& command) {
   for (std::string line; std::getline(lines, line);) EXPECT_LE(line.size(), 100U) << line;
   EXPECT_THAT(help.text, testing::Not(testing::ContainsRegex("^[a-z]")));
   check_positional_names(help.text);
-  if (help.text.find("SUBCOMMAND") == std::string::npos) return;
+  if (!help.text.contains("SUBCOMMAND")) return;
 
   std::vector<std::string> query = with(command, "");
   query.insert(query.begin(), "__complete");

@@ -407,7 +407,7 @@ TEST_F(Doctor, FindsAPeerThatDoesNotListThisOne) {
   EXPECT_THAT(found.words("refused-link"),
               AllOf(HasSubstr("responds with the right key"), HasSubstr("b lists this peer")));
   EXPECT_TRUE(node::cli::poll_until(
-      [&] { return examine(b).words("unknown-peer").find(to_hex(a.key)) != std::string::npos; }));
+      [&] { return examine(b).words("unknown-peer").contains(to_hex(a.key)); }));
   EXPECT_THAT(examine(b).words("unknown-peer"),
               AllOf(HasSubstr(to_hex(a.key)), HasSubstr("peers.list")));
 }

@@ -78,7 +78,7 @@ TEST_F(Forget, APeerThatWasOfflinePurgesTheChannelAndItsOwnWritesToIt) {
           list_on(cluster[peer], "room") +
           send_to(cluster[peer], UserCommand{.text = "status", .channel = "room"}) +
           send_to(cluster[peer], UserCommand{.text = "timeline", .channel = "room"});
-      return shown.find("secret") == std::string::npos;
+      return !shown.contains("secret");
     })) << peer;
     EXPECT_THAT(list_on(cluster[peer], "other"), HasSubstr("plain"));
     EXPECT_EQ(status(peer)["retention"]["forgotten"], 1) << peer;

@@ -228,8 +228,7 @@ TEST_F(RootPrivileges, ABackupKeepsTheDiskReserveWhateverTheTargetFoldersOwner) 
     fs::permissions(disk + "/own", fs::perms(0700));
     const std::string said =
         tests::run_muster({"backup", "--data", store, "--to", disk + "/own/backup"}, 1);
-    return said.find("is free on the peer's disk") != std::string::npos &&
-           fs::is_empty(disk + "/own");
+    return said.contains("is free on the peer's disk") && fs::is_empty(disk + "/own");
   });
   if (WEXITSTATUS(ended) == kUnsupported) GTEST_SKIP() << "needs a disk of its own";
   EXPECT_EQ(ended, 0);

@@ -63,17 +63,15 @@ TEST(RosterCluster, PeersJoinByTokenDrainAndAreRemovedWhileItRuns) {
   }
   EXPECT_THAT(run_slack(cluster[4], "list all"), HasSubstr("disk full"));
   EXPECT_THAT(run_slack(cluster[4], "add from the fourth"), HasSubstr("from the fourth"));
-  EXPECT_TRUE(poll_until([&] {
-    return run_slack(cluster[1], "list all").find("from the fourth") != std::string::npos;
-  }));
+  EXPECT_TRUE(
+      poll_until([&] { return run_slack(cluster[1], "list all").contains("from the fourth"); }));
 
   const CommandResult drained = run_as_operator(cluster, {"peers", "drain", "d"});
   EXPECT_EQ(drained.code, 0) << drained.output;
   EXPECT_TRUE(poll_until([&] { return readiness_of(cluster[4]) == "draining\n"; }));
   EXPECT_THAT(run_slack(cluster[4], "add while it drains"), HasSubstr("while it drains"));
-  EXPECT_TRUE(poll_until([&] {
-    return run_slack(cluster[1], "list all").find("while it drains") != std::string::npos;
-  }));
+  EXPECT_TRUE(
+      poll_until([&] { return run_slack(cluster[1], "list all").contains("while it drains"); }));
 
   const CommandResult removed = run_as_operator(cluster, {"peers", "remove", "d"});
   EXPECT_EQ(removed.code, 0) << removed.output;

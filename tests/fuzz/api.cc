@@ -28,8 +28,7 @@ void check_status_files(tests::ReplicaCluster& cluster) {
     if (file.at("path").get<std::string>().ends_with(".json")) {
       CHECK(slack::parse_json(content).has_value());
     } else {
-      CHECK(content.find("<script") == content.npos &&
-            content.find("\"javascript:") == content.npos);
+      CHECK(!content.contains("<script") && !content.contains("\"javascript:"));
       CHECK(std::ranges::none_of(content, [](unsigned char c) { return c < ' ' && c != '\n'; }));
     }
   }
@@ -68,6 +67,5 @@ FUZZ_TARGET(api) {
   CHECK(request.cookie.empty() || reply.status >= 400 ||
         request.target.starts_with("/api/v1/openapi.yaml") ||
         request.target.substr(0, request.target.find('?')) == "/api/v1/sign-in" ||
-        request.target.starts_with("/api/v1/sign-in/link") ||
-        request.body.find("token") != std::string::npos);
+        request.target.starts_with("/api/v1/sign-in/link") || request.body.contains("token"));
 }

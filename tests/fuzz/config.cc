@@ -23,8 +23,8 @@ FUZZ_TARGET(config) {
   const std::string path = "/proc/self/fd/" + std::to_string(file);
   const auto config = node::load_config(path);
   if (!config) {
-    CHECK(config.error().message.find(path) != std::string::npos);
-    CHECK(config.error().message.find('\n') == std::string::npos);
+    CHECK(config.error().message.contains(path));
+    CHECK(!config.error().message.contains('\n'));
   }
   static_cast<void>(node::read_store_location(path));
   ::close(file);

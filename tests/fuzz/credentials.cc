@@ -39,10 +39,10 @@ void check_sign_on_inputs(crdt::BytesView bytes) {
     const auto claims = slack::sign_on::read_id_token(token, {"https://id", "app", "n", {}});
     if (!claims) continue;
     CHECK(claims->at("iss") == "https://id" && claims->at("nonce") == "n");
-    CHECK(std::ranges::count(claims->at("aud"), nlohmann::json("app")) > 0);
+    CHECK(std::ranges::contains(claims->at("aud"), nlohmann::json("app")));
     CHECK(claims->at("sub").is_string() && claims->at("exp").is_number());
   }
-  CHECK(slack::cookie_in(bytes, "a").find(';') == std::string_view::npos);
+  CHECK(!slack::cookie_in(bytes, "a").contains(';'));
 }
 
 }  // namespace

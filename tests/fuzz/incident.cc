@@ -20,7 +20,7 @@ FUZZ_TARGET(incident) {
   if (playbook) {
     const IncidentTraits traits{.service = "shop", .labels = {{"region", std::string(bytes)}}};
     for (const PresetTask& task : playbook->tasks)
-      CHECK(fill_text(task.pattern, traits, Settings::standard()).find('<') == std::string::npos);
+      CHECK(!fill_text(task.pattern, traits, Settings::standard()).contains('<'));
     const std::string call = fill_address(playbook->call, traits, Settings::standard());
     CHECK(call.empty() || call.starts_with("http"));
   }

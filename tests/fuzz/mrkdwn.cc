@@ -23,7 +23,7 @@ FUZZ_TARGET(mrkdwn) {
   CHECK(slack::shown_length(shorter) <= room && slack::utf8_length(shorter) <= 2 * room);
   const std::string edited = slack::markup_from_plain(plain, markup);
   CHECK(slack::to_markup(edited) == edited);
-  CHECK(slack::to_markdown(markup, {}).find('\n') == std::string::npos);
+  CHECK(!slack::to_markdown(markup, {}).contains('\n'));
   CHECK(tests::broken_markdown_law(bytes).empty());
 
   CHECK(slack::with_reader_times(bytes, {}) == bytes);

@@ -60,7 +60,7 @@ FUZZ_TARGET(oncall) {
   if (const auto room = slack::parse_input(bytes, oncall::read_room))
     CHECK(room->provider->is_room && room->address.starts_with("http"));
   CHECK(slack::paging::read_attempts(bytes).size() <= bytes.size());
-  CHECK(slack::paging::to_inert_markdown(bytes).find("@here") == std::string::npos);
+  CHECK(!slack::paging::to_inert_markdown(bytes).contains("@here"));
 
   CHECK(slack::skipped_parts(bytes, oncall::read_schedule).empty() ==
         slack::parse_input(bytes, oncall::read_schedule).has_value());

@@ -84,7 +84,7 @@ std::string read_some(int socket, std::size_t size) {
 
 std::string read_until(int socket, std::string_view end) {
   std::string out;
-  while (out.find(end) == std::string::npos) {
+  while (!out.contains(end)) {
     const std::string more = read_some(socket, 1);
     if (more.size() != 1) break;
     out += more;

@@ -90,7 +90,7 @@ Process::Reading Process::read_more(Clock::time_point deadline) {
 
 bool Process::read_until(std::string_view text) {
   const auto deadline = Clock::now() + kPatience;
-  while (output_.find(text) == std::string::npos) {
+  while (!output_.contains(text)) {
     if (read_more(deadline) != Reading::kMore) return false;
   }
   return true;
@@ -123,7 +123,7 @@ std::vector<pid_t> processes_with(std::string_view text) {
     }
     std::ifstream file(entry.path() / "cmdline", std::ios::binary);
     const std::string line(std::istreambuf_iterator<char>(file), {});
-    if (line.find(text) != std::string::npos) found.push_back(std::atoi(name.c_str()));
+    if (line.contains(text)) found.push_back(std::atoi(name.c_str()));
   }
   return found;
 }

@@ -42,8 +42,8 @@ struct UpgradeHistories : UpgradeByRoute {
     // The release records a silence a moment after the command that causes it.
     await(cluster, "the snooze to be in the history", [&] {
       return api(1, "GET", "/alerts/" + ids["snoozed"] + "/history")
-                 .dump()
-                 .find("history.silenced") != std::string::npos;
+          .dump()
+          .contains("history.silenced");
     });
     cluster[1].admin().ask("POST", "/apply", json::parse(kFileWithRenames)).value();
     await_convergence(cluster);

@@ -93,7 +93,7 @@ class IncidentWorkload final : public UpgradeWorkload {
         checked_output({cluster_[peer].binary, "export", "--config", cluster_[peer].config()}));
     std::string documents;
     for (std::string line; std::getline(lines, line);) {
-      if (line.find("\"leaves\"") != std::string::npos) documents += line;
+      if (line.contains("\"leaves\"")) documents += line;
     }
     return documents;
   }

@@ -29,9 +29,9 @@ void add_commands(const std::string& binary, const std::string& command, Names& 
   Process help(words);
   const std::string prefix = command + " ";
   // An indented word of an example is not a command, and has no usage line of its own.
-  if (help.finish() != 0 || help.output().find("Usage: " + prefix) == std::string::npos) return;
+  if (help.finish() != 0 || !help.output().contains("Usage: " + prefix)) return;
   names.insert(command);
-  const bool has_subcommands = help.output().find("SUBCOMMAND") != std::string::npos;
+  const bool has_subcommands = help.output().contains("SUBCOMMAND");
   for (const std::string& line : split(help.output(), '\n')) {
     if (line.find_first_not_of(' ') != 2) continue;
     const std::string word = line.substr(2, line.find_first_of(" {", 2) - 2);
@@ -115,7 +115,7 @@ bool is_removed_name(const std::string& name) {
   return std::ranges::any_of(
       Names{"status.damage_", "status.letter:", "status.peers[].letter:",
             "muster_damage_healed_total", "muster_peer_lies", "muster_retention_waits_for_slack"},
-      [&](const std::string& part) { return name.find(part) != name.npos; });
+      [&](const std::string& part) { return name.contains(part); });
 }
 
 // `samples` guards against a parser that finds nothing in either binary.

@@ -27,9 +27,8 @@ class LifecycleWorkload final : public UpgradeWorkload {
                                     "add roll back " + link_, std::string("note seen at noon")}) {
       ASSERT_THAT(reply_on(cluster_[peer], channel, text), testing::HasSubstr("Undo"));
     }
-    await(cluster_, "the task on the last peer", [&] {
-      return reply_on(cluster_[kLastPeer], channel, "list").find("roll back") != std::string::npos;
-    });
+    await(cluster_, "the task on the last peer",
+          [&] { return reply_on(cluster_[kLastPeer], channel, "list").contains("roll back"); });
     ASSERT_THAT(reply_on(cluster_[kLastPeer], channel, "1 !red"), testing::HasSubstr("!red"));
     await(cluster_, "the board of " + channel, [&] { return count_with(channel, "!red") == 1; });
   }
@@ -58,7 +57,7 @@ class LifecycleWorkload final : public UpgradeWorkload {
   [[nodiscard]] std::ptrdiff_t count_with(const std::string& channel,
                                           const std::string& text) const {
     return std::ranges::count_if(slack_.messages(channel), [&](const auto& message) {
-      return message.blocks.find(text) != std::string::npos;
+      return message.blocks.contains(text);
     });
   }
 

@@ -31,7 +31,7 @@ TEST_F(Upgrade, AReleasedPeerStoresAndForwardsSchedulesContactsAndPages) {
   ASSERT_THAT(reply_on(cluster[1], "C1", "page checkout"), testing::HasSubstr("checkout"));
   const std::string id = get(1, "/incidents")["incidents"][0]["id"];
   const auto page_on = [&](int peer) { return get(peer, "/incidents/" + id)["pages"][0]; };
-  ASSERT_TRUE(poll_until([&] { return page_on(1).dump().find("UANN") != std::string::npos; }));
+  ASSERT_TRUE(poll_until([&] { return page_on(1).dump().contains("UANN"); }));
   await_convergence(cluster, {1, 3});
 
   ASSERT_TRUE(cluster[1].stop() && cluster[3].stop());
@@ -77,7 +77,7 @@ struct UpgradePaging : UpgradeByRoute {
     std::size_t count = 0;
     slack->with([&](auto& fake) {
       for (const auto& message : fake.messages("D" + user))
-        count += message.blocks.find("paging:ack") != std::string::npos;
+        count += message.blocks.contains("paging:ack");
     });
     return count;
   }

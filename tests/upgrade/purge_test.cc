@@ -21,7 +21,7 @@ TEST_F(Upgrade, PurgingAnAlertReachesTheOlderPeers) {
               testing::HasSubstr("It still fires"));
   const auto has_text = [&](int peer) {
     return checked_output({cluster[peer].binary, "export", "--config", cluster[peer].config()})
-               .find("hunter2") != std::string::npos;
+        .contains("hunter2");
   };
   ASSERT_TRUE(has_text(2));
   api(2, "POST", "/alerts/generic", {{"key", "k"}, {"status", "resolved"}});

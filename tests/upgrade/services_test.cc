@@ -144,7 +144,7 @@ TEST_P(MixedServices, EachReleaseTakesTheOthersLinksButOnlyNewOnesSignIn) {
   };
   const auto signs_in = [&](const std::string& link) {
     const auto answer = call(1, {"POST", link.substr(link.find("/paging/"))});
-    return answer.header("location").find("#/link/user-") != std::string::npos;
+    return answer.header("location").contains("#/link/user-");
   };
   const json from_old = fire("old");
   const std::string old_invitation = invite();

@@ -26,8 +26,7 @@ TEST_P(UpgradeData, KeepsTheTasksBoardsAndKeysOfTheRelease) {
   ASSERT_TRUE(cluster[1].admin().ask("PUT", "/config/k", {{"value", 1}}));
   const auto shows = [&](const std::string& text) {
     const auto messages = slack->messages("C2");
-    return messages.size() == 1 && messages[0].pinned &&
-           messages[0].blocks.find(text) != std::string::npos;
+    return messages.size() == 1 && messages[0].pinned && messages[0].blocks.contains(text);
   };
   await(cluster, "the board", [&] { return shows("call the vendor"); });
 

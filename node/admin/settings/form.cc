@@ -113,7 +113,7 @@ crdt::Result<void> settle_senders(const nlohmann::json& before, nlohmann::json& 
     return {};
   }
   const bool was_open = !before.empty() && !before.contains("senders");
-  if (was_open || senders.find('@') != senders.npos) return {};
+  if (was_open || senders.contains('@')) return {};
   return crdt::Error(
       "senders: list those whose mail may wake someone, such as ups@example.com, @example.net. "
       "With `anyone`, all who can mail it can raise and resolve alerts");

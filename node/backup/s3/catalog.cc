@@ -94,7 +94,7 @@ crdt::Result<S3Object> parse_s3_location(std::string_view text, const S3Object& 
   }
   if (bucket.ends_with('/')) bucket.remove_suffix(1);
   if (is_bucket_name(bucket)) return S3Object{std::string(bucket), ""};
-  if (bucket.find('/') == std::string_view::npos) {
+  if (!bucket.contains('/')) {
     return crdt::Error("the S3 bucket name is invalid");
   }
   return parse_s3_url(text);

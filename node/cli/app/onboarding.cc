@@ -117,7 +117,7 @@ crdt::Result<void> Onboarding::post_batches(const slack::persona::UsersFile& fil
     for (const json& id : answer->at("pending")) report_.pending.push_back(id.get<std::string>());
     for (const std::string& warning : answer->value("warnings", std::vector<std::string>())) {
       // The dry run has already seen every emoji.
-      if (dry_run && std::ranges::count(report_.warnings, warning) == 0) {
+      if (dry_run && !std::ranges::contains(report_.warnings, warning)) {
         report_.warnings.push_back(warning);
       }
     }

@@ -42,7 +42,7 @@ int download_site(const AdminOptions& admin, std::ostream& lines) {
 // it does not trust the peer's paths.
 crdt::Result<void> write_site_file(const std::filesystem::path& dir, const nlohmann::json& file) {
   const std::string name = slack::string_at(file, "path");
-  if (name.empty() || name.starts_with('/') || name.find("..") != name.npos)
+  if (name.empty() || name.starts_with('/') || name.contains(".."))
     return crdt::Error("the peer has sent the invalid path " + slack::quote_typed(name));
   const std::filesystem::path path = dir / name;
   const std::string unfinished = path.string() + ".unfinished";

@@ -154,7 +154,7 @@ void add_proof_of(ClusterKeys& keys, const gossip::VerifyKey& signer,
   gossip::Roster roster = roster_of_operators(keys);
   for (const crdt::Record& rotation : rotations) roster.insert(rotation);
   for (crdt::Record& rotation : roster.proof_of(signer)) {
-    if (std::ranges::count(keys.rotations, rotation) == 0)
+    if (!std::ranges::contains(keys.rotations, rotation))
       keys.rotations.push_back(std::move(rotation));
   }
 }

@@ -58,7 +58,7 @@ crdt::Result<std::string> bootstrap_config(const ClusterKeys& keys, const PeerKe
   const gossip::Member& member = peer.entry.member;
   const auto address = parse_host_port(member.address);
   if (!address) return address.error();
-  const bool is_v6 = address->host.find(':') != std::string::npos;
+  const bool is_v6 = address->host.contains(':');
   const nlohmann::json defaults{
       {"name", member.name},
       {"letter", std::string(1, member.suffix)},

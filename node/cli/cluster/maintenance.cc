@@ -40,7 +40,7 @@ crdt::Result<nlohmann::json> window_request(const MaintenanceOptions& options) {
     const std::size_t equals = word.find('=');
     if (equals == std::string_view::npos)
       return crdt::Error("expected NAME=VALUE; found " + slack::quote_typed(word));
-    if (word.find(',') != std::string_view::npos) {
+    if (word.contains(',')) {
       return crdt::Error(
           "separate labels with spaces, and repeat a name for alternatives, as in env=a env=b; "
           "write * for a comma in a value");

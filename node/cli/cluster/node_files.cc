@@ -31,7 +31,7 @@ bool is_free_name(const std::string& name, const std::map<std::string, std::stri
   constexpr std::array kOwnNames{"cluster-secret", "config.json", "identity.key", "membership",
                                  "store"};
   return slack::is_name(name) && !name.starts_with('.') && !secrets.contains(name) &&
-         std::ranges::count(kOwnNames, name) == 0;
+         !std::ranges::contains(kOwnNames, name);
 }
 
 // Replaces each secret in `settings` with a file name, and adds it to `secrets` under that name.

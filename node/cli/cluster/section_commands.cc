@@ -51,7 +51,7 @@ crdt::Result<void> read_section_words(const ConfigSection& section, SectionOptio
     if (equals == word.npos)
       return crdt::Error("expected settings as KEY=VALUE, such as url=https://ntfy.sh");
     std::string key = slack::to_lower(slack::trim(word.substr(0, equals)));
-    if (key.find('.') == key.npos) std::ranges::replace(key, '-', '_');
+    if (!key.contains('.')) std::ranges::replace(key, '-', '_');
     const std::string value = word.substr(equals + 1);
     if ((key.ends_with("_file") || key.ends_with("_env")) &&
         section.find(key.substr(0, key.rfind('_'))) != nullptr) {

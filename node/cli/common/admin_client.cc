@@ -81,7 +81,7 @@ crdt::Result<AdminClient> AdminClient::open(const AdminOptions& options,
                                             std::chrono::milliseconds timeout) {
   const auto data_dir = data_dir_of(options);
   if (!data_dir) return data_dir.error();
-  if (options.address.find("://") != std::string::npos) {
+  if (options.address.contains("://")) {
     const auto url = console_url_in(options.address);
     if (!url) return url.error();
     auto token = token_of(options, *data_dir);

@@ -80,7 +80,7 @@ std::string reference(std::string_view inside, const TextStyle& style) {
   if (id.starts_with("!subteam^")) return label.empty() ? "@" + std::string(id.substr(9)) : label;
   if (id.starts_with("!")) return label.empty() ? "@" + std::string(id.substr(1)) : label;
   // A sign-in link is useless without its address.
-  if (!label.empty() && id.find("/ui/#/link/") != std::string_view::npos) {
+  if (!label.empty() && id.contains("/ui/#/link/")) {
     return plain_to_text(label) + ": " + paint(style, "4", plain_to_text(id));
   }
   return paint(style, "4", plain_to_text(label.empty() ? id : std::string_view(label)));
@@ -139,7 +139,7 @@ std::string mrkdwn_to_text(std::string_view text, const TextStyle& style) {
       at += entity->first.size();
       continue;
     }
-    if (kMarkers.find(rest.front()) != std::string_view::npos) {
+    if (kMarkers.contains(rest.front())) {
       const std::size_t end = closing_marker(text, at);
       if (end != std::string_view::npos) {
         out += emphasised(rest.front(), text.substr(at + 1, end - at - 1), style);

@@ -43,7 +43,7 @@ void SseParser::take_line(std::string_view line, std::vector<SseEvent>& events) 
     event_.name = value;
   } else if (field == "data") {
     event_.data.append(value).append("\n");
-  } else if (field == "id" && value.find('\0') == std::string_view::npos) {
+  } else if (field == "id" && !value.contains('\0')) {
     id_ = value;
   }
 }

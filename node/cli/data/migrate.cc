@@ -42,7 +42,7 @@ struct MigrateOptions {
 
 crdt::Result<std::string> api_root(const MigrateOptions& options, const migrate::Product& product) {
   std::string url(slack::trim(options.url));
-  if (url.find("://") == url.npos) url.insert(0, "https://");
+  if (!url.contains("://")) url.insert(0, "https://");
   while (url.ends_with('/')) url.pop_back();
   if (url.ends_with(product.version)) url.resize(url.size() - product.version.size());
   const bool is_plain = url.starts_with("http://");

@@ -43,8 +43,7 @@ int send_page(const PageOptions& options, AdminClient& client) {
   if (!result && failure != kUnusable) return failed(result.error(), failure);
   const Directory directory = Directory::load_or_empty(client);
   const Directory::Lists lists{"services", "policies", "schedules", "teams", "people"};
-  const bool is_unknown =
-      !result && result.error().message.find("there is no person") != std::string::npos;
+  const bool is_unknown = !result && result.error().message.contains("there is no person");
   auto whom = directory.complete(lists, options.to);
   if (is_unknown && !whom) return failed(whom.error(), kUnusable);
   if (is_unknown && !whom->empty()) {

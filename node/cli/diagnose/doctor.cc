@@ -104,7 +104,7 @@ class Examination {
   // A service has variables that a shell lacks. If the peer runs, it had them.
   void add_configuration_error(const std::string& error, const ConfigInputs& inputs) {
     const bool lacks_variable = std::ranges::any_of(inputs.unset(), [&](const std::string& name) {
-      return error.find(SecretSource{.variable = name}.absence()) != error.npos;
+      return error.contains(SecretSource{.variable = name}.absence());
     });
     if (lacks_variable && !data_dir_.empty() && !holder_of_store(data_dir_).empty()) {
       return report_.add({{"unchecked-configuration",

@@ -24,7 +24,7 @@ void examine_own_address(const gossip::Config& own, DoctorReport& report) {
   const PeerProbe probe =
       probe_peer(own.address, own.cluster, gossip::public_key_of(own.identity), kProbeTimeout);
   const bool refused = probe.reached == PeerProbe::Reached::kNobody &&
-                       probe.detail.find(std::strerror(ECONNREFUSED)) != std::string::npos;
+                       probe.detail.contains(std::strerror(ECONNREFUSED));
   if (!refused && probe.reached != PeerProbe::Reached::kOtherKey) return;
   report.add_problem("wrong-address",
                      "This peer advertises the address " + own.address + ", but " +

@@ -58,7 +58,7 @@ std::string problems_line(const nlohmann::json& status) {
     codes.emplace_back("unreachable-peer");
   }
   for (const Finding& finding : check_status(status, fields::text_at(status, "software"))) {
-    if (finding.is_problem && std::ranges::count(codes, finding.code) == 0)
+    if (finding.is_problem && !std::ranges::contains(codes, finding.code))
       codes.push_back(finding.code);
   }
   if (codes.empty()) return {};

@@ -35,12 +35,12 @@ Parsed parse_web_url(std::string_view text) {
 // A bare host name gets the usual port for submitting mail.
 Parsed parse_mail_server(std::string_view typed) {
   std::string text = slack::to_lower(slack::trim(typed));
-  if (text.find("://") == text.npos) {
-    if (text.find(':') == text.npos) text += ":587";
+  if (!text.contains("://")) {
+    if (!text.contains(':')) text += ":587";
     text.insert(0, text.ends_with(":465") ? "smtps://" : "smtp://");
   }
   if ((text.starts_with("smtp://") || text.starts_with("smtps://")) &&
-      text.find_first_of("@ ") == text.npos && text.find("//:") == text.npos)
+      text.find_first_of("@ ") == text.npos && !text.contains("//:"))
     return text;
   return crdt::Error("expected a server such as mail.example.com:587, without a user name");
 }

@@ -70,7 +70,7 @@ class HttpResponder::Connection : public std::enable_shared_from_this<Connection
 
   void parse() {
     if (owner_.takeover_ && !parsing_) {
-      const bool complete = in_.find("\r\n\r\n") != std::string::npos;
+      const bool complete = in_.contains("\r\n\r\n");
       if (!complete && in_.size() < chunk_.size()) return read();
       if (in_.starts_with(owner_.takeover_prefix_))
         return owner_.takeover_(std::move(socket_), in_);

@@ -27,7 +27,7 @@ std::string last_output_line(const std::filesystem::path& output) {
 bool await_ready_line(int ready, std::chrono::milliseconds timeout) {
   const auto deadline = read_clock().steady + timeout;
   std::string received;
-  while (received.find('\n') == std::string::npos) {
+  while (!received.contains('\n')) {
     const auto left = std::chrono::ceil<std::chrono::milliseconds>(deadline - read_clock().steady);
     pollfd entry{ready, POLLIN, 0};
     char bytes[256];  // "listening" and a few addresses.

@@ -19,7 +19,7 @@ std::optional<std::string> socket_between(std::uint16_t from, std::uint16_t to) 
   for (int read = 0; read < kReadsMax; ++read) {
     std::ifstream table("/proc/net/tcp");
     for (std::string row; std::getline(table, row);) {
-      if (row.find(ends.data()) == std::string::npos) continue;
+      if (!row.contains(ends.data())) continue;
       std::istringstream columns(row);
       std::string inode;
       for (int column = 0; column < kInodeColumn; ++column) columns >> inode;

@@ -84,7 +84,7 @@ ChatSession::Messages ChatSession::changed_messages(const std::string& user,
                                                     const Messages& before) const {
   Messages changed = visible_messages(user);
   std::erase_if(changed, [&](const ChannelMessage& one) {
-    return one.user != slack::fake::kBotUserId || std::ranges::count(before, one) > 0;
+    return one.user != slack::fake::kBotUserId || std::ranges::contains(before, one);
   });
   return changed;
 }
@@ -166,8 +166,7 @@ crdt::Result<void> ChatSession::perform(const PinLine& line) {
   const ChatActor actor = enter_channel(line);
   std::string ts;
   for (const ChannelMessage& message : messages_in(actor.channel)) {
-    const bool matches =
-        message.text.find(escape_typed(line.text, profiles_.cast())) != std::string::npos;
+    const bool matches = message.text.contains(escape_typed(line.text, profiles_.cast()));
     if (matches && message.user != slack::fake::kBotUserId) ts = message.ts;
   }
   if (ts.empty())

@@ -62,7 +62,7 @@ void PromptOutput::print_plain(std::string_view text) {
 }
 
 crdt::Result<void> PromptOutput::expect(const std::string& text, bool wanted) {
-  const auto holds = [&] { return (last_answer_.find(text) != std::string::npos) == wanted; };
+  const auto holds = [&] { return (last_answer_.contains(text)) == wanted; };
   if (holds()) return {};
   if (watched_) {
     const std::string seen = last_answer_;

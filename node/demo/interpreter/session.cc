@@ -110,7 +110,7 @@ DemoSession::Done DemoSession::perform_one(const BeginLine& line) {
 }
 
 DemoSession::Done DemoSession::perform_one(const AlertLine& line) {
-  if (line.name.find('=') != std::string::npos) {
+  if (line.name.contains('=')) {
     chat_.answers().print_remark(crdt::concat("all of this is the name; for labels, write ",
                                               std::to_string(line.peer), "> alert ..."));
   }

@@ -18,8 +18,7 @@ constexpr std::size_t kFakeHandleCharsMax = 30;
 
 bool looks_like_slack_id(std::string_view text, std::string_view first_letters) {
   const auto fits = [](char c) { return slack::is_upper(c) || slack::is_digit(c); };
-  return text.size() > 1 && first_letters.find(text.front()) != text.npos &&
-         std::ranges::all_of(text, fits);
+  return text.size() > 1 && first_letters.contains(text.front()) && std::ranges::all_of(text, fits);
 }
 
 // Adds a Slack user to the cast if necessary, and returns their name.

@@ -85,13 +85,13 @@ const LineVerb* leading_verb(std::string_view text) {
 // Removes "@bob 2>", "2>" or "@bob".
 crdt::Result<AddressedLine> take_address(std::string_view& line, const LineScope& scope) {
   const auto is_action = [](std::string_view text) {
-    return text.starts_with('/') || leading_verb(text) != nullptr || text.find('>') == text.npos;
+    return text.starts_with('/') || leading_verb(text) != nullptr || !text.contains('>');
   };
   AddressedLine to;
   std::vector<std::string_view> words;
   std::string_view after = line;
   const std::string_view first = take_word(after);
-  if (first.starts_with('@') && first.find('>') == first.npos && is_action(after)) {
+  if (first.starts_with('@') && !first.contains('>') && is_action(after)) {
     words = {first};
     line = after;
   } else if (is_action(line)) {

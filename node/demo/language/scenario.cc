@@ -52,7 +52,7 @@ crdt::Result<Scenario> parse_scenario(std::string_view bytes, const SettingsRead
   Situation situation;
   std::chrono::milliseconds slept{0};
   std::istringstream in(*decoded);
-  const char ending = decoded->find('\n') == std::string::npos ? '\r' : '\n';
+  const char ending = !decoded->contains('\n') ? '\r' : '\n';
   for (std::string text; std::getline(in, text, ending);) {
     if (scenario.lines.size() == kScenarioLinesMax)
       return crdt::Error("a scenario has at most " + std::to_string(kScenarioLinesMax) + " lines");

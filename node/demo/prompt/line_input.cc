@@ -33,7 +33,7 @@ bool is_input_a_file() {
 
 bool starts_as_utf16(std::string_view bytes) {
   return bytes.starts_with("\xFF\xFE") || bytes.starts_with("\xFE\xFF") ||
-         bytes.substr(0, 2).find('\0') != std::string_view::npos;
+         bytes.substr(0, 2).contains('\0');
 }
 
 }  // namespace
@@ -146,8 +146,8 @@ void LineInput::read_more() {
 
 void LineInput::decode() {
   if (!is_input_a_file() && !starts_as_utf16(undecoded_)) {
-    const bool is_too_short = undecoded_.size() < kScriptByteOrderMark.size() &&
-                              undecoded_.find('\n') == std::string::npos;
+    const bool is_too_short =
+        undecoded_.size() < kScriptByteOrderMark.size() && !undecoded_.contains('\n');
     if (is_too_short && !at_end_) return;
     is_streaming_ = true;
     buffer_ = std::exchange(undecoded_, {});
@@ -167,7 +167,7 @@ void LineInput::decode() {
     return;
   }
   buffer_ = *std::move(text);
-  if (buffer_.find('\n') == std::string::npos) std::ranges::replace(buffer_, '\r', '\n');
+  if (!buffer_.contains('\n')) std::ranges::replace(buffer_, '\r', '\n');
 }
 
 const std::string& LineInput::peek() {

@@ -221,7 +221,7 @@ void convert_integration(Account& account, Entry& entry, const json& item, json 
   // The link ends with the key, as in /integrations/v1/alertmanager/KEY/.
   std::string link = string_at(item, "link");
   if (link.ends_with('/')) link.pop_back();
-  if (link.find('/') == link.npos) {
+  if (!link.contains('/')) {
     entry.note("It has no URL for monitors. To page by hand, use `/ir page`.");
   } else {
     draft.add_key(entry.title, link.substr(link.rfind('/') + 1));

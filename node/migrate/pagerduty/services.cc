@@ -151,7 +151,7 @@ void convert_service(Reader& api, Account& account, Entry& entry, const json& se
   for (const json& one : child(service, "integrations")) {
     const std::string type = string_at(one, "type");
     const std::string name = string_at(one, one.contains("name") ? "name" : "summary");
-    if (type.find("email") != type.npos) {
+    if (type.contains("email")) {
       entry.note("The integration " + slack::quote_typed(name) + ' ' + advice_for_mail(entry));
       continue;
     }

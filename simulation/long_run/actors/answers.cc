@@ -15,9 +15,7 @@ using slack::string_at;
 
 constexpr const char* kSnoozeOfLink = "snooze 30m";
 
-bool says(const std::string& text, const char* words) {
-  return text.find(words) != std::string::npos;
-}
+bool says(const std::string& text, const char* words) { return text.contains(words); }
 
 std::string verb_of(const Event& event) { return event.with.substr(0, event.with.find(' ')); }
 
@@ -99,10 +97,10 @@ Answers::Effect Answers::press_link(const Event& event) {
   const std::vector<std::string> shown = ledger_.problems_in(reply.text);
   for (const auto& [problem, other] : ledger_.known.alerts) {
     const auto sent = other.told.find(event.who);
-    if (sent != other.told.end() && std::ranges::count(sent->second.links, told.link) > 0) {
+    if (sent != other.told.end() && std::ranges::contains(sent->second.links, told.link)) {
       const bool is_sure = is_confirmed && sent->second.link == told.link && sent->second.is_alone;
       effect.targets.push_back({problem, sent->second.version, is_sure});
-    } else if (std::ranges::count(shown, problem) > 0) {
+    } else if (std::ranges::contains(shown, problem)) {
       effect.targets.push_back({problem, other.version});
     }
   }

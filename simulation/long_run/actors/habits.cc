@@ -50,8 +50,7 @@ Event Habits::later_command() {
 std::vector<Event> Habits::react(const Message& message, const std::string& problem) {
   const std::string person = ledger_.staff.owner_of(message.contact());
   Time& unheeded_until = unheeded_until_[problem];
-  if (message.at < unheeded_until || person.empty() || person.find('/') != std::string::npos)
-    return {};
+  if (message.at < unheeded_until || person.empty() || person.contains('/')) return {};
   const bool rings = message.volume != Message::Volume::kQuiet;
   if (random_.chance(1, 12)) unheeded_until = message.at + delay(1h, 8h);
   if (message.at < unheeded_until || random_.chance(rings && !is_night(message.at) ? 1 : 2, 4))

@@ -39,7 +39,7 @@ Monitors::Topic& Monitors::topic_of(const std::string& problem) {
 std::string Monitors::service_of(const std::string& name) const {
   const Sender& sender = story_.senders.at(name);
   for (const auto& [service, entry] : slack::child(ledger_.intent.file(), "services").items()) {
-    if (std::ranges::count(slack::child(entry, "keys"), nlohmann::json(sender.key)) > 0)
+    if (std::ranges::contains(slack::child(entry, "keys"), nlohmann::json(sender.key)))
       return service;
   }
   return sender.service;
@@ -172,7 +172,7 @@ void Monitors::record(const Topic& topic, const std::vector<std::string>& firing
     State& state = states_[name];
     AlertFacts& alert = ledger_.known.alerts.at(name);
     const bool was_resolved = std::exchange(state.owes_resolution, false) && state.reported;
-    if (std::ranges::count(firing, name) > 0) {
+    if (std::ranges::contains(firing, name)) {
       const bool has_dates = format == Format::kAlertmanager || format == Format::kUptimeKuma;
       const bool is_dated_anew = has_dates && state.since > alert.dated + kStartsDifferBy;
       // Alertmanager gives a group in PagerDuty's format the severity "error" by default.

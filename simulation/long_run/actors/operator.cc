@@ -44,7 +44,7 @@ Reply Operator::apply(const json& stored, const json& file) {
   const json before = std::exchange(warnings_, reply.body().at("warnings"));
   reply.text.clear();
   for (const json& warning : warnings_) {
-    if (std::ranges::count(before, warning) == 0)
+    if (!std::ranges::contains(before, warning))
       reply.text += " Muster warns: " + warning.get<std::string>() + '.';
   }
   return reply;

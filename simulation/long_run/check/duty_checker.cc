@@ -77,7 +77,7 @@ void DutyChecker::look(const std::vector<Message>& notices) {
   for (const Message& notice : notices) {
     const std::string name = ledger_.staff.owner_of(notice.contact());
     untold_.erase(name);
-    if (notice.text.find("You are no") != std::string::npos &&
+    if (notice.text.contains("You are no") &&
         notice.at > std::max(ledger_.changed_at, ledger_.impaired_until) + kNoticeRetriedFor)
       verdict_.add({Promise::kChangeOfDutyIsTold, now, "",
                     name + " is told of a change, although there was none."});
@@ -99,7 +99,7 @@ bool DutyChecker::had_duty(const std::string& name, const std::set<std::string>&
       const Policy* found = ledger_.staff.policy(policy);
       if (one.is_step || found == nullptr) return one.entry == policy;
       return std::ranges::any_of(found->steps, [&](const Step& step) {
-        return std::ranges::count(step.schedules, one.entry) > 0;
+        return std::ranges::contains(step.schedules, one.entry);
       });
     });
   };

@@ -27,8 +27,8 @@ Time expected_at(const nlohmann::json& heartbeat, Time beat) {
     const Time local = at + zone_offset(heartbeat.value("zone", "UTC"), wall_time(at)).value();
     const auto day = std::chrono::floor<std::chrono::days>(local);
     const Duration span = std::min<Duration>(day + 24h - local, 1h);
-    if (std::ranges::count(heartbeat["days"],
-                           nlohmann::json(slack::weekday_text(std::chrono::Monday + day))) > 0) {
+    if (std::ranges::contains(heartbeat["days"],
+                              nlohmann::json(slack::weekday_text(std::chrono::Monday + day)))) {
       if (left <= span) return at + left;
       left -= span;
     }
@@ -259,12 +259,12 @@ std::vector<std::string> Ledger::note_message(const Message& message, const std:
                                               std::vector<std::string> named) {
   // A title counts the alerts that no longer ring, and only the lines below it name them.
   const bool has_only_title = message.provider == "sms" || message.provider == "voice";
-  const bool is_vague = counts_others(message.text) ||
-                        (has_only_title && message.text.find(" alerts)") != std::string::npos &&
-                         message.text.find(" of ") != std::string::npos);
+  const bool is_vague =
+      counts_others(message.text) ||
+      (has_only_title && message.text.contains(" alerts)") && message.text.contains(" of "));
   const bool is_alone = !is_vague && have_one_subject(named);
   for (const auto& [problem, alert] : known.alerts) {
-    if (is_vague && alert.is_firing && std::ranges::count(named, problem) == 0)
+    if (is_vague && alert.is_firing && !std::ranges::contains(named, problem))
       named.push_back(problem);
   }
   if (recipient.empty()) return named;
@@ -351,7 +351,7 @@ void Ledger::configure(const nlohmann::json& file, Time at) {
 std::vector<std::string> Ledger::problems_in(const std::string& text) const {
   std::vector<std::string> found;
   for (const auto& [name, problem] : story.problems) {
-    if (text.find(story.subject_of(name)) != std::string::npos) found.push_back(name);
+    if (text.contains(story.subject_of(name))) found.push_back(name);
   }
   return found;
 }
@@ -371,9 +371,8 @@ bool is_self_page(const Message& message) {
                               "Muster cannot",
                               "`muster doctor`",
                               "Muster was down from"};
-  return message.provider != kAnnouncement && std::ranges::any_of(kMarks, [&](const char* mark) {
-           return message.text.find(mark) != std::string::npos;
-         });
+  return message.provider != kAnnouncement &&
+         std::ranges::any_of(kMarks, [&](const char* mark) { return message.text.contains(mark); });
 }
 
 bool is_notice_for(const std::string& recipient, const Message& message) {

@@ -30,7 +30,7 @@ bool PageChecker::note(const Message& message) {
   used_at_[message.contact()] = message.at;
   if (!page_) return false;
   Page& page = *page_;
-  const bool names_it = message.text.find(page.reason) != std::string::npos;
+  const bool names_it = message.text.contains(page.reason);
   // A text has only the title of the first of its pages.
   if (names_it || counts_others(message.text)) {
     page.tried.insert(message.contact());

@@ -15,7 +15,7 @@ constexpr std::chrono::hours kAskAfterBreach{12};
 bool is_in_a_step(const std::string& responder, const Staff& staff) {
   return std::ranges::any_of(staff.policies, [&](const auto& policy) {
     return std::ranges::any_of(policy.second.steps, [&](const Step& step) {
-      return std::ranges::count(step.responders, responder) > 0;
+      return std::ranges::contains(step.responders, responder);
     });
   });
 }
@@ -130,7 +130,7 @@ void SilenceChecker::check_loudness(const std::string& problem, const AlertFacts
     const auto post = posts_.find({problem, place});
     return post != posts_.end() && post->second >= since - kResumePauseMax;
   };
-  if (peer_.call("GET", "/api/v1/on-call/warnings").text.find("unattended") == std::string::npos)
+  if (!peer_.call("GET", "/api/v1/on-call/warnings").text.contains("unattended"))
     complain("`doctor` does not say so");
   if (alert.route.is_private) return;
   const nlohmann::json& file = ledger_.intent.file();

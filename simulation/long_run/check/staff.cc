@@ -29,7 +29,7 @@ Contact read_listed_contact(const json& item, const std::string& id) {
 Time read_absence_bound(const json& absence, const char* key, const std::string& zone) {
   const std::string text = string_at(absence, key);
   const Time written = parse_instant(text).value();
-  if (text.find('T') != std::string::npos) return written;
+  if (text.contains('T')) return written;
   const Time local = written + (std::string_view(key) == "end" ? 24h : 0h);
   const auto offset = [&](Time at) { return zone_offset(zone, wall_time(at)).value_or(0s); };
   return local - offset(local - offset(local));
@@ -47,7 +47,7 @@ Responder read_listed_person(const std::string& handle, const json& entry) {
     person.contacts.push_back(read_listed_contact(item, person.id));
   if (person.contacts.empty() && entry.contains("email"))
     person.contacts.push_back({"email", string_at(entry, "email")});
-  if (!account.empty() && std::ranges::count(person.contacts, "slack", &Contact::provider) == 0)
+  if (!account.empty() && !std::ranges::contains(person.contacts, "slack", &Contact::provider))
     person.contacts.push_back({"slack", account});
   return person;
 }
@@ -125,7 +125,7 @@ std::string Staff::name_with_id(const std::string& id) const {
 
 std::string Staff::owner_of(const std::string& contact_key) const {
   for (const auto& [name, responder] : responders) {
-    if (std::ranges::count(responder.contacts, contact_key, &Contact::key) > 0) return name;
+    if (std::ranges::contains(responder.contacts, contact_key, &Contact::key)) return name;
   }
   return "";
 }

@@ -27,7 +27,7 @@ void Verdict::add(Breach breach) {
   const bool is_explained =
       std::ranges::any_of(kCausesOfSilence, [&](Promise cause) { return broken.contains(cause); });
   if (is_explained && breach.promise == kEscalationReachesEveryone) return;
-  if (alert != nullptr && std::ranges::count(kEffectsOfConfusion, breach.promise) > 0)
+  if (alert != nullptr && std::ranges::contains(kEffectsOfConfusion, breach.promise))
     breach.promise = alert->first_suspect.value_or(breach.promise);
   if (broken.insert(breach.promise).second) breaches_.push_back(std::move(breach));
 }

@@ -21,9 +21,7 @@ struct ListedAlert {
   std::string reason;            // Of its silence, like `by` and `until`.
   bool is_about_muster = false;  // Its title can name a problem all the same.
 
-  [[nodiscard]] bool is_about(const std::string& subject) const {
-    return title.find(subject) != std::string::npos;
-  }
+  [[nodiscard]] bool is_about(const std::string& subject) const { return title.contains(subject); }
 };
 
 [[nodiscard]] std::vector<ListedAlert> list_alerts(Peer& peer, const std::string& state = "firing");

@@ -34,15 +34,14 @@ std::string without_escapes(std::string text) {
 
 // Notices such as reminders are no pages. Most providers show that only in the title.
 bool is_reminder(const std::string& text) {
-  return text.find("Missed: ") != std::string::npos ||
-         text.find("you acknowledged ") != std::string::npos ||
-         text.find(" stale alert") != std::string::npos;
+  return text.contains("Missed: ") || text.contains("you acknowledged ") ||
+         text.contains(" stale alert");
 }
 
 bool is_about_duties(const std::string& text) {
   return std::ranges::any_of(
       std::array{"You are now ", "You are no longer ", " You are on call for ", "Your shift for "},
-      [&](const char* words) { return text.find(words) != std::string::npos; });
+      [&](const char* words) { return text.contains(words); });
 }
 
 Volume volume_of(const ProviderRequest& request) {
@@ -53,8 +52,7 @@ Volume volume_of(const ProviderRequest& request) {
   if (request.channel == "webhook") return rings_if(slack::true_at(fields.at("data"), "urgent"));
   if (request.channel == "pagerduty")
     return rings_if(fields.at("payload")["severity"] != "warning");
-  if (request.call.mail)
-    return rings_if(request.call.body.find("Importance: high") != std::string::npos);
+  if (request.call.mail) return rings_if(request.call.body.contains("Importance: high"));
   return Volume::kUnknown;
 }
 
@@ -102,8 +100,7 @@ node::PostAnswer Providers::answer(const node::PostCall& call, Time now) {
                   without_links(without_escapes(text)),
                   acknowledgement_link_in(text),
                   volume_of(request)};
-  if (text.find(" unattended") != std::string::npos && message.link.empty())
-    message.volume = Volume::kQuiet;
+  if (text.contains(" unattended") && message.link.empty()) message.volume = Volume::kQuiet;
   const bool is_mail = request.call.mail.has_value();
   if (fails(message.provider, now)) {
     message.result = Message::Result::kProviderDown;
@@ -117,8 +114,8 @@ node::PostAnswer Providers::answer(const node::PostCall& call, Time now) {
   // A long push lacks the footer of a personal notice.
   const bool is_duty_notice = message.link.empty() && is_about_duties(text);
   if (is_duty_notice) duty_notices_.push_back(message);
-  const bool is_notice_by_text = message.provider == "sms" && !message.offers_answer() &&
-                                 text.find(" unattended") == std::string::npos;
+  const bool is_notice_by_text =
+      message.provider == "sms" && !message.offers_answer() && !text.contains(" unattended");
   if (!(is_reminder(text) || request.is_personal_notice() || is_notice_by_text || is_duty_notice) ||
       message.volume == Volume::kRing)
     messages_.push_back(std::move(message));
@@ -132,8 +129,7 @@ node::ApiAnswer Providers::answer(const node::ApiCall& call, Time now) {
   if (call.method == "chat.postMessage" && reply.status == 200) {
     const json body = slack::parse_json(call.body).value_or(nullptr);
     const std::string channel = slack::string_at(body, "channel");
-    const bool is_page =
-        channel.starts_with('U') && call.body.find("\"Acknowledge\"") != std::string::npos;
+    const bool is_page = channel.starts_with('U') && call.body.contains("\"Acknowledge\"");
     if (!is_page && is_about_duties(call.body))
       duty_notices_.push_back({now, "slack", channel, call.body});
     if (is_page || channel == announcements_) {

@@ -29,9 +29,7 @@ struct Message {
   bool is_lost = false;  // The provider accepts it, and reports the refusal later.
 
   // A text about many pages has no room for the link.
-  [[nodiscard]] bool offers_answer() const {
-    return !link.empty() || text.find("Reply ACK") != std::string::npos;
-  }
+  [[nodiscard]] bool offers_answer() const { return !link.empty() || text.contains("Reply ACK"); }
   [[nodiscard]] std::string contact() const { return provider + ' ' + address; }
 };
 

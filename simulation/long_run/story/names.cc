@@ -20,7 +20,7 @@ std::optional<UnknownName> check_provider_name(const std::string& name) {
   for (const slack::oncall::Provider& provider : slack::oncall::providers()) {
     if (provider.name != std::string_view("slack")) names.emplace_back(provider.name);
   }
-  if (std::ranges::count(names, name) > 0) return std::nullopt;
+  if (std::ranges::contains(names, name)) return std::nullopt;
   return UnknownName{"what", "expected one of " + slack::comma_list(names)};
 }
 

@@ -202,7 +202,7 @@ std::string to_text(const Event& event) {
     if (word->empty()) continue;
     line.append(", ").append(key).append(": ").append(slack::json_text(*word));
   }
-  if (event.length > 0s || std::ranges::count(keys_of(event.verb).required, "for") > 0)
+  if (event.length > 0s || std::ranges::contains(keys_of(event.verb).required, "for"))
     line += ", for: " + span_text(event.length);
   if (!event.value.is_null()) line += ", value: " + slack::json_text(event.value);
   return line + '}';

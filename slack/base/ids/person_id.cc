@@ -52,7 +52,7 @@ bool is_handle(std::string_view text) {
   const auto fits = [](char c) { return is_lower(c) || is_digit(c) || c == '-' || c == '_'; };
   return !text.empty() && text.size() + kLocalPersonPrefix.size() <= kSlackIdCharsMax &&
          is_lower(text.front()) && std::ranges::all_of(text, fits) &&
-         std::ranges::count(kReserved, text) == 0;
+         !std::ranges::contains(kReserved, text);
 }
 
 std::string PersonId::mention() const {

@@ -22,8 +22,7 @@ crdt::Result<std::string> parse_id(std::string_view text, std::string_view kinds
   std::string id(text);
   for (char& c : id) c = is_lower(c) ? static_cast<char>(c - 'a' + 'A') : c;
   const bool is_word = id != text && std::none_of(id.begin(), id.end(), is_digit);
-  if (id.size() >= 2 && id.size() <= kSlackIdCharsMax && !is_word &&
-      kinds.find(id.front()) != std::string_view::npos &&
+  if (id.size() >= 2 && id.size() <= kSlackIdCharsMax && !is_word && kinds.contains(id.front()) &&
       std::all_of(id.begin(), id.end(), [](char c) { return is_upper(c) || is_digit(c); })) {
     return id;
   }
@@ -34,8 +33,7 @@ crdt::Result<std::string> parse_id(std::string_view text, std::string_view kinds
 std::string read_slack_id(const ValueReader& value, std::string_view kinds, std::string_view what) {
   std::string read(value.json().is_string() ? trim(value.json().get_ref<const std::string&>())
                                             : "");
-  if (is_slack_id(read) && kinds.find(read.front()) != std::string_view::npos &&
-      std::ranges::none_of(read, is_lower)) {
+  if (is_slack_id(read) && kinds.contains(read.front()) && std::ranges::none_of(read, is_lower)) {
     return read;
   }
   value.fail("expected " + std::string(what));

@@ -40,15 +40,14 @@ std::string yaml_text(std::string_view text) {
   constexpr std::array<std::string_view, 9> kWords{"null", "true", "false", "yes", "no",
                                                    "on",   "off",  "y",     "n"};
   const auto is_safe = [](char c) {
-    return is_letter(c) || is_digit(c) ||
-           std::string_view(" -_./@+").find(c) != std::string_view::npos;
+    return is_letter(c) || is_digit(c) || std::string_view(" -_./@+").contains(c);
   };
   const bool is_duration = text.size() > 1 && is_digit(text.front()) &&
                            text.find_first_not_of("0123456789dhms") == text.npos &&
                            !is_digit(text.back());
   const bool is_plain = !text.empty() && (is_letter(text.front()) || is_duration) &&
                         text.back() != ' ' && std::ranges::all_of(text, is_safe) &&
-                        std::ranges::count(kWords, to_lower(text)) == 0;
+                        !std::ranges::contains(kWords, to_lower(text));
   return is_plain ? std::string(text) : '"' + escaped_for_yaml(text, true) + '"';
 }
 

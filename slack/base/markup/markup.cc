@@ -53,7 +53,7 @@ std::size_t address_bytes(std::string_view text) {
   std::size_t at = 0;
   while (at < text.size()) {
     const CodePoint point = first_code_point(text.substr(at));
-    if (is_control_point(point) || std::string_view(" <>|").find(text[at]) != text.npos) break;
+    if (is_control_point(point) || std::string_view(" <>|").contains(text[at])) break;
     at += point.bytes;
   }
   return at;
@@ -75,7 +75,7 @@ Piece take_piece(std::string_view& text) {
     piece.kind = Piece::Kind::kMention;
   } else if (scheme_bytes(piece.target) > 0 && address_bytes(piece.target) == piece.target.size()) {
     piece.kind = Piece::Kind::kLink;
-  } else if (inside.starts_with('!') || piece.target.find("://") != inside.npos) {
+  } else if (inside.starts_with('!') || piece.target.contains("://")) {
     piece.kind = Piece::Kind::kOther;
   }
   return piece;
@@ -198,7 +198,7 @@ Replacement address_at_front(std::string_view plain) {
   if (!plain.starts_with("http://") && !plain.starts_with("https://")) return {};
   std::string_view url = plain.substr(0, address_bytes(plain));
   // Punctuation at the end belongs to the sentence, unless it closes a parenthesis of the address.
-  const bool opens = url.find('(') != url.npos;
+  const bool opens = url.contains('(');
   url = url.substr(0, url.find_last_not_of(opens ? ".,;:!?'\"*`" : ".,;:!?'\"*`)") + 1);
   if (url.size() <= scheme_bytes(url)) return {};
   return {url.size(), '<' + escape(url) + '>'};
@@ -219,8 +219,7 @@ Replacement known_at_front(std::string_view plain, std::vector<KnownReference>& 
     if (reference.used || !plain.starts_with(reference.readable)) continue;
     // "@ann" is not the start of "@anna" or "@ann.lee".
     std::string_view after = plain.substr(size);
-    if (!after.empty() && std::string_view(".-/?").find(after[0]) != after.npos)
-      after.remove_prefix(1);
+    if (!after.empty() && std::string_view(".-/?").contains(after[0])) after.remove_prefix(1);
     if (!after.empty() && is_word_byte(after[0]) && is_word_byte(plain[size - 1])) continue;
     if (best == nullptr || size > best->readable.size()) best = &reference;
   }
@@ -292,7 +291,7 @@ void append_markdown_text(std::string& out, std::string_view plain) {
     if (c == ' ' && out.empty()) continue;
     const bool ends_list_number = (c == '.' || c == ')') && !out.empty() && !alphanumeric(i + 1) &&
                                   std::all_of(out.begin(), out.end(), is_digit);
-    const bool acts = std::string_view("\\`*[]<>|~&$").find(c) != plain.npos || ends_list_number ||
+    const bool acts = std::string_view("\\`*[]<>|~&$").contains(c) || ends_list_number ||
                       (c == '_' && !(i > 0 && alphanumeric(i - 1) && alphanumeric(i + 1))) ||
                       (c == '#' && !alphanumeric(i + 1)) ||
                       (out.empty() && (c == '-' || c == '+' || c == '='));
@@ -307,9 +306,9 @@ void append_markdown_link(std::string& out, const Piece& link) {
   append_markdown_text(out, plain_text(shown_text(link)));
   out += "](";
   const std::string url = unescape(link.target);
-  const bool may_hold_entity = url.find(';') != url.npos;
+  const bool may_hold_entity = url.contains(';');
   for (const char c : url) {
-    if (std::string_view("()<>\\`\"").find(c) != url.npos) {
+    if (std::string_view("()<>\\`\"").contains(c)) {
       constexpr std::string_view kHex = "0123456789ABCDEF";
       const auto byte = static_cast<unsigned char>(c);
       out.append({'%', kHex[byte / 16], kHex[byte % 16]});

@@ -100,8 +100,7 @@ void append_readable(std::string& out, std::string_view text) {
 
 bool looks_like_id(std::string_view text, std::string_view kinds) {
   return text.size() >= kIdCharsMin && text.size() <= kSlackIdCharsMax &&
-         kinds.find(text.front()) != std::string_view::npos &&
-         std::any_of(text.begin(), text.end(), is_digit) &&
+         kinds.contains(text.front()) && std::any_of(text.begin(), text.end(), is_digit) &&
          std::all_of(text.begin(), text.end(), [](char c) { return is_upper(c) || is_digit(c); });
 }
 

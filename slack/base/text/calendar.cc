@@ -77,7 +77,7 @@ std::optional<crdt::WallTime> parse_rfc3339(std::string_view text) {
   const std::string_view zone = text.substr(zone_at);
   const bool utc = zone[0] == 'Z' || zone[0] == 'z';
   std::string digits(zone.substr(1));
-  if (digits.size() == 4 && digits.find(':') == std::string::npos) digits.insert(2, ":");
+  if (digits.size() == 4 && !digits.contains(':')) digits.insert(2, ":");
   const auto offset = utc ? std::chrono::seconds(0) : parse_clock(digits);
   if (!clock || !offset || (utc && zone.size() > 1)) return std::nullopt;
   return midnight + *clock + (zone[0] == '-' ? *offset : -*offset);

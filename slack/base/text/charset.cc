@@ -104,8 +104,7 @@ std::string escape_other_bytes(std::string_view bytes, std::string_view prefix) 
 bool shows_other_bytes(std::string_view text) {
   for (std::size_t at = 0; (at = text.find("\\x", at)) != text.npos && at + 4 <= text.size();
        ++at) {
-    if (kByteDigits.substr(8).find(text[at + 2]) != text.npos &&
-        kByteDigits.find(text[at + 3]) != text.npos)
+    if (kByteDigits.substr(8).contains(text[at + 2]) && kByteDigits.contains(text[at + 3]))
       return true;
   }
   return false;

@@ -28,7 +28,7 @@ std::string without_secrets(const std::string& text, const std::vector<std::stri
     for (std::size_t at = 0; size > 0 && at + size <= text.size(); ++at) {
       if (size <= kShortSecretBytesMax && (has_letter_at(at - 1) || has_letter_at(at + size)))
         continue;
-      if (secret.find(std::string_view(lower).substr(at, size)) != secret.npos)
+      if (secret.contains(std::string_view(lower).substr(at, size)))
         std::fill_n(is_secret.begin() + static_cast<std::ptrdiff_t>(at), size, true);
     }
   }

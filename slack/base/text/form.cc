@@ -22,9 +22,7 @@ std::size_t literal_bytes(std::string_view text) {
   return at;
 }
 
-bool stands_for_itself(std::string_view text) {
-  return text.find('%') == std::string_view::npos && text.find('+') == std::string_view::npos;
-}
+bool stands_for_itself(std::string_view text) { return !text.contains('%') && !text.contains('+'); }
 
 // Writes `text` decoded to `out`, which has room for its size, and moves `out` behind it. Nothing
 // where a '%' is without its digits.

@@ -24,7 +24,7 @@ std::optional<NameMatch> fit_of_name(const std::string& folded, const std::strin
   const auto begins = [&](const std::string& start) {
     return (shown + ' ').starts_with(start) || (key + ' ').starts_with(start);
   };
-  if (words.find(' ') == words.npos && begins(words + ' ')) return NameMatch::kFirstWord;
+  if (!words.contains(' ') && begins(words + ' ')) return NameMatch::kFirstWord;
   if (words.size() >= kNameBeginningBytesMin && begins(words)) return NameMatch::kBeginning;
   return std::nullopt;
 }
@@ -59,7 +59,7 @@ KnownNames names_meant_by(std::string_view typed, std::span<const KnownName> kno
     if (!fit || *fit > match) continue;
     if (*fit < match) best.clear();
     match = *fit;
-    if (std::ranges::count(best, name.key, &KnownName::key) == 0) best.push_back(name);
+    if (!std::ranges::contains(best, name.key, &KnownName::key)) best.push_back(name);
   }
   return best;
 }

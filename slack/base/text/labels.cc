@@ -89,7 +89,7 @@ bool matches_labels(const LabelPatterns& patterns, const Labels& labels) {
 }
 
 bool looks_like_regex(std::string_view pattern) {
-  const auto has = [&](std::string_view part) { return pattern.find(part) != pattern.npos; };
+  const auto has = [&](std::string_view part) { return pattern.contains(part); };
   return pattern.find_first_of("^~!=") == 0 || pattern.ends_with('$') ||
          pattern.find_first_of("|\\?") != pattern.npos || has(".+") || has(".*") ||
          (has("[") && has("]")) || (has("{") && has("}")) ||

@@ -46,7 +46,7 @@ std::vector<std::string_view> words_of_time(std::string_view text) {
 std::optional<std::chrono::seconds> parse_utc_suffix(std::string_view text) {
   if (text.empty()) return std::chrono::seconds(0);
   const std::string size(text.substr(1));
-  const auto offset = parse_clock(size.find(':') == size.npos ? size + ":00" : size);
+  const auto offset = parse_clock(!size.contains(':') ? size + ":00" : size);
   if (!offset || (text[0] != '+' && text[0] != '-')) return std::nullopt;
   return text[0] == '+' ? *offset : -*offset;
 }

@@ -50,7 +50,7 @@ bool can_have(const Rule& rule, const Severity& severity, const Settings& settin
   if (const Severity* own = find_severity(settings, rule.severity)) return own == &severity;
   const std::vector<std::string>* patterns = severity_patterns(rule);
   return patterns == nullptr || std::ranges::any_of(*patterns, [&](const std::string& pattern) {
-           return pattern.find('*') != pattern.npos ||
+           return pattern.contains('*') ||
                   severity_for(settings, {}, {{"severity", pattern}}) == &severity;
          });
 }

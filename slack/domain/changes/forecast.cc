@@ -122,7 +122,7 @@ Forecaster::Target Forecaster::target_of(const oncall::Policy& policy,
       }
     }
     // No later step can ring sooner.
-    if (std::ranges::count(step.staffed[FirstRing()], std::pair(now_, end)) > 0) break;
+    if (std::ranges::contains(step.staffed[FirstRing()], std::pair(now_, end))) break;
   }
   return target;
 }

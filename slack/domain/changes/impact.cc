@@ -67,7 +67,7 @@ bool decides_routes(const EntryId& entry) {
   if (crdt::injected(crdt::Bug::kPreviewMissesEdits)) return false;
   return entry.family == oncall::kServiceKeys ||
          (entry.family != oncall::kPeopleKeys &&
-          std::ranges::count(oncall::kRenamableKeys, entry.family) == 0);
+          !std::ranges::contains(oncall::kRenamableKeys, entry.family));
 }
 
 }  // namespace

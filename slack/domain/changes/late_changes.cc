@@ -60,7 +60,7 @@ std::vector<Rename> moved_people(users::PeopleList& before, users::PeopleList& a
   for (const std::string& former : entries) {
     if (after.reader().has(users::kPeopleKeys, former)) continue;
     const std::string present = after.entry_of(before.id_of(former));
-    if (after.reader().has(users::kPeopleKeys, present) && std::ranges::count(entries, present) > 0)
+    if (after.reader().has(users::kPeopleKeys, present) && std::ranges::contains(entries, present))
       moves.push_back({{users::kPeopleKeys, former}, {users::kPeopleKeys, present}});
   }
   return moves;

@@ -74,7 +74,7 @@ std::vector<const oncall::Reference*> users_of(Proposal& proposal, const EntryId
           one.resolve(proposal.after.reader()) != reached[i])
         continue;
       users.push_back(&one);
-      if (std::ranges::count(reached, one.from) == 0) reached.push_back(one.from);
+      if (!std::ranges::contains(reached, one.from)) reached.push_back(one.from);
     }
   }
   return users;

@@ -82,7 +82,7 @@ std::string gap_in_urgent(const nlohmann::json& service, const incident::Setting
 std::vector<std::string> mistakes_in(const SharedKey& shared, std::string_view json,
                                      const incident::Settings& settings) {
   std::vector<std::string> mistakes;
-  if (std::ranges::count(kSectionsWithMistakes, shared.section) == 0 || json == "null")
+  if (!std::ranges::contains(kSectionsWithMistakes, shared.section) || json == "null")
     return mistakes;
   for (ValueWarning& warning : review_value(json, shared.read).warnings)
     mistakes.push_back(std::move(warning.text));
@@ -90,7 +90,7 @@ std::vector<std::string> mistakes_in(const SharedKey& shared, std::string_view j
   for (const SeverityPlace& place : kSeverityPlaces) {
     if (place.section != shared.section) continue;
     for_each_word(value, "$", place.path, [&](const std::string& path, const std::string& word) {
-      const bool varies = word.find('*') != word.npos || word.find("${") != word.npos;
+      const bool varies = word.contains('*') || word.contains("${");
       const incident::Severity* named = place.takes_words ? alerts::severity_of_word(settings, word)
                                                           : find_severity(settings, word);
       if (word.empty() || varies || named != nullptr) return;

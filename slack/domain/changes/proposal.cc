@@ -14,7 +14,7 @@ namespace {
 // Slack id, and the other sections apply to every alert.
 bool has_only_named_effects(const EntryId& entry, Proposal& proposal) {
   if (entry.family != oncall::kPeopleKeys)
-    return std::ranges::count(oncall::kRenamableKeys, entry.family) > 0;
+    return std::ranges::contains(oncall::kRenamableKeys, entry.family);
   return proposal.created.contains(entry) &&
          PersonId(proposal.after.people().id_of(entry.name)).is_local();
 }
@@ -40,7 +40,7 @@ std::set<EntryId> with_their_users(std::vector<EntryId> entries, users::SharedRe
   // Most references are to people. They use nothing, and teams use only them.
   std::set<std::string_view> unreached;
   for (const std::string_view family : {oncall::kPeopleKeys, oncall::kTeamKeys}) {
-    if (std::ranges::count(entries, family, &EntryId::family) > 0) break;
+    if (std::ranges::contains(entries, family, &EntryId::family)) break;
     unreached.insert(family);
   }
   // Resolving takes most of the time, and only a rename leads to an entry of another name.

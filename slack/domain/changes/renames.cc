@@ -88,7 +88,7 @@ class Renamer {
   // adding it again undoes the deletion.
   crdt::Result<void> claim(const EntryId& entry) {
     const EntryId holder = {entry.family, oncall::present_name(before_, entry.family, entry.name)};
-    const bool is_renamed = std::ranges::count(renames_, entry, &Rename::to) > 0;
+    const bool is_renamed = std::ranges::contains(renames_, entry, &Rename::to);
     if (holder == entry ? !is_renamed : renamed(holder) == entry) return {};
     if (holder != entry &&
         (before_.has(holder.family, holder.name) || after_.has(holder.family, holder.name))) {
@@ -106,7 +106,7 @@ class Renamer {
   crdt::Result<void> record(const Rename& rename) {
     const std::string_view family = rename.from.family;
     std::vector<std::string> was = oncall::history_of(before_, family, rename.from.name).was;
-    if (std::ranges::count(was, rename.from.name) == 0) was.push_back(rename.from.name);
+    if (!std::ranges::contains(was, rename.from.name)) was.push_back(rename.from.name);
     if (was.size() > oncall::kFormerNamesMax)
       return crdt::Error(rename.to.path() + ": an entry can have " +
                          std::to_string(oncall::kFormerNamesMax) + " former names");
@@ -196,7 +196,7 @@ crdt::Result<std::vector<Rename>> take_renames(nlohmann::json& file, users::Shar
       if (member(item.value(), kRenamedFrom) == nullptr) continue;
       const EntryId entry{family, item.key()};
       auto from = name_to_replace(entry, section, stored, warnings);
-      if (from && std::ranges::count(renames, EntryId{family, *from}, &Rename::from) > 0)
+      if (from && std::ranges::contains(renames, EntryId{family, *from}, &Rename::from))
         from = crdt::Error("another entry is renamed from " + *from + " too");
       if (!from)
         return crdt::Error(entry.path() + '.' + kRenamedFrom + ": " + from.error().message);

@@ -90,7 +90,7 @@ void warn_of_moved_severities(const ApplyPreview& preview, std::vector<std::stri
 // Alerts can have any label and any service, so only a near miss is a likely mistake.
 void warn_of_near_miss(const std::string& place, const std::string& name,
                        const std::vector<std::string>& known, std::vector<std::string>& warnings) {
-  const std::string nearest = std::ranges::count(known, name) > 0 ? "" : nearest_of(name, known);
+  const std::string nearest = std::ranges::contains(known, name) ? "" : nearest_of(name, known);
   if (!nearest.empty())
     warnings.push_back(crdt::concat(place, ": ", quote_typed(name), " may be a mistake for ",
                                     quote_typed(nearest)));
@@ -109,7 +109,7 @@ void review_match(const ApplyPreview& preview, const std::string& path,
     const std::string place = crdt::concat(path, ".match.", escape_control(label));
     warn_of_near_miss(place, name, names, warnings);
     for (const std::string& pattern : patterns) {
-      if (pattern.find('*') != std::string::npos || name == "phase" || name == "severity") continue;
+      if (pattern.contains('*') || name == "phase" || name == "severity") continue;
       if (name == "service") {
         warn_of_near_miss(place, pattern, services, warnings);
       } else if (const auto value = checked_label_value(*fields, name, pattern); !value) {

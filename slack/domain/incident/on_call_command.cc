@@ -86,7 +86,7 @@ struct ShiftChange {
   oncall::CurrentShift duty = oncall::shift_at(schedule, setup.peer().utc_offset, now);
 
   [[nodiscard]] bool is_on_call(const std::string& user) const {
-    return std::ranges::count(duty.people, user) > 0;
+    return std::ranges::contains(duty.people, user);
   }
 
   [[nodiscard]] std::vector<oncall::Shift> own_shifts() const {
@@ -180,7 +180,7 @@ struct ShiftChange {
 
   OnCallAnswer run_or_ask(const std::string& choice) {
     // Whoever has given a shift away is not on call when Slack repeats the request.
-    if (std::ranges::count(schedule.overrides, change.id, &oncall::Override::id) > 0) {
+    if (std::ranges::contains(schedule.overrides, change.id, &oncall::Override::id)) {
       ReplyBuilder out;
       out.line("Done. " + duty_line(setup, name));
       return {out.finish()};

@@ -33,7 +33,7 @@ std::vector<SwapChoice> swap_choices(FeatureContext& context, oncall::OnCallSetu
                                      const std::string& actor, const OnCallDialog& dialog) {
   const oncall::Schedule schedule = setup.schedule(name).value_or(oncall::Schedule());
   const bool is_colleague =
-      std::ranges::count(oncall::colleagues_in(schedule, setup.peer()), actor) > 0;
+      std::ranges::contains(oncall::colleagues_in(schedule, setup.peer()), actor);
   if (!is_colleague && command.schedule.empty()) return {};
   if (command.swap == OnCall::Swap::kAsk) {
     const crdt::WallTime now = std::chrono::floor<std::chrono::seconds>(setup.peer().now);
@@ -49,7 +49,7 @@ std::vector<SwapChoice> swap_choices(FeatureContext& context, oncall::OnCallSetu
                       (!command.user || swap.person == setup.people().id_of(*command.user));
     const auto person = [](const SwapChoice& one) { return one.swap.person; };
     if (fits && swap.is_open() &&
-        (dialog.has_buttons || std::ranges::count(choices, swap.person, person) == 0))
+        (dialog.has_buttons || !std::ranges::contains(choices, swap.person, person)))
       choices.push_back({name, swap});
   }
   return choices;

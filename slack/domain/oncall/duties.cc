@@ -114,7 +114,7 @@ Duties duties_of(OnCallSetup& setup, const std::string& user, Interval range) {
     add_own(duties_in_schedule(setup, name, setup.schedule(name).value_or(Schedule()), range));
   for (const std::string& name : setup.names(kPolicyKeys)) {
     const auto names_user = [&](const PolicyStep& step) {
-      return std::ranges::count(step.people, user) > 0;
+      return std::ranges::contains(step.people, user);
     };
     if (std::ranges::any_of(setup.policy(name).value_or(Policy()).steps, names_user))
       add_own(duties_in_policy(setup, name, range));

@@ -129,7 +129,7 @@ bool never_closes(const Hours& hours) {
 }  // namespace
 
 bool Window::matches(const Labels& labels, const std::string& service) const {
-  if (!services.empty() && std::ranges::count(services, service) == 0) return false;
+  if (!services.empty() && !std::ranges::contains(services, service)) return false;
   if (service.empty() || !match.contains("service")) return matches_labels(match, labels);
   Labels with_service = labels;
   insert_label(with_service, "service", service);

@@ -32,7 +32,7 @@ void report_override(FeatureContext& context, OnCallSetup& setup, const std::str
                          {"end", end}}});
   const People rotation =
       colleagues_in_rotation(setup.schedule(schedule).value_or(Schedule()), setup.peer());
-  if (std::ranges::count(rotation, actor) > 0) return;
+  if (std::ranges::contains(rotation, actor)) return;
   store_news(context,
              {setup.peer().now, actor,
               crdt::concat(ends ? "has ended the override that put " : "has put ",

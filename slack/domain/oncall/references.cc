@@ -120,7 +120,7 @@ void review_leavers_in(users::SharedReader& reader, const EntryId& entry, Findin
                     escape_control(crdt::concat(setup.label(user), " is deactivated, but ",
                                                 one.holder(), " still names them")),
                     "Name someone else there. Until then, they are left out", false, entry.key()};
-    if (std::ranges::count(findings, finding) == 0) findings.push_back(std::move(finding));
+    if (!std::ranges::contains(findings, finding)) findings.push_back(std::move(finding));
   });
 }
 

@@ -212,7 +212,7 @@ bool OnCallSetup::has_backup(const std::string& schedule) {
     backed_schedules_.emplace();
     for (const std::string& name : names(kPolicyKeys)) {
       // Few entries need to be parsed.
-      if (reader().value(kPolicyKeys, name).find("\"next\"") == name.npos) continue;
+      if (!reader().value(kPolicyKeys, name).contains("\"next\"")) continue;
       const Policy policy = entry<&read_policy>(kPolicyKeys, name).value_or(Policy());
       for (const PolicyStep& step : policy.steps) {
         for (const std::string& one : step.schedules) {
@@ -228,11 +228,11 @@ bool OnCallSetup::has_backup(const std::string& schedule) {
 bool OnCallSetup::has_step_for(const std::string& target, const std::string& schedule) {
   if (target == kOperatorsTarget) return false;
   const std::string text = value(kPolicyKeys, target);
-  if (text != "null" && to_lower(text).find(without_next(schedule)) == text.npos) return false;
+  if (text != "null" && !to_lower(text).contains(without_next(schedule))) return false;
   auto stored = users::stored_entry<&read_policy>(reader(), kPolicyKeys, target);
   const Policy found = stored ? *std::move(stored) : policy_for(target).value_or(Policy());
   return std::ranges::any_of(found.steps, [&](const PolicyStep& step) {
-    return std::ranges::count(step.schedules, schedule) > 0;
+    return std::ranges::contains(step.schedules, schedule);
   });
 }
 
@@ -311,7 +311,7 @@ std::vector<Contact> OnCallSetup::contacts(const std::string& user) {
   const Provider* direct = find_provider(kDirectMessages);
   if (!PersonId(user).is_slack_user() || !peer().settings.has_slack) {
     std::erase_if(found.contacts, [&](const Contact& one) { return one.provider == direct; });
-  } else if (std::ranges::count(found.contacts, direct, &Contact::provider) == 0) {
+  } else if (!std::ranges::contains(found.contacts, direct, &Contact::provider)) {
     found.contacts.push_back({direct});
   }
   return known->second = std::move(found.contacts);
@@ -357,7 +357,7 @@ bool OnCallSetup::is_deactivated(const std::string& user) {
 
 bool OnCallSetup::may_override(const std::string& user, const Schedule& schedule) {
   if (is_deactivated(user)) return false;
-  return lists(user) || std::ranges::count(colleagues_in_rotation(schedule, peer()), user) > 0;
+  return lists(user) || std::ranges::contains(colleagues_in_rotation(schedule, peer()), user);
 }
 
 bool OnCallSetup::admits(const std::string& user) {

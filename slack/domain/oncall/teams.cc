@@ -35,7 +35,7 @@ crdt::Result<void> authorize_new_person(users::PeopleList& people, const Setting
   }
   // Overrides, pages and tasks outlast a person's entry.
   const std::string key = users::config_key_of(kPeopleKeys, edit.name);
-  if (std::ranges::count(people.reader().peer().document_keys(key), key) > 0)
+  if (std::ranges::contains(people.reader().peer().document_keys(key), key))
     return crdt::Error("someone had this handle before; choose another, or ask an operator");
   if (!people.entries_with(trim(string_at(edit.after, "email"))).empty())
     return crdt::Error("another person has this e-mail address");
@@ -167,7 +167,7 @@ crdt::Result<void> admit_profiles(const ApplyPreview& preview) {
       if (added || key.empty() || !(listed.contains(name) || listed.contains(owner->second)))
         continue;
       return crdt::Error(path + ": " + owner->second + " has the same " +
-                         (key.find('@') == key.npos ? "Slack account" : "e-mail address"));
+                         (!key.contains('@') ? "Slack account" : "e-mail address"));
     }
     if (!listed.contains(name)) continue;
     if (!is_handle(name) && !profile.slack.empty())

@@ -231,7 +231,7 @@ std::vector<std::string> PeopleList::operator_ids() {
   std::vector<std::string> ids;
   for (const std::string& name : reader_.names(kPeopleKeys)) {
     // Few entries need to be parsed.
-    if (reader_.value(kPeopleKeys, name).find("\"operator\"") == name.npos) continue;
+    if (!reader_.value(kPeopleKeys, name).contains("\"operator\"")) continue;
     std::string id = id_of(name);
     if (profile(id).is_operator) ids.push_back(std::move(id));
   }
@@ -263,7 +263,7 @@ std::vector<std::string> PeopleList::entries_with(std::string_view address) {
   for (const Addresses* addresses : {&own_addresses_, &contact_addresses_}) {
     if (!found.empty() || address.empty()) break;
     for (auto [at, end] = addresses->equal_range(to_lower(address)); at != end; ++at) {
-      if (std::ranges::count(found, at->second) == 0) found.push_back(at->second);
+      if (!std::ranges::contains(found, at->second)) found.push_back(at->second);
     }
   }
   return found;
@@ -280,7 +280,7 @@ std::string PeopleList::id_named(const std::string& name) {
 std::string PeopleList::nearest(std::string_view typed) {
   if (typed.starts_with('@')) typed.remove_prefix(1);
   std::vector<std::string> known;
-  const bool is_address = typed.find('@') != std::string_view::npos;
+  const bool is_address = typed.contains('@');
   for (std::string& name : reader_.names(kPeopleKeys)) {
     const Profile& profile = entry(name);
     if (casefold(profile.name) == casefold(typed)) return name;
@@ -305,7 +305,7 @@ crdt::Result<std::string> PeopleList::find_by_key(std::string_view typed) {
   if (is_handle(handle) && entry(handle).is_listed && !is_surely_slack_id(typed))
     return id_of(handle);
   if (given.is_slack_user() && has_shape_of_slack_id(typed)) return std::string(typed);
-  if (typed.find('@') == std::string_view::npos) return "";
+  if (!typed.contains('@')) return "";
   const std::vector<std::string> owners = entries_with(typed);
   if (owners.size() > 1)
     return crdt::Error("several people have the address " + quote_typed(typed) + "; give a handle");

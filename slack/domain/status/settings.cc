@@ -76,8 +76,7 @@ void read_copy_location(const ValueReader& value, PageSettings& settings) {
     return is_letter(c) || is_digit(c) || c == '-' || c == '_' || c == '.' || c == '/';
   };
   if (settings.bucket.size() < 3 || settings.bucket != to_lower(settings.bucket) ||
-      !std::ranges::all_of(path, fits) || path.find("//") != path.npos ||
-      path.find("/.") != path.npos) {
+      !std::ranges::all_of(path, fits) || path.contains("//") || path.contains("/.")) {
     value.fail("expected a bucket in lower case, such as s3://acme-status or s3://acme/status");
   }
 }

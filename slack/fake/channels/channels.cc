@@ -19,8 +19,8 @@ json message_refusal(const json& message) {
   }
   if (const auto fits = check_parsed_message(message); !fits) {
     const std::string& why = fits.error().message;
-    if (why.find("fallback") != std::string::npos) return refusal("msg_too_long");
-    if (why.find("together") != std::string::npos) return refusal("msg_blocks_too_long");
+    if (why.contains("fallback")) return refusal("msg_too_long");
+    if (why.contains("together")) return refusal("msg_blocks_too_long");
     return refusal("invalid_blocks", why);
   }
   const json& metadata = json_at(message, "metadata");

@@ -33,8 +33,7 @@ void People::report_change(crdt::WallTime now, const std::string& channel,
 void People::report_mention(crdt::WallTime now, const std::string& channel,
                             const ChannelMessage& message) {
   const std::string start = std::string("<@") + kBotUserId;
-  const bool mentions = message.text.find(start + '>') != std::string::npos ||
-                        message.text.find(start + '|') != std::string::npos;
+  const bool mentions = message.text.contains(start + '>') || message.text.contains(start + '|');
   if (!mentions || !bot_is_in(channel) || directory_.at(channel).is_direct()) return;
   json event = channels_.describe(channel, message);
   event["type"] = "app_mention";

@@ -87,7 +87,7 @@ nlohmann::json IssueTracker::jira_issue(std::size_t index, const Request& reques
     fields["status"]["name"] = name(issue.status, IssueState::kDone);
     fields["resolution"]["name"] = name(issue.resolution, issue.state);
   }
-  if (request.query.at("fields").find("description") != std::string_view::npos)
+  if (request.query.at("fields").contains("description"))
     fields["description"] = parse_json(issue.body).value_or(nullptr);
   return {
       {"id", std::to_string(kFirstJiraId + index)}, {"key", name_of(index)}, {"fields", fields}};
@@ -105,7 +105,7 @@ HttpResult IssueTracker::search_in_jira(const Request& request) {
   for (std::size_t index = issues.size(); has_key(project) && index-- > 0;) {
     const TrackerIssue& issue = issues[index];
     if (issue.state == IssueState::kDeleted || request.now < issue.created_at + index_lag ||
-        issue.body.find(word) == std::string::npos)
+        !issue.body.contains(word))
       continue;
     list.push_back({{"id", std::to_string(kFirstJiraId + index)}, {"key", name_of(index)}});
     if (child(request.body, "fields") == nlohmann::json::array({"description"}))

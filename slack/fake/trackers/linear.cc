@@ -68,7 +68,7 @@ HttpResult IssueTracker::create_in_linear(const Request& request) {
       !is_issue_title(string_at(input, "title")) || (input.contains("dueDate") && !parse_date(due)))
     return mistake(422, "Argument Validation Error");
   if (!may_create) return error(403, "Invalid scope: `write` or `issues:create` required");
-  if (std::ranges::count(issues, id, &TrackerIssue::uuid) > 0)
+  if (std::ranges::contains(issues, id, &TrackerIssue::uuid))
     return error(422, "Entity Issue with this id already exists");
   issues.push_back(
       {string_at(input, "title"), string_at(input, "description"), due, request.now, id});

@@ -25,8 +25,7 @@ std::string unknown_member(const nlohmann::json& object, const std::set<std::str
 
 bool is_issue_title(const std::string& title) {
   constexpr std::size_t kIssueTitleCharsMax = 255;
-  return !title.empty() && utf8_length(title) <= kIssueTitleCharsMax &&
-         title.find('\n') == std::string::npos;
+  return !title.empty() && utf8_length(title) <= kIssueTitleCharsMax && !title.contains('\n');
 }
 
 }  // namespace slack::fake

@@ -82,7 +82,7 @@ Inputs::Text Inputs::text(const ValueReader& value, std::size_t chars_max) {
 Inputs::Text Inputs::one_of(const ValueReader& value, const std::vector<std::string_view>& words) {
   if (!value.present()) return std::nullopt;
   std::string word = to_lower(value.text(1, kInputWordCharsMax));
-  if (std::ranges::count(words, word) == 0) value.fail("expected one of " + comma_list(words));
+  if (!std::ranges::contains(words, word)) value.fail("expected one of " + comma_list(words));
   return word;
 }
 
@@ -158,7 +158,7 @@ std::vector<std::string> Inputs::people(const ValueReader& value) const {
   for (const ValueReader& item : value.items(0, kUsersMax)) {
     if (!item.present()) item.fail("must not be null");
     const std::string user = person(item).value_or("");
-    if (std::ranges::count(people, user) == 0) people.push_back(user);
+    if (!std::ranges::contains(people, user)) people.push_back(user);
   }
   return people;
 }

@@ -53,7 +53,7 @@ LabelFilter::LabelFilter(const ApiRequest& call, const Inputs& in) {
 }
 
 bool LabelFilter::matches(const IncidentSummary& summary) const {
-  if (!service_names_.empty() && std::ranges::count(service_names_, summary.service) == 0)
+  if (!service_names_.empty() && !std::ranges::contains(service_names_, summary.service))
     return false;
   const auto found = summary.labels.find(label_);
   return label_.empty() || value_ == (found == summary.labels.end() ? "" : casefold(found->second));

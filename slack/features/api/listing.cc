@@ -139,7 +139,7 @@ class Listing {
            labels_.matches(summary) && (!team_ || team_->matches(summary)) &&
            (!since_ || summary.started >= *since_) && (!until_ || summary.started < *until_) &&
            (!mark_ || (mark_ == "none" ? mark.empty() : mark != kDrill)) &&
-           (!alert_ || std::ranges::count(summary.alerts, *alert_, &AlertCount::name) > 0) &&
+           (!alert_ || std::ranges::contains(summary.alerts, *alert_, &AlertCount::name)) &&
            (!acknowledged_ || *acknowledged_ == (summary.acknowledged != crdt::WallTime{}));
   }
 

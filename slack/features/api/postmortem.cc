@@ -64,7 +64,7 @@ std::string section_text_in(const ValueReader& value) {
       c = ' ';
       ++i;
     }
-    in_marker = c == '\n' || (in_marker && kMarkers.find(c) != std::string_view::npos);
+    in_marker = c == '\n' || (in_marker && kMarkers.contains(c));
     const std::size_t count = c == '\t' ? kTabColumns - column % kTabColumns : 1;
     text.append(count, c == '\t' ? ' ' : c);
     column = c == '\n' ? 0 : column + count;
@@ -123,7 +123,7 @@ ApiResult<std::map<std::string, std::string_view>> key_events_in(const ApiReques
     if (!in[key].present()) continue;
     for (const ValueReader& item : in[key].items(0, kKeyEventsPerRequestMax)) {
       const std::string id = item.text(1, kTitleCharsMax);
-      if (std::ranges::count(moments, id, &Moment::id) == 0)
+      if (!std::ranges::contains(moments, id, &Moment::id))
         item.fail("expected the id of a timeline entry");
       flags[id] = flag;
     }

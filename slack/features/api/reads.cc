@@ -126,8 +126,7 @@ RouteResponse get_people(const ApiRequest& call) {
     const std::string id = listed.id_of(entry);
     if (!is_handle(entry) || people.size() == kPeopleListedMax) continue;
     const std::string name = listed.name_of(id);
-    if (casefold(crdt::concat(name, " ", entry, " ", id)).find(wanted) == std::string::npos)
-      continue;
+    if (!casefold(crdt::concat(name, " ", entry, " ", id)).contains(wanted)) continue;
     people.push_back({{"id", id}, {"name", name}, {"handle", entry}});
     seen.insert(id);
   }
@@ -150,7 +149,7 @@ RouteResponse get_people(const ApiRequest& call) {
     }
     if (person.name.empty()) continue;
     if (person.account_status == users::AccountStatus::kDeactivated && key != own_key) continue;
-    if (casefold(person.name + ' ' + id).find(wanted) == std::string::npos) continue;
+    if (!casefold(person.name + ' ' + id).contains(wanted)) continue;
     people.push_back({{"id", id}, {"name", person.name}});
   }
   return json_response({{"people", std::move(people)}});

@@ -35,7 +35,7 @@ FiringRow row_of_firing(const std::string& alert, const alerts::AlertFiring& fir
       const std::uint64_t id = crdt::injected(crdt::Bug::kInsightsCountMessages)
                                    ? event.id
                                    : alerts::history_id({event.page, event.subject});
-      if (std::ranges::count(row.paged, id, &PagedOne::id) == 0)
+      if (!std::ranges::contains(row.paged, id, &PagedOne::id))
         row.paged.push_back({event.subject, event.at, id, event.is_quiet});
     } else if (event.type == HistoryType::kAcknowledged && row.acknowledged_by.empty()) {
       row.acknowledged_by = event.actor;
@@ -133,7 +133,7 @@ void FiringIndex::refresh(const std::string& alert) {
     rows.put(keys.emplace_back(crdt::concat("p", first, alert)), "");
   if (const auto earlier = rows.get('a' + alert); earlier && *earlier) {
     for (const std::string& key : unpack<std::vector<std::string>>(**earlier)) {
-      if (std::ranges::count(keys, key) == 0) rows.erase(key);
+      if (!std::ranges::contains(keys, key)) rows.erase(key);
     }
   }
   keys.empty() ? rows.erase('a' + alert) : rows.put('a' + alert, pack(keys));

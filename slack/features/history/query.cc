@@ -33,7 +33,7 @@ crdt::Result<void> FiringQuery::read_parameters(const Form& form) {
       owned_ = oncall::Teams(setup).owned_by(to_lower(value));
     } else if (name == "since" || name == "until") {
       // An offset's plus sign arrives as a space unless it is encoded.
-      if (value.find('T') != value.npos) std::ranges::replace(value, ' ', '+');
+      if (value.contains('T')) std::ranges::replace(value, ' ', '+');
       const auto time = parse_rfc3339(value);
       if (!time) return crdt::Error(name + ": expected a time such as 2026-03-01T14:00:00Z");
       (name == "since" ? since : until) = *time;

@@ -69,8 +69,8 @@ class FiringSearch final : public FiringQuery {
       return false;
     if (words_.empty()) return true;
     const std::string text = casefold(crdt::concat(row.heading.title, " ", row.heading.service));
-    return std::ranges::all_of(
-        words_, [&](const std::string& word) { return text.find(word) != text.npos; });
+    return std::ranges::all_of(words_,
+                               [&](const std::string& word) { return text.contains(word); });
   }
 
   bool add(FiringRow row) override {

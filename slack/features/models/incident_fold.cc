@@ -24,7 +24,7 @@ crdt::Result<ChannelId> find_counted_in(FeatureContext& context, const ChannelId
   const ChannelId target = after_merges(context, id);
   const auto other = context.copy_of(target.incident_key());
   if (!other) return other.error();
-  return !merged_into(*other) && std::ranges::count(sources_of(*other), id) > 0 ? target : id;
+  return !merged_into(*other) && std::ranges::contains(sources_of(*other), id) ? target : id;
 }
 
 // Queues the incident in which the document was counted before, if that has changed.

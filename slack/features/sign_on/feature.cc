@@ -19,8 +19,7 @@ namespace {
 constexpr std::string_view kOperatorLinkPath = "/api/v1/sign-ins";
 
 void check_oidc(ValueReader& section, ConfigServices&, OidcSettings& oidc) {
-  if (oidc.issuer.find('?') != std::string::npos ||
-      oidc.issuer.find("/.well-known/") != std::string::npos) {
+  if (oidc.issuer.contains('?') || oidc.issuer.contains("/.well-known/")) {
     section.fail("url", "expected the issuer, without /.well-known and without a query");
   }
   if (oidc.client_id.empty()) section.fail("client_id", "is missing");

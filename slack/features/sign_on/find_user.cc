@@ -65,9 +65,8 @@ crdt::Result<std::string> find_known_user(FeatureContext& context, const std::st
   NamesById found = active_users_where(
       context, [&](const users::Person& person) { return casefold(person.name) == name; });
   if (found.empty()) {
-    found = active_users_where(context, [&](const users::Person& person) {
-      return casefold(person.name).find(name) != std::string::npos;
-    });
+    found = active_users_where(
+        context, [&](const users::Person& person) { return casefold(person.name).contains(name); });
   }
   if (found.size() == 1) return found.begin()->first;
   if (found.empty()) {

@@ -128,7 +128,7 @@ void OidcFlow::redirect(const Attempt& attempt) const {
   const std::string& endpoint = attempt.provider.authorization_endpoint;
   const std::string verifier = flow_value(attempt.secret, "verifier");
   RouteResponse response = redirect_to(
-      endpoint + (endpoint.find('?') == std::string::npos ? '?' : '&') +
+      endpoint + (!endpoint.contains('?') ? '?' : '&') +
       encode_form({{"response_type", "code"},
                    {"client_id", attempt.settings.client_id},
                    {"redirect_uri", callback_url()},

@@ -31,7 +31,7 @@ RouteResponse serve_public(Site& site, const RouteRequest& request, bool is_in_c
     return public_response(404, "text/html; charset=utf-8", missing_page(**page));
   const std::string tag = '"' + file->hash + '"';
   // A proxy that compresses makes the tag weak, and a cache can list several.
-  const bool is_known = request.headers.at(0).find(tag) != std::string_view::npos;
+  const bool is_known = request.headers.at(0).contains(tag);
   RouteResponse response = is_known ? public_response(304, {}, {})
                                     : public_response(200, file->content_type, file->body);
   response.headers.emplace_back("ETag", tag);

@@ -277,7 +277,7 @@ std::optional<incident::TicketLink> link_in(const Connection& connection,
 }
 
 bool has_marker(const nlohmann::json& ticket, const std::string& marker) {
-  return json_text(ticket).find(marker) != std::string::npos;
+  return json_text(ticket).contains(marker);
 }
 
 std::optional<incident::TicketLink> find_marked(const Connection& connection,

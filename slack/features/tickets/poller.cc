@@ -17,7 +17,7 @@ constexpr std::chrono::seconds kTurnCheckEvery{10};  // The ranks can change mea
 constexpr std::uint64_t kFailedRoundsReported = 3;
 
 bool is_of_tracker(std::string_view trackers, const std::string& identity) {
-  return trackers.empty() || trackers.find(identity) != std::string_view::npos;
+  return trackers.empty() || trackers.contains(identity);
 }
 
 }  // namespace

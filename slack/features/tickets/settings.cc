@@ -22,16 +22,15 @@ void check_tracker_settings(ValueReader& section, const Tracker& tracker,
                             const TrackerSettings& settings) {
   if (settings.url.empty())
     section.fail("url", "is missing; give the address of your " + tracker.title);
-  if (settings.url.find('?') != std::string::npos) section.fail("url", "cannot have a query");
+  if (settings.url.contains('?')) section.fail("url", "cannot have a query");
   const std::string path = '/' + settings.project + '/';
   if (!re2::RE2::FullMatch(settings.project, tracker.project_pattern) ||
-      settings.project.size() > kProjectBytesMax || path.find("/../") != std::string::npos ||
-      path.find("/./") != std::string::npos) {
+      settings.project.size() > kProjectBytesMax || path.contains("/../") || path.contains("/./")) {
     std::string hint = tracker.project_hint;
     hint.front() = to_lower(hint.front());
     section.fail("project", "expected " + hint);
   }
-  if (tracker.needs_user && (settings.user.empty() || settings.user.find(':') != std::string::npos))
+  if (tracker.needs_user && (settings.user.empty() || settings.user.contains(':')))
     section.fail("user", "expected the e-mail address of the token's account");
 }
 

@@ -71,8 +71,7 @@ std::string inert_line(std::string_view text) {
   for (std::size_t i = 0; i < line.size(); ++i) {
     const char c = line[i];
     const char next = i + 1 < line.size() ? line[i + 1] : ' ';
-    const bool is_mark = kReferenceMarks.find(c) != std::string_view::npos ||
-                         (c == '-' && ends_issue_key(out, next));
+    const bool is_mark = kReferenceMarks.contains(c) || (c == '-' && ends_issue_key(out, next));
     out += c == '`' ? '\'' : c;
     if (is_mark && next != ' ') out += kWordJoiner;
   }

@@ -37,7 +37,7 @@ std::vector<AnswerRule> read_answer_rules(std::vector<ValueReader> list,
     rules.push_back({read_conditions(item.object("when")),
                      item.text(meanings.empty() ? "message" : "means"),
                      item.seconds_or("wait_seconds", {}, 0, 3'600)});
-    if (!meanings.empty() && std::ranges::count(meanings, rules.back().means) == 0)
+    if (!meanings.empty() && !std::ranges::contains(meanings, rules.back().means))
       item.fail("means", "expected one of " + comma_list(meanings));
     item.refuse_unknown();
   }
@@ -94,7 +94,7 @@ void read_tracker_requests(ValueReader& root, Tracker& tracker) {
 
 bool RequestTemplate::uses(std::string_view placeholder) const {
   const std::string text = path + (body ? json_text(*body) : "");
-  return text.find(crdt::concat("${", placeholder, "}")) != std::string::npos;
+  return text.contains(crdt::concat("${", placeholder, "}"));
 }
 
 crdt::Result<Tracker> parse_tracker(std::string_view yaml) {

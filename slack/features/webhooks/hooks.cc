@@ -41,7 +41,7 @@ void load_webhook(ValueReader& section, ConfigServices& services, const SettingO
   endpoint.name = section.name("name");
   if (endpoint.name.size() > kEndpointNameBytesMax) {
     section.fail("name", "expected at most 24 characters");
-  } else if (std::ranges::count(endpoints, endpoint.name, &WebhookEndpoint::name) > 0) {
+  } else if (std::ranges::contains(endpoints, endpoint.name, &WebhookEndpoint::name)) {
     section.fail("name", "another webhook has this name");
   }
   check_webhook_events(section, endpoint.events);

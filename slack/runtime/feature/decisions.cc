@@ -76,8 +76,8 @@ bool share_subject(const Decision& one, const Decision& other) {
 
 bool has_missed(const Decision& later, const Decision& earlier) {
   return !earlier.is_idle && later.id != earlier.id &&
-         std::ranges::count(later.seen, earlier.id) == 0 &&
-         std::ranges::count(earlier.seen, later.id) == 0 &&
+         !std::ranges::contains(later.seen, earlier.id) &&
+         !std::ranges::contains(earlier.seen, later.id) &&
          (later.adds_up || !is_same_command(later, earlier));
 }
 

@@ -30,7 +30,7 @@ constexpr std::string_view kMessageFields[] = {"error",      "error_description"
                                                "messages"};
 
 void add_messages(const nlohmann::json& value, int depth, std::string& text) {
-  if (value.is_string() && text.find(value.get_ref<const std::string&>()) == text.npos)
+  if (value.is_string() && !text.contains(value.get_ref<const std::string&>()))
     text.append(text.empty() ? "" : "; ").append(value.get_ref<const std::string&>());
   if (depth == kMessageDepthMax) return;
   for (std::size_t i = 0; value.is_array() && i < std::min<std::size_t>(value.size(), 5); ++i)

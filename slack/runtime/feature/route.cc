@@ -39,7 +39,7 @@ std::optional<std::string> decode_path_part(std::string_view part) {
 crdt::Result<void> QueryNames::check(const Form& query) const {
   if (takes_others) return {};
   for (const auto& [name, value] : query.fields()) {
-    if (std::ranges::count(names, name) > 0) continue;
+    if (std::ranges::contains(names, name)) continue;
     return crdt::Error("unknown parameter " + quote_typed(name) + "; this route takes " +
                        (names.empty() ? "none" : comma_list(names)));
   }

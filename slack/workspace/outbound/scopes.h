@@ -19,7 +19,7 @@ inline constexpr std::string_view kScopesHeader = "x-oauth-scopes";
   if (list == ",,") return std::nullopt;
   std::vector<std::string> missing;
   for (const std::string_view scope : wanted) {
-    if (list.find(',' + std::string(scope) + ',') == std::string::npos) missing.emplace_back(scope);
+    if (!list.contains(',' + std::string(scope) + ',')) missing.emplace_back(scope);
   }
   return missing;
 }

@@ -156,7 +156,7 @@ Outcome take_request(FeatureContext& context, const Request& request, const Run&
 // Anyone can send a request that is refused, so one counts only if it knows a channel of the run.
 void take_arrival(FeatureContext& context, const Arrival& arrival, const Run& run) {
   const auto names = [&](const char* place) {
-    return !run.note(place).empty() && arrival.body.find(run.note(place)) != std::string_view::npos;
+    return !run.note(place).empty() && arrival.body.contains(run.note(place));
   };
   if (!names(kPublicNote) && !names(kPrivateNote)) return;
   if (arrival.is_envelope) record_arrival(context, run, kOpenConnection);

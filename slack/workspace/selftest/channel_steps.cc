@@ -77,7 +77,7 @@ class ChannelScript {
     const auto has_message = [ts](Trial& trial, const ApiOutcome& outcome) {
       const HistoryPage page = read_history(outcome.body);
       return expect_in_answer(
-          std::ranges::count(page.effects, trial.fact(ts), &HistoryPage::Effect::ts) > 0,
+          std::ranges::contains(page.effects, trial.fact(ts), &HistoryPage::Effect::ts),
           "the message that was just posted, or its metadata");
     };
     if (thread == nullptr) {

@@ -62,7 +62,7 @@ void ask_about_distant_time(Draft& draft, const std::vector<Command>& commands) 
 }
 
 void ask_before_resolving(Draft& draft, const std::vector<Command>& commands) {
-  if (std::ranges::count(draft.activity().events, EventType::kResolved, &Event::type) == 0) return;
+  if (!std::ranges::contains(draft.activity().events, EventType::kResolved, &Event::type)) return;
   if (auto question = question_before_resolving(draft.document(), text_of_commands(commands)))
     draft.refuse(*std::move(question));
 }

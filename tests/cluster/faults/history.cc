@@ -24,7 +24,7 @@ constexpr std::string_view kConflict = "⚠️";
 
 // Only a task's line has a status or, with the default status, the word "unassigned".
 bool is_task_line(std::string_view line) {
-  return line.find(" · !") != std::string_view::npos || line.ends_with(" · unassigned");
+  return line.contains(" · !") || line.ends_with(" · unassigned");
 }
 
 std::string line_of(Moment at, const std::string& what) {
@@ -45,10 +45,9 @@ std::string flat(std::string text) {
 // 200 so that Slack shows it.
 bool acknowledges(const TypedCommand& command, std::string_view answer) {
   if (command.kind == TypedCommand::Kind::kList) {
-    return answer.find(slack::phrase::kNoTasks) != std::string_view::npos ||
-           !tasks_in(answer).empty();
+    return answer.contains(slack::phrase::kNoTasks) || !tasks_in(answer).empty();
   }
-  if (answer.find(slack::phrase::kNothingChanged) != std::string_view::npos) return false;
+  if (answer.contains(slack::phrase::kNothingChanged)) return false;
   const auto tasks = tasks_in(answer);
   return std::any_of(tasks.begin(), tasks.end(),
                      [&](const ShownTask& task) { return task.shows(command.marker); });

@@ -65,7 +65,7 @@ void restart_with_reserve(LocalPeer& peer, std::uint64_t bytes) {
 bool is_traced(pid_t pid) {
   std::ifstream file("/proc/" + std::to_string(pid) + "/status");
   const std::string text(std::istreambuf_iterator<char>(file), {});
-  return text.find("TracerPid:\t0\n") == std::string::npos;
+  return !text.contains("TracerPid:\t0\n");
 }
 
 // Makes every fdatasync of the process fail with an I/O error while the returned tracer runs.

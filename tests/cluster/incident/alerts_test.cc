@@ -44,9 +44,8 @@ TEST_F(AlertCommands, AGrantedSenderDeliversMegabytesAndDoctorNamesARefusal) {
     return answer ? answer->status : 0;
   };
   EXPECT_EQ(deliver(2, 3 << 20), 200);
-  tests::await(cluster, "the incident", [&] {
-    return muster({"ir", "list", "--since", "7d"}).find("Slow") != std::string::npos;
-  });
+  tests::await(cluster, "the incident",
+               [&] { return muster({"ir", "list", "--since", "7d"}).contains("Slow"); });
   EXPECT_THAT(muster({"events", "--since", "7d"}), HasSubstr("alert.fired"));
   EXPECT_NE(deliver(1, 16 << 20), 200);
   EXPECT_THAT(muster({"doctor"}, 1), AllOf(HasSubstr("refused-alerts"), HasSubstr("token grafana"),

@@ -12,7 +12,7 @@ namespace tests {
 namespace {
 
 bool has_effect_kind(const slack::fake::ChannelMessage& message, const std::string& kind) {
-  return message.metadata.find('"' + kind + '-') != std::string::npos;
+  return message.metadata.contains('"' + kind + '-');
 }
 
 }  // namespace
@@ -46,7 +46,7 @@ void Responders::set_slack_down(bool down) { relay_.set(lane_, {.refusing = down
 
 void Responders::type(int peer, const std::string& user, const std::string& command) {
   const std::string reply = ask(peer, user, command);
-  if (reply.find(slack::phrase::kNothingChanged) != std::string::npos) {
+  if (reply.contains(slack::phrase::kNothingChanged)) {
     throw std::runtime_error("`" + command + "` was refused: " + reply);
   }
   settle();
@@ -95,7 +95,7 @@ Responders::Messages Responders::boards() const {
   Messages messages = posted(kChannel);
   std::erase_if(messages, [](const auto& message) {
     // The id of every other kind of message begins with the kind and a dash.
-    return message.metadata.empty() || message.metadata.find('-') != std::string::npos;
+    return message.metadata.empty() || message.metadata.contains('-');
   });
   return messages;
 }
@@ -147,9 +147,7 @@ std::string Responders::deliver(int peer, const std::string& body) {
 }
 
 Responders::Messages containing(Responders::Messages messages, std::string_view text) {
-  std::erase_if(messages, [&](const auto& message) {
-    return message.blocks.find(text) == std::string::npos;
-  });
+  std::erase_if(messages, [&](const auto& message) { return !message.blocks.contains(text); });
   return messages;
 }
 

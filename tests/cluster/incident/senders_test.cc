@@ -100,8 +100,7 @@ TEST_F(RealAlertmanager, ItsWatchdogFeedsAHeartbeatUntilItEnds) {
   ASSERT_TRUE(tests::poll_until([&] { return state() == "ok"; }));
   report("Watchdog", true);
   ASSERT_TRUE(tests::poll_until([&] {
-    return state() == "missing" &&
-           read(2, "/api/v1/incidents").dump().find("No Watchdog") != std::string::npos;
+    return state() == "missing" && read(2, "/api/v1/incidents").dump().contains("No Watchdog");
   }));
 }
 

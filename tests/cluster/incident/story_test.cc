@@ -62,9 +62,8 @@ class IncidentStory : public testing::Test {
     board_ts = team.boards().at(0).ts;
 
     team.pin(kAmara, team.say(kBen, "The errors began right after deploy 4127."));
-    team.await("the pinned message", [&] {
-      return team.ask(1, kAmara, "/ir timeline").find("errors began") != std::string::npos;
-    });
+    team.await("the pinned message",
+               [&] { return team.ask(1, kAmara, "/ir timeline").contains("errors began"); });
     team.settle();
     wait_for_next_second();
     team.say(kChen, "<@UMUSTER> add Roll back <https://ci.example.com/deploys/4127|deploy 4127>");

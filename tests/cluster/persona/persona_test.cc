@@ -30,7 +30,7 @@ class PersonaPeers : public testing::Test {
       for (const int peer : kThreePeers) {
         std::istringstream log(file_bytes(cluster[peer].file("output")));
         for (std::string line; peer != except && std::getline(log, line);) {
-          if (line.find(id) != line.npos && line.find(text) != line.npos) found = peer;
+          if (line.contains(id) && line.contains(text)) found = peer;
         }
       }
       return found.has_value();

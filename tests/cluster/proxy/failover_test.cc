@@ -134,8 +134,7 @@ TEST_P(BehindEachProxy, AnOutageIsAnErrorAndLeavesNoTokenInTheLog) {
   const node::HttpCall call{
       "POST", "/api/v1/alerts/generic?token=" + token, {{"X-Routing-Key", token}}, "{}"};
   EXPECT_EQ(proxy->to_console(call).status / 100, 5);
-  ASSERT_TRUE(
-      tests::poll_until([&] { return proxy->log().find("/alerts/generic") != std::string::npos; }));
+  ASSERT_TRUE(tests::poll_until([&] { return proxy->log().contains("/alerts/generic"); }));
   EXPECT_THAT(proxy->log(), testing::Not(testing::HasSubstr(token)));
 }
 
@@ -153,7 +152,7 @@ TEST(ShippedCaddyfile, HasNoSnippetArguments) {
 TEST_F(BehindProxy, CaddyHoldsRequestsWhileItsOnlyPeerRestarts) {
   start_proxy("Caddyfile", 1);
   cluster[1].kill();
-  ASSERT_TRUE(tests::poll_until([&] { return proxy->log().find("refused") != std::string::npos; }));
+  ASSERT_TRUE(tests::poll_until([&] { return proxy->log().contains("refused"); }));
   auto requests = std::async(std::launch::async, [&] { send_both(); });
   EXPECT_EQ(requests.wait_for(kPause), std::future_status::timeout);
   cluster[1].start().value();

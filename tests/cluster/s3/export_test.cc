@@ -176,7 +176,7 @@ TEST_F(S3Peer, OnboardsAPictureFromABucket) {
   nlohmann::json pairs;
   ASSERT_TRUE(poll_until([&] {
     pairs = admin().ask("GET", "/personas?team=T1").value().at("users").at(0).at("pairs");
-    return pairs.dump().find("fetching") == std::string::npos;
+    return !pairs.dump().contains("fetching");
   })) << pairs;
   EXPECT_THAT(pairs[":tea:"].value("picture", ""), testing::StartsWith("muster:")) << pairs;
   EXPECT_THAT(pairs[":x:"].value("picture_error", ""), HasSubstr("NoSuchKey"));

@@ -36,7 +36,7 @@ class S3Follow : public testing::Test {
   void await_report(const std::string& text) const {
     await(cluster, text, [&] {
       const auto report = cluster[2].admin().ask("GET", "/personas/follow");
-      return report && report->dump().find(text) != std::string::npos;
+      return report && report->dump().contains(text);
     });
   }
 

@@ -34,7 +34,7 @@ class CompanyServices {
   [[nodiscard]] const std::string& url() const { return url_; }
   [[nodiscard]] bool has_event(const std::string& text) const {
     const std::scoped_lock lock(mutex_);
-    return events_.find(text) != std::string::npos;
+    return events_.contains(text);
   }
 
  private:
@@ -142,7 +142,7 @@ class OneMachine : public testing::Test {
 
   void start(int peer) const {
     // Without it, the peer would send the tokens to Slack itself.
-    if (tests::file_bytes(cluster[peer].config()).find(slack->url()) == std::string::npos)
+    if (!tests::file_bytes(cluster[peer].config()).contains(slack->url()))
       throw std::runtime_error("the peer lacks the address of the fake Slack");
     cluster[peer].start().value();
   }

@@ -173,9 +173,8 @@ TEST_F(S3Recovery, TheRunbookRecoversFromTheLossOfEveryPeer) {
     restore(peer);
   }
   (*cluster)[1].start().value();
-  tests::await(*cluster, "a refused backup", [&] {
-    return backup_status(1).value("error", "").find("catching up") != std::string::npos;
-  });
+  tests::await(*cluster, "a refused backup",
+               [&] { return backup_status(1).value("error", "").contains("catching up"); });
   (*cluster)[2].start().value();
   (*cluster)[3].start().value();
   tests::await_convergence(*cluster);

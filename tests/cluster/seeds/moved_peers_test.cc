@@ -31,7 +31,7 @@ class MovedCluster : public testing::Test {
 
   bool all_active() {
     const json roster = tests::roster_on(cluster[1]);
-    return roster.dump().find("joining") == std::string::npos && cluster.settled();
+    return !roster.dump().contains("joining") && cluster.settled();
   }
 
   bool all_linked() {

@@ -82,8 +82,7 @@ TEST_P(SelftestCommand, PassesAndPrintsAReportWithoutSecrets) {
   const std::string ts = slack->messages("CNEW1").back().ts;
   act([](auto& client) { return client.command(now(), "U1", "/ir help", "CNEW1"); });
   act([](auto& client) { return client.press_in_channel(now(), "U1", "Open the form", "CNEW1"); });
-  await(cluster, "the form",
-        [&] { return slack->modal("U1").dump().find("Press Submit") != std::string::npos; });
+  await(cluster, "the form", [&] { return slack->modal("U1").dump().contains("Press Submit"); });
   act([](auto& client) { return client.submit(now(), "U1", {}); });
   act([&](auto& client) {
     return client.message_shortcut(now(), "U1", "incident.add_to_timeline", "CNEW1", ts);

@@ -58,8 +58,7 @@ class SetOnce : public testing::Test {
       const auto joined = join_with_token(cluster, cluster[peer], new_join_token(cluster).value());
       EXPECT_THAT(joined.output, Not(HasSubstr("copy them")));
       // Without it, the peer would send the tokens to Slack itself.
-      if (file_of(peer).find(slack->url()) == std::string::npos)
-        throw std::runtime_error(joined.output);
+      if (!file_of(peer).contains(slack->url())) throw std::runtime_error(joined.output);
       cluster[peer].start().value();
     }
     tests::await_convergence(cluster);
@@ -72,7 +71,7 @@ class SetOnce : public testing::Test {
   void await_request(const std::string& text) {
     tests::await(cluster, "a webhook with " + text, [&] {
       const std::lock_guard lock(mutex);
-      return received.find(text) != std::string::npos;
+      return received.contains(text);
     });
   }
   void expect_all_outlives_the_first_peer() {
@@ -194,7 +193,7 @@ TEST_F(SetOnce, AFileThatDiffersIsReportedAndMovesOnlyByChoice) {
   set(1, {"slack", "bot_token_file=" + secret_file("t", node::cli::kDemoToken)});
   EXPECT_THAT(doctor(2), HasSubstr("settings for slack in bot_token"));
   tests::await(cluster, "the other peers' findings",
-               [&] { return doctor(1).find("overridden-settings") != std::string::npos; });
+               [&] { return doctor(1).contains("overridden-settings"); });
   EXPECT_THAT(run(2, {"settings", "move"}, 1), HasSubstr("differ in bot_token"));
   EXPECT_THAT(file_of(2), testing::AllOf(HasSubstr("bot_token_file"), Not(HasSubstr("webhooks"))));
   EXPECT_THAT(run(2, {"settings", "move", "--keep", "cluster"}), HasSubstr("b/bot-token"));
@@ -206,9 +205,8 @@ TEST_F(SetOnce, AFileCanBringSlackBackToTheCluster) {
   join_others();
   run(1, {"settings", "move", "slack"});
   set(1, {"slack", "enabled=false", "signing_secret=", "bot_token="});
-  tests::await(cluster, "the difference", [&] {
-    return doctor(2).find("settings for slack in enabled") != std::string::npos;
-  });
+  tests::await(cluster, "the difference",
+               [&] { return doctor(2).contains("settings for slack in enabled"); });
   EXPECT_THAT(doctor(2), Not(HasSubstr("broken-settings")));
   run(2, {"settings", "move", "slack", "--keep", "file"});
   EXPECT_THAT(run(2, {"settings", "list"}),

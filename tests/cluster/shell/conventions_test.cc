@@ -76,7 +76,7 @@ TEST_F(PeerInAShell, WritesJsonAndReopensItsLogOnSigusr1) {
   ASSERT_EQ(::kill(cluster[1].pid(), SIGUSR1), 0);
   ASSERT_TRUE(tests::poll_until([&] {
     const auto file = node::read_text_file(log);
-    return file && file->text.find("reopened the log") != std::string::npos;
+    return file && file->text.contains("reopened the log");
   }));
   EXPECT_TRUE(tests::poll_until(
       [&] { return tests::send_balanced(cluster, 1, "C1", "add still serving"); }));

@@ -44,7 +44,7 @@ class EmulatedSlack : public testing::Test {
       messages = emulator.messages(channel);
       std::erase_if(messages, [](const auto& message) { return message.notice; });
       return messages.size() == 1 && messages[0].pinned == (pinned == Pinned::kYes) &&
-             messages[0].blocks.find(text) != std::string::npos;
+             messages[0].blocks.contains(text);
     });
     if (shown) board_ts_.try_emplace(channel, messages[0].ts);
     if (shown && board_ts_[channel] == messages[0].ts) return testing::AssertionSuccess();

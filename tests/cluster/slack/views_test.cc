@@ -98,7 +98,7 @@ class EmulatedViews : public testing::Test {
   // Waits until the Home tab contains `text`, and returns the tab.
   Json home_with(const std::string& text) {
     await(cluster, "a Home tab with " + text,
-          [&] { return Json(emulator.views("home")).dump().find(text) != std::string::npos; });
+          [&] { return Json(emulator.views("home")).dump().contains(text); });
     EXPECT_EQ(emulator.views("home").size(), 1U);
     return emulator.views("home").at(0);
   }
@@ -150,7 +150,7 @@ TEST_F(EmulatedViews, AppHomeListsIncidentsAndOwnTasksAndItsButtonFinishesOne) {
   await(cluster, "the task in App Home", [&] {
     open_home(3);  // The peer's list of incidents follows its store after a delay.
     home = home_with("Declare an incident");
-    return home.dump().find("restart the cache") != std::string::npos;
+    return home.dump().contains("restart the cache");
   });
   EXPECT_THAT(home.dump(),
               AllOf(HasSubstr("SEV1 · Checkout is down"), Not(HasSubstr("page the vendor"))));

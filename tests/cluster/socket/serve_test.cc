@@ -56,7 +56,7 @@ class SocketModePeers : public testing::Test {
     return process.output();
   }
   bool doctor_says(const std::string& text) {
-    return tests::poll_until([&] { return doctor().find(text) != std::string::npos; });
+    return tests::poll_until([&] { return doctor().contains(text); });
   }
 
   SocketSlack slack;

@@ -34,9 +34,8 @@ struct WebhookPeers : testing::Test {
       cluster[peer].merge_settings(config).value();
     }
     for (int peer = 1; peer <= 3; ++peer) {
-      ASSERT_TRUE(tests::poll_until([&] {
-        return cluster[peer].status_text().value().find("webhook:tickets") != std::string::npos;
-      }));
+      ASSERT_TRUE(tests::poll_until(
+          [&] { return cluster[peer].status_text().value().contains("webhook:tickets"); }));
     }
     ASSERT_EQ(tests::settle(cluster), "");
   }
@@ -85,7 +84,7 @@ TEST_F(WebhookPeers, SignPerTheStandardAndKeepTheIdWhenTheSenderIsKilled) {
         {tests::muster_binary(), "doctor", "--json", "--config", cluster[other].config()});
     const int code = process.finish();
     doctor = process.output();
-    return code == 1 && doctor.find("failing-webhook") != doctor.npos;
+    return code == 1 && doctor.contains("failing-webhook");
   }));
   EXPECT_THAT(doctor,
               testing::AllOf(testing::HasSubstr("failing-webhook"), testing::HasSubstr("HTTP 500"),

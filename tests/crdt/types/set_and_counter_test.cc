@@ -27,7 +27,7 @@ TEST(Path, NamesOfAnyBytesStayInTheirPart) {
                                  rc::gen::elementOf(std::string("a/%25F")));
                              const std::string part = crdt::escape_part(name);
                              RC_ASSERT(crdt::unescape_part(part) == name);
-                             RC_ASSERT(!part.empty() && part.find('/') == std::string::npos);
+                             RC_ASSERT(!part.empty() && !part.contains('/'));
                            }),
             "");
 }

@@ -36,8 +36,8 @@ void restart_as(test::Mesh& mesh, std::size_t node, std::uint16_t version) {
 }
 
 std::ptrdiff_t lines_with(const test::Mesh& mesh, const std::string& text) {
-  return std::ranges::count_if(
-      mesh.notices(), [&](const std::string& line) { return line.find(text) != line.npos; });
+  return std::ranges::count_if(mesh.notices(),
+                               [&](const std::string& line) { return line.contains(text); });
 }
 
 void expect_refusal_until_upgrade(std::size_t current, std::uint16_t old_version) {

@@ -187,9 +187,8 @@ TEST(Peer, InSteadyStateAChangeCrossesEachLinkOnce) {
 // --- Logging ---
 
 std::ptrdiff_t count_notices(const Mesh& mesh, const std::string& words) {
-  return std::count_if(
-      mesh.notices().begin(), mesh.notices().end(),
-      [&](const std::string& notice) { return notice.find(words) != std::string::npos; });
+  return std::count_if(mesh.notices().begin(), mesh.notices().end(),
+                       [&](const std::string& notice) { return notice.contains(words); });
 }
 
 TEST(Peer, LogsADialErrorOncePerOutage) {

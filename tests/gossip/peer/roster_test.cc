@@ -96,7 +96,7 @@ TEST(PeerRoster, APeerRemovedWhileOfflineIsNotifiedWhenItReturns) {
   const auto& notices = roster.mesh.notices();
   EXPECT_EQ(std::count_if(notices.begin(), notices.end(),
                           [](const std::string& notice) {
-                            return notice.find("that an operator removed it") != notice.npos;
+                            return notice.contains("that an operator removed it");
                           }),
             1);
 }

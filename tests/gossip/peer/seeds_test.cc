@@ -135,7 +135,7 @@ TEST(Seeds, NeitherSideReportsAnUnknownPeerAndEachSeedIsLoggedOnce) {
   }
   std::vector<std::string> logged = mesh.notices();
   std::erase_if(logged, [](const std::string& line) {
-    return line.starts_with("not linked with") || line.find(" is dead") != std::string::npos;
+    return line.starts_with("not linked with") || line.contains(" is dead");
   });
   EXPECT_THAT(logged, testing::UnorderedElementsAre(HasSubstr("is not a cluster member"),
                                                     HasSubstr("seed 3: the remote end has a"),

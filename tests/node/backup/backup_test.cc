@@ -309,7 +309,7 @@ TEST_F(BackupTest, AFullDiskIsReportedAndLeavesNoFile) {
     const rlimit small{64 << 10, 64 << 10};
     ::setrlimit(RLIMIT_FSIZE, &small);
     const auto made = backup("a", "b");
-    return !made && made.error().message.find("Free some space") != std::string::npos ? 0 : 1;
+    return !made && made.error().message.contains("Free some space") ? 0 : 1;
   });
   EXPECT_EQ(status, 0);
   EXPECT_FALSE(fs::exists(path("b")));
@@ -357,7 +357,7 @@ TEST_F(BackupTest, ConcurrentBackupsToOneNameCorruptNothing) {
   const auto again = [&](const node::CopyProgress&) {
     if (refused) return;
     const auto second = backup("a", "b");
-    refused = !second && second.error().message.find("busy") != std::string::npos;
+    refused = !second && second.error().message.contains("busy");
   };
   EXPECT_TRUE(backup("a", "b", again));
   EXPECT_TRUE(refused);

@@ -58,9 +58,7 @@ TEST_F(ConfigKeys, TheManualListsExactlyTheKeysThatReload) {
     if (name.starts_with("paging.")) name = "paging";
     if (name.starts_with("s3.") && name != "s3.ca_file" && name != "s3.proxy") name = "s3";
     if (name.ends_with("_env")) name.replace(name.size() - 3, 3, "file");
-    EXPECT_EQ(table.find('`' + name + '`') != std::string::npos,
-              key.row.has(slack::setting::kReloads))
-        << name;
+    EXPECT_EQ(table.contains('`' + name + '`'), key.row.has(slack::setting::kReloads)) << name;
   }
 }
 

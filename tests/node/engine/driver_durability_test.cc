@@ -115,7 +115,7 @@ class Scenario {
       return send(client, target_);
     }
     const HttpReply* reply = cluster_.reply(client.node, client.exchange);
-    if (reply != nullptr && reply->body.find("nothing was changed") == std::string::npos) {
+    if (reply != nullptr && !reply->body.contains("nothing was changed")) {
       acknowledged_.insert(client.task);
       client.task.clear();
       return;

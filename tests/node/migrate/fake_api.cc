@@ -98,7 +98,7 @@ node::HttpAnswer FakeApi::refusal(int status, const std::string& message) const 
 // Leaves out what a request must ask for.
 json FakeApi::trimmed(const std::string& path, const Query& query, json items) const {
   const auto includes = [&](const std::string& key) {
-    return (',' + value_in(query, "include[]") + ',').find(',' + key + ',') != std::string::npos;
+    return (',' + value_in(query, "include[]") + ',').contains(',' + key + ',');
   };
   const auto only_references = [&](const char* key) {
     for (json& item : items) {

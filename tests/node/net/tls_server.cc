@@ -104,7 +104,7 @@ std::string TlsServer::Connection::read(std::size_t size) {
 
 std::string TlsServer::Connection::read_until(std::string_view end) {
   std::string out;
-  while (out.find(end) == std::string::npos) {
+  while (!out.contains(end)) {
     const std::string more = read(1);
     if (more.empty()) break;
     out += more;

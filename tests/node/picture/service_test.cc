@@ -50,7 +50,7 @@ class PictureServiceTest : public testing::Test {
     const auto reply = [](const std::string& status, const std::string& body = "") {
       return "HTTP/1.1 " + status + "\r\nConnection: close\r\n\r\n" + body;
     };
-    const auto has = [&](const std::string& text) { return request.find(text) != request.npos; };
+    const auto has = [&](const std::string& text) { return request.contains(text); };
     if (path.starts_with("to?")) return reply("302 Found\r\nLocation: " + path.substr(3), "moved");
     if (path == "loop") return reply("307 Again\r\nLocation: /loop");
     if (path == "busy") return reply("503 Busy");

@@ -53,7 +53,7 @@ class FakeObjectStore {
     requests_.push_back(request);
     Response response = request.starts_with("POST") ? new_session() : response_;
     // The bucket has Object Lock, for which the reference of PutObject requires a checksum.
-    if (request.starts_with("PUT") && request.find("\r\nContent-MD5: ") == std::string::npos) {
+    if (request.starts_with("PUT") && !request.contains("\r\nContent-MD5: ")) {
       response = {"400 Bad Request", "<Error><Code>InvalidRequest</Code></Error>"};
     }
     write_all(socket,

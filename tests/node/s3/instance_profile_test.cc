@@ -28,7 +28,7 @@ class InstanceProfile : public testing::Test {
 
   std::string answer(const std::string& request) {
     const std::string roles = "GET /latest/meta-data/iam/security-credentials/";
-    const auto has = [&](const char* text) { return request.find(text) != std::string::npos; };
+    const auto has = [&](const char* text) { return request.contains(text); };
     if (request.starts_with("PUT /latest/api/token ") && has("Content-Length: 0\r\n") &&
         has("X-aws-ec2-metadata-token-ttl-seconds: ")) {
       return "200 OK\r\n\r\nAQAE==";

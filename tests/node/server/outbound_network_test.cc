@@ -134,7 +134,7 @@ TEST(PostClient, LogsInToTheProxyAndTrustsTheExtraAuthority) {
   std::ofstream(ca_file) << tls.certificate();
   const tests::LoopbackServer server([&](int socket, int) {
     const std::string login = "Proxy-Authorization: Basic " + slack::to_base64("ann:p%41 @:w");
-    if (tests::read_until(socket, "\r\n\r\n").find(login) == std::string::npos)
+    if (!tests::read_until(socket, "\r\n\r\n").contains(login))
       return tests::write_all(socket, "HTTP/1.1 407 Log in\r\nContent-Length: 0\r\n\r\n");
     tests::write_all(socket, "HTTP/1.1 200 OK\r\n\r\n");
     const auto connection = tls.accept(socket);

@@ -41,7 +41,7 @@ class SocketClientTest : public testing::Test, private node::Intake {
     return reaches(SocketState::kConnected);
   }
   bool history_has(const std::string& entry) {
-    return until([&] { return std::ranges::count(site.history(), entry) > 0; });
+    return until([&] { return std::ranges::contains(site.history(), entry); });
   }
 
   // Delivers an envelope and waits until the replica has it.
@@ -138,7 +138,7 @@ TEST_F(SocketClientTest, OpensTheSuccessorAndSettlesBeforeItCloses) {
   const auto [id, request] = deliver("slash_commands");
   site.disconnect("warning");
   site.disconnect("refresh_requested");
-  ASSERT_TRUE(until([&] { return logged.find("replaced") != std::string::npos; }));
+  ASSERT_TRUE(until([&] { return logged.contains("replaced"); }));
   client->reply({request.exchange});
   EXPECT_TRUE(ack_of(id).is_object());
   ASSERT_TRUE(history_has("close 1"));
@@ -150,7 +150,7 @@ TEST_F(SocketClientTest, TriesANewTokenAtOnceAndKeepsItsConnectionIfThatIsRefuse
   options.refusal_wait = std::chrono::hours(1);
   ASSERT_TRUE(connects());
   client->reconfigure("xapp-wrong", bytes_max);
-  ASSERT_TRUE(until([&] { return logged.find("invalid_auth") != std::string::npos; }));
+  ASSERT_TRUE(until([&] { return logged.contains("invalid_auth"); }));
   EXPECT_THAT(site.history(), testing::ElementsAre("open 1"));
   client->reconfigure("xapp-secret", bytes_max);
   ASSERT_TRUE(history_has("close 1"));

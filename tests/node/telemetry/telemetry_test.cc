@@ -24,8 +24,7 @@ class TelemetryTest : public testing::Test {
   }
   void record(const std::vector<slack::Sample>& samples) { telemetry->record(samples); }
   bool await_metric(const std::string& line) {
-    return tests::run_loop_until(
-        io, [&] { return telemetry->to_prometheus().find(line) != std::string::npos; });
+    return tests::run_loop_until(io, [&] { return telemetry->to_prometheus().contains(line); });
   }
   [[nodiscard]] std::vector<std::string> files(const char* stream) const {
     return tests::spool_files(folder.path() / stream);
@@ -100,8 +99,8 @@ TEST_F(TelemetryTest, EachMetricCanBeDisabledInBothFormats) {
     const std::string csv = files("metrics").back();
     const std::string text = telemetry->to_prometheus();
     for (std::size_t i = 0; i < node::kMetricCatalog.size(); ++i) {
-      EXPECT_EQ(csv.find(node::kMetricCatalog[i].name) == std::string::npos, i == off);
-      EXPECT_EQ(text.find(node::kMetricCatalog[i].prometheus_name) == std::string::npos, i == off);
+      EXPECT_EQ(!csv.contains(node::kMetricCatalog[i].name), i == off);
+      EXPECT_EQ(!text.contains(node::kMetricCatalog[i].prometheus_name), i == off);
     }
   }
 }

@@ -58,7 +58,7 @@ class KeyCensus {
     const auto valid = slack::app_hooks().validate(key_, probed.dump());
     const std::string message = valid ? "" : valid.error().message + ", ";
     const std::string start = " keys are ";
-    if (message.find(start) == std::string::npos) return;  // Its keys are labels or people.
+    if (!message.contains(start)) return;  // Its keys are labels or people.
     for (std::size_t from = message.find(start) + start.size(); from < message.size();) {
       const std::size_t end = message.find(", ", from);
       known.insert(path + '.' + message.substr(from, end - from));

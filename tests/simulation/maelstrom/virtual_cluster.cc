@@ -67,7 +67,7 @@ void VirtualCluster::plan_wake(std::size_t node) {
 
 void VirtualCluster::carry(std::size_t from, const std::string& line) {
   const Json message = Json::parse(line);
-  CHECK(message.at("src") == name(from) && line.find('\n') == std::string::npos);
+  CHECK(message.at("src") == name(from) && !line.contains('\n'));
   const std::string dest = message.at("dest");
   if (dest == kVirtualClient) {
     const auto asked = asked_.extract(message.at("body").at("in_reply_to").get<std::uint64_t>());

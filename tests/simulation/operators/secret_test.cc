@@ -40,8 +40,8 @@ TEST(SecretRotations, AreInGeneratedRunsAlsoWithOAuthTokens) {
     options.personas = personas;
     options.faults = parse_faults("partition,crash,power-loss,during-join").value();
     Plan plan;
-    while (std::ranges::count(plan.operator_steps, OperatorAction::kRotateSecret,
-                              &OperatorStep::kind) == 0) {
+    while (!std::ranges::contains(plan.operator_steps, OperatorAction::kRotateSecret,
+                                  &OperatorStep::kind)) {
       ASSERT_NE(++options.seed % 100, 0U);
       plan = draw_plan(draw_options(options, true));
     }

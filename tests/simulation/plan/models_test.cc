@@ -36,7 +36,7 @@ TEST(ModelPlan, ShrinksToTheStepThatAFailureNeeds) {
     Failures failures;
     for (const Plan& one : plans) {
       const bool fails =
-          std::ranges::count(one.models, ModelAction::kReplay, &ModelStep::action) > 0;
+          std::ranges::contains(one.models, ModelAction::kReplay, &ModelStep::action);
       failures.push_back(fails ? std::optional(failure) : std::nullopt);
     }
     return failures;

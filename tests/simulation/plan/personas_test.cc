@@ -32,7 +32,7 @@ std::vector<PersonaStep> steps_aimed_at(const Fault& fault) {
   const auto others = draw_persona_steps(options, {});
   auto steps = draw_persona_steps(options, {fault});
   std::erase_if(steps,
-                [&](const PersonaStep& step) { return std::ranges::count(others, step) > 0; });
+                [&](const PersonaStep& step) { return std::ranges::contains(others, step); });
   return steps;
 }
 

@@ -182,7 +182,7 @@ bool is_form_of(const grammar::Verb& verb, const std::string& text) {
                            std::holds_alternative<slack::incident::TaskAction>(command);
   return takes_tasks == verb.takes_tasks() &&
          (first_word(text) == verb.name() ||
-          std::ranges::count(grammar::split(verb.usage, ';'), first_word(text), first_word) > 0);
+          std::ranges::contains(grammar::split(verb.usage, ';'), first_word(text), first_word));
 }
 
 TEST(CommandPairs, HaveEveryVerbThatChangesSomething) {

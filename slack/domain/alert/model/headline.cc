@@ -25,7 +25,7 @@ std::vector<std::string_view> labels_to_compare(const SameKind& alerts) {
   for (const Labels* labels : alerts) {
     for (const auto& [name, value] : *labels) {
       if (names.size() == kLabelsComparedMax) return names;
-      if (name != "alertname" && std::ranges::count(names, name) == 0) names.emplace_back(name);
+      if (name != "alertname" && !std::ranges::contains(names, name)) names.emplace_back(name);
     }
   }
   return names;
@@ -38,7 +38,7 @@ std::vector<std::string> differences_of(const SameKind& alerts) {
   std::size_t used = 0;
   for (const std::string_view label : labels_to_compare(alerts)) {
     if (distinct == alerts.size() || used == kDifferingLabelsMax) break;
-    const bool is_target = std::ranges::count(kTargetLabels, label) > 0;
+    const bool is_target = std::ranges::contains(kTargetLabels, label);
     std::vector<std::string> longer = places;
     for (std::size_t i = 0; i < alerts.size(); ++i) {
       const std::string_view value = label_value(*alerts[i], label);
@@ -81,8 +81,7 @@ AlertNames distinct_names_of(std::span<const CaptionedAlert> alerts) {
       if (places[n].empty()) continue;
       std::string& name = names.whole[members[n]];
       // "DiskFull on db-1 (mountpoint=/var)" keeps the place that the alerts share.
-      const bool says_where =
-          places[n].find('=') > places[n].find(',') || places[n].find('=') == std::string::npos;
+      const bool says_where = places[n].find('=') > places[n].find(',') || !places[n].contains('=');
       names.keeps_places &= !says_where;
       name = says_where ? crdt::concat(kind, " on ", places[n])
                         : crdt::concat(name, " (", places[n], ")");

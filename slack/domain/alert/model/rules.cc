@@ -57,7 +57,7 @@ void read_people(const ValueReader& item, Rule& rule) {
   for (const std::string& key : item["roles"].keys()) {
     const ValueReader holder = item["roles"][key];
     const std::string role = casefold(trim(key));
-    if (role.empty() || utf8_length(role) > kRoleCharsMax || role.find('/') != std::string::npos) {
+    if (role.empty() || utf8_length(role) > kRoleCharsMax || role.contains('/')) {
       holder.fail("a role's name has 1 to " + std::to_string(kRoleCharsMax) +
                   " characters and no slash");
     }
@@ -207,7 +207,7 @@ std::optional<Labels> with_default_priority(const Labels& labels) {
 
 bool may_overlap(const Rule& a, const Rule& b) {
   const auto may_agree = [](const std::string& one, const std::string& other) {
-    const bool both_open = one.find('*') != one.npos && other.find('*') != other.npos;
+    const bool both_open = one.contains('*') && other.contains('*');
     return both_open || matches_pattern(one, other) || matches_pattern(other, one);
   };
   return std::ranges::all_of(a.match.patterns, [&](const auto& condition) {

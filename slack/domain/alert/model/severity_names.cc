@@ -52,7 +52,7 @@ std::optional<Owner> with_word_in(const Owner& owner, std::vector<Entry> Owner::
   if (severity == nullptr || entries.empty()) return copy;
   const std::string word = own_word_for(*severity, settings, labels);
   const auto lacks_word = [&](const std::vector<std::string>& patterns) {
-    return std::ranges::count(patterns, word) == 0 &&
+    return !std::ranges::contains(patterns, word) &&
            std::ranges::any_of(patterns, [&](const std::string& pattern) {
              return severity_of_word(settings, pattern) == severity;
            });

@@ -80,7 +80,7 @@ bool names_place(std::string_view text, std::string_view place) {
 // kube-state-metrics reports on other objects, so its own address and names say nothing.
 std::string_view place_label(const Alert& alert, std::string_view label) {
   constexpr std::string_view kExporter = "kube-state-metrics";
-  const auto is_exporter = [&](std::string_view text) { return text.find(kExporter) != text.npos; };
+  const auto is_exporter = [&](std::string_view text) { return text.contains(kExporter); };
   const std::string_view value = label_value(alert.labels, label);
   return is_exporter(label == "instance" ? label_value(alert.labels, "job") : value) ? "" : value;
 }
@@ -89,7 +89,7 @@ std::string_view place_label(const Alert& alert, std::string_view label) {
 std::string_view target_of(const Alert& alert) {
   const std::string_view description = label_value(alert.annotations, "description");
   const auto is_mentioned = [&](std::string_view value) {
-    return summary_of(alert).find(value) != value.npos || description.find(value) != value.npos;
+    return summary_of(alert).contains(value) || description.contains(value);
   };
   const std::string_view pod = label_value(alert.labels, "pod");
   if (!pod.empty() && is_mentioned(pod)) return pod;
@@ -117,7 +117,7 @@ std::string described(const Alert& alert, std::string_view headline = {}) {
   const std::string_view description = label_value(alert.annotations, "description");
   if (alert.title.size() > kAlertNameCharsMax)
     append_part(text, "\n", inert_line(alert.title, kAnnotationCharsMax));
-  if (headline.find(summary_line(alert, kAnnotationCharsMax)) == headline.npos)
+  if (!headline.contains(summary_line(alert, kAnnotationCharsMax)))
     append_part(text, "\n", inert_line(summary_of(alert), kAnnotationCharsMax));
   if (description != summary_of(alert))
     append_part(text, "\n", inert_line(description, kAnnotationCharsMax));
@@ -130,7 +130,7 @@ std::string described(const Alert& alert, std::string_view headline = {}) {
 std::string label_line(const Alert& alert, std::initializer_list<std::string_view> left_out) {
   std::string labels;
   for (const auto& [name, value] : alert.labels) {
-    if (std::ranges::count(left_out, name) == 0)
+    if (!std::ranges::contains(left_out, name))
       append_part(labels, ", ", crdt::concat(name, "=", value));
   }
   return inert_line(labels, kLabelListCharsMax);

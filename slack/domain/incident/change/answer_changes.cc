@@ -43,7 +43,7 @@ crdt::WallTime time_of_answer(const Draft& draft, const Page& page, crdt::WallTi
 }
 
 bool has_gone_to(const Page& page, const std::string& person) {
-  return std::ranges::count(page.people(), person) > 0 || page.start.target == person;
+  return std::ranges::contains(page.people(), person) || page.start.target == person;
 }
 
 // Someone who was paged answers for their own team. Nobody acknowledges or snoozes their own call
@@ -354,7 +354,7 @@ void answer_pages(Draft& draft, const Command& command) {
   if (!caveat.empty()) draft.tell(caveat);
   std::set<std::string> others;
   for (const Page& page : pages) {
-    if (!page.escalating() || std::ranges::count(chosen, &page) > 0) continue;
+    if (!page.escalating() || std::ranges::contains(chosen, &page)) continue;
     if (page.alerts.is_fallback && !chosen.empty()) continue;
     const std::string& target = page.start.target;
     others.insert(PersonId(target).is_person() ? PersonId(target).mention() : target);

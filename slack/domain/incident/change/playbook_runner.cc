@@ -166,7 +166,7 @@ class PlaybookRunner {
         policy_.empty() ? std::set<std::string>() : people_of(preset.on_call.value());
     std::vector<std::string> holders = task.assignees();
     std::erase_if(holders, [&](const std::string& user) {
-      return on_call.contains(user) || std::ranges::count(preset.assignees, user) > 0;
+      return on_call.contains(user) || std::ranges::contains(preset.assignees, user);
     });
     if (on_call.empty() || is_in_hand(task, holders)) {
       if (holders.empty()) return;
@@ -218,7 +218,7 @@ class PlaybookRunner {
       return url;
     };
     for (const PresetLink& link : playbook_.links) {
-      if (std::ranges::count(run_.links, link.title, &PresetLink::title) > 0) continue;
+      if (std::ranges::contains(run_.links, link.title, &PresetLink::title)) continue;
       std::string url = address_of(link.url);
       if (!url.empty()) run_.links.push_back({link.title, std::move(url)});
     }
@@ -238,7 +238,7 @@ class PlaybookRunner {
 }  // namespace
 
 bool changes_service(const Draft& draft) {
-  return std::ranges::count(draft.activity().events, EventType::kServiceChanged, &Event::type) > 0;
+  return std::ranges::contains(draft.activity().events, EventType::kServiceChanged, &Event::type);
 }
 
 bool has_playbook_run(Draft& draft, const Playbook& playbook) {

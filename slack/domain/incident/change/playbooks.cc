@@ -53,7 +53,7 @@ std::string hash_of(const IncidentTraits& traits) {
 }
 
 bool was_matched(const crdt::Document& document, const std::string& hash) {
-  return std::ranges::count(document.at(kMatchedPath), hash, &crdt::Leaf::value) > 0;
+  return std::ranges::contains(document.at(kMatchedPath), hash, &crdt::Leaf::value);
 }
 
 void run_selected_playbooks(Draft& draft) {
@@ -159,7 +159,7 @@ void follow_playbooks_now(Draft& draft) {
   run_selected_playbooks(draft);
   const bool has_runs =
       draft.document().find_group(kPlaybookRunsPath) != nullptr ||
-      std::ranges::count(draft.activity().events, EventType::kPlaybookApplied, &Event::type) > 0;
+      std::ranges::contains(draft.activity().events, EventType::kPlaybookApplied, &Event::type);
   if ((!has_runs && !changes_service(draft)) || draft.refusal()) return;
   for (const Playbook& playbook : draft.situation().playbooks()) {
     if (draft.value({FieldKind::kPhase}) != kResolved || playbook.conditions().contains("phase"))

@@ -69,7 +69,7 @@ void write_section(Draft& draft, std::string_view section, const std::string& ma
   // A retry or a merge on several peers stores one text several times.
   std::set<std::string_view> replaced{"", markup};
   for (const crdt::Leaf& leaf : leaves) {
-    if (std::ranges::count(seen, leaf.dot) > 0) replaced.insert(leaf.value);
+    if (std::ranges::contains(seen, leaf.dot)) replaced.insert(leaf.value);
   }
   std::vector<crdt::Dot> unseen;
   for (const crdt::Leaf& leaf : leaves) {

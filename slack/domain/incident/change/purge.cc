@@ -32,7 +32,7 @@ void for_each_content_field(const crdt::Document& document, Visit visit) {
   constexpr std::string_view kPrefixes[] = {"i/", "m/", kRestatementPrefix, kWorkMarkPrefix,
                                             kNoteVersionPrefix};
   for (const auto& [name, leaves] : document.groups()) {
-    if (std::ranges::count(kPrefixes, std::string_view(name).substr(0, 2)) == 0) continue;
+    if (!std::ranges::contains(kPrefixes, std::string_view(name).substr(0, 2))) continue;
     for (const crdt::Leaf& leaf : leaves) {
       if (&leaf == document.winner(leaf.path)) visit(leaf.path, time_of(leaf.timestamp));
     }

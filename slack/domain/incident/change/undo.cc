@@ -63,7 +63,7 @@ void revert_field(Draft& draft, const FieldId& id, const Event& event) {
 
 // The time belongs to the incident's present resolution, which an undo may have made since.
 void revert_resolution_time(Draft& draft, const Activity& activity, const Event& event) {
-  const bool resolves = std::ranges::count(activity.events, EventType::kResolved, &Event::type) > 0;
+  const bool resolves = std::ranges::contains(activity.events, EventType::kResolved, &Event::type);
   if (resolves || draft.value({FieldKind::kPhase}) != kResolved) return;
   revert_field(draft, draft.resolution(), event);
 }
@@ -139,7 +139,7 @@ void revert(Draft& draft, const History& history, const Activity& activity) {
   const auto has_published = [&](const Activity& later) {
     return later.time >= activity.time && std::ranges::any_of(later.events, is_public_news);
   };
-  if (std::ranges::count(activity.events, EventType::kDeclared, &Event::type) > 0 &&
+  if (std::ranges::contains(activity.events, EventType::kDeclared, &Event::type) &&
       std::ranges::any_of(history, has_published)) {
     return draft.refuse(
         {"The incident has been on the status page, so I did not withdraw it. Use "

@@ -86,7 +86,7 @@ Token classify(std::string_view raw, std::string_view simple, bool after_undersc
   const bool name = core.starts_with('@');
   const std::string_view trailing = name && !after_underscore ? "*~`)].;!?" : kTrailingDecoration;
   core = core.substr(0, core.find_last_not_of(trailing) + 1);
-  if (core.empty()) return {Kind::kPunctuation, raw, simple.find('?') == simple.npos ? "" : "?"};
+  if (core.empty()) return {Kind::kPunctuation, raw, !simple.contains('?') ? "" : "?"};
   if (core == "+") return {Kind::kPunctuation, raw, "+"};
   if (!is_letter(core.front()) && has_word("&amp &gt -&gt --&gt =&gt = / → • ‣ ·", core)) {
     return {Kind::kPunctuation, raw};
@@ -187,7 +187,7 @@ std::size_t opening_bytes(std::string_view raw, bool code) {
 }
 
 bool closes_span(std::string_view raw, bool code) {
-  if (code) return raw.find('`') != raw.npos;
+  if (code) return raw.contains('`');
   raw = raw.substr(0, raw.find_last_not_of(").!?*_") + 1);
   return std::any_of(std::begin(kQuotationMarks), std::end(kQuotationMarks),
                      [&](std::string_view mark) { return raw.ends_with(mark); });
@@ -236,8 +236,8 @@ std::vector<Token> tokenize(std::string_view markup) {
       tokens.push_back(reference_token(word));
     } else {
       WordSplitter(word, tokens).split();
-      may_have_spans = may_have_spans || ascii_bytes(word) < word.size() ||
-                       word.find('"') != word.npos || word.find('`') != word.npos;
+      may_have_spans = may_have_spans || ascii_bytes(word) < word.size() || word.contains('"') ||
+                       word.contains('`');
     }
   }
   if (may_have_spans) {

@@ -47,7 +47,7 @@ bool is_numeric(const Token& token) {
 bool ends_in_s(const Token& token) {
   const std::string& key = token.key;
   return token.kind == Kind::kWord && key.size() > 3 && key.ends_with('s') &&
-         std::string_view("sui'").find(key[key.size() - 2]) == std::string_view::npos;
+         !std::string_view("sui'").contains(key[key.size() - 2]);
 }
 
 bool one_edit_apart(std::string_view a, std::string_view b) {

@@ -204,12 +204,12 @@ crdt::Result<Model> parse_model(std::string_view name, std::string_view json) {
   read_model_filter(root["filter"], model);
   for (const ValueReader& item : one_or_many(root["group_by"], 0, kGroupKeysMax)) {
     Axis axis = read_axis(item, word_in(item));
-    if (std::ranges::count(model.group_by, axis) > 0) item.fail("it is listed twice");
+    if (std::ranges::contains(model.group_by, axis)) item.fail("it is listed twice");
     model.group_by.push_back(std::move(axis));
   }
   for (const ValueReader& item : one_or_many(root["aggregate"], 1, kAggregatesMax)) {
     Aggregate aggregate = read_aggregate(item, model.events);
-    if (std::ranges::count(model.aggregates, aggregate.column, &Aggregate::column) > 0) {
+    if (std::ranges::contains(model.aggregates, aggregate.column, &Aggregate::column)) {
       item.fail("it is listed twice");
     }
     model.aggregates.push_back(std::move(aggregate));

@@ -43,7 +43,7 @@ bool acknowledges(const Activity& activity, const Event& event) {
   if (is_alert_source(activity.actor)) return false;
   if (event.type == kLeadChanged || event.type == kRoleChanged) return !event.after.empty();
   if (event.type == kTaskAssigned) {
-    return std::ranges::count(activity.events, kPlaybookApplied, &Event::type) == 0;
+    return !std::ranges::contains(activity.events, kPlaybookApplied, &Event::type);
   }
   return event.type == kUpdatePosted || event.type == kPhaseChanged;
 }

@@ -238,7 +238,7 @@ std::vector<std::vector<TimeAway>> times_away_in(Tokens tokens) {
   const TimeWords words = with_split_ranges(with_whole_clocks(skip(tokens)));
   for (const bool is_month_first : {true, false}) {
     auto times = list_of_times_away(with_spelled_dates(words, is_month_first));
-    if (!times.empty() && std::ranges::count(readings, times) == 0)
+    if (!times.empty() && !std::ranges::contains(readings, times))
       readings.push_back(std::move(times));
   }
   return readings;

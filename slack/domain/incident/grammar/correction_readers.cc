@@ -179,7 +179,7 @@ Match read_section(const Input& input, Tokens tokens) {
   if (tokens.size() > 1 && is(tokens[0], "root") && is(tokens[1], "cause"))
     tokens = tokens.subspan(1);
   const std::string section = is(tokens[0], "lesson") ? "lessons" : tokens[0].key;
-  if (tokens[0].literal || std::ranges::count(kPostmortemSections, section) == 0)
+  if (tokens[0].literal || !std::ranges::contains(kPostmortemSections, section))
     return std::nullopt;
   const Tokens rest = tokens.subspan(tokens.size() > 1 && is(tokens[1], "learned learnt") ? 2 : 1);
   if (rest.size() > 1 && rest[0].kind != Kind::kColon && reads_as_section_text(rest)) {

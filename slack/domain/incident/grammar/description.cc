@@ -22,7 +22,7 @@ bool is_mark(const Token& token) {
 }
 
 bool is_bare_me(const Token& token) {
-  return token.kind == Kind::kUser && token.key == kMe && token.raw.find('@') == token.raw.npos;
+  return token.kind == Kind::kUser && token.key == kMe && !token.raw.contains('@');
 }
 
 bool is_removal(Tokens tokens, std::size_t at) {

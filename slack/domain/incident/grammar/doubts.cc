@@ -232,7 +232,7 @@ Match ask_about_added_people(const Input& input, Tokens rest) {
     if (token.literal) return std::nullopt;
     if (token.kind == Kind::kUser && token.key != kMe) {
       add_once(page.users, token.key);
-    } else if (page.name.empty() && std::ranges::count(names, token.key) > 0) {
+    } else if (page.name.empty() && std::ranges::contains(names, token.key)) {
       page.name = token.key;
     } else if (!is_joining_word(token)) {
       return std::nullopt;

@@ -54,7 +54,7 @@ bool asks_for_summary(Tokens tokens) {
     }
     words.append(words.empty() ? "" : " ").append(is(token, "what's whats") ? "what" : token.key);
   }
-  return std::ranges::count(kRequestsForSummary, words) > 0;
+  return std::ranges::contains(kRequestsForSummary, words);
 }
 
 // "ignore that", "wrong channel" and "take your time" name no work, but "fail over" does.

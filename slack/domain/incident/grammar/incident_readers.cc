@@ -33,7 +33,7 @@ std::optional<std::string> holder_of(const Token& token) {
 
 std::string folded_name(Tokens tokens) {
   if (tokens.size() == 1 && tokens.front().kind == Kind::kWord &&
-      tokens.front().key.find('&') == std::string::npos) {
+      !tokens.front().key.contains('&')) {
     return tokens.front().key;
   }
   return std::string(trim(casefold(plain_text(text_of(tokens)))));
@@ -163,7 +163,7 @@ Match read_call_link(const Call& call) {
     text = text.substr(1, text.find_first_of("|>") - 1);
   std::string url = unescape(text);
   // "meet.example.com/abc".
-  if (url.find(':') == url.npos && url.find('/') != url.npos && url.find('.') < url.find('/'))
+  if (!url.contains(':') && url.contains('/') && url.find('.') < url.find('/'))
     url.insert(0, "https://");
   return is_web_address(url) ? Match(Reading{SetCall{url}}) : std::nullopt;
 }

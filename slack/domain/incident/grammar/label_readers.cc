@@ -23,7 +23,7 @@ Match read_service(const Input& input, Tokens rest) {
   if (rest.size() == 1 && is(rest[0], "none")) return Reading{SetService{}};
   std::vector<std::string> names = input.vocabulary.on_call_names().services;
   const std::string typed = rest.empty() ? "" : rest[0].key;
-  if (std::ranges::count(names, typed) > 0) return Reading{SetService{typed}};
+  if (std::ranges::contains(names, typed)) return Reading{SetService{typed}};
   if (names.empty() && !rest.empty()) return std::nullopt;
   if (names.empty()) return ask("Your Muster operator has not set up any services.");
   if (const std::string nearest = nearest_of(typed, names); !nearest.empty()) names = {nearest};

@@ -252,9 +252,8 @@ std::string_view inside_formatting(std::string_view line) {
   const std::string_view inside = line.substr(depth, line.size() - 2 * depth);
   const bool closed = std::equal(opening.begin(), opening.end(), line.rbegin());
   // In "*a* and *b*", the first mark closes early. An underscore may be part of a word.
-  const bool whole =
-      inside.find(opening.back() == '_' ? "_ " : opening.substr(depth - 1)) == inside.npos;
-  return closed && whole && inside.find('\n') == inside.npos ? inside : std::string_view{};
+  const bool whole = !inside.contains(opening.back() == '_' ? "_ " : opening.substr(depth - 1));
+  return closed && whole && !inside.contains('\n') ? inside : std::string_view{};
 }
 
 }  // namespace

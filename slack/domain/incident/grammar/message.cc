@@ -105,7 +105,7 @@ bool starts_with_assignee(const Line& line, const Add& add) {
   const auto first = std::ranges::find_if(
       tokens, [](const Token& token) { return !is_padding(token) && token.kind != Kind::kStatus; });
   return first != tokens.end() && first->kind == Kind::kUser &&
-         std::ranges::count(add.users, first->key) > 0;
+         std::ranges::contains(add.users, first->key);
 }
 
 class MessageReader {

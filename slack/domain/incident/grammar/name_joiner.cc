@@ -161,7 +161,7 @@ class NameJoiner {
     }
     // In "page @ann Bob Roy is away", the name begins the text.
     const bool takes_person =
-        std::ranges::count(kinds_, NameKind::kPerson) > 0 && before.kind != Kind::kUser;
+        std::ranges::contains(kinds_, NameKind::kPerson) && before.kind != Kind::kUser;
     if (auto person = takes_person ? take_bare_person(tokens) : std::nullopt) return person;
     if (!is(first, kWordsBeforeName) && !parse_ref(first.key)) kinds_.clear();
     return std::nullopt;

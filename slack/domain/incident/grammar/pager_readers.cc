@@ -22,7 +22,7 @@ bool starts_with_alert_id(Tokens tokens) {
 
 bool starts_with_service(const Input& input, Tokens tokens) {
   return !tokens.empty() &&
-         std::ranges::count(input.vocabulary.on_call_names().services, tokens[0].key) > 0;
+         std::ranges::contains(input.vocabulary.on_call_names().services, tokens[0].key);
 }
 
 Match read_maintenance(const Input& input, Tokens rest) {

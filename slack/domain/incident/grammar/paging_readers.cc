@@ -25,9 +25,9 @@ StartPage take_page_targets(Tokens& tokens, const std::vector<std::string>& name
     // In "page @ann checkout is down", the name begins the text.
     const bool may_be_name = page.name.empty() && (page.users.empty() || is(tokens[0], "and"));
     if (token.kind == Kind::kUser) {
-      if (std::ranges::count(page.users, token.key) == 0) page.users.push_back(token.key);
+      if (!std::ranges::contains(page.users, token.key)) page.users.push_back(token.key);
     } else if (may_be_name && token.kind == Kind::kWord &&
-               std::ranges::count(names, token.key) > 0) {
+               std::ranges::contains(names, token.key)) {
       page.name = token.key;
     } else {
       break;
@@ -138,7 +138,7 @@ Match read_on_call_question(const Input& input, Tokens tokens) {
     const std::size_t size = on_call_size(tokens);
     if (size > 0) {
       on_call = true;
-    } else if (command.schedule.empty() && std::ranges::count(names, tokens[0].key) > 0) {
+    } else if (command.schedule.empty() && std::ranges::contains(names, tokens[0].key)) {
       command.schedule = tokens[0].key;
     } else if (!is_padding(tokens[0]) &&
                !is(tokens[0], "who who's whos is the for in on team right now still currently")) {
@@ -149,7 +149,7 @@ Match read_on_call_question(const Input& input, Tokens tokens) {
     tokens = tokens.subspan(std::max<std::size_t>(size, 1));
   }
   // "who is primary?"
-  on_call = on_call || std::ranges::count(known.schedules, command.schedule) > 0;
+  on_call = on_call || std::ranges::contains(known.schedules, command.schedule);
   if (!on_call) return std::nullopt;
   return is_about_later ? Reading{PagerCommand{PagerCommand::Kind::kShifts}}
                         : Reading{std::move(command)};
@@ -167,7 +167,7 @@ Match read_swap(const Input& input, Tokens tokens) {
   for (const Token& token : tokens.subspan(1)) {
     if (command.swap == Swap::kAccept && !command.user && token.kind == Kind::kUser) {
       command.user = token.key;
-    } else if (command.schedule.empty() && std::ranges::count(schedules, token.key) > 0) {
+    } else if (command.schedule.empty() && std::ranges::contains(schedules, token.key)) {
       command.schedule = token.key;
     } else if (!is_padding(token) && !is(token, "the my next this shift swap for from")) {
       return ask_or_add(input, {Help{"oncall"}},
@@ -196,7 +196,7 @@ Match read_on_call(const Call& call) {
     if (gives && !command.user && token.kind == Kind::kUser) {
       command.user = token.key;
     } else if (command.schedule.empty() && token.kind == Kind::kWord &&
-               std::ranges::count(schedules, token.key) > 0) {
+               std::ranges::contains(schedules, token.key)) {
       command.schedule = token.key;
     } else if (!is_padding(token) && !is(token, "the my this shift over to for")) {
       break;

@@ -26,8 +26,7 @@ std::string_view without_quotation_marks(std::string_view text) {
 // A title or a component that has one could not be written back for a button.
 bool has_quotation_mark(std::string_view text) {
   constexpr std::array kMarks{"\"", "“", "”", "`"};
-  return std::ranges::any_of(kMarks,
-                             [&](const char* mark) { return text.find(mark) != text.npos; });
+  return std::ranges::any_of(kMarks, [&](const char* mark) { return text.contains(mark); });
 }
 
 // Reads a phase, a component or a title. Returns the number of its tokens, or 0.
@@ -38,7 +37,7 @@ std::size_t read_publication_part(Tokens head, Publish& publish) {
   if (token.literal && token.kind == Kind::kText && publish.title.empty()) {
     while (size < head.size() && head[size].literal) ++size;
     const std::string_view title = without_quotation_marks(text_of(head.first(size)));
-    if (has_quotation_mark(title) || title.find('\n') != title.npos) return 0;
+    if (has_quotation_mark(title) || title.contains('\n')) return 0;
     publish.title = title;
   } else if ((is_phase(token) || is(token, "fixed")) && publish.phase.empty()) {
     publish.phase = is_phase(token) ? token.key : "resolved";

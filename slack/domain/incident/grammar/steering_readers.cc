@@ -16,7 +16,7 @@ Match read_redirection(const Input& input, SteerPage steer, Tokens rest) {
     const Token& token = rest[0];
     if (token.kind == Kind::kUser) {
       steer.user = token.key;
-    } else if (token.kind == Kind::kWord && std::ranges::count(names, token.key) > 0) {
+    } else if (token.kind == Kind::kWord && std::ranges::contains(names, token.key)) {
       steer.name = token.key;
     } else if (is(token, "to") ? rest.size() > 1
                                : skip({&token, 1}, "this it the my page now").empty()) {

@@ -53,7 +53,7 @@ std::optional<std::chrono::seconds> parse_typed_clock(std::string text) {
   const bool twelve_hour = afternoon || text.ends_with("am");
   if (twelve_hour) text.resize(text.size() - 2);
   std::ranges::replace(text, '.', ':');
-  if (twelve_hour && text.find(':') == text.npos) text += ":00";
+  if (twelve_hour && !text.contains(':')) text += ":00";
   if (std::ranges::count(text, ':') == 1) text += ":59";
   const auto clock = parse_clock(text);
   if (!clock || !twelve_hour) return clock;
@@ -65,7 +65,7 @@ std::optional<std::chrono::seconds> parse_typed_clock(std::string text) {
 std::string take_day_and_zone(std::string_view text, TypedTime& time) {
   std::string rest;
   for (std::string_view word : split(text, ' ')) {
-    while (!word.empty() && std::string_view(",.?!").find(word.back()) != word.npos) {
+    while (!word.empty() && std::string_view(",.?!").contains(word.back())) {
       word.remove_suffix(1);
     }
     const bool has_day = time.date || time.days_back;
@@ -73,7 +73,7 @@ std::string take_day_and_zone(std::string_view text, TypedTime& time) {
       time.date = date;
       word.remove_prefix(word.substr(10).starts_with('t') ? 11 : 10);
     }
-    if (word.ends_with('z') && word.find(':') != word.npos) {
+    if (word.ends_with('z') && word.contains(':')) {
       time.utc = true;
       word.remove_suffix(1);
     }

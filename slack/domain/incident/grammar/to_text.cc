@@ -80,7 +80,7 @@ bool reads_as(const std::string& input, const Command& command) {
 // Whether `text` means the same under every Vocabulary. Further lines may be commands, and any
 // "!word" may be a status.
 bool is_portable(std::string_view text) {
-  if (text.find('\n') != text.npos) return false;
+  if (text.contains('\n')) return false;
   const std::vector<Token> tokens = tokenize(text);
   return std::none_of(tokens.begin(), tokens.end(), [](const Token& token) {
     return token.kind == Kind::kStatus && !token.literal;
@@ -152,7 +152,7 @@ struct CommandWriter {
   std::string operator()(const SetMark& mark) const {
     std::string out = "mark as " + std::string(kMarkNames[static_cast<std::size_t>(mark.kind)]);
     if (mark.original.empty()) return out;
-    const bool channel = mark.original != kPreviousWord && mark.original.find('/') == out.npos;
+    const bool channel = mark.original != kPreviousWord && !mark.original.contains('/');
     return out + " of " + (channel ? "<#" + mark.original + '>' : mark.original);
   }
 

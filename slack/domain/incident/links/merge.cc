@@ -70,7 +70,7 @@ void copy_fields(const crdt::Document& source, crdt::Edit& edit, bool first) {
   const crdt::Document& target = edit.document();
   const auto copy = [&](const crdt::Leaf& leaf, bool is_section) {
     const crdt::Leaf* held = target.winner(leaf.path);
-    if (is_section && std::ranges::count(target.at(leaf.path), leaf.value, &crdt::Leaf::value) > 0)
+    if (is_section && std::ranges::contains(target.at(leaf.path), leaf.value, &crdt::Leaf::value))
       return;
     if (holds_copy(target, leaf)) return;
     const bool replaces = held == nullptr || replaces_in_merge(leaf, *held);
@@ -154,7 +154,7 @@ bool copy_long_versions(FeatureContext& context, const crdt::Document& source, c
     for (const crdt::Leaf* version : section_versions(source, section)) {
       stored &= context.update(target.incident_key(), context.slack_time(), [&](crdt::Edit& edit) {
         const crdt::Document::Siblings held = edit.document().at(version->path);
-        const bool is_first = std::ranges::count(sources_of(edit.document()), id) == 0;
+        const bool is_first = !std::ranges::contains(sources_of(edit.document()), id);
         // A later merge must not bring back a version that has been settled.
         if (std::ranges::any_of(held, [&](const crdt::Leaf& own) {
               return own.value == version->value ||
@@ -202,12 +202,12 @@ bool absorb(FeatureContext& context, const ChannelId& source, const ChannelId& t
   auto edit = context.edit(key, {context.unique_id(), {}, context.slack_time()});
   if (!edit) return false;
   const std::vector<ChannelId> known = sources_of(edit->document());
-  const bool first = std::ranges::count(known, source) == 0;
+  const bool first = !std::ranges::contains(known, source);
   const auto further =
       first ? further_values(*document, edit->document()) : std::vector<crdt::Leaf>();
   copy_fields(*document, *edit, first);
   for (const ChannelId& id : sources) {
-    if (id != target && std::ranges::count(known, id) == 0)
+    if (id != target && !std::ranges::contains(known, id))
       edit->write(source_path(id), id == source ? channel_in_use(*document, id) : "");
   }
   if (!edit->empty() && !context.commit({{{key, edit->finish()}}, {}})) return false;

@@ -156,7 +156,7 @@ std::string join_names(const std::set<std::string>& names) {
   std::string joined;
   for (const std::string& name : names) {
     // A stored assignee can be a name as it was typed.
-    if (name.find(' ') == std::string::npos) joined.append(name).append(" ");
+    if (!name.contains(' ')) joined.append(name).append(" ");
   }
   return joined;
 }

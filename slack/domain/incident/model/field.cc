@@ -117,7 +117,7 @@ std::string markup_of(const crdt::Leaf& text, crdt::Document::Siblings markups) 
 // Every line of every list needs this, and most texts have no link or mention.
 std::string implied_markup(std::string_view plain) {
   const auto is_ordinary = [](char c) { return c >= ' ' && c <= '~' && c != '@' && c != '#'; };
-  const bool simple = std::ranges::all_of(plain, is_ordinary) && plain.find("://") == plain.npos;
+  const bool simple = std::ranges::all_of(plain, is_ordinary) && !plain.contains("://");
   return simple ? escape(plain) : markup_from_plain(plain);
 }
 

@@ -10,7 +10,7 @@ namespace slack::incident {
 namespace {
 
 bool has_event_of_type(const Activity& activity, EventType type) {
-  return std::ranges::count(activity.events, type, &Event::type) > 0;
+  return std::ranges::contains(activity.events, type, &Event::type);
 }
 
 // Tasks and notes outlast a withdrawal, so their events stay.

@@ -64,8 +64,7 @@ void Inheritance::join(const Inheritance& other) {
 
 std::string Inheritance::agreed(const std::string& name) const {
   const auto found = labels.find(name);
-  return found == labels.end() || found->second.find('\n') != std::string::npos ? ""
-                                                                                : found->second;
+  return found == labels.end() || found->second.contains('\n') ? "" : found->second;
 }
 
 Inheritance read_inheritance(const crdt::Document& document) {

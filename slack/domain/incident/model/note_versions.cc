@@ -25,7 +25,7 @@ std::vector<DisputedNote> find_disputed_notes(const crdt::Document& document) {
     for (const crdt::Leaf* leaf : crdt::MvRegister(group->first).values(document)) {
       auto version = unpack<NoteVersion>(leaf->value);
       version.leaf = leaf;
-      if (std::ranges::count(note.versions, version.text, &NoteVersion::text) == 0)
+      if (!std::ranges::contains(note.versions, version.text, &NoteVersion::text))
         note.versions.push_back(std::move(version));
     }
     if (note.versions.size() > 1) notes.push_back(std::move(note));

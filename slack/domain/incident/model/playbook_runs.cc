@@ -19,7 +19,7 @@ void add_run(Routine& routine, const crdt::Leaf& leaf) {
   }
   routine.announce.insert(run.announce.begin(), run.announce.end());
   for (PresetLink& link : run.links) {
-    if (std::ranges::count(routine.links, link.url, &PresetLink::url) == 0)
+    if (!std::ranges::contains(routine.links, link.url, &PresetLink::url))
       routine.links.push_back(std::move(link));
   }
   if (run.update_every.count() > 0 &&

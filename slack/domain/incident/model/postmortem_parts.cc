@@ -12,7 +12,7 @@ bool grew_from_other_text(std::string_view text, const std::vector<const crdt::L
   for (auto end = text.find("\n\n"); end != std::string_view::npos; end = text.find("\n\n")) {
     const std::string paragraph = "\n\n" + std::string(text.substr(0, end + 2));
     const auto has_it = [&](const crdt::Leaf* version) {
-      return ("\n\n" + version->value + "\n\n").find(paragraph) != std::string::npos;
+      return ("\n\n" + version->value + "\n\n").contains(paragraph);
     };
     if (std::ranges::none_of(versions, has_it)) return true;
     text.remove_prefix(end + 2);
@@ -31,7 +31,7 @@ std::vector<const crdt::Leaf*> section_versions(const crdt::Document& document,
   std::erase_if(versions, [](const crdt::Leaf* leaf) { return leaf->value.empty(); });
   // A Field omits the second handling of a request. That one may hold the other side's paragraphs.
   for (const crdt::Leaf& leaf : document.at(path)) {
-    if (std::ranges::count(versions, &leaf) == 0 && grew_from_other_text(leaf.value, versions))
+    if (!std::ranges::contains(versions, &leaf) && grew_from_other_text(leaf.value, versions))
       versions.insert(versions.begin(), &leaf);
   }
   return versions;

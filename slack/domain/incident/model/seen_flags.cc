@@ -24,7 +24,7 @@ bool has_had_alerts(const crdt::Document& document) {
 SeenFlags read_seen_flags(const crdt::Document& document) {
   SeenFlags flags;
   crdt::for_each_below(document, kSeenFlagsPath, [&](const auto&, auto leaves, auto name) {
-    flags.emplace(name, std::ranges::count(leaves, kOn, &crdt::Leaf::value) > 0);
+    flags.emplace(name, std::ranges::contains(leaves, kOn, &crdt::Leaf::value));
   });
   return flags;
 }

@@ -53,7 +53,7 @@ Ticket read_ticket(const crdt::Document& document, std::string_view task) {
   std::ranges::stable_sort(leaves, {}, &crdt::Leaf::timestamp);
   for (const crdt::Leaf* leaf : leaves) {
     auto link = unpack<TicketLink>(leaf->value);
-    if (std::ranges::count(ticket.links, link.url, &TicketLink::url) == 0)
+    if (!std::ranges::contains(ticket.links, link.url, &TicketLink::url))
       ticket.links.push_back(std::move(link));
   }
   return ticket;

@@ -62,8 +62,7 @@ void add_if_unseen(EndedSubject& subject, const crdt::Leaf& mark,
   // People know what they have done themselves, whichever peer took it.
   const bool ended_it_later = subject.end != nullptr && subject.end->origin.author == work.user &&
                               second_of(mark.timestamp) < second_of(subject.end->timestamp);
-  if (!ended_it_later &&
-      std::ranges::count(subject.unseen, work.request, &UnseenWork::request) == 0)
+  if (!ended_it_later && !std::ranges::contains(subject.unseen, work.request, &UnseenWork::request))
     subject.unseen.push_back(std::move(work));
 }
 

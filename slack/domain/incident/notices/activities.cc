@@ -21,7 +21,7 @@ bool is_announced(const Activity& activity, const Event& event) {
   if (event.type == EventType::kResolved || event.type == kReopened) return true;
   if (event.type == kPageUnanswered || event.type == kUpdatePosted) return true;
   return event.type == kSeverityChanged &&
-         std::ranges::count(activity.events, kDeclared, &Event::type) == 0;
+         !std::ranges::contains(activity.events, kDeclared, &Event::type);
 }
 
 // The end of an incident that follows its alerts is told as the end of those.

@@ -107,7 +107,7 @@ void write_shown_tasks(ReplyBuilder& out, Draft& draft) {
 
 void warn_if_nobody_is_paged(ReplyBuilder& out, const Draft& draft) {
   const auto has = [&](EventType type) {
-    return std::ranges::count(draft.activity().events, type, &Event::type) > 0;
+    return std::ranges::contains(draft.activity().events, type, &Event::type);
   };
   if (!has(EventType::kSeverityChanged) && !has(EventType::kServiceChanged)) return;
   for (const Event& event : draft.activity().events) {
@@ -146,7 +146,7 @@ void warn_if_resolved(ReplyBuilder& out, const Draft& draft) {
   const Incident before = read_incident(draft.document(), draft.situation().id);
   if (!before.resolved()) return;
   const std::vector<Event>& events = draft.activity().events;
-  const bool adds = std::ranges::count(events, EventType::kTaskAdded, &Event::type) > 0;
+  const bool adds = std::ranges::contains(events, EventType::kTaskAdded, &Event::type);
   const std::string_view title = before.title.value();
   out.last_line("The incident " + (title.empty() ? "" : in_quotes(title) + ' ') + "is resolved" +
                 (adds ? ", so new tasks are follow-ups." : "."));

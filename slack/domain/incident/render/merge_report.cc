@@ -239,9 +239,8 @@ class MergeReporter {
       const std::string phrase = value_phrase(id, value, settings_);
       values.push_back(crdt::concat(phrase, " by ", party_of(*leaf), is_shown ? " (shown)" : ""));
       // A button's label cannot show a mention or a link.
-      const std::string label = phrase.find('<') == std::string::npos
-                                    ? plain_text(excerpt(phrase, 40))
-                                    : "value " + std::to_string(values.size());
+      const std::string label = !phrase.contains('<') ? plain_text(excerpt(phrase, 40))
+                                                      : "value " + std::to_string(values.size());
       item.offers.push_back(offer((is_shown ? "Keep " : "Use ") + label, id, value));
       if (!is_shown) item.people.insert(leaf->origin.author);
       requests += to_string(leaf->origin.request);

@@ -151,8 +151,8 @@ NameOf names_in_moment(const Moment& moment, NameOf name_of) {
   const std::string namesake = actor.is_token() ? PersonId::of_handle(actor.name()) : "";
   return [&moment, namesake, name_of = std::move(name_of)](std::string_view id) {
     const PersonId person(id);
-    const bool is_typed = person.is_local() && id != moment.actor &&
-                          moment.note_text.find(person.mention()) != std::string::npos;
+    const bool is_typed =
+        person.is_local() && id != moment.actor && moment.note_text.contains(person.mention());
     return id == namesake || is_typed ? "" : name_of(id);
   };
 }

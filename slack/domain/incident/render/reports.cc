@@ -101,7 +101,7 @@ std::vector<const Task*> select_tasks(const Draft& draft, const TaskList& all, c
     const std::string_view status = task.status_name(draft.settings().statuses);
     if (is_in_scope(draft, task, list) &&
         (list.users.empty() || std::ranges::any_of(list.users, has_user)) &&
-        (list.statuses.empty() || std::ranges::count(list.statuses, status) > 0)) {
+        (list.statuses.empty() || std::ranges::contains(list.statuses, status))) {
       selected.push_back(&task);
     }
   }

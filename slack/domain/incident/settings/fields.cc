@@ -40,7 +40,7 @@ std::vector<LabelField> read_fields(const ValueReader& root) {
     LabelField field{to_lower(item["name"].text(1, kLabelNameCharsMax)), ""};
     if (const std::string objection = objection_to_label(field.name); !objection.empty())
       item["name"].fail(objection);
-    if (std::ranges::count(fields, field.name, &LabelField::name) > 0)
+    if (std::ranges::contains(fields, field.name, &LabelField::name))
       item["name"].fail("another field has this name");
     field.label =
         item["label"].present() ? item["label"].text(1, kFieldChoiceCharsMax) : field.name;

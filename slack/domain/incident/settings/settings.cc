@@ -20,9 +20,8 @@ constexpr std::int64_t kReminderMinutesMax = std::int64_t{7} * 24 * 60;
 constexpr std::int64_t kArchiveDaysMax = 3650;
 
 bool has_only(std::string_view name, std::string_view punctuation) {
-  return std::ranges::all_of(name, [&](char c) {
-    return is_lower(c) || is_digit(c) || punctuation.find(c) != std::string_view::npos;
-  });
+  return std::ranges::all_of(
+      name, [&](char c) { return is_lower(c) || is_digit(c) || punctuation.contains(c); });
 }
 
 void read_statuses(const ValueReader& list, StatusSet& statuses) {

@@ -64,7 +64,7 @@ Pageable read_pageable(const ValueReader& root) {
   if (root["contacts"].present()) {
     for (const ValueReader& item : root["contacts"].items(0, kContactsMax)) {
       const Contact contact = read_contact(item);
-      if (std::ranges::count(person.contacts, contact) == 0) person.contacts.push_back(contact);
+      if (!std::ranges::contains(person.contacts, contact)) person.contacts.push_back(contact);
     }
   }
   if (root["deactivated"].present()) person.deactivated = read_instant(root["deactivated"]);

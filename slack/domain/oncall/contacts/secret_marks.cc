@@ -76,7 +76,7 @@ std::map<std::string, SecretMarks> marks_by_peer(const PeerView& peer,
   if (!published) return all;
   crdt::for_each_below(*published, kPeerMarksPath, [&](const auto& path, auto, auto) {
     const auto theirs = unpack<PeerMarks>(published->winner(path)->value);
-    if (theirs.hour + kMarksValidFor >= peer.now && std::ranges::count(members, theirs.name) > 0)
+    if (theirs.hour + kMarksValidFor >= peer.now && std::ranges::contains(members, theirs.name))
       all.emplace(theirs.name, theirs.marks);
   });
   return all;

@@ -23,7 +23,7 @@ People read_turn(const ValueReader& value) {
   for (const ValueReader& item :
        value.json().is_array() ? optional_items(value, kParticipantsMax) : std::vector{value}) {
     std::string person = read_slot(item);
-    if (!person.empty() && std::ranges::count(people, person) == 0)
+    if (!person.empty() && !std::ranges::contains(people, person))
       people.push_back(std::move(person));
   }
   return people;
@@ -86,7 +86,7 @@ Layer read_layer(const ValueReader& item) {
 
 Override read_listed_override(const ValueReader& item, const Schedule& schedule) {
   item.expect_keys({"adds", "end", "layer", "order", "replaces", "start", "user"});
-  if (std::ranges::count(item.keys(), "user") == 0)
+  if (!std::ranges::contains(item.keys(), "user"))
     item["user"].fail("expected a user's id, or null");
   for (const char* key : {"adds", "layer", "replaces"}) {
     if (item[key].has_skipped_part()) item.fail("it would replace everyone");
@@ -97,7 +97,7 @@ Override read_listed_override(const ValueReader& item, const Schedule& schedule)
   one.adds = read_flag(item["adds"]);
   if (one.adds && !one.replaces.empty()) item["adds"].fail("cannot be combined with `replaces`");
   if (item["layer"].present()) one.layer = item["layer"].text(1, kLayerNameCharsMax);
-  if (!one.layer.empty() && std::ranges::count(schedule.layers, one.layer, &Layer::name) == 0)
+  if (!one.layer.empty() && !std::ranges::contains(schedule.layers, one.layer, &Layer::name))
     item["layer"].fail("no rotation has this `name`");
   if (!item["order"].present()) return one;
   const std::vector<ValueReader> order = item["order"].items(2, 2);

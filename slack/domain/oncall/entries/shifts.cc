@@ -21,7 +21,7 @@ class Coverage {
 
   void add(Interval interval, const std::string& person) {
     change(while_active(interval, person), [&](People& people) {
-      if (!person.empty() && std::ranges::count(people, person) == 0) people.push_back(person);
+      if (!person.empty() && !std::ranges::contains(people, person)) people.push_back(person);
     });
   }
 
@@ -33,7 +33,7 @@ class Coverage {
       if (one.replaces.empty()) {
         people.assign(one.person.empty() ? 0 : 1, one.person);
       } else if (one.replaces != one.person) {
-        const bool is_new = !one.person.empty() && std::ranges::count(people, one.person) == 0;
+        const bool is_new = !one.person.empty() && !std::ranges::contains(people, one.person);
         if (is_new) std::ranges::replace(people, one.replaces, one.person);
         std::erase(people, one.replaces);
       }

@@ -132,7 +132,7 @@ void respell_times(nlohmann::json& value) {
     const std::string text = *item;
     if (key == "zone") *item = respelled_zone(text);
     if (key == "period") *item = respelled_period(text);
-    if (std::ranges::count(kDelays, key) > 0) *item = respelled_delay(text);
+    if (std::ranges::contains(kDelays, key)) *item = respelled_delay(text);
   }
 }
 

@@ -102,7 +102,7 @@ std::bitset<7> read_weekdays(const ValueReader& list) {
 std::string read_zone(const ValueReader& object, const std::string& fallback) {
   if (object["zone"].present()) return object["zone"].text(1, 64);
   // A template has probably left it empty.
-  if (std::ranges::count(object.keys(), "zone") > 0)
+  if (std::ranges::contains(object.keys(), "zone"))
     object["zone"].fail("is empty; expected a name such as Europe/Berlin or UTC");
   return fallback;
 }
@@ -116,8 +116,7 @@ std::string read_web_url(const ValueReader& value, bool allows_http, bool is_web
   const std::string authority = rest.substr(0, rest.find('/'));
   const bool is_valid =
       (scheme == "https" || scheme == "http") && !authority.empty() &&
-      (!is_webhook || authority.size() + 1 < rest.size()) &&
-      authority.find('@') == authority.npos &&
+      (!is_webhook || authority.size() + 1 < rest.size()) && !authority.contains('@') &&
       std::ranges::all_of(rest, [](char c) { return c > ' ' && c < 0x7f && c != '#'; });
   const std::string host = authority.substr(0, authority.find(':'));
   if (!is_valid) {

@@ -51,7 +51,7 @@ bool is_json_escape(std::string_view rest) {
 // Whether only punctuation comes before the next string, or before the end of the body.
 bool clearly_ends_string(std::string_view rest) {
   const std::size_t next = rest.find_first_not_of(" \t\r\n,{}[]");
-  return next == rest.npos || (rest[next] == '"' && rest.substr(0, next).find(',') != rest.npos &&
+  return next == rest.npos || (rest[next] == '"' && rest.substr(0, next).contains(',') &&
                                !may_end_string(rest.substr(next + 1)));
 }
 
@@ -135,7 +135,7 @@ crdt::Result<nlohmann::json> parse_structure(std::string_view text) {
                                 EscapedQuoteEnds::kWherePossible}) {
     if (auto parsed = parse_repaired(text, quote_ends))
       return {boost::system::in_place_value, *std::move(parsed)};
-    if (text.find('\\') == text.npos) break;
+    if (!text.contains('\\')) break;
   }
   return object;
 }

@@ -55,7 +55,7 @@ SentBody read_sent_bytes(const Sources& sources, std::string_view source, std::s
   sent.unread = escape_other_bytes(unread);
   sent.has_other_bytes |= body.has_other_bytes || !is_utf8(unread);
   // Such as UTF-16 whose byte order nobody has stated.
-  if (!sent.error.empty()) sent.has_other_bytes |= bytes.find('\0') != bytes.npos;
+  if (!sent.error.empty()) sent.has_other_bytes |= bytes.contains('\0');
   if (sent.has_other_bytes) mark_other_bytes(sent);
   return sent;
 }

@@ -25,10 +25,10 @@ std::vector<std::string> read_templates(const ValueReader& value) {
     templates.push_back(item.text(1, kTemplateCharsMax));
     const std::string& text = templates.back();
     // The syntax of another tool would be a constant, and give all alerts the same key.
-    bool is_foreign = text.find("{{") != text.npos ||
+    bool is_foreign = text.contains("{{") ||
                       (text.size() > 1 && text[0] == '$' && (text[1] == '.' || is_letter(text[1])));
     const auto check_path = [&](std::string_view, std::string_view path) {
-      is_foreign |= path.starts_with('$') || path.find('[') != path.npos;
+      is_foreign |= path.starts_with('$') || path.contains('[');
     };
     if (!for_each_placeholder(text, check_path) || is_foreign) {
       item.fail("expected placeholders such as ${monitor.name} or ${items.0.id}");
@@ -82,8 +82,7 @@ FieldRule read_field_rule(const ValueReader& value, oncall::RegexBudget& budget,
   if (value["as"].present()) {
     rule.rewrite = value["as"].text(1, kTemplateCharsMax);
     std::string error;
-    const bool is_foreign = rule.rewrite.find("$1") != std::string::npos ||
-                            rule.rewrite.find("${") != std::string::npos;
+    const bool is_foreign = rule.rewrite.contains("$1") || rule.rewrite.contains("${");
     if (!rule.regex || is_foreign || !rule.regex->CheckRewriteString(rule.rewrite, &error))
       value["as"].fail(R"(expected a text in which \1, \2 and so on are the groups of `regex`)");
   }
@@ -127,7 +126,7 @@ std::string_view FieldRule::only_path() const {
   return is_one ? trim(text.substr(2, text.size() - 3)) : std::string_view();
 }
 
-bool is_constant_template(std::string_view text) { return text.find("${") == text.npos; }
+bool is_constant_template(std::string_view text) { return !text.contains("${"); }
 
 MappedField read_mapped_field(const ValueReader& value, oncall::RegexBudget& budget,
                               FieldUse kind) {
@@ -237,7 +236,7 @@ bool BodyReader::matches(const oncall::Matcher& condition) {
   };
   return !condition.lacks_part && std::ranges::all_of(condition.patterns, [&](const auto& one) {
     return matches_labels({one}, value_at(one.first)) ||
-           (std::ranges::count(one.second, "null") > 0 && has_null_at(one.first));
+           (std::ranges::contains(one.second, "null") && has_null_at(one.first));
   }) && std::ranges::all_of(condition.tests, [&](const oncall::LabelTest& test) {
     return test.holds(value_at(test.label));
   });

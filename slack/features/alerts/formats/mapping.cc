@@ -39,7 +39,7 @@ MappedField read_source_kind(const ValueReader& value, oncall::RegexBudget& budg
     for (const auto& [pattern, result] : rule.map) results.push_back(result);
     if (rule.map.empty() && !rule.regex)
       std::ranges::copy_if(rule.templates, std::back_inserter(results), is_constant_template);
-    if (rule.map.empty() && rule.regex && rule.rewrite.find('\\') == std::string::npos)
+    if (rule.map.empty() && rule.regex && !rule.rewrite.contains('\\'))
       results.push_back(rule.rewrite);
     if (!std::ranges::all_of(results,
                              [](const auto& one) { return source_kind_named(one).has_value(); }))
@@ -85,8 +85,7 @@ nlohmann::json unmapped_values(const Mapping& mapping, const nlohmann::json& bod
     named += to_lower(comma_list(templates_of(*field)));
   nlohmann::json rest = nlohmann::json::object();
   for (const auto& item : body.items()) {
-    if (item.value().is_structured() || named.find("${" + to_lower(item.key()) + '}') != named.npos)
-      continue;
+    if (item.value().is_structured() || named.contains("${" + to_lower(item.key()) + '}')) continue;
     const std::string text = scalar_text(item.value());
     const std::string shown = is_credential_field(item.key()) ? "" : sample_of_text(text);
     if (shown != text) add_label(hidden, item.key(), text);

@@ -183,7 +183,7 @@ crdt::Result<AlertEvent> read_opsgenie_alert(const nlohmann::json& body) {
   add_label(event.labels, "source", source);
   const std::vector<ListedAlert> alerts = read_described_alerts(event.description);
   event.members = listed_members(alerts);
-  if (!alerts.empty() || source.find("/#/alerts?receiver=") != source.npos || source == "Grafana")
+  if (!alerts.empty() || source.contains("/#/alerts?receiver=") || source == "Grafana")
     event.source = SourceKind::kRepeats;
   // The details have only the labels that all alerts of the group share.
   if (!alerts.empty() && event.severity.empty() && label_value(event.labels, "severity").empty())

@@ -187,10 +187,10 @@ class SubjectSplitter {
 
 std::optional<EventAction> action_of_status(std::string_view status) {
   if (status.empty()) return EventAction::kTrigger;
-  if (status.find(' ') != status.npos) return std::nullopt;
+  if (status.contains(' ')) return std::nullopt;
   const std::string word = ' ' + to_lower(status) + ' ';
   for (const auto& [action, words] : kStatusWords) {
-    if (words.find(word) != words.npos) return action;
+    if (words.contains(word)) return action;
   }
   return std::nullopt;
 }

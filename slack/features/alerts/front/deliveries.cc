@@ -39,7 +39,7 @@ std::string fields_in_query(const RouteRequest& request) {
   if (!trim(request.body).empty() && trim(request.body) != "{}") return "";
   std::vector<std::pair<std::string_view, std::string>> fields;
   for (const auto& [name, value] : request.query.fields()) {
-    if (std::ranges::count(kTokenParameters, name) == 0 && name != "wait" && name != "timeout")
+    if (!std::ranges::contains(kTokenParameters, name) && name != "wait" && name != "timeout")
       fields.emplace_back(name, value);
   }
   return encode_form(fields);

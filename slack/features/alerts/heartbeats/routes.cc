@@ -29,8 +29,8 @@ constexpr std::size_t kJobOutputBytesMax = 300;  // A page has room for this.
 enum class BeatKind { kSuccess, kFailure, kNone };
 
 bool is_failure_word(std::string_view word) {
-  return std::ranges::count(std::array{"down", "fail", "failed", "failure", "error"},
-                            to_lower(word)) > 0;
+  return std::ranges::contains(std::array{"down", "fail", "failed", "failure", "error"},
+                               to_lower(word));
 }
 
 // Jobs that were written for Healthchecks add "/fail", "/start" or their exit code to the path,

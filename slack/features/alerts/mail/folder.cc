@@ -111,7 +111,7 @@ void MailFolder::search(std::uint64_t first) {
     if (!is_last && !pass_.has_more) return search(first + kSearchedAtOnce);
     refusals_ = 0;
     std::erase_if(failed_fetches_,
-                  [this](const auto& one) { return std::ranges::count(unread_, one.first) == 0; });
+                  [this](const auto& one) { return !std::ranges::contains(unread_, one.first); });
     fetch();
   });
 }

@@ -36,9 +36,7 @@ std::string without_trailing_blanks(std::string_view text) {
 
 // A monitor of the mail server can quote one of Muster's ids, so the text counts only in a bounce.
 bool is_own_mail(const nlohmann::json& headers, std::string_view from, std::string_view bytes) {
-  const auto has_id = [](std::string_view text) {
-    return text.find(kOwnMailIdSuffix) != text.npos;
-  };
+  const auto has_id = [](std::string_view text) { return text.contains(kOwnMailIdSuffix); };
   const bool is_bounce = string_at(headers, "return-path") == "<>" ||
                          from.starts_with("mailer-daemon") || from.starts_with("postmaster@");
   return (is_bounce && has_id(bytes)) || headers.contains(to_lower(kOwnMailHeader)) ||
@@ -49,7 +47,7 @@ bool is_own_mail(const nlohmann::json& headers, std::string_view from, std::stri
 std::optional<MimeMessage> decode_mail(std::string_view bytes) {
   // Windows PowerShell saves a whole message as UTF-16.
   std::string message(without_padding(recode_text(bytes)));
-  if (message.find('\n') == message.npos) std::ranges::replace(message, '\r', '\n');
+  if (!message.contains('\n')) std::ranges::replace(message, '\r', '\n');
   // A mail server's pipe can put this line before the headers.
   if (message.starts_with("From ")) message.erase(0, message.find('\n') + 1);
   return decode_mime(message);

@@ -46,7 +46,7 @@ bool lacks_capability(std::string_view response, std::string_view name) {
   static const re2::RE2 kLine(R"((?im)^\* CAPABILITY( [^\r\n]*))");
   std::string names;
   return re2::RE2::PartialMatch(re2_view(response), kLine, &names) &&
-         to_lower(names + ' ').find(' ' + to_lower(name) + ' ') == names.npos;
+         !to_lower(names + ' ').contains(' ' + to_lower(name) + ' ');
 }
 
 }  // namespace slack::alerts

@@ -8,9 +8,8 @@ namespace slack::alerts {
 namespace {
 
 bool was_aware_of(const Episode& episode, const Episode& other) {
-  return std::ranges::any_of(other.slots, [&](const std::string& slot) {
-    return episode.record.known.find(slot) != std::string::npos;
-  });
+  return std::ranges::any_of(
+      other.slots, [&](const std::string& slot) { return episode.record.known.contains(slot); });
 }
 
 // Whether `id` is a firing that was seen and has not ended, reported with another start.

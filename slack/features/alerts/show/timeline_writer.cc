@@ -88,7 +88,7 @@ Demand TimelineWriter::feasible(Demand demand) {
   if (!is_more_severe(recording_.settings, demand.severity, "")) demand.severity.clear();
   std::string& playbook = demand.rule.playbook;
   if (!playbook.empty() &&
-      std::ranges::count(read_playbooks(recording_.context), playbook, &Playbook::name) == 0) {
+      !std::ranges::contains(read_playbooks(recording_.context), playbook, &Playbook::name)) {
     recording_.context.warn("an alert rule names the playbook " + playbook +
                             ", which does not exist");
     playbook.clear();

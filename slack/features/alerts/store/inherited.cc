@@ -40,14 +40,14 @@ void inherit_alert(FeatureContext& context, const Group& group, const Episode& e
   const auto record = view_record(context, key);
   const bool is_new = record && record->pages.empty();
   if (!record || (!is_new && !record->details)) return;
-  if (std::ranges::count(record->pages, page.id, &PageEntry::page) > 0) return;
+  if (std::ranges::contains(record->pages, page.id, &PageEntry::page)) return;
   const FiringId id = FiringId::from_text(name).value_or(FiringId{});
   const auto firing = episode.firings.find(id);
   const Demand demand =
       firing == episode.firings.end() ? Demand() : firing->second.demand.value_or(Demand());
   AlertDetails details = record->details.value_or(
       inherited_details(page, page.listed_alerts.at(name), demand.severity));
-  if (std::ranges::count(details.fixed_policies, page.start.target) == 0)
+  if (!std::ranges::contains(details.fixed_policies, page.start.target))
     details.fixed_policies.push_back(page.start.target);
   Listing listing = is_new ? Listing{.start = id.start,
                                      .fingerprint = id.fingerprint,

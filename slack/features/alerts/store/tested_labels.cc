@@ -26,7 +26,7 @@ class LabelRestorer {
     const auto found = std::ranges::find_if(values, is_wanted);
     if (found == values.end()) return;
     const Labels cut = limited_labels(*found);
-    std::erase_if(kept_, [&](const auto& label) { return std::ranges::count(cut, label) > 0; });
+    std::erase_if(kept_, [&](const auto& label) { return std::ranges::contains(cut, label); });
     kept_.insert(*found->begin());
   }
 

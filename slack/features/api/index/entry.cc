@@ -23,8 +23,7 @@ std::string name_without_machine(const std::string& markup) {
   if (on == std::string::npos) return name;
   for (const char* label : {"instance=", "pod=", "node=", "host="}) {
     const std::string pair = label + name.substr(on + 4);
-    if (text.find(pair + ',') != text.npos || text.find(pair + '\n') != text.npos)
-      return name.substr(0, on);
+    if (text.contains(pair + ',') || text.contains(pair + '\n')) return name.substr(0, on);
   }
   return name;
 }

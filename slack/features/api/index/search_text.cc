@@ -165,8 +165,8 @@ std::string SearchQuery::excerpt_of(std::string_view plain) const {
   const std::vector<std::string_view> parts = grammar::split(plain, ' ');
   const auto first = std::ranges::find_if(parts, [&](std::string_view part) {
     const std::string folded = casefold(part);
-    return std::ranges::any_of(
-        words_, [&](const std::string& word) { return folded.find(word) != std::string::npos; });
+    return std::ranges::any_of(words_,
+                               [&](const std::string& word) { return folded.contains(word); });
   });
   const auto match = first == parts.end() ? 0 : static_cast<std::size_t>(first - parts.begin());
   const bool fits = plain.size() <= kExcerptBytesMax;

@@ -100,7 +100,7 @@ class CrossedAnswers {
   [[nodiscard]] std::vector<const Page*> pages_in(const Decision& decision) const {
     std::vector<const Page*> found;
     for (const Page& page : pages_) {
-      if (std::ranges::count(decision.subjects, page.id) > 0) found.push_back(&page);
+      if (std::ranges::contains(decision.subjects, page.id)) found.push_back(&page);
     }
     return found;
   }

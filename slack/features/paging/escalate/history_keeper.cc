@@ -112,8 +112,8 @@ void HistoryKeeper::write(const std::string& alert) {
   Unwritten& unwritten = queue_.at(alert);
   // A page can outlast its events, which must not return once they have been removed.
   std::erase_if(unwritten.events, [&](const HistoryEvent& one) {
-    return std::ranges::count(stored, one.id, &HistoryEvent::id) > 0 ||
-           std::ranges::count(stored, one.page, &HistoryEvent::page) == 0;
+    return std::ranges::contains(stored, one.id, &HistoryEvent::id) ||
+           !std::ranges::contains(stored, one.page, &HistoryEvent::page);
   });
   if (unwritten.state && !has_state(stored, *unwritten.state))
     unwritten.events.push_back(*unwritten.state);

@@ -97,7 +97,7 @@ std::optional<crdt::WallTime> remove_old_pages(FeatureContext& context,
   std::optional<crdt::WallTime> next;
   for (const Page& page : home.pages) {
     if (home.id.is_service() && !page.waiting() && !uses.contains(page.id) &&
-        std::ranges::count(removed, page.id) == 0 && !page.is_snoozed(now)) {
+        !std::ranges::contains(removed, page.id) && !page.is_snoozed(now)) {
       const auto left = page.stopped_at.value_or(page.start.at) + keep - context.expiry_time();
       if (left <= left.zero()) {
         if (is_owner) removed.push_back(page.id);

@@ -59,7 +59,7 @@ crdt::Result<AlertQuery> read_alert_query(FeatureContext& context, const Form& f
   if (query.state.empty()) query.state = "firing";
   if (query.state == "all") {
     query.state.clear();
-  } else if (std::ranges::count(kAlertStateNames, query.state) == 0) {
+  } else if (!std::ranges::contains(kAlertStateNames, query.state)) {
     return crdt::Error(R"(state: expected "firing", "resolved", "closed" or "all")");
   }
   if (query.after.empty() && !form.at("after").empty())

@@ -131,7 +131,7 @@ std::string steer_ticket(FeatureContext& context, const Ticket& ticket, std::str
   for (const PageRef& ref : ticket.pages)
     homes.insert(alerts::closures_of(context)(ref.incident.name()).id);
   const auto is_named = [&](const Home&, const Page& page) {
-    return std::ranges::count(ticket.pages, page.id, &PageRef::page) > 0;
+    return std::ranges::contains(ticket.pages, page.id, &PageRef::page);
   };
   const auto reply = is_answer(command) ? alerts::answer_pages_in(request, homes, is_named, command)
                                         : std::nullopt;

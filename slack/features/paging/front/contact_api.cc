@@ -50,8 +50,7 @@ RouteResponse contacts_response(const OnCallRequest& call, const std::string& us
        {"contacts", to_json(contacts)},
        {"statuses", statuses_of(call, user, contacts)},
        {"channels", std::move(available)},
-       {"ntfy_server",
-        text_or_null(ntfy.find('@') == ntfy.npos ? ntfy.substr(0, ntfy.find('?')) : "")},
+       {"ntfy_server", text_or_null(!ntfy.contains('@') ? ntfy.substr(0, ntfy.find('?')) : "")},
        {"urgent_only_by_default", std::move(ringing)}});
 }
 
@@ -100,7 +99,7 @@ RouteResponse patch_notice_choices(const OnCallRequest& call) {
     std::map<std::string, bool> kinds;
     if (!body.json().is_object()) body.fail(R"(expected an object such as {"swap": false})");
     for (const auto& one : body.json().items()) {
-      if (std::ranges::count(users::kNoticeKinds, one.key()) == 0)
+      if (!std::ranges::contains(users::kNoticeKinds, one.key()))
         body[one.key()].fail("there is no such kind; use " + comma_list(users::kNoticeKinds));
       kinds[one.key()] = body[one.key()].boolean();
     }

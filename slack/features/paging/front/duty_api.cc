@@ -185,8 +185,7 @@ RouteResponse post_absence(const OnCallRequest& call) {
       check_absence(call.context, *user, {start, end, asked->second ? peer.now : crdt::WallTime()});
   if (!absence) return error_response(422, absence.error().message);
   if (const auto denial = why_not_managed(call, *user, *absence)) return *denial;
-  const bool is_new =
-      std::ranges::count(call.setup.absences(*user), absence->id, &Absence::id) == 0;
+  const bool is_new = !std::ranges::contains(call.setup.absences(*user), absence->id, &Absence::id);
   const auto added = *is_dry ? crdt::Result<void>()
                              : add_absence(call.context, *user, *absence, call.caller.actor());
   if (!added) return error_response(503, added.error().message);

@@ -71,7 +71,7 @@ void tell_owners(const OnCallScope& call, const Window& window) {
   std::erase_if(broad.match, [&](const auto& condition) {
     return condition.first != "service" &&
            (!window.services.empty() || condition.first == "severity" ||
-            std::ranges::count(condition.second, "*") > 0);
+            std::ranges::contains(condition.second, "*"));
   });
   const std::vector<std::string> firing = firing_in_scope(call, window, true);
   std::set<std::string> services(firing.begin(), firing.end());

@@ -47,7 +47,7 @@ void add_alert(WebPage& page, const alerts::Alert& alert) {
   for (const Labels* pairs : {&alert.annotations, &alert.labels}) {
     for (const auto& [name, value] : *pairs) {
       const bool is_shown = value == page.text || name == "alertname" || name == "severity" ||
-                            std::ranges::count(alert.links, value, &alerts::AlertLink::url) > 0;
+                            std::ranges::contains(alert.links, value, &alerts::AlertLink::url);
       if (!is_shown && !value.empty()) page.details.push_back({name, value});
     }
   }

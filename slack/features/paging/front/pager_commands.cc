@@ -216,8 +216,7 @@ Reply reply_of_pager(const OnCallScope& call, const PagerCommand& command,
 Reply run_pager_command(const OnCallScope& call, const PagerCommand& command,
                         const crdt::RequestId& id) {
   Reply reply = reply_of_pager(call, command, id);
-  if (call.context.cluster().partitioned() &&
-      reply.text().find(phrase::kPartitioned) == std::string::npos) {
+  if (call.context.cluster().partitioned() && !reply.text().contains(phrase::kPartitioned)) {
     reply.footer += crdt::concat(reply.footer.empty() ? "" : " ", phrase::kPartitioned,
                                  ", so changes made there don't show here yet.");
   }

@@ -112,8 +112,8 @@ bool concerns_caller(OnCallSetup& setup, const Caller& caller, const Finding& fi
   const std::string name = finding.about.substr(family.size());
   Teams teams(setup);
   if (family == kScheduleKeys &&
-      std::ranges::count(colleagues_in(setup.schedule(name).value_or(Schedule()), setup.peer()),
-                         caller.user) > 0)
+      std::ranges::contains(colleagues_in(setup.schedule(name).value_or(Schedule()), setup.peer()),
+                            caller.user))
     return true;
   if (!PersonId(finding.about).is_person())
     return !family.empty() && teams.may_edit(caller, family, name);

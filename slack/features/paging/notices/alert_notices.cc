@@ -40,8 +40,8 @@ Notice::Via route_of_digest(FeatureContext& context, const DigestTopic& topic,
                             const Digest& digest) {
   if (topic.kind == DigestKind::kAnnouncement) return Notice::Via::kChannel;
   const bool may_end_unnoticed = std::ranges::any_of(digest, [](const auto& part) {
-    return std::ranges::count(part.second.entries, alerts::SourceKind::kEvents,
-                              &DigestEntry::source) > 0;
+    return std::ranges::contains(part.second.entries, alerts::SourceKind::kEvents,
+                                 &DigestEntry::source);
   });
   return may_end_unnoticed && OnCallSetup(context).contacts_for_page(topic.to, true).empty()
              ? Notice::Via::kAllContacts
@@ -54,7 +54,7 @@ std::string home_zone_of(FeatureContext& context, OnCallSetup& setup, const std:
   if (!zone.empty()) return zone;
   for (const std::string& name : setup.names(kScheduleKeys)) {
     const auto schedule = setup.schedule(name);
-    if (schedule && std::ranges::count(schedule->people(), person) > 0) return schedule->zone;
+    if (schedule && std::ranges::contains(schedule->people(), person)) return schedule->zone;
   }
   return "UTC";
 }

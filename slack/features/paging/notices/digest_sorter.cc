@@ -28,7 +28,7 @@ std::string announcements_for_alerts(const Settings& settings, const AppSettings
 bool has_paged_room(const alerts::AlertRecord& record, const std::string& room) {
   return std::ranges::any_of(record.pages, [&](const alerts::PageEntry& entry) {
     return entry.live && record.is_this_firing(entry.version) &&
-           std::ranges::count(entry.live->people, room) > 0;
+           std::ranges::contains(entry.live->people, room);
   });
 }
 
@@ -123,7 +123,7 @@ class DigestSorter {
   [[nodiscard]] std::set<std::string> pages_beyond(const std::string& person) const {
     std::set<std::string> pages;
     for (const auto& [alert, assessment] : firing_) {
-      if (std::ranges::count(assessment.reminders, person, &alerts::Reminder::person) > 0) continue;
+      if (std::ranges::contains(assessment.reminders, person, &alerts::Reminder::person)) continue;
       for (const alerts::PageEntry& entry : alert->record.pages) {
         if (alert->record.is_this_firing(entry.version)) pages.insert(entry.page);
       }

@@ -32,7 +32,7 @@ bool find_other_party(OnCallSetup& setup, DutyChange& change) {
   for (const Override& one : schedule->overrides) {
     if (duty.start < one.start || one.end <= duty.start) continue;
     if (!is_lost && one.person == duty.person && one.by != duty.person) change.other = one.by;
-    is_cover |= is_lost && one.replaces == duty.person && one.id.find('-') != one.id.npos;
+    is_cover |= is_lost && one.replaces == duty.person && one.id.contains('-');
   }
   return is_cover;
 }

@@ -36,7 +36,7 @@ class PersonalWording {
   void operator()(const ActivityNews& news) const {
     const Activity& activity = news.activity;
     const auto has = [&](EventType type) {
-      return std::ranges::count(activity.events, type, &Event::type) > 0;
+      return std::ranges::contains(activity.events, type, &Event::type);
     };
     out_.title = (has(EventType::kResolved)   ? "Resolved: "
                   : has(EventType::kReopened) ? "Reopened: "

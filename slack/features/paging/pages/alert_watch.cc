@@ -15,7 +15,7 @@ constexpr std::string_view kActiveRowPrefix = "a ";
 constexpr std::size_t kSilentNamesMax = 5;
 
 bool is_member_of(const WatchedAlert& alert, const std::string& page) {
-  return std::ranges::count(alert.record.pages, page, &alerts::PageEntry::page) > 0;
+  return std::ranges::contains(alert.record.pages, page, &alerts::PageEntry::page);
 }
 
 bool keeps_sending(const alerts::Assessment& assessment, const std::string& page) {

@@ -85,7 +85,7 @@ std::set<std::string> last_resort(const Home& home, const Page& page, const Poli
   // Whoever was the last resort of an earlier page has not heard what is new in this one.
   const std::vector<std::string> own = page.people();
   const auto is_enough = [&](const std::string& user) {
-    return can_hear(user) && (!setup.is_away(user, now) || std::ranges::count(own, user) > 0);
+    return can_hear(user) && (!setup.is_away(user, now) || std::ranges::contains(own, user));
   };
   for (const Tried& some : page.tried()) {
     if (std::ranges::any_of(split_names(some.people), is_enough)) return {};

@@ -81,7 +81,7 @@ std::vector<PagedAlert> unknown_alerts(FeatureContext& context, const Home& inci
   std::erase_if(unknown, [&](const PagedAlert& alert) {
     const auto record = alerts::view_record(context, alerts::record_key(alert.id));
     return record && (record->end.at >= alert.reported ||
-                      std::ranges::count(record->pages, page.id, &alerts::PageEntry::page) > 0);
+                      std::ranges::contains(record->pages, page.id, &alerts::PageEntry::page));
   });
   for (const auto& [name, labels] : page.listed_alerts) {
     const std::string key = alerts::inherited_record_key(incident.name(), name);

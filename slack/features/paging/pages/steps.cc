@@ -185,8 +185,8 @@ void begin_next_step(PageStore& store, const Home& incident, const Page& page, c
   const bool is_stored = store.change(
       incident, page_path(page.id, "step", std::to_string(number)), kPagerActor, [&](Draft& draft) {
         people = write_next_step(draft, incident, page, policy, setup, time);
-        is_skipped = std::ranges::count(draft.activity().events, EventType::kPageStepSkipped,
-                                        &Event::type) > 0;
+        is_skipped = std::ranges::contains(draft.activity().events, EventType::kPageStepSkipped,
+                                           &Event::type);
       });
   if (is_stored && (is_skipped || !people.empty()))
     note_step(store.context(), page, policy, people, setup, time);

@@ -17,7 +17,7 @@ HttpCall discord_call(const Outgoing& outgoing) {
   if (const std::size_t at = url.find("/api/webhooks/"); at != url.npos)
     url.replace(at, 4, "/api/v10");
   // Without "wait", Discord answers before it knows whether it can post the message.
-  return {.url = url + (url.find('?') == url.npos ? '?' : '&') + "wait=true",
+  return {.url = url + (!url.contains('?') ? '?' : '&') + "wait=true",
           .body = json_text({{"content", markdown_message(notification, kDiscordCharsMax)},
                              {"allowed_mentions", {{"parse", nlohmann::json::array()}}},
                              {"flags", kDiscordNoPreviews}})};

@@ -46,7 +46,7 @@ void load_email(ValueReader& section, ConfigServices&, ProviderSettings& email) 
       host.substr(0, host.starts_with('[') ? host.find(']') + 1 : host.find(':'));
   const bool loopback = name == "localhost" || name == "127.0.0.1" || name == "[::1]";
   const std::string tls = to_lower(section.trimmed_or("tls", loopback ? "optional" : "required"));
-  if (std::ranges::count(kMailTlsNames, tls) == 0)
+  if (!std::ranges::contains(kMailTlsNames, tls))
     section.fail("tls", "expected required, optional or off");
   email.more["tls"] = tls;
 }
@@ -75,7 +75,7 @@ SendResult read_smtp_status(const Notification&, const HttpResult& response) {
 // RFC 2047. A word must end with a whole character.
 std::string mail_subject(std::string_view text) {
   const bool plain = std::ranges::all_of(text, [](char c) { return c >= ' ' && c < 0x7f; });
-  if (plain && text.size() <= kPlainSubjectBytesMax && text.find("=?") == std::string_view::npos) {
+  if (plain && text.size() <= kPlainSubjectBytesMax && !text.contains("=?")) {
     return std::string(text);
   }
   std::string words;

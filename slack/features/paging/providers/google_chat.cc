@@ -34,7 +34,7 @@ HttpCall google_chat_call(const Outgoing& outgoing) {
   button["onClick"]["openLink"]["url"] = notification.action_url();
   const std::string& url = notification.contact.address;
   // With the same id, a repeated request posts nothing.
-  return {.url = url + (url.find('?') == url.npos ? '?' : '&') + "requestId=" + notification.id,
+  return {.url = url + (!url.contains('?') ? '?' : '&') + "requestId=" + notification.id,
           .body = json_text(message)};
 }
 

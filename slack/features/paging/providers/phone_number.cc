@@ -20,8 +20,7 @@ constexpr std::size_t kNorthAmericanChars = 12;
 
 std::string country_code_of(const std::string& number) {
   for (const std::size_t size : {2U, 3U}) {
-    if (kShortCountryCodes.find(number.substr(0, size) + ' ') != std::string_view::npos)
-      return number.substr(0, size);
+    if (kShortCountryCodes.contains(number.substr(0, size) + ' ')) return number.substr(0, size);
   }
   return number.substr(0, 4);
 }
@@ -32,10 +31,9 @@ std::string read_phone_number(const ValueReader& value) {
   std::string number = with_plain_punctuation(value.text(1, 40));
   if (const std::size_t trunk = number.find("(0)"); trunk != std::string::npos)
     number.erase(trunk, 3);
-  std::erase_if(
-      number, [](char c) { return std::string_view(" -.()/").find(c) != std::string_view::npos; });
+  std::erase_if(number, [](char c) { return std::string_view(" -.()/").contains(c); });
   const std::string code = country_code_of(number);
-  const bool is_trunk = kCodesThatKeepZero.find(code + ' ') == std::string_view::npos;
+  const bool is_trunk = !kCodesThatKeepZero.contains(code + ' ');
   if (is_trunk && number.starts_with(code + '0')) number.erase(code.size(), 1);
   const bool valid = number.size() >= 8 && number.size() <= 16 && number[0] == '+' &&
                      number[1] != '0' && std::all_of(number.begin() + 1, number.end(), is_digit);

@@ -51,7 +51,7 @@ SendResult read_pushover_result(const Notification& notification, const HttpResu
   const std::string status = "HTTP " + std::to_string(response.status);
   if (response.status / 100 == 2) {
     const std::string receipt = string_at(body, "receipt");
-    if (string_at(body, "info").find("no active devices") != std::string::npos ||
+    if (string_at(body, "info").contains("no active devices") ||
         (is_emergency(notification) && !is_name(receipt))) {
       return SendResult::bad_address("the user has no active devices");
     }

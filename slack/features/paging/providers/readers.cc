@@ -13,7 +13,7 @@ bool is_printable_word(std::string_view text) {
 
 bool consists_of(std::string_view text, std::string_view punctuation) {
   return !text.empty() && std::ranges::all_of(text, [&](char c) {
-    return is_letter(c) || is_digit(c) || punctuation.find(c) != std::string_view::npos;
+    return is_letter(c) || is_digit(c) || punctuation.contains(c);
   });
 }
 

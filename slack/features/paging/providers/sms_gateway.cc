@@ -171,7 +171,7 @@ HttpCall gateway_request(const ProviderSettings& gateway, const GatewayValues& v
 // Many gateways answer 200 or 202 for a text that they have not sent, also if it came too soon.
 SendResult read_gateway_result(const HttpResult& response, const std::string& success) {
   SendResult result = read_response<read_http_status>({}, response);
-  if (!result.error.empty() || response.body.find(success) != std::string::npos) return result;
+  if (!result.error.empty() || response.body.contains(success)) return result;
   return {.error = with_reason("HTTP " + std::to_string(response.status) +
                                    ", but the response lacks the text of the setting `success`",
                                response),

@@ -32,7 +32,7 @@ std::string read_chat_id(const ValueReader& value) {
 }
 
 crdt::Result<void> check_telegram_token(const std::string& token) {
-  if (consists_of(token, ":-_") && token.find(':') != token.npos) return {};
+  if (consists_of(token, ":-_") && token.contains(':')) return {};
   return crdt::Error("expected the token from BotFather, such as 123:ABC");
 }
 

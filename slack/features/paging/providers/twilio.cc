@@ -164,9 +164,9 @@ SendResult read_twilio_result(const Notification& notification, const HttpResult
   if (!result.permanent) return result;
   const std::int64_t code = twilio_code_in(response);
   // A sender can be invalid for one country only, so the other messages do not pause.
-  if (std::ranges::count(kSenderRefusedCodes, code) > 0)
+  if (std::ranges::contains(kSenderRefusedCodes, code))
     return {.error = result.error, .retry_in = kRefusedRetryIn};
-  result.is_final = std::ranges::count(kNumberRefusedCodes, code) > 0;
+  result.is_final = std::ranges::contains(kNumberRefusedCodes, code);
   return result;
 }
 

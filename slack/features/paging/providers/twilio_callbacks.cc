@@ -81,7 +81,7 @@ TextReply read_text_reply(std::string_view body) {
     if (is_letter(c)) word += c;
   }
   constexpr std::array kWords{"a", "ack", "acked", "acknowledge", "acknowledged", "ok", "okay"};
-  const bool meant = word.empty() ? !code.empty() : std::ranges::count(kWords, word) > 0;
+  const bool meant = word.empty() ? !code.empty() : std::ranges::contains(kWords, word);
   const bool escalates = word == "escalate" || word == "esc";
   return {meant || escalates ? std::optional(code) : std::nullopt, escalates};
 }
@@ -91,7 +91,7 @@ bool serve_opt_out(PageAnswers& answers, const Provider& sms, const Form& form) 
   constexpr std::array kStopWords{"cancel", "end",  "optout",  "quit",
                                   "revoke", "stop", "stopall", "unsubscribe"};
   const std::string word = to_lower(trim(form.at("Body")));
-  if (std::ranges::count(kStopWords, word) > 0 || form.at("OptOutType") == "STOP") {
+  if (std::ranges::contains(kStopWords, word) || form.at("OptOutType") == "STOP") {
     answers.report(sms, form.at("From"), DeliveryState::kFailed, std::string(kHasStopped));
     return true;
   }

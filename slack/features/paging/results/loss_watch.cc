@@ -214,7 +214,7 @@ void LossWatch::add_failed_routes(alerts::Troubles& troubles, bool are_due) {
   std::erase_if(failed_routes_, [&](const auto& entry) {
     const auto& [recipient, seen_at, is_final] = entry.second;
     const Provider& provider = *recipient.contact.provider;
-    if (std::ranges::count(setup.contacts(recipient.user), recipient.contact) == 0) return true;
+    if (!std::ranges::contains(setup.contacts(recipient.user), recipient.contact)) return true;
     if (is_final) {
       const ContactStatus status = status_of_route(setup, recipient);
       if (status.state != DeliveryState::kFailed) return true;

@@ -93,7 +93,7 @@ void Dispatcher::add_unanswered(MessageContent& content, const std::string& user
     if (content.pages.size() + content.unanswered.size() >= kBundledPagesMax) return;
     if (!page.has_alerts || !page.waiting() || page.start.target != first.page->start.target ||
         page.alerts.is_quiet != first.page->alerts.is_quiet ||
-        content.has({first.incident, page.id}) || std::ranges::count(page.people(), user) == 0) {
+        content.has({first.incident, page.id}) || !std::ranges::contains(page.people(), user)) {
       continue;
     }
     FoundPage found{first.incident, page};
@@ -115,7 +115,7 @@ work::Attempt Dispatcher::send(const QueuedPage& queued, work::Message::OnAnswer
   if (context_.isolation().is_returning)
     return {.kind = Kind::kPostpone, .until = now + work::kPollEvery};
   OnCallSetup setup(context_);
-  const bool listed = std::ranges::count(setup.contacts(recipient.user), recipient.contact) > 0;
+  const bool listed = std::ranges::contains(setup.contacts(recipient.user), recipient.contact);
   // The message stays due if the clock has been set back.
   Bundle bundle{std::max(context_.cluster_time(), queued.due), {}};
   if (steps_to_add(bundle, *found, recipient) == 0) return {Kind::kWithhold};

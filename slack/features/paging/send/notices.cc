@@ -95,7 +95,7 @@ class NoticeMessage final : public work::Message {
     const crdt::Instant now = context_.now().steady;
     const Contact& contact = recipient_.contact;
     OnCallSetup setup(context_);
-    const bool is_listed = std::ranges::count(contacts_for_notice(setup, notice_), contact) > 0;
+    const bool is_listed = std::ranges::contains(contacts_for_notice(setup, notice_), contact);
     // A peer that cannot send must leave no receipt, which would keep the others from sending.
     if (setup.incomplete() || !can_send(context_, contact))
       return {.kind = Kind::kPostpone, .until = now + work::kRepairWait};

@@ -133,7 +133,7 @@ class Reviser::Revision final : public work::Message {
       reviser_.watch_.describe(*found);
       const std::string ending = ending_of(*found);
       waits |= ending.empty();
-      if (std::ranges::count(content.endings, ending) == 0) content.endings.push_back(ending);
+      if (!std::ranges::contains(content.endings, ending)) content.endings.push_back(ending);
       content.pages.push_back(*std::move(found));
     }
     if (!waits) return content;

@@ -52,7 +52,7 @@ std::string_view leading_address(std::string_view text) {
   // The UTF-8 prefixes of other spaces and punctuation: Latin-1, general, CJK and full-width.
   for (const char* prefix : {"\xC2", "\xE2\x80", "\xE3\x80", "\xEF\xBC"})
     text = text.substr(0, text.find(prefix));
-  const char* endings = text.find('(') == text.npos ? ".,;:!?'*])" : ".,;:!?'*]";
+  const char* endings = !text.contains('(') ? ".,;:!?'*])" : ".,;:!?'*]";
   text = text.substr(0, text.find_last_not_of(endings) + 1);
   return is_web_address(text) ? text : "";
 }

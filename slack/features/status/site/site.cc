@@ -130,7 +130,7 @@ std::optional<std::string> Site::body_of(std::string_view path) const {
   if (path == kStylePath) return std::string(style_sheet());
   if (path == kFeedPath) return atom_feed(page);
   if (path == kRssPath) return rss_feed(page);
-  if (std::ranges::count(kStatuspagePaths, path) > 0) return statuspage_json(page, path);
+  if (std::ranges::contains(kStatuspagePaths, path)) return statuspage_json(page, path);
   if (const auto found = incidents_.find(incident_id_in(path)); found != incidents_.end())
     return incident_page(page, found->second);
   std::set<int> years = page.past_years;

@@ -124,9 +124,7 @@ std::optional<ChannelEvent> read_channel_event(const EventCallback& callback) {
                                                        "channel_convert_to_public"};
   bool is_message = callback.event_type == "message";
   // Most events are ordinary messages, which are not worth parsing again.
-  const auto mentions = [&](const char* text) {
-    return callback.event_json.find(text) != std::string::npos;
-  };
+  const auto mentions = [&](const char* text) { return callback.event_json.contains(text); };
   if (is_message && !mentions(R"("subtype")") && !mentions(R"("channel_type":"im")"))
     return std::nullopt;
   ChannelEvent event{callback.event_type,

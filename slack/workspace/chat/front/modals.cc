@@ -51,8 +51,7 @@ FormFields form_fields_of(const FormState& state, const FormChoices& choices) {
 // Returns "" for a value that the input's menu does not have, which is then left alone.
 std::string offered_value(const FormChoices& choices, const FieldId& id, const std::string& value) {
   if (id.kind == FieldKind::kService)
-    return std::ranges::count(choices.services, value, &FormChoices::Service::name) > 0 ? value
-                                                                                        : "";
+    return std::ranges::contains(choices.services, value, &FormChoices::Service::name) ? value : "";
   const auto label = checked_label_value(choices.fields, id.subject, unescape(value));
   return label ? *label : "";
 }
@@ -81,7 +80,7 @@ std::optional<std::string> input_value(const Draft& draft, const FieldId& id,
   const bool unknown =
       (id.kind == FieldKind::kStatus && settings.statuses.find(value) == nullptr) ||
       (id.kind == FieldKind::kSeverity &&
-       std::ranges::count(settings.severities, value, &Severity::name) == 0) ||
+       !std::ranges::contains(settings.severities, value, &Severity::name)) ||
       (id.kind == FieldKind::kLead && !is_selectable_user(value));
   return unknown ? "" : value;
 }
@@ -172,7 +171,7 @@ void apply_task_inputs(Draft& draft, const FormState& state, const FormValues& v
   const std::vector<std::string> after = split_users(entered(values, "people"));
   const auto set_missing = [&](const auto& users, const auto& others, std::string_view value) {
     for (const std::string& user : users) {
-      if (std::ranges::count(others, user) > 0) continue;
+      if (std::ranges::contains(others, user)) continue;
       apply_field(draft, {{FieldKind::kAssignee, state.task, user}, std::string(value)});
     }
   };

@@ -92,7 +92,7 @@ crdt::Result<PublicDesk> open_desk(Session& session, const users::LookupResult& 
 
 crdt::Result<page::Publication> typed_publication(const PublicDesk& desk, const Publish& command) {
   for (const char* start : {"<@", "<#", "<!"}) {
-    if ((command.title + command.text).find(start) != std::string::npos)
+    if ((command.title + command.text).contains(start))
       return crdt::Error("the page is public, so please leave out mentions of people and channels");
   }
   const auto plain = [](const std::string& markup) {

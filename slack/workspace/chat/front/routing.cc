@@ -75,7 +75,7 @@ std::size_t IncidentRouter::position_of_latest_change(std::size_t current) const
         load_history(services_.context, series_[at], at == 0 ? document_at(0) : crdt::Document(),
                      sender_.signed_at - kUndoWindow);
     if (!history) return at;  // The request is refused there.
-    if (std::ranges::count(*history, sender_.id, &Activity::request) > 0) return at;
+    if (std::ranges::contains(*history, sender_.id, &Activity::request)) return at;
     const Activity* latest = latest_reversible(*history, sender_.user_id, sender_.signed_at);
     if (latest == nullptr || latest->time <= found_time) continue;
     found = at;

@@ -94,7 +94,7 @@ std::optional<LastingChange> change_passed_over(Session& session, const History&
   // An answer in a direct message can be on this timeline too.
   const auto elsewhere = oncall::latest_change_of(session.context(), sender.user_id);
   const auto request_of = [](const Activity& one) { return to_string(one.request); };
-  if (elsewhere && std::ranges::count(history, elsewhere->request, request_of) == 0)
+  if (elsewhere && !std::ranges::contains(history, elsewhere->request, request_of))
     keep_later(LastingChange{elsewhere->at, way_back_from(elsewhere->kind)});
   return found;
 }

@@ -81,8 +81,7 @@ void record_channel_info(FeatureContext& context, const ChannelId& id,
 
 void record_channel_lookup(FeatureContext& context, const ChannelId& id, const ApiOutcome& outcome,
                            LookupCause cause) {
-  const bool hidden =
-      outcome.error == "channel_not_found" || outcome.scope.find("groups:") != std::string::npos;
+  const bool hidden = outcome.error == "channel_not_found" || outcome.scope.contains("groups:");
   if (outcome.verdict == ApiVerdict::kDone || hidden) {
     record_channel_info(context, id, child(outcome.json(), "channel"), cause);
   } else if (is_final_answer(outcome) && cause == LookupCause::kChange) {

@@ -136,7 +136,7 @@ void propose_name_search(Turn& turn, const ChannelRequest& request, const Destin
 std::vector<std::string> people_to_invite(const Turn& turn, const ChannelRequest& request) {
   std::vector<std::string> users;
   const auto add = [&](const std::string& user) {
-    const bool fresh = std::ranges::count(users, user) == 0 && users.size() < kInvitedMax;
+    const bool fresh = !std::ranges::contains(users, user) && users.size() < kInvitedMax;
     if (fresh && PersonId(user).is_slack_user()) users.push_back(user);
   };
   add(request.user);
@@ -171,7 +171,7 @@ void propose_invitation(Turn& turn, const ChannelRequest& request) {
   if (people.empty()) people.push_back(first);
   Invitees invitees;
   for (const auto& [user, appointment] : appointees_to_invite(turn)) {
-    if (std::ranges::count(people, user) > 0) invitees[user] = time_of(appointment->timestamp);
+    if (std::ranges::contains(people, user)) invitees[user] = time_of(appointment->timestamp);
   }
   const auto on_result = [handle = turn.handle, request, invitees](const ApiOutcome& outcome) {
     if (outcome.verdict != ApiVerdict::kDone) return;

@@ -66,7 +66,7 @@ bool prepare_notice(Turn& turn, const crdt::Bytes& key, ChatNotice& notice) {
     const auto activity = load_activity(turn.handle.context, key);
     notice.is_broadcast =
         activity &&
-        std::ranges::count(activity->events, EventType::kPageUnanswered, &Event::type) > 0;
+        std::ranges::contains(activity->events, EventType::kPageUnanswered, &Event::type);
   } else if (!notice.to.empty()) {
     shown = is_public_to(turn, notice.to);
   }

@@ -18,7 +18,7 @@ std::uint32_t user_hash(std::string_view user) {
 }  // namespace
 
 bool Directory::Entry::may_have(std::string_view user) const {
-  return std::ranges::count(assignees, user_hash(user)) > 0;
+  return std::ranges::contains(assignees, user_hash(user));
 }
 
 void Directory::update(const ChannelId& id, const crdt::Document& document,

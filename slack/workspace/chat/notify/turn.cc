@@ -10,7 +10,7 @@
 namespace slack::chat {
 
 void propose_channel_lookup(Turn& turn) {
-  if (std::ranges::count(turn.steps, "channel lookup", &Step::name) > 0) return;
+  if (std::ranges::contains(turn.steps, "channel lookup", &Step::name)) return;
   const auto on_result = [handle = turn.handle, address = turn.address(),
                           declared = turn.incident.declared](const ApiOutcome& outcome) {
     handle.shared.visibility.learn(address, handle.context.now().steady, outcome);

@@ -33,8 +33,8 @@ bool merge_pair(const std::string& emoji, const WantedPair& wanted, const std::s
   std::vector<FollowedPair>& applied = user.followed[emoji];
   Pair& pair = user.pairs[emoji];
   const Pair old = pair;
-  const bool unedited = std::ranges::count(applied, pair.name, &FollowedPair::name) > 0 &&
-                        std::ranges::count(applied, pair.choice(), &FollowedPair::request) > 0;
+  const bool unedited = std::ranges::contains(applied, pair.name, &FollowedPair::name) &&
+                        std::ranges::contains(applied, pair.choice(), &FollowedPair::request);
   const auto known = std::ranges::find_if(applied, [&](const FollowedPair& one) {
     return one.name == wanted.name &&
            (!wanted.picture.error.empty() || is_same_picture(one, wanted.picture));

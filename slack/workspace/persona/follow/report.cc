@@ -66,7 +66,7 @@ void publish_follow_report(FeatureContext& context, FollowReport report) {
   if (report.error != old.error && report.error.empty())
     context.log({}, report.url + " is applied now");
   for (const std::string& problem : report.problems.first) {
-    if (std::ranges::count(old.problems.first, problem) == 0)
+    if (!std::ranges::contains(old.problems.first, problem))
       context.warn(report.url + ": " + problem);
   }
 }

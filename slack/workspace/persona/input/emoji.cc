@@ -60,7 +60,7 @@ std::optional<EmojiParts> emoji_from_characters(std::u32string_view points) {
 bool fits_emoji_name(char32_t point) {
   if (point < 0x80) {
     const char c = static_cast<char>(point);
-    return is_letter(c) || is_digit(c) || std::string_view("_-+'.").find(c) != std::string::npos;
+    return is_letter(c) || is_digit(c) || std::string_view("_-+'.").contains(c);
   }
   const auto in = [point](char32_t first, char32_t last) {
     return point >= first && point <= last;

@@ -35,7 +35,7 @@ bool is_loopback_url_host(std::string_view host) {
 }
 
 crdt::Result<void> check_url_authority(std::string_view authority, bool secure) {
-  if (authority.find('@') != std::string_view::npos) {
+  if (authority.contains('@')) {
     return crdt::Error("the URL must not contain a user name or password");
   }
   const std::size_t colon = authority.ends_with(']') ? std::string::npos : authority.rfind(':');

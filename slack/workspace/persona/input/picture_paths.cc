@@ -43,7 +43,7 @@ std::vector<std::string> picture_paths(const std::string& user, const std::strin
     if (name.starts_with('/')) return {name};
     return {user + '/' + name, to_lower(user) + '/' + name, name};
   }
-  if (picture.find("://") == std::string::npos) return {};
+  if (!picture.contains("://")) return {};
   return copies_of_object(s3_link_path(picture));
 }
 

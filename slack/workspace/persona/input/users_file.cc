@@ -86,7 +86,7 @@ class UsersFileReader {
   UsersFile read(const ValueReader& root) {
     if (!root.json().is_object()) root.fail_type(R"(an object with "users")");
     const std::vector<std::string> keys = root.keys();
-    const bool wrapped = std::ranges::count(keys, "users", folded_key) > 0;
+    const bool wrapped = std::ranges::contains(keys, "users", folded_key);
     for (const std::string& key : keys) {
       std::string name = folded_key(key);
       if (name == "team_id") name = "team";

@@ -68,7 +68,7 @@ TEST_F(BootstrapFiles, ACorruptByteNeverChangesAPeerOrRevealsASecret) {
         RC_ASSERT(parsed->peers.at(i).entry == keys.peers[i].entry);
       } else {
         const std::string secret = gossip::exposed_hex(keys.peers[i].identity).substr(0, 8);
-        RC_ASSERT(parsed.error().message.find(secret) == std::string::npos);
+        RC_ASSERT(!parsed.error().message.contains(secret));
       }
     }
   };

@@ -56,7 +56,7 @@ class Command {
   void signal(int number) const { ::kill(pid_, number); }
 
   bool read_until(const std::string& text) {
-    while (output.find(text) == std::string::npos) {
+    while (!output.contains(text)) {
       char bytes[4096];
       const ssize_t count = ::read(out_, bytes, sizeof bytes);
       if (count <= 0) return false;

@@ -43,7 +43,7 @@ TEST(DoctorRoutes, EachFailedRequestIsAProblem) {
 
 TEST(DoctorRoutes, ALaterPageThatFailsIsAProblem) {
   const Findings findings = examine_routes([](const std::string& target) {
-    const bool later = target.find("after=") != std::string::npos;
+    const bool later = target.contains("after=");
     return later ? route_answer(500, "") : route_answer(200, R"({"next": "k"})");
   });
   EXPECT_THAT(findings, is_failed_check("HTTP 500"));

@@ -35,7 +35,7 @@ TEST(Credentials, AnAcceptedValueFitsAHeaderAndAnErrorNeverQuotesIt) {
     for (const Credential credential : node::cli::kCredentials) {
       const auto value = parse_credential(credential, text);
       if (!value) {
-        RC_ASSERT(value.error().message.find("s3cr3t") == std::string::npos);
+        RC_ASSERT(!value.error().message.contains("s3cr3t"));
         continue;
       }
       for (const char c : *value) RC_ASSERT((c > ' ' && c < 0x7f));

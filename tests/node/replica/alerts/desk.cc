@@ -35,8 +35,8 @@ std::vector<std::string> timeline_in(crdt::Repository& repository, const model::
 }  // namespace
 
 std::ptrdiff_t SeenIncident::mentions(const std::string& text) const {
-  return std::ranges::count_if(
-      timeline, [&](const std::string& line) { return line.find(text) != std::string::npos; });
+  return std::ranges::count_if(timeline,
+                               [&](const std::string& line) { return line.contains(text); });
 }
 
 json Desk::alert(const std::string& instance, json labels) const {
@@ -107,7 +107,7 @@ void Desk::command(const std::string& text, std::size_t peer) {
   const std::string channel = incidents(peer).back().channel;
   ASSERT_NE(channel, "");
   const std::string reply = ir(text, "U1", peer, channel);
-  if (reply.find("Resolve anyway") != std::string::npos)
+  if (reply.contains("Resolve anyway"))
     act(slack.client().press(now(), "U1", reply, "Resolve anyway", channel), peer);
   cluster.pass(2s);
 }

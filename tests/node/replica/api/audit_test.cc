@@ -60,7 +60,7 @@ TEST_F(AuditLog, RecordsEachChangeWithItsActorAndNoSecret) {
                                     Not(HasSubstr(alice.who.substr(7)))));
   EXPECT_EQ(entries.back().at("details"), json({{"role", "operator"}}));
   EXPECT_EQ(entries.back().at("peer"), "a");
-  const auto is_audit = [](const std::string& line) { return line.find("audit: ") != line.npos; };
+  const auto is_audit = [](const std::string& line) { return line.contains("audit: "); };
   EXPECT_EQ(std::ranges::count_if(team.cluster.notices(0), is_audit), 10);
   for (const json& entry : entries) {
     EXPECT_EQ(lines("?action=" + entry.value("action", "")).size(), 1U) << entry;

@@ -25,7 +25,7 @@ struct RouteLimits : testing::Test {
   }
 
   static std::string path_for(std::string pattern) {
-    while (pattern.find("{}") != std::string::npos) pattern.replace(pattern.find("{}"), 2, "x");
+    while (pattern.contains("{}")) pattern.replace(pattern.find("{}"), 2, "x");
     return pattern.size() > 1 && pattern.ends_with('/') ? pattern + 'x' : pattern;
   }
 

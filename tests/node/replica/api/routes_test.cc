@@ -220,7 +220,7 @@ const std::map<std::string, std::string> kRouteRoles = {
 // Returns the method and an ApiTeam path for a route, with an incident's id in its place.
 std::pair<std::string, std::string> sample_of(std::string route, const std::string& incident) {
   if (const auto at = route.find("{}/{}"); at != std::string::npos) route.replace(at, 5, incident);
-  while (route.find("{}") != std::string::npos) route.replace(route.find("{}"), 2, "1");
+  while (route.contains("{}")) route.replace(route.find("{}"), 2, "1");
   if (route.ends_with('/') && !route.ends_with(" /")) route += "x";
   if (route.ends_with('*')) route.pop_back();
   const std::string path = route.substr(route.find(' ') + 1);
@@ -249,9 +249,7 @@ TEST(ApiAccess, EachRouteAdmitsExactlyItsRoles) {
     const bool open = roles.starts_with('-');
     for (const auto& [role, token] : tokens) {
       SCOPED_TRACE(route + " as " + role);
-      const int refusal = open || roles.find(role) != std::string::npos ? 0
-                          : role == '-' || role == 'x'                  ? 401
-                                                                        : 403;
+      const int refusal = open || roles.contains(role) ? 0 : role == '-' || role == 'x' ? 401 : 403;
       const auto refusal_for = [&, method = method, path = path](const std::string& who) {
         const int status = team.call(method, path, {}, {who}).status;
         return status == 401 || status == 403 ? status : 0;
@@ -273,7 +271,7 @@ TEST(ApiAccess, NoRouteShowsAPrivateIncidentToAnOutsider) {
   ASSERT_EQ(team.read("/incidents/T1/C2")["private"], true);
   const std::string bob = team.sign_in_from_slack("U2");
   for (const auto& [route, roles] : kRouteRoles) {
-    if (route.find("/incidents/{}/{}") == std::string::npos) continue;
+    if (!route.contains("/incidents/{}/{}")) continue;
     const auto [method, path] = sample_of(route, "T1/C2");
     EXPECT_EQ(team.call(method, path, {{"text", "x"}}, {bob}).status, 404) << route;
   }

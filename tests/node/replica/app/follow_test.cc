@@ -49,8 +49,7 @@ struct PersonaFollow : testing::Test, World {
   int logged(const std::string& text) {
     int count = 0;
     for (std::size_t peer = 0; peer < cluster.size(); ++peer) {
-      for (const std::string& line : cluster.notices(peer))
-        count += line.find(text) == std::string::npos ? 0 : 1;
+      for (const std::string& line : cluster.notices(peer)) count += !line.contains(text) ? 0 : 1;
     }
     return count;
   }

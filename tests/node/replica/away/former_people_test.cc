@@ -82,7 +82,7 @@ TEST_F(FormerColleagues, AreNotAskedForCover) {
   told();
   away("mia", 7, 21, true);
   std::vector<std::string> asked = told();
-  std::erase_if(asked, [](const std::string& one) { return one.find("can cover") == one.npos; });
+  std::erase_if(asked, [](const std::string& one) { return !one.contains("can cover"); });
   EXPECT_THAT(asked, ElementsAre(testing::StartsWith("lou")));
 }
 

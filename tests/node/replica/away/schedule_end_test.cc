@@ -17,8 +17,7 @@ struct ScheduleEnd : RotaOfFour {
   std::vector<std::string> warned_by(crdt::WallTime time) {
     if (time > team.now()) team.stop_until(time);
     std::vector<std::string> texts = told(2min);
-    std::erase_if(texts,
-                  [](const std::string& text) { return text.find("runs out") == text.npos; });
+    std::erase_if(texts, [](const std::string& text) { return !text.contains("runs out"); });
     return texts;
   }
 };

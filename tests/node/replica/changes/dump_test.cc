@@ -37,7 +37,7 @@ const std::vector<std::pair<std::string, std::string>> kDrawnEntries = {
 bool make_random_change(Pager& team, std::mt19937& random) {
   const auto name = [&] { return std::string(1, static_cast<char>('a' + random() % 3)); };
   auto [section, text] = kDrawnEntries[random() % kDrawnEntries.size()];
-  while (text.find('%') != std::string::npos) text.replace(text.find('%'), 1, name());
+  while (text.contains('%')) text.replace(text.find('%'), 1, name());
   const bool is_named = !slack::app_hooks().reads("incident/" + section);
   const std::string entry = name();
   const std::string key = "//config/incident/" + section + (is_named ? '/' + entry : "");

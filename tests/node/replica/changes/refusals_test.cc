@@ -140,7 +140,7 @@ TEST(RefusedSettings, ThatRelease06HasStoredStillPageAndCanBeAppliedAgain) {
     EXPECT_TRUE(std::ranges::any_of(team.requests, [&](const Request& one) {
       const json body = json::parse(one.call.body);
       return body.value("topic", "") == "ann" && body.at("priority") == 5 &&
-             one.call.body.find(title) != std::string::npos;
+             one.call.body.contains(title);
     })) << title;
   }
 }

@@ -22,8 +22,8 @@ struct NextIncident : testing::Test {
   }
   std::string board_ts(const std::string& title) {
     for (const auto& message : team.slack.messages("C1")) {
-      const bool is_board = message.blocks.find("Add a task") != std::string::npos;
-      if (is_board && message.blocks.find(title) != std::string::npos) return message.ts;
+      const bool is_board = message.blocks.contains("Add a task");
+      if (is_board && message.blocks.contains(title)) return message.ts;
     }
     return "none";
   }

@@ -94,8 +94,7 @@ void Team::stop_until(crdt::WallTime time, std::optional<std::size_t> absent) {
 std::vector<std::string> Team::posts(const std::string& kind, const std::string& channel) const {
   std::vector<std::string> found;
   for (const auto& message : slack.messages(channel)) {
-    if (message.metadata.find('"' + kind + '-') != std::string::npos)
-      found.push_back(message.blocks);
+    if (message.metadata.contains('"' + kind + '-')) found.push_back(message.blocks);
   }
   return found;
 }
@@ -103,8 +102,7 @@ std::vector<std::string> Team::posts(const std::string& kind, const std::string&
 std::vector<std::string> Team::boards(const std::string& channel) const {
   std::vector<std::string> found;
   for (const auto& message : slack.messages(channel)) {
-    const bool is_board =
-        !message.metadata.empty() && message.metadata.find('-') == std::string::npos;
+    const bool is_board = !message.metadata.empty() && !message.metadata.contains('-');
     if (is_board) found.push_back(message.blocks);
   }
   return found;

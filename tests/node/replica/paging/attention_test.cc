@@ -208,7 +208,7 @@ TEST(Attention, AFlappingAlertReachesTheNextStepAndASecondBlipDoesNot) {
       team.wait(10s);
       resolve_key(team, "Disk");
       team.wait(pause);
-      EXPECT_TRUE(flap > 2 || std::ranges::count(team.received(), "ntfy bob") == 0);
+      EXPECT_TRUE(flap > 2 || !std::ranges::contains(team.received(), "ntfy bob"));
     }
     EXPECT_THAT(team.received(), Contains("ntfy bob"));
   }

@@ -127,7 +127,7 @@ TEST(CutOffPages, AShortenedTitleKeepsItsMarkAndItsLimit) {
       const std::string cut =
           slack::paging::cut_to_bytes(std::string(200, 'x').append(mark), limit);
       EXPECT_LE(cut.size(), limit);
-      EXPECT_TRUE(limit < 40 || cut.find("cut off") != cut.npos) << cut;
+      EXPECT_TRUE(limit < 40 || cut.contains("cut off")) << cut;
     }
   }
 }

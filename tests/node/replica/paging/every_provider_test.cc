@@ -142,8 +142,7 @@ TEST_P(EveryProvider, ShowsTheWordsOfARefusalWithoutTheSecretsThatItQuotes) {
     team.fault = [status](const Request& request) {
       std::string words = "we say no to";
       for (const char* secret : {"quoted_secret", "twilio-token", "pushover-token"}) {
-        const bool is_sent =
-            (request.call.url + request.call.body).find(secret) != std::string::npos;
+        const bool is_sent = (request.call.url + request.call.body).contains(secret);
         if (is_sent || (secret[0] == 't' && request.channel == "voice"))
           words.append(" ") += secret;
       }

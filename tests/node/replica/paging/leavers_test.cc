@@ -31,7 +31,7 @@ std::string leaver_problems(api::ApiTeam& team) {
 
 std::ptrdiff_t leaver_notices(const api::ApiTeam& team, const std::string& user) {
   return std::ranges::count_if(team.slack.messages('D' + user), [](const auto& message) {
-    return message.blocks.find("is deactivated") != std::string::npos;
+    return message.blocks.contains("is deactivated");
   });
 }
 

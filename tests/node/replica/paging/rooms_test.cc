@@ -205,7 +205,7 @@ TEST(RoomLimits, APostFollowsAsSoonAsTheLimitOfASecondIsOver) {
     team.fault = [&](const Request& request) -> std::optional<slack::HttpResult> {
       if (request.channel != kind || team.count(kind) > 0) return std::nullopt;
       // Without a version in the address, Discord counts milliseconds.
-      const bool has_version = request.call.url.find("/api/v10/") != std::string::npos;
+      const bool has_version = request.call.url.contains("/api/v10/");
       return slack::HttpResult{429, kind != "discord" ? 0s : has_version ? 1s : 1000s};
     };
     team.cluster.crash(1);

@@ -62,8 +62,8 @@ TEST(SmsGateway, ATextForSeveralPagesHasALinkForTheFirst) {
   for (int i = 0; i < 8; ++i) team.fire("group-" + std::to_string(i));
   team.wait(40s);
   const std::vector<std::string> texts = texts_at_gateway(team);
-  const auto bundle = std::ranges::find_if(
-      texts, [](const std::string& one) { return one.find(" pages, ") != one.npos; });
+  const auto bundle =
+      std::ranges::find_if(texts, [](const std::string& one) { return one.contains(" pages, "); });
   ASSERT_NE(bundle, texts.end());
   EXPECT_EQ(team.open("POST", simulation::acknowledgement_link_in(texts.back())).status, 200);
 }

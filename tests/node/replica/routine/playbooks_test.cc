@@ -25,9 +25,8 @@ std::vector<std::string> owners_of(const json& task) {
 
 std::ptrdiff_t timeline_mentions(Shop& team, const std::string& path, const std::string& text) {
   const json timeline = team.read(path + "/timeline")["timeline"];
-  return std::ranges::count_if(timeline, [&](const json& one) {
-    return one["text"].get<std::string>().find(text) != std::string::npos;
-  });
+  return std::ranges::count_if(
+      timeline, [&](const json& one) { return one["text"].get<std::string>().contains(text); });
 }
 
 TEST(Playbooks, AMatchingOneDoesTheRoutineAndTheTimelineSaysWhy) {

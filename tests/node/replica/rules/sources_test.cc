@@ -104,7 +104,7 @@ TEST_F(SourceKinds, OnlyTheReminderOfAnEventCostsAText) {
     send(body);
     team.open("POST", team.last("sms").link());
     team.wait(50s);
-    EXPECT_EQ(team.last("sms").text().find("Reminder") != std::string::npos, body != kuma);
+    EXPECT_EQ(team.last("sms").text().contains("Reminder"), body != kuma);
     team.say(body == kuma ? "Site is down" : "Backup", "close");
   }
 }

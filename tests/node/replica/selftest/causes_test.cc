@@ -107,7 +107,7 @@ TEST(SelftestCauses, EventsThatAreTurnedOff) {
   json run = team.run_selftest();
   EXPECT_THAT(steps_in(run, "failed"), AllOf(SizeIs(8), testing::Each(StartsWith("event "))));
   EXPECT_THAT(outcome_of(run, "event pin_added"), HasSubstr("Events are turned off"));
-  team.is_delivered = [](const std::string& body) { return body.find("pin_added") == body.npos; };
+  team.is_delivered = [](const std::string& body) { return !body.contains("pin_added"); };
   run = team.run_selftest();
   EXPECT_THAT(steps_in(run, "failed"), ElementsAre("event pin_added"));
   EXPECT_THAT(outcome_of(run, "event pin_added"),

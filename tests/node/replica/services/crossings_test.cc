@@ -14,7 +14,7 @@ constexpr const char* kCrossedRota = R"({"schedules": {"rota": {"layers":
 std::vector<std::string> crossings_told(Pager& team, const std::string& user) {
   std::vector<std::string> told;
   for (const auto& message : team.slack.direct_messages(user)) {
-    if (message.blocks.find("These crossed") != std::string::npos) told.push_back(message.blocks);
+    if (message.blocks.contains("These crossed")) told.push_back(message.blocks);
   }
   return told;
 }

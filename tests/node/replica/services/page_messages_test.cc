@@ -7,7 +7,7 @@ namespace {
 std::vector<std::string> pages_in_dm(Shop& team, const std::string& user = "U1") {
   std::vector<std::string> pages;
   for (const auto& message : team.slack.direct_messages(user)) {
-    if (message.metadata.find("page-") != std::string::npos) pages.push_back(message.blocks);
+    if (message.metadata.contains("page-")) pages.push_back(message.blocks);
   }
   return pages;
 }

@@ -67,7 +67,7 @@ json send_whole_group(Shop& team, const std::vector<json>& alerts) {
 }
 
 bool asks_for_tokens(Shop& team) {
-  return team.read("/self-alerts/warnings").dump().find("shared-token") != std::string::npos;
+  return team.read("/self-alerts/warnings").dump().contains("shared-token");
 }
 
 TEST(SharedToken, DoctorAsksForATokenEachWhicheverClusterFiresFirst) {

@@ -114,7 +114,7 @@ TEST_P(MovedEntry, GetsWhatTheOtherSideDidUnderItsFormerName) {
               moved);
     EXPECT_EQ(team.call("GET", "//config/incident/people/" + former, {}, {.peer = peer}).status,
               404);
-    EXPECT_EQ(team.ir("list", "U3", peer).find("is deactivated") != std::string::npos,
+    EXPECT_EQ(team.ir("list", "U3", peer).contains("is deactivated"),
               patch.contains("deactivated"));
   }
 }

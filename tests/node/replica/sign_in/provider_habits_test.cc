@@ -11,7 +11,7 @@ TEST(ProviderHabits, ASecretIsSentUnencodedAfterARefusal) {
   team.identity_provider = [usual = team.identity_provider](const slack::HttpCall& call) {
     const std::pair<std::string, std::string> login{
         "Authorization", "Basic " + slack::to_base64("muster:Zm9v+YmFy/eg==")};
-    const bool is_known = call.method == "GET" || std::ranges::count(call.headers, login) > 0;
+    const bool is_known = call.method == "GET" || std::ranges::contains(call.headers, login);
     return is_known ? usual(call) : slack::HttpResult{401, {}, {}, R"({"error":"invalid_client"})"};
   };
   EXPECT_EQ(team.access_level(team.by_provider("ann@example.com")), "member");

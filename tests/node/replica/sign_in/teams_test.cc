@@ -57,7 +57,7 @@ TEST(ApiTeams, EachRequestAdmitsExactlyItsPeople) {
   for (const auto& [method, path, body, allowed] : kTeamRequests) {
     for (const std::string person : {"guest", "lou", "mia", "max", "oda"}) {
       const api::Answer answer = team.call(method, path, json::parse(body), team.as(person));
-      const bool is_allowed = allowed.find(person == "max" ? 'x' : person[0]) != allowed.npos;
+      const bool is_allowed = allowed.contains(person == "max" ? 'x' : person[0]);
       // Oda has no address for an invitation.
       EXPECT_EQ(answer.status / 100 == 2 || answer.status == 422, is_allowed)
           << person << ' ' << method << ' ' << path << ' ' << body << ' ' << answer.reply.body;
@@ -148,8 +148,7 @@ TEST(ApiTeams, ListsAndWarningsFollowTheTeam) {
   EXPECT_THAT(team.read("/insights?team=web")["pages"], SizeIs(1));
   EXPECT_EQ(team.call("GET", "/incidents?team=none").status, 400);
   const auto warns = [&](const std::string& person) {
-    return team.read("/on-call/warnings", team.as(person)).dump().find("unknown-schedule") !=
-           std::string::npos;
+    return team.read("/on-call/warnings", team.as(person)).dump().contains("unknown-schedule");
   };
   EXPECT_TRUE(warns("max") && warns("oda"));
   EXPECT_FALSE(warns("mia") || warns("lou"));

@@ -68,7 +68,7 @@ class Publishers : public api::ApiTeam {
   std::vector<std::string> files_with(const std::string& text, std::size_t peer = 0) {
     std::vector<std::string> paths;
     for (const auto& [path, content] : files(peer)) {
-      if (content.find(text) != content.npos) paths.push_back(path);
+      if (content.contains(text)) paths.push_back(path);
     }
     return paths;
   }

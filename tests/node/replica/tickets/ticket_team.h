@@ -16,7 +16,7 @@ using IssueState = slack::fake::TrackerIssue::State;
 using MaybeResult = std::optional<slack::HttpResult>;
 
 inline bool creates_ticket(const slack::HttpCall& call) {
-  return call.body.find("Open in Muster") != std::string::npos;
+  return call.body.contains("Open in Muster");
 }
 
 struct TicketTeam : api::ApiTeam {

@@ -95,7 +95,7 @@ TEST(Markup, StaysMarkupThroughEveryFunction) {
         const std::string markup = to_markup(wire);
         RC_ASSERT(to_markup(markup) == markup);
         RC_ASSERT(to_valid_utf8(markup) == markup);
-        RC_ASSERT(markup.find("<!channel") == markup.npos && markup.find("<!here") == markup.npos);
+        RC_ASSERT(!markup.contains("<!channel") && !markup.contains("<!here"));
 
         const auto shown_max = *rc::gen::inRange<std::size_t>(1, 40);
         const auto chars_max = *rc::gen::inRange<std::size_t>(1, 90);

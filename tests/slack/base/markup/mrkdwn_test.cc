@@ -36,8 +36,8 @@ RC_GTEST_PROP(Mrkdwn, UnescapesWhatItEscapes, (std::string text)) {
 
 RC_GTEST_PROP(Mrkdwn, NeverLeavesABareBracket, (std::string text)) {
   const std::string wire = escape(text + "<!channel> <@U1> <https://x|y>");
-  RC_ASSERT(wire.find('<') == std::string::npos);
-  RC_ASSERT(wire.find('>') == std::string::npos);
+  RC_ASSERT(!wire.contains('<'));
+  RC_ASSERT(!wire.contains('>'));
 }
 
 TEST(Mrkdwn, ReadsReferencesAsPeopleDo) {

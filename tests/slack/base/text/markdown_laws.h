@@ -20,7 +20,7 @@ inline std::string forbidden_tag_in(std::string_view html, bool exported) {
       " p h3 h4 h5 h6 ul ol li blockquote pre code em strong del a table thead tbody tr th td ";
   for (std::size_t at = html.find('<'); at != html.npos; at = html.find('<', at + 1)) {
     const std::string tag = slack::to_lower(html.substr(at + 1, html.find('>', at) - at - 1));
-    bool allowed = kPlain.find(' ' + tag.substr(tag.starts_with('/') ? 1 : 0) + ' ') != html.npos ||
+    bool allowed = kPlain.contains(' ' + tag.substr(tag.starts_with('/') ? 1 : 0) + ' ') ||
                    tag == "br /" || tag == "hr /" ||
                    (exported && (tag == "!-- end list --" || tag.starts_with("a href=\"ftp:")));
     for (const std::string_view start :

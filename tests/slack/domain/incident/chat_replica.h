@@ -94,7 +94,7 @@ class ChatReplica {
     const auto brought = document.merge(other.document.fragment(document.version()));
     EXPECT_TRUE(brought.has_value());
     for (const crdt::Bytes& record : other.timeline) {
-      if (std::ranges::count(timeline, record) == 0) timeline.push_back(record);
+      if (!std::ranges::contains(timeline, record)) timeline.push_back(record);
     }
   }
 

@@ -29,7 +29,7 @@ namespace tests {
 
 inline bool is_inert_markup(const std::string& text) {
   for (const char* mention : {"<!", "<@", "<#"}) {
-    if (text.find(mention) != text.npos) return false;
+    if (text.contains(mention)) return false;
   }
   return slack::to_markup(text) == text && text.size() < 20'000;
 }
@@ -65,8 +65,7 @@ inline std::string broken_body_law(std::string_view bytes) {
   const auto body = parse_event_body(bytes);
   const auto strict = slack::parse_json(bytes);
   // nlohmann's parser stops at a NUL.
-  if (strict && strict->is_object() && bytes.find('\0') == bytes.npos &&
-      (!body || *body != *strict))
+  if (strict && strict->is_object() && !bytes.contains('\0') && (!body || *body != *strict))
     return "valid JSON is read unchanged";
   if (!body) return "";
   std::string broken = broken_event_law(read_pagerduty_event(*body));
@@ -95,7 +94,7 @@ inline std::string broken_decoding_law(std::string_view bytes) {
   const std::string title =
       alert_of(slack::alerts::AlertEvent{.title = std::string(bytes)}, "source").title;
   for (const char* unprintable : {"\x1b", "\a", "\xC2\x9B", "\xEF\xBF\xBF"}) {
-    if (title.find(unprintable) != title.npos) return "a title is printable";
+    if (title.contains(unprintable)) return "a title is printable";
   }
   return "";
 }
@@ -115,7 +114,7 @@ inline std::string broken_subject_law(std::string_view bytes) {
 
 inline std::string broken_delivery_law(std::string_view source, std::string_view bytes) {
   using namespace slack::alerts;
-  if (slack::parse_json(bytes) && bytes.find('\0') == bytes.npos && repaired_json(bytes) != bytes)
+  if (slack::parse_json(bytes) && !bytes.contains('\0') && repaired_json(bytes) != bytes)
     return "valid JSON needs no repair";
   SentBody sent = read_sent_bytes({}, source, bytes);
   std::string broken = broken_decoding_law(bytes) + broken_subject_law(bytes);
@@ -131,7 +130,7 @@ inline std::string broken_delivery_law(std::string_view source, std::string_view
   const std::string title = guess_title(sample);
   if (sample.size() > kSampleBytesMax + 6 || title.size() > 200) return "a sample is short";
   if (slack::to_valid_utf8(sample + title) != sample + title) return "a sample is text";
-  return sample.find("s3cr3t") == sample.npos ? broken : "a sample has no secret";
+  return !sample.contains("s3cr3t") ? broken : "a sample has no secret";
 }
 
 inline std::string broken_mapping_law(std::string_view bytes, const nlohmann::json& body) {

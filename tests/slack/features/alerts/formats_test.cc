@@ -126,7 +126,7 @@ RC_GTEST_PROP(AlertWording, AnyTextStaysTextAndFitsInASentence, ()) {
   RC_ASSERT(utf8_length(sentence) <= 2400U);
   for (const std::string& markup : {sentence, group_title({{"a", text()}}, std::array{&alert})}) {
     RC_ASSERT(to_markup(markup) == markup);
-    for (const char* mention : {"<!", "<@", "<#"}) RC_ASSERT(markup.find(mention) == markup.npos);
+    for (const char* mention : {"<!", "<@", "<#"}) RC_ASSERT(!markup.contains(mention));
   }
 }
 

@@ -35,7 +35,7 @@ inline std::vector<MonitorCase> monitor_cases() {
     for (const nlohmann::json& given : file.at("tests")) {
       MonitorCase& one =
           cases.emplace_back(MonitorCase{std::string(path.substr(0, path.find('.'))), given});
-      one.is_first = seen.find(one.address()) == seen.npos;
+      one.is_first = !seen.contains(one.address());
       seen += one.address();
     }
   }

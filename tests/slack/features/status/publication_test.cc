@@ -62,7 +62,7 @@ TEST(PublicTexts, KeepEveryCharacterAndLinkOnlyToWhatTheyShow) {
       RC_ASSERT(html.substr(at, link.size()) == link);
       html.replace(at, link.size(), address);
     }
-    RC_ASSERT(html.find("\"auto\">" + escape_xml(body) + "</p>") != html.npos);
+    RC_ASSERT(html.contains("\"auto\">" + escape_xml(body) + "</p>"));
   };
   EXPECT_EQ(tests::counterexample(tests::kShrinkingCases, property), "");
 }

@@ -32,7 +32,7 @@ inline std::string broken_markdown_law(const std::string& markdown, const std::s
        {std::pair("&lt;", "<"), {"&gt;", ">"}, {"&quot;", "\""}, {"&amp;", "&"}})
     re2::RE2::GlobalReplace(&shown, entity, plain);
   const std::string line = slack::tickets::single_line(text);
-  const bool is_kept = !line.empty() && line.find(std::string(9, '`')) == std::string::npos;
+  const bool is_kept = !line.empty() && !line.contains(std::string(9, '`'));
   if (is_kept && shown != line) return "the text has changed: " + shown;
   if (re2::RE2::PartialMatch(markdown, R"((^|[\r\n])\s*/)")) return "a line is a quick action";
   return "";
@@ -90,8 +90,7 @@ inline std::string broken_answer_law(const std::string& body) {
     const std::string error =
         read_answer(connection, tracker.create, {.status = 400, .body = body}).error;
     if (error.empty() || error.size() > 300 || error != slack::to_valid_utf8(error) ||
-        std::ranges::any_of(error, slack::is_control) ||
-        error.find(connection.settings.token) != std::string::npos)
+        std::ranges::any_of(error, slack::is_control) || error.contains(connection.settings.token))
       return crdt::concat(kind, ": an unsafe reason ", error);
   }
   return "";

@@ -15,7 +15,7 @@ inline std::string broken_refusal_law(std::string_view body) {
   if (reason.size() > slack::kReasonBytesMax) return "a reason is short";
   if (slack::to_valid_utf8(reason) != reason) return "a reason is text";
   if (reason.find_first_of("\n\r\x1b<>\"") != reason.npos) return "a reason is one inert line";
-  return reason.find("s3cr3t") == reason.npos ? "" : "a reason has no secret";
+  return !reason.contains("s3cr3t") ? "" : "a reason has no secret";
 }
 
 }  // namespace tests

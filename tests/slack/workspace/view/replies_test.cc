@@ -122,7 +122,7 @@ TEST(RenderLimits, PagesShowEveryTaskOnce) {
     const std::string reply = a.type("list page " + std::to_string(page)).reply;
     expect_within_limits(reply);
     EXPECT_THAT(reply, HasSubstr("Page " + std::to_string(page) + " of 5"));
-    EXPECT_EQ(reply.find("Next page") != std::string::npos, page < 5);
+    EXPECT_EQ(reply.contains("Next page"), page < 5);
     all += block_texts(reply);
   }
   for (int i = 1; i <= 120; ++i) {
@@ -191,8 +191,8 @@ RC_GTEST_PROP(RenderLaws, AnyTextIsShownEscapedOnceAndWithinLimits, (std::string
   RC_PRE(result.delta.has_value());
   const std::string stored(read_tasks(a.document).tasks.front().text.value());
   const std::string texts = block_texts(result.reply);
-  RC_ASSERT(plain_text(texts).find(stored) != std::string::npos);
-  RC_ASSERT(texts.find("<!") == std::string::npos);
+  RC_ASSERT(plain_text(texts).contains(stored));
+  RC_ASSERT(!texts.contains("<!"));
 }
 
 RC_GTEST_PROP(RenderLaws, NoMixOfReferencesCallsEveryone, ()) {
@@ -205,7 +205,7 @@ RC_GTEST_PROP(RenderLaws, NoMixOfReferencesCallsEveryone, ()) {
   const auto result = a.type(text + " y");
   const std::string texts = block_texts(result.reply);
   for (const std::string call : {"<!channel", "<!here", "<!everyone"}) {
-    RC_ASSERT(texts.find(call) == std::string::npos);
+    RC_ASSERT(!texts.contains(call));
   }
 }
 

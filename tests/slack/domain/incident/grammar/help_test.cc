@@ -61,7 +61,7 @@ TEST(CommandHelp, ShowsOnlyFormsThatWork) {
     for (const std::string_view form : grammar::split(verb.usage, ';')) {
       std::string text(form);
       for (const auto& [name, value] : values) {
-        while (text.find(name) != text.npos) text.replace(text.find(name), name.size(), value);
+        while (text.contains(name)) text.replace(text.find(name), name.size(), value);
       }
       const std::string_view read =
           verb_of(parse(after_previous(text).value_or(text), vocabulary).front());
@@ -74,9 +74,8 @@ TEST(CommandHelp, ShowsOnlyFormsThatWork) {
 TEST(CommandHelp, MatchesTheManual) {
   std::ifstream file(tests::source_dir() + "/docs/reference/commands.md");
   const std::string manual(std::istreambuf_iterator<char>(file), {});
-  EXPECT_TRUE(manual.find(command_reference()) != manual.npos)
-      << "Put this into docs/reference/commands.md:\n"
-      << command_reference();
+  EXPECT_TRUE(manual.contains(command_reference())) << "Put this into docs/reference/commands.md:\n"
+                                                    << command_reference();
 }
 
 }  // namespace
