@@ -1,5 +1,5 @@
 # Muster's libraries and programs. Use `./run` to configure, build and test them.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 # C as well: Cap'n Proto's package file looks for libatomic with the C compiler.
 project(muster VERSION 0.7.0 LANGUAGES C CXX)
 
@@ -11,9 +11,7 @@ if(NOT CMAKE_BUILD_TYPE AND NOT CMAKE_CONFIGURATION_TYPES)
 endif()
 option(CMAKE_UNITY_BUILD "compile sources together; see tests/cmake/units.cmake" ON)
 
-set(CMAKE_CXX_STANDARD 20)
-set(CMAKE_CXX_STANDARD_REQUIRED ON)
-set(CMAKE_CXX_EXTENSIONS OFF)
+include(tests/cmake/compiler.cmake)
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 set(CMAKE_OPTIMIZE_DEPENDENCIES ON)  # A static library does not wait for those that it uses.
 
@@ -28,13 +26,10 @@ endif()
 find_program(MUSTER_MOLD mold)
 if(MUSTER_MOLD)
   add_link_options(-fuse-ld=mold)
-  if(CMAKE_CROSSCOMPILING)  # A cross compiler does not search the PATH for ld.mold.
-    file(CREATE_LINK ${MUSTER_MOLD} ${CMAKE_BINARY_DIR}/ld.mold SYMBOLIC)
-    add_link_options(-B${CMAKE_BINARY_DIR})
-  endif()
 endif()
 # The presets decide whether warnings are errors, with CMAKE_COMPILE_WARNING_AS_ERROR.
 add_compile_options(-Wall -Wextra -Wpedantic -Wno-missing-field-initializers)
+add_compile_options(-Wno-cpp)  # Debian's Abseil includes <ciso646>, which has a #warning.
 # g++ treats the sources included by a unity file as headers.
 if(CMAKE_UNITY_BUILD AND CMAKE_CXX_COMPILER_ID STREQUAL GNU)
   add_compile_options(-Wno-subobject-linkage)
@@ -91,6 +86,19 @@ function(muster_library name sources)
 endfunction()
 
 add_custom_target(schemas)  # Generates the code of all schemas.
+
+# Cap'n Proto 0.9 relies on a reversed comparison that current compilers no longer consider. This
+# header is found before its own, and adds the operators.
+if(CapnProto_VERSION VERSION_LESS 1.0)
+  file(CONFIGURE OUTPUT schema/kj/string.h CONTENT [[
+#pragma once
+#include_next <kj/string.h>
+namespace kj {
+inline bool operator==(const char* a, const StringPtr& b) { return b.operator==(a); }
+inline bool operator!=(const char* a, const StringPtr& b) { return b.operator!=(a); }
+}
+]])
+endif()
 
 # Compiles every Cap'n Proto schema of `folder` into `target`; "<folder>/<schema>.h" is the header.
 function(muster_schemas target folder)

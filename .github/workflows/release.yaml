@@ -21,6 +21,9 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+      - uses: mamba-org/setup-micromamba@v2  # For GCC and CMake.
+        with:
+          init-shell: none
       - run: ./run test
 
   release:
@@ -36,6 +39,9 @@ jobs:
           persist-credentials: false
       # The base image can be older than Debian's updates, and a release refuses outdated libraries.
       - run: apt-get update && apt-get dist-upgrade --yes
+      - uses: mamba-org/setup-micromamba@v2  # For GCC and CMake.
+        with:
+          init-shell: none
       - run: ./run release
       - uses: actions/upload-artifact@v4
         with:

@@ -45,6 +45,7 @@ builder commit --quiet --rm "$base" muster-base >/dev/null
 mkdir "$work/context"
 cp "$package" "$work/context/muster_package.deb"
 builder build --isolation chroot --pull-never --build-arg BASE_IMAGE=localhost/muster-base \
+  --build-arg MICROMAMBA_IMAGE=localhost/muster-base \
   --file "$here/Containerfile" --tag "$tag" "$work/context" >&2
 builder push --quiet "$tag" "docker-archive:$work/muster.tar:$tag"
 mv "$work/muster.tar" "$folder/muster.tar"

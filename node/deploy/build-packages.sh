@@ -5,8 +5,10 @@
 # releases name a package differently, the name is a shell pattern, or several separated by "|".
 
 build_packages='
-cmake: describes the build
 ninja-build: runs the build
+binutils: makes the static libraries
+libc6-dev: the C library
+ca-certificates: verifies what micromamba downloads
 pkgconf|pkg-config: finds libraries
 ccache: caches compiler output
 mold: links quickly
@@ -57,12 +59,9 @@ prometheus-alertmanager: delivers an alert
 caddy: publishes the console
 strace: makes the disk of a process fail'
 
-node_packages='
-nodejs: runs the Slack emulator, the browser tests and ESLint
-npm: installs the Slack emulator, Playwright, ESLint and the schemas that tests check against'
-
 upgrade_packages='
-git: extracts the released version from history'
+git: extracts the released version from history
+clang: compiles it, with the standard library that it was written for'
 
 package_packages='
 dpkg-dev: finds what the package depends on
@@ -78,7 +77,8 @@ binutils: strips the programs of the archive
 patchelf: points them at the bundled libraries'
 
 cross_packages='
-g++-MACHINE-linux-gnu: compiles for the other architecture
+clang-22: compiles for the other architecture
+binutils-MACHINE-linux-gnu: strips its programs
 mmdebstrap: fetches its libraries'
 
 root_packages='
@@ -130,15 +130,12 @@ netdata_packages='
 netdata-core: sends alerts
 netdata-plugins-bash: has its notifications'
 
-gcc_packages='
-g++: compiles the optimized programs'
-
 clang_packages='
-clang: compiles the demo and the tests'
+clang-22: compiles the demo and the tests'
 
 sanitizer_packages='
-llvm: adds function names to sanitizer reports
-libclang-rt-dev: libFuzzer and the sanitizers'
+llvm-22: adds function names to sanitizer reports
+libclang-rt-22-dev: libFuzzer and the sanitizers'
 
 lint_packages='
 clang-format-22: checks formatting
@@ -187,7 +184,7 @@ refuse_unsupported_system() {
     die_unsupported "$name does not have Debian's packages"
   fi
   if grep -qE "_CODENAME=.?($too_old)" <<<"$description"; then
-    die_unsupported "$name is too old, with no CMake 3.25 or Boost 1.81"
+    die_unsupported "$name is too old, with no Boost 1.81"
   fi
 }
 
@@ -212,13 +209,6 @@ need() {
 need_test_packages() {
   need "$test_packages"
   need_node
-}
-
-need_node() {
-  # Node.js is often installed without apt, or from a package that conflicts with Debian's npm.
-  if ! command -v node >/dev/null || ! command -v npm >/dev/null; then
-    need "$node_packages"
-  fi
 }
 
 # Lists the lines of a package list under the names that apt offers, and sets `chosen` to those names.

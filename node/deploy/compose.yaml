@@ -71,7 +71,7 @@ services:
     build:
       context: ../..
       dockerfile: node/deploy/Containerfile
-      args: [BASE_IMAGE, MUSTER_JOBS]
+      args: [BASE_IMAGE, MICROMAMBA_IMAGE, MUSTER_JOBS]
     command:
       - bootstrap
       - init

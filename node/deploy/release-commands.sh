@@ -53,7 +53,7 @@ machine_of() { if [[ $1 == arm64 ]]; then echo aarch64; else echo x86_64; fi; }
 # Installs the cross compiler for the architecture $1, and its libraries into build/roots/$1.
 need_sysroot() {
   local libraries
-  need "$build_packages" "${cross_packages/MACHINE/$(machine_of "$1" | tr _ -)}"
+  need_build_tools "${cross_packages/MACHINE/$(machine_of "$1" | tr _ -)}"
   mapfile -t libraries < <(sysroot_packages)
   node/deploy/archive/sysroot.sh "$1" "$root/build/roots/$1" "${libraries[@]}" ||
     die "the libraries for $1 could not be fetched; see above."
@@ -61,11 +61,15 @@ need_sysroot() {
 
 # cross_build ARCH TARGET...: the release build for another architecture, in build/ARCH.
 cross_build() {
-  local arch=$1
+  local arch=$1 machine gcc=$root/build/tools/gcc-$1
   shift
+  machine=$(machine_of "$arch")
   need_sysroot "$arch"
+  tests/support/conda_install.sh "$gcc" lib{gcc,stdcxx}-devel_"$(conda_platform "$machine")"=16 >&2 ||
+    die "GCC's libraries for $arch could not be installed."
   configure release "build/$arch" --toolchain "$root/node/deploy/archive/toolchain.cmake" \
-    "-DMUSTER_MACHINE=$(machine_of "$arch")" "-DCMAKE_SYSROOT=$root/build/roots/$arch"
+    "-DMUSTER_MACHINE=$machine" "-DCMAKE_SYSROOT=$root/build/roots/$arch" \
+    "-DMUSTER_GCC=$(echo "$gcc"/env/lib/gcc/*/16*)"
   compile "build/$arch" "./run release $arch" "$@"
 }
 
@@ -73,7 +77,7 @@ cross_build() {
 refuse_outdated_libraries() {
   local arch=$1 sysroot="" list lines remedy
   if [[ $arch == "$(dpkg --print-architecture)" ]]; then
-    need "$build_packages" "$gcc_packages"
+    need_build_tools
   else
     need_sysroot "$arch"
     sysroot=$root/build/roots/$arch

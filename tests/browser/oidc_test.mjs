@@ -31,7 +31,7 @@ before(async () => {
   const packages = process.env.MUSTER_PACKAGES;
   const script = fileURLToPath(new URL("support/oidc_server.mjs", import.meta.url));
   const callback = `${balancer.url}/api/v1/oidc/callback`;
-  provider.spawn(join(packages, "node"), [script, packages, address, callback, SECRET]);
+  provider.spawn(process.execPath, [script, packages, address, callback, SECRET]);
   const client_secret_file = join(provider.folder, "secret");
   writeFileSync(client_secret_file, SECRET, { mode: 0o600 });
   world = await World.start({

@@ -44,7 +44,6 @@ if [ "$script" = "$here/declare_test.mjs" ]; then
   "$here/../support/conda_install.sh" "$here/../../build/gitea" gitea=1.25.5
   PATH=$(realpath "$here/../../build/gitea/env/bin"):$PATH
 fi
-# Later versions of Playwright may refuse Debian 12's Node.js 18.
 "$here/../support/npm_install.sh" suite "$MUSTER_PACKAGES"
 export MUSTER MUSTER_PACKAGES CHROMIUM
 export MUSTER_STOP_ON_BUG=1

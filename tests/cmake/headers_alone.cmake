@@ -34,7 +34,7 @@ file(CONFIGURE OUTPUT ${map} CONTENT "module muster {
   module json [system] { ${json} export * }\n${submodules}}\n")
 add_custom_command(
   OUTPUT ${map}.ok
-  COMMAND clang++ -std=c++20 -I${CMAKE_SOURCE_DIR}
+  COMMAND clang++-22 ${clang_options} -std=c++${CMAKE_CXX_STANDARD} -I${CMAKE_SOURCE_DIR}
           -isystem ${CMAKE_BINARY_DIR}/schema
           -fmodules -fno-implicit-modules -fno-implicit-module-maps -fmodule-name=muster
           -Xclang -fmodules-local-submodule-visibility -Xclang -emit-module

@@ -67,18 +67,7 @@ foreach(source ${sources})
 endforeach()
 list(REMOVE_DUPLICATES tidy_units)
 
-# Version 22 is twice as fast as earlier ones, because it skips library headers.
 find_program(clang_tidy NAMES clang-tidy-22 clang-tidy NO_CACHE)
-# Cap'n Proto 0.9 relies on a reversed comparison that clang 16 and later no longer consider.
-if(CapnProto_VERSION VERSION_LESS 1.0)
-  set(file ${CMAKE_BINARY_DIR}/tidy/kj_comparison.h)
-  file(CONFIGURE OUTPUT ${file} CONTENT "#pragma clang system_header
-namespace kj {
-class StringPtr;
-bool operator==(const char*, const StringPtr&);
-}\n")
-  set(tidy_options --extra-arg=-include${file})
-endif()
 
 foreach(unit ${tidy_units})
   set(file ${CMAKE_BINARY_DIR}/tidy/${unit}.cc)
@@ -86,7 +75,8 @@ foreach(unit ${tidy_units})
   set_source_files_properties(${file}.checked PROPERTIES SYMBOLIC ON)  # The script decides.
   add_custom_command(
     OUTPUT ${file}.checked
-    COMMAND tests/lint/cached_tidy.sh ${CMAKE_BINARY_DIR} ${file} ${clang_tidy} ${tidy_options}
+    COMMAND tests/lint/cached_tidy.sh ${CMAKE_BINARY_DIR} ${file} ${clang_tidy}
+            --extra-arg=${clang_options}
             --extra-arg=-Wno-unknown-warning-option  # The compile command may be for g++.
     WORKING_DIRECTORY ${CMAKE_SOURCE_DIR}
     COMMENT "clang-tidy ${unit}"

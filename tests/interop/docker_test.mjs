@@ -27,6 +27,7 @@ const env = {
   DOCKER_HOST: `unix://${folder}/socket`,
   DOCKER_CONFIG: `${folder}/client`,
   BASE_IMAGE: "base",
+  MICROMAMBA_IMAGE: "base",
   HAPROXY_IMAGE: "base",
 };
 const sh = (script) => shell(`exec </dev/null; ${script}`, { env, cwd });
@@ -206,6 +207,8 @@ test("the image creates the keys for Kubernetes as the guide says", async () => 
 });
 
 test("a build context with neither the source nor a package is refused", async () => {
-  const output = await sh("! docker build -f Containerfile --build-arg BASE_IMAGE . 2>&1");
+  const output = await sh(
+    "! docker build -f Containerfile --build-arg BASE_IMAGE --build-arg MICROMAMBA_IMAGE . 2>&1",
+  );
   assert.match(output, /neither the source nor a package$/m);
 });

@@ -21,7 +21,7 @@ function compile(requests) {
     import type { paths } from "./api.js";
     const api = createClient<paths>();${requests}`,
   );
-  const tsc = "node_modules/.bin/tsc --strict --noEmit --module nodenext client.mts";
+  const tsc = "node_modules/typescript-7/bin/tsc --strict --noEmit --module nodenext client.mts";
   return shell(`${tsc} || true`, { cwd });
 }
 

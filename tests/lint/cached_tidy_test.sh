@@ -17,7 +17,7 @@ checkout() {
     >.clang-tidy
   echo 'inline int* pointer = 0;' >pointer.h
   echo '#include "pointer.h"' >build/unit.cc
-  printf '[{"directory": "%s", "file": "%s", "arguments": ["c++", "-std=c++20", "-I%s", "%s", "%s"]}]\n' \
+  printf '[{"directory": "%s", "file": "%s", "arguments": ["c++", "-std=c++23", "-I%s", "%s", "%s"]}]\n' \
     "$PWD" "$PWD/build/unit.cc" "$PWD" "${2:--c}" "$PWD/build/unit.cc" >build/compile_commands.json
 }
 

@@ -9,6 +9,8 @@ cd "$(dirname "$0")/../.."
 
 # Only the types of chart.js are used. Its version is that of Debian's libjs-chart.js.
 tests/support/npm_install.sh lint "$folder"
+# openapi-typescript needs TypeScript 5, which therefore has the usual name.
+tsc=$folder/node_modules/typescript-7/bin/tsc
 
 # Node resolves the configuration's imports from the folder that holds it.
 cp tests/lint/eslint.config.mjs "$folder"
@@ -26,9 +28,9 @@ cat >"$folder/tsconfig.json" <<END
    "moduleDetection": "force",
    "paths": {"chart.js": ["./node_modules/chart.js"], "openapi": ["./openapi.d.ts"]}}}
 END
-"$folder/node_modules/.bin/tsc" --project "$folder"
+"$tsc" --project "$folder"
 
 # The examples for operators run in Node.
 cp node/deploy/*.mjs "$folder/examples"
-"$folder/node_modules/.bin/tsc" --allowJs --checkJs --strict --noEmit --skipLibCheck --types node \
-  --typeRoots "$folder/node_modules/@types" --target es2023 --module node16 "$folder"/examples/*.mjs
+"$tsc" --allowJs --checkJs --strict --noEmit --skipLibCheck --types node \
+  --typeRoots "$folder/node_modules/@types" --target esnext --module nodenext "$folder"/examples/*.mjs

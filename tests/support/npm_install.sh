@@ -3,8 +3,7 @@
 #
 #   tests/support/npm_install.sh SET [FOLDER]
 #
-# FOLDER gets the link node_modules. If the set includes Node, for programs that need a newer one
-# than Debian 12 has, FOLDER also gets the link node. Several tests may run this at once.
+# FOLDER gets the link node_modules. Several tests may run this at once.
 set -eu
 root=$(cd "$(dirname "$0")/../.." && pwd)
 locked=$root/tests/npm/$1
@@ -16,7 +15,7 @@ flock 9
 if ! cat "$locked"/package*.json | cmp -s - "$installed/installed"; then
   rm -f "$installed/installed"
   cp "$locked"/package*.json "$installed"
-  (cd "$installed" && npm ci --no-audit --no-fund --ignore-scripts --loglevel=error)
+  (cd "$installed" && npm ci --engine-strict --no-audit --no-fund --ignore-scripts --loglevel=error)
   cat "$locked"/package*.json >"$installed/installed"
 fi
 
@@ -26,6 +25,3 @@ fi
 mkdir -p "$2"
 rm -rf "$2/node_modules"
 ln -s "$installed/node_modules" "$2/node_modules"
-for node in "$installed"/node_modules/node-linux-*/bin/node; do
-  [ ! -x "$node" ] || ln -sf "$node" "$2/node"
-done

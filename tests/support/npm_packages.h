@@ -8,7 +8,7 @@
 
 namespace tests {
 
-// Returns a folder with node_modules and node. Throws if the packages cannot be installed.
+// Returns a folder with node_modules. Throws if the packages cannot be installed.
 inline std::filesystem::path npm_packages() {
   std::filesystem::path folder = std::filesystem::path(muster_binary()).parent_path() / "npm";
   checked_output({source_dir() + "/tests/support/npm_install.sh", "suite", folder});

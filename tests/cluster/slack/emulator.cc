@@ -56,7 +56,7 @@ SlackEmulator::SlackEmulator(Tokens tokens, const nlohmann::json& manifest) : ma
 
   port_ = node::cli::free_loopback_ports(1).value().front();
   const std::string output = folder_.path() / "output";
-  std::vector<std::string> command = {home / "node", "--import",
+  std::vector<std::string> command = {"/usr/bin/env", "node", "--import",
                                       source_dir() + "/tests/cluster/slack/extensions.mjs",
                                       home / "node_modules/emulate/dist/index.js"};
   command.insert(command.end(), {"start", "--service", "slack", "--seed", seed});

@@ -13,7 +13,7 @@ TEST(BoltSocketMode, WorksAgainstTheFakeSlack) {
   const auto home = tests::npm_packages();
 
   SocketSlack slack;
-  tests::Process bolt({home / "node", scripts + "bolt_app.mjs", home, slack.api_url(),
+  tests::Process bolt({"/usr/bin/env", "node", scripts + "bolt_app.mjs", home, slack.api_url(),
                        SocketSlack::kAppToken, SocketSlack::kBotToken});
   ASSERT_TRUE(bolt.read_until("started")) << bolt.output();
 

@@ -10,4 +10,4 @@ if ! command -v npm >/dev/null; then
   exit 77
 fi
 "$here/../../support/npm_install.sh" interop "$modules"
-exec "$modules/node" "$here/kubernetes.mjs" "$here/../../../node/deploy/kubernetes.yaml" "$modules"
+exec node "$here/kubernetes.mjs" "$here/../../../node/deploy/kubernetes.yaml" "$modules"

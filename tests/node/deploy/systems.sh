@@ -5,7 +5,7 @@ set -euo pipefail
 cd -- "$(dirname -- "$0")/../../.."
 work=$(mktemp -d)
 trap 'rm -r "$work"' EXIT
-cp --parents run node/deploy/*.sh "$work"
+cp --parents run node/deploy/*.sh tests/support/conda_install.sh "$work"
 cd "$work"
 sed -i "s|/etc/os-release|$work/os-release|" node/deploy/build-packages.sh
 fail() {
@@ -14,12 +14,10 @@ fail() {
 }
 
 mkdir bin
-for tool in bash cat dirname env grep head id rm sed sort tail tr uname; do
+for tool in bash cat chmod dirname env flock grep head id ln mkdir rm sed sort tail tr uname; do
   ln -s "$(command -v "$tool")" bin
 done
 fake() { printf '#!/bin/sh\n%s\n' "$2" >"bin/$1" && chmod +x "bin/$1"; }
-fake cmake ""
-fake ninja ""
 fake sudo 'exec "$@"'
 
 # run_on OS_RELEASE COMMAND...: the file's lines are separated by commas.
@@ -64,3 +62,16 @@ fake apt-cache "echo libboost1.74-dev"
 run_on ID=unknown demo
 grep -q 'not supported: apt offers no Boost' output || fail "an old Boost passes: $(cat output)"
 ! grep install calls || fail "./run installs packages that cannot build Muster"
+
+# Debian's packages are installed, and its compiler is too old.
+fake dpkg-query "printf 'installed %s\\n' libboost1.83-dev \"\$@\""
+fake g++ "echo 12.2.0"
+fake cmake "echo cmake version 4.10.1; echo \"cmake \$*\" >>$work/calls; [ \"\$1\" = --version ]"
+run_on ID=debian demo
+grep -q 'GCC 16 or later is not on the PATH' output || fail "an old GCC passes: $(cat output)"
+
+fake micromamba "echo \"micromamba \$*\" >>$work/calls"
+run_on ID=debian demo
+grep -q 'micromamba .*gxx_impl_linux-.*=16' calls || fail "GCC is not installed: $(cat output)"
+! grep cmake= calls || fail "./run replaces a CMake that is recent enough"
+grep -q 'cmake --preset' calls || fail "the build does not begin: $(cat output)"

@@ -24,7 +24,7 @@ const LABELS = /** @type {const} */ ({
   failed: ["danger", "Failed"],
 });
 
-/** @param {keyof LABELS} state */
+/** @param {keyof typeof LABELS} state */
 const stateBadge = (state) => badge(LABELS[state][0], LABELS[state][1]);
 
 /** @param {Step} step */

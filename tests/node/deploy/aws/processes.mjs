@@ -9,7 +9,7 @@ export async function run([program, ...args], options = {}) {
   try {
     return (await promisify(execFile)(program, args, { maxBuffer: 1 << 26, ...options })).stdout;
   } catch (error) {
-    throw new Error(`${error.message}\n${error.stdout?.slice(-4000)}`);
+    throw new Error(`${error.message}\n${error.stdout?.slice(-4000)}`, { cause: error });
   }
 }
 
