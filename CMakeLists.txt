@@ -258,6 +258,8 @@ endif()
 if(MUSTER_TESTS OR MUSTER_FUZZ)
   find_package(GTest REQUIRED)
   find_package(rapidcheck REQUIRED)
+  # It uses std::aligned_storage, which clang reports even in a library's header.
+  target_compile_options(rapidcheck INTERFACE -Wno-deprecated-declarations)
   include(tests/cmake/tiers.cmake)
   enable_testing()
   add_subdirectory(tests)

@@ -1,6 +1,7 @@
 # The Debian package: programs, unit, user, manual. `./run package` builds it with CPack.
 set(deploy ${CMAKE_CURRENT_LIST_DIR})
 install(TARGETS muster muster-bench muster-demo muster-sim RUNTIME DESTINATION bin)
+install(FILES ${libstdcxx} DESTINATION lib/muster)
 install(FILES ${deploy}/muster.service DESTINATION lib/systemd/system)
 install(FILES ${deploy}/muster.sysusers DESTINATION lib/sysusers.d RENAME muster.conf)
 install(FILES ${deploy}/muster.tmpfiles DESTINATION lib/tmpfiles.d RENAME muster.conf)

@@ -78,6 +78,7 @@ foreach(unit ${tidy_units})
     COMMAND tests/lint/cached_tidy.sh ${CMAKE_BINARY_DIR} ${file} ${clang_tidy}
             --extra-arg=${clang_options}
             --extra-arg=-Wno-unknown-warning-option  # The compile command may be for g++.
+            --extra-arg=-Wno-deprecated-declarations  # For RapidCheck. product_syntax reports them.
     WORKING_DIRECTORY ${CMAKE_SOURCE_DIR}
     COMMENT "clang-tidy ${unit}"
     VERBATIM)

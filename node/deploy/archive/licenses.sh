@@ -18,7 +18,7 @@ mkdir -p "$folder"
 cat >"$folder/README.txt" <<'TEXT'
 The libraries in /opt/muster/lib are unchanged files of the Debian packages below. You may replace
 them. Each package's notices are in this folder, and the texts that they refer to are in
-common-licenses.
+common-licenses. The exception is libstdc++, whose license and source are named in muster.txt.
 
 The source code of those under the LGPL or the GPL is in the file of the same release whose name
 ends in library-sources.tar. On Debian, `apt-get source SOURCE` fetches the current source of any.
