@@ -30,8 +30,10 @@ TEST(BoltSocketMode, WorksAgainstTheFakeSlack) {
   }));
 
   slack.run([&] { slack.sockets.disconnect("refresh_requested"); });
-  ASSERT_TRUE(slack.eventually([&] { return slack.sockets.history().size() == 3; }));
-  EXPECT_EQ(slack.ask("slash_commands", slack.command("again"))["payload"]["text"], "echo again");
+  // Bolt keeps the old connection until Slack closes it. Deliveries take turns between the two.
+  ASSERT_TRUE(slack.eventually([&] { return slack.sockets.connections() == 2; }));
+  for (const std::string text : {"one", "two"})
+    EXPECT_EQ(slack.ask("slash_commands", slack.command(text))["payload"]["text"], "echo " + text);
   slack.run([&] { EXPECT_THAT(slack.sockets.violations(), testing::IsEmpty()); });
 }
 

@@ -289,7 +289,8 @@ class BatchIntake {
     const crdt::WallTime now = intake_.recording.context.slack_time();
     const Episode* open = current_summary(summary.group(), entry.id, limit, now);
     const bool was_listed = open != nullptr && open->firings.contains(entry.id);
-    const Episode& episode = add_to_summary(summary, limit, entry, ids_of(alerts), now);
+    const std::vector<FiringId> firings = ids_of(alerts);
+    const Episode& episode = add_to_summary(summary, limit, entry, firings, now);
     for (const Alert* alert : alerts) place_in_summary(*alert, episode, entry.id, summary.group());
     failed_ |= !summary.finish();
     const bool repeats = was_listed && !summary.changed();
