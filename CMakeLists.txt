@@ -27,6 +27,7 @@ find_program(MUSTER_MOLD mold)
 if(MUSTER_MOLD)
   add_link_options(-fuse-ld=mold)
 endif()
+add_link_options(-Wl,--as-needed)  # The package depends on every library that a program names.
 # The presets decide whether warnings are errors, with CMAKE_COMPILE_WARNING_AS_ERROR.
 add_compile_options(-Wall -Wextra -Wpedantic -Wno-missing-field-initializers)
 add_compile_options(-Wno-cpp)  # Debian's Abseil includes <ciso646>, which has a #warning.

@@ -55,7 +55,7 @@ need_sysroot() {
   local libraries
   need_build_tools "${cross_packages/MACHINE/$(machine_of "$1" | tr _ -)}"
   mapfile -t libraries < <(sysroot_packages)
-  node/deploy/archive/sysroot.sh "$1" "$root/build/roots/$1" "${libraries[@]}" ||
+  node/deploy/archive/sysroot.sh "$1" "$root/build/roots/$1" "${libraries[@]}" libatomic1 ||
     die "the libraries for $1 could not be fetched; see above."
 }
 
@@ -67,9 +67,12 @@ cross_build() {
   need_sysroot "$arch"
   tests/support/conda_install.sh "$gcc" lib{gcc,stdcxx}-devel_"$(conda_platform "$machine")"=16 >&2 ||
     die "GCC's libraries for $arch could not be installed."
+  gcc=$(echo "$gcc"/env/lib/gcc/*/16*)
+  # Cap'n Proto's package file looks for it.
+  ln -sf "$root/build/roots/$arch/usr/lib/$machine-linux-gnu/libatomic.so.1" "$gcc/libatomic.so"
   configure release "build/$arch" --toolchain "$root/node/deploy/archive/toolchain.cmake" \
     "-DMUSTER_MACHINE=$machine" "-DCMAKE_SYSROOT=$root/build/roots/$arch" \
-    "-DMUSTER_GCC=$(echo "$gcc"/env/lib/gcc/*/16*)"
+    "-DMUSTER_GCC=$gcc"
   compile "build/$arch" "./run release $arch" "$@"
 }
 
