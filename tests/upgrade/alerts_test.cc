@@ -53,13 +53,16 @@ struct UpgradeAlerts : UpgradeByRoute {
     return "/incidents/" + answer.value("incident", "");
   }
 
-  // The number of direct messages, by person. That of an ended page has lost its buttons.
+  // The number of direct messages, by person. That of an ended page has lost its buttons. The list
+  // of stale alerts is left out: it is no page, and is sent only by day.
   [[nodiscard]] std::map<std::string, std::size_t> messages() const {
     std::map<std::string, std::size_t> counts;
     slack->with([&](auto& fake) {
       for (const std::string name : kAlertNames) {
         for (const std::string& user : {person(name), person(name) + '2'}) {
-          if (const std::size_t count = fake.messages("D" + user).size()) counts[user] = count;
+          for (const auto& message : fake.direct_messages(user)) {
+            if (!message.text.contains("1 stale alert to review")) ++counts[user];
+          }
         }
       }
     });
