@@ -236,9 +236,11 @@ void edit_section(AdminContext& context, const AdminRequest& request,
   const bool removes = write == remove_section;
   const char* action = removes ? "settings.remove" : "settings.set";
   if (section->is_provider) action = removes ? "provider.remove" : "provider.set";
-  const auto row = is_unchanged ? context.repository.head()
-                                : apply_audited(context, request, {{{key, std::move(delta)}}, {}},
-                                                {action, section->name});
+  const auto store = [&] {
+    return apply_audited(context, request, {{{key, std::move(delta)}}, {}},
+                         {action, section->name});
+  };
+  const auto row = is_unchanged ? context.repository.head() : store();
   if (!row) return refuse(context, request, 503, row.error().message);
   context.answer_when_replicated(
       request, *row, *concern,

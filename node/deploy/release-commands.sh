@@ -65,7 +65,8 @@ cross_build() {
   shift
   machine=$(machine_of "$arch")
   need_sysroot "$arch"
-  tests/support/conda_install.sh "$gcc" lib{gcc,stdcxx}-devel_"$(conda_platform "$machine")"=16 >&2 ||
+  tests/support/conda_install.sh "$gcc" >&2 \
+    lib{gcc,stdcxx}-devel_"$(conda_platform "$machine")"=16 ||
     die "GCC's libraries for $arch could not be installed."
   gcc=$(echo "$gcc"/env/lib/gcc/*/16*)
   # Cap'n Proto's package file looks for it.

@@ -97,9 +97,11 @@ struct Upgrade : testing::Test {
 
   // Returns a new token for the role, which peer 1 grants.
   std::string grant(const std::string& role) const {
-    return nlohmann::json::parse(
+    const std::string granted =
         checked_output({cluster[1].binary, "admins", "grant", role, "--role", role, "--json",
-                        "--config", cluster[1].config()}))["token"];
+                        "--config", cluster[1].config()});
+    await_convergence(cluster);  // Every peer then accepts the token.
+    return nlohmann::json::parse(granted)["token"];
   }
 
   // Signs in on peer 1, and returns the headers that the browser then sends.

@@ -99,7 +99,8 @@ void AlertRepairs::repair(const std::string& key) {
     done = reconcile_group(context_, setup_.settings(), key) &&
            resolve_after_recovery(context_, setup_.settings(), index_, key);
   } else if (is_record_key(key)) {
-    done = repair_records(key, {{"", key}}) && recover_with(key);
+    done = repair_records(key, {{"", key}});
+    if (done) done = recover_with(key);
   } else if (const auto id = ChannelId::from_key(key)) {
     follow_merges(context_, *id);
     if (closures_of(context_)(id->name()).closure)

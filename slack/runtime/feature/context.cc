@@ -22,7 +22,8 @@ bool FeatureContext::update(const std::string& key, crdt::WallTime time,
   auto started = edit(key, {unique_id(), {}, time});
   if (!started) return false;
   write(*started);
-  return started->empty() || commit({{{key, started->finish()}}, {}});
+  if (started->empty()) return true;
+  return commit({{{key, started->finish()}}, {}});
 }
 
 }  // namespace slack

@@ -230,7 +230,8 @@ bool commit_writes(FeatureContext& context, const Situation& situation, const Re
   Draft draft(*edit, situation);
   write(draft);
   if (draft.changed()) return commit_changes(context, draft);
-  return edit->empty() || context.commit({{{key, edit->finish()}}, {}});
+  if (edit->empty()) return true;
+  return context.commit({{{key, edit->finish()}}, {}});
 }
 
 bool commit_changes(FeatureContext& context, Draft& draft) {

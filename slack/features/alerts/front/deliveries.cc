@@ -267,7 +267,8 @@ class DeliveryRequest {
     const std::string_view charset = stated_charset(request_.headers.at(0));
     if (style_.action) {
       const auto event = read_opsgenie_action(*style_.action, request_, charset);
-      return event ? SentBody{{{source_, *event}}} : SentBody{.error = event.error().message};
+      if (!event) return {.error = event.error().message};
+      return SentBody{{{source_, *event}}};
     }
     if (setup_.sources().find(source_) == nullptr) {
       refusal_status_ = dry_run_ ? 400 : 404;

@@ -64,8 +64,8 @@ bool PersonaStore::release(const Account& account, const std::string& claim,
   if (!released) return false;
   remove_claim(*released, claim);
   const auto forget = [&](User& user) { user.claims.erase(claim); };
-  return !released->empty() &&
-         commit(account, forget, {{{picture_key(hash), released->finish()}}, {}});
+  if (released->empty()) return false;
+  return commit(account, forget, {{{picture_key(hash), released->finish()}}, {}});
 }
 
 crdt::Result<crdt::Edit> PersonaStore::edit(const std::string& key) {
