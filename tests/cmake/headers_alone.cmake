@@ -38,7 +38,7 @@ add_custom_command(
           -isystem ${CMAKE_BINARY_DIR}/schema
           -fmodules -fno-implicit-modules -fno-implicit-module-maps -fmodule-name=muster
           -Xclang -fmodules-local-submodule-visibility -Xclang -emit-module
-          -w -x c++ -c ${map} -o ${map}.ok
+          -w -Wno-module-import-in-extern-c -x c++ -c ${map} -o ${map}.ok
   DEPENDS ${map} ${headers}
   COMMENT "Checking the includes of every header"
   VERBATIM)
