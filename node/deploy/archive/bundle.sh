@@ -61,6 +61,7 @@ copy_libraries() {
 
 libraries=()
 install -m 755 "$built/lib/libstdc++.so.6" "$tree/lib"  # That of the compiler, and not Debian's.
+copy_libraries "$built/lib/libstdc++.so.6"
 for program in "${shipped_programs[@]}"; do
   copy_libraries "$built/$program"
   "$triplet-strip" -o "$tree/bin/$program" "$built/$program"
