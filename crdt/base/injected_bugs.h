@@ -161,6 +161,19 @@ enum class Bug {
   kAbsenceSilences,
   kBackupIsNoDuty,
   kDutyChangeUntold,
+  // The rules of docs/reference/alert-life.md.
+  kNewcomerWaits,
+  kFormerPersonStillRings,
+  kEarliestAnswerDecides,
+  kFormerHolderNotRung,
+  kAcknowledgementOutlivesResolution,
+  kSnoozeCoversLaterFiring,
+  kReturnSkipsFirstStep,
+  kReturnBeginsAgain,
+  kCommandAnswersOthersPages,
+  kEscalationRingsItsAuthor,
+  kAnswerGuessesPolicy,
+  kResolveClosesUnasked,
 };
 
 #ifdef MUSTER_PLANTED
