@@ -1,12 +1,11 @@
 #include "slack/domain/alert/collect.h"
 
 #include <algorithm>
-#include <tuple>
 #include <utility>
 
 #include "crdt/base/injected_bugs.h"
-#include "slack/domain/alert/decide/answer_rules.h"
 #include "slack/domain/alert/decide/attention.h"
+#include "slack/domain/alert/decide/hold.h"
 
 namespace slack::alerts {
 namespace {
@@ -59,15 +58,19 @@ class Collector {
   }
 
   void add_answers(const PageEntry& entry, const Page& page) {
-    for (const std::optional<Answer>& given : {page.other_answer, page.latest_answer()}) {
-      if (!given) continue;
+    std::vector<Answer> answers;
+    if (page.other_answer) answers.push_back(*page.other_answer);
+    for (const Acknowledgement& one : page.acknowledgements) {
+      if (!one.is_indirect) answers.push_back({.at = one.at, .by = one.by});
+    }
+    for (const Answer& given : answers) {
       RecordedAnswer answer{.version = entry.version,
                             .number = entry.number,
-                            .given = *given,
+                            .given = given,
                             .policy = entry.policy,
                             .target = page.start.target};
       // Whatever the clocks say, it came after the answer that its page follows.
-      answer.given.at = std::max(given->at, entry.follows + std::chrono::microseconds(1));
+      answer.given.at = std::max(given.at, entry.follows + std::chrono::microseconds(1));
       if (page.policy) answer.timeout = page.policy->ack_timeout;
       for (const auto& [actor, at] : page.renewals)
         answer.renewed_at = std::max(answer.renewed_at, at);
@@ -76,18 +79,9 @@ class Collector {
   }
 
   void add_answer(RecordedAnswer answer) {
-    const auto order = [&](const RecordedAnswer& one) {
-      return std::tuple(record_.is_this_firing(one.version), one.given.at,
-                        std::string_view(one.given.by), one.renewed_at);
-    };
-    const std::string path = answer.path();
-    const auto is_rival = [&](const RecordedAnswer& one) { return one.path() == path; };
-    for (const RecordedAnswer& stored : record_.answers) {
-      if (order(stored) >= order(answer) && is_rival(stored)) return;
-    }
-    std::erase_if(record_.answers, is_rival);
-    record_.answers.push_back(std::move(answer));
-    collected_.answers.insert(path);
+    std::string path = answer.path();
+    if (alerts::add_answer(record_.answers, std::move(answer)))
+      collected_.answers.insert(std::move(path));
   }
 
   // Converts those that a release up to 0.4.0 has stored. They had no end, so they count from the
@@ -123,17 +117,15 @@ class Collector {
     if (!record_.details) return false;
     const Routing routing = routing_of(record_, config);
     const auto awaits = [&](const std::string& policy) {
-      const RecordedAnswer* answer = answer_for(record_, routing, config.settings, policy, false);
-      bool is_answered = answer != nullptr && (answer->acknowledges() || answer->given.mutes()) &&
-                         covers_severity(answer->version, routing, config.settings);
+      const RecordedAnswer* answer =
+          standing_of(record_, routing, config.settings, policy).deciding;
       for (const PageEntry& entry : record_.pages) {
         if (entry.policy != policy || !record_.is_this_firing(entry.version) ||
             !covers_severity(entry.version, routing, config.settings))
           continue;
         if (entry.progress() != nullptr && has_tried(entry.progress()->tried, person)) return false;
-        is_answered = is_answered && entry.follows < answer->given.at;
       }
-      return !is_answered;
+      return answer == nullptr || !(answer->acknowledges() || answer->given.mutes());
     };
     return routing.rings() &&
            (routing.policies.empty() ? awaits("") : std::ranges::any_of(routing.policies, awaits));

@@ -9,7 +9,7 @@
 #include "slack/base/markup/markup.h"
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/comma_list.h"
-#include "slack/domain/alert/decide/answer_rules.h"
+#include "slack/domain/alert/decide/hold.h"
 #include "slack/domain/alert/history_events.h"
 #include "slack/domain/alert/model/self_alerts.h"
 #include "slack/domain/incident/change/answer_changes.h"
@@ -170,7 +170,7 @@ class AlertCommand {
       return policies;
     std::erase_if(policies, [&](const std::string& policy) {
       const RecordedAnswer* answer =
-          answer_for(alert.record, alert.routing, around_.config.settings, policy, false);
+          standing_of(alert.record, alert.routing, around_.config.settings, policy).deciding;
       return answer != nullptr && answer->policy && !is_own(policy);
     });
     return policies;
@@ -190,7 +190,9 @@ class AlertCommand {
 
   [[nodiscard]] bool can_escalate(const FiringAlert& alert) const {
     const AlertRecord& record = alert.record;
-    if (!around_.config.safeguards.fallback.empty() || record.pages.empty()) return true;
+    if (record.pages.empty() ||
+        around_.reach(alert.routing.fallback).has_anyone_but(request_.actor))
+      return true;
     const PageEntry& entry = record.pages.back();
     const Page* page = moment_.incident(entry.incident).find_page(entry.page);
     return page == nullptr || entry.version.reported <= record.end.at ||
@@ -220,14 +222,14 @@ class AlertCommand {
     // A policy's own timeout counts from an acknowledgement, and not from its renewal.
     if (has_policy_timeout(alert))
       return store(alert, {.kind = Answer::Kind::kAcknowledge, .by = request_.actor}, false);
-    std::vector<RecordedAnswer> own = alert.record.answers;
-    std::erase_if(own, [&](const RecordedAnswer& one) {
-      return !one.acknowledges() || one.given.by != request_.actor ||
-             !around_.config.safeguards.is_renewable(around_.now - one.given.at) ||
-             std::ranges::any_of(alert.record.answers, [&](const RecordedAnswer& other) {
-               return other.given.at > one.given.at && other.policy == one.policy;
-             });
-    });
+    RecordedAnswers own;
+    for (const std::string& policy : answered_policies(alert.routing)) {
+      const RecordedAnswer* one =
+          standing_of(alert.record, alert.routing, around_.config.settings, policy).deciding;
+      if (one != nullptr && one->acknowledges() && one->given.by == request_.actor &&
+          around_.config.safeguards.is_renewable(around_.now - one->given.at))
+        add_answer(own, *one);
+    }
     if (own.empty()) return false;
     append_history(context_, alert_id(alert.record.key),
                    {event_of_renewal(request_.actor, around_.now)});
@@ -244,8 +246,7 @@ class AlertCommand {
     given.at = std::max(around_.now, record.last_answered_at() + kTick);
     auto edit = context_.edit(record.key, request_.origin());
     if (!edit) return false;
-    const crdt::Leaf* earlier = edit->document().winner(kAnswerPath);
-    if (earlier != nullptr && earlier->origin.request == request_.id) return true;
+    if (has_answer_from(edit->document(), request_.id)) return true;
     RecordedAnswer answer{version_of(record, alert.routing), record.next_number(), given};
     if (answer.acknowledges() || given.kind == Answer::Kind::kSnooze)
       answer.policies = policies_covered_by(alert, given);
@@ -265,8 +266,8 @@ class AlertCommand {
     const IncidentFacts& home = moment_.incident(alert.record.current().incident);
     if (home.id.is_service() || !home.is_readable || home.is_purged) return;
     const std::set<std::string>& policies = alert.routing.policies;
-    const Event event = answer_event(
-        given, policies.empty() ? around_.config.safeguards.fallback : *policies.begin());
+    const Event event =
+        answer_event(given, policies.empty() ? alert.routing.fallback : *policies.begin());
     const auto refusal =
         commit_draft(context_, situation_of(context_, home.id.as_incident(), request_.settings),
                      request_.origin(), [&](Draft& draft) {

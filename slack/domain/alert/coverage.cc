@@ -28,7 +28,8 @@ std::string dead_end(const std::string& target, oncall::OnCallSetup& setup) {
 }
 
 std::string consequence(const AlertConfig& config) {
-  const std::string& fallback = config.safeguards.fallback;
+  const std::string fallback = config.safeguards.fallback_target();
+  if (fallback == oncall::kOperatorsTarget) return "Only the operators are paged";
   return fallback.empty() ? "Nobody is paged" : "The fallback " + fallback + " is paged instead";
 }
 
@@ -110,7 +111,8 @@ class RouteReview {
       const bool is_unexplained = has_unrouted_alert && unrouted_heartbeats_.empty();
       review_severities(is_unexplained ? OtherAlerts::kExpected : others);
     }
-    if (!routes_.empty() && config_.safeguards.fallback.empty()) {
+    if (!routes_.empty() && config_.safeguards.fallback.empty() &&
+        !setup_.reaches_anyone(config_.safeguards.fallback_target())) {
       findings_.push_back(
           {"no-fallback",
            "There is no fallback, so nobody else is paged when an urgent alert goes unanswered or "

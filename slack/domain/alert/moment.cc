@@ -34,7 +34,7 @@ Moment::Moment(FeatureContext& context, const AlertConfig& config, FutureTimes& 
               [this](const std::string& incident, const std::string& user, crdt::WallTime since) {
                 return worked_at(incident, user, since);
               },
-              [this](const std::string& user) { return setup_.people().former_id_of(user); }} {
+              [this](const std::string& user) { return absence_start_of(user); }} {
   if (const auto since = context.isolation().deserted_since) {
     around_.deserted_since =
         around_.now - std::chrono::floor<crdt::WallClock::duration>(context.now().steady - *since);
@@ -109,6 +109,13 @@ crdt::WallTime Moment::worked_at(const std::string& incident, const std::string&
     if (actor == user || PersonId(actor).is_person()) since = std::max(since, time);
   }
   return since;
+}
+
+std::optional<crdt::WallTime> Moment::absence_start_of(const std::string& user) {
+  for (const oncall::Absence& one : setup_.absences(user)) {
+    if (one.end > around_.now) return one.start;
+  }
+  return std::nullopt;
 }
 
 const std::optional<oncall::Policy>& Moment::policy_of(const std::string& target) {

@@ -47,6 +47,7 @@ class Moment {
   [[nodiscard]] bool has_unsent_message(const Page& page) const;
   crdt::WallTime worked_at(const std::string& incident, const std::string& user,
                            crdt::WallTime since);
+  std::optional<crdt::WallTime> absence_start_of(const std::string& user);
   const std::optional<oncall::Policy>& policy_of(const std::string& target);
   const Reach& reach_of(const std::string& target);
   crdt::WallTime opening_of(const oncall::Hours& hours);

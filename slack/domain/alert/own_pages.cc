@@ -23,9 +23,8 @@ bool has_firing_alert(FeatureContext& context, const Page& page) {
   return page.alerts.count > page.alerts.first.size() ||
          std::ranges::any_of(page.alerts.first, [&](const PagedAlert& alert) {
            const auto record = view_record(context, record_key(alert.id));
-           return !record || (record->firing() && !record->omission &&
-                              (record->end.at < alert.reported ||
-                               record->pattern().outlasts_flaps(alert.reported)));
+           return !record ||
+                  (record->firing() && !record->omission && record->end.at < alert.reported);
          });
 }
 
@@ -42,11 +41,10 @@ bool was_passed_on_by(FeatureContext& context, const std::string& person, const 
            (given.kind == Answer::Kind::kEscalate || given.kind == Answer::Kind::kReassign);
   };
   if (!page.has_alerts) {
-    return page.start.by == person && std::ranges::any_of(all, [&](const Page& earlier) {
-             const std::optional<Answer>& given = earlier.other_answer;
-             return given && passes_on(*given) && earlier.id != page.id &&
-                    earlier.start.at <= page.start.at && page.start.at <= given->at;
-           });
+    return std::ranges::any_of(all, [&](const Page& earlier) {
+      const std::optional<Answer>& given = earlier.other_answer;
+      return given && passes_on(*given) && given->at == page.start.follows;
+    });
   }
   return std::ranges::any_of(page.alerts.first, [&](const PagedAlert& alert) {
     const auto record = view_record(context, record_key(alert.id));

@@ -189,7 +189,7 @@ Forecast Forecaster::forecast_for(const alerts::Routing& routing, const Labels& 
   for (const std::string& policy : routing.policies) add_target(forecast, policy, time);
   if (forecast.targets.empty()) {
     forecast.is_fallback = true;
-    add_target(forecast, config_.safeguards.fallback, time);
+    add_target(forecast, config_.safeguards.fallback_target(), time);
   }
   const auto hours = urgent_hours_.find(routing.service);
   if (hours != urgent_hours_.end() && !is_within(hours->second, time))

@@ -75,6 +75,7 @@ void walk_references(Reference at, std::string_view rest, nlohmann::json& value,
                      const std::function<void(Reference, nlohmann::json&)>& visit) {
   if (value.is_string() && rest.empty()) {
     at.name = referenced_name(at.kind->to, value.get_ref<const std::string&>());
+    if (at.kind->from == kSafeguardsKey && at.name == "never") return;
     visit(std::move(at), value);
     return;
   }

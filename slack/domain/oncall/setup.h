@@ -37,8 +37,6 @@
 namespace slack::oncall {
 
 inline constexpr std::chrono::minutes kSetupValidityMax{15};
-// The built-in policy that notifies all operators at once. No setting has a capital letter.
-inline constexpr const char* kOperatorsTarget = "Operators";
 
 [[nodiscard]] inline std::string person_key(std::string_view user) {
   return documents::kResponder.key(user);

@@ -48,7 +48,7 @@ bool OnCallSetup::can_do_without(const PolicyStep& step, crdt::WallTime time,
           policy != nullptr ? *policy : this->policy(step.policy).value_or(Policy()), time))
     return true;
   return step.precedes_fallback &&
-         has_someone_present(policy_for(safeguards().fallback).value_or(Policy()), time);
+         has_someone_present(policy_for(safeguards().fallback_target()).value_or(Policy()), time);
 }
 
 std::set<std::string> OnCallSetup::people_to_notify(const PolicyStep& step, crdt::WallTime time,

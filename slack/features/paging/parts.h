@@ -55,7 +55,7 @@ struct PagingParts {
   Dispatcher dispatcher{store, watch, addresses};
   Outboxes& outboxes = dispatcher.outboxes();
   LossWatch losses{context, outboxes};
-  Escalator escalator{store, dispatcher, turns};
+  Escalator escalator{store, watch, dispatcher, turns};
   Handoffs handoffs{watch, outboxes};
   DutyWatch duties{context, outboxes};
   AlertNotices alert_notices{watch, outboxes, turns};

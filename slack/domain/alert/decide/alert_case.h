@@ -1,4 +1,4 @@
-// The inputs of one call of assess(), and its result so far. The rules in answer_rules.h and
+// The inputs of one call of assess(), and its result so far. The rules in hold.h and
 // escalation.h add to it.
 #pragma once
 

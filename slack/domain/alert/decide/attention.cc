@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "crdt/base/injected_bugs.h"
-#include "slack/domain/alert/decide/answer_rules.h"
+#include "slack/base/ids/person_id.h"
 #include "slack/domain/alert/decide/escalation.h"
 #include "slack/domain/alert/decide/stored_silence.h"
 #include "slack/domain/alert/model/self_alerts.h"
@@ -51,20 +51,25 @@ bool silence_until_report(AlertCase& alert, const Chain& chain) {
   return true;
 }
 
+// A page that a person has asked for runs, whatever its sender or an edit has said before.
+bool is_requested(const AlertCase& alert, const Chain& chain) {
+  const std::optional<Omission>& omission = alert.record.omission;
+  return chain.asked != nullptr && (!omission || chain.asked->at >= omission->at) &&
+         (chain.last == nullptr || chain.is_running());
+}
+
 // The first reason for silence that applies counts. `policy` is "" if the alert has none.
 void attend(AlertCase& alert, const std::string& policy) {
-  Chain chain = chain_of(alert, policy);
-  // An entry that mutes the alert stops its page. After a fall in severity, the page goes on.
-  if (const std::optional<Silence>& silence = alert.routing.silence;
-      silence && (silence->reason == Silence::Reason::kConfigured || !chain.is_running()))
-    return;
-  const bool takes_former = !chain.has_own_page || alert.record.rerouted_at() != crdt::WallTime();
-  const RecordedAnswer* answer =
-      answer_for(alert.record, alert.routing, alert.around.config.settings, policy, takes_former);
-  if (answer != nullptr && !has_followed(alert, chain, *answer)) {
-    if (silence_by_answer(alert, *answer, policy)) return;
-    chain = chain_after(alert, std::move(chain), *answer);
+  const Standing standing =
+      standing_of(alert.record, alert.routing, alert.around.config.settings, policy);
+  if (standing.deciding != nullptr) {
+    if (const auto hold = hold_of(alert, *standing.deciding, policy)) {
+      alert.result.answer = standing.deciding->given;
+      alert.result.is_heard_of = true;
+      return alert.silence(*hold);
+    }
   }
+  const Chain chain = chain_of(alert, policy, standing);
   if (!is_requested(alert, chain) &&
       (silence_by_sender(alert) || silence_by_closure(alert) || silence_until_report(alert, chain)))
     return;
@@ -74,18 +79,45 @@ void attend(AlertCase& alert, const std::string& policy) {
 // A stale alert belongs to the first step with someone on call, or else to the fallback.
 void find_owners(AlertCase& alert, Silence& silence) {
   std::set<std::string>& owners = alert.result.owners;
-  const auto add = [&](const std::string& policy) {
-    for (std::set<std::string> people : alert.around.reach(policy).people) {
-      if (!people.empty()) return owners.merge(people);
-    }
-  };
-  for (const std::string& policy : alert.routing.policies) add(policy);
-  if (owners.empty()) add(alert.safeguards().fallback);
+  for (const std::string& policy : alert.routing.policies)
+    owners.merge(alert.around.reach(policy).first_people());
+  if (owners.empty()) owners = alert.around.reach(alert.routing.fallback).first_people();
   if (owners.empty()) {
     silence.entry = "safeguards";
   } else {
     silence.by = *owners.rbegin();  // People sort after rooms.
   }
+}
+
+bool is_stale(const Assessment& result) {
+  return result.silence && result.silence->reason == Silence::Reason::kStale;
+}
+
+Assessment assess_firing(const AlertRecord& record, const Routing& routing,
+                         const Surroundings& around) {
+  AlertCase alert{record, routing, around};
+  Assessment& result = alert.result;
+  result.is_heard_of = is_heard_of(record, routing, around.config.settings);
+  result.silence = routing.silence;
+  if (!routing.silence && !routing.is_ignored) {
+    for (const std::string& policy : answered_policies(routing)) attend(alert, policy);
+  }
+  if (is_stale(result)) find_owners(alert, result.silence.value());
+  return std::move(result);
+}
+
+// Returns the routing with which the present firing has last paged. Only an edit makes it differ.
+Routing as_last_paged(const AlertRecord& record, Routing routing) {
+  std::set<std::string> policies;
+  for (const PageEntry& entry : record.pages) {
+    if (!record.is_this_firing(entry.version) || entry.version.reported < record.pattern().rose_at)
+      continue;
+    routing.severity = entry.version.severity;
+    routing.is_urgent = !entry.version.is_quiet;
+    if (routing.policies.contains(entry.policy)) policies.insert(entry.policy);
+  }
+  if (!policies.empty()) routing.policies = std::move(policies);
+  return routing;
 }
 
 }  // namespace
@@ -96,8 +128,18 @@ std::string_view name_of(Attention attention) {
   return kNames.at(static_cast<std::size_t>(attention));
 }
 
-bool Reach::has_anyone() const {
-  return std::ranges::any_of(people, [](const auto& step) { return !step.empty(); });
+bool Reach::has_anyone_but(const std::string& person) const {
+  const auto is_other = [&](const std::string& one) {
+    return one != person && !PersonId(one).is_room();
+  };
+  return std::ranges::any_of(people, [&](const std::set<std::string>& step) {
+    return step.contains(person) ? std::ranges::any_of(step, is_other) : !step.empty();
+  });
+}
+
+std::set<std::string> Reach::first_people() const {
+  const auto step = std::ranges::find_if(people, [](const auto& one) { return !one.empty(); });
+  return step == people.end() ? std::set<std::string>() : *step;
 }
 
 Routing routing_of(const AlertDetails& details, const AlertConfig& config, crdt::WallTime began) {
@@ -124,7 +166,8 @@ Routing routing_of(const AlertDetails& details, const AlertConfig& config, crdt:
 
 Routing routing_of(const AlertRecord& record, const AlertConfig& config) {
   Routing routing = routing_of(record.details.value(), config, record.routed_at());
-  if (has_stored_silence(record, routing, config)) routing.silence = {Silence::Reason::kStale};
+  routing.fallback = fallback_for(config.safeguards, routing);
+  keep_stored_silence(record, config, routing);
   return routing;
 }
 
@@ -134,15 +177,15 @@ AlertVersion version_of(const AlertRecord& record, const Routing& routing) {
 
 Assessment assess(const AlertRecord& record, const Routing& routing, const Surroundings& around) {
   if (record.state() != AlertState::kFiring) return {record.state()};
-  AlertCase alert{record, routing, around};
-  Assessment& result = alert.result;
-  result.is_heard_of = is_heard_of(record, routing, around.config.settings);
-  for (const std::string& policy : routing.policies) attend(alert, policy);
-  if (routing.policies.empty() && !routing.is_ignored) attend(alert, "");
-  if (result.attention == Attention::kNone) result.silence = routing.silence;
-  if (result.silence && result.silence->reason == Silence::Reason::kStale)
-    find_owners(alert, *result.silence);
-  return std::move(result);
+  Assessment result = assess_firing(record, routing, around);
+  if (result.needs.empty()) return result;
+  // An edit wakes nobody for a stale alert.
+  const Routing before = as_last_paged(record, routing);
+  if (before.severity == routing.severity && before.is_urgent == routing.is_urgent &&
+      before.policies == routing.policies)
+    return result;
+  Assessment unedited = assess_firing(record, before, around);
+  return is_stale(unedited) ? unedited : result;
 }
 
 bool is_heard_of(const AlertRecord& record, const Routing& routing, const Settings& settings) {

@@ -3,7 +3,7 @@
 // The result depends only on the record, the present configuration, the time, and when someone last
 // worked on the alert's incident. However a page has ended, an alert that still fires therefore
 // gets the next one. The dispatcher, the API, `doctor` and the metrics all use assess().
-// docs/design/paging.md states the rules.
+// docs/reference/alert-life.md states the rules.
 #pragma once
 
 #include <chrono>
@@ -39,7 +39,10 @@ struct Reach {
   std::optional<oncall::Policy> policy{};       // Absent if there is no such policy.
   std::vector<std::set<std::string>> people{};  // For each step, its candidates.
 
-  [[nodiscard]] bool has_anyone() const;
+  // `person` may be empty.
+  [[nodiscard]] bool has_anyone_but(const std::string& person) const;
+  // Returns those of the first step that has any.
+  [[nodiscard]] std::set<std::string> first_people() const;
 };
 
 // Everything besides the alert that its attention depends on.
@@ -60,8 +63,8 @@ struct Surroundings {
   std::function<crdt::WallTime(const std::string& incident, const std::string& user,
                                crdt::WallTime since)>
       worked_at{};
-  // Returns the id that the user had before they had a Slack account, or else `user`.
-  std::function<std::string(const std::string& user)> former_id{};
+  // Returns the start of the user's present or next absence.
+  std::function<std::optional<crdt::WallTime>(const std::string& user)> goes_away{};
   std::optional<crdt::WallTime> deserted_since{};  // See Isolation.
 };
 
@@ -83,8 +86,13 @@ struct PageNeed {
   // Something that may make the page needless has not reached this peer, or is about to happen.
   bool is_doubtful = false;
   bool is_quiet = false;
+  bool begins_again = false;  // An answer or a closure has ended, so there is no `delay`.
+  bool is_back = false;       // See PageAlerts.
+  // These three are as in PageStart.
+  std::string returns_to{};
+  std::string also{};
+  std::string skips{};
   // These are as in PageEntry. The target of a handover is not the alert's own policy.
-  bool begins_again = false;
   crdt::WallTime follows{};
   bool is_handover = false;
   std::uint32_t next_step = 0;
@@ -96,7 +104,7 @@ struct KeptPage {
   // An alert that needs more of a page than another prevails.
   enum class Use {
     kUnsentMessages,  // A later round has begun.
-    kAnswers,         // A page in the alert's new incident has the further steps.
+    kAnswers,         // Its alert is stale, or a page in another incident has the further steps.
     kSteps,
   };
 
@@ -105,17 +113,19 @@ struct KeptPage {
   Use use = Use::kSteps;
   std::optional<PageHold> hold{};  // Set if maintenance keeps the alert from paging.
   std::shared_ptr<const Progress> progress{};
+  std::string policy{};  // Whose chain it is in.
 };
 
-// Half of an acknowledgement's time has passed.
+// Half of an acknowledgement's time has passed, or its holder has gone away.
 struct Reminder {
-  std::string person;
+  std::string holder;
   crdt::WallTime at;
   crdt::WallTime ends_at;
   SourceKind source = SourceKind::kUnstated;  // It decides what happens then.
   // A page whose link renews it. Both are empty if the alert has had none.
   std::string incident{};
   std::string page{};
+  std::string person{};  // Who is reminded.
 };
 
 // A firing alert is escalating, is unattended, or has a silence.

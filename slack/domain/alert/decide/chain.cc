@@ -1,122 +1,224 @@
 #include "slack/domain/alert/decide/chain.h"
 
 #include <algorithm>
-#include <utility>
+#include <string_view>
+#include <tuple>
 
-#include "slack/domain/alert/decide/resume.h"
+#include "crdt/base/injected_bugs.h"
+#include "slack/domain/oncall/entries/safeguards.h"
 
 namespace slack::alerts {
 namespace {
 
-void hand_over(PageNeed& need, const std::string& target, std::uint32_t next_step) {
-  need.target = target;
-  need.is_handover = true;
-  need.next_step = next_step;
+// A page says that its alert is back if the alert has ended within this time.
+constexpr std::chrono::hours kBackWithin{24};
+
+// Two peers can start a page for the same need, and all peers that have both choose the same one.
+// A peer that lacks the later page follows the one that it has. Otherwise peers that lag would keep
+// replacing each other's pages at the first step.
+const PageEntry* latest_page(const std::vector<const PageEntry*>& pages, bool takes_fallback) {
+  const auto order = [](const PageEntry* one) {
+    return std::tuple(one->number, goes_on(*one), std::string_view(one->page));
+  };
+  const PageEntry* latest = nullptr;
+  const PageEntry* known = nullptr;
+  for (const PageEntry* entry : pages) {
+    if (entry->is_fallback && !takes_fallback) continue;
+    if (latest == nullptr || order(latest) < order(entry)) latest = entry;
+    if (entry->progress() == nullptr) continue;
+    if (known == nullptr || order(known) < order(entry)) known = entry;
+  }
+  return escalates(known) ? known : latest;
 }
 
-// Chooses where the page after an answer to this firing begins. `last` may be null.
-void obey_answer(const AlertCase& alert, const Answer& given, const PageEntry* last,
-                 PageNeed& need) {
-  const bool goes_further = given.kind == Answer::Kind::kEscalate;
-  const bool was_handed_over = last != nullptr && !last->handed_to.empty();
-  const Progress* progress = progress_in(last);
-  std::uint32_t next = progress == nullptr ? 0 : progress->steps;
-  if (was_handed_over) next = last->next_step;
-  const std::optional<oncall::Policy>& policy = alert.around.policy(need.policy);
-  const bool has_step = policy && next < policy->steps.size();
-  need.is_requested = goes_further || !given.target.empty();
-  if (goes_further && progress != nullptr) remember_tried(*progress, need);
-  if (!given.target.empty()) {
-    hand_over(need, given.target, goes_further && has_step ? next : 0);
-  } else if (goes_further && has_step) {
-    need.step = next;
-  } else if (goes_further && !alert.safeguards().fallback.empty()) {
-    hand_over(need, alert.safeguards().fallback, 0);
-  } else if (!goes_further && was_handed_over) {
-    hand_over(need, last->handed_to, next);
+void find_pages(const AlertCase& alert, const Standing& standing, Chain& chain) {
+  const AlertRecord& record = alert.record;
+  const std::string& policy = chain.round.policy;
+  const Closure* closure = record.overruled_closure();
+  crdt::WallTime follows;
+  for (const PageEntry& entry : record.pages) {
+    const bool is_own = entry.policy == policy;
+    if (!is_own && alert.routing.policies.contains(entry.policy)) continue;
+    if (entry.follows > follows && entry.follows <= standing.spent_until) {
+      follows = entry.follows;
+      chain.pages.clear();
+    }
+    const bool takes_place = !entry.is_fallback && escalates(&entry) &&
+                             !entry.progress()->tried.empty() && alert.is_covered(entry.version);
+    if ((is_own || takes_place) && record.is_this_episode(entry.version) &&
+        alert.is_severity_covered(entry.version) &&
+        entry.version.is_quiet != alert.routing.is_urgent &&
+        (closure == nullptr || entry.version.reported >= closure->version.reported))
+      chain.pages.push_back(&entry);
   }
+  const auto is_own = [&](const PageEntry* entry) {
+    return entry->policy == policy && !entry->is_fallback && alert.is_covered(entry->version);
+  };
+  if (std::ranges::any_of(chain.pages, is_own))
+    std::erase_if(chain.pages, [&](const PageEntry* entry) { return entry->policy != policy; });
+  chain.last = latest_page(chain.pages, true);
+  chain.own = latest_page(chain.pages, false);
+}
+
+// Whether the alert has paged at this severity before, and has ended or fallen since.
+bool is_back(const AlertCase& alert, const Chain& chain) {
+  const AlertRecord& record = alert.record;
+  if ((chain.last != nullptr && record.is_this_firing(chain.last->version)) ||
+      record.overruled_closure() != nullptr)
+    return false;
+  bool has_paged = false;
+  for (const PageEntry& entry : record.pages) {
+    const AlertVersion& seen = entry.version;
+    if (entry.policy != chain.round.policy || !alert.is_severity_covered(seen)) continue;
+    const crdt::WallTime rose_at = record.pattern().rose_at;
+    has_paged = !record.is_this_firing(seen) && seen.reported >= record.pattern().widened &&
+                (seen.reported < rose_at || alert.around.now < record.end.at + kBackWithin);
+  }
+  return has_paged;
+}
+
+// Returns what rings the step after that of the chain's last page, or after step 1 without one.
+PageNeed next_step_of(const AlertCase& alert, const Chain& chain) {
+  const Progress* page = progress_in(chain.last);
+  if (page == nullptr) return chain.round;
+  PageNeed need = chain.part_of(*chain.last);
+  need.step = page->steps;
+  if (need.is_handover && !has_step(alert, need)) {
+    need = chain.round;
+    need.step = chain.last->next_step;
+  }
+  if (!has_step(alert, need))
+    need = has_fallback(alert, chain) ? chain.fallback_part() : chain.round;
+  remember_tried(*page, need);
+  return need;
+}
+
+// Rule 4: escalating rings the next step, and passing on puts the named steps before the chain.
+PageNeed as_asked(const AlertCase& alert, const Chain& chain, const Answer& given) {
+  PageNeed need = given.kind == Answer::Kind::kEscalate ? next_step_of(alert, chain) : chain.round;
+  if (!given.target.empty()) {
+    const std::optional<oncall::Policy>& policy = alert.around.policy(need.policy);
+    if (need.is_fallback) need.step = policy ? static_cast<std::uint32_t>(policy->steps.size()) : 0;
+    if (!need.is_handover) need.next_step = need.step;
+    need.target = given.target;
+    need.step = 0;
+    need.is_handover = true;
+    need.is_fallback = false;
+  }
+  need.is_requested = true;
+  return need;
+}
+
+bool asks_for_page(const Answer& given) {
+  return given.kind == Answer::Kind::kEscalate || !given.target.empty();
+}
+
+// An answer that has ended, or that asks for a page, sets the pages so far aside. A late answer to
+// an earlier firing or severity does not.
+const RecordedAnswer* answer_to_obey(const AlertCase& alert, const Chain& chain,
+                                     const Standing& standing) {
+  if (standing.deciding != nullptr) return standing.deciding;
+  const RecordedAnswer* outdated = standing.unspent();
+  const bool is_late =
+      outdated != nullptr && chain.last != nullptr &&
+      (alert.record.is_this_firing(chain.last->version) || outdated->number < chain.last->number);
+  return is_late ? nullptr : outdated;
 }
 
 }  // namespace
 
 bool Chain::is_running() const { return std::ranges::any_of(pages, escalates); }
 
-Chain chain_of(const AlertCase& alert, const std::string& policy) {
-  Chain chain{.pages = {},
-              .next = {.target = policy, .policy = policy, .is_quiet = !alert.routing.is_urgent}};
-  for (const PageEntry& entry : alert.record.pages) {
-    if (!alert.is_covered(entry.version)) continue;
-    chain.pages.push_back(&entry);
-    chain.has_own_page |= entry.policy == policy && !entry.is_fallback;
+PageNeed Chain::part_of(const PageEntry& entry) const {
+  PageNeed need = entry.is_fallback && !fallback.empty() ? fallback_part() : round;
+  if (entry.handed_to.empty()) return need;
+  need.target = entry.handed_to;
+  need.is_fallback = false;
+  need.is_handover = true;
+  need.next_step = entry.next_step;
+  return need;
+}
+
+PageNeed Chain::fallback_part() const {
+  PageNeed need = round;
+  need.target = fallback;
+  need.is_fallback = true;
+  return need;
+}
+
+Chain chain_of(const AlertCase& alert, const std::string& policy, const Standing& standing) {
+  const AlertRecord& record = alert.record;
+  Chain chain;
+  chain.round = {.target = policy, .policy = policy, .is_quiet = !alert.routing.is_urgent};
+  const std::string& fallback = alert.routing.fallback;
+  if (fallback != policy && !crdt::injected(crdt::Bug::kUnansweredPageIsFinal))
+    chain.fallback = fallback;
+  if (policy.empty() && has_fallback(alert, chain)) chain.round = chain.fallback_part();
+  find_pages(alert, standing, chain);
+  const RecordedAnswer* obeyed = answer_to_obey(alert, chain, standing);
+  // An acknowledgement holds again if the members that have joined its key recover.
+  const bool spends =
+      obeyed != nullptr && (obeyed == standing.deciding || record.pattern().joined.empty());
+  chain.round.follows = spends ? standing.latest->given.at : standing.spent_until;
+  chain.round.is_back = is_back(alert, chain);
+  chain.first = chain.round;
+  chain.first.begins_again = record.overruled_closure() != nullptr;
+  if (obeyed == nullptr) {
+    const auto began = std::ranges::find(record.answers, standing.spent_until,
+                                         [](const RecordedAnswer& one) { return one.given.at; });
+    if (began != record.answers.end() && chain.last != nullptr && asks_for_page(began->given) &&
+        alert.is_covered(began->version))
+      chain.asked = &began->given;
+    return chain;
   }
-  std::erase_if(chain.pages, [&](const PageEntry* entry) {
-    return entry->policy != policy &&
-           (chain.has_own_page || alert.routing.policies.contains(entry->policy) ||
-            entry->is_fallback || !escalates(entry) || entry->progress()->tried.empty());
-  });
-  for (const PageEntry* entry : chain.pages)
-    chain.next.follows = std::max(chain.next.follows, entry->follows);
-  chain.next.begins_again = chain.pages.empty() && alert.record.overruled_closure() != nullptr;
+  if (obeyed == standing.deciding && asks_for_page(obeyed->given)) {
+    chain.asked = &obeyed->given;
+    chain.first = as_asked(alert, chain, obeyed->given);
+  }
+  chain.first.begins_again |= obeyed == standing.deciding && record.is_this_firing(obeyed->version);
+  chain.first.also = former_holder(alert, *obeyed);
+  chain.pages.clear();
+  chain.last = chain.own = nullptr;
   return chain;
 }
 
-bool has_followed(const AlertCase& alert, const Chain& chain, const RecordedAnswer& answer) {
-  // A fall in severity does not hand a running page back to the acknowledgement before the rise.
-  const auto is_beyond = [&](const PageEntry* entry) {
-    return escalates(entry) && entry->version.reported > answer.version.reported &&
-           !covers_severity(
-               answer.version,
-               {.severity = entry->version.severity, .is_urgent = !entry->version.is_quiet},
-               alert.around.config.settings);
-  };
-  return chain.next.follows >= answer.given.at ||
-         (answer.acknowledges() && std::ranges::any_of(chain.pages, is_beyond));
+bool has_step(const AlertCase& alert, const PageNeed& need) {
+  const std::optional<oncall::Policy>& policy = alert.around.policy(need.target);
+  return policy && need.step < policy->steps.size();
 }
 
-Chain chain_after(const AlertCase& alert, Chain chain, const RecordedAnswer& answer) {
-  const bool is_current = alert.record.is_this_firing(answer.version);
-  if (!is_current && !answer.given.mutes() && !answer.acknowledges()) return chain;
-  const PageEntries earlier = std::exchange(chain.pages, {});
-  chain.next.follows = answer.given.at;
-  chain.next.begins_again |= is_current || !earlier.empty();
-  if (is_current) obey_answer(alert, answer.given, latest_page(earlier, false), chain.next);
-  return chain;
+bool has_fallback(const AlertCase& alert, const Chain& chain) {
+  return chain.fallback == oncall::kOperatorsTarget
+             ? alert.around.reach(chain.fallback).has_anyone_but("")
+             : !chain.fallback.empty();
 }
 
-bool is_requested(const AlertCase& alert, const Chain& chain) {
-  const RecordedAnswer* answer = alert.record.latest_answer();
-  const std::optional<Omission>& omission = alert.record.omission;
-  if (answer == nullptr || (omission && answer->given.at < omission->at)) return false;
-  const bool asks = answer->given.kind == Answer::Kind::kEscalate || !answer->given.target.empty();
-  return chain.next.is_requested || (asks && chain.is_running());
+void remember_tried(const Progress& page, PageNeed& need) {
+  if (page.tried_from > 0) return;
+  for (Tried& some : need.earlier.emplace(EarlierPages{page.tried}).tried) some.since = {};
 }
 
-const PageEntry* Round::own_fallback() const {
-  const bool is_later = fallback != nullptr && (own == nullptr || own->number < fallback->number);
-  return is_later ? fallback : nullptr;
+const Progress* progress_in(const PageEntry* entry) {
+  return entry == nullptr ? nullptr : entry->progress();
 }
 
-Round round_of(const AlertCase& alert, const Chain& chain) {
-  Round round{latest_page(chain.pages, false), latest_page(chain.pages, true), chain.next};
-  PageNeed& next = round.next;
-  // The record keeps one closure, so the pages after it must show which answers it has ended.
-  for (const RecordedAnswer& answer : alert.record.answers) {
-    if (next.begins_again && answer.acknowledges() &&
-        answer.version.reported > alert.record.end.at &&
-        !alert.record.is_this_firing(answer.version))
-      next.follows = std::max(next.follows, answer.given.at);
-  }
-  if (round.own == nullptr || round.own->handed_to.empty()) return round;
-  const Progress* page = round.own->progress();
-  round.is_handed_back = page != nullptr && page->ran_out_at;
-  if (!round.is_handed_back) {
-    hand_over(next, round.own->handed_to, round.own->next_step);
-    return round;
-  }
-  next.step = std::exchange(round.own, nullptr)->next_step;
-  next.is_requested = true;
-  if (next.step > 0) remember_tried(*page, next);
-  return round;
+bool escalates(const PageEntry* entry) {
+  return entry != nullptr && goes_on(*entry) && entry->progress()->is_running();
+}
+
+bool has_run_out(const PageEntry* entry) {
+  const Progress* page = progress_in(entry);
+  return page != nullptr && page->ran_out_at && !page->hold;
+}
+
+bool is_left_behind(const PageEntry& entry) {
+  const Progress* page = entry.progress();
+  return page != nullptr && page->is_waiting && !page->ran_out_at &&
+         (entry.is_elsewhere || page->has_moved);
+}
+
+bool goes_on(const PageEntry& entry) {
+  return entry.progress() != nullptr && entry.progress()->is_waiting && !is_left_behind(entry);
 }
 
 }  // namespace slack::alerts

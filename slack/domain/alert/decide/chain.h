@@ -1,44 +1,54 @@
-// The pages that one policy of an alert has had, and how answers set them aside.
+// The chain of one policy of an alert that nobody holds: its pages so far, and where it begins.
+//
+// A chain has up to three parts, and one page runs each: the steps of whoever the alert was passed
+// on to, the policy's steps, and the fallback's.
 #pragma once
 
 #include <string>
+#include <vector>
 
-#include "slack/domain/alert/decide/alert_case.h"
-#include "slack/domain/alert/decide/position.h"
+#include "slack/domain/alert/decide/hold.h"
 
 namespace slack::alerts {
 
 struct Chain {
-  PageEntries pages;  // Those that cover the alert as it is now, with the fallback's, by number.
-  bool has_own_page = false;
-  PageNeed next;  // What the next page starts from.
+  // Since the latest answer, by number. The first ones can be from before a short pause.
+  std::vector<const PageEntry*> pages{};
+  // The latest of them, and the latest that is not the fallback's. Both may be null.
+  const PageEntry* last = nullptr;
+  const PageEntry* own = nullptr;
+  PageNeed round{};               // Begins a round at step 1.
+  PageNeed first{};               // Begins the chain, as the latest answer asks.
+  std::string fallback{};         // See has_fallback().
+  const Answer* asked = nullptr;  // The answer that has begun it by escalating or passing it on.
 
   [[nodiscard]] bool is_running() const;
+  // Each returns what begins that part.
+  [[nodiscard]] PageNeed part_of(const PageEntry& entry) const;
+  [[nodiscard]] PageNeed fallback_part() const;
 };
 
 // `policy` is "" if the alert has none. After a change of the rules, a page of a former policy that
 // is paging people goes on to its end, in place of this policy's first.
-[[nodiscard]] Chain chain_of(const AlertCase& alert, const std::string& policy);
+[[nodiscard]] Chain chain_of(const AlertCase& alert, const std::string& policy,
+                             const Standing& standing);
 
-// Whether a page has been started since the answer ended.
-[[nodiscard]] bool has_followed(const AlertCase& alert, const Chain& chain,
-                                const RecordedAnswer& answer);
-// Sets the pages so far aside, for an answer that has ended or that asks for a page.
-[[nodiscard]] Chain chain_after(const AlertCase& alert, Chain chain, const RecordedAnswer& answer);
-// Whether a person has asked for the page that is due or running.
-[[nodiscard]] bool is_requested(const AlertCase& alert, const Chain& chain);
+// Whether one round of the target has the step.
+[[nodiscard]] bool has_step(const AlertCase& alert, const PageNeed& need);
+// The operators are the fallback only if one of them can be paged.
+[[nodiscard]] bool has_fallback(const AlertCase& alert, const Chain& chain);
 
-// The latest run through a chain: the policy's steps, and then the fallback's.
-struct Round {
-  const PageEntry* own = nullptr;       // Null if the policy has to begin or to resume.
-  const PageEntry* fallback = nullptr;  // It can be from an earlier round.
-  PageNeed next;
-  bool is_handed_back = false;  // Whoever the alert was passed on to has not answered.
+// The next page does not go back to these people.
+void remember_tried(const Progress& page, PageNeed& need);
 
-  // Returns nullptr if the fallback has had no page since `own`.
-  [[nodiscard]] const PageEntry* own_fallback() const;
-};
-
-[[nodiscard]] Round round_of(const AlertCase& alert, const Chain& chain);
+// `entry` may be null in these three.
+[[nodiscard]] const Progress* progress_in(const PageEntry* entry);
+// Whether it has further steps in the incident that shows the alert.
+[[nodiscard]] bool escalates(const PageEntry* entry);
+[[nodiscard]] bool has_run_out(const PageEntry* entry);
+// Whether it can still be answered, but its further steps belong in another incident.
+[[nodiscard]] bool is_left_behind(const PageEntry& entry);
+// Whether it can still be answered, and is not left behind.
+[[nodiscard]] bool goes_on(const PageEntry& entry);
 
 }  // namespace slack::alerts

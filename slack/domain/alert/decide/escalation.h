@@ -1,4 +1,5 @@
-// Decides which pages one policy of an unanswered alert needs: its rounds, and the fallback.
+// Decides which page a chain needs now. These are rules 1 and 6 of docs/reference/alert-life.md.
+// docs/design/paging.md has a table of the cases.
 #pragma once
 
 #include "slack/domain/alert/decide/chain.h"

@@ -2,20 +2,12 @@
 
 #include <algorithm>
 #include <string>
-#include <variant>
 #include <vector>
 
 #include "crdt/base/injected_bugs.h"
 
 namespace slack::alerts {
 namespace {
-
-bool begins_round(const PageNeed& need, const Position& position) {
-  if (need.is_requested || need.is_handover) return false;
-  return std::holds_alternative<NotStarted>(position)
-             ? !need.earlier
-             : std::holds_alternative<RanOut>(position) || std::holds_alternative<Held>(position);
-}
 
 // Returns those of the routes that can take the alert at another time.
 std::vector<const oncall::Hours*> hours_of_routes(const AlertCase& alert) {
@@ -55,29 +47,23 @@ std::string policy_of_this_hour(const std::string& policy, const AlertCase& aler
 
 }  // namespace
 
-Ruling routed_now(const Position& position, const ChainPart& part, AlertCase& alert) {
-  Ruling ruling = decide(position, part, alert);
-  const auto* ran_out = std::get_if<RanOut>(&position);
-  const bool is_unheard = ran_out != nullptr && ran_out->page.reached.empty() && !ruling.start;
-  if (!(ruling.start ? begins_round(*ruling.start, position) : is_unheard) ||
-      crdt::injected(crdt::Bug::kRoundKeepsFirstRoute))
-    return ruling;
+bool route_by_hour(AlertCase& alert, const Chain& chain, std::optional<PageNeed>& need) {
+  const bool begins_round = need && !need->is_requested && !need->is_handover &&
+                            !need->is_fallback && !need->is_doubtful && !need->earlier;
+  const bool is_unheard = !need && has_run_out(chain.own) && chain.own->progress()->reached.empty();
+  if (!(begins_round || is_unheard) || crdt::injected(crdt::Bug::kRoundKeepsFirstRoute))
+    return true;
   const std::vector<const oncall::Hours*> hours = hours_of_routes(alert);
-  if (hours.empty()) return ruling;
+  if (hours.empty()) return true;
   watch_hours(hours, alert);
-  const std::string other = policy_of_this_hour(part.next.policy, alert);
-  if (other == part.next.policy || (other.empty() && is_unheard)) return ruling;
-  if (other.empty()) return {.attention = Attention::kNone};
-  const bool reaches_anyone = alert.around.reach(other).has_anyone();
-  if (is_unheard && reaches_anyone) ruling = start_when_due(part.next, part, alert);
-  if (!ruling.start) return ruling;
-  PageNeed& need = *ruling.start;
-  need.target = need.policy = other;
-  need.step = 0;
-  need.earlier.reset();
-  need.rerouted_at = alert.around.now;
-  ruling.attention = reaches_anyone ? Attention::kEscalating : Attention::kUnattended;
-  return ruling;
+  const std::string other = policy_of_this_hour(chain.round.policy, alert);
+  if (other.empty()) return is_unheard;
+  if (other == chain.round.policy || (is_unheard && !alert.around.reach(other).has_anyone_but("")))
+    return true;
+  if (!need) need = chain.round;
+  need->target = need->policy = other;
+  need->rerouted_at = alert.around.now;
+  return true;
 }
 
 }  // namespace slack::alerts

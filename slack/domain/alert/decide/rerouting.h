@@ -2,12 +2,16 @@
 // alert may go to another policy.
 #pragma once
 
-#include "slack/domain/alert/decide/decision.h"
+#include <optional>
+
+#include "slack/domain/alert/decide/chain.h"
 
 namespace slack::alerts {
 
-// Like decide(), but a round that begins goes to the policy of the present hour. After a round that
-// has reached nobody, one begins as soon as the hours select a policy with people.
-[[nodiscard]] Ruling routed_now(const Position& position, const ChainPart& part, AlertCase& alert);
+// If `need` begins a round, sends it to the policy of the present hour. After a round that has
+// reached nobody, one begins as soon as the hours select a policy with people. Returns false if the
+// alert's other policies are enough at this hour.
+[[nodiscard]] bool route_by_hour(AlertCase& alert, const Chain& chain,
+                                 std::optional<PageNeed>& need);
 
 }  // namespace slack::alerts

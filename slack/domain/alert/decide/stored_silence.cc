@@ -1,6 +1,7 @@
 #include "slack/domain/alert/decide/stored_silence.h"
 
 #include "slack/domain/alert/decide/attention.h"
+#include "slack/domain/alert/model/self_alerts.h"
 
 namespace slack::alerts {
 namespace {
@@ -34,10 +35,13 @@ bool was_ended_for_good(const AlertRecord& record, const Routing& routing,
 
 }  // namespace
 
-bool has_stored_silence(const AlertRecord& record, const Routing& routing,
-                        const AlertConfig& config) {
-  return !routing.silence && (was_left_unpaged(record, routing, config) ||
-                              was_ended_for_good(record, routing, config.settings));
+void keep_stored_silence(const AlertRecord& record, const AlertConfig& config, Routing& routing) {
+  // Up to release 0.6.0, the operators were not the fallback.
+  if (!record.pattern().has_episodes && !is_self_alert(routing))
+    routing.fallback = config.safeguards.fallback;
+  if (!routing.silence && (was_left_unpaged(record, routing, config) ||
+                           was_ended_for_good(record, routing, config.settings)))
+    routing.silence = {Silence::Reason::kStale};
 }
 
 }  // namespace slack::alerts

@@ -26,13 +26,18 @@ crdt::WallTime firing_since(const AlertRecord& record, std::chrono::seconds gap)
 
 }  // namespace
 
-std::optional<Silence> wait_before(AlertCase& alert, const PageNeed& need, bool has_own_page) {
+std::optional<Silence> wait_before(AlertCase& alert, const Chain& chain, const PageNeed& need) {
   const Surroundings& around = alert.around;
-  if (need.is_requested || need.is_handover || (need.earlier && need.earlier->sends_step))
+  if (need.is_requested || need.is_handover || alert.routing.is_request ||
+      (need.earlier && need.earlier->sends_step))
     return std::nullopt;
-  Silence wait{Silence::Reason::kDelay, "", "policies/" + need.target};
-  const std::optional<oncall::Policy>& policy = around.policy(need.target);
-  const bool is_first = !need.is_fallback && !need.begins_again && !has_own_page;
+  const std::string& target = chain.round.policy;
+  Silence wait{Silence::Reason::kDelay, "", "policies/" + target};
+  const std::optional<oncall::Policy>& policy = around.policy(target);
+  const bool is_first = !target.empty() && !need.begins_again &&
+                        std::ranges::none_of(alert.record.pages, [&](const PageEntry& entry) {
+                          return entry.policy == target && alert.is_covered(entry.version);
+                        });
   if (is_first && policy && policy->delay.count() > 0)
     wait.until = around.past(firing_since(alert.record, policy->delay)) + policy->delay;
   const oncall::Service* service = around.config.service(alert.routing.service);
@@ -53,19 +58,20 @@ std::optional<Silence> wait_before(AlertCase& alert, const PageNeed& need, bool 
 
 // Windows are not evaluated at a time before the page's start or its hold. Otherwise two peers
 // with different clocks would hold and release the alert in turns.
-MaintenanceState maintenance_of(AlertCase& alert, const Round& round) {
+MaintenanceState maintenance_of(AlertCase& alert, const Chain& chain) {
   const oncall::Maintenance& maintenance = alert.around.maintenance;
   MaintenanceState state;
+  if (alert.routing.is_request) return state;
   crdt::WallTime time = alert.around.now;
   std::optional<PageHold> held;
-  for (const PageEntry* entry : {round.own, round.fallback}) {
+  for (const PageEntry* entry : {chain.own, chain.last}) {
     const Progress* page = progress_in(entry);
-    if (page == nullptr) continue;
+    if (page == nullptr || !alert.record.is_this_firing(entry->version)) continue;
     time = std::max({time, page->started_at, page->hold ? page->hold->at : time});
     state.ended_windows.merge(split_names(page->ended_windows));
     if (page->hold && goes_on(*entry)) held = page->hold;
   }
-  const bool has_begun = progress_in(round.own) != nullptr && round.own->progress()->steps > 0;
+  const bool has_begun = progress_in(chain.own) != nullptr && chain.own->progress()->steps > 0;
   if (has_begun && crdt::injected(crdt::Bug::kMaintenanceHoldsFirstStepOnly)) return state;
   if (const auto next = maintenance.next_change(time)) alert.changes_at(*next);
   if (const oncall::Window* window =

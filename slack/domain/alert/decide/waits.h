@@ -11,8 +11,8 @@ namespace slack::alerts {
 
 // A first page waits for its policy's delay and its group's turn, and a quiet one for the service's
 // hours. Returns nothing if the page is due.
-[[nodiscard]] std::optional<Silence> wait_before(AlertCase& alert, const PageNeed& need,
-                                                 bool has_own_page);
+[[nodiscard]] std::optional<Silence> wait_before(AlertCase& alert, const Chain& chain,
+                                                 const PageNeed& need);
 
 struct MaintenanceState {
   std::optional<PageHold> hold;         // Set if a window covers the alert.
@@ -20,6 +20,6 @@ struct MaintenanceState {
   std::set<std::string> ended_windows;  // See Page::ended_windows.
 };
 
-[[nodiscard]] MaintenanceState maintenance_of(AlertCase& alert, const Round& round);
+[[nodiscard]] MaintenanceState maintenance_of(AlertCase& alert, const Chain& chain);
 
 }  // namespace slack::alerts

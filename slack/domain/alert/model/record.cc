@@ -89,6 +89,27 @@ Resolution read_resolution(const crdt::Document& document, const std::vector<Lis
   return latest;
 }
 
+// Up to release 0.6.0, a snooze covered later firings, and so did an acknowledgement of an alert
+// that had flapped three times. For a firing from such a release, they count as answers to it.
+void carry_released_answers(AlertRecord& record) {
+  constexpr std::uint32_t kFlapsToBeFlapping = 3;
+  if (!record.firing() || record.pattern().has_episodes) return;
+  ReportPattern& pattern = record.listings.back().pattern;
+  if (record.is_from_muster()) pattern.recurred = {};  // A job's next failure ended no answer.
+  for (RecordedAnswer& answer : record.answers) {
+    AlertVersion& seen = answer.version;
+    const bool has_flapped = pattern.released_flaps >= kFlapsToBeFlapping &&
+                             seen.reported >= pattern.episode_began &&
+                             !(record.closure && seen.reported <= record.closure->version.reported);
+    const bool is_carried = answer.given.kind == Answer::Kind::kSnooze
+                                ? seen.reported >= pattern.widened
+                                : answer.acknowledges() && has_flapped;
+    if (!is_carried || record.is_this_firing(seen)) continue;
+    seen.reported = record.reported();
+    seen.sent_start = record.current().sent_start;
+  }
+}
+
 void remove_details_except(crdt::Edit& edit, std::string_view hash) {
   remove_if_present(edit, kStandInPath);
   crdt::for_each_below(edit.document(), "d", [&](const auto& path, auto, std::string_view name) {
@@ -132,13 +153,6 @@ std::uint32_t AlertRecord::next_number() const {
   return highest + 1;
 }
 
-std::string RecordedAnswer::path() const {
-  if (!policy) return std::string(kAnswerPath);
-  const std::string slot =
-      pack(*policy) + pack(acknowledges()) + pack(version.is_quiet) + version.severity;
-  return "answer/" + crdt::to_hex(crdt::big_endian(crdt::hash64(slot)));
-}
-
 AlertState AlertRecord::state() const {
   if (!firing()) return end.closed_by.empty() ? AlertState::kResolved : AlertState::kClosed;
   if (has_ended(current())) {
@@ -165,17 +179,13 @@ bool AlertRecord::is_this_firing(const AlertVersion& version) const {
 }
 
 const RecordedAnswer* AlertRecord::latest_answer() const {
-  const RecordedAnswer* latest = nullptr;
-  for (const RecordedAnswer& answer : answers) {
-    if (is_this_firing(answer.version) && (latest == nullptr || latest->given.at < answer.given.at))
-      latest = &answer;
-  }
-  return latest;
+  const auto latest = std::ranges::find_last_if(
+      answers, [&](const RecordedAnswer& one) { return is_this_firing(one.version); });
+  return latest.empty() ? nullptr : &latest.front();
 }
 
 crdt::WallTime AlertRecord::last_answered_at() const {
-  crdt::WallTime latest;
-  for (const RecordedAnswer& answer : answers) latest = std::max(latest, answer.given.at);
+  crdt::WallTime latest = answers.empty() ? crdt::WallTime() : answers.back().given.at;
   for (const PageEntry& entry : pages) latest = std::max(latest, entry.follows);
   return latest;
 }
@@ -227,13 +237,9 @@ AlertRecord read_record(const std::string& key, const crdt::Document& document) 
   });
   std::ranges::stable_sort(record.pages, {}, &PageEntry::number);
   record.end = read_resolution(document, record.listings);
-  const auto add_answers = [&](const auto&, auto leaves, auto) {
-    for (const crdt::Leaf& leaf : leaves)
-      record.answers.push_back(unpack<RecordedAnswer>(leaf.value));
-  };
-  add_answers(kAnswerPath, document.at(kAnswerPath), "");
-  crdt::for_each_below(document, "answer", add_answers);
+  record.answers = read_answers(document);
   record.closure = read_closure(document);
+  carry_released_answers(record);
   for (const crdt::Leaf& leaf : document.at("omitted")) {
     if (const auto one = unpack<Omission>(leaf.value); one.reported >= record.reported())
       record.omission = one;
@@ -302,10 +308,6 @@ void write_page_entry(crdt::Edit& edit, const AlertRecord& record, const PageEnt
       edit.remove("p/" + other->page);
   }
   edit.write("p/" + entry.page, pack(entry));
-}
-
-void write_answer(crdt::Edit& edit, const RecordedAnswer& answer) {
-  edit.write(answer.path(), pack(answer));
 }
 
 void write_closure(crdt::Edit& edit, const Closure& closure) {

@@ -7,8 +7,7 @@
 //   l/<name>      a Listing, for each of the latest firings
 //   end           the Resolution
 //   p/<page>      a PageEntry, for each of the latest pages that were started for the alert
-//   ack           a RecordedAnswer to the alert itself, and so to the policies that it had then
-//   answer/<slot> a RecordedAnswer to a page. See RecordedAnswer::path().
+//   answer/<hash> a RecordedAnswer. Releases up to 0.6.0 have one at `ack` too.
 //   closed        a Closure. Release 0.4.0 has its first fields at `again`, once it is reported.
 //   omitted       an Omission
 //   purged        AlertDetails without the sender's text. See purge_details().
@@ -30,6 +29,7 @@
 #include <algorithm>
 #include <memory>
 #include "slack/domain/alert/model/alert.h"
+#include "slack/domain/alert/model/answers.h"
 #include "slack/domain/alert/model/progress.h"
 #include "slack/domain/alert/model/report_pattern.h"
 #include "slack/domain/alert/model/scope.h"
@@ -41,7 +41,6 @@
 namespace slack::alerts {
 
 inline constexpr std::chrono::milliseconds kTick{1};
-inline constexpr std::string_view kAnswerPath = "ack";
 inline constexpr std::size_t kListingsKept = 8;
 
 // A part of AppSettings. Only the simulator and the tests change it, so that short runs reach it.
@@ -144,19 +143,6 @@ struct Resolution {
   }
 };
 
-// The state of an alert when something was done about it. What is done covers neither a later
-// firing, nor a higher severity, nor its becoming urgent.
-struct AlertVersion {
-  crdt::WallTime reported{};
-  crdt::WallTime sent_start{};
-  std::string severity{};
-  bool is_quiet = false;
-
-  static auto fields(auto& self) {
-    return std::tie(self.reported, self.sent_start, self.severity, self.is_quiet);
-  }
-};
-
 // Names a page that was started for the alert. Each page has its alerts from its start, so no merge
 // can extend an answer to another alert.
 struct PageEntry {
@@ -166,9 +152,9 @@ struct PageEntry {
   AlertVersion version{};
   std::uint32_t number = 0;  // Above all that the starting peer had for the alert.
   bool is_fallback = false;
-  bool begins_again = false;  // It is the first page after an answer or a closure.
-  bool had_ended = false;     // Under release 0.3.0. Only stored_silence.cc reads it.
-  crdt::WallTime follows{};   // The time of the answer after whose end it was started.
+  bool unused = false;
+  bool had_ended = false;    // Under release 0.3.0. Only stored_silence.cc reads it.
+  crdt::WallTime follows{};  // The answers up to this time are spent. See decide/hold.h.
   // If a person has passed the alert on: to whom, and the step with which its policy goes on if
   // they do not answer.
   std::string handed_to{};
@@ -183,7 +169,7 @@ struct PageEntry {
 
   static auto fields(auto& self) {
     return std::tie(self.incident, self.policy, self.version, self.number, self.is_fallback,
-                    self.begins_again, self.had_ended, self.follows, self.handed_to, self.next_step,
+                    self.unused, self.had_ended, self.follows, self.handed_to, self.next_step,
                     self.continues_move, self.outcome, self.rerouted_at);
   }
 
@@ -193,33 +179,6 @@ struct PageEntry {
     return outcome->is_waiting && outcome->ran_out_at && outcome->reached.empty() ? nullptr
                                                                                   : &*outcome;
   }
-};
-
-// An answer from a person, or through the sender's own protocol.
-struct RecordedAnswer {
-  AlertVersion version{};
-  std::uint32_t number = 0;  // As for pages.
-  Answer given{};
-  crdt::WallTime renewed_at{};  // Of an acknowledgement.
-  // These are set for an answer to a page: PageEntry::policy, whom the page was for, and the
-  // `ack_timeout` that it had.
-  std::optional<std::string> policy{};
-  std::string target{};
-  std::optional<std::chrono::seconds> timeout{};
-  // These are for an answer to the alert itself: the policies that it covers, unless it is for any,
-  // and whether one had an `ack_timeout`.
-  std::optional<std::vector<std::string>> policies{};
-  bool had_timeout = false;
-
-  static auto fields(auto& self) {
-    return std::tie(self.version, self.number, self.given, self.renewed_at, self.policy,
-                    self.target, self.timeout, self.policies, self.had_timeout);
-  }
-
-  [[nodiscard]] bool acknowledges() const { return given.kind == Answer::Kind::kAcknowledge; }
-  // Each policy and severity keeps one acknowledgement and one other answer. A late answer to a
-  // warning then cannot replace that to the critical alert, and a snooze outlasts its firing.
-  [[nodiscard]] std::string path() const;
 };
 
 // A person has closed the alert's incident, and had the alert before them.
@@ -301,7 +260,7 @@ struct AlertRecord {
   std::vector<Listing> listings{};        // By their latest report.
   Resolution end{};
   std::vector<PageEntry> pages{};  // By number.
-  std::vector<RecordedAnswer> answers{};
+  RecordedAnswers answers{};
   std::optional<Closure> closure{};
   std::optional<Omission> omission{};  // Only while it holds.
   std::optional<TrialResult> trial{};
@@ -331,6 +290,10 @@ struct AlertRecord {
   [[nodiscard]] const Closure* overruled_closure() const;
   // Whether no resolution, closure or new failure has followed `version`. REQUIRES a listing.
   [[nodiscard]] bool is_this_firing(const AlertVersion& version) const;
+  // Whether no pause of more than kReturnWithin has followed it.
+  [[nodiscard]] bool is_this_episode(const AlertVersion& version) const {
+    return is_this_firing(version) || version.reported >= pattern().episode_began;
+  }
   // Returns the latest answer to this firing for any policy, or nullptr.
   [[nodiscard]] const RecordedAnswer* latest_answer() const;
   // A new answer counts only if it is dated later than this, even on a peer with a slow clock.
@@ -369,7 +332,6 @@ void write_moved_listing(crdt::Edit& edit, AlertRecord record, const Listing& li
 void write_resolution(crdt::Edit& edit, const AlertRecord& record, Resolution end);
 void write_page_entry(crdt::Edit& edit, const AlertRecord& record, const PageEntry& entry,
                       const PageLimits& limits = {});
-void write_answer(crdt::Edit& edit, const RecordedAnswer& answer);
 void write_closure(crdt::Edit& edit, const Closure& closure);
 void write_omission(crdt::Edit& edit, const std::optional<Omission>& omission);
 void write_trial(crdt::Edit& edit, const std::optional<TrialResult>& trial);

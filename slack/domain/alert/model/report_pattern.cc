@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include <iterator>
+#include <utility>
 #include "crdt/base/injected_bugs.h"
 #include "slack/domain/alert/model/alert.h"
 
@@ -12,14 +13,12 @@ namespace {
 using ChangeKind = ReportedChange::Kind;
 using Millis = std::chrono::milliseconds;
 
-constexpr std::chrono::minutes kFlapPauseMax{5};
-constexpr std::uint32_t kFlapsToBeFlapping = 3;
 constexpr int kRepeatsMissedMax = 3;
 constexpr Millis kRepeatGapMin{800};  // A shorter gap is a second copy of the same report.
 // The other replicas of Alertmanager send their copies at regular intervals too.
 constexpr std::chrono::seconds kCopyGapMax{30};
 constexpr std::uint32_t kCopiesMax = 2;
-constexpr std::chrono::hours kEventRecursAfter{6};
+constexpr std::chrono::hours kEventRecursAfter{3};
 constexpr std::chrono::hours kTextEndsAnswerEvery{1};
 constexpr std::chrono::hours kGroupIntervalByDefault{4};  // Of Alertmanager and of Grafana.
 constexpr std::chrono::days kLongSilence{2};  // Longer than between two runs of a daily job.
@@ -74,11 +73,13 @@ bool replace_members(ReportPattern& pattern, const ReportedChange& change) {
   return !known.empty() && !std::ranges::includes(known, change.members);
 }
 
-void begin_failure(ReportPattern& pattern, const ReportedChange& change,
-                   std::optional<crdt::WallTime> paused_at) {
-  const bool is_flap = paused_at && change.reported <= *paused_at + kFlapPauseMax;
-  pattern.flaps = is_flap ? pattern.flaps + 1 : 0;
-  if (pattern.flaps < kFlapsToBeFlapping) pattern.flapped_from = change.reported;
+// `paused_at` is the time since which the alert may not have been firing.
+void begin_failure(ReportPattern& pattern, const ReportedChange& change, crdt::WallTime paused_at) {
+  if (change.is_urgent && pattern.calmed_at != crdt::WallTime())
+    paused_at = std::min(paused_at, std::exchange(pattern.calmed_at, {}));
+  if (change.reported > paused_at + kReturnWithin) pattern.episode_began = change.reported;
+  pattern.has_episodes = true;
+  pattern.released_flaps = 0;
   pattern.fell_at = {};
   pattern.is_repeated = false;
   pattern.is_from_start = true;
@@ -125,38 +126,35 @@ ReportPattern ReportPattern::after(const ReportedChange& change) const {
   const bool widens = replace_members(next, change);
   drop_joined(next, change);
   if (change.kind == ChangeKind::kFirst) {
-    begin_failure(next, change, widens ? std::nullopt : change.resolved_at);
+    begin_failure(next, change, change.resolved_at.value_or(arrived));
     // A sender that knows nothing of a closure keeps its interval.
     const auto gap = std::chrono::floor<Millis>(change.arrived - arrived);
     next.is_repeated = is_repeated && !change.resolved_at && are_similar_gaps(gap_ms, gap.count());
   } else if (crdt::injected(crdt::Bug::kNewFailureIsRepeat)) {
     return next;
   } else if (has_lost_resolution(*this, change)) {
-    begin_failure(next, change, std::nullopt);
+    begin_failure(next, change, arrived);
     fail_anew(next, change);
   } else if (widens || (!members.empty() && !std::ranges::includes(members, change.members))) {
-    begin_failure(next, change, widens ? std::nullopt : std::optional(member_left_at));
+    begin_failure(next, change, change.reported);
     add_joined(next, members, change);
   } else if (change.kind == ChangeKind::kRise) {
     // No answer covers a severity that the alert has not had, so only a return needs the mark.
     if (fell_at != crdt::WallTime()) fail_anew(next, change);
-    begin_failure(next, change, fell_at);
+    begin_failure(next, change, change.reported);
   } else if (change.kind == ChangeKind::kFall) {
     next.fell_at = change.reported;
   } else if (change.kind == ChangeKind::kRepeat && members == change.members &&
              change.source == SourceKind::kRepeats && arrived != crdt::WallTime()) {
     learn_interval(next, std::chrono::floor<Millis>(change.arrived - arrived));
   }
+  if (change.kind == ChangeKind::kRise) next.rose_at = change.reported;
+  if (change.calms) next.calmed_at = change.reported;
   if (widens) next.widened = change.reported;
   if (next.source == SourceKind::kEvents || next.source == SourceKind::kOnce) next.interval_ms = 0;
   if ((change.is_grouped || next.source == SourceKind::kRepeats) && next.interval_ms == 0)
     next.interval_ms = Millis(kGroupIntervalByDefault).count();
   return next;
-}
-
-bool ReportPattern::outlasts_flaps(crdt::WallTime reported) const {
-  return flaps >= kFlapsToBeFlapping && reported >= flapped_from &&
-         !crdt::injected(crdt::Bug::kFlapEndsAcknowledgement);
 }
 
 // One longer gap may mean that the sender's interval has been changed. So may a failure that has

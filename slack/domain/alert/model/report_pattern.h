@@ -1,4 +1,4 @@
-// What the sequence of an alert's reports shows: a new failure, flapping, and regular repeats.
+// What the sequence of an alert's reports shows: a new failure, a return, and regular repeats.
 #pragma once
 
 #include <chrono>
@@ -10,6 +10,10 @@
 #include "crdt/base/instant.h"
 
 namespace slack::alerts {
+
+// An *episode* is a series of firings without a longer pause than this. An alert pauses while it is
+// resolved, or after it has ceased to be urgent. A snooze and a chain last through an episode.
+inline constexpr std::chrono::minutes kReturnWithin{12};
 
 // What a source says about its habits. Stored as numbers. See docs/reference/alerts.md.
 enum class SourceKind {
@@ -33,6 +37,8 @@ struct ReportedChange {
   crdt::WallTime reported{};  // Later than the record's reports.
   crdt::WallTime arrived{};
   bool is_grouped = false;
+  bool calms = false;  // The alert was urgent, and this report is not.
+  bool is_urgent = true;
   std::optional<crdt::WallTime> resolved_at{};  // By its sender, if the alert did not fire.
   std::optional<crdt::WallTime> failing_since{};
   std::vector<std::uint32_t> members{};  // Hashes, in order.
@@ -69,8 +75,13 @@ struct ReportPattern {
   std::vector<JoinedMember> joined{};
   crdt::WallTime failed_before{};
 
-  std::uint32_t flaps = 0;        // How often in a row it has returned after a short pause.
-  crdt::WallTime flapped_from{};  // An acknowledgement from this report on outlasts flaps.
+  crdt::WallTime episode_began{};
+  crdt::WallTime calmed_at{};  // When it ceased to be urgent, if it has not been urgent since.
+  crdt::WallTime rose_at{};    // The latest report that raised the severity.
+  // Releases up to 0.6.0 have not set the first, and have counted flaps. Only the converters of
+  // stored data read them.
+  bool has_episodes = false;
+  std::uint32_t released_flaps = 0;
 
   // These four are kept up only for a source that repeats.
   bool is_repeated = false;        // The present failure has been.
@@ -89,15 +100,14 @@ struct ReportPattern {
   static auto fields(auto& self) {
     return std::tie(self.is_from_start, self.arrived, self.failed_anew, self.widened, self.relisted,
                     self.fell_at, self.failing_since, self.members, self.former_members,
-                    self.member_left_at, self.is_repeated, self.flaps, self.flapped_from,
+                    self.member_left_at, self.is_repeated, self.released_flaps, self.episode_began,
                     self.gap_ms, self.equal_gaps, self.interval_ms, self.group_source, self.joined,
                     self.failed_before, self.reports, self.source, self.recurred, self.text,
-                    self.text_ended_answer_at, self.was_muted);
+                    self.text_ended_answer_at, self.was_muted, self.has_episodes, self.calmed_at,
+                    self.rose_at);
   }
 
   [[nodiscard]] ReportPattern after(const ReportedChange& change) const;
-  // Whether an acknowledgement of that report still holds, because the alert is flapping.
-  [[nodiscard]] bool outlasts_flaps(crdt::WallTime reported) const;
   // Returns the time from which the sender counts as having stopped, if it repeats.
   [[nodiscard]] std::optional<crdt::WallTime> stops_at() const;
 };

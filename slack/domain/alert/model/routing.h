@@ -35,6 +35,12 @@ struct Routing {
   std::string passed_on_by{};          // Another service, one of whose routes names `service`.
   std::optional<std::chrono::seconds> close_after{};
   bool lacks_service = false;  // Its only policy is the name of a service that does not exist.
+  // Whom the chain pages after each policy, or "". Only routing_of() a record sets it.
+  std::string fallback{};
+  // A person or a playbook has asked for the page. It has one round, which no window or delay holds
+  // and which skips `sender`, and its acknowledgement does not lapse.
+  bool is_request = false;
+  std::string sender{};
 
   [[nodiscard]] bool rings() const { return is_urgent && !silence; }
 

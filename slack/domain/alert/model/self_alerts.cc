@@ -55,10 +55,10 @@ Routing route_self_alert(const AlertConfig& config, const Labels& labels) {
 
 // The policy that a rule has chosen may be the very one that reaches nobody.
 std::string fallback_for(const oncall::Safeguards& safeguards, const Routing& routing) {
-  return is_self_alert(routing) && !routing.policies.contains(oncall::kOperatorsTarget) &&
-                 (safeguards.fallback.empty() || routing.policies.contains(safeguards.fallback))
+  std::string fallback = safeguards.fallback_target();
+  return is_self_alert(routing) && (fallback.empty() || routing.policies.contains(fallback))
              ? oncall::kOperatorsTarget
-             : safeguards.fallback;
+             : fallback;
 }
 
 std::vector<std::string> affected_alert_names(FeatureContext& context, const Labels& labels) {

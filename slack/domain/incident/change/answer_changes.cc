@@ -170,19 +170,6 @@ PageList take_over_pages(Draft& draft, const PageList& own) {
   return taken;
 }
 
-// Returns false if the page goes on.
-bool start_next_page(Draft& draft, const Page& page, const Answer& answer) {
-  if (answer.mutes()) return true;
-  PageStart next{answer.target.empty() ? page.start.target : answer.target, page.start.text};
-  next.is_by_command = page.start.is_by_command;
-  const bool escalates = answer.kind == AnswerKind::kEscalate;
-  if (escalates && answer.target.empty())
-    next.first_step = static_cast<std::uint32_t>(page.steps.size());
-  start_page(draft, std::move(next));
-  // No alert would bring the policy back if the other person did not answer.
-  return !escalates || answer.target.empty();
-}
-
 }  // namespace
 
 bool is_answer(const Command& command) {
@@ -293,8 +280,10 @@ void answer_page(Draft& draft, const Page& page, Answer answer) {
   if (answer.kind == AnswerKind::kAcknowledge) return acknowledge_page(draft, page);
   if (answer.kind == AnswerKind::kEscalate && answer.target.empty() &&
       !has_further_step(page, draft.situation().has_anyone_from)) {
-    const bool can_fall_back = page.has_alerts && !page.alerts.is_fallback &&
-                               !draft.situation().safeguards().fallback.empty();
+    const Situation& situation = draft.situation();
+    const bool can_fall_back = !PersonId(page.start.target).is_person() &&
+                               !page.alerts.is_fallback &&
+                               situation.reaches_anyone(situation.safeguards().fallback_target());
     if (!can_fall_back) return;
   }
   answer.at = time_of_answer(draft, page);
@@ -306,7 +295,6 @@ void answer_page(Draft& draft, const Page& page, Answer answer) {
       })) {
     draft.record(event);
   }
-  if (!page.has_alerts && !start_next_page(draft, page, answer)) return;
   draft.edit().write(page_path(page.id, "answer"), pack(answer));
   if (!page.stopped_at) stop_page(draft, page);
 }

@@ -1,8 +1,6 @@
 // Stores what people say to pages: acknowledge, snooze, escalate, reassign, take back or cancel.
 //
-// A page with alerts only records the answer, from which slack/domain/alert/decide/attention.h
-// derives the next page. For a page that a person has started, the answer starts the next one
-// itself.
+// A page only records the answer. slack/domain/alert/decide/attention.h derives the next page.
 #pragma once
 
 #include <functional>

@@ -69,7 +69,11 @@ bool start_page_with_id(Draft& draft, const std::string& id, PageStart start,
   const std::string path = page_path(id, "start");
   if (has_started(draft, start.target) || draft.document().winner(path) != nullptr) return false;
   start.text = shorten(start.text, kPageTextCharsMax, 2 * kPageTextCharsMax);
-  start.by = draft.actor();
+  if (start.request.empty()) {
+    start.by = draft.actor();
+    start.request = id;
+    start.requested = start.target;
+  }
   start.at = draft.situation().now.cluster_time;
   start.answers_alone = true;
   const std::vector<Page> pages = read_pages(draft.document());

@@ -39,6 +39,10 @@ class PageReader {
       page_.renewals[name] = std::max(page_.renewals[name], unpack<crdt::WallTime>(leaf.value));
     } else if (part == "earlier") {
       page_.earlier = unpack<EarlierPages>(leaf.value);
+    } else if (part == "joined") {
+      const auto join = unpack<PageJoin>(leaf.value);
+      const auto [kept, added] = page_.joined.try_emplace(name, join);
+      if (join.at < kept->second.at) kept->second = join;
     } else if (part == "moved") {
       page_.has_moved = true;
     } else if (part == "answer") {
@@ -73,6 +77,8 @@ class PageReader {
     for (auto& [number, step] : steps_) {
       if (number == page_.steps.size()) page_.steps.push_back(std::move(step));
     }
+    std::erase_if(page_.joined,
+                  [&](const auto& one) { return !add_to_step(one.first, one.second); });
     for (const std::string& name : ended_) page_.listed_alerts.erase(name);
     const bool has_subject =
         page_.has_alerts ? page_.alerts.count > 0 || !page_.listed_alerts.empty() : !is_closed;
@@ -90,6 +96,15 @@ class PageReader {
     const Labels labels = decode_labels(leaf.value);
     const auto [kept, added] = page_.listed_alerts.try_emplace(name, labels);
     if (!added) kept->second = common_labels(kept->second, labels);
+  }
+
+  // Returns false if the step has not reached this peer, or if another peer has begun it with them.
+  bool add_to_step(const std::string& user, const PageJoin& join) {
+    if (join.step >= page_.steps.size()) return false;
+    std::set<std::string> people = split_names(page_.steps[join.step].people);
+    const bool is_new = people.insert(user).second;
+    page_.steps[join.step].people = join_names(people);
+    return is_new;
   }
 
   void add_stop(const PageStop& stop) {
@@ -134,7 +149,36 @@ void share_acknowledgements(std::vector<Page>& pages) {
   }
 }
 
+// Up to release 0.6.0, a page without alerts does not name its request. An answer started the next
+// page in the same change, and the pager did so when an answer's time was over.
+void link_requests(std::vector<Page>& pages) {
+  for (auto page = pages.begin(); page != pages.end(); ++page) {
+    PageStart& start = page->start;
+    if (page->has_alerts || !start.request.empty()) continue;
+    start.request = page->id;
+    start.requested = start.target;
+    for (auto earlier = pages.begin(); earlier != page; ++earlier) {
+      const std::optional<Answer> answer = earlier->latest_answer();
+      if (earlier->has_alerts || !answer || earlier->start.text != start.text) continue;
+      const std::optional<Answer>& other = earlier->other_answer;
+      const bool is_started = other && other->by == start.by && !other->mutes() &&
+                              std::chrono::abs(other->at - start.at) < std::chrono::seconds(1);
+      if (!is_started && !(start.by == kPagerActor && earlier->start.target == start.target))
+        continue;
+      start.request = earlier->start.request;
+      start.requested = earlier->start.requested;
+      start.follows = is_started ? other->at : std::min(answer->at, start.at);
+      page->alerts.is_handover = start.target != start.requested;
+    }
+  }
+}
+
 }  // namespace
+
+crdt::WallTime Page::notified_at(std::size_t step, const std::string& user) const {
+  const auto join = joined.find(user);
+  return join != joined.end() && join->second.step == step ? join->second.at : steps.at(step).at;
+}
 
 const PageOutcome* Page::failure_of(const std::string& route) const {
   const auto failure = failed.find(route);
@@ -260,6 +304,7 @@ std::vector<Page> read_pages_and_fragments(const crdt::Document& document) {
   for (auto& [id, reader] : readers) pages.push_back(reader.finish(id, is_closed));
   std::ranges::stable_sort(pages, {}, [](const Page& page) { return page.start.at; });
   share_acknowledgements(pages);
+  link_requests(pages);
   return pages;
 }
 

@@ -18,6 +18,7 @@
 //   alerts          PageAlerts. Each alert's own document names the page.
 //   alert/records   present if it is a page for alerts. Its value is not read.
 //   earlier         EarlierPages, if it continues an escalation
+//   joined/<user>   a PageJoin
 //   moved           present once a page in another incident runs its further steps
 //   held            a PageHold, after which the page sends nothing more
 //   after/<window>  present if that window had ended when the page began
@@ -68,10 +69,26 @@ struct PageStart {
   bool answers_alone = false;  // False in the pages of release 0.3.0. See read_pages().
   bool is_by_command = false;  // A person has asked for it with `page`.
 
+  // Whom the first step rings, if not only its own people.
+  std::string returns_to{};  // Step 1 of this policy takes their place, because the alert is back.
+  std::string also{};        // The alert's former holder.
+  std::string skips{};       // Whoever has escalated.
+
+  // These are for a page without alerts. See slack/domain/alert/requests.h.
+  std::string request{};     // The id of the first page.
+  std::string requested{};   // That page's target.
+  crdt::WallTime follows{};  // These two are as in a PageEntry.
+  std::uint32_t next_step = 0;
+
   static auto fields(auto& self) {
     return std::tie(self.target, self.text, self.by, self.at, self.generation, self.first_step,
-                    self.first_wait, self.answers_alone, self.is_by_command);
+                    self.first_wait, self.answers_alone, self.is_by_command, self.returns_to,
+                    self.also, self.skips, self.request, self.requested, self.follows,
+                    self.next_step);
   }
+
+  // Returns the person who has asked for a policy's page, and whom it therefore skips, or "".
+  [[nodiscard]] std::string sender() const { return is_by_command && by != requested ? by : ""; }
 };
 
 struct PageStep {
@@ -86,6 +103,14 @@ struct PageStep {
   [[nodiscard]] std::set<std::string> responders() const;
   // Whether it had responders, and all of them have left.
   [[nodiscard]] bool is_deserted(const std::function<bool(const std::string&)>& has_left) const;
+};
+
+// Someone has taken a place in a step that had begun. They count among the people of `step`.
+struct PageJoin {
+  crdt::WallTime at;
+  std::uint32_t step = 0;  // The latest that had begun.
+
+  static auto fields(auto& self) { return std::tie(self.at, self.step); }
 };
 
 struct PageOutcome {
@@ -147,10 +172,11 @@ struct PageAlerts {
   bool is_handover = false;  // A person has passed them on, so the policy is not repeated.
   std::string rooms{};       // Those of their service. See join_names().
   std::string other_policies{};  // That they page too, and that an answer does not stop.
+  bool is_back = false;          // They have paged before, and had ended.
 
   static auto fields(auto& self) {
     return std::tie(self.count, self.first, self.has_hidden, self.is_fallback, self.is_quiet,
-                    self.is_handover, self.rooms, self.other_policies);
+                    self.is_handover, self.rooms, self.other_policies, self.is_back);
   }
 };
 
@@ -236,7 +262,10 @@ struct Page {
   std::map<std::string, crdt::WallTime> renewals{};  // By actor.
   std::optional<EarlierPages> earlier{};
   bool has_moved = false;
+  std::map<std::string, PageJoin> joined{};  // By user.
 
+  // Returns when the step with this index began to notify the user.
+  [[nodiscard]] crdt::WallTime notified_at(std::size_t step, const std::string& user) const;
   // Returns nullptr unless the route's latest message has failed, before or after it was accepted.
   [[nodiscard]] const PageOutcome* failure_of(const std::string& route) const;
   // Leaves out indirect acknowledgements.

@@ -28,7 +28,9 @@ Safeguards read_safeguards(const ValueReader& root) {
   root.expect_keys({"ack_timeout", "alerts_per_hour", "fallback", "keep_ended",
                     "mute_after_resolve", "repeat_after"});
   Safeguards safeguards;
-  if (const ValueReader name = root["fallback"]; name.present()) {
+  if (const ValueReader name = root["fallback"]; is_never(name)) {
+    safeguards.falls_back = false;
+  } else if (name.present()) {
     safeguards.fallback = read_name(name);
     if (is_person(name)) name.fail("expected a policy or a schedule; put the person into a policy");
   }

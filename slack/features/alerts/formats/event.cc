@@ -149,7 +149,7 @@ std::uint64_t gist_of(const AlertEvent& event) {
     if (is_lower(c) || is_digit(c) || static_cast<unsigned char>(c) > '~') {
       word += c;
     } else if (!word.empty()) {
-      if (std::ranges::none_of(word, is_digit) && !is_part_of_date(word)) gist += word + ' ';
+      if (!is_digit(word.front()) && !is_part_of_date(word)) gist += word + ' ';
       word.clear();
     }
   }

@@ -22,7 +22,7 @@ std::set<std::string> first_people_of(const Routing& routing, const Surroundings
     }
   };
   for (const std::string& policy : routing.policies) add(policy);
-  if (people.empty()) add(around.config.safeguards.fallback);
+  if (people.empty()) add(around.config.safeguards.fallback_target());
   return people;
 }
 

@@ -117,6 +117,7 @@ AlertEvent HeartbeatMonitor::missing_event(const std::string& name,
   const Heartbeat heartbeat = state.heartbeat.value_or(Heartbeat());
   AlertEvent event = heartbeat.alert;
   event.key = name;
+  event.source = state.has_failed ? SourceKind::kEvents : SourceKind::kOnce;
   if (event.title.empty())
     event.title =
         "The heartbeat " + name + (state.has_failed ? " reports a failure" : " is missing");

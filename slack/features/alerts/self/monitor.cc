@@ -189,6 +189,7 @@ void SelfMonitor::uphold(const Case& one, const Trouble& trouble) {
       is_firing && label_value(one.record.details->alert.labels, "severity") == kUrgentSelfSeverity;
   const bool is_urgent = was_urgent || trouble.urgent_since >= uptime_.upgraded_at();
   AlertEvent event = event_of_trouble(trouble, is_urgent);
+  event.source = SourceKind::kOnce;
   // The messages of findings have ages and counts, which are not worth a write.
   const std::string gist = trouble.urgent_since
                                ? trouble.title + trouble.advice

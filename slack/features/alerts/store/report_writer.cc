@@ -52,18 +52,6 @@ ReportedChange::Kind kind_of_report(const AlertRecord& record, const Listing& li
   return now < before ? Kind::kRise : Kind::kFall;
 }
 
-bool is_being_paged(AlertRecord record, const Intake& intake) {
-  collect(record, incidents_of(intake.recording.context), intake.config, intake.arrival());
-  if (record.pages.empty()) return false;
-  const PageEntry& last = record.pages.back();
-  const auto covers_highest = [&](const RecordedAnswer& answer) {
-    return answer.version.severity == record.details.value().severity &&
-           record.is_this_firing(answer.version);
-  };
-  return last.live && last.live->is_running() && !last.is_fallback && !last.version.is_quiet &&
-         std::ranges::none_of(record.answers, covers_highest);
-}
-
 bool has_acknowledgement_to_end(AlertRecord record, const Intake& intake) {
   collect(record, incidents_of(intake.recording.context), intake.config, intake.arrival());
   const RecordedAnswer* answer = record.firing() ? record.latest_answer() : nullptr;
@@ -211,9 +199,9 @@ bool ReportWriter::add_pattern(Listing& listing, const AlertRecord& record,
     change.resolved_at = record.end.at;
   ReportPattern before = record.listings.empty() ? ReportPattern() : record.pattern();
   if (before.arrived == crdt::WallTime() && !facts.is_dated) before.arrived = record.reported();
-  // A severity that returns while its page is still running needs no second one.
-  if (change.kind == ReportedChange::Kind::kRise && is_being_paged(record, intake_))
-    before.fell_at = {};
+  change.is_urgent = routing_of(details, intake_.config, {}).is_urgent;
+  change.calms = change.kind == ReportedChange::Kind::kFall && !change.is_urgent &&
+                 routing_of(record.details.value(), intake_.config, {}).is_urgent;
   change.is_acknowledged = facts.text != before.text && has_acknowledgement_to_end(record, intake_);
   ReportPattern& pattern = listing.pattern;
   pattern = before.after(change);

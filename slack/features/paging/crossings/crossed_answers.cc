@@ -135,7 +135,7 @@ class CrossedAnswers {
       if (last == decisions_.rend() || last->at > idle.at || !has_missed(idle, *last) ||
           !undoes_answer(idle, unpack<Answer>(last->detail)))
         continue;
-      if (idle.parts.empty() && last->parts.empty()) answer_again(*page, answer, *last);
+      if (idle.parts.empty() && last->parts.empty()) answer_again(*page, answer);
       for (const std::string& alert : last->parts.empty() ? idle.parts : last->parts) {
         if (share_subject(idle, {.parts = {alert}})) answer_alert_again(alert, *page, answer);
       }
@@ -143,7 +143,7 @@ class CrossedAnswers {
     pages_ = watch_.moment().incident(home_.name()).pages;
   }
 
-  void answer_again(const Page& page, const Answer& answer, const Decision& undone) {
+  void answer_again(const Page& page, const Answer& answer) {
     if (page.latest_answer().value_or(Answer()).at >= answer.at) return;
     Situation situation = situation_of(context_, home_.as_incident(), settings_of(context_));
     situation.now = {answer.at};
@@ -151,14 +151,6 @@ class CrossedAnswers {
                                answer.at};
     const auto refusal = commit_draft(context_, situation, origin, [&](Draft& draft) {
       answer_page(draft, page, answer);
-      // Without alerts, nothing else stops the page that an `unack` has begun.
-      for (const Page& next : pages_) {
-        if (answer.kind == Answer::Kind::kAcknowledge && !page.has_alerts && !next.has_alerts &&
-            next.waiting() && next.start.target == page.start.target &&
-            next.start.text == page.start.text && next.start.by == undone.by &&
-            next.start.at < answer.at)
-          answer_page(draft, next, answer);
-      }
       mark_as_visit(context_, draft);
     });
     if (refusal) context_.warn("could not store an answer in " + home_.name());

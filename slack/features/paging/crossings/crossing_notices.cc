@@ -9,7 +9,6 @@
 #include "slack/domain/status/public_incident.h"
 #include "slack/features/paging/crossings/crossed_answers.h"
 #include "slack/features/paging/crossings/crossed_changes.h"
-#include "slack/features/paging/crossings/crossed_steps.h"
 #include "slack/features/paging/crossings/discovery.h"
 #include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/packed.h"
@@ -55,11 +54,7 @@ void CrossingNotices::examine(const std::string& key) {
 }
 
 std::vector<Crossing> CrossingNotices::settle(const std::string& key) {
-  if (const auto home = home_with_key(key)) {
-    std::vector<Crossing> crossings = settle_answers(watch_, *home);
-    std::ranges::move(crossed_steps(context_, *home), std::back_inserter(crossings));
-    return crossings;
-  }
+  if (const auto home = home_with_key(key)) return settle_answers(watch_, *home);
   const auto all =
       context_.inspect(key, [](const crdt::Document& one) { return read_decisions(one); });
   if (!all || all->size() < 2) return {};

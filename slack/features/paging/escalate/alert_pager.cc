@@ -53,12 +53,12 @@ std::string batch_key(const alerts::PageNeed& need) {
   std::string tried;
   for (const Tried& some : earlier.tried) tried += some.people;
   return pack(std::vector<std::string>{
-             tried, earlier.step_people, need.target, need.policy,
-             need.hold ? need.hold->window : "", join_names(need.ended_windows),
+             tried, earlier.step_people, need.target, need.policy, need.returns_to, need.also,
+             need.skips, need.hold ? need.hold->window : "", join_names(need.ended_windows),
              std::to_string(need.step), std::to_string(need.next_step),
              need.wait_left ? std::to_string(need.wait_left->count()) : ""}) +
          pack(std::vector<bool>{need.earlier.has_value(), earlier.sends_step, need.is_fallback,
-                                need.begins_again, need.is_doubtful, need.is_quiet,
+                                need.begins_again, need.is_back, need.is_doubtful, need.is_quiet,
                                 need.is_handover, need.rerouted_at != crdt::WallTime()});
 }
 
@@ -184,6 +184,7 @@ void AlertPager::examine(const Home& id) {
   }
   history_.surveyed(incident, found.assessed, found.closed);
   start_pages(incident, found, moment.setup());
+  ring_newcomers(incident, found, moment.setup());
   if (on_survey) on_survey(id, found.assessed);
   const bool is_paging = found.firing.count > 0 || !found.kept.empty();
   memory.keys_read = KeysRead(moment.setup());

@@ -58,6 +58,7 @@ class AlertPager final : public work::Worker {
     std::string newest_page;
     crdt::Instant newest_page_seen_at;
     std::optional<crdt::Instant> has_needless_page_since;
+    std::optional<crdt::Instant> has_newcomer_since;
     std::optional<crdt::Instant> has_stale_summary_since;
     std::optional<crdt::Instant> has_silent_alert_since;
     std::optional<crdt::Instant> has_unsaved_alert_since;
@@ -107,6 +108,8 @@ class AlertPager final : public work::Worker {
                                   const alerts::Moment& moment);
   void settle_pages(const alerts::IncidentFacts& incident, const Survey& survey);
   void start_pages(const alerts::IncidentFacts& incident, const Survey& survey, OnCallSetup& setup);
+  void ring_newcomers(const alerts::IncidentFacts& incident, const Survey& survey,
+                      OnCallSetup& setup);
   void start_page_for(const Home& id, const Batch& batch, const Survey& survey, OnCallSetup& setup);
   // Returns false if the store failed.
   [[nodiscard]] bool name_page_in_records(const PageRef& ref, const Batch& batch);

@@ -1,4 +1,4 @@
-// The part of AlertPager that starts a page for each batch of alerts.
+// The part of AlertPager that starts a page for each batch of alerts, and rings newcomers.
 #include <algorithm>
 #include <set>
 #include <string>
@@ -46,6 +46,32 @@ void AlertPager::start_pages(const alerts::IncidentFacts& incident, const Survey
   }
 }
 
+void AlertPager::ring_newcomers(const alerts::IncidentFacts& incident, const Survey& survey,
+                                OnCallSetup& setup) {
+  std::set<std::vector<std::string>> seen;
+  std::vector<std::vector<const Page*>> rounds;
+  for (const AssessedAlert& one : survey.assessed) {
+    if (!one.assessment.needs.empty()) continue;
+    std::map<std::string_view, std::vector<std::string>> ids;  // By policy.
+    for (const alerts::KeptPage& kept : one.assessment.kept) {
+      if (kept.use == alerts::KeptPage::Use::kSteps && !kept.hold)
+        ids[kept.policy].push_back(kept.id);
+    }
+    for (const auto& [policy, round] : ids) {
+      if (!seen.insert(round).second) continue;
+      std::vector<const Page*> pages;
+      for (const std::string& id : round) {
+        if (const Page* page = incident.find_page(id)) pages.push_back(page);
+      }
+      if (has_newcomers(pages, setup)) rounds.push_back(std::move(pages));
+    }
+  }
+  auto& since = queue_.at(incident.id).has_newcomer_since;
+  if (!has_been_due(incident.id, !rounds.empty(), since, turns_.wait())) return;
+  for (const std::vector<const Page*>& pages : rounds)
+    add_newcomers(store_, incident.id, pages, setup);
+}
+
 // The alerts name the page before it exists. A peer that had only the page would stop it.
 bool AlertPager::name_page_in_records(const PageRef& ref, const Batch& batch) {
   const alerts::PageNeed& need = batch.need;
@@ -57,7 +83,6 @@ bool AlertPager::name_page_in_records(const PageRef& ref, const Batch& batch) {
                                   .version = version_of(record, batch.alerts[i]->routing.value()),
                                   .number = record.next_number(),
                                   .is_fallback = need.is_fallback,
-                                  .begins_again = need.begins_again,
                                   .follows = batch.follows[i],
                                   .handed_to = need.is_handover ? need.target : "",
                                   .next_step = need.next_step,
@@ -90,11 +115,7 @@ void AlertPager::start_page_for(const Home& id, const Batch& batch, const Survey
   }
   const PageRef ref{id, page_id(id, PageStore::request_of(id, cause), need.target)};
   const alerts::AlertRecord& first = batch.alerts.front()->record;
-  PageAlerts named{.count = static_cast<std::uint32_t>(batch.alerts.size()),
-                   .is_fallback = need.is_fallback,
-                   .is_quiet = need.is_quiet,
-                   .is_handover = need.is_handover,
-                   .rooms = batch.rooms};
+  PageAlerts named{.count = static_cast<std::uint32_t>(batch.alerts.size()), .rooms = batch.rooms};
   if (!name_page_in_records(ref, batch)) return;
   std::set<std::string> policies;
   const PageText words = text_of_alerts(context_, batch.alerts, batch.alerts.size(), true);
@@ -108,10 +129,7 @@ void AlertPager::start_page_for(const Home& id, const Batch& batch, const Survey
   }
   policies.erase(need.policy);
   named.other_policies = join_names(policies);
-  const PageStart start{.target = need.target,
-                        .text = words.text,
-                        .first_step = need.step,
-                        .first_wait = need.wait_left};
+  const PageStart start = start_for(need, words.text);
   // The sender pages for each new firing and severity, and Muster repeats that.
   const bool is_first = std::ranges::count_if(first.pages, [&](const alerts::PageEntry& entry) {
                           return entry.policy == need.policy &&
@@ -121,7 +139,7 @@ void AlertPager::start_page_for(const Home& id, const Batch& batch, const Survey
   const std::string actor(is_first && !need.is_fallback ? first.current().actor : kPagerActor);
   store_.change(id, cause, actor, [&](Draft& draft) {
     start_page(draft, start, [&](const Page& page) { return survey.uses.contains(page.id); });
-    if (draft.changed()) prepare_alert_page(draft, ref.page, named, need);
+    if (draft.changed()) prepare_page(draft, ref.page, named, need);
   });
   for (const WatchedAlert* alert : batch.alerts)
     note_page_start(context_, alert->record, need, named);

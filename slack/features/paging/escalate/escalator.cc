@@ -4,7 +4,6 @@
 
 #include "crdt/base/deadline.h"
 #include "slack/domain/alert/incident_facts.h"
-#include "slack/domain/incident/change/page_changes.h"
 #include "slack/features/paging/pages/steps.h"
 #include "slack/runtime/feature/documents.h"
 
@@ -16,17 +15,24 @@ constexpr std::chrono::seconds kOtherPeersWait{10};
 // After a longer stop, the missed steps are not made up for: the next one begins with its wait.
 constexpr std::chrono::hours kCatchUpMax{1};
 constexpr std::chrono::seconds kClockLeadMax{5};  // Of this peer, over the one that began a step.
-// Reopening an incident within this time continues the pages that people have started.
-constexpr std::chrono::minutes kReopenWithin{30};
+
+// Returns nothing while the incident is open.
+std::optional<crdt::WallTime> closed_since(const crdt::Document& document,
+                                           const Incident& incident) {
+  if (!incident.declared) return read_field(document, FieldId{FieldKind::kDeclared}.path()).time();
+  return incident.resolved() ? std::optional(incident.phase.time()) : std::nullopt;
+}
 
 }  // namespace
 
-Escalator::Escalator(PageStore& store, Dispatcher& dispatcher, const Turns& turns)
+Escalator::Escalator(PageStore& store, AlertWatch& watch, Dispatcher& dispatcher,
+                     const Turns& turns)
     : store_(store),
       context_(store.context()),
       dispatcher_(dispatcher),
       turns_(turns),
       pushes_(store, dispatcher.outboxes()),
+      requests_(store, watch),
       queue_(context_, {.items_per_pass = kPagedIncidentsPerPass, .rests = true}) {}
 
 work::Prefixes Escalator::follows() const {
@@ -73,44 +79,43 @@ void Escalator::examine(const Home& id) {
   const Incident incident = read_incident(**document, id.as_incident());
   OnCallSetup setup(context_);
   if (incident.merged_into) return on_pages(id, {}, setup);
-  const crdt::WallTime closed_at = incident.phase.time();
-  const crdt::WallTime withdrawn_at =
-      read_field(**document, FieldId{FieldKind::kDeclared}.path()).time();
   const std::vector<Page>& pages = facts->pages;
   on_pages(id, pages, setup);
   Sightings before = std::exchange(queue_.at(id).sightings, {});
-  for (auto page = pages.begin(); page != pages.end(); ++page) {
-    const auto earlier = before.find(page->id);
-    const bool same = earlier != before.end() && earlier->second.steps == page->steps.size();
-    Sighting& seen = queue_.at(id).sightings[page->id] =
-        same ? earlier->second : Sighting{page->steps.size(), now};
-    const ExaminedPage one{id, *page, setup, seen};
-    dispatcher_.queue_revisions(id, *page);
-    pushes_.follow(id, *page, setup);
-    if (page->waiting() && !page->hold) {
-      const crdt::WallTime as_of =
-          page->steps.empty() ? page->start.at : page->steps.back().ends_at();
-      if (!queue_.reached(id, turns_.trusts_at(as_of))) continue;
-      queue_messages(one);
-      if (page->escalating()) advance(one);
-      continue;
-    }
-    if (page->has_alerts) continue;  // The AlertPager decides what follows.
-    const bool latest = std::none_of(page + 1, pages.end(), [&](const Page& later) {
-      return !later.has_alerts && later.start.target == page->start.target;
-    });
-    if (page->stopped && (!page->other_answer || !incident.declared || incident.resolved())) {
-      // The other side of a partition has gone on with the page, and may bring the incident back.
-      const crdt::WallTime ran_at = page->steps.empty() ? page->start.at : page->steps.back().at;
-      const bool has_run_on =
-          !page->other_answer && ran_at >= (incident.declared ? closed_at : withdrawn_at);
-      stop_after_closure(one, has_run_on ? ran_at : closed_at);
-    } else if (latest) {
-      time_out_answer(one);
-    }
+  for (const Page& page : pages) {
+    const auto earlier = before.find(page.id);
+    const bool same = earlier != before.end() && earlier->second.steps == page.steps.size();
+    Sighting& seen = queue_.at(id).sightings[page.id] =
+        same ? earlier->second : Sighting{page.steps.size(), now};
+    const ExaminedPage one{id, page, setup, seen};
+    dispatcher_.queue_revisions(id, page);
+    pushes_.follow(id, page, setup);
+    const crdt::WallTime as_of = page.steps.empty() ? page.start.at : page.steps.back().ends_at();
+    if (!page.waiting() || page.hold || !queue_.reached(id, turns_.trusts_at(as_of))) continue;
+    queue_messages(one);
+    if (page.escalating()) advance(one);
   }
   queue_.at(id).keys_read = KeysRead(setup);
   if (setup.incomplete()) queue_.wait_until(id, now + work::kRepairWait);
+  if (!std::ranges::all_of(pages, &Page::has_alerts))
+    follow_requests(id, closed_since(**document, incident));
+}
+
+void Escalator::follow_requests(const Home& id, std::optional<crdt::WallTime> closed_at) {
+  const crdt::Instant now = context_.now().steady;
+  const RequestPager::Plan plan = requests_.plan(id, closed_at);
+  Memory& memory = queue_.at(id);
+  if (plan.changes_at) {
+    memory.keys_read = {};
+    queue_.wait_until(id, turns_.steady_time_of(*plan.changes_at));
+  }
+  if (plan.changes.empty()) return memory.has_request_due_since.reset();
+  const crdt::Instant since = memory.has_request_due_since.value_or(now);
+  memory.has_request_due_since = since;
+  if (!queue_.reached(id, std::max(since + turns_.wait(), turns_.trusts_at(plan.as_of)))) return;
+  // If a change is stored, the log reports the document before then.
+  queue_.wait_until(id, now + work::kPollEvery);
+  for (const auto& change : plan.changes) change();
 }
 
 bool Escalator::is_time_to_change(const ExaminedPage& one, crdt::Instant due) {
@@ -125,14 +130,6 @@ bool Escalator::is_time_to_change(const ExaminedPage& one, crdt::Instant due) {
   // If the change is stored, the log reports the document before then.
   queue_.wait_until(one.incident, now + work::kPollEvery);
   return true;
-}
-
-void Escalator::stop_after_closure(const ExaminedPage& one, crdt::WallTime closed_at) {
-  const Page& page = one.page;
-  if (page.stopped_at || !page.acknowledgements.empty()) return;
-  if (!is_time_to_change(one, turns_.steady_time_of(closed_at + kReopenWithin))) return;
-  store_.change(one.incident, page_path(page.id, "stopped"), kPagerActor,
-                [&](Draft& draft) { stop_page(draft, page); });
 }
 
 void Escalator::advance(const ExaminedPage& one) {
@@ -200,20 +197,6 @@ void Escalator::report_missing_provider(const ExaminedPage& one, const Recipient
   store_.record_failure({one.incident, one.page.id}, recipient.route(),
                         {.steps = steps, .at = context_.cluster_time(), .is_outage = true},
                         "it is not configured");
-}
-
-void Escalator::time_out_answer(const ExaminedPage& one) {
-  const Page& page = one.page;
-  const Answer answer = page.latest_answer().value_or(Answer{Answer::Kind::kCancel});
-  std::optional<std::chrono::seconds> timeout;
-  if (answer.kind == Answer::Kind::kAcknowledge) timeout = policy_of(page, one.setup).ack_timeout;
-  if (answer.kind == Answer::Kind::kSnooze) timeout = answer.duration;
-  if (!timeout || !is_time_to_change(one, turns_.steady_time_of(answer.at + *timeout))) return;
-  store_.change(one.incident, page_path(page.id, "again"), kPagerActor, [&](Draft& draft) {
-    start_page(draft, {.target = page.start.target,
-                       .text = page.start.text,
-                       .is_by_command = page.start.is_by_command});
-  });
 }
 
 }  // namespace slack::paging

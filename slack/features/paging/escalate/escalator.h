@@ -13,6 +13,7 @@
 
 #include "slack/domain/oncall/setup.h"
 #include "slack/features/paging/escalate/rechecks.h"
+#include "slack/features/paging/escalate/request_pager.h"
 #include "slack/features/paging/escalate/turns.h"
 #include "slack/features/paging/send/dispatcher.h"
 #include "slack/features/paging/send/pushes.h"
@@ -23,7 +24,7 @@ namespace slack::paging {
 
 class Escalator final : public work::Worker {
  public:
-  Escalator(PageStore& store, Dispatcher& dispatcher, const Turns& turns);
+  Escalator(PageStore& store, AlertWatch& watch, Dispatcher& dispatcher, const Turns& turns);
 
   [[nodiscard]] work::Prefixes follows() const override;
   bool changed(const work::Change& change) override;
@@ -50,6 +51,7 @@ class Escalator final : public work::Worker {
   struct Memory {
     Sightings sightings;
     KeysRead keys_read;
+    std::optional<crdt::Instant> has_request_due_since;
   };
 
   struct ExaminedPage {
@@ -61,12 +63,11 @@ class Escalator final : public work::Worker {
 
   void home_changed(const Home& incident, std::uint64_t row);
   void examine(const Home& id);
-  void stop_after_closure(const ExaminedPage& one, crdt::WallTime closed_at);
+  void follow_requests(const Home& id, std::optional<crdt::WallTime> closed_at);
   void advance(const ExaminedPage& one);
   void queue_messages(const ExaminedPage& one);
   void report_missing_provider(const ExaminedPage& one, const Recipient& recipient,
                                std::uint32_t steps);
-  void time_out_answer(const ExaminedPage& one);
   // Whether `due` and this peer's turn have come. The caller must then make the change.
   [[nodiscard]] bool is_time_to_change(const ExaminedPage& one, crdt::Instant due);
 
@@ -75,6 +76,7 @@ class Escalator final : public work::Worker {
   Dispatcher& dispatcher_;
   const Turns& turns_;
   Pushes pushes_;
+  RequestPager requests_;
   work::Queue<Home, Memory> queue_;
   Rechecks rechecks_{context_};
 };

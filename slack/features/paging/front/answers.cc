@@ -58,9 +58,7 @@ bool is_renewable_by(FeatureContext& context, const Page& page, const std::strin
     const auto entry = std::ranges::find(record->pages, page.id, &alerts::PageEntry::page);
     if (entry == record->pages.end()) return false;
     const alerts::AlertVersion& latest = record->pages.back().version;
-    return entry->version.severity == latest.severity &&
-           (record->is_this_firing(entry->version) ||
-            record->pattern().outlasts_flaps(entry->version.reported)) &&
+    return entry->version.severity == latest.severity && record->is_this_firing(entry->version) &&
            !setup.policy_for(entry->policy).value_or(Policy()).ack_timeout;
   };
   const auto own = std::ranges::find(page.acknowledgements, user, &Acknowledgement::by);

@@ -14,6 +14,7 @@
 #include "slack/domain/incident/model/audience.h"
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/domain/people/local_time.h"
+#include "slack/features/paging/pages/early_end.h"
 #include "slack/features/paging/pages/page_history.h"
 #include "slack/features/paging/pages/page_text.h"
 #include "slack/features/paging/pages/steps.h"
@@ -220,7 +221,7 @@ class Briefer {
                       : "Nobody else is paged"});
     briefing_.can_escalate =
         has_further_step(page_, std::bind_front(&OnCallSetup::has_anyone_from, &setup_)) ||
-        (page_.has_alerts && !page_.alerts.is_fallback && !setup_.safeguards().fallback.empty());
+        !fallback_steps(found_.incident, page_, setup_).empty();
   }
 
   AlertWatch& watch_;

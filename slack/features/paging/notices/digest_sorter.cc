@@ -143,6 +143,7 @@ class DigestSorter {
     if (one.reminder != nullptr) {
       entry.time = one.reminder->ends_at;
       entry.source = one.reminder->source;
+      if (one.reminder->holder != one.reminder->person) entry.absent_holder = one.reminder->holder;
       entry.page = {Home::from_name(one.reminder->incident).value_or(home_), one.reminder->page};
     }
     return entry;

@@ -4,6 +4,8 @@
 #include <functional>
 #include <set>
 
+#include "slack/base/markup/mrkdwn.h"
+#include "slack/base/text/comma_list.h"
 #include "slack/domain/incident/render/phrases.h"
 
 namespace slack::paging {
@@ -57,23 +59,29 @@ std::optional<NoticeContent> compose_reminder(const Digest& digest, const WasTol
   crdt::WallTime first_end = crdt::WallTime::max();
   bool has_all_pages = true;
   bool needs_report = false;
+  std::set<std::string> absent;
   const DigestChoice choice(digest, [&](const DigestEntry& entry) {
     const bool fits = pages.size() < kRenewedPagesMax || pages.contains(entry.page);
     if (!fits || entry.time <= now || was_told(entry.occasion)) return false;
     has_all_pages &= !entry.page.page.empty();
     if (!entry.page.page.empty()) pages.insert(entry.page);
     needs_report |= entry.source != alerts::SourceKind::kOnce;
+    if (!entry.absent_holder.empty()) absent.insert(mention(entry.absent_holder));
     first_end = std::min(first_end, entry.time);
     return true;
   });
   if (choice.count == 0) return std::nullopt;
+  const std::string end = "acknowledgement ends in " + duration_text(first_end - now) +
+                          (needs_report ? ". After that, the next report pages again."
+                                        : ". After that, it pages again.");
+  const std::string where = has_all_pages ? "." : " on the console's Alerts page.";
   NoticeContent content =
-      choice.bundle("Reminder: you acknowledged " + choice.subject(),
-                    "Your acknowledgement ends in " + duration_text(first_end - now) +
-                        (needs_report ? ". After that, the next report pages again."
-                                      : ". After that, it pages again.") +
-                        " If you are still working on this, renew it" +
-                        (has_all_pages ? "." : " on the console's Alerts page."));
+      absent.empty()
+          ? choice.bundle("Reminder: you acknowledged " + choice.subject(),
+                          "Your " + end + " If you are still working on this, renew it" + where)
+          : choice.bundle("Reminder: the holder of " + choice.subject() + " is away",
+                          comma_list(absent) + " acknowledged this, and is now away. The " + end +
+                              " To take it over, acknowledge it" + where);
   if (has_all_pages) content.renews.assign(pages.begin(), pages.end());
   return content;
 }

@@ -28,6 +28,7 @@ struct DigestEntry {
   crdt::WallTime time{};  // The end of the acknowledgement in a reminder, or else the last report.
   PageRef page{};         // In a reminder, the page to acknowledge again, if there is one.
   alerts::SourceKind source = alerts::SourceKind::kUnstated;  // In a reminder.
+  std::string absent_holder{};                                // In a reminder for someone else.
 };
 
 // The alerts of one incident or service.

@@ -10,6 +10,7 @@
 #include "slack/base/ids/person_id.h"
 #include "slack/domain/alert/model/record.h"
 #include "slack/domain/alert/model/self_alerts.h"
+#include "slack/domain/alert/requests.h"
 #include "slack/domain/incident/model/audience.h"
 #include "slack/features/paging/pages/step_people.h"
 
@@ -45,7 +46,9 @@ std::set<std::string_view> providers_in_outage(const Page& page) {
 // Returns the steps of the policy after which this page of the fallback has begun.
 std::vector<PolicyStep> steps_before_fallback(const Page& page, OnCallSetup& setup) {
   FeatureContext* context = setup.peer().context;
-  if (!page.alerts.is_fallback || page.alerts.first.empty() || context == nullptr) return {};
+  if (!page.alerts.is_fallback || context == nullptr) return {};
+  if (page.alerts.first.empty())
+    return setup.policy_for(page.start.requested).value_or(Policy()).steps;
   const auto record =
       alerts::view_record(*context, alerts::record_key(page.alerts.first.front().id));
   if (!record) return {};
@@ -67,10 +70,14 @@ std::vector<PolicyStep> remaining_steps(const Page& page, const Policy& policy) 
 }
 
 std::vector<PolicyStep> fallback_steps(const Home& home, const Page& page, OnCallSetup& setup) {
-  if (!page.has_alerts || page.alerts.is_fallback || page.alerts.is_handover) return {};
-  const std::string fallback = alerts::fallback_for(
-      setup.safeguards(), {.policies = {page.start.target}, .service = home.service()});
-  if (fallback.empty() || fallback == page.start.target) return {};
+  if (page.alerts.is_fallback || page.alerts.is_handover) return {};
+  const std::string fallback =
+      page.has_alerts ? alerts::fallback_for(setup.safeguards(), {.policies = {page.start.target},
+                                                                  .service = home.service()})
+                      : alerts::fallback_of_request(page.start, setup);
+  if (fallback.empty() || fallback == page.start.target ||
+      (fallback == kOperatorsTarget && !setup.reaches_anyone(fallback)))
+    return {};
   return setup.policy_for(fallback).value_or(Policy()).steps;
 }
 

@@ -18,7 +18,7 @@ constexpr std::chrono::minutes kStepDelayMax{2};  // While any peer runs.
 
 std::string why_after_acknowledgement(const alerts::AlertRecord& record, const Answer& answer) {
   const std::string subject = "acknowledgement by " + alerts::party_text(answer.by);
-  if (record.source_kind() == alerts::SourceKind::kEvents && answer.at < record.pattern().recurred)
+  if (answer.at < record.pattern().recurred)
     return "It has happened again since the " + subject + '.';
   const bool may_be_over =
       record.source_kind() == alerts::SourceKind::kOnce && !record.is_from_muster();
@@ -38,6 +38,12 @@ std::string why_after_answer(const alerts::AlertRecord& record, const Answer& an
 // Returns "" for the first page of a firing, whose route says why.
 std::string why_page_begins(FeatureContext& context, const alerts::AlertRecord& record,
                             const alerts::PageNeed& need) {
+  if (need.is_back) return "It is back. If that is expected, hold it with a maintenance window.";
+  const auto ended =
+      std::ranges::find(record.answers, record.pages.back().follows,
+                        [](const alerts::RecordedAnswer& one) { return one.given.at; });
+  if (need.begins_again && ended != record.answers.end() && record.is_this_firing(ended->version))
+    return why_after_answer(record, ended->given);
   if (need.is_fallback) {
     if (need.policy.empty()) return "The alert has no policy, so this is the fallback.";
     const auto own =
@@ -57,14 +63,9 @@ std::string why_page_begins(FeatureContext& context, const alerts::AlertRecord& 
   if (entry.continues_move) return "The alert has moved, and its escalation goes on.";
   if (last != record.pages.rend() && last->progress() != nullptr && last->progress()->hold)
     return "Maintenance has ended.";
-  for (const alerts::RecordedAnswer& answer : record.answers) {
-    if (need.begins_again && answer.given.at == entry.follows)
-      return why_after_answer(record, answer.given);
-  }
   if (need.begins_again) return "The alert was reported again after it was closed.";
   if (need.rerouted_at != crdt::WallTime()) return "The alert takes another route at this hour.";
-  if (last == record.pages.rend())
-    return need.step > 0 ? "The alert came back, and its escalation goes on." : "";
+  if (last == record.pages.rend()) return need.step > 0 ? "Its escalation goes on." : "";
   if (last->version.severity != entry.version.severity) return "Its severity has changed.";
   return need.is_quiet ? "The alert still fires." : "Nobody answered the earlier page.";
 }
@@ -101,6 +102,8 @@ std::string why_step_begins(FeatureContext& context, const Page& page, const Pol
     const std::string away = who_is_away(policy.step(page.steps.size() - 1), {}, setup, time);
     return away.empty() ? "The step before had nobody to notify." : away + '.';
   }
+  if (!page.start.returns_to.empty() && &*last == &page.steps.at(page.start.first_step))
+    return "It keeps coming back, and nobody has answered.";
   const std::set<std::string> people = last->responders();
   std::vector<std::string> names;
   for (const std::string& user : people) {
@@ -152,6 +155,35 @@ std::map<std::string, std::string> roles_in(const PolicyStep& step, OnCallSetup&
   return roles;
 }
 
+// Notes in which step each person has a place, and why. It looks at the event's own step first.
+void note_people(FeatureContext& context, const Page& page, const Policy& policy,
+                 const alerts::HistoryEvent& common, std::set<std::string> people,
+                 OnCallSetup& setup, crdt::WallTime time) {
+  const auto note = [&](alerts::HistoryEvent event, const std::string& user, std::string role) {
+    event.subject = user;
+    event.text = std::move(role);
+    if (setup.is_away(user, time) && !PersonId(page.start.target).is_person())
+      event.text += ", and away, but nobody else could be paged";
+    note_for_page(context, page, std::move(event));
+  };
+  alerts::HistoryEvent event = common;
+  const bool is_return =
+      !page.start.returns_to.empty() && page.steps.size() == page.start.first_step;
+  if (is_return) event.value = page.start.returns_to;
+  const Policy own = is_return ? setup.policy_for(event.value).value_or(policy) : policy;
+  for (std::size_t i = 0; i < own.steps.size() && !people.empty(); ++i) {
+    event.number = (is_return ? i : common.number - 1 + i) % own.steps.size() + 1;
+    const PolicyStep& step = own.steps[event.number - 1];
+    for (const auto& [user, role] : roles_in(step, setup, time)) {
+      if (people.erase(user) > 0)
+        note(event, user, role + (step.takes_turns ? ", and next in turn" : ""));
+    }
+    if (people.erase(page.start.also) > 0) note(common, page.start.also, "its last holder");
+  }
+  for (const std::string& user : people)
+    note(common, user, PersonId(user).is_room() ? "named by the service" : "named by the policy");
+}
+
 }  // namespace
 
 void note_for_page(FeatureContext& context, const Page& page, alerts::HistoryEvent event) {
@@ -179,19 +211,20 @@ void note_step(FeatureContext& context, const Page& page, const Policy& policy,
   event.reason = why_step_begins(context, page, policy, setup, time);
   if (const std::string away = who_is_away(policy.step(index), people, setup, time); !away.empty())
     event.reason += crdt::concat(event.reason.empty() ? "" : " ", away, ".");
-  const auto roles = roles_in(policy.step(index), setup, time);
-  for (const std::string& user : people) {
-    event.subject = user;
-    if (const auto role = roles.find(user); role != roles.end()) {
-      event.text = role->second + (policy.step(index).takes_turns ? ", and next in turn" : "");
-    } else {
-      event.text =
-          PersonId(user).is_room() ? "named by the service" : "responsible in an earlier step";
-    }
-    if (setup.is_away(user, time) && !PersonId(page.start.target).is_person())
-      event.text += ", and away, but nobody else could be paged";
-    note_for_page(context, page, event);
-  }
+  note_people(context, page, policy, event, people, setup, time);
+}
+
+void note_newcomers(FeatureContext& context, const Page& page, const Policy& policy,
+                    const std::set<std::string>& people, OnCallSetup& setup) {
+  if (page.alerts.first.empty()) return;
+  note_people(context, page, policy,
+              {.type = HistoryType::kStep,
+               .id = page.steps.size() - 1,
+               .at = context.cluster_time(),
+               .value = page.start.target,
+               .number = 1,
+               .reason = "Nobody has answered, and it is now your turn."},
+              people, setup, setup.peer().now);
 }
 
 void note_page_start(FeatureContext& context, const alerts::AlertRecord& record,
@@ -220,8 +253,14 @@ std::string why_paged(FeatureContext& context, const Page& page, const std::stri
   const std::string through = PersonId(page.start.target).is_person()
                                   ? ""
                                   : " through " + EntryNames(context).target(page.start.target);
-  if (page.alerts.first.empty())
-    return "Paged by " + alerts::party_text(page.start.by) + through + '.';
+  if (page.alerts.first.empty()) {
+    const std::string why = page.alerts.is_fallback
+                                ? "Nobody answered for " +
+                                      EntryNames(context).target(page.start.requested) +
+                                      ", so this is the fallback. "
+                                : "";
+    return why + "Paged by " + alerts::party_text(page.start.by) + through + '.';
+  }
   const auto document = context.copy_of(alerts::history_key(page.alerts.first.front().id));
   alerts::HistoryEvents events =
       document ? alerts::read_history(*document) : alerts::HistoryEvents();

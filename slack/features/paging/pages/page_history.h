@@ -19,6 +19,8 @@ void note_for_page(FeatureContext& context, const Page& page, alerts::HistoryEve
 // `page` does not have the step yet. Without `people`, the step has been skipped.
 void note_step(FeatureContext& context, const Page& page, const Policy& policy,
                const std::set<std::string>& people, OnCallSetup& setup, crdt::WallTime time);
+void note_newcomers(FeatureContext& context, const Page& page, const Policy& policy,
+                    const std::set<std::string>& people, OnCallSetup& setup);
 
 // REQUIRES that the record's last page is the one for `need`.
 void note_page_start(FeatureContext& context, const alerts::AlertRecord& record,

@@ -106,7 +106,7 @@ std::optional<crdt::WallTime> routes_failed_at(const Page& page,
 // else can wake them.
 std::optional<crdt::WallTime> message_due(const Page& page, const Recipient& recipient,
                                           std::size_t step) {
-  const crdt::WallTime began = page.steps.at(step).at;
+  const crdt::WallTime began = page.notified_at(step, recipient.user);
   const std::chrono::seconds after = recipient.contact.after;
   std::optional<crdt::WallTime> due;
   if (has_name(page.steps[step].people, recipient.user)) due = began + after;
@@ -138,7 +138,7 @@ std::uint32_t steps_owed(const Page& page, const Recipient& recipient, crdt::Wal
     const std::optional<crdt::WallTime> due = message_due(page, recipient, count - 1);
     if (!due || *due + kMessageLifetime < now) continue;
     // A step that has begun is due, even if the peer that began it has a faster clock.
-    if (*due <= std::max(delays_at, page.steps[count - 1].at)) return count;
+    if (*due <= std::max(delays_at, page.notified_at(count - 1, recipient.user))) return count;
   }
   return 0;
 }

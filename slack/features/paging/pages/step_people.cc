@@ -40,6 +40,75 @@ std::set<std::string> people_in_turn(const Page& page, const PolicyStep& step, O
   return are_equal ? setup.people_to_notify(step, time) : choose_among(step, people, setup, time);
 }
 
+bool is_among(const std::set<std::string>& people, const std::string& user, OnCallSetup& setup) {
+  return std::ranges::any_of(people, [&](const std::string& one) {
+    return one == user || setup.people().former_id_of(one) == user;
+  });
+}
+
+std::set<std::string> untried_in_begun_steps(const Page& page, const Policy& policy,
+                                             bool passes_turn, OnCallSetup& setup,
+                                             crdt::WallTime time) {
+  const std::vector<Tried> tried = page.tried();
+  const auto is_tried = [&](const std::string& user) {
+    return has_tried(tried, user) || has_tried(tried, setup.people().former_id_of(user));
+  };
+  const auto has_turn = [&](const std::string& user) {
+    return PersonId(user).is_person() && is_tried(user) &&
+           !(passes_turn && people_failed_at(page, {user}, 0, setup));
+  };
+  std::set<std::string> untried;
+  for (std::size_t i = page.earlier ? 0 : page.start.first_step;
+       i < std::min(page.steps.size(), policy.steps.size()); ++i) {
+    const PolicyStep& step = policy.steps[i];
+    std::set<std::string> people = setup.candidates_of(step, time);
+    if (step.takes_turns && std::ranges::any_of(people, has_turn)) continue;
+    std::erase_if(people, is_tried);
+    people.erase(page.start.skips);
+    people.erase(page.start.sender());
+    untried.merge(step.takes_turns ? choose_among(step, people, setup, time) : people);
+  }
+  while (untried.size() > kUntriedPeopleMax) untried.erase(untried.begin());
+  return untried;
+}
+
+// A step that is resumed stays with the person whose turn it was.
+std::set<std::string> people_of_step(const Page& page, const PolicyStep& step, OnCallSetup& setup,
+                                     crdt::WallTime time) {
+  if (!step.takes_turns) return setup.people_to_notify(step, time);
+  if (page.earlier && page.earlier->until != crdt::WallTime() &&
+      page.steps.size() == page.start.first_step) {
+    std::set<std::string> people = setup.candidates_of(step, time);
+    std::erase_if(people, [&](const std::string& user) {
+      return !has_tried(page.earlier->tried, user) || PersonId(user).is_room();
+    });
+    if (people.size() == 1) return people;
+  }
+  return people_in_turn(page, step, setup, time);
+}
+
+// Nobody is rung by their own command, unless nobody else is left in the chain.
+void skip_author(std::set<std::string>& people, const std::string& author, const PolicyStep& step,
+                 const std::function<std::vector<PolicyStep>()>& later, OnCallSetup& setup,
+                 crdt::WallTime time) {
+  if (people.erase(author) == 0) return;
+  const auto others_in = [&](const PolicyStep& one) {
+    std::set<std::string> others = setup.candidates_of(one, time);
+    std::erase_if(others, [&](const std::string& user) {
+      return user == author || PersonId(user).is_room();
+    });
+    return others;
+  };
+  if (const auto others = others_in(step); !others.empty()) {
+    if (step.takes_turns) people.merge(choose_among(step, others, setup, time));
+  } else if (std::ranges::all_of(later(),
+                                 [&](const auto& one) { return others_in(one).empty(); })) {
+    people.insert(author);
+  } else {
+    people.clear();
+  }
+}
+
 }  // namespace
 
 std::vector<Recipient> waking_contacts(const Page& page, const std::string& user,
@@ -64,52 +133,67 @@ std::optional<crdt::WallTime> people_failed_at(const Page& page,
   return routes_failed_at(page, routes, steps);
 }
 
+std::set<std::string> newcomers_of(const Page& page, const Policy& policy, OnCallSetup& setup,
+                                   crdt::WallTime time) {
+  if (crdt::injected(crdt::Bug::kNewcomerWaits)) return {};
+  return untried_in_begun_steps(page, policy, false, setup, time);
+}
+
 std::set<std::string> untried_people(const Page& page, const Policy& policy, OnCallSetup& setup,
                                      crdt::WallTime time) {
-  if (!(page.has_alerts || page.start.is_by_command) ||
-      crdt::injected(crdt::Bug::kEscalationForgetsPeople))
-    return {};
-  const std::vector<Tried> tried = page.tried();
-  const auto is_tried = [&](const std::string& user) {
-    return has_tried(tried, user) || has_tried(tried, setup.people().former_id_of(user));
-  };
-  const auto has_turn = [&](const std::string& user) {
-    return PersonId(user).is_person() && is_tried(user) &&
-           !people_failed_at(page, {user}, 0, setup);
-  };
-  std::set<std::string> untried;
-  for (std::size_t i = page.earlier ? 0 : page.start.first_step;
-       i < std::min(page.steps.size(), policy.steps.size()); ++i) {
-    const PolicyStep& step = policy.steps[i];
-    std::set<std::string> people = setup.candidates_of(step, time);
-    if (step.takes_turns && std::ranges::any_of(people, has_turn)) continue;
-    std::erase_if(people, is_tried);
-    untried.merge(step.takes_turns ? choose_among(step, people, setup, time) : people);
-  }
-  while (untried.size() > kUntriedPeopleMax) untried.erase(untried.begin());
-  return untried;
+  if (crdt::injected(crdt::Bug::kEscalationForgetsPeople)) return {};
+  return untried_in_begun_steps(page, policy, true, setup, time);
 }
 
 std::set<std::string> people_of_next_step(const Page& page, const Policy& policy,
+                                          const std::function<std::vector<PolicyStep>()>& later,
                                           OnCallSetup& setup, crdt::WallTime time) {
+  const PageStart& start = page.start;
   const PolicyStep& step = policy.step(page.steps.size());
+  const bool is_first = page.steps.size() == start.first_step;
+  if (is_first && page.earlier && page.earlier->sends_step)
+    return split_names(page.earlier->step_people);
   std::set<std::string> people;
-  if (page.earlier && page.steps.size() == page.start.first_step) {
-    const std::string& before = page.earlier->step_people;
-    if (page.earlier->sends_step) return split_names(before);
-    // A step that is resumed stays with the person whose turn it was. One that is repeated for
-    // newcomers owes no earlier messages, and does not ring the others again.
-    if (step.takes_turns || page.earlier->until == crdt::WallTime())
-      people = setup.candidates_of(step, time);
-    std::erase_if(people, [&](const std::string& user) {
-      return !has_name(before, user) || PersonId(user).is_room();
-    });
+  if (is_first && !start.returns_to.empty()) {
+    const Policy own = setup.policy_before_fallback(start.returns_to).value_or(Policy());
+    for (const PolicyStep& one : own.steps) {
+      if (people.empty()) people = people_of_step(page, one, setup, time);
+    }
   }
-  if (people.empty())
-    people = step.takes_turns ? people_in_turn(page, step, setup, time)
-                              : setup.people_to_notify(step, time);
+  if (people.empty()) people = people_of_step(page, step, setup, time);
+  const bool has_rung = !page.people().empty();
+  if (!has_rung) skip_author(people, start.skips, step, later, setup, time);
+  // A page that has rung others does not fall back on its sender.
+  if (has_rung || page.alerts.is_fallback) {
+    people.erase(start.sender());
+  } else {
+    skip_author(people, start.sender(), step, later, setup, time);
+  }
+  if (is_first && !start.also.empty() && !setup.has_left(start.also) &&
+      !setup.is_away(start.also, time))
+    people.insert(start.also);
   people.merge(untried_people(page, policy, setup, time));
   return people;
+}
+
+bool is_relieved(const Page& page, const Policy& policy, const std::string& user,
+                 OnCallSetup& setup) {
+  if (user == page.start.also || setup.is_away(user, page.start.at) ||
+      crdt::injected(crdt::Bug::kFormerPersonStillRings))
+    return false;
+  const crdt::WallTime now = setup.peer().now;
+  for (std::size_t i = 0; i < std::min(page.steps.size(), policy.total_steps()); ++i) {
+    const std::set<std::string> people = setup.candidates_of(policy.step(i), now);
+    if (people.empty() ? has_name(page.steps[i].people, user) : is_among(people, user, setup))
+      return false;
+  }
+  const Policy own = page.alerts.is_fallback && !page.start.returns_to.empty()
+                         ? setup.policy_for(page.start.returns_to).value_or(Policy())
+                         : Policy();
+  const auto has_place = [&](const PolicyStep& step) {
+    return is_among(setup.candidates_of(step, now), user, setup);
+  };
+  return !policy.steps.empty() && std::ranges::none_of(own.steps, has_place) && !setup.incomplete();
 }
 
 std::string who_is_away(const PolicyStep& step, const std::set<std::string>& chosen,

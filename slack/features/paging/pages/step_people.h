@@ -1,9 +1,9 @@
 // Chooses whom a page's next step notifies.
 //
-// A handoff, an edit or a refused address can leave an earlier step with someone whom the page has
-// not tried. They join the next step, so that nobody who comes later is notified any later.
+// A step rings a place, and not a name. This is rule 3 of docs/reference/alert-life.md.
 #pragma once
 
+#include <functional>
 #include <set>
 #include <string>
 #include <vector>
@@ -21,12 +21,20 @@ namespace slack::paging {
                                                              const std::set<std::string>& people,
                                                              std::size_t steps, OnCallSetup& setup);
 
-// Returns those of the earlier steps whom the page has not tried.
+// Returns those who have a place in a step that has begun, and whom the page has not tried.
+[[nodiscard]] std::set<std::string> newcomers_of(const Page& page, const Policy& policy,
+                                                 OnCallSetup& setup, crdt::WallTime time);
+// The same, with the next in turn after someone who could not be reached.
 [[nodiscard]] std::set<std::string> untried_people(const Page& page, const Policy& policy,
                                                    OnCallSetup& setup, crdt::WallTime time);
-// Returns them and the people of the policy's next step. REQUIRES such a step.
-[[nodiscard]] std::set<std::string> people_of_next_step(const Page& page, const Policy& policy,
-                                                        OnCallSetup& setup, crdt::WallTime time);
+// Returns them and the people of the policy's next step. `later` are the steps that follow in the
+// chain. REQUIRES such a step.
+[[nodiscard]] std::set<std::string> people_of_next_step(
+    const Page& page, const Policy& policy, const std::function<std::vector<PolicyStep>()>& later,
+    OnCallSetup& setup, crdt::WallTime time);
+// Whether someone else has taken the place for which the page has notified the user.
+[[nodiscard]] bool is_relieved(const Page& page, const Policy& policy, const std::string& user,
+                               OnCallSetup& setup);
 
 // Names the step's people who are away and not among `chosen`, as in "<@U1> is away". May be empty.
 [[nodiscard]] std::string who_is_away(const PolicyStep& step, const std::set<std::string>& chosen,

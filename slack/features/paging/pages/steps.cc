@@ -1,6 +1,7 @@
 #include "slack/features/paging/pages/steps.h"
 
 #include <algorithm>
+#include <map>
 #include <set>
 
 #include "crdt/base/injected_bugs.h"
@@ -37,36 +38,27 @@ void record_for_page(Draft& draft, const Page& page, EventType type, std::string
       {.type = type, .subject = page.start.target, .after = std::move(text), .page = page.id});
 }
 
-// A policy or a schedule comes before a service of the same name, unless it is that service's own.
-bool is_page_of_service(const Page& page, OnCallSetup& setup) {
-  const std::string& name = page.start.target;
-  const auto service = page.start.is_by_command ? setup.service(name) : std::nullopt;
-  return service && (service->policy == name || !(setup.policy(name) || setup.schedule(name)));
+// By page.
+std::map<const Page*, std::set<std::string>> newcomers_to(const std::vector<const Page*>& pages,
+                                                          OnCallSetup& setup) {
+  std::set<std::string> rung;
+  for (const Page* page : pages) rung.insert_range(page->people());
+  std::map<const Page*, std::set<std::string>> found;
+  for (const Page* page : pages) {
+    if (page->alerts.is_quiet || page->people().empty()) continue;
+    for (const std::string& user :
+         newcomers_of(*page, policy_of(*page, setup), setup, setup.peer().now)) {
+      if (rung.insert(user).second) found[page].insert(user);
+    }
+  }
+  return found;
 }
 
-// The step between two rounds of a person's page names nobody, and keeps its wait.
-bool is_pause(const Page& page, const PolicyStep& step) {
-  return page.start.is_by_command && !page.steps.empty() && step.people.empty() &&
-         step.schedules.empty() && step.teams.empty();
-}
-
-// One page has the whole chain, so that one answer ends it.
-Policy with_fallback_and_second_round(const Policy& own, const std::string& name,
+std::vector<PolicyStep> rest_of_chain(const Home& home, const Page& page, const Policy& policy,
                                       OnCallSetup& setup) {
-  const Safeguards safeguards = setup.safeguards();
-  Policy chain{.steps = {}, .ack_timeout = own.ack_timeout};
-  const auto append = [&](const Policy& part) {
-    for (std::size_t step = 0; step < part.total_steps(); ++step)
-      chain.steps.push_back(part.step(step));
-  };
-  append(own);
-  if (safeguards.fallback != setup.service(name).value().policy && safeguards.fallback != name)
-    append(setup.policy_for(safeguards.fallback).value_or(Policy()));
-  if (!safeguards.repeat_after || chain.steps.empty()) return chain;
-  const Policy round = chain;
-  chain.steps.push_back({.wait = *safeguards.repeat_after});
-  append(round);
-  return chain;
+  std::vector<PolicyStep> rest = remaining_steps(page, policy);
+  rest.append_range(fallback_steps(home, page, setup));
+  return rest;
 }
 
 // Returns whom the step notifies.
@@ -78,7 +70,10 @@ std::set<std::string> write_next_step(Draft& draft, const Home& home, const Page
       page.has_told_someone([&](const std::string& user) { return setup.has_left(user); });
   const auto run_out = [&] {
     draft.edit().write(page_path(page.id, "exhausted"), pack(time));
-    if (!has_told) record_for_page(draft, page, EventType::kPageUnanswered);
+    // A request is unanswered only once its whole chain is.
+    const bool goes_on =
+        !page.has_alerts && (page.alerts.is_handover || !fallback_steps(home, page, setup).empty());
+    if (!has_told && !goes_on) record_for_page(draft, page, EventType::kPageUnanswered);
   };
   if (policy.steps.empty())
     record_for_page(draft, page, EventType::kPageStepSkipped,
@@ -89,7 +84,8 @@ std::set<std::string> write_next_step(Draft& draft, const Home& home, const Page
   const bool is_past_end = number >= (runs_once ? policy.steps.size() : policy.total_steps()) ||
                            (early_end && early_end->ends_page);
   std::set<std::string> people;
-  if (!is_past_end) people = people_of_next_step(page, policy, setup, time);
+  const auto later = [&] { return rest_of_chain(home, page, policy, setup); };
+  if (!is_past_end) people = people_of_next_step(page, policy, later, setup, time);
   if (is_past_end && has_time_left(page, setup)) people = untried_people(page, policy, setup, time);
   if (is_past_end && people.empty()) people = last_resort(home, page, policy, setup);
   if (is_done || (is_past_end && people.empty())) {
@@ -99,13 +95,7 @@ std::set<std::string> write_next_step(Draft& draft, const Home& home, const Page
   const PolicyStep& step = policy.step(number);
   if (setup.incomplete() && people.empty()) return {};
   if (!people.empty() && page.people().empty()) people.merge(split_names(page.alerts.rooms));
-  // After an empty round, a page waits so that a repetition can find someone. One with alerts runs
-  // out instead, because they then page the fallback, and whoever comes on call.
-  const bool is_empty_round = people.empty() && ends_empty_round(page, policy);
-  // A page that begins with the pause has been escalated, and goes on at once.
-  const bool pauses = is_pause(page, step) && !page.people().empty();
-  std::chrono::seconds wait =
-      people.empty() && !is_empty_round && !pauses ? std::chrono::seconds() : step.wait;
+  std::chrono::seconds wait = people.empty() ? std::chrono::seconds() : step.wait;
   if (number == page.start.first_step) wait = std::min(wait, page.start.first_wait.value_or(wait));
   // The members of large teams may not fit.
   if (!page.policy && pack(policy).size() <= crdt::kValueBytesMax)
@@ -113,10 +103,11 @@ std::set<std::string> write_next_step(Draft& draft, const Home& home, const Page
   draft.edit().write(
       page_path(page.id, "step", std::to_string(number)),
       pack(PageStep{time, static_cast<std::uint32_t>(wait.count()), join_names(people)}));
-  if (!people.empty() || is_pause(page, step)) return people;
+  if (!people.empty()) return people;
   record_for_page(draft, page, EventType::kPageStepSkipped,
                   why_step_is_empty(policy, number, setup, time));
-  if (is_empty_round && page.has_alerts) run_out();
+  // The chain goes on to the fallback, and begins again for whoever comes on call.
+  if (ends_empty_round(page, policy)) run_out();
   return {};
 }
 
@@ -130,7 +121,12 @@ std::vector<Recipient> recipients_of(const Page& page, OnCallSetup& setup) {
     if (some.since != crdt::WallTime()) people.merge(split_names(some.people));
   }
   for (const std::string& user : people) {
-    for (Contact& contact : setup.contacts_for_page(user, page.alerts.is_quiet)) {
+    std::vector<Contact> contacts = setup.contacts_for_page(user, page.alerts.is_quiet);
+    const auto is_delayed = [](const Contact& one) { return one.after.count() > 0; };
+    if (std::ranges::any_of(contacts, is_delayed) &&
+        is_relieved(page, policy_of(page, setup), user, setup))
+      std::erase_if(contacts, is_delayed);
+    for (Contact& contact : contacts) {
       Recipient& added = recipients.emplace_back(Recipient{user, std::move(contact)});
       if (page.failed.empty()) continue;
       for (const Recipient& other : waking_contacts(page, user, setup)) {
@@ -143,14 +139,8 @@ std::vector<Recipient> recipients_of(const Page& page, OnCallSetup& setup) {
 }
 
 Policy policy_of(const Page& page, OnCallSetup& setup) {
-  const std::string& target = page.start.target;
-  const bool is_of_service = is_page_of_service(page, setup);
-  const auto named = page.has_alerts || is_of_service ? setup.policy_before_fallback(target)
-                                                      : setup.policy_for(target);
-  if (!named) return page.policy.value_or(Policy());
-  return is_of_service && !crdt::injected(crdt::Bug::kPersonsPageHasNoFallback)
-             ? with_fallback_and_second_round(*named, page.start.target, setup)
-             : *named;
+  std::optional<Policy> named = setup.policy_before_fallback(page.start.target);
+  return named ? *std::move(named) : page.policy.value_or(Policy());
 }
 
 crdt::WallTime next_step_due(const Home& home, const Page& page, const Policy& policy,
@@ -166,13 +156,11 @@ crdt::WallTime next_step_due(const Home& home, const Page& page, const Policy& p
 std::optional<NextTurn> next_turn(const Home& home, const Page& page, OnCallSetup& setup) {
   if (!page.escalating() || page.alerts.is_quiet) return std::nullopt;
   const Policy policy = policy_of(page, setup);
-  crdt::WallTime at = next_step_due(home, page, policy, setup);
-  std::vector<PolicyStep> rest = remaining_steps(page, policy);
-  std::ranges::move(fallback_steps(home, page, setup), std::back_inserter(rest));
-  for (const PolicyStep& step : rest) {
-    if (auto people = setup.people_to_notify(step, at); !people.empty())
-      return NextTurn{std::move(people), at};
-    if (is_pause(page, step)) at += step.wait;
+  const crdt::WallTime at = next_step_due(home, page, policy, setup);
+  for (const PolicyStep& step : rest_of_chain(home, page, policy, setup)) {
+    std::set<std::string> people = setup.people_to_notify(step, at);
+    people.erase(page.start.sender());
+    if (!people.empty()) return NextTurn{std::move(people), at};
   }
   return std::nullopt;
 }
@@ -193,11 +181,45 @@ void begin_next_step(PageStore& store, const Home& incident, const Page& page, c
   if (is_stored && !people.empty()) store_turn(store.context(), policy.step(number), people);
 }
 
-void prepare_alert_page(Draft& draft, const std::string& page, const PageAlerts& alerts,
-                        const alerts::PageNeed& need) {
+void add_newcomers(PageStore& store, const Home& home, const std::vector<const Page*>& pages,
+                   OnCallSetup& setup) {
+  const auto found = newcomers_to(pages, setup);
+  for (const Page* page : pages) {
+    if (!found.contains(page)) continue;
+    const std::set<std::string>& people = found.at(page);
+    const PageJoin join{setup.peer().now, static_cast<std::uint32_t>(page->steps.size() - 1)};
+    const bool is_stored = store.change(
+        home, page_path(page->id, "joined", join_names(people)), kPagerActor, [&](Draft& draft) {
+          for (const std::string& user : people)
+            draft.edit().write(page_path(page->id, "joined", user), pack(join));
+        });
+    if (is_stored) note_newcomers(store.context(), *page, policy_of(*page, setup), people, setup);
+  }
+}
+
+bool has_newcomers(const std::vector<const Page*>& pages, OnCallSetup& setup) {
+  return !newcomers_to(pages, setup).empty();
+}
+
+PageStart start_for(const alerts::PageNeed& need, std::string text) {
+  return {.target = need.target,
+          .text = std::move(text),
+          .first_step = need.step,
+          .first_wait = need.wait_left,
+          .returns_to = need.returns_to,
+          .also = need.also,
+          .skips = need.skips};
+}
+
+void prepare_page(Draft& draft, const std::string& page, PageAlerts alerts,
+                  const alerts::PageNeed& need) {
   crdt::Edit& edit = draft.edit();
+  alerts.is_fallback = need.is_fallback;
+  alerts.is_quiet = need.is_quiet;
+  alerts.is_handover = need.is_handover;
+  alerts.is_back = need.is_back;
   edit.write(page_path(page, "alerts"), pack(alerts));
-  edit.write(page_path(page, "alert", kRecordedAlerts), "");
+  if (alerts.count > 0) edit.write(page_path(page, "alert", kRecordedAlerts), "");
   if (need.earlier) edit.write(page_path(page, "earlier"), pack(*need.earlier));
   for (const std::string& window : need.ended_windows)
     edit.write(page_path(page, "after", window), "");

@@ -11,11 +11,11 @@
 
 namespace slack::paging {
 
-// Returns the contacts of the people whom the page, or one that it continues, has named.
+// Returns the contacts of the people whom the page, or one that it continues, has named. Someone
+// whose place has been taken has no delayed ones.
 [[nodiscard]] std::vector<Recipient> recipients_of(const Page& page, OnCallSetup& setup);
 
 // Returns the policy that the page names, or else its copy. It has no steps if there is neither.
-// For a person's page of a service, it has all steps of two rounds, each with the fallback's.
 [[nodiscard]] Policy policy_of(const Page& page, OnCallSetup& setup);
 
 // See early_end.h for a step whose people cannot be reached.
@@ -26,9 +26,17 @@ namespace slack::paging {
 void begin_next_step(PageStore& store, const Home& incident, const Page& page, const Policy& policy,
                      OnCallSetup& setup, crdt::WallTime time);
 
-// Completes a page that the draft has started for alerts.
-void prepare_alert_page(Draft& draft, const std::string& page, const PageAlerts& alerts,
-                        const alerts::PageNeed& need);
+// Notifies the newcomers to the pages of one round at once, each through one of them. `pages` are in
+// the order of their start.
+void add_newcomers(PageStore& store, const Home& home, const std::vector<const Page*>& pages,
+                   OnCallSetup& setup);
+[[nodiscard]] bool has_newcomers(const std::vector<const Page*>& pages, OnCallSetup& setup);
+
+// Returns the fields that `need` decides.
+[[nodiscard]] PageStart start_for(const alerts::PageNeed& need, std::string text);
+// Completes a page that the draft has started for `need`. It sets the flags of `alerts`.
+void prepare_page(Draft& draft, const std::string& page, PageAlerts alerts,
+                  const alerts::PageNeed& need);
 // Holds a page that this peer has just started, or else begins its steps up to one with people.
 void begin_page(PageStore& store, const PageRef& ref, const std::optional<PageHold>& hold,
                 OnCallSetup& setup);

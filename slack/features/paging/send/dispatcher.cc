@@ -59,7 +59,7 @@ void Dispatcher::queue(const Home& incident, const Page& page, const Recipient& 
   const bool repeats = attempt_owed(page, route, steps).repeats > 0;
   const crdt::WallTime due = message_due(page, recipient, steps - 1).value();
   // An early message can become needless, and its receipt must not settle the usual one.
-  const bool is_early = due < page.steps.at(steps - 1).at + recipient.contact.after;
+  const bool is_early = due < page.notified_at(steps - 1, recipient.user) + recipient.contact.after;
   const crdt::RequestId id =
       crdt::request_id_of({repeats ? "repeated page message" : "page message", incident.name(),
                            page.id, route, std::to_string(steps) + (is_early ? pack(due) : "")});

@@ -66,7 +66,7 @@ struct AssessedRecord {
                    .reach = [&](const auto&) -> const Reach& { return reach; },
                    .past = [](crdt::WallTime time) { return time; },
                    .leaves_at = [](const auto&) { return std::nullopt; },
-                   .former_id = [](const std::string& user) { return user; }});
+                   .goes_away = [](const auto&) { return std::nullopt; }});
   }
 
   AlertConfig config;
@@ -130,7 +130,7 @@ TEST(AssessLaws, APageThatThePeerLacksReplacesOnlyOneThatHasStoppedOrWasAnswered
   EXPECT_EQ(alert.result().kept.at(0).id, second.id);
 
   for (const bool is_stopped : {false, true}) {
-    alert.record.pages.back().begins_again = !is_stopped;
+    alert.record.pages.back().follows = is_stopped ? crdt::WallTime() : kFiredAt;
     first.stopped = is_stopped;
     alert.receive({first});
     EXPECT_TRUE(alert.result().kept.empty());

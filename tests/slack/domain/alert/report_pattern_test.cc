@@ -31,10 +31,10 @@ TEST(ReportPatterns, OnlyASourceThatSaysSoRepeats) {
     EXPECT_FALSE(pattern_of_gaps({5min, 5min, 5min}, source).stops_at());
 }
 
-TEST(ReportPatterns, OnlyAnEventRecursAfterSixHours) {
-  EXPECT_EQ(pattern_of_gaps({5h, 5h}, SourceKind::kEvents).recurred, crdt::WallTime());
-  EXPECT_EQ(pattern_of_gaps({6h}, SourceKind::kOnce).recurred, crdt::WallTime());
-  const ReportPattern pattern = pattern_of_gaps({6h, 1h}, SourceKind::kEvents);
+TEST(ReportPatterns, OnlyAnEventRecursAfterThreeHours) {
+  EXPECT_EQ(pattern_of_gaps({2h, 2h}, SourceKind::kEvents).recurred, crdt::WallTime());
+  EXPECT_EQ(pattern_of_gaps({3h}, SourceKind::kOnce).recurred, crdt::WallTime());
+  const ReportPattern pattern = pattern_of_gaps({3h, 1h}, SourceKind::kEvents);
   EXPECT_EQ(pattern.recurred, pattern.arrived - 1h);
 }
 
@@ -59,7 +59,7 @@ TEST(ReportPatterns, ChangesOfAGroupAndCopiesFromReplicasDoNotShortenItsInterval
     EXPECT_EQ(pattern.stops_at(), pattern.arrived + 12h);
 }
 
-TEST(ReportPatterns, AMemberThatKeepsReturningFlapsAndOnlyANewOneEndsASnooze) {
+TEST(ReportPatterns, OnlyANewMemberEndsASnooze) {
   ReportPattern pattern = pattern_of_gaps({});
   const auto report = [&](std::vector<std::uint32_t> members) {
     const crdt::WallTime time = pattern.arrived + 1min;
@@ -72,13 +72,29 @@ TEST(ReportPatterns, AMemberThatKeepsReturningFlapsAndOnlyANewOneEndsASnooze) {
     report({1, 2});
     report({1});
   }
-  const crdt::WallTime answered = pattern.arrived;
   report({1, 2});
-  EXPECT_TRUE(pattern.outlasts_flaps(answered));
   EXPECT_EQ(pattern.widened, crdt::WallTime());
   report({1, 2, 3});
-  EXPECT_FALSE(pattern.outlasts_flaps(answered));
   EXPECT_EQ(pattern.widened, pattern.arrived);
+}
+
+TEST(ReportPatterns, AnEpisodeEndsWithAPauseOfMoreThanTwelveMinutes) {
+  const ReportPattern first = pattern_of_gaps({1h});
+  const crdt::WallTime ended = first.arrived + 1h;
+  const ReportPattern calm = first.after({.kind = ReportedChange::Kind::kFall,
+                                          .reported = ended,
+                                          .arrived = ended,
+                                          .calms = true,
+                                          .is_urgent = false});
+  for (const std::chrono::seconds pause : {720s, 721s}) {
+    const crdt::WallTime time = ended + pause;
+    const crdt::WallTime began = pause == 720s ? first.episode_began : time;
+    EXPECT_EQ(first.after({.reported = time, .arrived = time, .resolved_at = ended}).episode_began,
+              began);
+    EXPECT_EQ(calm.after({.kind = ReportedChange::Kind::kRise, .reported = time, .arrived = time})
+                  .episode_began,
+              began);
+  }
 }
 
 TEST(ReportPatterns, ANewFiringIsNotJudgedByTheRepeatsOfTheLast) {

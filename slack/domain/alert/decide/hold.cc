@@ -1,7 +1,6 @@
-#include "slack/domain/alert/decide/answer_rules.h"
+#include "slack/domain/alert/decide/hold.h"
 
 #include <algorithm>
-#include <tuple>
 
 #include "crdt/base/injected_bugs.h"
 #include "slack/base/ids/person_id.h"
@@ -12,21 +11,17 @@ namespace {
 // Reading a timeline is slow, and most incidents end within this part of the timeout.
 constexpr int kPartsOfTimeout = 24;
 
-// For an answer to an earlier firing.
-bool outlasts_firing(const AlertRecord& record, const RecordedAnswer& answer) {
+// Whether the answer is about the present firing. Only an acknowledgement ends with a short pause.
+bool is_about_firing(const AlertRecord& record, const RecordedAnswer& answer) {
+  const AlertVersion& seen = answer.version;
   const ReportPattern& pattern = record.pattern();
-  const crdt::WallTime reported = answer.version.reported;
-  // The record may no longer have the answer that has ended a snooze, but it has that one's page.
-  const auto follows_later_answer = [&](const PageEntry& entry) {
-    return entry.follows > answer.given.at && entry.policy == answer.policy.value_or(entry.policy);
-  };
-  if (!answer.acknowledges()) {
-    return reported >= pattern.widened &&
-           std::ranges::none_of(record.pages, follows_later_answer) &&
-           !crdt::injected(crdt::Bug::kSnoozeEndsWithFlap);
-  }
-  const bool was_closed = record.closure && reported <= record.closure->version.reported;
-  return pattern.outlasts_flaps(reported) && !was_closed;
+  if (answer.acknowledges() && !crdt::injected(crdt::Bug::kAcknowledgementOutlivesResolution))
+    return record.is_this_firing(seen) && (seen.is_quiet || seen.reported >= pattern.calmed_at);
+  if (record.is_this_firing(seen)) return true;
+  if (seen.reported < pattern.widened || crdt::injected(crdt::Bug::kSnoozeEndsWithFlap))
+    return false;
+  return record.is_this_episode(seen) || answer.given.kind == Answer::Kind::kCancel ||
+         (answer.given.mutes() && crdt::injected(crdt::Bug::kSnoozeCoversLaterFiring));
 }
 
 // The timeout is that of the policy that was answered, or else that of the alert's own.
@@ -39,16 +34,26 @@ std::optional<std::chrono::seconds> policy_timeout(const Surroundings& around,
   return own ? own->ack_timeout : std::nullopt;
 }
 
-void remind(AlertCase& alert, const std::string& policy, Reminder reminder) {
-  if (!alert.routing.is_urgent || !PersonId(reminder.person).is_person() ||
-      !alert.has_passed(reminder.at))
-    return;
+// While the holder is away, the people of step 1 get the reminder, the first time at once.
+void remind(AlertCase& alert, const std::string& policy, Reminder reminder, crdt::WallTime since) {
+  if (!alert.routing.is_urgent || !PersonId(reminder.holder).is_person()) return;
+  const std::optional<crdt::WallTime> leaves = alert.around.goes_away(reminder.holder);
+  const bool is_away = leaves && alert.has_passed(*leaves);
+  if (!alert.has_passed(reminder.at)) {
+    if (!is_away) return;
+    reminder.at = std::max(leaves.value(), since);
+  }
   for (const PageEntry& entry : alert.record.pages) {
     if (entry.policy != policy) continue;
     reminder.incident = entry.incident;
     reminder.page = entry.page;
   }
-  alert.result.reminders.push_back(std::move(reminder));
+  std::set<std::string> people;
+  if (is_away) people = alert.around.reach(policy).first_people();
+  std::erase_if(people, [](const std::string& one) { return !PersonId(one).is_person(); });
+  if (people.empty()) people = {reminder.holder};
+  for (const std::string& person : people)
+    alert.result.reminders.emplace_back(reminder).person = person;
 }
 
 // Returns when someone last showed that they have the alert in hand.
@@ -89,12 +94,12 @@ std::optional<Silence> silence_of_acknowledgement(AlertCase& alert, const Record
   constexpr crdt::WallTime kNever = crdt::WallTime::max();
   const AlertRecord& record = alert.record;
   const Answer& given = answer.given;
-  if (record.source_kind() == SourceKind::kEvents &&
-      alert.around.past(given.at) < alert.around.past(record.pattern().recurred))
+  if (alert.around.past(given.at) < alert.around.past(record.pattern().recurred))
     return std::nullopt;
   auto own_timeout = policy_timeout(alert.around, answer, policy);
   if (own_timeout && is_added_too_late(alert, answer, *own_timeout)) own_timeout.reset();
-  const auto timeout = own_timeout ? std::nullopt : alert.safeguards().ack_timeout;
+  const auto timeout =
+      own_timeout || alert.routing.is_request ? std::nullopt : alert.safeguards().ack_timeout;
   const crdt::WallTime times_out =
       own_timeout ? alert.around.past(given.at) + *own_timeout : kNever;
   crdt::WallTime lapses = timeout ? last_sign_of(alert, answer, *timeout) + *timeout : kNever;
@@ -108,7 +113,7 @@ std::optional<Silence> silence_of_acknowledgement(AlertCase& alert, const Record
   if (ends == kNever) return Silence{Silence::Reason::kAcknowledged, given.by};
   if (!alert.has_passed(ends)) {
     if (timeout) alert.result.renewable_by.insert(given.by);
-    if (timeout) remind(alert, policy, {given.by, half_time, ends, record.source_kind()});
+    if (timeout) remind(alert, policy, {given.by, half_time, ends, record.source_kind()}, given.at);
     return Silence{Silence::Reason::kAcknowledged, given.by, "", ends};
   }
   if (own_timeout && alert.has_passed(times_out) && !alert.has_sender_stopped())
@@ -122,67 +127,70 @@ std::optional<Silence> silence_of_mute(AlertCase& alert, const RecordedAnswer& a
                           !alert.record.end.closed_by.empty() &&
                           !alert.record.is_this_firing(answer.version);
   const auto reason = has_closed ? Silence::Reason::kClosed : Silence::Reason::kSnoozed;
-  if (!alert.is_severity_covered(answer.version) &&
-      !crdt::injected(crdt::Bug::kSnoozeCoversHigherSeverity))
-    return std::nullopt;
   if (crdt::injected(crdt::Bug::kSnoozeNeverEnds)) return Silence{reason, given.by};
-  const crdt::WallTime until = alert.around.past(given.at) + given.duration;
+  crdt::WallTime until = alert.around.past(given.at) + given.duration;
+  if (const auto leaves = has_closed ? std::nullopt : alert.around.leaves_at(given.by))
+    until = std::min(until, *leaves);
   if (alert.has_passed(until)) return std::nullopt;
   return Silence{reason, given.by, "", until};
 }
 
 }  // namespace
 
-const RecordedAnswer* answer_for(const AlertRecord& record, const Routing& routing,
-                                 const Settings& settings, const std::string& policy,
-                                 bool takes_former) {
-  const auto order = [&](const RecordedAnswer& one) {
-    return std::tuple(record.is_this_firing(one.version), one.given.at, one.acknowledges(),
-                      std::string_view(one.given.by), one.renewed_at, !one.policy);
+Standing standing_of(const AlertRecord& record, const Routing& routing, const Settings& settings,
+                     const std::string& policy) {
+  const auto is_own_page = [&](const PageEntry& entry) {
+    return entry.policy == policy && !entry.is_fallback && record.is_this_firing(entry.version) &&
+           covers_severity(entry.version, routing, settings);
   };
+  const bool inherits =
+      std::ranges::none_of(record.pages, is_own_page) || record.rerouted_at() != crdt::WallTime();
   const auto stands_for_policy = [&](const std::string& answered) {
-    return answered == policy || (takes_former && !routing.policies.contains(answered));
+    return answered == policy || (inherits && !routing.policies.contains(answered));
   };
-  const auto is_for_policy = [&](const RecordedAnswer& one) {
-    return one.policy ? stands_for_policy(*one.policy)
-                      : !one.policies || std::ranges::any_of(*one.policies, stands_for_policy);
-  };
-  const RecordedAnswer* latest = nullptr;
-  for (const RecordedAnswer& answer : record.answers) {
-    if (!is_for_policy(answer)) continue;
-    const bool is_covered =
-        covers_severity(answer.version, routing, settings) ||
-        (answer.given.mutes() && crdt::injected(crdt::Bug::kSnoozeCoversHigherSeverity));
-    if (is_covered && (record.is_this_firing(answer.version) || outlasts_firing(record, answer)) &&
-        (latest == nullptr || order(*latest) < order(answer))) {
-      latest = &answer;
-    }
+  Standing standing;
+  for (const PageEntry& entry : record.pages) {
+    if (stands_for_policy(entry.policy))
+      standing.spent_until = std::max(standing.spent_until, entry.follows);
   }
-  if (latest == nullptr) return nullptr;
-  // An answer that someone has replaced at a lower severity does not return with the higher one.
-  const crdt::WallTime answered = latest->version.reported;
-  for (const RecordedAnswer& answer : record.answers) {
-    if (is_for_policy(answer) && !answer.acknowledges() && record.is_this_firing(answer.version) &&
-        answer.version.reported >= answered && order(*latest) < order(answer))
-      latest = &answer;
+  for (const RecordedAnswer& one : record.answers) {
+    if (one.policy ? !stands_for_policy(*one.policy)
+                   : one.policies && std::ranges::none_of(*one.policies, stands_for_policy))
+      continue;
+    standing.latest = &one;
+    const bool saw_severity =
+        covers_severity(one.version, routing, settings) ||
+        (one.given.mutes() && crdt::injected(crdt::Bug::kSnoozeCoversHigherSeverity));
+    if (standing.deciding != nullptr && crdt::injected(crdt::Bug::kEarliestAnswerDecides)) continue;
+    if (one.given.at > standing.spent_until && saw_severity && is_about_firing(record, one))
+      standing.deciding = &one;
   }
-  return latest;
+  return standing;
+}
+
+std::optional<Silence> hold_of(AlertCase& alert, const RecordedAnswer& deciding,
+                               const std::string& policy) {
+  if (deciding.acknowledges()) return silence_of_acknowledgement(alert, deciding, policy);
+  return deciding.given.mutes() ? silence_of_mute(alert, deciding) : std::nullopt;
+}
+
+std::string former_holder(const AlertCase& alert, const RecordedAnswer& ended) {
+  const AlertRecord& record = alert.record;
+  const AlertVersion& seen = ended.version;
+  const bool has_risen =
+      seen.reported > record.end.at &&
+      (seen.reported < record.pattern().rose_at || !alert.is_severity_covered(seen));
+  const bool rings = ended.given.kind == Answer::Kind::kSnooze ? record.is_this_episode(seen)
+                                                               : ended.acknowledges() && has_risen;
+  return rings && PersonId(ended.given.by).is_person() &&
+                 !crdt::injected(crdt::Bug::kFormerHolderNotRung)
+             ? ended.given.by
+             : "";
 }
 
 std::vector<std::string> answered_policies(const Routing& routing) {
   if (routing.policies.empty()) return {""};
   return {routing.policies.begin(), routing.policies.end()};
-}
-
-bool silence_by_answer(AlertCase& alert, const RecordedAnswer& answer, const std::string& policy) {
-  std::optional<Silence> silence;
-  if (answer.acknowledges()) silence = silence_of_acknowledgement(alert, answer, policy);
-  if (answer.given.mutes()) silence = silence_of_mute(alert, answer);
-  if (!silence) return false;
-  alert.result.answer = answer.given;
-  alert.result.is_heard_of = true;
-  alert.silence(*silence);
-  return true;
 }
 
 }  // namespace slack::alerts

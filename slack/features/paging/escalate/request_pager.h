@@ -1,0 +1,42 @@
+// Makes the pages that people and playbooks have asked for agree with what assess() decides for
+// them. AlertPager does the same for alerts.
+#pragma once
+
+#include <functional>
+#include <optional>
+#include <vector>
+
+#include "slack/domain/alert/requests.h"
+#include "slack/features/paging/pages/alert_watch.h"
+
+namespace slack::paging {
+
+class RequestPager {
+ public:
+  struct Plan {
+    // What is due. The caller makes them at once when it is this peer's turn, or drops them.
+    std::vector<std::function<void()>> changes{};
+    crdt::WallTime as_of = crdt::WallTime::max();  // The oldest step that they follow.
+    std::optional<crdt::WallTime> changes_at{};    // Set while a request can still page.
+
+    void look_again_at(crdt::WallTime time);
+  };
+
+  RequestPager(PageStore& store, AlertWatch& watch) : store_(store), watch_(watch) {}
+
+  // `closed_at` is set while the incident is resolved or withdrawn.
+  [[nodiscard]] Plan plan(const Home& home, std::optional<crdt::WallTime> closed_at);
+
+ private:
+  void plan_end(Plan& plan, const Home& home, const alerts::RequestPages& pages,
+                const alerts::Assessment& now, crdt::WallTime closed_at);
+  void plan_stops(Plan& plan, const Home& home, const alerts::RequestPages& pages,
+                  const alerts::Assessment& now);
+  void start(const Home& home, const PageStart& first, std::size_t number,
+             const alerts::PageNeed& need);
+
+  PageStore& store_;
+  AlertWatch& watch_;
+};
+
+}  // namespace slack::paging
