@@ -41,9 +41,9 @@ class PagingRouteTables {
 
   [[nodiscard]] std::vector<Route> link_routes(Access access) const {
     const auto page = [*this](bool answers) {
-      return [*this, answers](const RouteRequest& request) {
-        return serve_link(parts_->store, parts_->watch, request, answers);
-      };
+      return with_setup([*this, answers](const OnCallRequest& call) {
+        return serve_link(parts_->store, call, answers);
+      });
     };
     const auto sign_in = [*this](bool signs_in) {
       return [*this, signs_in](const RouteRequest& request) {

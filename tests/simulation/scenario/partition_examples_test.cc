@@ -1,4 +1,4 @@
-// The scenarios that docs/design/consistency.md cites for its promise and its limits.
+// The scenarios for the promises of docs/design/consistency.md and docs/reference/alert-life.md.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -9,10 +9,10 @@
 
 namespace {
 
-TEST(PartitionExamples, AllPass) {
+void run_examples_in(const std::string& folder) {
   std::size_t count = 0;
   for (const auto& file : std::filesystem::directory_iterator(tests::source_dir() +
-                                                              "/simulation/examples/partitions")) {
+                                                              "/simulation/examples/" + folder)) {
     if (file.path().extension() != ".txt") continue;
     tests::Process run({tests::muster_binary() + "-sim", "--scenario", file.path()});
     EXPECT_EQ(run.finish(), 0) << file.path() << '\n' << run.output();
@@ -21,5 +21,9 @@ TEST(PartitionExamples, AllPass) {
   }
   EXPECT_GT(count, 0);
 }
+
+TEST(PartitionExamples, AllPass) { run_examples_in("partitions"); }
+
+TEST(PagingExamples, AllPass) { run_examples_in("paging"); }
 
 }  // namespace

@@ -101,7 +101,10 @@ export const SETTINGS_TABS = [
         title: "Safeguards",
         about: "The fallback, which is paged when nobody answers.",
         section: "safeguards",
-        summary: ({ fallback }) => (fallback ? "Has a fallback" : "No fallback"),
+        summary: ({ fallback }) => {
+          if (fallback === "never") return "No fallback";
+          return fallback ? "Has a fallback" : "Falls back to the operators";
+        },
       },
       {
         path: "rooms",

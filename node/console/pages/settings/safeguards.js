@@ -18,7 +18,7 @@ const WHOLE_TEAM = "team:"; // No name has a colon.
  */
 function fallbackOptions(directory) {
   const { teams = [], policies = [], schedules = [] } = directory ?? {};
-  const options = new Map([["", "None"]]);
+  const options = new Map([["", "The operators"]]);
   for (const { name, title } of teams) {
     const own = policies.find((one) => one.team === name && one.title === everyoneIn(title));
     options.set(own?.name ?? WHOLE_TEAM + name, everyoneIn(title));
@@ -29,7 +29,7 @@ function fallbackOptions(directory) {
   for (const { name, title = name } of schedules) {
     if (!options.has(name)) options.set(name, `Whoever is on call for ${title}`);
   }
-  return [...options];
+  return [...options, ["never", "None"]];
 }
 
 /**

@@ -87,7 +87,6 @@ struct PageNeed {
   bool is_doubtful = false;
   bool is_quiet = false;
   bool begins_again = false;  // An answer or a closure has ended, so there is no `delay`.
-  bool is_back = false;       // See PageAlerts.
   // These three are as in PageStart.
   std::string returns_to{};
   std::string also{};

@@ -10,9 +10,6 @@
 namespace slack::alerts {
 namespace {
 
-// A page says that its alert is back if the alert has ended within this time.
-constexpr std::chrono::hours kBackWithin{24};
-
 // Two peers can start a page for the same need, and all peers that have both choose the same one.
 // A peer that lacks the later page follows the one that it has. Otherwise peers that lag would keep
 // replacing each other's pages at the first step.
@@ -58,23 +55,6 @@ void find_pages(const AlertCase& alert, const Standing& standing, Chain& chain) 
     std::erase_if(chain.pages, [&](const PageEntry* entry) { return entry->policy != policy; });
   chain.last = latest_page(chain.pages, true);
   chain.own = latest_page(chain.pages, false);
-}
-
-// Whether the alert has paged at this severity before, and has ended or fallen since.
-bool is_back(const AlertCase& alert, const Chain& chain) {
-  const AlertRecord& record = alert.record;
-  if ((chain.last != nullptr && record.is_this_firing(chain.last->version)) ||
-      record.overruled_closure() != nullptr)
-    return false;
-  bool has_paged = false;
-  for (const PageEntry& entry : record.pages) {
-    const AlertVersion& seen = entry.version;
-    if (entry.policy != chain.round.policy || !alert.is_severity_covered(seen)) continue;
-    const crdt::WallTime rose_at = record.pattern().rose_at;
-    has_paged = !record.is_this_firing(seen) && seen.reported >= record.pattern().widened &&
-                (seen.reported < rose_at || alert.around.now < record.end.at + kBackWithin);
-  }
-  return has_paged;
 }
 
 // Returns what rings the step after that of the chain's last page, or after step 1 without one.
@@ -160,7 +140,6 @@ Chain chain_of(const AlertCase& alert, const std::string& policy, const Standing
   const bool spends =
       obeyed != nullptr && (obeyed == standing.deciding || record.pattern().joined.empty());
   chain.round.follows = spends ? standing.latest->given.at : standing.spent_until;
-  chain.round.is_back = is_back(alert, chain);
   chain.first = chain.round;
   chain.first.begins_again = record.overruled_closure() != nullptr;
   if (obeyed == nullptr) {

@@ -53,25 +53,16 @@ class Escalation {
     return entry != nullptr && alert_.record.is_this_firing(entry->version);
   }
 
-  // Returns whoever has escalated, until the step that they have started has rung.
-  [[nodiscard]] std::string skipped() const {
-    const auto has_rung = [](const PageEntry* entry) {
-      return !entry->live || !entry->live->people.empty();
-    };
-    const bool skips = chain_.asked != nullptr && chain_.asked->kind == Answer::Kind::kEscalate &&
-                       std::ranges::none_of(chain_.pages, has_rung) &&
-                       !crdt::injected(crdt::Bug::kEscalationRingsItsAuthor);
-    return skips ? chain_.asked->by : "";
+  // Returns whoever has begun the chain by escalating or with a request, or "".
+  [[nodiscard]] std::string author() const {
+    const bool has_escalated = chain_.asked != nullptr &&
+                               chain_.asked->kind == Answer::Kind::kEscalate &&
+                               !crdt::injected(crdt::Bug::kEscalationRingsItsAuthor);
+    return has_escalated ? chain_.asked->by : alert_.routing.sender;
   }
 
-  [[nodiscard]] bool reaches_anyone(const PageNeed& need) const {
-    return around_.reach(need.target).has_anyone_but(alert_.routing.sender);
-  }
-
-  // Whether the page has only whoever has escalated.
-  [[nodiscard]] bool was_skipped(const PageEntry& entry) const {
-    return chain_.asked != nullptr &&
-           !around_.reach(chain_.part_of(entry).target).has_anyone_but(chain_.asked->by);
+  [[nodiscard]] bool reaches_anyone(const PageNeed& need, const std::string& but = {}) const {
+    return around_.reach(need.target).has_anyone_but(but);
   }
 
   // Whether the last page is quiet, has run out, and has reached someone.
@@ -98,9 +89,10 @@ class Escalation {
     if (last_->hold) return chain_.own == nullptr ? chain_.round : chain_.part_of(*chain_.own);
     for (const PageEntry* entry : {chain_.own, chain_.last}) {
       const bool was_empty = has_run_out(entry) && entry->handed_to.empty() &&
-                             entry->progress()->tried.empty() && !was_skipped(*entry) &&
+                             entry->progress()->tried.empty() &&
                              !crdt::injected(crdt::Bug::kGapIsFinal);
-      if (was_empty && reaches_anyone(chain_.part_of(*entry))) return chain_.part_of(*entry);
+      if (was_empty && reaches_anyone(chain_.part_of(*entry), author()))
+        return chain_.part_of(*entry);
     }
     if (!last_->ran_out_at) return goes_on(*chain_.last) ? std::nullopt : resumed(std::move(need));
     if (auto next = next_part()) return next;
@@ -198,7 +190,10 @@ class Escalation {
   void start(PageNeed need) {
     if (const auto wait = wait_before(alert_, chain_, need)) return alert_.silence(*wait);
     need.ended_windows = ended_windows_;
-    need.skips = skipped();
+    const auto has_rung = [](const PageEntry* one) {
+      return !one->live || !one->live->people.empty();
+    };
+    if (std::ranges::none_of(chain_.pages, has_rung)) need.skips = author();
     if (need.is_fallback) keep(chain_.own);
     if (!need.is_fallback && escalates(chain_.last) && chain_.last->is_fallback) keep(chain_.last);
     if (need.earlier ? need.earlier->sends_step : need.is_doubtful) keep_moved_pages();

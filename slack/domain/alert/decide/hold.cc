@@ -139,9 +139,11 @@ std::optional<Silence> silence_of_mute(AlertCase& alert, const RecordedAnswer& a
 
 Standing standing_of(const AlertRecord& record, const Routing& routing, const Settings& settings,
                      const std::string& policy) {
+  const auto is_current = [&](const AlertVersion& seen) {
+    return record.is_this_firing(seen) && covers_severity(seen, routing, settings);
+  };
   const auto is_own_page = [&](const PageEntry& entry) {
-    return entry.policy == policy && !entry.is_fallback && record.is_this_firing(entry.version) &&
-           covers_severity(entry.version, routing, settings);
+    return entry.policy == policy && !entry.is_fallback && is_current(entry.version);
   };
   const bool inherits =
       std::ranges::none_of(record.pages, is_own_page) || record.rerouted_at() != crdt::WallTime();
@@ -158,12 +160,16 @@ Standing standing_of(const AlertRecord& record, const Routing& routing, const Se
                    : one.policies && std::ranges::none_of(*one.policies, stands_for_policy))
       continue;
     standing.latest = &one;
+    // A late answer to an earlier firing or severity does not displace one to the present.
+    if (standing.deciding != nullptr && is_current(standing.deciding->version) &&
+        (!is_current(one.version) || crdt::injected(crdt::Bug::kEarliestAnswerDecides)))
+      continue;
     const bool saw_severity =
         covers_severity(one.version, routing, settings) ||
         (one.given.mutes() && crdt::injected(crdt::Bug::kSnoozeCoversHigherSeverity));
-    if (standing.deciding != nullptr && crdt::injected(crdt::Bug::kEarliestAnswerDecides)) continue;
-    if (one.given.at > standing.spent_until && saw_severity && is_about_firing(record, one))
-      standing.deciding = &one;
+    const bool counts =
+        one.given.at > standing.spent_until && saw_severity && is_about_firing(record, one);
+    standing.deciding = counts ? &one : nullptr;
   }
   return standing;
 }

@@ -15,7 +15,7 @@ namespace slack::alerts {
 // A page that begins a chain names the latest answer. That answer and all earlier ones are then
 // *spent*, so a hold that has ended never returns, whatever the clocks say.
 struct Standing {
-  // The latest answer that is not spent, and whose author saw the alert as it is now.
+  // The latest answer, if it is not spent and its author saw the alert as it is now.
   const RecordedAnswer* deciding = nullptr;
   const RecordedAnswer* latest = nullptr;  // Of all.
   crdt::WallTime spent_until{};

@@ -58,7 +58,7 @@ std::string batch_key(const alerts::PageNeed& need) {
              std::to_string(need.step), std::to_string(need.next_step),
              need.wait_left ? std::to_string(need.wait_left->count()) : ""}) +
          pack(std::vector<bool>{need.earlier.has_value(), earlier.sends_step, need.is_fallback,
-                                need.begins_again, need.is_back, need.is_doubtful, need.is_quiet,
+                                need.begins_again, need.is_doubtful, need.is_quiet,
                                 need.is_handover, need.rerouted_at != crdt::WallTime()});
 }
 

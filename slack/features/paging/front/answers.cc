@@ -16,6 +16,7 @@
 #include "slack/domain/oncall/test_answers.h"
 #include "slack/domain/people/local_time.h"
 #include "slack/domain/people/people.h"
+#include "slack/features/paging/front/maintenance_api.h"
 #include "slack/features/paging/front/page_facts.h"
 #include "slack/features/paging/pages/steps.h"
 #include "slack/features/paging/send/tickets.h"
@@ -202,6 +203,9 @@ WebPage page_for_ticket(PageStore& store, AlertWatch& watch, const Ticket& ticke
     page.buttons.push_back({"Snooze 30 min", "ack" + query + "&do=snooze", true});
   if (can_steer && briefing.can_escalate)
     page.buttons.push_back({"Escalate", "ack" + query + "&do=escalate", true});
+  if (can_steer && briefing.needs_answer && !returned_alerts(store.context(), ticket.pages).empty())
+    page.buttons.push_back(
+        {"Hold for " + duration_text(kReturnedAlertHold), "ack" + query + "&do=hold", true});
   if (can_steer && !closable_alerts(store.context(), ticket).empty())
     page.buttons.push_back({"Close", "ack" + query + "&do=close", true});
   if (!ticket.pages.empty()) {
@@ -215,8 +219,9 @@ WebPage page_for_ticket(PageStore& store, AlertWatch& watch, const Ticket& ticke
 
 }  // namespace
 
-RouteResponse serve_link(PageStore& store, AlertWatch& watch, const RouteRequest& request,
-                         bool answers) {
+RouteResponse serve_link(PageStore& store, const OnCallRequest& call, bool answers) {
+  const RouteRequest& request = call.request;
+  AlertWatch& watch = call.watch;
   FeatureContext& context = store.context();
   const auto ticket = valid_ticket(context, request.query.at("t"));
   if (!ticket) return web_page(404, "This link does not work", kInvalidTicket);
@@ -230,6 +235,12 @@ RouteResponse serve_link(PageStore& store, AlertWatch& watch, const RouteRequest
     reply = answer_ticket(store, *ticket);
   } else if (verb == "close" && PersonId(ticket->user).is_person()) {
     reply = narrator.plain(close_ticket_alerts(watch, *ticket));
+  } else if (verb == "hold" && PersonId(ticket->user).is_person()) {
+    const Caller reader{.role = Role::kResponder, .user = ticket->user, .is_from_page = true};
+    const Audit audit = [&](const AuditEvent& event) { context.audit(reader.user, event); };
+    reply = hold_returned_alerts(
+        {context, reader, audit, call.setup, watch, call.pager, call.notices, call.directory},
+        ticket->pages);
   } else if (!ticket->pages.empty() && PersonId(ticket->user).is_person() &&
              (verb == "snooze" || verb == "escalate")) {
     reply = narrator.plain(steer_ticket(context, *ticket, verb == "snooze" ? "snooze 30m" : verb,

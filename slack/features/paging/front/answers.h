@@ -3,13 +3,13 @@
 
 #include "slack/domain/oncall/contacts/page_answers.h"
 #include "slack/features/paging/escalate/escalator.h"
+#include "slack/features/paging/front/request.h"
 #include "slack/runtime/feature/route.h"
 
 namespace slack::paging {
 
 // GET shows a button, and only POST sets `answers`, because mail scanners open links.
-[[nodiscard]] RouteResponse serve_link(PageStore& store, AlertWatch& watch,
-                                       const RouteRequest& request, bool answers);
+[[nodiscard]] RouteResponse serve_link(PageStore& store, const OnCallRequest& call, bool answers);
 // For a press of a button whose value is a token, or a command such as `snooze 30m`, a colon and a
 // token. Returns markup for the user.
 [[nodiscard]] std::string answer_as(FeatureContext& context, std::string_view value,

@@ -8,6 +8,7 @@
 #include "slack/base/text/calendar.h"
 #include "slack/base/text/typed_text.h"
 #include "slack/domain/incident/model/audience.h"
+#include "slack/domain/incident/render/phrases.h"
 #include "slack/domain/oncall/team_news.h"
 #include "slack/domain/oncall/teams.h"
 #include "slack/domain/oncall/typed_names.h"
@@ -176,6 +177,44 @@ OrDenial<Window> hold_service(const OnCallScope& call, const std::string& servic
   return start_window(call, window, key,
                       json_text({{"services", nlohmann::json::array({service})},
                                  {"duration", std::to_string(duration.count()) + 'm'}}));
+}
+
+std::vector<alerts::AlertRecord> returned_alerts(FeatureContext& context,
+                                                 const std::vector<PageRef>& pages) {
+  std::vector<alerts::AlertRecord> records;
+  for (const PageRef& ref : pages) {
+    const auto found = PageStore(context).find(ref);
+    if (!found || !found->page || !is_public_home(context, found->incident)) continue;
+    const PageAlerts& named = found->page->alerts;
+    if (!named.is_back || named.count > named.first.size()) continue;
+    for (const PagedAlert& alert : named.first) {
+      const auto record = alerts::view_record(context, alerts::record_key(alert.id));
+      if (record && record->details && !record->details->is_private &&
+          !record->details->window_labels().empty())
+        records.push_back(*record);
+    }
+  }
+  return records;
+}
+
+std::string hold_returned_alerts(const OnCallScope& call, const std::vector<PageRef>& pages) {
+  if (!may_change_windows(call)) return capitalized(refuse_window_change().message) + '.';
+  const std::vector<alerts::AlertRecord> records = returned_alerts(call.context, pages);
+  if (records.empty()) return "This page has no alert to hold.";
+  const auto now = std::chrono::floor<std::chrono::seconds>(call.context.cluster_time());
+  for (const alerts::AlertRecord& record : records) {
+    const alerts::AlertDetails& details = record.details.value();
+    Window window{.id = {}, .start = now, .end = now + kReturnedAlertHold};
+    window.comment = "It kept coming back.";
+    for (const auto& [label, value] : details.window_labels()) {
+      if (!value.empty()) window.match[label].push_back(value);
+    }
+    if (!details.last_service.empty()) window.services = {details.last_service};
+    const auto started = start_window(call, window, pages.front().page, record.key);
+    if (!started) return capitalized(started.error().message) + '.';
+  }
+  return "A maintenance window holds it for " + duration_text(kReturnedAlertHold) +
+         ". You can end that in the console.";
 }
 
 OrDenial<void> close_window(const OnCallScope& call, std::string_view id) {

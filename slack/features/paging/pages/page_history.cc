@@ -14,6 +14,7 @@ namespace slack::paging {
 namespace {
 
 constexpr std::size_t kPeopleInReasonMax = 3;
+constexpr std::chrono::hours kBackWithin{24};     // After that, a firing is news of its own.
 constexpr std::chrono::minutes kStepDelayMax{2};  // While any peer runs.
 
 std::string why_after_acknowledgement(const alerts::AlertRecord& record, const Answer& answer) {
@@ -38,7 +39,8 @@ std::string why_after_answer(const alerts::AlertRecord& record, const Answer& an
 // Returns "" for the first page of a firing, whose route says why.
 std::string why_page_begins(FeatureContext& context, const alerts::AlertRecord& record,
                             const alerts::PageNeed& need) {
-  if (need.is_back) return "It is back. If that is expected, hold it with a maintenance window.";
+  if (is_back(record, context.cluster_time()))
+    return "It is back. If that is expected, hold it with a maintenance window.";
   const auto ended =
       std::ranges::find(record.answers, record.pages.back().follows,
                         [](const alerts::RecordedAnswer& one) { return one.given.at; });
@@ -225,6 +227,19 @@ void note_newcomers(FeatureContext& context, const Page& page, const Policy& pol
                .number = 1,
                .reason = "Nobody has answered, and it is now your turn."},
               people, setup, setup.peer().now);
+}
+
+bool is_back(const alerts::AlertRecord& record, crdt::WallTime now) {
+  const alerts::PageEntry& entry = record.pages.back();
+  const auto earlier = std::find_if(
+      record.pages.rbegin() + 1, record.pages.rend(), [&](const alerts::PageEntry& one) {
+        return one.policy == entry.policy && one.version.severity == entry.version.severity;
+      });
+  if (earlier == record.pages.rend() || record.overruled_closure() != nullptr) return false;
+  const alerts::AlertVersion& seen = earlier->version;
+  return !record.is_this_firing(seen) && seen.reported >= record.pattern().widened &&
+         (seen.reported > record.end.at ? seen.reported < record.pattern().rose_at
+                                        : now < record.end.at + kBackWithin);
 }
 
 void note_page_start(FeatureContext& context, const alerts::AlertRecord& record,

@@ -217,7 +217,6 @@ void prepare_page(Draft& draft, const std::string& page, PageAlerts alerts,
   alerts.is_fallback = need.is_fallback;
   alerts.is_quiet = need.is_quiet;
   alerts.is_handover = need.is_handover;
-  alerts.is_back = need.is_back;
   edit.write(page_path(page, "alerts"), pack(alerts));
   if (alerts.count > 0) edit.write(page_path(page, "alert", kRecordedAlerts), "");
   if (need.earlier) edit.write(page_path(page, "earlier"), pack(*need.earlier));

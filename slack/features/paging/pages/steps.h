@@ -34,7 +34,7 @@ void add_newcomers(PageStore& store, const Home& home, const std::vector<const P
 
 // Returns the fields that `need` decides.
 [[nodiscard]] PageStart start_for(const alerts::PageNeed& need, std::string text);
-// Completes a page that the draft has started for `need`. It sets the flags of `alerts`.
+// Completes a page that the draft has started for `need`. It sets the flags that `need` has.
 void prepare_page(Draft& draft, const std::string& page, PageAlerts alerts,
                   const alerts::PageNeed& need);
 // Holds a page that this peer has just started, or else begins its steps up to one with people.

@@ -1,0 +1,3 @@
+# With team.yaml: each SEV1 pages the database team.
+playbooks:
+  outage: {match: {severity: [SEV1]}, page: database}
