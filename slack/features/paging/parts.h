@@ -59,7 +59,7 @@ struct PagingParts {
   Handoffs handoffs{watch, outboxes};
   DutyWatch duties{context, outboxes};
   AlertNotices alert_notices{watch, outboxes, turns};
-  EndNotices end_notices{context, outboxes};
+  EndNotices end_notices{watch, outboxes};
   ActivityNotices activities{context, outboxes};
   ReminderNotices reminders{context, outboxes};
   CrossingNotices crossings{watch, outboxes};

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "slack/base/markup/markup.h"
+#include "slack/base/markup/mrkdwn.h"
 #include "slack/domain/incident/render/phrases.h"
 
 namespace slack::alerts {
@@ -31,13 +32,23 @@ std::vector<std::string_view> labels_to_compare(const SameKind& alerts) {
   return names;
 }
 
-// Returns "web-1, mountpoint=/var" for each alert, with only the labels that tell some apart.
-std::vector<std::string> differences_of(const SameKind& alerts) {
+// Counts the other places that equal each of the first `count`.
+std::size_t count_equal_places(const std::vector<std::string>& places, std::size_t count) {
+  std::map<std::string_view, std::size_t> uses;
+  for (const std::string& place : places) ++uses[place];
+  std::size_t equal = 0;
+  for (std::size_t i = 0; i < count; ++i) equal += uses[places[i]] - 1;
+  return equal;
+}
+
+// Returns "web-1, mountpoint=/var" for each alert, with only the labels that tell one of the first
+// `count` from another alert.
+std::vector<std::string> differences_of(const SameKind& alerts, std::size_t count) {
   std::vector<std::string> places(alerts.size());
-  std::size_t distinct = 1;
+  std::size_t equal = count_equal_places(places, count);
   std::size_t used = 0;
   for (const std::string_view label : labels_to_compare(alerts)) {
-    if (distinct == alerts.size() || used == kDifferingLabelsMax) break;
+    if (equal == 0 || used == kDifferingLabelsMax) break;
     const bool is_target = std::ranges::contains(kTargetLabels, label);
     std::vector<std::string> longer = places;
     for (std::size_t i = 0; i < alerts.size(); ++i) {
@@ -46,10 +57,10 @@ std::vector<std::string> differences_of(const SameKind& alerts) {
       const std::string part = is_target ? std::string(value) : crdt::concat(label, "=", value);
       longer[i].append(longer[i].empty() ? "" : ", ").append(inert_line(part, kPlaceCharsMax));
     }
-    const std::size_t count = std::set<std::string_view>(longer.begin(), longer.end()).size();
-    if (count <= distinct) continue;
+    const std::size_t still_equal = count_equal_places(longer, count);
+    if (still_equal >= equal) continue;
     places = std::move(longer);
-    distinct = count;
+    equal = still_equal;
     ++used;
   }
   return places;
@@ -62,7 +73,8 @@ struct AlertNames {
   bool keeps_places = true;        // No alerts differ in a label that says where.
 };
 
-AlertNames distinct_names_of(std::span<const CaptionedAlert> alerts) {
+AlertNames distinct_names_of(std::span<const CaptionedAlert> alerts,
+                             std::span<const CaptionedAlert> namesakes) {
   AlertNames names;
   std::map<std::string_view, std::vector<std::size_t>> positions;
   for (std::size_t i = 0; i < alerts.size(); ++i) {
@@ -73,15 +85,19 @@ AlertNames distinct_names_of(std::span<const CaptionedAlert> alerts) {
   }
   names.brief = names.whole;
   for (const auto& [kind, members] : positions) {
-    if (members.size() == 1) continue;
     SameKind same;
     for (const std::size_t i : members) same.push_back(alerts[i].labels);
-    const std::vector<std::string> places = differences_of(same);
+    for (const CaptionedAlert& other : namesakes) {
+      if (other.caption->kind == kind) same.push_back(other.labels);
+    }
+    if (same.size() == 1) continue;
+    const std::vector<std::string> places = differences_of(same, members.size());
     for (std::size_t n = 0; n < members.size(); ++n) {
       if (places[n].empty()) continue;
       std::string& name = names.whole[members[n]];
       // "DiskFull on db-1 (mountpoint=/var)" keeps the place that the alerts share.
-      const bool says_where = places[n].find('=') > places[n].find(',') || !places[n].contains('=');
+      const bool says_where = members.size() > 1 && (places[n].find('=') > places[n].find(',') ||
+                                                     !places[n].contains('='));
       names.keeps_places &= !says_where;
       name = says_where ? crdt::concat(kind, " on ", places[n])
                         : crdt::concat(name, " (", places[n], ")");
@@ -114,15 +130,16 @@ std::string first_names(const std::vector<std::string>& names, std::size_t count
   return incident::listed_some({names.begin(), end}, names.size());
 }
 
-Headline headline_of(std::span<const CaptionedAlert> alerts, std::size_t total) {
+Headline headline_of(std::span<const CaptionedAlert> alerts, std::size_t total,
+                     std::span<const CaptionedAlert> namesakes) {
   const Caption& first = *alerts.front().caption;
   const std::string count = count_text(alerts.size(), total);
+  AlertNames names = distinct_names_of(alerts, namesakes);
   if (alerts.size() == 1) {
-    const bool says_more = !first.summary.empty() && !first.name.starts_with(first.summary);
-    return {(says_more ? first.summary + " (" + first.name + ')' : first.name) + count,
-            {first.name}};
+    const std::string& name = names.whole.front();
+    const bool says_more = !first.summary.empty() && !name.starts_with(first.summary);
+    return {(says_more ? first.summary + " (" + name + ')' : name) + count, {name}};
   }
-  AlertNames names = distinct_names_of(alerts);
   const bool shares_summary =
       !first.summary.empty() && std::ranges::all_of(alerts, [&](const CaptionedAlert& one) {
         return one.caption->summary == first.summary;

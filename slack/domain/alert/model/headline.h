@@ -25,8 +25,10 @@ struct Headline {
   std::string list{};  // Names the first few. Empty if `text` names all.
 };
 
-// `total` also counts the alerts of the page that no longer ring. REQUIRES at least one alert.
-[[nodiscard]] Headline headline_of(std::span<const CaptionedAlert> alerts, std::size_t total);
+// `total` also counts the alerts of the page that no longer ring. The names also tell the alerts
+// from their `namesakes`, which fire outside the page. REQUIRES at least one alert.
+[[nodiscard]] Headline headline_of(std::span<const CaptionedAlert> alerts, std::size_t total,
+                                   std::span<const CaptionedAlert> namesakes = {});
 
 // "a, b and 3 more".
 [[nodiscard]] std::string first_names(const std::vector<std::string>& names, std::size_t count);

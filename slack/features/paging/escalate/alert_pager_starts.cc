@@ -121,7 +121,7 @@ void AlertPager::start_page_for(const Home& id, const Batch& batch, const Survey
     return is_back(alert->record, context_.cluster_time());
   });
   std::set<std::string> policies;
-  const PageText words = text_of_alerts(context_, batch.alerts, batch.alerts.size(), true);
+  const PageText words = text_of_alerts(watch_, batch.alerts, batch.alerts.size(), true);
   for (const WatchedAlert* alert : batch.alerts) {
     const alerts::AlertRecord& record = alert->record;
     policies.merge(std::set(alert->routing.value().policies));

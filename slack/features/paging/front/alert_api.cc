@@ -308,7 +308,7 @@ class AlertLister {
     if (ringing.empty()) return "";
     return known->second =
                plain_text(title_for(context_, moment_.around().config.settings, ringing,
-                                    headline_of(ringing, page->alerts.count, true).text));
+                                    headline_of(watch_, ringing, page->alerts.count, true).text));
   }
 
   nlohmann::json silence_json(const alerts::Silence& silence) {

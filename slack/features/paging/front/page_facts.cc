@@ -146,7 +146,7 @@ class Briefer {
     const WatchedAlerts ringing = ringing_in(watch_, watch_.moment(), found_.incident, {page_.id});
     if (ringing.empty()) return;
     shown_.facts.insert(shown_.facts.begin(), {"Alert", shown_.title});
-    shown_.title = plain_text(headline_of(ringing, page_.alerts.count, true).text);
+    shown_.title = plain_text(headline_of(watch_, ringing, page_.alerts.count, true).text);
   }
 
   void show_state_of_page() {

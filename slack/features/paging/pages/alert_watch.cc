@@ -13,6 +13,7 @@ namespace {
 
 constexpr std::string_view kActiveRowPrefix = "a ";
 constexpr std::size_t kSilentNamesMax = 5;
+constexpr std::size_t kNamesakesMax = 100;  // Each is compared for each message.
 
 bool is_member_of(const WatchedAlert& alert, const std::string& page) {
   return std::ranges::contains(alert.record.pages, page, &alerts::PageEntry::page);
@@ -39,9 +40,10 @@ void add_named(const WatchedAlerts& alerts, const alerts::Headline& headline, Fo
 
 // The title says what still rings, which the incident's may not. Unless this peer has all of the
 // page's alerts, the stored text stays.
-void put_into_words(FeatureContext& context, const Settings& settings, const WatchedAlerts& ringing,
+void put_into_words(AlertWatch& watch, const Settings& settings, const WatchedAlerts& ringing,
                     const WatchedAlerts& silent, bool has_all, FoundPage& found) {
-  PageText now = text_of_alerts(context, ringing, found.page.value().alerts.count, false);
+  FeatureContext& context = watch.context();
+  PageText now = text_of_alerts(watch, ringing, found.page.value().alerts.count, false);
   add_named(ringing, now.headline, found);
   if (has_all) {
     found.text = std::move(now.text);
@@ -51,7 +53,7 @@ void put_into_words(FeatureContext& context, const Settings& settings, const Wat
   if (is_self_alert(ringing.front()->routing.value()))
     name_affected_alerts(context, *ringing.front(), found);
   if (silent.empty()) return;
-  const alerts::Headline rest = headline_of(silent, silent.size(), false);
+  const alerts::Headline rest = headline_of(watch, silent, silent.size(), false);
   add_named(silent, rest, found);
   found.text += "\nAnswered or muted: " + alerts::first_names(rest.names, kSilentNamesMax);
 }
@@ -115,30 +117,31 @@ std::set<Home> AlertWatch::changed(const std::string& key) {
   return incidents;
 }
 
+crdt::Result<WatchedAlert*> AlertWatch::watched(const std::string& key) {
+  if (const auto known = alerts_.find(key); known != alerts_.end()) return &known->second;
+  auto record = alerts::load_record(context_, key);
+  if (!record) return record.error();
+  if (!record->details || !record->firing()) return nullptr;
+  firing_keys_.insert(key);
+  alerts::Alert& alert = record->details->alert;
+  alerts::Caption caption = alerts::caption_of(alert);
+  alert = {.id = alert.id, .labels = std::move(alert.labels), .since = alert.since};
+  return &alerts_.emplace(key, WatchedAlert{*std::move(record), std::move(caption)}).first->second;
+}
+
 IncidentAlerts AlertWatch::alerts_in(const Home& incident) {
   policies_.erase(incident);
   IncidentAlerts found;
   std::map<std::string, WatchedAlert*> moved;  // After a merge, an alert can have several rows.
   for (const alerts::AlertIndex::Row& row : index_.rows_of(incident)) {
-    auto known = alerts_.find(row.key);
-    if (known == alerts_.end()) {
-      auto record = alerts::load_record(context_, row.key);
-      found.is_complete &= record.has_value();
-      if (!record) continue;
-      if (record->details && record->firing()) {
-        firing_keys_.insert(row.key);
-        alerts::Alert& alert = record->details->alert;
-        alerts::Caption caption = alerts::caption_of(alert);
-        alert = {.id = alert.id, .labels = std::move(alert.labels), .since = alert.since};
-        known =
-            alerts_.emplace(row.key, WatchedAlert{*std::move(record), std::move(caption)}).first;
-      }
-    }
-    if (known != alerts_.end() && known->second.record.current().incident == row.incident) {
-      found.shown.push_back(&known->second);
-    } else if (known != alerts_.end() &&
-               former_incidents(known->second.record).contains(row.incident)) {
-      moved.emplace(row.key, &known->second);
+    const auto read = watched(row.key);
+    found.is_complete &= read.has_value();
+    if (!read) continue;
+    WatchedAlert* alert = *read;
+    if (alert != nullptr && alert->record.current().incident == row.incident) {
+      found.shown.push_back(alert);
+    } else if (alert != nullptr && former_incidents(alert->record).contains(row.incident)) {
+      moved.emplace(row.key, alert);
     } else {
       index_.remove(row);
     }
@@ -180,6 +183,29 @@ const std::set<std::string>& AlertWatch::firing_keys() {
     for (alerts::AlertIndex::Row& row : index_.rows_of(id)) firing_keys_.insert(std::move(row.key));
   }
   return firing_keys_;
+}
+
+WatchedAlerts AlertWatch::namesakes_of(const WatchedAlerts& alerts) {
+  if (latest_config_ == nullptr) return {};
+  std::set<std::string_view> keys;
+  std::map<std::string_view, std::set<std::string>> services;  // By name.
+  for (WatchedAlert* alert : alerts) {
+    keys.insert(alert->record.key);
+    services[alert->caption.name].insert(alert->route(*latest_config_).service);
+  }
+  WatchedAlerts found;
+  for (const std::string& key : firing_keys()) {
+    if (found.size() == kNamesakesMax) break;
+    const auto read = watched(key);
+    if (!read || *read == nullptr) continue;
+    WatchedAlert& other = **read;
+    const auto same = services.find(other.caption.name);
+    if (same != services.end() && !keys.contains(key) &&
+        other.record.state() == alerts::AlertState::kFiring &&
+        same->second.contains(other.route(*latest_config_).service))
+      found.push_back(&other);
+  }
+  return found;
 }
 
 bool AlertWatch::has_unrouted_alert() {
@@ -253,7 +279,7 @@ bool AlertWatch::describe(FoundPage& found) {
   const std::vector<PagedAlert> unknown = unknown_alerts(context_, found.incident, page);
   if (!is_needed) ringing.swap(silent);
   if (!ringing.empty())
-    put_into_words(context_, now.around().config.settings, ringing, silent, unknown.empty(), found);
+    put_into_words(*this, now.around().config.settings, ringing, silent, unknown.empty(), found);
   if (ringing.empty() && !found.incident.is_service())
     found.title = found.text.substr(0, found.text.find('\n'));
   found.alerts.insert(found.alerts.end(), unknown.begin(), unknown.end());

@@ -67,6 +67,10 @@ class AlertWatch {
   // Returns the keys of all firing alerts, and possibly of some closed ones.
   [[nodiscard]] const std::set<std::string>& firing_keys();
 
+  // Returns the firing alerts, other than these, that have the name and the service of one of
+  // them. They are valid for as long as those of alerts_in().
+  [[nodiscard]] std::vector<WatchedAlert*> namesakes_of(const std::vector<WatchedAlert*>& alerts);
+
   // Returns the names of the alerts that fire and can page the schedule, in markup. A private alert
   // is only called that.
   [[nodiscard]] std::vector<std::string> firing_for(const std::string& schedule);
@@ -77,6 +81,8 @@ class AlertWatch {
   bool describe(FoundPage& found);
 
  private:
+  // Returns nullptr unless the alert fires. Fails while its record is corrupt.
+  [[nodiscard]] crdt::Result<WatchedAlert*> watched(const std::string& key);
   [[nodiscard]] const std::set<std::string>& policies_in(const Home& home);
 
   FeatureContext& context_;

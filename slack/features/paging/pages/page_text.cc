@@ -9,25 +9,29 @@
 
 namespace slack::paging {
 
-alerts::Headline headline_of(const WatchedAlerts& alerts, std::size_t total, bool is_public) {
+alerts::Headline headline_of(AlertWatch& watch, const WatchedAlerts& alerts, std::size_t total,
+                             bool is_public) {
   const alerts::Caption hidden{kHiddenAlertName, kHiddenAlertName};
   const Labels none;
-  std::vector<alerts::CaptionedAlert> shown;
-  shown.reserve(alerts.size());
-  for (const WatchedAlert* alert : alerts) {
-    const bool hides = is_public && alert->record.is_hidden();
-    shown.push_back({hides ? &hidden : &alert->caption,
-                     hides ? &none : &alert->record.details.value().alert.labels});
-  }
-  return alerts::headline_of(shown, total);
+  const auto captioned = [&](const WatchedAlerts& some) {
+    std::vector<alerts::CaptionedAlert> shown;
+    shown.reserve(some.size());
+    for (const WatchedAlert* alert : some) {
+      const bool hides = is_public && alert->record.is_hidden();
+      shown.push_back({hides ? &hidden : &alert->caption,
+                       hides ? &none : &alert->record.details.value().alert.labels});
+    }
+    return shown;
+  };
+  return alerts::headline_of(captioned(alerts), total, captioned(watch.namesakes_of(alerts)));
 }
 
-PageText text_of_alerts(FeatureContext& context, const WatchedAlerts& alerts, std::size_t total,
+PageText text_of_alerts(AlertWatch& watch, const WatchedAlerts& alerts, std::size_t total,
                         bool is_public) {
-  alerts::Headline headline = headline_of(alerts, total, is_public);
+  alerts::Headline headline = headline_of(watch, alerts, total, is_public);
   std::string text = headline.text;
   if (!headline.list.empty()) text += '\n' + headline.list;
-  const auto first = alerts::view_record(context, alerts.front()->record.key);
+  const auto first = alerts::view_record(watch.context(), alerts.front()->record.key);
   if (first && first->details && !(is_public && first->is_hidden())) {
     const std::string details = alerts::page_text_of(first->details->alert, headline.text);
     if (!details.empty())
@@ -105,7 +109,8 @@ std::string what_still_rings(AlertWatch& watch, const alerts::Moment& moment,
   if (others.empty()) return "";
   constexpr std::size_t kNamedMax = 3;
   return crdt::concat("Paging goes on for ", count_of(others.size(), "other alert"), ": ",
-                      alerts::first_names(headline_of(others, 0, true).names, kNamedMax), ".");
+                      alerts::first_names(headline_of(watch, others, 0, true).names, kNamedMax),
+                      ".");
 }
 
 }  // namespace slack::paging

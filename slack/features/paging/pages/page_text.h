@@ -19,9 +19,9 @@ struct PageText {
 
 // For a page about these of its `total` alerts. With `is_public`, it is for everyone who can see
 // the incident. Both REQUIRE at least one alert.
-[[nodiscard]] alerts::Headline headline_of(const WatchedAlerts& alerts, std::size_t total,
-                                           bool is_public);
-[[nodiscard]] PageText text_of_alerts(FeatureContext& context, const WatchedAlerts& alerts,
+[[nodiscard]] alerts::Headline headline_of(AlertWatch& watch, const WatchedAlerts& alerts,
+                                           std::size_t total, bool is_public);
+[[nodiscard]] PageText text_of_alerts(AlertWatch& watch, const WatchedAlerts& alerts,
                                       std::size_t total, bool is_public);
 
 // Puts the alerts' highest severity and their service before `what`. REQUIRES that they are routed.

@@ -4,6 +4,7 @@
 
 #include "slack/domain/alert/history_text.h"
 #include "slack/domain/incident/render/phrases.h"
+#include "slack/features/paging/pages/page_text.h"
 #include "slack/features/paging/send/notices.h"
 #include "slack/runtime/feature/packed.h"
 
@@ -13,6 +14,16 @@ namespace {
 using EndPeriods = std::chrono::duration<std::int64_t, std::ratio<15>>;
 constexpr std::chrono::seconds kEndSettlesIn{5};
 constexpr std::size_t kEndedAlertsNamedMax = 5;
+
+// It tells the alert from those of its name that still fire.
+std::string title_of_ended(AlertWatch& watch, const std::string& key,
+                           const alerts::AlertFiring& firing) {
+  auto record = alerts::load_record(watch.context(), key);
+  if (!record || !record->details || watch.config() == nullptr) return firing.heading.title;
+  alerts::Caption caption = alerts::caption_of(record->details->alert);
+  WatchedAlert ended{*std::move(record), std::move(caption)};
+  return headline_of(watch, {&ended}, 1, true).names.front();
+}
 
 }  // namespace
 
@@ -47,7 +58,7 @@ void EndNotices::examine(const std::string& key) {
   }
   const crdt::WallTime ended = firing.ended.value();
   const bool is_public = privacy_of_firing(context_, firing) == Privacy::kPublic;
-  const std::string title = is_public ? firing.heading.title : "A private alert";
+  const std::string title = is_public ? title_of_ended(watch_, key, firing) : kHiddenAlertName;
   const crdt::WallTime period = std::chrono::floor<EndPeriods>(ended);
   const auto bundle_of = [&](const std::string& user) -> Bundle& {
     const Bundle first{.due = context_.now().steady + EndPeriods(1), .missed = {period, user, {}}};

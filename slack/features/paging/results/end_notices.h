@@ -17,10 +17,11 @@ namespace slack::paging {
 
 class EndNotices final : public work::Ticker {
  public:
-  EndNotices(FeatureContext& context, Outboxes& outboxes)
-      : context_(context),
+  EndNotices(AlertWatch& watch, Outboxes& outboxes)
+      : watch_(watch),
+        context_(watch.context()),
         outboxes_(outboxes),
-        gone_(context, {.items_per_pass = 32, .rests = true}) {}
+        gone_(context_, {.items_per_pass = 32, .rests = true}) {}
 
   // See AlertPager::on_survey.
   void surveyed(const Home& home, const std::vector<AssessedAlert>& firing);
@@ -45,6 +46,7 @@ class EndNotices final : public work::Ticker {
   void tell(crdt::WallTime period, const std::string& user, const Bundle& bundle);
   void examine(const std::string& key);
 
+  AlertWatch& watch_;
   FeatureContext& context_;
   Outboxes& outboxes_;
   std::map<Home, std::set<std::string>> paged_;  // Keys of the firing alerts that have pages.

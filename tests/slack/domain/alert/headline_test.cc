@@ -66,6 +66,29 @@ TEST(Headline, NamesAlertsByTheLabelsInWhichTheyDiffer) {
             "DiskFull on db and Slow (2 alerts)");
 }
 
+TEST(Headline, TellsItsAlertsFromTheirNamesakes) {
+  const auto disk = [](const char* host, const char* mount, const char* device) {
+    return alert_named("DiskFull", {{"instance", host}, {"mount", mount}, {"device", device}},
+                       "A disk is full");
+  };
+  const auto title_beside = [](const std::vector<Alert>& alerts, std::size_t count) {
+    std::vector<Caption> captions(alerts.size());
+    std::vector<CaptionedAlert> all(alerts.size());
+    for (std::size_t i = 0; i < alerts.size(); ++i) {
+      captions[i] = caption_of(alerts[i]);
+      all[i] = {&captions[i], &alerts[i].labels};
+    }
+    return headline_of(std::span(all).first(count), count, std::span(all).subspan(count)).text;
+  };
+  EXPECT_EQ(title_beside({disk("db", "/data", "a"), disk("db", "/var", "a")}, 1),
+            "A disk is full (DiskFull on db (mount=/data))");
+  EXPECT_EQ(title_beside({disk("db", "/", "a"), disk("db", "/", "b"), disk("db", "/var", "c")}, 1),
+            "A disk is full (DiskFull on db (device=a))");
+  EXPECT_EQ(
+      title_beside({disk("a", "/data", "x"), disk("b", "/data", "x"), disk("a", "/", "x")}, 2),
+      "A disk is full (2 alerts): a, mount=/data and b, mount=/data");
+}
+
 TEST(Headline, OneAlertIsOnThePodThatItsTextMentions) {
   Alert alert = alert_named("Crashing", {{"instance", "10.0.3.7:8080"}, {"pod", "cart-1"}});
   EXPECT_EQ(alert_name(alert), "Crashing on 10.0.3.7:8080");
