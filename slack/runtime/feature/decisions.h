@@ -37,10 +37,12 @@ struct Decision {
 
   std::uint32_t id = 0;  // By default it is derived from the request, so that a retry has the same.
   std::vector<std::uint32_t> seen{};  // Set by write_decision().
+  // Tells commands with the same detail apart. Its meaning depends on the kind of document.
+  std::uint32_t kind = 0;
 
   static auto fields(auto& self) {
     return std::tie(self.at, self.by, self.text, self.subjects, self.parts, self.detail,
-                    self.is_idle, self.adds_up, self.id, self.seen);
+                    self.is_idle, self.adds_up, self.id, self.seen, self.kind);
   }
 };
 

@@ -21,6 +21,7 @@ Decision decision_of(Answer answer, const std::vector<const Page*>& pages) {
   for (auto page = pages.rbegin(); page != pages.rend(); ++page)
     decision.subjects.push_back((*page)->id);
   decision.detail = pack(answer);
+  decision.kind = std::to_underlying(AnswerDecision::kAnswer);
   decision.adds_up =
       answer.kind == Answer::Kind::kEscalate || answer.kind == Answer::Kind::kAcknowledge;
   return decision;
@@ -33,7 +34,10 @@ Decision idle_decision_of(const Answer& answer, const Command& command,
     return page->acknowledgements.empty() && !(takes_back && page->awaits_answer());
   });
   Decision decision = decision_of(answer, pages);
-  if (takes_back && std::holds_alternative<Snooze>(command)) decision.text = kEndedTheSnooze;
+  if (takes_back && std::holds_alternative<Snooze>(command)) {
+    decision.text = "ended the snooze";
+    decision.kind = std::to_underlying(AnswerDecision::kEndOfSnooze);
+  }
   decision.is_idle = true;
   return decision;
 }
@@ -47,7 +51,14 @@ void write_answer_decision(crdt::Edit& edit, const Decision& decision) {
 }
 
 Decisions read_answer_decisions(const crdt::Document& document, const Home& home) {
-  return read_decisions(document, home.is_service() ? kServicePagesPath : kPagesPath);
+  Decisions all = read_decisions(document, home.is_service() ? kServicePagesPath : kPagesPath);
+  // Release 0.6.0 has stored only the text.
+  for (Decision& one : all) {
+    if (kind_of_answer(one) != AnswerDecision::kUnstated) continue;
+    one.kind = std::to_underlying(one.text == "ended the snooze" ? AnswerDecision::kEndOfSnooze
+                                                                 : AnswerDecision::kAnswer);
+  }
+  return all;
 }
 
 }  // namespace slack::incident

@@ -4,6 +4,7 @@
 // Answer without the time. It is stored below its first page, and so is merged and purged with it.
 #pragma once
 
+#include <cstdint>
 #include <string_view>
 #include <vector>
 
@@ -15,7 +16,17 @@
 namespace slack::incident {
 
 inline constexpr std::string_view kClosedTheAlert = "closed the alert";
-inline constexpr std::string_view kEndedTheSnooze = "ended the snooze";
+
+// The values of Decision::kind. They are stored as numbers.
+enum class AnswerDecision : std::uint32_t {
+  kUnstated,  // read_answer_decisions() never returns it.
+  kAnswer,
+  kEndOfSnooze,  // `snooze off`, which unlike `unack` leaves an acknowledgement alone.
+};
+
+[[nodiscard]] inline AnswerDecision kind_of_answer(const Decision& decision) {
+  return static_cast<AnswerDecision>(decision.kind);
+}
 
 [[nodiscard]] Decision decision_of(Answer answer, const std::vector<const Page*>& pages = {});
 // For an answer that applies to none of the pages. It concerns those for which it could have, had

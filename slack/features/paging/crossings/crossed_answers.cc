@@ -31,7 +31,7 @@ bool are_twin_pages(const Page& one, const Page& other) {
 // An acknowledgement does not stop a page that has been passed on to someone else.
 bool undoes_answer(const Decision& later, const Answer& earlier) {
   using Kind = Answer::Kind;
-  if (later.text == kEndedTheSnooze) return earlier.mutes();
+  if (kind_of_answer(later) == AnswerDecision::kEndOfSnooze) return earlier.mutes();
   const Kind kind = unpack<Answer>(later.detail).kind;
   return (kind == Kind::kUnacknowledge &&
           (earlier.mutes() || earlier.kind == Kind::kAcknowledge)) ||
