@@ -344,7 +344,7 @@ paths:
         - $ref: '#/components/parameters/IdempotencyKey'
       requestBody:
         required: true
-        content: {application/json: {schema: {$ref: '#/components/schemas/Command'}}}
+        content: {application/json: {schema: {$ref: '#/components/schemas/IncidentCommand'}}}
       responses:
         '200':
           description: The reply.
@@ -2199,6 +2199,21 @@ components:
       properties:
         error: {type: string}
         alert: {type: string, description: The alert that was raised for an unreadable body.}
+        buttons: {$ref: '#/components/schemas/Buttons'}
+    Buttons:
+      description: >-
+        Commands that the caller may want next. Send `text` to the `/commands` of the same incident
+        or alert. `ack all` goes to `/people/me/commands`.
+      type: array
+      items:
+        type: object
+        required: [label, text]
+        properties:
+          label: {type: string}
+          text: {type: string}
+    ConfirmedResolution:
+      description: If the request resolves the incident, it also closes the unanswered alerts.
+      type: boolean
     Person:
       type: object
       required: [id, name]
@@ -2337,6 +2352,7 @@ components:
               items: {enum: [summary, impact, cause, lessons]}
         firing_alerts: {type: integer, description: Zero with `at`.}
         unattended_alerts: {type: integer}
+        storm: {type: boolean, description: Whether it sums up an alert storm.}
         pages:
           description: The oldest first. Empty with `at`.
           type: array
@@ -2621,6 +2637,7 @@ components:
         task: {oneOf: [{$ref: '#/components/schemas/Task'}, {type: 'null'}]}
         changed: {type: boolean}
         remarks: {type: array, items: {type: string}}
+        buttons: {$ref: '#/components/schemas/Buttons'}
     NewIncident:
       type: object
       required: [title]
@@ -2853,10 +2870,12 @@ components:
         duplicate_of:
           description: An incident's id. It implies the mark `duplicate`.
           type: [string, 'null']
+        confirm: {$ref: '#/components/schemas/ConfirmedResolution'}
     NewUpdate:
       type: object
       required: [text]
       properties:
+        confirm: {$ref: '#/components/schemas/ConfirmedResolution'}
         text: {type: string, minLength: 1, maxLength: 3000}
         phase: {$ref: '#/components/schemas/Phase'}
     NewTask:
@@ -2927,6 +2946,12 @@ components:
           type: array
           maxItems: 200
           items: {type: string}
+    IncidentCommand:
+      type: object
+      required: [text]
+      properties:
+        text: {type: string}
+        confirm: {$ref: '#/components/schemas/ConfirmedResolution'}
     CommandReply:
       type: object
       required: [reply, changed]
@@ -2934,6 +2959,7 @@ components:
         reply: {type: string}
         changed: {type: boolean}
         incident: {type: string, description: That an alert has been put on.}
+        buttons: {$ref: '#/components/schemas/Buttons'}
     Version:
       type: object
       required: [version]

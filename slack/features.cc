@@ -85,7 +85,7 @@ Features make_features(const AppSettings& settings) {
   auto read_models = std::make_unique<models::ModelFeature>();
   const auto pages = std::make_shared<alerts::PageDirectory>();
   auto open_incidents = chat::add_features(features, &read_models->models(), pages);
-  features.push_back(api::make_api_feature());
+  features.push_back(api::make_api_feature(pages));
   features.push_back(std::move(read_models));
   const auto paging_health =
       std::make_shared<alerts::PagingHealthSource>([] { return alerts::PagingHealth(); });
@@ -94,7 +94,7 @@ Features make_features(const AppSettings& settings) {
   features.push_back(paging::make_feature(pages, paging_health));
   features.push_back(history::make_feature(pages));
   features.push_back(direct_pages::make_feature(paging::answer_as));
-  alert_messages::add_features(features, std::move(open_incidents));
+  alert_messages::add_features(features, std::move(open_incidents), pages);
   features.push_back(directory::make_feature());
   features.push_back(sign_on::make_feature());
   features.push_back(status_page::make_feature());

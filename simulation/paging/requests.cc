@@ -227,7 +227,7 @@ AdminClient::Question paging_request(const SentAlerts& alerts, const PagingStep&
       return command("attach " + declared);
     case PagingAction::kClose:
     case PagingAction::kCloseSummary:
-      return {"PATCH", "/api/v1/incidents/" + target, {{"phase", "resolved"}}};
+      return {"PATCH", "/api/v1/incidents/" + target, {{"phase", "resolved"}, {"confirm", true}}};
     case PagingAction::kReopen:
       return {"PATCH", "/api/v1/incidents/" + target, {{"phase", "investigating"}}};
     case PagingAction::kStart:

@@ -43,7 +43,8 @@ AdminClient::Question alert_question(const AlertStep& step, const std::string& i
   if (step.action == AlertAction::kDeliver) {
     return {"POST", "/api/v1/alerts/alertmanager", delivery_body(step)};
   }
-  AdminClient::Question question{"PATCH", "/api/v1/incidents/" + incident, {{"phase", "resolved"}}};
+  AdminClient::Question question{
+      "PATCH", "/api/v1/incidents/" + incident, {{"phase", "resolved"}, {"confirm", true}}};
   question.idempotency_key = step.text;
   if (step.action == AlertAction::kRename) question.body = {{"title", step.text}};
   if (step.action == AlertAction::kAdd) {

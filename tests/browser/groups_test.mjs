@@ -146,6 +146,18 @@ async function largeGroup() {
   await allAre("PodDown", 230, "acknowledged");
 }
 
+async function stillRinging() {
+  await rack.send("CacheCold", 1, { summary: "The cache is cold" });
+  await rack.send("CertOld", 1, { summary: "A certificate expires" });
+  await shows("A certificate expires", "Paging you");
+  await press("The cache is cold", "Acknowledge");
+  const reply = maria.role("log", "Messages");
+  await reply.getByText(/Still ringing for you: .*CertOld/).waitFor();
+  await checkScreen(maria);
+  await reply.getByRole("button", { name: "Acknowledge all my pages" }).click();
+  await allAre("CertOld", 1, "acknowledged");
+}
+
 for (const [width, options] of Object.entries(WIDTHS)) {
   describe(`at ${width} pixels`, () => {
     before(async () => {
@@ -163,5 +175,6 @@ for (const [width, options] of Object.entries(WIDTHS)) {
     test("keys select, acknowledge and snooze", keys);
     test("a page that no provider accepts says so in its row", undelivered);
     test("a group that is too large for one command is answered too", largeGroup);
+    test("a reply lists what still rings, with a button for that", stillRinging);
   });
 }

@@ -26,6 +26,7 @@ struct ResolveOptions {
   std::vector<std::string> update;
   std::chrono::milliseconds age{};
   unsigned per_minute = kResolvedChannelsPerMinute;
+  bool yes = false;
   bool dry_run = false;
   bool json = false;
 };
@@ -161,8 +162,10 @@ class OldIncidents {
 int resolve_one_incident(const ResolveOptions& options, AdminClient& client) {
   std::string text = options.update.empty() ? "resolve" : "resolve:";
   for (const std::string& word : options.update) text.append(" ").append(word);
+  nlohmann::json body{{"text", text}};
+  if (options.yes) body["confirm"] = true;
   const auto result =
-      client.ask("POST", "/api/v1/incidents/" + options.incident + "/commands", {{"text", text}});
+      client.ask("POST", "/api/v1/incidents/" + options.incident + "/commands", body);
   if (!result) return failed(result.error(), client.failure());
   std::cout << (options.json ? slack::json_text(*result) + '\n'
                              : terminal_lines(slack::string_at(*result, "reply")));
@@ -191,6 +194,8 @@ void add_ir_resolve(CLI::App& ir, Action& action) {
   CLI::Option* one = command.add_option("incident", options->incident, "The incident's id")
                          ->check(objection_to_incident_id);
   command.add_option("update", options->update, "A closing status update");
+  command.add_flag("--yes", options->yes, "Also close its alerts that nobody has answered")
+      ->needs(one);
   CLI::Option* old =
       command
           .add_option_function<std::string>("--older-than", read_age,

@@ -13,14 +13,18 @@ const SENTENCE_KEYS = "error message remarks reply warnings what".split(" ");
 /** Fires "unauthorized" when a request finds that the session has ended. */
 export const apiEvents = new EventTarget();
 
+/** @typedef {{label: string, text: string}} CommandButton A command that a response offers. */
+
 export class ApiError extends Error {
   /**
    * @param {number} status The HTTP status, or 0 if there was no response.
    * @param {string} message
+   * @param {CommandButton[]} [buttons]
    */
-  constructor(status, message) {
+  constructor(status, message, buttons = []) {
     super(sentence(message.replace(/^\$\./, ""))); // "$.title: ..." names a field by its JSON path.
     this.status = status;
+    this.buttons = buttons;
     /** Whether the same request may succeed later. */
     this.transient = status === 0 || status === 429 || status >= 500;
   }
@@ -107,7 +111,8 @@ export async function request(method, path, { query, body, key, signal, timeoutM
   if (response.status === 401 && !["/session", "/sign-in"].includes(path)) {
     apiEvents.dispatchEvent(new Event("unauthorized"));
   }
-  throw new ApiError(response.status, `${json?.error ?? `the server answered ${response.status}`}`);
+  const message = `${json?.error ?? `the server answered ${response.status}`}`;
+  throw new ApiError(response.status, message, json?.buttons);
 }
 
 /**

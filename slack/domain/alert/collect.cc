@@ -111,9 +111,10 @@ class Collector {
     collected_.closure |= std::exchange(stored.is_void, !holds) == holds;
   }
 
-  // Whoever resolves a storm's summary speaks only for the policies that have paged them.
-  [[nodiscard]] bool awaits_someone_else(const std::string& person,
-                                         const AlertConfig& config) const {
+  // Without a confirmation, a closure answers no policy. With one, whoever resolves a storm's
+  // summary speaks for the policies that have paged them.
+  [[nodiscard]] bool awaits_answer(const IncidentClosure& closure,
+                                   const AlertConfig& config) const {
     if (!record_.details) return false;
     const Routing routing = routing_of(record_, config);
     const auto awaits = [&](const std::string& policy) {
@@ -123,7 +124,9 @@ class Collector {
         if (entry.policy != policy || !record_.is_this_firing(entry.version) ||
             !covers_severity(entry.version, routing, config.settings))
           continue;
-        if (entry.progress() != nullptr && has_tried(entry.progress()->tried, person)) return false;
+        if (closure.is_confirmed && entry.progress() != nullptr &&
+            has_tried(entry.progress()->tried, closure.by))
+          return false;
       }
       return answer == nullptr || !(answer->acknowledges() || answer->given.mutes());
     };
@@ -138,9 +141,8 @@ class Collector {
     if (record_.state() == AlertState::kClosed ||
         (overruled != nullptr && incidents_(overruled->incident).id == home_.id))
       return;
-    Closure closure = closure_by(home_, record_.current(), record_.reported());
-    if (home_.is_summary && awaits_someone_else(closure.by, config)) return;
-    record_.closure = std::move(closure);
+    if (home_.spares_unanswered() && awaits_answer(home_.closure.value(), config)) return;
+    record_.closure = closure_by(home_, record_.current(), record_.reported());
     collected_.closure = true;
   }
 

@@ -4,18 +4,17 @@
 #include <map>
 #include <utility>
 
-#include "crdt/base/injected_bugs.h"
 #include "slack/base/ids/person_id.h"
 #include "slack/base/markup/markup.h"
 #include "slack/base/text/ascii.h"
-#include "slack/base/text/comma_list.h"
+#include "slack/domain/alert/after_answer.h"
 #include "slack/domain/alert/decide/hold.h"
 #include "slack/domain/alert/history_events.h"
 #include "slack/domain/alert/model/self_alerts.h"
+#include "slack/domain/alert/policy_choice.h"
 #include "slack/domain/incident/change/answer_changes.h"
 #include "slack/domain/incident/change/answer_decisions.h"
 #include "slack/domain/incident/change/apply.h"
-#include "slack/domain/incident/model/audience.h"
 #include "slack/domain/incident/on_call_command.h"
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/domain/incident/shown_names.h"
@@ -32,22 +31,11 @@ struct FiringAlert {
   AlertRecord record;
   Routing routing;
   Assessment assessment;
+  std::set<std::string> answered{};  // The policies for which an answer counts.
 };
 
 AlertReply refuse_alert_command(std::string_view text) {
   return {.text = std::string(text), .is_refused = true};
-}
-
-std::string who_else_is_paged(const std::vector<Page>& answered) {
-  std::set<std::string> others;
-  for (const Page& page : answered) others.merge(split_names(page.alerts.other_policies));
-  for (const Page& page : answered) {
-    if (!page.alerts.other_policies.empty() && !page.alerts.is_fallback && !page.alerts.is_handover)
-      others.erase(page.start.target);
-  }
-  if (others.empty() || crdt::injected(crdt::Bug::kReplyHidesOtherPolicies))
-    return "Nobody else will be paged for this.";
-  return "This also pages " + comma_list(others) + ", which goes on until they answer.";
 }
 
 // Work on an alert renews its acknowledgements, as work on its incident does.
@@ -158,22 +146,23 @@ class AlertCommand {
            now.by != given.by && !now.renewable_by.contains(given.by);
   }
 
-  // Whoever takes an alert over for their own policy leaves the answers to the others' pages alone.
-  [[nodiscard]] std::vector<std::string> policies_covered_by(const FiringAlert& alert,
-                                                             const Answer& given) const {
-    std::vector<std::string> policies = answered_policies(alert.routing);
-    const auto is_own = [&](const std::string& policy) {
-      return std::ranges::any_of(around_.reach(policy).people,
-                                 [&](const auto& step) { return step.contains(given.by); });
-    };
-    if (policies.size() == 1 || !takes_over(alert, given) || std::ranges::none_of(policies, is_own))
-      return policies;
-    std::erase_if(policies, [&](const std::string& policy) {
-      const RecordedAnswer* answer =
-          standing_of(alert.record, alert.routing, around_.config.settings, policy).deciding;
-      return answer != nullptr && answer->policy && !is_own(policy);
-    });
-    return policies;
+  // Sets FiringAlert::answered, and drops the alerts that lack a named policy. Returns the question
+  // if the answer could mean several.
+  std::optional<Question> choose_answered_policies(const Command& command) {
+    const Situation situation = situation_of(context_, {}, request_.settings);
+    std::set<std::string> rivals;
+    for (FiringAlert& alert : alerts_) {
+      PolicyChoice choice = choose_policies(alert.record, alert.routing, alert.assessment,
+                                            situation, request_.actor, page_named_in(command));
+      (choice.must_ask ? rivals : alert.answered).merge(choice.policies);
+    }
+    std::erase_if(alerts_, [](const FiringAlert& one) { return one.answered.empty(); });
+    if (rivals.empty()) return std::nullopt;
+    std::vector<Offer> offers;
+    offers.reserve(rivals.size());
+    for (const std::string& policy : rivals)
+      offers.push_back(offer_for_page(situation, command, policy));
+    return ask_which_page(situation.entries, rivals, std::move(offers));
   }
 
   // Returns why the answer would change nothing, or "".
@@ -248,8 +237,9 @@ class AlertCommand {
     if (!edit) return false;
     if (has_answer_from(edit->document(), request_.id)) return true;
     RecordedAnswer answer{version_of(record, alert.routing), record.next_number(), given};
-    if (answer.acknowledges() || given.kind == Answer::Kind::kSnooze)
-      answer.policies = policies_covered_by(alert, given);
+    const bool is_for_some = alert.answered.size() < alert.routing.policies.size();
+    if (!closes && (is_for_some || answer.acknowledges() || given.kind == Answer::Kind::kSnooze))
+      answer.policies.emplace(alert.answered.begin(), alert.answered.end());
     answer.had_timeout = has_policy_timeout(alert);
     write_answer(*edit, answer);
     if (closes) write_end(*edit, record, request_.actor, around_.now);
@@ -265,9 +255,8 @@ class AlertCommand {
   void note_on_timeline(const FiringAlert& alert, const Answer& given) {
     const IncidentFacts& home = moment_.incident(alert.record.current().incident);
     if (home.id.is_service() || !home.is_readable || home.is_purged) return;
-    const std::set<std::string>& policies = alert.routing.policies;
-    const Event event =
-        answer_event(given, policies.empty() ? alert.routing.fallback : *policies.begin());
+    const std::string& policy = *alert.answered.begin();
+    const Event event = answer_event(given, policy.empty() ? alert.routing.fallback : policy);
     const auto refusal =
         commit_draft(context_, situation_of(context_, home.id.as_incident(), request_.settings),
                      request_.origin(), [&](Draft& draft) {
@@ -282,7 +271,11 @@ class AlertCommand {
     std::map<Home, Decision> by_home;
     for (const FiringAlert* alert : alerts) {
       std::map<std::string_view, const PageEntry*> latest;
-      for (const PageEntry& entry : alert->record.pages) latest[entry.policy] = &entry;
+      for (const PageEntry& entry : alert->record.pages) {
+        if (alert->answered.empty() || alert->answered.contains(entry.policy) ||
+            !alert->routing.policies.contains(entry.policy))
+          latest[entry.policy] = &entry;
+      }
       for (const auto& [policy, entry] : latest) {
         const IncidentFacts& home = moment_.incident(entry->incident);
         if (home.find_page(entry->page) == nullptr) continue;
@@ -305,13 +298,19 @@ class AlertCommand {
   [[nodiscard]] std::string confirmation_for(const FiringAlert& alert, const Answer& given) const {
     if (takes_over(alert, given)) return "Acknowledged. " + takeover_text(alert.assessment.by);
     const bool is_partial = given.kind == Answer::Kind::kAcknowledge && !still_rings_.empty();
+    const PageAlerts answered{1, {{alert_id(alert.record.key), ""}}};
     return with_what_still_rings(is_partial ? "Acknowledged."
-                                            : confirmation_of(given, {}, EntryNames(context_)));
+                                            : confirmation_of(context_, given, {answered}));
   }
 
   AlertReply answer(const Command& command) {
     const auto given = read_answer(command);
     if (!given) return refuse_alert_command(given.error().message);
+    if (auto question = choose_answered_policies(command))
+      return {.text = std::move(question->message),
+              .is_refused = true,
+              .offers = std::move(question->offers)};
+    if (alerts_.empty()) return refuse_alert_command("The alert has no page for that name.");
     AlertReply reply;
     Decision decision = decision_of(*given);
     decision.is_idle = true;
@@ -390,24 +389,6 @@ class AlertCommand {
 };
 
 }  // namespace
-
-std::string confirmation_of(const Answer& answer, const std::vector<Page>& pages,
-                            const EntryNames& entries) {
-  const std::string length = duration_text(answer.duration);
-  switch (answer.kind) {
-    case Answer::Kind::kAcknowledge:
-      return "Acknowledged. " + who_else_is_paged(pages);
-    case Answer::Kind::kSnooze:
-      return "Snoozed for " + length + ". It pages again then, unless it is resolved.";
-    case Answer::Kind::kCancel:
-      return "The page is canceled. An alert that still fires pages again in " + length + '.';
-    case Answer::Kind::kUnacknowledge:
-      return "The answer is taken back, and paging begins again.";
-    default:
-      return "Paging " + (answer.target.empty() ? "the next step" : entries.target(answer.target)) +
-             " now.";
-  }
-}
 
 Command parse_answer(const AlertRequest& request, std::string_view text) {
   if (equal_ignoring_case(trim(text), "cancel")) return SteerPage{SteerPage::Kind::kCancel};

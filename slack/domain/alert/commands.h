@@ -9,7 +9,6 @@
 
 #include "slack/domain/alert/attachment.h"
 #include "slack/domain/alert/moment.h"
-#include "slack/domain/incident/model/entry_names.h"
 
 namespace slack::alerts {
 
@@ -18,6 +17,7 @@ struct AlertReply {
   bool is_refused = false;
   bool changed = false;
   std::optional<ChannelId> incident{};  // That was declared, or that the alerts were attached to.
+  std::vector<Offer> offers{};          // Each runs a command.
 };
 
 // Returns the incident with this name if the actor may see it.
@@ -31,10 +31,6 @@ using IncidentFinder = std::function<std::optional<ChannelId>(std::string_view n
                                            const std::vector<AlertRecord>& records,
                                            std::string_view text, const IncidentFinder& find,
                                            std::string_view still_rings = {});
-
-// Says what follows from the answer, in markup. `pages` are those that it was given to, if any.
-[[nodiscard]] std::string confirmation_of(const Answer& answer, const std::vector<Page>& pages = {},
-                                          const incident::EntryNames& entries = {});
 
 // Parses a command that is not meant for one incident.
 [[nodiscard]] Command parse_answer(const AlertRequest& request, std::string_view text);

@@ -19,8 +19,12 @@ std::optional<IncidentClosure> closure_of(const crdt::Document& document,
                           ? incident.phase
                           : read_field(document, FieldId{FieldKind::kDeclared}.path());
   if (field.shown == nullptr) return std::nullopt;
+  const auto is_its_mark = [&](const crdt::Leaf& mark) {
+    return mark.origin.request == field.shown->origin.request;
+  };
   return IncidentClosure{field.time(), field.shown->origin.author, !incident.declared,
-                         field.shown->dot};
+                         field.shown->dot,
+                         std::ranges::none_of(document.at(kUnconfirmedPath), is_its_mark)};
 }
 
 template <bool kWithPages>
@@ -35,7 +39,7 @@ IncidentFacts read_incident_facts(const std::string& key, const crdt::Document& 
     facts.is_merged = incident.merged_into.has_value();
     facts.version = document.version();
   }
-  if (!kWithPages && !(facts.closure && facts.is_summary)) return facts;
+  if (!kWithPages && !facts.spares_unanswered()) return facts;
   for (Page& page : read_pages_and_fragments(document))
     (page.start.target.empty() ? facts.fragments : facts.pages).push_back(std::move(page));
   return facts;

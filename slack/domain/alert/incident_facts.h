@@ -22,6 +22,7 @@ struct IncidentClosure {
   std::string by;
   bool is_withdrawal = false;
   crdt::Dot dot{};
+  bool is_confirmed = true;  // Whoever closed it meant to close the alerts that ring too.
 };
 
 // What alerts depend on in one incident, or in the pages of a service.
@@ -40,6 +41,10 @@ struct IncidentFacts {
 
   // Whether whoever closed the incident had the alert's current firing before them.
   [[nodiscard]] bool has_closed(const AlertRecord& record) const;
+  // Whether it is closed in a way that can leave an unanswered alert firing. See collect().
+  [[nodiscard]] bool spares_unanswered() const {
+    return closure && (is_summary || !closure->is_confirmed);
+  }
   [[nodiscard]] const Page* find_page(const std::string& page) const;
 };
 

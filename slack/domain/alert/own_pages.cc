@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "crdt/types/idempotency.h"
+#include "slack/domain/alert/after_answer.h"
 #include "slack/domain/incident/change/answer_changes.h"
 #include "slack/domain/incident/change/answer_decisions.h"
 #include "slack/domain/incident/change/apply.h"
@@ -78,7 +79,7 @@ class OwnPageAnswers {
     std::vector<const Page*> pages;
     std::vector<const Page*> passed_on;
     for (const Page& page : all) {
-      if (!page.has_alerts && incident.resolved()) continue;
+      if ((!page.has_alerts && incident.resolved()) || !is_named(page)) continue;
       if (is_chosen_(home, page)) {
         pages.push_back(&page);
       } else if (can_correct && was_passed_on_by(context_, request_.actor, page, all) &&
@@ -131,8 +132,8 @@ class OwnPageAnswers {
       return is_repeated_ ? std::optional(AlertReply{"I have already done that."}) : std::nullopt;
     std::vector<std::string> names(names_.begin(), names_.end());
     names.resize(std::min(names.size(), kAnsweredNamesMax));
-    std::string text = confirmation_of(answer_, answered_, EntryNames(context_)) +
-                       "\nThis covers " + listed_some(names, names_.size() + unnamed_) + '.';
+    std::string text = confirmation_of(context_, answer_, answered_) + "\nThis covers " +
+                       listed_some(names, names_.size() + unnamed_) + '.';
     if (!caveat_.empty()) text.append("\n").append(caveat_);
     if (!refusal_.empty()) text += "\nSome of your pages go on as before. " + refusal_;
     if (context_.cluster().partitioned()) text.append("\n").append(kPeerOutOfReach);
@@ -144,6 +145,11 @@ class OwnPageAnswers {
     std::string title;  // Of the incident.
     std::vector<Page> pages;
   };
+
+  [[nodiscard]] bool is_named(const Page& page) const {
+    const std::string name = page_named_in(command_);
+    return name.empty() || is_page_for(situation_of(context_, {}, request_.settings), page, name);
+  }
 
   // A correction does not take a page away from someone who has answered it.
   void leave_with_others(std::vector<Page>& pages) {
@@ -167,8 +173,8 @@ class OwnPageAnswers {
                                 [&](Draft& draft) { changed = write(draft, pages); });
     if (refusal) refusal_ = std::move(refusal->message);
     if (refusal || !changed) return;
-    answered_.insert(answered_.end(), pages.begin(), pages.end());
     for (const Page& page : pages) {
+      answered_.push_back(page.alerts);
       for (const PagedAlert& alert : page.alerts.first) names_.insert(alert.name);
       std::string caveat = caveat_of(situation, answer_, page.alerts.is_quiet, page.held());
       if (caveat.size() > caveat_.size()) caveat_ = std::move(caveat);
@@ -202,7 +208,7 @@ class OwnPageAnswers {
   std::set<std::string> passed_on_;  // The ids of those found pages that are now with others.
   std::map<Home, Found> found_;
   Answer answer_;
-  std::vector<Page> answered_;
+  std::vector<PageAlerts> answered_;
   std::string caveat_;           // The fullest of any page.
   std::set<std::string> names_;  // Of what has been answered, in markup.
   std::size_t unnamed_ = 0;

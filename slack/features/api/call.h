@@ -9,12 +9,17 @@
 #include "slack/features/api/index/summary.h"
 #include "slack/runtime/feature/route.h"
 
+namespace slack::alerts {
+struct PageDirectory;
+}
+
 namespace slack::api {
 
 struct ApiRequest {
   FeatureContext& context;
   const RouteRequest& request;
   const Settings& settings;
+  const alerts::PageDirectory& pages;
 };
 
 // A copy of an incident's documents.

@@ -20,6 +20,8 @@ constexpr std::size_t kApiBodyBytesMax = 128 << 10;
 
 class ApiFeature final : public Feature, private work::Ticker {
  public:
+  explicit ApiFeature(std::shared_ptr<alerts::PageDirectory> pages) : pages_(std::move(pages)) {}
+
   [[nodiscard]] Manifest manifest() const override { return {.name = "api"}; }
 
   void start(FeatureContext& context) override {
@@ -93,7 +95,7 @@ class ApiFeature final : public Feature, private work::Ticker {
  private:
   RouteHandler with_call(const HandlerOf<const ApiRequest&>& serve) {
     return [this, serve](const RouteRequest& request, const Respond& respond) {
-      serve({*context_, request, settings_of(*context_)}, respond);
+      serve({*context_, request, settings_of(*context_), *pages_}, respond);
     };
   }
 
@@ -109,6 +111,7 @@ class ApiFeature final : public Feature, private work::Ticker {
             with_call(serve), QueryNames(), kApiBodyBytesMax};
   }
 
+  std::shared_ptr<alerts::PageDirectory> pages_;
   FeatureContext* context_ = nullptr;
   std::unique_ptr<LiveIndex> lists_;
   std::unique_ptr<ChangeWaiters> waiters_;
@@ -116,6 +119,8 @@ class ApiFeature final : public Feature, private work::Ticker {
 
 }  // namespace
 
-std::unique_ptr<Feature> make_api_feature() { return std::make_unique<ApiFeature>(); }
+std::unique_ptr<Feature> make_api_feature(std::shared_ptr<alerts::PageDirectory> pages) {
+  return std::make_unique<ApiFeature>(std::move(pages));
+}
 
 }  // namespace slack::api

@@ -30,6 +30,9 @@ class Inputs {
   [[nodiscard]] ValueReader required(std::string_view name) const;
   // True also if the value is null.
   [[nodiscard]] bool has(const char* name) const { return json_.contains(name); }
+  [[nodiscard]] bool is_true(std::string_view name) const {
+    return root_[name].present() && root_[name].boolean();
+  }
 
   // Returns plain text with line feeds as line ends.
   [[nodiscard]] static Text text(const ValueReader& value, std::size_t chars_max);

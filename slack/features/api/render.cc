@@ -239,6 +239,7 @@ nlohmann::json Renderer::incident(const LoadedIncident& loaded, std::optional<cr
   const FiringAlerts firing = at ? FiringAlerts() : read_firing_alerts(document);
   out["firing_alerts"] = firing.count;
   out["unattended_alerts"] = firing.unattended;
+  out["storm"] = is_storm_summary(document);
   out["pages"] = nlohmann::json::array();
   for (const Page& one : at ? std::vector<Page>() : read_pages(document)) {
     out["pages"].push_back(page(one));

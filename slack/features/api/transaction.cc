@@ -1,6 +1,8 @@
 #include "slack/features/api/transaction.h"
 
 #include "crdt/types/idempotency.h"
+#include "slack/domain/alert/after_answer.h"
+#include "slack/domain/incident/change/answer_changes.h"
 #include "slack/domain/incident/change/apply.h"
 #include "slack/domain/incident/change/concurrency.h"
 #include "slack/domain/incident/change/corrections.h"
@@ -56,6 +58,10 @@ std::optional<RouteResponse> ApiTransaction::run(const LoadedIncident& incident,
   situation.history = [&](crdt::WallTime since) {
     return load_history(context, id_, incident.document, since);
   };
+  situation.is_confirmed = is_confirmed_;
+  situation.still_ringing = [&](const std::string& person, const PageTest& is_answered) {
+    return alerts::still_ringing_line(context, call_.pages, person, is_answered);
+  };
   situation.sender_offset = std::move(sender_offset);
   situation.find_original = [&](const std::string& name) {
     return find_original(
@@ -72,6 +78,7 @@ std::optional<RouteResponse> ApiTransaction::run(const LoadedIncident& incident,
   if (auto response = write(draft)) return response;
   check_key_times(draft);
   follow_playbooks(draft);
+  remind_of_own_page(draft);
   // Otherwise the change would suggest that the user is in the channel.
   if ((draft.changed() || !edit->empty()) && !caller.user.empty() &&
       incident.document.winner(visitor_path(actor)) == nullptr &&
@@ -85,12 +92,16 @@ std::optional<RouteResponse> ApiTransaction::check_and_commit(Draft& draft) {
   Renderer render(call_.context, call_.settings);
   if (draft.refusal()) {
     record_for_other_peers(draft);
-    return error_response(422, render.reply(draft.refusal()->message));
+    const Question& question = *draft.refusal();
+    nlohmann::json body{{"error", render.reply(question.message)}};
+    if (!question.offers.empty()) body["buttons"] = buttons_json(question.offers);
+    return json_response(body, 422);
   }
   for (const Remark& remark : draft.remarks()) {
     const Task* task = draft.task(remark.field.task);
     const std::string label = task == nullptr ? "" : task->label();
     remarks_.push_back(remark_sentence(remark, label, draft.settings(), draft.actor()));
+    offers_.insert(offers_.end(), remark.offers.begin(), remark.offers.end());
     if (remark.kind == Remark::Kind::kStale)
       return error_response(409, render.reply(remarks_.back()));
   }
@@ -110,12 +121,12 @@ RouteResponse ApiTransaction::result(int status, std::string_view task) const {
   const auto found = task.empty() ? std::nullopt : find_task(incident->document, task);
   nlohmann::json remarks = nlohmann::json::array();
   for (const std::string& remark : remarks_) remarks.push_back(render.reply(remark));
-  return finish(
-      json_response({{"incident", render.incident(*incident)},
-                     {"task", found ? render.task(incident->document, *found) : nlohmann::json()},
-                     {"changed", changed_},
-                     {"remarks", std::move(remarks)}},
-                    status));
+  nlohmann::json body{{"incident", render.incident(*incident)},
+                      {"task", found ? render.task(incident->document, *found) : nlohmann::json()},
+                      {"changed", changed_},
+                      {"remarks", std::move(remarks)}};
+  if (!offers_.empty()) body["buttons"] = buttons_json(offers_);
+  return finish(json_response(body, status));
 }
 
 RouteResponse ApiTransaction::finish(RouteResponse response) const {

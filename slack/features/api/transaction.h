@@ -26,6 +26,9 @@ class ApiTransaction {
 
   [[nodiscard]] const crdt::RequestId& request() const { return request_; }
 
+  // Call it before run(). Resolving the incident then also closes the alerts that ring.
+  void confirm_if(bool is_confirmed) { is_confirmed_ = is_confirmed; }
+
   // Returns the response for a failure. `write` is skipped if the request has been handled.
   // Only typed clock times need `sender_offset`.
   [[nodiscard]] std::optional<RouteResponse> run(const LoadedIncident& incident, const Write& write,
@@ -34,6 +37,7 @@ class ApiTransaction {
   // These REQUIRE a successful run().
   [[nodiscard]] bool changed() const { return changed_; }
   [[nodiscard]] const Reply& reply() const { return reply_; }
+  [[nodiscard]] const std::vector<Offer>& offers() const { return offers_; }  // Of the remarks.
   // The incident as it is now, the task with the id `task`, and the draft's remarks.
   [[nodiscard]] RouteResponse result(int status, std::string_view task = {}) const;
   // Adds the header that marks a retry.
@@ -47,9 +51,11 @@ class ApiTransaction {
   crdt::WallTime time_;
   crdt::RequestId request_;
   ChannelId id_;
+  bool is_confirmed_ = false;
   bool replayed_ = false;
   bool changed_ = false;
   std::vector<std::string> remarks_;  // Markup.
+  std::vector<Offer> offers_;
   Reply reply_;
 };
 

@@ -59,7 +59,8 @@ OffsetAt caller_offset(const ApiRequest& call) {
 RouteResponse post_command(const ApiRequest& call) {
   const auto incident = open_incident(call);
   if (!incident) return incident.error();
-  const Inputs in(call, {"text"});
+  const Inputs in(call, {"text", "confirm"});
+  const bool is_confirmed = in.is_true("confirm");
   const std::string text =
       markup_from_plain(Inputs::text(in.required("text"), kMarkupBytesMax).value_or(""));
   if (auto refusal = in.refusal()) return *refusal;
@@ -78,6 +79,7 @@ RouteResponse post_command(const ApiRequest& call) {
     return error_response(403, "on-call is only for members of the team; nobody was paged");
   std::optional<Reply> answer;
   ApiTransaction transaction(call);
+  transaction.confirm_if(is_confirmed);
   if (const auto* on_call = std::get_if<OnCall>(&commands.front())) {
     const OnCallAnswer done = run_on_call(call.context, *on_call, actor, transaction.request());
     if (done.refused) return error_response(422, plain_reply(call, done.reply));
@@ -96,9 +98,10 @@ RouteResponse post_command(const ApiRequest& call) {
   };
   if (auto failure = transaction.run(*incident, write, caller_offset(call))) return *failure;
   const std::string reply = plain_reply(call, answer.value_or(transaction.reply()));
-  return transaction.finish(
-      json_response({{"reply", reply.empty() ? "That has already been done." : reply},
-                     {"changed", transaction.changed()}}));
+  nlohmann::json body{{"reply", reply.empty() ? "That has already been done." : reply},
+                      {"changed", transaction.changed()}};
+  if (!transaction.offers().empty()) body["buttons"] = buttons_json(transaction.offers());
+  return transaction.finish(json_response(body));
 }
 
 }  // namespace slack::api

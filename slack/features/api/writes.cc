@@ -166,7 +166,7 @@ RouteResponse post_incident(const ApiRequest& call) {
                         in.severity(in["severity"])};
   FieldWrites writes;
   if (const auto lead = in.person(in["lead"])) writes.push_back({{FieldKind::kLead}, *lead});
-  const bool is_private = in["private"].present() && in["private"].boolean();
+  const bool is_private = in.is_true("private");
   const Tenant tenant = tenant_for(call, in["workspace"]);
   if (auto refusal = in.refusal()) return *refusal;
 
@@ -201,7 +201,7 @@ RouteResponse patch_incident(const ApiRequest& call) {
   if (!incident) return incident.error();
   const Inputs in(
       call, {"title", "severity", "lead", "phase", "roles", "versions", "started_at", "detected_at",
-             "resolved_at", "mark", "duplicate_of", "call_url", "service", "labels"});
+             "resolved_at", "mark", "duplicate_of", "call_url", "service", "labels", "confirm"});
   in["versions"].expect_keys({"title", "severity", "lead", "phase"});
   FieldWrites writes;
   const auto add = [&](const char* name, FieldKind kind, const Inputs::Text& value) {
@@ -219,8 +219,9 @@ RouteResponse patch_incident(const ApiRequest& call) {
   const auto correct = read_corrections(in);
   const std::string service = service_in(call, in["service"]);
   const LabelValues labels = labels_in(call, in["labels"]);
-  if (auto refusal = in.refusal()) return *refusal;
   ApiTransaction transaction(call);
+  transaction.confirm_if(in.is_true("confirm"));
+  if (auto refusal = in.refusal()) return *refusal;
   const auto failure = transaction.run(*incident, [&](Draft& draft) {
     if (in.has("service")) set_service(draft, service);
     set_labels(draft, labels);
@@ -234,12 +235,13 @@ RouteResponse patch_incident(const ApiRequest& call) {
 RouteResponse post_update(const ApiRequest& call) {
   const auto incident = open_incident(call);
   if (!incident) return incident.error();
-  const Inputs in(call, {"text", "phase"});
+  const Inputs in(call, {"text", "phase", "confirm"});
   const SetIncident change{
       .phase = Inputs::phase(in["phase"]),
       .update = markup_from_plain(Inputs::text(in.required("text"), kTextCharsMax).value_or(""))};
-  if (auto refusal = in.refusal()) return *refusal;
   ApiTransaction transaction(call);
+  transaction.confirm_if(in.is_true("confirm"));
+  if (auto refusal = in.refusal()) return *refusal;
   const auto failure = transaction.run(*incident, [&](Draft& draft) {
     set_incident(draft, change);
     return std::nullopt;
@@ -318,7 +320,7 @@ RouteResponse post_ticket(const ApiRequest& call) {
   const Inputs in(call, {"confirm"});
   const CreateTickets command{
       {parse_ref(find_task(incident->document, *task).value().label()).value()},
-      in["confirm"].present() && in["confirm"].boolean()};
+      in.is_true("confirm")};
   if (auto refusal = in.refusal()) return *refusal;
   const bool needs_confirmation = !command.is_confirmed && !call.settings.tracker.empty() &&
                                   incident->summary.privacy != Privacy::kPublic;

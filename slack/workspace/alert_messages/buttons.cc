@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "slack/base/markup/mrkdwn.h"
+#include "slack/domain/alert/after_answer.h"
 #include "slack/domain/alert/commands.h"
 #include "slack/domain/alert/model/present_config.h"
 #include "slack/domain/incident/model/audience.h"
@@ -14,6 +15,7 @@
 #include "slack/workspace/feature/pending.h"
 #include "slack/workspace/outbound/block_limits.h"
 #include "slack/workspace/users/lookup.h"
+#include "slack/workspace/view/message.h"
 #include "slack/workspace/view/respond.h"
 
 namespace slack::alert_messages {
@@ -69,10 +71,28 @@ std::vector<alerts::AlertRecord> pressed_alerts(FeatureContext& context,
   return records;
 }
 
+// A refusal offers other answers to the same alerts.
+Message message_of_reply(const alerts::AlertReply& reply, AlertPress press) {
+  ReplyBuilder out;
+  out.line(reply.text);
+  if (!reply.is_refused) out.offer(reply.offers);
+  Message message = to_message(out.finish());
+  if (!reply.is_refused || reply.offers.empty()) return message;
+  Block choices{BlockKind::kActions, ""};
+  for (const Offer& offer : reply.offers) {
+    press.command = std::get<RunText>(offer.press.action).text;
+    choices.buttons.push_back({.label = escaped(offer.label, kButtonCharsMax),
+                               .value = press.encode(),
+                               .action_prefix = kAlertActionPrefix});
+  }
+  message.blocks.push_back(std::move(choices));
+  return message;
+}
+
 class AlertButtonFeature final : public SlackFeature {
  public:
-  explicit AlertButtonFeature(ListIncidents open_incidents)
-      : open_incidents_(std::move(open_incidents)) {}
+  AlertButtonFeature(ListIncidents open_incidents, std::shared_ptr<alerts::PageDirectory> pages)
+      : open_incidents_(std::move(open_incidents)), pages_(std::move(pages)) {}
 
   [[nodiscard]] Manifest manifest() const override {
     return {.name = "alert_buttons", .is_announced = false};
@@ -115,10 +135,12 @@ class AlertButtonFeature final : public SlackFeature {
     };
     const alerts::AlertRequest asked{context, settings_of(context), sender.user_id, sender.id,
                                      sender.tenant()};
-    std::string text = run_alert_command(asked, moment, records, press->command, find).text;
+    alerts::AlertReply reply = run_alert_command(asked, moment, records, press->command, find);
     if (const std::size_t left = press->stamps.size() / kStampBytes - records.size(); left > 0)
-      text += " This leaves out " + count_of(left, "alert") + " that changed meanwhile.";
-    Outcome outcome = reply_with(std::move(text));
+      reply.text += " This leaves out " + count_of(left, "alert") + " that changed meanwhile.";
+    if (is_answer(parse_answer(asked, press->command)))
+      add_still_ringing(reply, context, *pages_, sender.user_id);
+    Outcome outcome{.reply = message_of_reply(reply, *press)};
     outcome.verb = "alert";
     return outcome;
   }
@@ -166,14 +188,16 @@ class AlertButtonFeature final : public SlackFeature {
   }
 
   ListIncidents open_incidents_;
+  std::shared_ptr<alerts::PageDirectory> pages_;
   alerts::FutureTimes future_times_;
   Pending<users::LookupResult> senders_;
 };
 
 }  // namespace
 
-std::unique_ptr<Feature> make_button_feature(ListIncidents open_incidents) {
-  return std::make_unique<AlertButtonFeature>(std::move(open_incidents));
+std::unique_ptr<Feature> make_button_feature(ListIncidents open_incidents,
+                                             std::shared_ptr<alerts::PageDirectory> pages) {
+  return std::make_unique<AlertButtonFeature>(std::move(open_incidents), std::move(pages));
 }
 
 }  // namespace slack::alert_messages

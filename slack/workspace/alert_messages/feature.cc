@@ -195,9 +195,10 @@ class AlertMessageFeature final : public SlackFeature {
 
 }  // namespace
 
-void add_features(Features& features, ListIncidents open_incidents) {
+void add_features(Features& features, ListIncidents open_incidents,
+                  std::shared_ptr<alerts::PageDirectory> pages) {
   features.push_back(std::make_unique<AlertMessageFeature>());
-  features.push_back(make_button_feature(std::move(open_incidents)));
+  features.push_back(make_button_feature(std::move(open_incidents), std::move(pages)));
 }
 
 }  // namespace slack::alert_messages

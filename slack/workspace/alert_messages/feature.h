@@ -6,6 +6,7 @@
 namespace slack::alert_messages {
 
 // One feature keeps the messages current, and another takes the presses of their buttons.
-void add_features(Features& features, ListIncidents open_incidents);
+void add_features(Features& features, ListIncidents open_incidents,
+                  std::shared_ptr<alerts::PageDirectory> pages);
 
 }  // namespace slack::alert_messages

@@ -5,6 +5,7 @@
 
 #include "crdt/types/idempotency.h"
 #include "slack/base/markup/reply_phrases.h"
+#include "slack/domain/incident/change/answer_changes.h"
 #include "slack/domain/incident/change/apply.h"
 #include "slack/domain/incident/change/concurrency.h"
 #include "slack/domain/incident/change/corrections.h"
@@ -63,7 +64,7 @@ void ask_about_distant_time(Draft& draft, const std::vector<Command>& commands) 
 
 void ask_before_resolving(Draft& draft, const std::vector<Command>& commands) {
   if (!std::ranges::contains(draft.activity().events, EventType::kResolved, &Event::type)) return;
-  if (auto question = question_before_resolving(draft.document(), text_of_commands(commands)))
+  if (auto question = question_before_resolving(draft, text_of_commands(commands)))
     draft.refuse(*std::move(question));
 }
 
@@ -81,6 +82,7 @@ Outcome change_outcome(const SlashCommand& sender, const Situation& situation, c
     write(draft);
     check_key_times(draft);
     follow_playbooks(draft);
+    remind_of_own_page(draft);
   }
   ReplyBuilder out = begin_reply(edit.document(), situation);
   write_result(out, draft);

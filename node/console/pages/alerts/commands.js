@@ -29,24 +29,42 @@ const sending = new Set();
 export const alertPath = (id) => `/alerts/${encodeURIComponent(id)}`;
 
 /**
+ * Turns the buttons of a response into those of a toast.
+ * @param {import("../../api/client.js").CommandButton[] | undefined} buttons
+ * @param {(text: string) => unknown} run Sends a command to what the response was about.
+ * @param {() => Promise<unknown>} reload
+ */
+export const choicesOf = (buttons, run, reload) =>
+  (buttons ?? []).map(({ label, text }) => ({
+    label,
+    run: () => (text === "ack all" ? runCommand("/people/me", text, reload) : run(text)),
+  }));
+
+/**
  * Shows a command's reply or its failure. Returns the response, or null.
- * @param {string} command Identifies it, so that it is not sent twice at once.
- * @param {() => Promise<any>} send
+ * @param {string} subject With the text, it identifies the command, which is not sent twice at once.
+ * @param {string} text
+ * @param {(text: string) => Promise<any>} send
  * @param {() => Promise<unknown>} reload
  * @returns {ReturnType<Run>}
  */
-async function report(command, send, reload) {
+async function report(subject, text, send, reload) {
+  const command = `${subject} ${text}`;
   if (sending.has(command)) return null;
   sending.add(command);
+  /** @param {string} next */
+  const run = (next) => report(subject, next, send, reload);
   try {
-    const response = await send();
-    toast(response.reply ?? response.remarks.join(" "), { topic: "reply", isMarkup: true });
+    const response = await send(text);
+    const choices = choicesOf(response.buttons, run, reload);
+    const reply = response.reply ?? response.remarks.join(" ");
+    toast(reply, { topic: "reply", isMarkup: true, choices });
     await reload();
     return response;
   } catch (caught) {
-    const { message, transient } = asApiError(caught);
-    const retry = { label: "Try again", run: () => report(command, send, reload) };
-    toast(message, { failed: true, action: transient ? retry : undefined });
+    const { message, transient, buttons } = asApiError(caught);
+    const action = transient ? { label: "Try again", run: () => run(text) } : undefined;
+    toast(message, { failed: true, action, choices: choicesOf(buttons, run, reload) });
     return null;
   } finally {
     sending.delete(command);
@@ -58,9 +76,10 @@ async function report(command, send, reload) {
  * @param {string} path Of an alert, a person or an incident.
  * @param {string} text
  * @param {() => Promise<unknown>} reload
+ * @returns {ReturnType<Run>}
  */
 export const runCommand = (path, text, reload) =>
-  report(`${path} ${text}`, () => write("POST", `${path}/commands`, { text }), reload);
+  report(path, text, (next) => write("POST", `${path}/commands`, { text: next }), reload);
 
 /**
  * @param {Alert} alert
@@ -159,7 +178,7 @@ export class AlertActions {
 
   /** @type {(text: string, alerts?: Alert[]) => ReturnType<Run>} */
   run = (text, alerts = subjectsOf(this.#alerts, text)) =>
-    report(`${alerts[0].id} ${text}`, () => sendToAll(alerts, text), this.#reload);
+    report(alerts[0].id, text, (next) => sendToAll(alerts, next), this.#reload);
 
   /** @param {Anchor} anchor */
   snooze(anchor) {

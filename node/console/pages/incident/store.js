@@ -7,8 +7,10 @@ import { replaceAddress } from "../../router.js";
 import { ask } from "../../ui/dialog.js";
 import { draftOf } from "../../ui/draft.js";
 import { toast } from "../../ui/toasts.js";
+import { choicesOf } from "../alerts/commands.js";
 import { loadSettings } from "./labels.js";
 
+/** @import { CommandButton } from "../../api/client.js" */
 /** @import { Incident, TimelineEntry } from "../../api/types.js" */
 /** @typedef {Record<string, unknown>} Body */
 
@@ -95,22 +97,36 @@ export class IncidentStore {
    * @returns {Promise<void>}
    */
   async send(method, route, body) {
-    if (!(await this.#mayResolve(body))) throw new ApiError(400, "The incident stays open.");
-    return this.#write(method, route, body);
+    const confirmed = await this.#confirm(body);
+    if (confirmed === null) throw new ApiError(400, "The incident stays open.");
+    return this.#write(method, route, confirmed);
   }
 
   /**
-   * Asks first if the change would resolve an incident whose alerts still fire.
+   * Asks first if the change would resolve an incident whose alerts still fire. Returns the body to
+   * send, or null if the user declines.
    * @param {Body} [body]
    */
-  async #mayResolve(body) {
-    const { state, firing_alerts: count = 0 } = this.live.data ?? {};
-    if (state !== "open" || count === 0 || !resolves(body)) return true;
-    return ask({
+  async #confirm(body) {
+    const { state, storm, firing_alerts: count = 0 } = this.live.data ?? {};
+    if (state !== "open" || count === 0 || !resolves(body)) return body;
+    const agrees = await ask({
       title: count === 1 ? "1 alert is still firing" : `${count} alerts are still firing`,
-      text: "Resolving the incident stops the paging, until the monitor reports an alert again.",
+      text: storm
+        ? "Resolving a storm closes the alerts that are answered or have paged you. The others go on."
+        : "Resolving the incident stops the paging, until the monitor reports an alert again.",
       yes: "Resolve anyway",
     });
+    return agrees ? { ...body, confirm: true } : null;
+  }
+
+  /** @param {CommandButton[]} [buttons] */
+  #choices(buttons) {
+    return choicesOf(
+      buttons,
+      (text) => this.command(text),
+      () => this.live.load(),
+    );
   }
 
   /**
@@ -121,10 +137,10 @@ export class IncidentStore {
    */
   async #write(method, route, body) {
     try {
-      /** @type {{remarks?: string[], reply?: string}} */
-      const { remarks = [], reply } = await write(method, this.path + route, body);
-      if (reply) toast(reply, { topic: "reply", isMarkup: true });
-      else for (const text of remarks) toast(text, { isMarkup: true });
+      /** @type {{remarks?: string[], reply?: string, buttons?: CommandButton[]}} */
+      const { remarks = [], reply, buttons } = await write(method, this.path + route, body);
+      const text = reply ?? remarks.join("\n");
+      if (text) toast(text, { topic: "reply", isMarkup: true, choices: this.#choices(buttons) });
     } catch (caught) {
       const { status, message } = asApiError(caught);
       if (status !== 409 || !body?.versions) throw caught;
@@ -136,7 +152,10 @@ export class IncidentStore {
     await this.live.load();
   }
 
-  /** @param {string} text What would follow /ir in Slack. */
+  /**
+   * @param {string} text What would follow /ir in Slack.
+   * @returns {Promise<boolean>}
+   */
   command(text) {
     return this.attempt("POST", "/commands", { text });
   }
@@ -154,13 +173,15 @@ export class IncidentStore {
     if (this.#sending.has(change)) return false;
     this.#sending.add(change);
     try {
-      if (!(await this.#mayResolve(body))) return false;
-      await this.#write(method, route, body);
+      const confirmed = await this.#confirm(body);
+      if (confirmed === null) return false;
+      await this.#write(method, route, confirmed);
       return true;
     } catch (caught) {
-      const { message, transient } = asApiError(caught);
+      const { message, transient, buttons } = asApiError(caught);
       const retry = { label: "Try again", run: () => this.attempt(method, route, body) };
-      toast(message, { failed: true, action: transient ? retry : undefined });
+      const action = transient ? retry : undefined;
+      toast(message, { failed: true, action, choices: this.#choices(buttons) });
       return false;
     } finally {
       this.#sending.delete(change);

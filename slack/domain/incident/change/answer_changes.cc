@@ -7,30 +7,17 @@
 
 #include "slack/base/ids/person_id.h"
 #include "slack/base/text/calendar.h"
-#include "slack/base/text/comma_list.h"
 #include "slack/domain/incident/change/answer_decisions.h"
 #include "slack/domain/incident/change/lifecycle.h"
 #include "slack/domain/incident/change/page_changes.h"
 #include "slack/domain/incident/change/task_commands.h"
 #include "slack/domain/incident/model/audience.h"
-#include "slack/domain/incident/model/firing_alerts.h"
 #include "slack/runtime/feature/packed.h"
 
 namespace slack::incident {
 namespace {
 
 using AnswerKind = Answer::Kind;
-using PageList = std::vector<const Page*>;
-
-AnswerKind answer_kind_of(const Command& command) {
-  constexpr std::array kSteered{AnswerKind::kEscalate, AnswerKind::kReassign,
-                                AnswerKind::kUnacknowledge, AnswerKind::kCancel};
-  if (const auto* steer = std::get_if<SteerPage>(&command))
-    return kSteered.at(static_cast<std::size_t>(steer->kind));
-  const auto* snooze = std::get_if<Snooze>(&command);
-  if (snooze == nullptr) return AnswerKind::kAcknowledge;
-  return snooze->duration.count() > 0 ? AnswerKind::kSnooze : AnswerKind::kUnacknowledge;
-}
 
 bool is_closed_in(const Draft& draft) { return draft.value({FieldKind::kPhase}) == kResolved; }
 
@@ -42,96 +29,61 @@ crdt::WallTime time_of_answer(const Draft& draft, const Page& page, crdt::WallTi
                   std::max({earlier, replaces, page.start.at}) + std::chrono::microseconds(1));
 }
 
-bool has_gone_to(const Page& page, const std::string& person) {
-  return std::ranges::contains(page.people(), person) || page.start.target == person;
+// For a command that applies to none of the pages that it is about.
+std::string why_nothing_is_answered(const PageList& scope, AnswerKind kind) {
+  if (scope.empty()) return "This incident has no page that this applies to.";
+  if (std::ranges::any_of(scope, &Page::held))
+    return "Nobody is being paged, because a maintenance window holds the page.";
+  if (kind == AnswerKind::kUnacknowledge) return "There is no answer to take back.";
+  const std::string by = acknowledger_of(*scope.back());
+  if (by.empty()) return "That page has ended.";
+  return (PersonId(by).is_person() ? PersonId(by).mention() : by) +
+         " has already acknowledged the page.";
 }
 
-// Someone who was paged answers for their own team. Nobody acknowledges or snoozes their own call
-// for help, or answers for an alert that they cannot see, unless the page went to them too. A token
-// answers everything. A storm's summary has unrelated alerts, so there everyone needs a team.
-PageList pages_for_actor(const Draft& draft, const std::vector<Page>& pages, AnswerKind kind) {
-  const std::string& actor = draft.actor();
-  const bool is_summary = is_storm_summary(draft.document());
-  std::set<std::string> own_targets;
+// An answer to one page also ends the others of its chain, once the pager has seen it.
+bool ends_with_answer(const Page& page, const PageList& answered) {
+  return std::ranges::any_of(answered, [&](const Page* one) {
+    if (!page.has_alerts) return one->start.request == page.start.request;
+    const std::vector<PagedAlert>& alerts = page.alerts.first;
+    const bool is_one_chain = one->start.target == page.start.target || one->alerts.is_fallback ||
+                              page.alerts.is_fallback;
+    const auto is_covered = [&](const PagedAlert& alert) {
+      return std::ranges::contains(one->alerts.first, alert.id, &PagedAlert::id);
+    };
+    return one->id == page.id ||
+           (is_one_chain && !alerts.empty() && std::ranges::all_of(alerts, is_covered));
+  });
+}
+
+void tell_what_rings_actor(Draft& draft, const PageList& answered) {
+  std::string line = draft.situation().still_ringing(
+      draft.actor(), [&](const Page& page) { return ends_with_answer(page, answered); });
+  if (!line.empty()) draft.tell(std::move(line), {offer_to_acknowledge_all()});
+}
+
+// Only a command that has done nothing gets buttons for the pages of others.
+void tell_what_goes_on(Draft& draft, const std::vector<Page>& pages, const PageList& answered,
+                       const Command& command) {
+  PageList others;
   for (const Page& page : pages) {
-    if (has_gone_to(page, actor) ||
-        (is_summary && page.waiting() && draft.situation().would_page(page.start.target, actor)))
-      own_targets.insert(page.start.target);
+    if (is_ringing(page) && !ends_with_answer(page, answered)) others.push_back(&page);
   }
-  const bool silences = kind == AnswerKind::kAcknowledge || kind == AnswerKind::kSnooze;
-  PageList chosen;
+  std::vector<Offer> offers;
+  if (answered.empty()) offers = offers_for_pages(draft, pages, command, others);
+  if (!others.empty())
+    draft.tell(paging_goes_on(draft.situation().entries, targets_of(others)), std::move(offers));
+  tell_what_rings_actor(draft, answered);
+}
+
+// After `snooze off` has resumed only the reminders.
+void tell_what_stays_snoozed(Draft& draft, const std::vector<Page>& pages, const Snooze& resume) {
+  PageList snoozed;
   for (const Page& page : pages) {
-    if (page.start.at > draft.situation().seen_until) continue;
-    const bool is_starter = page.start.by == actor;
-    const bool is_for_others =
-        (is_summary || !own_targets.empty()) && !own_targets.contains(page.start.target);
-    const bool needs_name = is_starter || page.alerts.has_hidden;
-    if (!PersonId(actor).is_person() || (is_starter && !silences) ||
-        (!is_for_others && (!needs_name || has_gone_to(page, actor)))) {
-      chosen.push_back(&page);
-    }
+    if (page.is_snoozed(draft.situation().now.cluster_time)) snoozed.push_back(&page);
   }
-  return chosen;
-}
-
-PageList pages_to_answer_in(const Draft& draft, const std::vector<Page>& pages,
-                            const Command& command) {
-  const AnswerKind kind = answer_kind_of(command);
-  const bool is_firing = read_firing_alerts(draft.document()).count > 0;
-  PageList chosen =
-      pages_to_answer(pages_for_actor(draft, pages, kind), command,
-                      draft.situation().now.cluster_time, [&](const Page&) { return is_firing; });
-  if (is_closed_in(draft))
-    std::erase_if(chosen, [](const Page* page) { return !page->has_alerts; });
-  // Whoever wants fewer reminders must not silence a page that is meant to wake someone else.
-  if (const auto* snooze = std::get_if<Snooze>(&command)) {
-    if (snooze->subject == Snooze::Subject::kReminders) return {};
-    if (snooze->subject == Snooze::Subject::kUnnamed)
-      std::erase_if(chosen, [&](const Page* page) { return !has_gone_to(*page, draft.actor()); });
-  }
-  // Whoever has paged someone by mistake means that page, and not the alerts'.
-  const auto is_others = [&](const Page* page) { return page->start.by != draft.actor(); };
-  if (kind == AnswerKind::kCancel &&
-      (std::get<SteerPage>(command).is_for_own || !std::ranges::all_of(chosen, is_others)))
-    std::erase_if(chosen, is_others);
-  return chosen;
-}
-
-void explain_nothing_to_answer(Draft& draft, const PageList& pages, AnswerKind kind) {
-  if (std::ranges::any_of(pages, &Page::held)) {
-    return draft.tell("Nobody is being paged, because a maintenance window holds the page.");
-  }
-  if (kind == AnswerKind::kUnacknowledge) return draft.tell("There is no answer to take back.");
-  const std::vector<Acknowledgement>& earlier = pages.back()->acknowledgements;
-  if (earlier.empty()) {
-    return draft.tell(is_closed_in(draft) ? "The incident is closed, so nobody is being paged."
-                                          : "Nobody is being paged any more.");
-  }
-  const Answer latest = pages.back()->latest_answer().value_or(Answer{AnswerKind::kCancel});
-  const std::string& by = latest.kind == AnswerKind::kAcknowledge ? latest.by : earlier.front().by;
-  draft.tell((PersonId(by).is_person() ? PersonId(by).mention() : by) +
-             " has already acknowledged the page.");
-}
-
-// Says how the actor can do to the pages what `snooze` has done to the reminders.
-std::string advice_on_snoozing(const Draft& draft, const std::vector<Page>& pages, Snooze snooze) {
-  snooze.subject = Snooze::Subject::kPages;
-  const PageList others = pages_to_answer_in(draft, pages, snooze);
-  const bool resumes = snooze.duration.count() == 0;
-  if (others.empty()) {
-    const bool is_paging = !resumes && std::ranges::any_of(pages, &Page::escalating);
-    return is_paging ? "The page goes on. Whoever has been paged can snooze it." : "";
-  }
-  const std::string lead =
-      resumes ? "The page stays snoozed. To resume it, " : "The page goes on. To snooze it, ";
-  const bool has_alerts = std::ranges::any_of(others, &Page::has_alerts);
-  if (!PersonId(draft.actor()).is_person()) {
-    return lead + "send `" + to_text(Command(Snooze{snooze.duration})) + "` to " +
-           (has_alerts ? "`POST /api/v1/alerts/ID/commands`."
-                       : "`POST /api/v1/people/ID/commands`, for the person who was paged.");
-  }
-  if (draft.situation().channel) return lead + "use `" + to_text(Command(snooze)) + "`.";
-  return lead + (has_alerts ? "open its alert on the Alerts page." : "ask whoever was paged.");
+  std::vector<Offer> offers = offers_for_pages(draft, pages, resume, snoozed);
+  if (!offers.empty()) draft.tell("The page stays snoozed.", std::move(offers));
 }
 
 void renew_acknowledgement(Draft& draft, const Page& page) {
@@ -143,43 +95,34 @@ void renew_acknowledgement(Draft& draft, const Page& page) {
     draft.edit().write(page_path(page.id, "renewed", draft.actor()), pack(now));
 }
 
-// A colleague's acknowledgement takes the alerts over, so that its reminder goes to them. Returns
-// the pages that it has answered.
-PageList take_over_pages(Draft& draft, const PageList& own) {
-  if (!PersonId(draft.actor()).is_person() || is_closed_in(draft) ||
-      read_firing_alerts(draft.document()).count == 0)
-    return {};
-  PageList taken;
+// A colleague's acknowledgement takes the alerts over, so that its reminder goes to them.
+void take_over_pages(Draft& draft, const PageList& pages) {
   std::set<std::string> targets;
-  std::string former;
-  for (const Page* page : own) {
-    const std::optional<Answer> latest = page->latest_answer();
-    if (!page->has_alerts || page->acknowledgements.empty() ||
-        (latest && latest->kind != AnswerKind::kAcknowledge))
-      continue;
-    const std::string& by = latest ? latest->by : page->acknowledgements.front().by;
-    if (by == draft.actor()) continue;
-    former = by;
-    taken.push_back(page);
+  for (const Page* page : pages) {
     draft.edit().write(page_path(page->id, "ack", draft.actor()),
                        pack(time_of_answer(draft, *page)));
     if (targets.insert(page->start.target).second)
       draft.record(answer_event({}, page->start.target, page->id));
   }
-  if (!taken.empty()) draft.tell(takeover_text(former));
-  return taken;
+  draft.tell(takeover_text(acknowledger_of(*pages.back())));
 }
 
 }  // namespace
 
-bool is_answer(const Command& command) {
-  return std::holds_alternative<Acknowledge>(command) || std::holds_alternative<Snooze>(command) ||
-         std::holds_alternative<SteerPage>(command);
+Answer::Kind answer_kind_of(const Command& command) {
+  constexpr std::array kSteered{AnswerKind::kEscalate, AnswerKind::kReassign,
+                                AnswerKind::kUnacknowledge, AnswerKind::kCancel};
+  if (const auto* steer = std::get_if<SteerPage>(&command))
+    return kSteered.at(static_cast<std::size_t>(steer->kind));
+  const auto* snooze = std::get_if<Snooze>(&command);
+  if (snooze == nullptr) return AnswerKind::kAcknowledge;
+  return snooze->duration.count() > 0 ? AnswerKind::kSnooze : AnswerKind::kUnacknowledge;
 }
 
 std::optional<StartPage> page_in_place_of(const Command& command) {
   const auto* steer = std::get_if<SteerPage>(&command);
-  if (steer == nullptr || (steer->user.empty() && steer->name.empty())) return std::nullopt;
+  if (steer == nullptr || (steer->user.empty() && steer->name.empty()) || !steer->page_for.empty())
+    return std::nullopt;
   return steer->user.empty() ? StartPage{.name = steer->name} : StartPage{{steer->user}};
 }
 
@@ -229,6 +172,14 @@ std::string caveat_of(const Situation& situation, const Answer& answer, bool is_
 std::string takeover_text(const std::string& former) {
   const PersonId who(former);
   return "You have taken it over" + (who.is_person() ? " from " + who.mention() : "") + '.';
+}
+
+std::string paging_goes_on(const EntryNames& entries, const std::set<std::string>& targets) {
+  return "Paging goes on for " + target_list(entries, targets) + '.';
+}
+
+Offer offer_to_acknowledge_all() {
+  return offer_command("Acknowledge all my pages", to_text(Acknowledge{.everywhere = true}));
 }
 
 bool has_further_step(const Page& page, const HasAnyoneFrom& has_anyone_from) {
@@ -289,9 +240,11 @@ void answer_page(Draft& draft, const Page& page, Answer answer) {
   answer.at = time_of_answer(draft, page);
   if (!page.has_alerts && answer.kind == AnswerKind::kCancel) answer.duration = {};
   // One event stands for all pages of a target, of which a storm has many.
-  const Event event = answer_event(answer, page.start.target, page.id);
+  Event event = answer_event(answer, page.start.target, page.id);
+  if (!page.has_alerts && answer.kind == AnswerKind::kCancel) event.before = page.start.by;
   if (std::ranges::none_of(draft.activity().events, [&](const Event& earlier) {
-        return earlier.type == event.type && earlier.subject == event.subject;
+        return earlier.type == event.type && earlier.subject == event.subject &&
+               earlier.before == event.before;
       })) {
     draft.record(event);
   }
@@ -317,60 +270,62 @@ void acknowledge_page(Draft& draft, const Page& page, crdt::WallTime replaces) {
   draft.record(answer_event({}, page.start.target, page.id));
 }
 
-bool concerns_pages(const Draft& draft, const Command& command) {
-  return has_pages(draft.document()) &&
-         !pages_to_answer_in(draft, read_pages(draft.document()), command).empty();
-}
-
 void answer_pages(Draft& draft, const Command& command) {
   const std::vector<Page> pages = read_pages(draft.document());
-  PageList chosen = pages_to_answer_in(draft, pages, command);
-  if (const auto page = chosen.empty() ? page_in_place_of(command) : std::nullopt)
+  const PageChoice choice = choose_pages(draft, pages, command);
+  const PageList& chosen = choice.pages;
+  if (const auto page = page_in_place_of(command); page && chosen.empty() && !choice.refusal)
     return run_page_command(draft, *page);
-  if (pages.empty()) return draft.tell("Nobody has been paged for this incident.");
   const std::optional<Answer> answer = answer_of(draft, command);
   if (!answer) return;
-  const PageList own = pages_for_actor(draft, pages, answer->kind);
-  for (const Page* page : chosen) answer_page(draft, *page, *answer);
-  if (chosen.empty() && answer->kind == AnswerKind::kAcknowledge)
-    chosen = take_over_pages(draft, own);
-  if (answer->kind == AnswerKind::kEscalate && !chosen.empty() && !draft.changed())
+  if (choice.refusal) return draft.refuse(*choice.refusal);
+  if (chosen.empty()) {
+    draft.tell(pages.empty() ? "Nobody has been paged for this incident."
+                             : why_nothing_is_answered(choice.scope, answer->kind));
+    write_answer_decision(draft.edit(), idle_decision_of(*answer, command, choice.scope));
+    return tell_what_goes_on(draft, pages, {}, command);
+  }
+  if (answer->kind == AnswerKind::kAcknowledge && !acknowledger_of(*chosen.back()).empty()) {
+    take_over_pages(draft, chosen);
+  } else {
+    for (const Page* page : chosen) answer_page(draft, *page, *answer);
+  }
+  if (answer->kind == AnswerKind::kEscalate && !draft.changed())
     return draft.refuse({std::string(kNoFurtherStep)});
   const std::string caveat =
-      caveat_of(draft.situation(), *answer, !chosen.empty() && chosen.back()->alerts.is_quiet,
-                !chosen.empty() && chosen.back()->held());
+      caveat_of(draft.situation(), *answer, chosen.back()->alerts.is_quiet, chosen.back()->held());
   if (!caveat.empty()) draft.tell(caveat);
-  std::set<std::string> others;
-  for (const Page& page : pages) {
-    if (!page.escalating() || std::ranges::contains(chosen, &page)) continue;
-    if (page.alerts.is_fallback && !chosen.empty()) continue;
-    const std::string& target = page.start.target;
-    others.insert(PersonId(target).is_person() ? PersonId(target).mention() : target);
-  }
-  write_answer_decision(draft.edit(), chosen.empty() ? idle_decision_of(*answer, command, own)
-                                                     : decision_of(*answer, chosen));
-  if (!others.empty()) {
-    draft.tell("The page for " + comma_list(others) + " goes on until they answer it" +
-               (is_storm_summary(draft.document()) ? "." : ", or the incident is resolved."));
-  } else if (!own.empty() && chosen.empty()) {
-    explain_nothing_to_answer(draft, own, answer->kind);
-  }
+  write_answer_decision(draft.edit(), decision_of(*answer, chosen));
+  tell_what_goes_on(draft, pages, chosen, command);
   if (draft.changed() && draft.situation().partitioned) draft.tell(std::string(kPeerOutOfReach));
 }
 
 void run_snooze(Draft& draft, const Snooze& snooze) {
-  if (snooze.subject == Snooze::Subject::kPages || concerns_pages(draft, snooze))
+  const std::vector<Page> pages = read_pages(draft.document());
+  const PageChoice choice = choose_pages(draft, pages, snooze);
+  if (snooze.subject == Snooze::Subject::kPages || !choice.pages.empty())
     return answer_pages(draft, snooze);
   snooze_reminders(draft, snooze);
-  const std::vector<Page> pages = read_pages(draft.document());
-  if (const auto answer = answer_of(draft, snooze);
-      answer && snooze.subject == Snooze::Subject::kUnnamed) {
-    PageList own = pages_for_actor(draft, pages, answer->kind);
-    std::erase_if(own, [&](const Page* page) { return !has_gone_to(*page, draft.actor()); });
-    write_answer_decision(draft.edit(), idle_decision_of(*answer, snooze, std::move(own)));
-  }
-  std::string advice = advice_on_snoozing(draft, pages, snooze);
-  if (!advice.empty()) draft.tell(std::move(advice));
+  if (const auto answer = answer_of(draft, snooze))
+    write_answer_decision(draft.edit(), idle_decision_of(*answer, snooze, choice.scope));
+  if (snooze.duration.count() == 0) return tell_what_stays_snoozed(draft, pages, snooze);
+  tell_what_goes_on(draft, pages, {}, snooze);
+}
+
+void remind_of_own_page(Draft& draft) {
+  const std::vector<Event>& events = draft.activity().events;
+  // The reply to an answer or a snooze has the reminder already.
+  const auto has_reminded = [](const Event& event) {
+    return is_page_progress(event.type) || event.field() == FieldId{FieldKind::kSnooze};
+  };
+  if (!draft.changed() || !has_pages(draft.document()) || is_closed_in(draft) ||
+      std::ranges::any_of(events, has_reminded))
+    return;
+  const auto rings_actor = [&](const Page& page) {
+    return is_ringing(page) && has_gone_to(page, draft.actor());
+  };
+  if (std::ranges::any_of(read_pages(draft.document()), rings_actor))
+    tell_what_rings_actor(draft, {});
 }
 
 }  // namespace slack::incident

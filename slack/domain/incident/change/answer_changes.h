@@ -5,10 +5,13 @@
 
 #include <functional>
 #include <optional>
+#include <set>
+#include <string>
 #include <string_view>
 #include <vector>
 
 #include "slack/domain/incident/change/draft.h"
+#include "slack/domain/incident/change/page_choice.h"
 #include "slack/domain/incident/grammar/command.h"
 #include "slack/domain/incident/model/pages.h"
 #include "slack/runtime/feature/context.h"
@@ -20,8 +23,8 @@ inline constexpr std::string_view kPeerOutOfReach =
 inline constexpr std::string_view kNoFurtherStep =
     "There is no further step to escalate to. Name someone, as in `escalate to @ann`.";
 
-// Whether the command is `ack`, `snooze`, or a SteerPage.
-[[nodiscard]] bool is_answer(const Command& command);
+// REQUIRES is_answer().
+[[nodiscard]] Answer::Kind answer_kind_of(const Command& command);
 // Without a page to pass on, a command that names someone pages them.
 [[nodiscard]] std::optional<StartPage> page_in_place_of(const Command& command);
 // Returns the actor's answer as of now, or nothing if it has refused the draft. REQUIRES
@@ -32,6 +35,11 @@ inline constexpr std::string_view kNoFurtherStep =
 
 // For the reply to an acknowledgement that replaces the one by `former`. Returns markup.
 [[nodiscard]] std::string takeover_text(const std::string& former);
+
+// Returns markup. REQUIRES a target.
+[[nodiscard]] std::string paging_goes_on(const EntryNames& entries,
+                                         const std::set<std::string>& targets);
+[[nodiscard]] Offer offer_to_acknowledge_all();
 
 // Returns why passing a page on may not wake anyone, as markup, or "".
 [[nodiscard]] std::string caveat_of(const Situation& situation, const Answer& answer, bool is_quiet,
@@ -57,10 +65,12 @@ void answer_page(Draft& draft, const Page& page, Answer answer);
 // is stored elsewhere, and that this one follows.
 void acknowledge_page(Draft& draft, const Page& page, crdt::WallTime replaces = {});
 
-// These two take the incident's pages that the actor can answer for. See docs/guides/paging.md.
-[[nodiscard]] bool concerns_pages(const Draft& draft, const Command& command);
+// Answers the result of choose_pages(), and says what still rings.
 void answer_pages(Draft& draft, const Command& command);
 // Pauses either pages or the reminders. See Snooze::Subject.
 void run_snooze(Draft& draft, const Snooze& snooze);
+// Call it after a request's changes. Work does not answer a page, so this tells the actor if one of
+// the incident's still rings them.
+void remind_of_own_page(Draft& draft);
 
 }  // namespace slack::incident

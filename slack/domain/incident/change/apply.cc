@@ -23,6 +23,7 @@
 #include "slack/domain/oncall/names.h"
 #include "slack/domain/oncall/setup.h"
 #include "slack/domain/oncall/teams.h"
+#include "slack/domain/people/people.h"
 
 namespace slack::incident {
 namespace {
@@ -116,6 +117,14 @@ Situation situation_of(FeatureContext& context, ChannelId id, const Settings& se
   };
   situation.has_left = [&context](const std::string& user) {
     return PersonId(user).is_person() && oncall::OnCallSetup(context).is_deactivated(user);
+  };
+  situation.present_target = [&context](const std::string& name) {
+    oncall::OnCallSetup setup(context);
+    return oncall::present_target(setup.reader(), name);
+  };
+  situation.name_of = [&context](const std::string& user) {
+    const std::string name = users::NameCache(context)(user);
+    return name.empty() ? user : name;
   };
   situation.entries = EntryNames(context);
   situation.zones = std::bind_front(&FeatureContext::utc_offset, &context);

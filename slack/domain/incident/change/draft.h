@@ -44,6 +44,9 @@ struct KnownService {
 // See OnCallSetup::has_anyone_from().
 using HasAnyoneFrom = std::function<bool(const oncall::Policy& policy, std::size_t step)>;
 
+struct Page;
+using PageTest = std::function<bool(const Page&)>;
+
 // What a request depends on besides the document.
 struct Situation {
   ChannelId id;  // The document's name.
@@ -74,6 +77,12 @@ struct Situation {
   // Whether one of them could notify this user now.
   std::function<bool(const std::string& name, const std::string& user)> would_page =
       [](const auto&, const auto&) { return false; };
+  // Follows the renames of a policy or a schedule.
+  std::function<std::string(const std::string& name)> present_target = std::identity();
+  std::function<std::string(const std::string& user)> name_of = std::identity();  // Plain text.
+  // See alerts::still_ringing_line().
+  std::function<std::string(const std::string& person, const PageTest& is_answered)> still_ringing =
+      [](const auto&, const auto&) { return ""; };
   HasAnyoneFrom has_anyone_from = [](const oncall::Policy& policy, std::size_t step) {
     return step < policy.steps.size();
   };
@@ -106,7 +115,8 @@ struct Situation {
   std::function<void(crdt::Edit&)> store{};
   // The sender of a late request cannot have seen what began after this cluster time.
   crdt::WallTime seen_until = crdt::WallTime::max();
-  bool is_replay = false;  // The draft applies a MissedWrite, whose sender never saw this state.
+  bool is_confirmed = false;  // The sender has been asked, and wants it done anyway.
+  bool is_replay = false;     // The draft applies a MissedWrite, whose sender never saw this state.
 };
 
 struct Offer {
@@ -141,6 +151,7 @@ struct Remark {
   std::string theirs{};
   std::string their_author{};
   std::chrono::seconds apart{0};
+  std::vector<Offer> offers{};  // Of kOther.
 };
 
 class Draft {
@@ -190,7 +201,9 @@ class Draft {
   void page_nobody() { pages_by_settings_ = false; }
   void mark_as_undo(const crdt::RequestId& request) { activity_.undoes = request; }
   void remark(Remark remark) { remarks_.push_back(std::move(remark)); }
-  void tell(std::string sentence) { remark({.yours = std::move(sentence)}); }
+  void tell(std::string sentence, std::vector<Offer> offers = {}) {
+    remark({.yours = std::move(sentence), .offers = std::move(offers)});
+  }
   // Includes the task in the reply.
   void show(std::string_view task);
   // Only the first refusal is kept.

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "crdt/base/injected_bugs.h"
 #include "slack/base/ids/person_id.h"
 #include "slack/base/markup/markup.h"
 #include "slack/base/markup/mrkdwn.h"
@@ -9,9 +10,12 @@
 #include "slack/base/text/calendar.h"
 #include "slack/domain/incident/change/label_changes.h"
 #include "slack/domain/incident/change/page_changes.h"
+#include "slack/domain/incident/change/page_choice.h"
 #include "slack/domain/incident/change/playbooks.h"
 #include "slack/domain/incident/change/task_commands.h"
+#include "slack/domain/incident/model/firing_alerts.h"
 #include "slack/domain/incident/model/incident.h"
+#include "slack/domain/incident/model/seen_flags.h"
 
 namespace slack::incident {
 namespace {
@@ -55,6 +59,19 @@ void record_follow_ups(Draft& draft) {
     if (!task->open(draft.settings().statuses)) continue;
     draft.record({EventType::kFollowUpCreated, std::string(task->id), task->label()});
   }
+}
+
+// The alerts read the mark. See IncidentFacts::spares_unanswered().
+void spare_unanswered_alerts(Draft& draft) {
+  if (draft.situation().is_confirmed || draft.actor() == kPagerActor ||
+      !has_had_alerts(draft.document()) || crdt::injected(crdt::Bug::kResolveClosesUnasked))
+    return;
+  draft.edit().write(kUnconfirmedPath, "");
+  const auto rings_for_alerts = [](const Page& page) {
+    return page.has_alerts && is_ringing(page);
+  };
+  if (std::ranges::any_of(read_pages(draft.document()), rings_for_alerts))
+    draft.tell("Alerts that nobody has answered go on paging, in another incident.");
 }
 
 void set_person_field(Draft& draft, const FieldId& id, const std::string& user) {
@@ -129,7 +146,10 @@ void change_field(Draft& draft, const FieldId& id, const std::string& value) {
   if (confirms) return keep_resolution_time(draft, corrected);
   if (id.kind == FieldKind::kDeclared) store_address(draft);
   if (id.kind == FieldKind::kDeclared && value != kOn) return clear_withdrawn(draft);
-  if (draft.activity().events.back().type == EventType::kResolved) record_follow_ups(draft);
+  if (draft.activity().events.back().type == EventType::kResolved) {
+    record_follow_ups(draft);
+    spare_unanswered_alerts(draft);
+  }
   if (id.kind == FieldKind::kPhase && value != kResolved && !draft.undoing())
     clear_closing_mark(draft);
   if (id.kind != FieldKind::kSeverity || draft.undoing()) return;

@@ -63,11 +63,12 @@ void page_by_name(Draft& draft, StartPage command) {
   }
 }
 
-// Returns false if the page exists.
-bool start_page_with_id(Draft& draft, const std::string& id, PageStart start,
-                        const std::function<bool(const Page&)>& is_needed) {
+// Does nothing if the page exists. `reason` is that of a PresetPage.
+void start_page_with_id(Draft& draft, const std::string& id, PageStart start,
+                        const std::function<bool(const Page&)>& is_needed,
+                        const std::string& reason = {}) {
   const std::string path = page_path(id, "start");
-  if (has_started(draft, start.target) || draft.document().winner(path) != nullptr) return false;
+  if (has_started(draft, start.target) || draft.document().winner(path) != nullptr) return;
   start.text = shorten(start.text, kPageTextCharsMax, 2 * kPageTextCharsMax);
   if (start.request.empty()) {
     start.by = draft.actor();
@@ -84,12 +85,15 @@ bool start_page_with_id(Draft& draft, const std::string& id, PageStart start,
     const bool is_kept = page->escalating() || page->is_snoozed(start.at) || is_needed(*page);
     if (!is_kept && ++ended > kEndedPagesKept) remove_page(draft.edit(), page->id);
   }
+  draft.record({.type = EventType::kPageStarted,
+                .subject = start.target,
+                .after = start.text,
+                .page = id,
+                .reason = reason});
+  if (!reason.empty()) start.text = "required by " + reason;
   draft.edit().write(path, pack(start));
   for (std::uint32_t step = 0; step < start.first_step; ++step)
     draft.edit().write(page_path(id, "step", std::to_string(step)), pack(PageStep{start.at}));
-  draft.record(
-      {.type = EventType::kPageStarted, .subject = start.target, .after = start.text, .page = id});
-  return true;
 }
 
 }  // namespace
@@ -124,7 +128,7 @@ void page_for_setting(Draft& draft, const PresetPage& page) {
   // A withdrawn incident can have had that page.
   if (page.cause == crdt::RequestId() || !draft.document().at(page_path(id, "start")).empty())
     id = page_id(home, draft.activity().request, page.target);
-  if (start_page_with_id(draft, id, {page.target}, &Page::has_alerts)) draft.explain(page.reason);
+  start_page_with_id(draft, id, {page.target}, &Page::has_alerts, page.reason);
 }
 
 void run_page_command(Draft& draft, const StartPage& command) {

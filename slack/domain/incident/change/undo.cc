@@ -33,7 +33,8 @@ bool is_reversible(const Event& event) {
 // Cancels a page that the activity has started, or ends a snooze.
 void revert_paging(Draft& draft, const Activity& activity, const Event& event) {
   if (event.type == EventType::kPageSnoozed)
-    return answer_pages(draft, Snooze{{}, Snooze::Subject::kPages});
+    return answer_pages(
+        draft, for_page(Snooze{.duration = {}}, draft.situation().present_target(event.subject)));
   if (std::ranges::any_of(activity.events,
                           [](const Event& one) { return one.type > EventType::kPageSnoozed; })) {
     return draft.refuse(

@@ -94,6 +94,25 @@ const TypedTime* typed_time_in(const Command& command) {
   return note != nullptr && note->at ? &*note->at : nullptr;
 }
 
+bool is_answer(const Command& command) {
+  return holds_any_of<Acknowledge, Snooze, SteerPage>(command);
+}
+
+std::string page_named_in(const Command& command) {
+  if (const auto* snooze = std::get_if<Snooze>(&command)) return snooze->page_for;
+  if (const auto* steer = std::get_if<SteerPage>(&command)) return steer->page_for;
+  const auto* ack = std::get_if<Acknowledge>(&command);
+  return ack == nullptr ? "" : ack->page_for;
+}
+
+Command for_page(Command answer, const std::string& name) {
+  if (auto* ack = std::get_if<Acknowledge>(&answer)) ack->page_for = name;
+  if (auto* steer = std::get_if<SteerPage>(&answer)) steer->page_for = name;
+  if (auto* snooze = std::get_if<Snooze>(&answer))
+    *snooze = {snooze->duration, Snooze::Subject::kPages, name};
+  return answer;
+}
+
 bool is_change(const Command& command) {
   return holds_any_of<Add, Update, TaskAction, Note, RunPlaybook, Undo, Declare, SetIncident,
                       ReopenIncident, SetTime, SetMark, ChangeNote, AddToPostmortem, SetRole,

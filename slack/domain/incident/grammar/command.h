@@ -213,6 +213,7 @@ struct Snooze {
 
   std::chrono::seconds duration = std::chrono::hours(1);
   Subject subject = Subject::kUnnamed;
+  std::string page_for{};  // See page_named_in(). The subject is then kPages.
 
   static constexpr std::string_view kVerb = "snooze";
   bool operator==(const Snooze&) const = default;
@@ -230,6 +231,7 @@ struct StartPage {
 
 struct Acknowledge {
   bool everywhere = false;  // `ack all`: also the sender's pages outside this incident.
+  std::string page_for{};   // See page_named_in().
 
   static constexpr std::string_view kVerb = "ack";
   bool operator==(const Acknowledge&) const = default;
@@ -242,9 +244,9 @@ struct SteerPage {
   Kind kind = Kind::kEscalate;
   // Whom to page. Reassigning has one of them, and escalating has at most one.
   std::string user{};
-  std::string name{};  // Of a policy, a schedule or a service.
-  bool is_for_own =
-      false;  // `unpage`: only the pages that the sender has started in this incident.
+  std::string name{};       // Of a policy, a schedule or a service.
+  bool is_for_own = false;  // `unpage`: only the pages that the sender has started here.
+  std::string page_for{};   // See page_named_in().
 
   bool operator==(const SteerPage&) const = default;
 };
@@ -438,6 +440,14 @@ using Command =
 
 // The time that the command has, or nullptr.
 [[nodiscard]] const TypedTime* typed_time_in(const Command& command);
+
+// Whether the command is `ack`, `snooze`, or a SteerPage.
+[[nodiscard]] bool is_answer(const Command& command);
+// An answer can end in `for NAME`, which limits it to the pages for a user, a policy, a schedule or
+// a service. Returns that name, or "".
+[[nodiscard]] std::string page_named_in(const Command& command);
+// Returns the answer with that ending.
+[[nodiscard]] Command for_page(Command answer, const std::string& name);
 
 // Whether the command can change something.
 [[nodiscard]] bool is_change(const Command& command);

@@ -259,6 +259,11 @@ std::string_view inside_formatting(std::string_view line) {
 }  // namespace
 
 Match read_command(const Input& input, Tokens tokens) {
+  if (Match match = read_named_answer(input, tokens)) return match;
+  return read_unnamed_command(input, tokens);
+}
+
+Match read_unnamed_command(const Input& input, Tokens tokens) {
   for (const auto read :
        {read_pager_command, read_follow_up_command, read_label_command, read_correction}) {
     if (Match match = read(input, tokens)) return match;

@@ -70,6 +70,8 @@ struct Call {
 // Reads a complete `escalate`, `reassign` without a task, `unack` or `cancel page`. REQUIRES at
 // least one token.
 [[nodiscard]] Match read_steering(const Input& input, Tokens tokens);
+// Reads an answer to a page that ends in `for NAME`, and also `ack NAME`.
+[[nodiscard]] Match read_named_answer(const Input& input, Tokens tokens);
 
 // Reads a day that is today or later, such as "friday" or "3 march".
 [[nodiscard]] std::optional<DueDay> due_day_in(Tokens tokens);
@@ -138,6 +140,8 @@ struct Call {
 // --- line.cc ---
 
 [[nodiscard]] Match read_command(const Input& input, Tokens tokens);
+// The same, without read_named_answer().
+[[nodiscard]] Match read_unnamed_command(const Input& input, Tokens tokens);
 
 // --- free_text.cc ---
 

@@ -342,7 +342,10 @@ std::string to_text(const TypedTime& time) {
 }
 
 std::string to_text(const Command& command) {
-  return std::visit(grammar::CommandWriter{}, command);
+  std::string text = std::visit(grammar::CommandWriter{}, command);
+  const std::string name = page_named_in(command);
+  if (name.empty()) return text;
+  return text + " for " + (PersonId(name).is_person() ? PersonId(name).mention() : name);
 }
 
 }  // namespace slack::incident

@@ -128,8 +128,8 @@ constexpr Verb kVerbTable[] = {
     {Section::kIncident, read_duration, "snooze", "unsnooze", "snooze [2h];snooze off",
      "Pause or resume your pages, or if you have none, the reminders.",
      "The default is one hour. Durations look like `30m`, `2h` or `1d`, up to `7d`. In an "
-     "incident, `snooze reminders` never pauses a page. In Slack, `snooze page` also pauses a page "
-     "that went to someone else."},
+     "incident, `snooze reminders` never pauses a page. `snooze page` also pauses a page that "
+     "went to someone else."},
     {Section::kIncident, read_resolution, "resolve", "", "resolve;resolve: TEXT",
      "Resolve the incident.",
      "A closing update needs the colon, because \"resolve DNS issue\" may be a task."},
@@ -165,9 +165,10 @@ constexpr Verb kVerbTable[] = {
     {Section::kPaging, read_page, "page", "", "page @ann [TEXT];page POLICY[: TEXT]",
      "Page people, or start an escalation policy.",
      "A schedule's name pages whoever is on call, and a service's name starts its policy."},
-    {Section::kPaging, read_acknowledgement, "ack acknowledge", "acked acknowledged", "ack;ack all",
-     "Acknowledge your pages, which stops them.",
-     "`ack all` includes your pages outside this incident."},
+    {Section::kPaging, read_acknowledgement, "ack acknowledge", "acked acknowledged",
+     "ack;ack all;ack for NAME", "Acknowledge your pages, which stops them.",
+     "`ack all` includes your pages outside this incident. `for NAME` selects the page of a policy "
+     "or a person, also after the other answers."},
     {Section::kPaging, Shape::kSteering, "unack unacknowledge", "", "unack",
      "Take back an acknowledgement or a snooze.", "The policy begins again."},
     {Section::kPaging, Shape::kSteering, "escalate", "", "escalate;escalate to NAME",

@@ -119,6 +119,12 @@ struct Event {
   // The field that the event changed, if any.
   [[nodiscard]] std::optional<FieldId> field() const;
 
+  // Who has sent the page that it ends without an acknowledgement, or "". It is "" for alerts.
+  [[nodiscard]] std::string_view page_sender() const {
+    const bool ends = type == EventType::kPageCanceled || type == EventType::kPageUnanswered;
+    return ends ? std::string_view(before) : std::string_view();
+  }
+
   // The user or group whom it gives a task or a role, or "".
   [[nodiscard]] std::string_view appointee() const {
     if (type == EventType::kTaskAssigned) return subject;

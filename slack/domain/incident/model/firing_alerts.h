@@ -17,6 +17,8 @@ namespace slack::incident {
 inline constexpr std::string_view kFiringAlertsPath = "i/firing";
 // Present in the summary of a storm, which has the alerts of unrelated teams.
 inline constexpr std::string_view kSummaryPath = "c/summary";
+// Written by a request that resolves the incident without a confirmation.
+inline constexpr std::string_view kUnconfirmedPath = "i/unconfirmed";
 inline constexpr std::size_t kFiringNamesMax = 3;
 
 struct FiringAlerts {

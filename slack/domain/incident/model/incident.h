@@ -11,6 +11,7 @@
 //   c/from/<name>     an incident that was merged into this one: its channel, if people had used it
 //   i/alert/<name>    see seen_flags.h
 //   i/firing          see firing_alerts.h
+//   i/unconfirmed     see firing_alerts.h
 //   i/page/<id>/...   see pages.h
 //   i/inherited/...   see labels.h
 //   i/run/<playbook>  see playbook_runs.h

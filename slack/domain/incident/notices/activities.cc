@@ -91,6 +91,17 @@ class ActivityRules {
     if (event.type == EventType::kInvited && event.subject == user) add_invitation(event);
     if (event.appointee() == user) add_appointment(event, user);
     if (event.displaced == user) add_replacement(event, user);
+    if (event.page_sender() == user) add_end_of_page(event, user);
+  }
+
+  // The sender knows the page by whom they asked for, and not by its fallback.
+  void add_end_of_page(const Event& event, const std::string& user) {
+    const std::vector<Page> pages = read_pages(view_.document);
+    const auto page = std::ranges::find(pages, event.page, &Page::id);
+    PageEnded ended{page == pages.end() ? event.subject : page->start.requested};
+    if (event.type == EventType::kPageCanceled) ended.canceled_by = activity_.actor;
+    if (ended_pages_.insert(ended.target).second)
+      add_own(user, {"", activity_.time, std::move(ended), {}, "page_ended"});
   }
 
   // For a notice that the user gets whether or not they may see the incident.
@@ -146,6 +157,7 @@ class ActivityRules {
   const Activity& activity_;
   Recipients people_;
   DueNotices notices_;
+  std::set<std::string> ended_pages_;  // By target.
   bool has_hidden_replacement_ = false;
 };
 
@@ -224,7 +236,8 @@ std::set<std::string> audiences_of(const FeatureContext& context, const Activity
       if (event.type == EventType::kInvited) add(event.subject);
     }
     if (event.type == EventType::kTicketFailed) add(event.subject);
-    for (const std::string_view user : {event.appointee(), std::string_view(event.displaced)}) {
+    for (const std::string_view user :
+         {event.appointee(), std::string_view(event.displaced), event.page_sender()}) {
       if (user != activity.actor) add(user);
     }
   }

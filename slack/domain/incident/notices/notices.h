@@ -52,6 +52,12 @@ struct Appointed {
   Event event;
 };
 
+// A page that the recipient has sent has been canceled, or nobody has answered it.
+struct PageEnded {
+  std::string target;
+  std::string canceled_by{};
+};
+
 // Someone else's value has replaced the recipient's. A section of the postmortem keeps both.
 struct Replaced {
   FieldId field{};
@@ -74,7 +80,7 @@ struct DueNotice {
   std::string to;
   crdt::WallTime due;
   std::variant<ActivityNews, Invited, TicketFailed, Appointed, Replaced, Reminder, PostmortemDue,
-               FollowUpDue, MergeItem>
+               FollowUpDue, MergeItem, PageEnded>
       what;
   // Equal on all peers. Notices with one id are one message. The carriers store it, so changing how
   // it is derived would repeat notices after an upgrade.

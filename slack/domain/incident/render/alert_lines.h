@@ -17,7 +17,7 @@ inline constexpr const char* kNobodyPagedLine = "⚠️ *Nobody has been paged.*
 
 // Returns the question to ask before the incident is resolved, if its alerts still fire. `command`
 // is the text that resolves it.
-[[nodiscard]] std::optional<Question> question_before_resolving(const crdt::Document& document,
+[[nodiscard]] std::optional<Question> question_before_resolving(const Draft& draft,
                                                                 const std::string& command);
 
 }  // namespace slack::incident

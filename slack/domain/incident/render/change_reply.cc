@@ -52,6 +52,7 @@ std::vector<Offer> offers_for(const Remark& remark, const Draft& draft) {
   const auto set = [&](const std::string& value) {
     return Press{SetField{remark.field, value, draft.version(remark.field)}};
   };
+  if (remark.kind == Remark::Kind::kOther) return remark.offers;
   if (remark.kind == Remark::Kind::kReplaced) return {{"Put back", set(remark.theirs)}};
   if (remark.kind != Remark::Kind::kKeptNewer && remark.kind != Remark::Kind::kStale) return {};
   if (!has_buttons(remark.field.kind)) return {};

@@ -1,8 +1,10 @@
 #include "slack/domain/incident/render/reply.h"
 
+#include <nlohmann/json.hpp>
 #include <utility>
 
 #include "slack/base/markup/markup.h"
+#include "slack/base/markup/mrkdwn.h"
 #include "slack/base/text/utf8.h"
 
 namespace slack::incident {
@@ -21,6 +23,15 @@ std::string Reply::text() const {
   for (const Part& part : parts) add(part.lines);
   add(footer);
   return all;
+}
+
+nlohmann::json buttons_json(const std::vector<Offer>& offers) {
+  nlohmann::json buttons = nlohmann::json::array();
+  for (const Offer& offer : offers) {
+    if (const auto* run = std::get_if<RunText>(&offer.press.action))
+      buttons.push_back({{"label", offer.label}, {"text", plain_text(run->text)}});
+  }
+  return buttons;
 }
 
 bool fits_into_reply(const Offer& offer) {

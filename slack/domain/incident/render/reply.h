@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstddef>
+#include <nlohmann/json_fwd.hpp>
 #include <string>
 #include <vector>
 
@@ -34,6 +35,9 @@ struct Reply {
 };
 
 [[nodiscard]] bool fits_into_reply(const Offer& offer);
+
+// Returns the offers that run a command, as the API's `buttons`.
+[[nodiscard]] nlohmann::json buttons_json(const std::vector<Offer>& offers);
 
 // Stays within the limits whatever it is given.
 class ReplyBuilder {

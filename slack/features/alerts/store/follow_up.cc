@@ -20,7 +20,7 @@ bool is_closed_elsewhere(const AlertRecord& record, const IncidentFacts& other,
   };
   return other.id != incidents(current.incident).id && other.has_closed(record) &&
          std::ranges::any_of(record.listings, is_there) && record.overruled_closure() == nullptr &&
-         !other.is_summary;
+         !other.spares_unanswered();
 }
 
 // Delivers the alert again from its record. If a closed incident accounts for it, it gets a start

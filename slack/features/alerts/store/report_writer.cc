@@ -241,7 +241,7 @@ std::optional<Closure> ReportWriter::closure_overruled_by(const Listing& listing
   const IncidentFacts& incident = incidents_(listing.incident);
   const Closure* known = record.overruled_closure();
   if (!incident.closure || (known != nullptr && incidents_(known->incident).id == incident.id) ||
-      (incident.is_summary && record.firing() && !is_closed))
+      (incident.spares_unanswered() && record.firing() && !is_closed))
     return std::nullopt;
   return closure_by(incident, listing, listing.triggered);
 }

@@ -15,6 +15,7 @@
 #include "slack/base/text/typed_text.h"
 #include "slack/base/text/utf8.h"
 #include "slack/domain/alert/access.h"
+#include "slack/domain/alert/after_answer.h"
 #include "slack/domain/alert/model/wording.h"
 #include "slack/domain/incident/change/answer_changes.h"
 #include "slack/domain/incident/links/links.h"
@@ -212,7 +213,11 @@ class AlertLister {
       return id && access_.may_see(id->name()) ? id : std::nullopt;
     };
     const std::string others = caller_.guest ? "" : what_still_rings(watch_, moment_, records);
-    return run_alert_command(request, moment_, records, text, find, others);
+    alerts::AlertReply reply = run_alert_command(request, moment_, records, text, find, others);
+    if (is_answer(alerts::parse_answer(request, text)))
+      add_still_ringing(reply, context_, call.directory, request.actor,
+                        alerts::pages_with(records));
+    return reply;
   }
 
  private:

@@ -7,6 +7,7 @@
 #include "slack/base/markup/markup.h"
 #include "slack/base/markup/mrkdwn.h"
 #include "slack/base/text/comma_list.h"
+#include "slack/domain/alert/after_answer.h"
 #include "slack/domain/alert/history_text.h"
 #include "slack/domain/alert/own_pages.h"
 #include "slack/domain/incident/change/answer_changes.h"
@@ -43,7 +44,7 @@ struct TicketState {
   std::string heading = "This page has ended";
   std::map<std::string, std::string> titles{};  // By page.
   std::optional<FoundPage> shown{};             // The first that waits, or else the first.
-  std::vector<Page> pages{};
+  std::vector<PageAlerts> alerts{};
   bool is_renewable = false;  // The holder has acknowledged alerts that still fire.
 };
 
@@ -87,7 +88,7 @@ TicketState state_of(PageStore& store, const Ticket& ticket) {
     state.waiting |= !found || !found->page || found->waiting() ||
                      found->page->is_snoozed(store.context().cluster_time());
     if (!found || !found->page) continue;
-    state.pages.push_back(*found->page);
+    state.alerts.push_back(found->page->alerts);
     state.is_renewable |=
         !found->is_closed && is_renewable_by(store.context(), *found->page, ticket.user);
 
@@ -117,8 +118,9 @@ std::optional<std::string> answer_ticket(PageStore& store, const Ticket& ticket)
     return std::string(kTestWorked);
   }
   if (!before.waiting) return before.heading + (before.is_renewable ? ". It stays with you." : ".");
-  return store.context().cluster().partitioned() ? "Acknowledged. " + std::string(kPeerOutOfReach)
-                                                 : alerts::confirmation_of({}, before.pages);
+  FeatureContext& context = store.context();
+  if (context.cluster().partitioned()) return "Acknowledged. " + std::string(kPeerOutOfReach);
+  return to_prose(alerts::confirmation_of(context, {}, before.alerts), users::NameCache(context));
 }
 
 // Runs a command such as `snooze 30m` on the ticket's pages. Returns the reply in markup.

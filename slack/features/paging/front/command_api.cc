@@ -3,6 +3,7 @@
 #include <nlohmann/json.hpp>
 
 #include "slack/base/markup/markup.h"
+#include "slack/domain/alert/after_answer.h"
 #include "slack/domain/incident/change/answer_changes.h"
 #include "slack/domain/incident/settings/store.h"
 #include "slack/domain/people/people.h"
@@ -46,9 +47,11 @@ std::string named_reply(FeatureContext& context, const alerts::AlertReply& reply
 
 RouteResponse reply_response(FeatureContext& context, const alerts::AlertReply& reply) {
   const std::string text = named_reply(context, reply);
+  nlohmann::json body{{reply.is_refused ? "error" : "reply", text}};
+  if (!reply.offers.empty()) body["buttons"] = buttons_json(reply.offers);
   if (reply.is_refused)
-    return error_response(reply.text == alerts::kAlertNotStored ? 503 : 422, text);
-  nlohmann::json body{{"reply", text}, {"changed", reply.changed}};
+    return json_response(body, reply.text == alerts::kAlertNotStored ? 503 : 422);
+  body["changed"] = reply.changed;
   if (reply.incident) body["incident"] = reply.incident->name();
   return json_response(body);
 }
@@ -72,10 +75,11 @@ RouteResponse post_own_command(const OnCallRequest& call) {
   }
   const alerts::PageFilter is_own = alerts::pages_of(call.context, *user);
   const auto is_for_self = [&](const Home&, const Page&) { return request.actor == *user; };
-  const auto reply = answer_pages_in(request, call.directory.homes(), is_own, command, is_for_self);
-  if (!reply) note_idle_answer(request, call.directory.homes(), is_own, command);
-  return reply_response(call.context,
-                        reply.value_or(alerts::AlertReply{std::string(alerts::kNoOwnPage)}));
+  const auto done = answer_pages_in(request, call.directory.homes(), is_own, command, is_for_self);
+  if (!done) note_idle_answer(request, call.directory.homes(), is_own, command);
+  alerts::AlertReply reply = done.value_or(alerts::AlertReply{std::string(alerts::kNoOwnPage)});
+  add_still_ringing(reply, call.context, call.directory, request.actor);
+  return reply_response(call.context, reply);
 }
 
 }  // namespace slack::paging

@@ -109,6 +109,13 @@ struct PagerDesk {
     if (!succeeded(reply)) return;
     const std::string text = replied_markup(named_reply(context, *reply));
     out.line(reply->is_refused ? capitalized(text) : text);
+    std::vector<Offer> offers = reply->offers;
+    // A refusal offers other answers to the same alert.
+    for (Offer& offer : offers) {
+      if (reply->is_refused)
+        std::get<RunText>(offer.press.action).text.insert(0, "alert " + command.name + ' ');
+    }
+    out.offer(offers);
   }
 
   void explain(const std::string& alert, const std::set<std::string>& ids, bool wants_own) {

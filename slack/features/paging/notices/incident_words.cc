@@ -74,6 +74,15 @@ class PersonalWording {
         crdt::concat(capitalized(actor_phrase(first.actor)), " gave you ", listed(items), ".");
   }
 
+  void operator()(const PageEnded& ended) const {
+    const std::string deed = ended.canceled_by.empty()
+                                 ? "Nobody has answered"
+                                 : capitalized(actor_phrase(ended.canceled_by)) + " has canceled";
+    out_.title =
+        crdt::concat(deed, " your page for ", EntryNames(view_.context).target(ended.target));
+    out_.text = "You sent it in " + name() + '.';
+  }
+
   void operator()(const Replaced& first) const {
     if (first.is_hidden) {
       out_.title = "One of your changes was replaced";

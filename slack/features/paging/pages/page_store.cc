@@ -4,6 +4,7 @@
 
 #include "crdt/base/injected_bugs.h"
 #include "slack/base/markup/mrkdwn.h"
+#include "slack/domain/alert/history_text.h"
 #include "slack/domain/alert/incident_facts.h"
 #include "slack/domain/alert/model/headline.h"
 #include "slack/domain/incident/change/answer_changes.h"
@@ -38,17 +39,19 @@ std::optional<crdt::WallTime> earlier_routes_failed_at(const Page& page, const R
   return routes_failed_at(page, recipient.earlier_routes, step + 1);
 }
 
-// A text or a call has only the title, so that also says why a person has paged. `page` may be
+// A text or a call has only the title, so that also says who has paged, and why. `page` may be
 // null.
 std::string incident_page_title(const Incident& incident, const Page* page,
                                 const Settings& settings) {
-  const std::string_view severity = incident.severity.value();
-  std::string title = excerpt(incident.title.value(), 200);
-  if (page != nullptr && !page->has_alerts && !page->start.text.empty() &&
-      (title.empty() || page->start.is_by_command)) {
+  const bool is_request = page != nullptr && !page->has_alerts;
+  std::string title = excerpt(incident.title.value(), is_request ? 80 : 200);
+  if (is_request) {
     const std::string& text = page->start.text;
-    title.append(title.empty() ? "" : ": ").append(excerpt(text.substr(0, text.find('\n')), 200));
+    if (!title.empty()) title += title.find_last_of(".!?") + 1 == title.size() ? " " : ". ";
+    title += "Paged by " + alerts::party_text(page->start.by);
+    if (!text.empty()) title += ": " + excerpt(text.substr(0, text.find('\n')), 200);
   }
+  const std::string_view severity = incident.severity.value();
   return alerts::page_title(severity.empty() ? "" : settings.severity_label(severity), "",
                             title.empty() ? "Incident" : title);
 }

@@ -73,7 +73,11 @@ std::set<std::string> write_next_step(Draft& draft, const Home& home, const Page
     // A request is unanswered only once its whole chain is.
     const bool goes_on =
         !page.has_alerts && (page.alerts.is_handover || !fallback_steps(home, page, setup).empty());
-    if (!has_told && !goes_on) record_for_page(draft, page, EventType::kPageUnanswered);
+    if (has_told || goes_on) return;
+    draft.record({.type = EventType::kPageUnanswered,
+                  .subject = page.start.target,
+                  .before = page.has_alerts ? "" : page.start.by,
+                  .page = page.id});
   };
   if (policy.steps.empty())
     record_for_page(draft, page, EventType::kPageStepSkipped,

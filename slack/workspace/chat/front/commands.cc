@@ -276,7 +276,7 @@ Outcome read_and_run(Session& session, std::string_view text, Source source, boo
   if (const auto* past = std::get_if<ShowPast>(&first)) return show_past(session, *past);
   if (const auto* stats = std::get_if<ShowStats>(&first)) return show_stats(session, *stats);
   return command_outcome(sender, situation, session.edit(), commands,
-                         source != Source::kProgram && !session.is_confirmed,
+                         source != Source::kProgram && !situation.is_confirmed,
                          remark_on_bare_task(commands, earlier ? *earlier : text));
 }
 

@@ -140,7 +140,7 @@ Outcome wait_for_incident(const Request& request) {
 Outcome handle_press(Session& session, const ButtonPress& button, const Press& press) {
   const bool in_view = button.surface == Surface::kHome || button.surface == Surface::kModal;
   session.from_home = in_view;
-  session.is_confirmed = press.is_confirmed;
+  if (press.is_confirmed) session.confirm();
   const bool outsider = !press.channel.empty() && has_lost_access(session);
   Outcome outcome = outsider
                         ? reply_with("You are no longer in that channel, so I changed nothing.")

@@ -256,7 +256,7 @@ std::vector<std::string> warn_of_firing(
   const bool resolves = std::ranges::any_of(changed, [](const auto& one) {
     return one.second.field.kind == FieldKind::kPhase && one.second.value == kResolved;
   });
-  const auto question = resolves ? question_before_resolving(draft.document(), "") : std::nullopt;
+  const auto question = resolves ? question_before_resolving(draft, "") : std::nullopt;
   if (!question || std::exchange(state.is_confirmed, true)) return {};
   return {"⚠️ " + question->message + " If so, submit again. Nothing has been saved yet."};
 }
@@ -341,6 +341,7 @@ Outcome submit_form(Session& session, FormState state, const FormValues& values)
   }
   std::vector<std::string> warnings;
   std::optional<Question> refusal;
+  if (state.is_confirmed) session.confirm();
   Outcome outcome = session.change("form", [&](Draft& draft) {
     warnings = warn_of_stale(draft, state, changed);
     if (warnings.empty()) warnings = warn_of_firing(draft, state, changed);

@@ -2,6 +2,7 @@
 
 #include "crdt/types/idempotency.h"
 #include "slack/base/markup/reply_phrases.h"
+#include "slack/domain/alert/after_answer.h"
 #include "slack/domain/alert/model/record.h"
 #include "slack/domain/incident/change/answer_changes.h"
 #include "slack/domain/incident/change/channel_request.h"
@@ -51,8 +52,7 @@ Outcome point_to_page_link(Session& session, const Command& command, bool has_ot
   out.line("Use the link in your page.");
   if (has_other_pages) {
     out.line("You have pages elsewhere. To answer those, type the command in a direct message.");
-    if (std::holds_alternative<Acknowledge>(command))
-      out.offer({offer_command("Acknowledge all my pages", "ack all")});
+    if (std::holds_alternative<Acknowledge>(command)) out.offer({offer_to_acknowledge_all()});
   }
   out.footer(crdt::concat(phrase::kNothingChanged, "."));
   return {.reply = to_message(out.finish()), .verb = verb_of(command)};
@@ -89,10 +89,19 @@ Outcome offer_page_instead(const Command& command, const StartPage& page) {
   return {.reply = to_message(out.finish()), .verb = verb_of(command)};
 }
 
-Outcome outcome_of_answer(const Command& command, const std::string& text) {
-  Outcome outcome = reply_with(text);
-  outcome.verb = verb_of(command);
-  return outcome;
+Outcome outcome_of_answer(Session& session, const Command& command, alerts::AlertReply reply) {
+  add_still_ringing(reply, session.context(), *session.services().shared.pages,
+                    session.sender().user_id);
+  ReplyBuilder out;
+  out.line(std::move(reply.text));
+  out.offer(reply.offers);
+  return {.reply = to_message(out.finish()), .verb = verb_of(command)};
+}
+
+bool is_meant_for_incident(Session& session, const Command& command) {
+  const std::vector<Page> pages = read_pages(session.document());
+  crdt::Edit edit = session.edit();
+  return choose_pages(Draft(edit, session.situation()), pages, command).is_certain;
 }
 
 Outcome offer_to_answer_now(const Command& command) {
@@ -124,7 +133,7 @@ std::optional<Outcome> answer_own_pages(Session& session, const Command& command
   if (snooze != nullptr && snooze->subject == Snooze::Subject::kReminders) return std::nullopt;
   const auto* steer = std::get_if<SteerPage>(&command);
   if (steer != nullptr && !session.situation().is_member(session.sender().user_id))
-    return outcome_of_answer(command, std::string(kGuestPagesNobody));
+    return outcome_of_answer(session, command, {std::string(kGuestPagesNobody)});
   if (steer != nullptr && steer->is_for_own) return std::nullopt;
   const crdt::WallTime seen_until = session.situation().seen_until;
   const auto* acknowledge = std::get_if<Acknowledge>(&command);
@@ -138,12 +147,9 @@ std::optional<Outcome> answer_own_pages(Session& session, const Command& command
   if (is_declared && new_page) {
     const auto reply =
         correct_in_incident(request, Home(session.situation().id), command, seen_until);
-    return reply ? std::optional(outcome_of_answer(command, reply->text)) : std::nullopt;
+    return reply ? std::optional(outcome_of_answer(session, command, *reply)) : std::nullopt;
   }
-  if (!is_for_all) {
-    crdt::Edit edit = session.edit();
-    if (concerns_pages(Draft(edit, session.situation()), command)) return std::nullopt;
-  }
+  if (is_declared && !is_for_all && is_meant_for_incident(session, command)) return std::nullopt;
   const bool would_guess = !is_for_all && may_lack_page_of_channel(session, is_declared);
   bool has_other_pages = false;
   bool has_later_page = false;
@@ -176,7 +182,8 @@ std::optional<Outcome> answer_own_pages(Session& session, const Command& command
     if (would_guess || may_lack_pages(session.context()))
       return point_to_page_link(session, command, has_other_pages);
   }
-  return outcome_of_answer(command, reply ? reply->text : std::string(alerts::kNoOwnPage));
+  return outcome_of_answer(session, command,
+                           reply.value_or(alerts::AlertReply{std::string(alerts::kNoOwnPage)}));
 }
 
 }  // namespace slack::chat

@@ -1,4 +1,5 @@
-// Decides which pages an answer such as `ack` means, if its channel has none that it applies to.
+// Gives an answer such as `ack` to its author's pages elsewhere, unless the channel's incident has
+// paged them.
 #pragma once
 
 #include <optional>

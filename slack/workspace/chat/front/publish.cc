@@ -207,7 +207,7 @@ Outcome run_withdrawal(Session& session, const PublicDesk& desk, Publish command
   if (update == nullptr)
     return reply_with("The status page shows no such update of this incident.");
   if (update->is_withdrawn) return reply_with("That update has been withdrawn.");
-  if (!session.is_confirmed) {
+  if (!session.situation().is_confirmed) {
     std::vector<std::string> lines = preview_lines(desk, *update);
     lines.insert(lines.begin(), "Withdraw this update from " + desk.link("the status page") + '?');
     lines.emplace_back(
@@ -264,14 +264,14 @@ Outcome run_publish(Session& session, const Publish& command, bool quiet) {
       page::next_update(desk->settings, desk->current, *asked, session.context().cluster_time());
   if (!update) return reply_with(sentence_of(update.error()));
   const bool is_repeat = desk->current.find(page::update_id_of(session.sender().id)) != nullptr;
-  if (session.is_confirmed && (is_repeat || command.update == desk->version()))
+  if (session.situation().is_confirmed && (is_repeat || command.update == desk->version()))
     return store_publication(session, *desk, *update);
   Publish previewed = command;
   previewed.update = desk->version();
   if (update->stage <= page::Stage::kResolved) previewed.phase = name_of(update->stage);
   std::vector<std::string> lines = preview_lines(*desk, *update);
   lines.insert(lines.begin(), preview_heading(*desk));
-  if (session.is_confirmed) {
+  if (session.situation().is_confirmed) {
     lines.insert(lines.begin(), "⚠️ I have published nothing, because " +
                                     desk->link("the incident's page") +
                                     " has changed since your preview. Please read it first.");

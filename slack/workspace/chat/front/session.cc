@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "slack/base/ids/person_id.h"
+#include "slack/domain/alert/after_answer.h"
 #include "slack/domain/incident/change/apply.h"
 #include "slack/domain/incident/links/original.h"
 #include "slack/domain/incident/links/series.h"
@@ -55,6 +56,9 @@ Session::Session(Services& services, SlashCommand sender, const std::string& key
     return find_original(
         context(), name, situation_.id, sender_.tenant(),
         [this](const ChannelId& id) { return is_shown_to(context(), id, sender_); });
+  };
+  situation_.still_ringing = [this](const std::string& person, const PageTest& is_answered) {
+    return alerts::still_ringing_line(context(), *services_.shared.pages, person, is_answered);
   };
   situation_.history = [this](crdt::WallTime since) {
     return load_history(context(), situation_.id, document(), since);

@@ -49,6 +49,9 @@ class Session {
   // See change_outcome().
   [[nodiscard]] Outcome change(std::string_view verb, const std::function<void(Draft&)>& write);
 
+  // The sender has answered a question with "do it anyway".
+  void confirm() { situation_.is_confirmed = true; }
+
   // Asks Slack about the sender. Return defer_reply() while the result is empty.
   [[nodiscard]] std::optional<users::LookupResult> look_up_sender();
 
@@ -63,9 +66,8 @@ class Session {
   [[nodiscard]] std::function<void(const Message&)> late_message();
   [[nodiscard]] std::function<void(const std::string& markup)> late_reply();
 
-  std::string thread;         // Of a mention.
-  bool from_home = false;     // App Home is to be redrawn after a modal that this request opens.
-  bool is_confirmed = false;  // See Press::is_confirmed.
+  std::string thread;      // Of a mention.
+  bool from_home = false;  // App Home is to be redrawn after a modal that this request opens.
 
  private:
   [[nodiscard]] bool is_from_member();

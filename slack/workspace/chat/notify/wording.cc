@@ -60,6 +60,14 @@ class SlackWording {
     return words;
   }
 
+  NoticeWords operator()(const PageEnded& ended) const {
+    const std::string deed = ended.canceled_by.empty()
+                                 ? "Nobody has answered"
+                                 : mention(ended.canceled_by) + " has canceled";
+    return {{crdt::concat("📟 ", deed, " your page for ",
+                          EntryNames(view_.context).target(ended.target), place(), ".")}};
+  }
+
   NoticeWords operator()(const Replaced& replaced) const {
     const FieldId& field = replaced.field;
     if (replaced.is_hidden) return {{"⚠️ One of your changes was replaced."}};

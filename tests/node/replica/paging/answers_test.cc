@@ -100,9 +100,9 @@ TEST(Answers, LeaveTheCallForHelpOfWhoeverGivesThem) {
   team.ir("page database", "U1", 0, channel);
   team.wait(2s);
   for (int press = 0; press < 2; ++press)
-    EXPECT_THAT(team.ir("ack", "U1", 0, channel), HasSubstr("database goes on"));
+    EXPECT_THAT(team.ir("ack", "U1", 0, channel), HasSubstr("goes on for database"));
   EXPECT_THAT(states(), testing::Pair("acknowledged", "escalating"));
-  team.ir("ack", "U2", 0, channel);
+  team.ir("ack", "U3", 0, channel);
   EXPECT_THAT(states(), testing::Pair("acknowledged", "acknowledged"));
 }
 
@@ -143,7 +143,7 @@ TEST(Answers, OfOutsidersLeaveAPrivateAlertInAPublicSummary) {
   team.fire("capped", 0, {{"team", "security"}});
   team.wait(10s);
   const std::string channel = team.incidents().back().channel;
-  EXPECT_THAT(team.ir("ack", "U3", 0, channel), HasSubstr("goes on"));
+  EXPECT_THAT(team.ir("ack", "U3", 0, channel), HasSubstr("Only the people whom it pages"));
   team.command("resolve");
   team.wait(15s);
   EXPECT_THAT(team.attentions(), UnorderedElementsAre("unattended", "escalating"));

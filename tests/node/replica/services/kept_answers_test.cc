@@ -11,7 +11,7 @@ TEST(KeptAnswers, OfTwoPoliciesOutliveTheirPages) {
   });
   for (const char* title : {"A", "B", "C", "D"}) {
     team.trigger(title);
-    EXPECT_THAT(team.ir("ack", "U1"), HasSubstr("This also pages managers"));
+    EXPECT_THAT(team.ir("ack", "U1"), HasSubstr("Paging goes on for managers"));
     team.ir("ack", "U3");
   }
   team.wait(10s);
@@ -67,7 +67,7 @@ TEST(KeptAnswers, ResolvingASummaryClosesOnlyWhatHasPagedThatPerson) {
   team.token = team.token_for("other", "search");
   const std::string summary = team.trigger("Index", "critical").at("incident");
   static_cast<void>(team.news());
-  team.write("PATCH", "/incidents/" + summary, {{"phase", "resolved"}},
+  team.write("PATCH", "/incidents/" + summary, {{"phase", "resolved"}, {"confirm", true}},
              {team.sign_in_from_slack("U3")});
   team.wait(65s);
   EXPECT_EQ(team.listed("Index")["state"], "closed");
@@ -82,7 +82,7 @@ TEST(KeptAnswers, ResolvingASummaryLeavesAnAlertWhoseSecondPolicyIsUnanswered) {
   const std::string summary = team.trigger("Disk", "critical").at("incident");
   team.ir("ack", "U3");
   static_cast<void>(team.news());
-  team.write("PATCH", "/incidents/" + summary, {{"phase", "resolved"}},
+  team.write("PATCH", "/incidents/" + summary, {{"phase", "resolved"}, {"confirm", true}},
              {team.sign_in_from_slack("U3")});
   team.wait(65s);
   EXPECT_EQ(team.listed("Disk")["state"], "firing");
@@ -99,7 +99,7 @@ TEST(KeptAnswers, ResolvingASummaryLeavesAnAlertThatHasRisenOrWhoseSnoozeHasEnde
   team.say("Disk", "ack");
   ASSERT_EQ(team.trigger("Disk", "critical").at("incident"), summary);
   team.wait(65s);
-  team.write("PATCH", "/incidents/" + summary, {{"phase", "resolved"}},
+  team.write("PATCH", "/incidents/" + summary, {{"phase", "resolved"}, {"confirm", true}},
              {team.sign_in_from_slack("U3")});
   team.wait(5s);
   for (const char* title : {"Disk", "Index"})
@@ -115,7 +115,7 @@ TEST(KeptAnswers, ResolvingASummaryLeavesAnAlertThatHasRisenAboveItsSnooze) {
   team.wait(1s);
   team.say("Disk", "snooze 30m");
   team.trigger("Disk", "critical");
-  team.write("PATCH", "/incidents/" + summary, {{"phase", "resolved"}},
+  team.write("PATCH", "/incidents/" + summary, {{"phase", "resolved"}, {"confirm", true}},
              {team.sign_in_from_slack("U3")});
   team.wait(5s);
   EXPECT_EQ(team.listed("Disk")["attention"], "escalating");

@@ -32,7 +32,7 @@ struct SnoozeInAnIncident : testing::Test {
 
 TEST_F(SnoozeInAnIncident, FromATokenPausesOnlyTheReminders) {
   EXPECT_THAT(send_with_token("snooze 1d"),
-              AllOf(HasSubstr("the reminders"), HasSubstr("/api/v1/alerts/ID/commands")));
+              AllOf(HasSubstr("the reminders"), HasSubstr("Paging goes on for checkout")));
   EXPECT_TRUE(escalates());
   team.say("Disk", "snooze 1d");
   EXPECT_EQ(team.listed("Disk")["attention"], "muted");
@@ -50,14 +50,16 @@ TEST_F(SnoozeInAnIncident, FromSomeoneWhoWasNotPagedPausesThePageOnlyByName) {
   const std::string reply = type("snooze 1d", "U3");
   EXPECT_THAT(reply, HasSubstr("the reminders"));
   ASSERT_TRUE(escalates());
-  type(first_match(reply, "`(snooze page 24h)`"), "U3");
+  team.act(team.slack.client().press(team.now(), "U3", reply, "Snooze page 24h for checkout",
+                                     team.only().channel));
+  team.wait(1s);
   EXPECT_EQ(team.listed("Disk")["attention"], "muted");
   type("undo", "U3");
   EXPECT_THAT(team.news(), ElementsAre("ntfy ann"));
 }
 
 TEST_F(SnoozeInAnIncident, ThatNamesTheRemindersLeavesOnesOwnPageRunning) {
-  EXPECT_THAT(type("snooze reminders 24h", "U1"), HasSubstr("The page goes on"));
+  EXPECT_THAT(type("snooze reminders 24h", "U1"), HasSubstr("Still ringing for you: Disk"));
   EXPECT_EQ(team.call("POST", "/people/U1/commands", {{"text", "snooze reminders"}}).status, 422);
   EXPECT_TRUE(escalates());
 }

@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include <fstream>
+#include <map>
 #include <nlohmann/json.hpp>
 
 #include "crdt/base/rng.h"
@@ -42,6 +43,25 @@ TEST(PagingVerbs, AreReadFromPeopleAndPrograms) {
   expect_from_anyone({"cancel page", "cancel the page", "stop paging"}, SteerPage{Steer::kCancel});
   expect_from_anyone({"snooze 5s"}, Snooze{std::chrono::seconds(5)});
   expect_from_anyone({"page checkout"}, StartPage{.name = "checkout"});
+}
+
+TEST(PagingVerbs, CanNameTheirPage) {
+  const Acknowledge ack{.page_for = "checkout"};
+  expect_from_anyone({"ack for checkout", "ack checkout", "ack the page for Checkout"}, ack);
+  const std::map<std::string, Command> answers{
+      {"ack for <@U1>", Acknowledge{.page_for = "U1"}},
+      {"snooze page 30m for primary",
+       Snooze{std::chrono::minutes(30), Snooze::Subject::kPages, "primary"}},
+      {"escalate to <@U1> for checkout", SteerPage{.user = "U1", .page_for = "checkout"}},
+      {"cancel page for <@U1>", SteerPage{.kind = Steer::kCancel, .page_for = "U1"}}};
+  for (const auto& [text, command] : answers) {
+    expect_from_anyone({text}, command);
+    EXPECT_EQ(to_text(command), text);
+  }
+  for (const char* text : {"ack for nobody", "snooze reminders for checkout",
+                           "cancel 3 for primary", "ack for primary for checkout"}) {
+    EXPECT_FALSE(is_answer(parse(text, tests::with_paging(Source::kProgram)).front())) << text;
+  }
 }
 
 TEST(PagingVerbs, LeaveTheTaskCommandsAlone) {
