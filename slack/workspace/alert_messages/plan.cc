@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "crdt/base/hash64.h"
+#include "slack/domain/alert/model/headline.h"
 
 namespace slack::alert_messages {
 namespace {
@@ -125,6 +126,27 @@ class Planner {
     }
   }
 
+  // Returns the firing alerts of other messages that have the name and service of one of these.
+  [[nodiscard]] AssessedAlerts namesakes_of(const std::string& topic,
+                                            const AssessedAlerts& members) const {
+    if (topic == kSummaryTopic) return {};
+    const auto name_of_alert = [](const AssessedAlert& one) {
+      return std::pair<std::string_view, std::string_view>(one.alert->caption.name,
+                                                           one.alert->routing.service);
+    };
+    std::set<std::pair<std::string_view, std::string_view>> names;
+    for (const AssessedAlert& one : members) names.insert(name_of_alert(one));
+    AssessedAlerts found;
+    for (const auto& [other, firing] : firing_) {
+      if (other == topic || other == kSummaryTopic) continue;
+      for (const AssessedAlert& one : firing) {
+        if (found.size() < alerts::kNamesakesMax && names.contains(name_of_alert(one)))
+          found.push_back({one.alert, {}});
+      }
+    }
+    return found;
+  }
+
   void plan_post(const std::string& topic) {
     plan_firing({StepKind::kPost, {.topic = topic, .posted = now_}}, firing_.at(topic));
   }
@@ -146,7 +168,8 @@ class Planner {
     // They have become private, or their text has been removed.
     if (members.empty()) return plan_.steps.push_back({StepKind::kDelete, message});
     MessageStep step{StepKind::kUpdate, message, message,
-                     draw_ended(context_, moment_, message.topic, members)};
+                     draw_ended(context_, moment_, message.topic, members,
+                                namesakes_of(message.topic, members))};
     step.after.ended = now_;
     add_step(std::move(step));
   }
@@ -164,7 +187,8 @@ class Planner {
     for (const std::string& id : step.before.members) add(id);
     // Of a larger group, the ledger does not know how many have ended.
     const std::size_t total = std::max(firing.size(), after.members.size());
-    step.text = draw_firing(context_, moment_, after.topic, firing, total);
+    step.text = draw_firing(context_, moment_, after.topic, firing, total,
+                            namesakes_of(after.topic, firing));
     add_step(std::move(step));
   }
 

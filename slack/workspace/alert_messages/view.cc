@@ -32,14 +32,19 @@ std::string severity_of(const AssessedAlert& one, const Settings& settings) {
   return severity.empty() ? "" : settings.severity_label(severity);
 }
 
-alerts::Headline headline_of(const AssessedAlerts& all) {
+std::vector<alerts::CaptionedAlert> captions_of(const AssessedAlerts& all) {
   std::vector<alerts::CaptionedAlert> shown;
   shown.reserve(all.size());
   for (const AssessedAlert& one : all) shown.push_back({&one.alert->caption, &sent_of(one).labels});
-  return alerts::headline_of(shown, all.size());
+  return shown;
 }
 
-std::string title_of(FeatureContext& context, const AssessedAlerts& all, const Settings& settings) {
+alerts::Headline headline_of(const AssessedAlerts& all, const AssessedAlerts& namesakes = {}) {
+  return alerts::headline_of(captions_of(all), all.size(), captions_of(namesakes));
+}
+
+std::string title_of(FeatureContext& context, const AssessedAlerts& all,
+                     const AssessedAlerts& namesakes, const Settings& settings) {
   const AssessedAlert& worst = *std::ranges::min_element(all, {}, [&](const AssessedAlert& one) {
     return settings.severity_position(one.alert->routing.severity);
   });
@@ -47,7 +52,7 @@ std::string title_of(FeatureContext& context, const AssessedAlerts& all, const S
   return alerts::page_title(
       severity_of(worst, settings),
       oncall::display_name(reader, oncall::kServiceKeys, worst.alert->routing.service),
-      headline_of(all).text);
+      headline_of(all, namesakes).text);
 }
 
 std::string silence_text(const alerts::Silence& silence) {
@@ -217,14 +222,15 @@ bool AlertPress::has(std::string_view stamp) const {
 }
 
 MessageText draw_firing(FeatureContext& context, const alerts::Moment& moment,
-                        const std::string& topic, const AssessedAlerts& firing, std::size_t total) {
+                        const std::string& topic, const AssessedAlerts& firing, std::size_t total,
+                        const AssessedAlerts& namesakes) {
   const Settings& settings = moment.around().config.settings;
   const bool is_summary = topic == kSummaryTopic;
   ReplyBuilder out;
   out.line("🔴 " + (is_summary ? "Too many alerts for a message each: " +
                                      std::to_string(firing.size()) + " more firing"
-                               : title_of(context, firing, settings)));
-  if (is_summary && firing.size() == 1) out.line(title_of(context, firing, settings));
+                               : title_of(context, firing, namesakes, settings)));
+  if (is_summary && firing.size() == 1) out.line(title_of(context, firing, namesakes, settings));
   if (!is_summary && total > 1)
     out.line(std::to_string(firing.size()) + " of " + count_of(total, "alert") + " firing");
   write_alerts(out, firing, settings);
@@ -240,7 +246,8 @@ MessageText draw_firing(FeatureContext& context, const alerts::Moment& moment,
 }
 
 MessageText draw_ended(FeatureContext& context, const alerts::Moment& moment,
-                       const std::string& topic, const AssessedAlerts& members) {
+                       const std::string& topic, const AssessedAlerts& members,
+                       const AssessedAlerts& namesakes) {
   const auto has = [&](alerts::AlertState state) {
     return std::ranges::any_of(
         members, [&](const AssessedAlert& one) { return one.assessment.state == state; });
@@ -250,8 +257,9 @@ MessageText draw_ended(FeatureContext& context, const alerts::Moment& moment,
                                                                  : "✅ Resolved";
   ReplyBuilder out;
   out.line(verdict + " · " +
-           (topic == kSummaryTopic ? "The alerts that had no message of their own"
-                                   : title_of(context, members, moment.around().config.settings)));
+           (topic == kSummaryTopic
+                ? "The alerts that had no message of their own"
+                : title_of(context, members, namesakes, moment.around().config.settings)));
   write_closers(out, members);
   write_incidents(out, context, moment, members);
   const Message message = to_message(out.finish());

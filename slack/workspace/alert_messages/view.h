@@ -32,14 +32,15 @@ struct AssessedAlert {
 };
 using AssessedAlerts = std::vector<AssessedAlert>;
 
-// Both REQUIRE at least one alert.
+// Both REQUIRE at least one alert. The title tells the alerts from their `namesakes`.
 
 // The buttons answer the first kMembersMax alerts. `total` includes those that have ended.
 [[nodiscard]] MessageText draw_firing(FeatureContext& context, const alerts::Moment& moment,
                                       const std::string& topic, const AssessedAlerts& firing,
-                                      std::size_t total);
+                                      std::size_t total, const AssessedAlerts& namesakes = {});
 // For alerts that have ended, or have left the channel.
 [[nodiscard]] MessageText draw_ended(FeatureContext& context, const alerts::Moment& moment,
-                                     const std::string& topic, const AssessedAlerts& members);
+                                     const std::string& topic, const AssessedAlerts& members,
+                                     const AssessedAlerts& namesakes);
 
 }  // namespace slack::alert_messages

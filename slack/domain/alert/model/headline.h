@@ -12,6 +12,8 @@
 
 namespace slack::alerts {
 
+inline constexpr std::size_t kNamesakesMax = 100;  // Each is compared for each message.
+
 // Both must outlive it.
 struct CaptionedAlert {
   const Caption* caption = nullptr;

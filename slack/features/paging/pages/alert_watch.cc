@@ -13,7 +13,6 @@ namespace {
 
 constexpr std::string_view kActiveRowPrefix = "a ";
 constexpr std::size_t kSilentNamesMax = 5;
-constexpr std::size_t kNamesakesMax = 100;  // Each is compared for each message.
 
 bool is_member_of(const WatchedAlert& alert, const std::string& page) {
   return std::ranges::contains(alert.record.pages, page, &alerts::PageEntry::page);
@@ -195,7 +194,7 @@ WatchedAlerts AlertWatch::namesakes_of(const WatchedAlerts& alerts) {
   }
   WatchedAlerts found;
   for (const std::string& key : firing_keys()) {
-    if (found.size() == kNamesakesMax) break;
+    if (found.size() == alerts::kNamesakesMax) break;
     const auto read = watched(key);
     if (!read || *read == nullptr) continue;
     WatchedAlert& other = **read;

@@ -63,6 +63,26 @@ TEST_F(ServiceChannel, OneMessageFollowsAnAlertToItsEnd) {
   EXPECT_THAT(settled(), ElementsAre(AllOf(HasSubstr("Resolved"), Not(HasSubstr("button")))));
 }
 
+TEST_F(ServiceChannel, TitlesTellAlertsOfOneNameApart) {
+  for (const char* mount : {"/var", "/data"}) {
+    const json event{
+        {"title", "Disk"}, {"key", mount}, {"labels", {{"mount", mount}}}, {"severity", "error"}};
+    team.send_body(event.dump());
+  }
+  team.wait(4s);
+  team.recover("/var");
+  EXPECT_THAT(settled(), ElementsAre(HasSubstr("Resolved · SEV2 shop: Disk (mount=/var)"),
+                                     HasSubstr("🔴 SEV2 shop: Disk")));
+}
+
+TEST_F(ServiceChannel, AnswersForOthersAskWhichOfTwoPoliciesIsMeant) {
+  team.apply(json::parse(R"({"alerts": {"rules": [{"page": "managers"}]}})"));
+  team.trigger("Disk");
+  const std::string question = press(settled().at(0), "Acknowledge");
+  EXPECT_THAT(press(question, "Acknowledge for checkout"), HasSubstr("goes on for managers"));
+  EXPECT_EQ(team.listed("Disk")["attention"], "escalating");
+}
+
 TEST_F(ServiceChannel, AFlapReusesItsMessageForHalfAnHourAndThenNothingIsKept) {
   team.trigger("Disk");
   team.wait(4s);
